@@ -1,4 +1,3 @@
-import { callAs } from "../report/words/command_word.ts";
 import { writeAtOnce } from "./file_stream.ts";
 import { takeHeaders } from "./oracles/sent_headers.ts";
 import { typedCommand } from "./typed_command.ts";
@@ -13,9 +12,9 @@ for (const stream of [process.stdout, process.stderr]) {
     process.exit(EXIT.trouble);
   });
 }
-callAs(typedCommand(process.env, process.argv[1]));
+const assay = typedCommand(process.env, process.argv[1]);
 // A program under exam may itself be an assay that was called in another way.
 delete process.env["ASSAY_COMMAND"];
 takeHeaders(process.env);
 const { main } = await import("./main.ts");
-process.exitCode = await main(process.argv.slice(2));
+process.exitCode = await main(process.argv.slice(2), assay);

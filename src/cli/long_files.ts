@@ -26,7 +26,9 @@ export function isLong(file: string): boolean {
 export async function reportOnLong(
   names: readonly [a: string, b: string],
   ignoring: Ignoring,
+  assay: string,
 ): Promise<Report> {
+  const command = diffCommand(names, null, ignoring.fields, ignoring.only, assay);
   const files = names.map((name) => new LinesOfFile(name)) as [LinesOfFile, LinesOfFile];
   const [ours, theirs] = files;
   try {
@@ -43,7 +45,7 @@ export async function reportOnLong(
         ].map((lines) => Buffer.concat(lines.filter((line) => line !== null)));
         const [expected, actual] = parts as [Buffer, Buffer];
         const start = { line: Math.max(0, number - 1), offset: offset - shared.length };
-        return await reportOnParts(files, [expected, actual], { ...ignoring, start }, [
+        return await reportOnParts(command, files, [expected, actual], { ...ignoring, start }, [
           number === 0
             ? "the first lines differ"
             : `both have line ${number}: ${shownLine(shared)}`,
@@ -55,7 +57,7 @@ export async function reportOnLong(
       shared = Uint8Array.from(other);
     }
     choice.check();
-    return await reportOnParts(files, [shared, shared], ignoring, []);
+    return await reportOnParts(command, files, [shared, shared], ignoring, []);
   } finally {
     for (const file of files) file.close();
   }
@@ -67,13 +69,13 @@ function shownLine(line: Uint8Array): string {
 
 /** The report on the lines around the first difference, with the sizes of the whole files. */
 async function reportOnParts(
+  command: string,
   [ours, theirs]: readonly [LinesOfFile, LinesOfFile],
   parts: readonly [expected: Uint8Array, actual: Uint8Array],
   ignoring: Ignoring,
   notes: readonly string[],
 ): Promise<Report> {
   const names = [ours.name, theirs.name] as const;
-  const command = diffCommand(names, null, ignoring.fields, ignoring.only);
   const findings = await judgeFiles(parts, null, ignoring);
   const report = reportOfFiles(
     findings,

@@ -1,6 +1,14 @@
 import type { Exam } from "../report/exam/exam.ts";
 import { visible } from "../report/words/visible.ts";
 
+/** How a command was called. */
+export interface Invocation {
+  /** What the user typed for Assay, such as `npx assay`. Printed commands begin with it, so that they can be pasted. */
+  readonly assay: string;
+  /** The words after the command's name. */
+  readonly args: readonly string[];
+}
+
 /** A wrong command line. Exits with 2, and says what was expected. */
 export class UsageError extends Error {
   constructor(message: string) {

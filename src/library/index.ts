@@ -10,14 +10,13 @@ import { findLab } from "../labs/index.ts";
 import type { Scenario } from "../labs/lab.ts";
 import type { Report } from "../report/schema.ts";
 import { renderText } from "../report/text.ts";
-import { callAs } from "../report/words/command_word.ts";
 import { LocalJudge } from "./local_judge.ts";
 
 export { Problem } from "../errors.ts";
 export type { Report } from "../report/schema.ts";
 
-// The package includes the command line.
-callAs("npx assay");
+/** How commands in reports begin: the package includes the command line. */
+const ASSAY = "npx assay";
 
 /** Names a scenario: either one of a suite by its id, or any by the lab's parameters. */
 export interface ScenarioRequest {
@@ -58,7 +57,7 @@ export async function verify(
   submission: Uint8Array | string,
 ): Promise<Report> {
   const scenario = scenarioOf(request);
-  const judge = new LocalJudge();
+  const judge = new LocalJudge(ASSAY);
   if (typeof submission === "string")
     return judge.onHash(scenario, hashOf(submission), "diagnosis");
   if (submission instanceof Uint8Array) return judge.onDump(scenario, submission, "diagnosis");

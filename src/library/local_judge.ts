@@ -15,9 +15,12 @@ import { versionsOf } from "../version.ts";
 /** The oracle's engine in this process, without a server or a network. */
 export class LocalJudge {
   private readonly known = new WeakMap<Scenario, Promise<Expected>>();
+  private readonly assay: string | undefined;
   private readonly pace: Pace | undefined;
 
-  constructor(pace?: Pace) {
+  /** `assay` begins the commands in reports. */
+  constructor(assay?: string, pace?: Pace) {
+    this.assay = assay;
     this.pace = pace;
   }
 
@@ -56,9 +59,9 @@ export class LocalJudge {
   ): Promise<Report> {
     const versions = await versionsOf(expected.scenario.lab);
     const located = await judge(expected, submission, "place", REGISTRY, this.pace);
-    onPlace?.(reportOf(located, versions, null));
+    onPlace?.(reportOf(located, versions, null, this.assay));
     const findings = await judgeFurther(located, until, REGISTRY, this.pace);
-    return reportOf(findings, versions, null);
+    return reportOf(findings, versions, null, this.assay);
   }
 }
 

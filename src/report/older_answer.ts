@@ -71,7 +71,8 @@ function diagnosisOfToday({ tried, ...rest }: Members): Members {
 
 /** The answer with only the members of version 0.2.0. */
 export function asVersion02(answer: Members): Members {
-  const { schema_version: _, violations, alignment_skipped, unseen, diagnosis, ...rest } = answer;
+  const later = ["schema_version", "step_name", "violations", "alignment_skipped", "unseen"];
+  const { diagnosis, ...rest } = without(answer, ...later);
   const { part } = rest;
   return {
     ...rest,

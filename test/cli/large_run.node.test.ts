@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import type { SuiteCase } from "../../src/cli/exam/cases.ts";
 import { examineLargeRun, largeCaseOf } from "../../src/cli/exam/examine_all.ts";
-import { judgeOf } from "../../src/cli/oracles/oracles.ts";
 import { sha256Hex } from "../../src/dump/sha256.ts";
 import { findLab } from "../../src/labs/index.ts";
+import { LocalJudge } from "../../src/library/local_judge.ts";
 import { simulate } from "../../src/oracle/expected.ts";
 
 const raft = findLab("raft");
@@ -12,7 +12,7 @@ const large = largeCaseOf(raft) as SuiteCase;
 async function outcomeOf(program: string): Promise<string | undefined> {
   const exam = {
     program,
-    judge: await judgeOf(undefined),
+    judge: new LocalJudge(),
     timeoutMilliseconds: 9000,
   };
   const [row] = await examineLargeRun([exam], [], large);
@@ -32,7 +32,7 @@ test("a program that prints no hash in the large run doesn't fail", async () => 
 });
 
 test("the large run needs a program that passes everything else", async () => {
-  const exam = { program: "false", judge: await judgeOf(undefined), timeoutMilliseconds: 9000 };
+  const exam = { program: "false", judge: new LocalJudge(), timeoutMilliseconds: 9000 };
   const failed = { outcome: "failed" } as never;
   expect(await examineLargeRun([exam], [[failed]], large)).toEqual([]);
 });

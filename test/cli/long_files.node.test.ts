@@ -18,7 +18,7 @@ async function compared(actual: readonly string[], fields: readonly string[] = [
     writeFileSync(path, lines.join(""));
     return path;
   }) as [string, string];
-  const report = await reportOnLong(paths, { fields, spans: [] });
+  const report = await reportOnLong(paths, { fields, spans: [] }, "assay");
   return { report, lines: renderText(report).split("\n") };
 }
 

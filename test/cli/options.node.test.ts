@@ -16,11 +16,9 @@ import { RESERVED_PARAMETERS } from "../../src/labs/parts/reserved.ts";
 
 const TAKES = ["lab", "scenario", "jobs", "timeout", "seed", "format", "output", "color"] as const;
 const read = (line: string, positionals = 0) =>
-  readCommandLine(
-    line.split(" ").filter((word) => word !== ""),
-    TAKES,
-    { positionals },
-  );
+  readCommandLine({ assay: "assay", args: line.split(" ").filter((word) => word !== "") }, TAKES, {
+    positionals,
+  });
 
 describe("a command line", () => {
   test("has options as `--lab zab` or `--lab=zab`, and positional arguments", () => {
@@ -58,7 +56,9 @@ describe("a command line", () => {
     ["./raftctl", "put your program after --program"],
     ["--program go run", "put a command of several words in quotes"],
   ])("says where the program belongs: %s", (words, hint) => {
-    expect(() => readCommandLine(words.split(" "), ["program"])).toThrow(`options: ${hint}`);
+    expect(() => readCommandLine({ assay: "assay", args: words.split(" ") }, ["program"])).toThrow(
+      `options: ${hint}`,
+    );
   });
 
   test.each([
@@ -156,7 +156,9 @@ describe("--format and --output", () => {
 describe("the scenario of a command line", () => {
   const scenario = async (text: string) => {
     const words = text.split(" ");
-    const line = readCommandLine(words, ["lab", "scenario"], { labs: await labsIn(words) });
+    const line = readCommandLine({ assay: "assay", args: words }, ["lab", "scenario"], {
+      labs: await labsIn(words),
+    });
     return scenarioOf(line, await labOf(line));
   };
 

@@ -2,7 +2,7 @@ import { dirname, join, relative } from "node:path";
 import { expect, test } from "vitest";
 import { typedCommand } from "../../src/cli/typed_command.ts";
 import { simulate } from "../../src/oracle/expected.ts";
-import { published, ROOT, run, temporaryFolder, write } from "./support.ts";
+import { flip, program, published, ROOT, run, temporaryFolder, within, write } from "./support.ts";
 
 const BIN = "/project/node_modules/.bin";
 
@@ -44,4 +44,27 @@ test("reports print commands that begin with it", async () => {
   const [a, b] = [write(folder, "a", dump), write(folder, "b", dump.subarray(1))];
   const { stdout } = await run("bin/assay", ["diff", a, b, "--lab", "zab"], { cwd: ROOT });
   expect(stdout).toContain(`\n  rerun     bin/assay diff ${a} ${b} --lab zab\n`);
+});
+
+test("each call prints its own word, and leaves nothing behind for the next", async () => {
+  const folder = temporaryFolder();
+  const scenario = published("D");
+  const [a, b] = [write(folder, "a", "one\n"), write(folder, "b", "other\n")];
+  const zab = ["--lab", "zab", "--scenario", "D"];
+  const right = program(folder, "right", [scenario]);
+  const lab = temporaryFolder();
+  write(lab, "cases.tsv", "--days 1\tone\n");
+  const own = (file: string) => ["--lab", lab, "--program", `cat ${file}; :`];
+  await within(["record", ...own(a)]);
+  for (const [args, printed] of [
+    [["diff", a, b], "diff"],
+    [["verify", ...zab, write(folder, "c", flip(20)(simulate(scenario), scenario))], "verify"],
+    [["bugs", "--lab", "zab", scenario.lab.bugs[0]?.id ?? ""], "mutant"],
+    [["exam", ...zab, "--program", right, "--program", "false"], "exam"],
+    [["exam", ...own(b)], "bisect"],
+    [["record", ...own(b)], "verify"],
+  ] as const) {
+    expect((await within(args, {}, "./mine")).stdout).toContain(`./mine ${printed} `);
+  }
+  expect((await within(["diff", a, b])).stdout).toContain(" assay diff ");
 });

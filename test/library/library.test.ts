@@ -42,7 +42,7 @@ describe("verify", () => {
     const wrong = dump.slice().fill(0, 33, 41);
     const report = await verify(D, wrong);
     expect(report).toEqual(
-      await new LocalJudge().onDump(published(findLab("zab"), "D"), wrong, "diagnosis"),
+      await new LocalJudge("npx assay").onDump(published(findLab("zab"), "D"), wrong, "diagnosis"),
     );
     expect(report.verdict).toBe("mismatch");
     expect(report.diagnosis).not.toBeNull();

@@ -13,7 +13,7 @@ import { labOf, labsIn, readCommandLine, scenarioOf, timeoutOf } from "../option
 import { judgeOf, stateOracleOf } from "../oracles/oracles.ts";
 import { checkOutputs, writeOutputs } from "../output.ts";
 import { programOf } from "../program/program_word.ts";
-import { exitCodeOf, UsageError } from "../usage.ts";
+import { exitCodeOf, type Invocation, UsageError } from "../usage.ts";
 
 export const help = `assay bisect --program CMD --lab LAB (--scenario ID | parameters) [options]
 
@@ -33,16 +33,16 @@ halves: the tick found is wrong and the one before it right, but earlier ones ma
   --format F, --output FILE, --color WHEN   as for assay exam
 `;
 
-export async function run(args: readonly string[]): Promise<number> {
-  const folder = labFolderIn(args);
+export async function run(call: Invocation): Promise<number> {
+  const folder = labFolderIn(call.args);
   if (folder !== null) {
     const { bisectInFolder } = await import("../lab_folder/bisect_in_folder.ts");
-    return bisectInFolder(folder, args);
+    return bisectInFolder(folder, call);
   }
   const line = readCommandLine(
-    args,
+    call,
     ["program", "lab", "scenario", "timeout", "endpoint", "format", "output", "color"],
-    { labs: await labsIn(args) },
+    { labs: await labsIn(call.args) },
   );
   checkOutputs(line);
   const lab = await labOf(line);
@@ -52,14 +52,19 @@ export async function run(args: readonly string[]): Promise<number> {
   const timeout = timeoutOf(line);
 
   const endpoint = line.text("endpoint");
-  const judge = await judgeOf(endpoint);
+  const judge = await judgeOf(line);
   const finding = await firstDivergence(program, scenario, timeout, stateOracleOf(endpoint));
   const bisection = { program, judge, timeoutMilliseconds: timeout };
   const one = await bisectedCase(bisection, scenario, finding);
   const versions = await versionsBehind([one], lab);
-  const exam = examOf({ program, lab: lab.id, suite: "bisection", versions }, [one], [], {
-    artifact: artifactOf(program),
-  });
+  const exam = examOf(
+    { assay: line.assay, program, lab: lab.id, suite: "bisection", versions },
+    [one],
+    [],
+    {
+      artifact: artifactOf(program),
+    },
+  );
   writeOutputs(line, exam, textOf(scenario, finding, one) ?? renderExamText(exam));
   return exitCodeOf(exam);
 }

@@ -5,7 +5,7 @@ import { labOf, labsIn, readCommandLine, scenarioOf, timeoutOf } from "../option
 import { checkOutputs, writeAll } from "../output.ts";
 import { contractChecks } from "../program/contract_checks.ts";
 import { programOf } from "../program/program_word.ts";
-import { EXIT, UsageError } from "../usage.ts";
+import { EXIT, type Invocation, UsageError } from "../usage.ts";
 
 export const help = `assay contract --program CMD --lab LAB [--scenario ID | parameters] [options]
 
@@ -26,11 +26,11 @@ const RENDERINGS: Readonly<Record<string, (contract: Contract) => string>> = {
   json: (contract) => `${JSON.stringify(contract, null, 2)}\n`,
 };
 
-export async function run(args: readonly string[]): Promise<number> {
+export async function run(call: Invocation): Promise<number> {
   const line = readCommandLine(
-    args,
+    call,
     ["program", "lab", "scenario", "timeout", "format", "output"],
-    { labs: await labsIn(args) },
+    { labs: await labsIn(call.args) },
   );
   checkOutputs(line, RENDERINGS);
   const lab = await labOf(line);

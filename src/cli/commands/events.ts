@@ -1,5 +1,4 @@
-import type { EventRange } from "../../events/events_of_run.ts";
-import { listedEvents } from "../../events/events_of_run.ts";
+import { type EventRange, listedEvents } from "../../events/events_of_run.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { type EventsReport, renderEventsReport } from "../../report/runs/events_report.ts";
 import { comparedEvents } from "../exam/first_event.ts";
@@ -14,7 +13,7 @@ import {
 import { checkOutputs, writeAll } from "../output.ts";
 import { eventRangeOf } from "../program/event_range.ts";
 import { programOf } from "../program/program_word.ts";
-import { EXIT, notice } from "../usage.ts";
+import { EXIT, type Invocation, notice } from "../usage.ts";
 
 export const help = `assay events --lab LAB (--scenario ID | parameters) [options]
 
@@ -33,11 +32,11 @@ const RENDERINGS: Readonly<Record<string, (scenario: Scenario, report: EventsRep
   json: (_, report) => `${JSON.stringify(report, null, 2)}\n`,
 };
 
-export async function run(args: readonly string[]): Promise<number> {
+export async function run(call: Invocation): Promise<number> {
   const line = readCommandLine(
-    args,
+    call,
     ["program", "lab", "scenario", "from", "until", "timeout", "format", "output"],
-    { labs: await labsIn(args) },
+    { labs: await labsIn(call.args) },
   );
   checkOutputs(line, RENDERINGS);
   const scenario = scenarioOf(line, await labOf(line));

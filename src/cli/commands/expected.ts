@@ -12,7 +12,7 @@ import {
   scenarioOf,
 } from "../options.ts";
 import { checkOutputs, writeAll } from "../output.ts";
-import { EXIT, notice, UsageError } from "../usage.ts";
+import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 
 export const help =
   async () => `assay expected --lab LAB (--scenario ID | parameters) [--format hash|dump|annotated|digests] [--output FILE]
@@ -25,19 +25,19 @@ For a lab in a folder, --reference CMD runs that program instead of reading reco
 
 const FORMATS = { hash: null, dump: null, annotated: null, digests: null };
 
-export async function run(args: readonly string[]): Promise<number> {
-  const folder = labFolderIn(args);
+export async function run(call: Invocation): Promise<number> {
+  const folder = labFolderIn(call.args);
   const usual = { format: "hash" };
   if (folder === null) {
     const takes = ["lab", "scenario", "after", "format", "output"] as const;
-    const line = readCommandLine(args, takes, { labs: await labsIn(args), ...usual });
+    const line = readCommandLine(call, takes, { labs: await labsIn(call.args), ...usual });
     checkOutputs(line, FORMATS);
     const lab = await labOf(line);
     const { after, ...scenario } = scenarioOf(line, lab);
     return print(line, simulatedLab(lab), { ...scenario, after: null }, after);
   }
   const { caseOfLine, readFolderLine, stepOfLine } = await import("../lab_folder/folder_line.ts");
-  const asked = await readFolderLine(folder, args, ["after", "format", "output"], usual);
+  const asked = await readFolderLine(folder, call, ["after", "format", "output"], usual);
   checkOutputs(asked.line, FORMATS);
   return print(asked.line, asked.right, caseOfLine(asked), stepOfLine(asked.line));
 }

@@ -7,7 +7,7 @@ import { checkOutputs, writeAll } from "../output.ts";
 import { askGdb, findStruct, typeArguments, typeCommand } from "../struct_layout/ask_gdb.ts";
 import { type StructLayout, structLayout } from "../struct_layout/struct_layout.ts";
 import { plainName, readTypes } from "../struct_layout/type_text.ts";
-import { EXIT, notice, UsageError } from "../usage.ts";
+import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 
 export const help = `assay layout PROGRAM TYPE [--output FILE]
 
@@ -22,8 +22,8 @@ Exit codes: 0 the layout is written, 2 it isn't.
 /** Each round asks about the types that the last one named. */
 const ROUNDS = 32;
 
-export async function run(args: readonly string[]): Promise<number> {
-  const line = readCommandLine(args, ["output"], { positionals: 2 });
+export async function run(call: Invocation): Promise<number> {
+  const line = readCommandLine(call, ["output"], { positionals: 2 });
   checkOutputs(line, { text: null });
   const [program, type] = line.positionals;
   if (program === undefined || type === undefined) {

@@ -9,7 +9,7 @@ import { u32 } from "../../labs/parts/parameter_types.ts";
 import { runOf } from "../../oracle/expected.ts";
 import { builtInLab, scenarioCalled } from "../options.ts";
 import { eventRangeOf } from "../program/event_range.ts";
-import { EXIT, UsageError } from "../usage.ts";
+import { EXIT, type Invocation, UsageError } from "../usage.ts";
 
 export const help = `assay mutant LAB BUG FLAGS…
 
@@ -29,7 +29,7 @@ interface Change {
   readonly encoding: BugVariant | undefined;
 }
 
-export async function run(args: readonly string[]): Promise<number> {
+export async function run({ args }: Invocation): Promise<number> {
   const [labId, bugId, ...words] = args;
   if (labId === undefined || bugId === undefined) {
     throw new UsageError("a lab and a bug are expected: LAB BUG FLAGS…");

@@ -23,7 +23,7 @@ import {
 } from "../options.ts";
 import { checkOutputs, progress, writeOutputs } from "../output.ts";
 import { programOf } from "../program/program_word.ts";
-import { exitCodeOf, UsageError } from "../usage.ts";
+import { exitCodeOf, type Invocation, UsageError } from "../usage.ts";
 
 export const help = `assay record --lab FOLDER --program CMD [options]
 
@@ -53,8 +53,8 @@ const OUTCOMES = {
   trouble: "trouble",
 } as const;
 
-export async function run(args: readonly string[]): Promise<number> {
-  const line = readCommandLine(args, [
+export async function run(call: Invocation): Promise<number> {
+  const line = readCommandLine(call, [
     ...(["lab", "program", "update", "scenario", "jobs", "timeout"] as const),
     ...OF_REPORTS,
   ]);
@@ -74,6 +74,7 @@ async function recordIn(folder: string, line: CommandLine, program: string): Pro
   const updated = line.texts("update").flatMap((glob) => matchingCases("--update", glob, all));
   const golden = new GoldenFolder(folder, lab);
   const recorder = {
+    line,
     folder,
     golden,
     program,
@@ -91,7 +92,9 @@ async function recordIn(folder: string, line: CommandLine, program: string): Pro
   const listings = await golden.annotate();
   const cases = recorded.map(({ result }) => result);
   const facts = { program, lab: lab.id, suite: "recording", versions: recordedVersions(lab) };
-  const exam = examOf(facts, cases, [], { artifact: artifactOf(program) });
+  const exam = examOf({ ...facts, assay: line.assay }, cases, [], {
+    artifact: artifactOf(program),
+  });
   tellOrphans("record", folder, lab);
   writeOutputs(line, exam, textOf(recorded, listings, folder));
   return exitCodeOf(exam);

@@ -12,7 +12,7 @@ import {
   wholeNumber,
 } from "../options.ts";
 import { checkOutputs, writeAll } from "../output.ts";
-import { EXIT, UsageError } from "../usage.ts";
+import { EXIT, type Invocation, UsageError } from "../usage.ts";
 
 export const help = `assay trace --lab LAB (--scenario ID | parameters) [options]
 
@@ -46,9 +46,9 @@ const RENDERINGS: Readonly<Record<string, Rendering>> = {
   },
 };
 
-export async function run(args: readonly string[]): Promise<number> {
+export async function run(call: Invocation): Promise<number> {
   const line = readCommandLine(
-    args,
+    call,
     [
       "lab",
       "scenario",
@@ -62,7 +62,7 @@ export async function run(args: readonly string[]): Promise<number> {
       "format",
       "output",
     ],
-    { labs: await labsIn(args) },
+    { labs: await labsIn(call.args) },
   );
   checkOutputs(line, RENDERINGS);
   const lab: Lab = await labOf(line);

@@ -51,7 +51,7 @@ export async function runExam(
     const artifact = artifactOf(command, [line.text("known-failing"), line.text("suite")]);
     const facts = { stale: judged.stale, artifact };
     const exam = await examiner.conclude(i, columnOf(judged.rows, i), facts);
-    exams.push({ ...exam, machine: machineName() });
+    exams.push({ ...exam, assay: line.assay, machine: machineName() });
   }
   write(line, programs, exams);
   if (known?.isWrong(judged)) {

@@ -15,7 +15,7 @@ import { timeoutOf, wholeNumber } from "../options.ts";
 import { checkOutputs, writeOutputs } from "../output.ts";
 import { dumpOfProgram } from "../program/program_dump.ts";
 import { programOf } from "../program/program_word.ts";
-import { exitCodeOf, UsageError } from "../usage.ts";
+import { exitCodeOf, type Invocation, UsageError } from "../usage.ts";
 import { examineCase } from "./exam_in_folder.ts";
 import { firstWrongStep, type StepFinding } from "./first_wrong_step.ts";
 import { digestsCommand, dumpCommand, reproducedInFolder } from "./folder_commands.ts";
@@ -24,9 +24,9 @@ import { ProgramDigests } from "./program_digests.ts";
 import { linesBefore, stateDifference } from "./state_difference.ts";
 
 /** `assay bisect` for a lab in a folder. */
-export async function bisectInFolder(folder: string, args: readonly string[]): Promise<number> {
+export async function bisectInFolder(folder: string, call: Invocation): Promise<number> {
   const takes = ["program", "steps", "ignore", "format", "output", "color"] as const;
-  const asked = await readFolderLine(folder, args, takes);
+  const asked = await readFolderLine(folder, call, takes);
   const { line, lab, right } = asked;
   checkOutputs(line);
   const program = programOf(line);
@@ -37,7 +37,9 @@ export async function bisectInFolder(folder: string, args: readonly string[]): P
       ? { result: await byRecordedDigests(asked, program, one), before: [] }
       : await bisected(asked, program, one, steps);
   const facts = { program, lab: lab.id, suite: "bisection", versions: recordedVersions(lab) };
-  const exam = examOf(facts, [result], [], { artifact: artifactOf(program) });
+  const exam = examOf({ ...facts, assay: line.assay }, [result], [], {
+    artifact: artifactOf(program),
+  });
   const text =
     right.reference === null ? textByDigests(asked, program, one, result) : textOf(result, before);
   writeOutputs(line, exam, text ?? renderExamText(exam));
@@ -170,7 +172,13 @@ function textByDigests(
   if (report === null || step === null) return null;
   const again = listing?.agrees_again ?? null;
   const reference = asked.lab.manifest?.program || "REFERENCE";
-  const next = folderCommand("bisect", program, folderOf(asked), one.name, { reference });
+  const next = folderCommand(
+    "bisect",
+    { assay: asked.line.assay, program },
+    folderOf(asked),
+    one.name,
+    { reference },
+  );
   const isRightAtTheEnd = isListingFailure(result);
   const sentence = [
     `the first wrong step is ${step}, by --digests`,

@@ -9,7 +9,7 @@ import type { Interruption } from "../interruption.ts";
 import { jobsOf, type OptionName, timeoutOf } from "../options.ts";
 import { checkOutputs } from "../output.ts";
 import { dumpOfProgram } from "../program/program_dump.ts";
-import { EXIT, UsageError } from "../usage.ts";
+import { EXIT, type Invocation, UsageError } from "../usage.ts";
 import { randomIn } from "./changing_dumps.ts";
 import { digestsCommand, dumpCommand, reproducedInFolder } from "./folder_commands.ts";
 import { type FolderLine, folderOf, isWhole, readFolderLine } from "./folder_line.ts";
@@ -20,11 +20,11 @@ import { digestsOfProgram, ProgramDigests, uncompared } from "./program_digests.
 /** `assay exam` for a lab in a folder. `takes` are the options of the command. */
 export async function examInFolder(
   folder: string,
-  args: readonly string[],
+  call: Invocation,
   takes: readonly OptionName[],
   interruption: Interruption,
 ): Promise<number> {
-  const asked = await readFolderLine(folder, args, [...takes, "ignore"], { repeated: ["program"] });
+  const asked = await readFolderLine(folder, call, [...takes, "ignore"], { repeated: ["program"] });
   const { line, lab, right } = asked;
   checkOutputs(line);
   const all = lab.cases.map((one) => ({ name: `${lab.id}/${one.name}`, one }));

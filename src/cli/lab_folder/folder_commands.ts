@@ -1,7 +1,7 @@
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Report } from "../../report/schema.ts";
-import { commandWord } from "../../report/words/command_word.ts";
 import { shellWord } from "../../report/words/shell_word.ts";
+import type { CommandLine } from "../options.ts";
 import { shownWithFile, writesFile } from "../program/dump_file.ts";
 
 /** The command with which a program writes its dump of a case: the final one, or that after a step. */
@@ -28,6 +28,7 @@ export function outputFlag(after: number | null): string {
 
 /** A lab in a folder, and what its dumps are compared with. */
 export interface FolderSubject {
+  readonly line: CommandLine;
   readonly folder: string;
   /** Whether the case was given as flags after `--`, and isn't in the lab. */
   readonly isGiven: boolean;
@@ -38,7 +39,7 @@ export interface FolderSubject {
 
 /** The commands that reproduce a report. `program` wrote the dump. */
 export function reproducedInFolder(
-  { folder, isGiven, right: { reference }, ignored = [] }: FolderSubject,
+  { line, folder, isGiven, right: { reference }, ignored = [] }: FolderSubject,
   program: string,
   one: RecordedCase,
   after: number | null = null,
@@ -54,8 +55,8 @@ export function reproducedInFolder(
   return {
     program: `${dumpCommand(program, one, after)}${writesFile(program) ? "" : " > dump.bin"}`,
     curl: null,
-    assay: `${commandWord()} verify ${options}${ignoring} dump.bin${end}`,
-    expected_dump: `${commandWord()} expected ${options} --format dump --output expected.bin${end}`,
+    assay: `${line.assay} verify ${options}${ignoring} dump.bin${end}`,
+    expected_dump: `${line.assay} expected ${options} --format dump --output expected.bin${end}`,
     page: null,
   };
 }

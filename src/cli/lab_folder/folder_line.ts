@@ -15,7 +15,7 @@ import {
   wholeNumber,
 } from "../options.ts";
 import { programWord } from "../program/program_word.ts";
-import { UsageError } from "../usage.ts";
+import { type Invocation, UsageError } from "../usage.ts";
 import type { FolderSubject } from "./folder_commands.ts";
 import { endOfOptions, isServedLab } from "./lab_option.ts";
 import { openLabFolder } from "./open_folder.ts";
@@ -23,7 +23,6 @@ import { RightDumps, type RightLab } from "./right_dumps.ts";
 
 /** A command line about a lab in a folder. */
 export interface FolderLine extends FolderSubject {
-  readonly line: CommandLine;
   readonly lab: RecordedLab;
   readonly right: RightLab;
   /** What may differ, beside the fields that the layout ignores. */
@@ -33,13 +32,14 @@ export interface FolderLine extends FolderSubject {
 /** Reads a command line and opens its lab. If flags follow `--`, they are the only case. */
 export async function readFolderLine(
   folder: string,
-  args: readonly string[],
+  call: Invocation,
   takes: readonly OptionName[],
   reading: Parameters<typeof readCommandLine>[2] = {},
 ): Promise<FolderLine> {
+  const { args } = call;
   const end = endOfOptions(args);
   const all = ["lab", "scenario", "reference", "timeout", "endpoint", ...takes] as const;
-  const line = readCommandLine(args.slice(0, end), all, reading);
+  const line = readCommandLine({ ...call, args: args.slice(0, end) }, all, reading);
   // The URL of a served lab already names the oracle.
   if (line.text("endpoint") !== undefined && !isServedLab(folder)) {
     throw new UsageError(

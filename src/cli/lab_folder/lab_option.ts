@@ -4,7 +4,7 @@ import { REGISTRY } from "../../labs/registry.ts";
 import { LAYOUT_FILE } from "../../recorded/lab_files.ts";
 import { isFolder } from "../folder_pairs.ts";
 import { readEndpoint, withoutSlash } from "../oracles/http_oracle.ts";
-import { UsageError } from "../usage.ts";
+import { type Invocation, UsageError } from "../usage.ts";
 
 /** The folder that `--lab` names; null for anything else. A name without a slash means a built-in lab if there is one. */
 export function labFolderOf(lab: string | undefined): string | null {
@@ -37,11 +37,12 @@ export function isServedLab(lab: string): boolean {
 }
 
 /** Replaces `--lab FOLDER` by the folder's layout, for commands that need nothing else of the lab. */
-export function withLayoutOfFolder(words: readonly string[]): readonly string[] {
-  const option = optionIn(words, "lab");
+export function withLayoutOfFolder(call: Invocation): Invocation {
+  const option = optionIn(call.args, "lab");
   const folder = labFolderOf(option?.value);
-  if (option === null || folder === null) return words;
-  return words.toSpliced(option.at, option.size, "--layout", join(folder, LAYOUT_FILE));
+  if (option === null || folder === null) return call;
+  const layout = ["--layout", join(folder, LAYOUT_FILE)];
+  return { ...call, args: call.args.toSpliced(option.at, option.size, ...layout) };
 }
 
 /** The position of an option, and the number of words that it takes with its value. */

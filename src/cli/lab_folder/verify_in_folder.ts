@@ -2,14 +2,14 @@ import { judgeRecorded, judgeRecordedHash } from "../../recorded/judge_recorded.
 import { readFileDump } from "../files.ts";
 import { checkOutputs, writeReport } from "../output.ts";
 import { givenHash } from "../recognised_scenario.ts";
-import { UsageError } from "../usage.ts";
+import { type Invocation, UsageError } from "../usage.ts";
 import { reproducedInFolder } from "./folder_commands.ts";
 import { caseOfLine, readFolderLine, stepOfLine } from "./folder_line.ts";
 
 /** `assay verify` for a lab in a folder. */
-export async function verifyInFolder(folder: string, args: readonly string[]): Promise<number> {
+export async function verifyInFolder(folder: string, call: Invocation): Promise<number> {
   const takes = ["after", "sha256", "ignore", "format", "output", "color"] as const;
-  const asked = await readFolderLine(folder, args, takes, { positionals: 1 });
+  const asked = await readFolderLine(folder, call, takes, { positionals: 1 });
   const { line, lab, right, ignoring } = asked;
   checkOutputs(line);
   const one = caseOfLine(asked);

@@ -6,6 +6,7 @@ import type { Pace } from "../../oracle/pace.ts";
 import type { BisectAnswer } from "../../report/runs/bisect_answer.ts";
 import type { ListingReport } from "../../report/runs/listing_report.ts";
 import type { Report } from "../../report/schema.ts";
+import type { CommandLine } from "../options.ts";
 import { readEndpoint } from "./http_oracle.ts";
 import type { Depth } from "./remote_judge.ts";
 
@@ -19,9 +20,10 @@ export interface Judge {
   onDump(scenario: Scenario, dump: Uint8Array, until: Depth, onPlace?: OnPlace): Promise<Report>;
 }
 
-/** The oracle at an endpoint, or the engine in this process. `pace` says how far that engine searches, and when it pauses. */
-export async function judgeOf(endpoint: string | undefined, pace?: Pace): Promise<Judge> {
-  if (endpoint === undefined) return new LocalJudge(pace);
+/** The oracle of `--endpoint`, or the engine in this process. `pace` says how far that engine searches, and when it pauses. */
+export async function judgeOf(line: CommandLine, pace?: Pace): Promise<Judge> {
+  const endpoint = line.text("endpoint");
+  if (endpoint === undefined) return new LocalJudge(line.assay, pace);
   const { RemoteJudge } = await import("./remote_judge.ts");
   return new RemoteJudge(readEndpoint(endpoint));
 }

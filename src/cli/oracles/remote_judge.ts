@@ -52,7 +52,9 @@ function readReport(text: string, endpoint: string, scenario: Scenario): Report 
       `${endpoint} gave an answer that this version can't read, beginning with ${shown} (${reading.fault})`,
     );
   }
-  if (isOnScenario(reading.value, scenario)) return reading.value;
+  // Older oracles leave out `step_name`.
+  const { step_name } = scenario.lab;
+  if (isOnScenario(reading.value, scenario)) return { ...reading.value, step_name };
   throw new OracleError(`${endpoint} answered for another scenario`);
 }
 

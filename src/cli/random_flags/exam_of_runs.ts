@@ -56,7 +56,7 @@ export async function examOfRuns(
   const facts = { program, lab: lab.id, suite: "random", versions: recordedVersions(lab) };
   const differed = ways.reduce((sum, way) => sum + way.runs, 0);
   return {
-    ...examOf(facts, cases, [], {
+    ...examOf({ ...facts, assay: asked.line.assay }, cases, [], {
       artifact: artifactOf(program),
       folder: folderOf({ ...asked, lab }),
       ...(differing && { differing_runs: differing }),

@@ -31,6 +31,7 @@ export async function keepFindings(
   const golden = new GoldenFolder(folder, await openLabFolder(folder));
   const program = right.reference ?? "";
   const recorder = {
+    line,
     folder,
     golden,
     program,

@@ -22,7 +22,7 @@ import {
 } from "../options.ts";
 import { checkOutputs, writeOutputs, writeRendered } from "../output.ts";
 import { programWord } from "../program/program_word.ts";
-import { EXIT } from "../usage.ts";
+import { EXIT, type Invocation } from "../usage.ts";
 import { drawFlags, flagText } from "./drawn_flags.ts";
 import { examOfRuns } from "./exam_of_runs.ts";
 import { type FlagPattern, readPatternOf } from "./flag_pattern.ts";
@@ -38,13 +38,15 @@ const OPTIONS = [
 /** `assay random` for a lab in a folder: compares programs with a reference on random flags. Returns the exit code. */
 export async function randomInFolder(
   folder: string,
-  args: readonly string[],
+  call: Invocation,
   interruption: Interruption,
 ): Promise<number> {
-  const end = endOfOptions(args);
-  const line = readCommandLine(args.slice(0, end), OPTIONS, { repeated: ["program"] });
+  const end = endOfOptions(call.args);
+  const line = readCommandLine({ ...call, args: call.args.slice(0, end) }, OPTIONS, {
+    repeated: ["program"],
+  });
   checkOutputs(line);
-  const pattern = readPatternOf(folder, args.slice(end + 1));
+  const pattern = readPatternOf(folder, call.args.slice(end + 1));
   const draws = new Draws(seedOf(line));
   if (line.has("list")) return list(line, pattern, draws);
   const programs = programsOf(line);

@@ -1,7 +1,6 @@
 import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { detectionInWords, firstRulingOut } from "../../labs/parts/suite.ts";
-import { commandWord } from "../words/command_word.ts";
 import { plural } from "../words/plural.ts";
 
 /** Known bugs for a terminal. `lab` is null for bugs of the transport, which every lab has. */
@@ -22,8 +21,8 @@ export function bugListText(lab: Lab | null, bugs: readonly Bug[]): string {
   return `${title}\n${lines.join("\n")}\n`;
 }
 
-/** Everything about one bug. */
-export function bugText(lab: Lab | null, bug: Bug): string {
+/** Everything about one bug. `assay` begins the command that tries it. */
+export function bugText(lab: Lab | null, bug: Bug, assay: string): string {
   const { id, title, description, effect, cause, fix, variants } = bug;
   const readings = variants > 1 ? ` This can be read in ${variants} ways; each is tried.` : "";
   return [
@@ -32,7 +31,7 @@ export function bugText(lab: Lab | null, bug: Bug): string {
     `  effect    ${effect}`,
     `  cause     ${cause}`,
     `  fix       ${fix}`,
-    ...(lab === null ? [] : [`  shown by  ${shownBy(lab, bug)}`, ...tryLines(lab, bug)]),
+    ...(lab === null ? [] : [`  shown by  ${shownBy(lab, bug)}`, ...tryLines(lab, bug, assay)]),
     "",
   ].join("\n");
 }
@@ -43,11 +42,9 @@ function shownBy({ suites }: Lab, bug: Bug): string {
 }
 
 /** A program that has the bug, examined with the suite that shows it. */
-function tryLines({ id: lab, suites }: Lab, bug: Bug): string[] {
+function tryLines({ id: lab, suites }: Lab, bug: Bug, assay: string): string[] {
   const suite = firstRulingOut(suites, bug);
   if (suite === null) return [];
-  const program = `'${commandWord()} mutant ${lab} ${bug.id}'`;
-  return [
-    `  try it    ${commandWord()} exam --lab ${lab} --suite ${suite.id} --program ${program}`,
-  ];
+  const program = `'${assay} mutant ${lab} ${bug.id}'`;
+  return [`  try it    ${assay} exam --lab ${lab} --suite ${suite.id} --program ${program}`];
 }

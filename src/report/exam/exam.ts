@@ -190,6 +190,10 @@ export const examSchema = z
       })
       .optional()
       .describe("Only for a lab in a folder: what commands about it need"),
+    assay: z
+      .string()
+      .optional()
+      .describe("How Assay was called, such as `npx assay`. Printed commands begin with it"),
     machine: z
       .string()
       .optional()

@@ -3,7 +3,7 @@ import type { Case, Exam, Outcome } from "./exam.ts";
 
 /** The exam that `cases` make: the same facts, with their totals. */
 export function examOf(
-  facts: Pick<Exam, "program" | "lab" | "suite" | "versions">,
+  facts: Pick<Exam, "program" | "lab" | "suite" | "versions" | "assay">,
   cases: readonly Case[],
   staleEntries: readonly string[] = [],
   {
@@ -22,7 +22,7 @@ export function examOf(
   > = {},
 ): Exam {
   const count = (outcome: Outcome): number => cases.filter((one) => one.outcome === outcome).length;
-  const { program, lab, suite, versions } = facts;
+  const { program, lab, suite, versions, assay } = facts;
   return {
     program,
     lab,
@@ -42,6 +42,7 @@ export function examOf(
     ...(differing_runs && { differing_runs }),
     ...(folder && { folder }),
     lacks,
+    ...(assay && { assay }),
     artifact,
     versions,
   };

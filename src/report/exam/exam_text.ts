@@ -1,12 +1,10 @@
 import { linkedFinding } from "../diagnosis/linked_finding.ts";
 import { pageUrl } from "../page_link.ts";
 import { columnLines } from "../words/column_lines.ts";
-import { commandWord } from "../words/command_word.ts";
 import { labelled } from "../words/labelled.ts";
 import { givenParameters, parameterOptions } from "../words/local_commands.ts";
 import { plural } from "../words/plural.ts";
 import { shellWord } from "../words/shell_word.ts";
-import { stepNameOf } from "../words/step_name.ts";
 import { visible } from "../words/visible.ts";
 import { concludingLines, isExplained } from "./conclusion.ts";
 import type { Case, Exam } from "./exam.ts";
@@ -22,6 +20,7 @@ import {
   shownName,
   totalsLine,
 } from "./summary.ts";
+import { stepNameOf } from "./verdict_text.ts";
 
 /** Cases of each outcome that are shown in full. If one cause explains all failures, it is only one. */
 const FULL_REPORTS = 3;
@@ -97,11 +96,11 @@ function pageLines({ cases }: Exam, origin: string): string[] {
 
 /** A command that says more of a failure, or looks for mistakes that this suite does not show. */
 function nextLines(exam: Exam): string[] {
-  const { program, lab, score, totals, cases, not_run, conclusion } = exam;
+  const { assay = "assay", program, lab, score, totals, cases, not_run, conclusion } = exam;
   if (program === "") return [];
   if (exam.folder !== undefined) return nextInFolder(exam, exam.folder);
   const command = (name: string, more = ""): string =>
-    `${commandWord()} ${name} --lab ${lab} --program ${shellWord(visible(program))}${more}`;
+    `${assay} ${name} --lab ${lab} --program ${shellWord(visible(program))}${more}`;
   if (totals.failed > 0) {
     // A known cause needs no search.
     if (isExplained(conclusion) || (conclusion?.in_common.length ?? 0) > 0) return [];
@@ -131,10 +130,8 @@ function nextLines(exam: Exam): string[] {
 }
 
 /** A command that finds the first wrong step, for which a reference program is needed. */
-function nextInFolder(
-  { program, cases, differing_runs }: Exam,
-  folder: NonNullable<Exam["folder"]>,
-): string[] {
+function nextInFolder(exam: Exam, folder: NonNullable<Exam["folder"]>): string[] {
+  const { cases, differing_runs } = exam;
   // A known cause needs no search.
   const failed = cases.find(
     ({ outcome, report }) => outcome === "failed" && !report?.files?.cause,
@@ -146,7 +143,7 @@ function nextInFolder(
   return labelled(
     "next",
     `Find the first wrong ${steps === null ? "step" : "of N steps"}, if both programs have --dump-after:`,
-    folderCommand("bisect", program, folder, failed.scenario ?? "", options),
+    folderCommand("bisect", exam, folder, failed.scenario ?? "", options),
   );
 }
 
@@ -165,7 +162,7 @@ function table(cases: readonly Case[]): string[] {
 
 function listingPlace({ listing, report }: Case): string {
   const step = listing?.first_step ?? null;
-  return step === null ? "its end" : `${stepNameOf(report?.lab ?? "")} ${step}`;
+  return step === null ? "its end" : `${stepNameOf(report)} ${step}`;
 }
 
 /** Whether two cases are one, had the same trouble to the letter, or fail by the same mistake of the user's own program. */

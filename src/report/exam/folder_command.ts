@@ -1,4 +1,3 @@
-import { commandWord } from "../words/command_word.ts";
 import { shellWord } from "../words/shell_word.ts";
 import { visible } from "../words/visible.ts";
 import type { Exam } from "./exam.ts";
@@ -6,7 +5,7 @@ import type { Exam } from "./exam.ts";
 /** `assay NAME` about one case of a lab in a folder. `reference` is the program that gives the right dump; null for the recorded one. */
 export function folderCommand(
   name: string,
-  program: string,
+  { assay = "assay", program }: Pick<Exam, "assay" | "program">,
   { path, flags, ignored = [] }: NonNullable<Exam["folder"]>,
   scenario: string,
   { reference, steps = null }: { reference: string | null; steps?: string | null },
@@ -20,5 +19,5 @@ export function folderCommand(
     ...ignored.map((one) => ["ignore", one]),
   ].map(([option, value = ""]) => `--${option} ${shellWord(visible(value))}`);
   const end = flags === null ? "" : ` -- ${visible(flags)}`.trimEnd();
-  return `${commandWord()} ${name} ${options.join(" ")}${end}`;
+  return `${assay} ${name} ${options.join(" ")}${end}`;
 }

@@ -1,5 +1,4 @@
 import { culpritInWords } from "../diagnosis/culprit_words.ts";
-import { commandWord } from "../words/command_word.ts";
 import { plural } from "../words/plural.ts";
 import { shellWord } from "../words/shell_word.ts";
 import { visible } from "../words/visible.ts";
@@ -91,15 +90,13 @@ function likelyCause({ report }: Case): string {
 }
 
 /** The command that shows the whole report of a case. */
-export function commandOfCase(
-  { program, lab, suite, score, folder }: Exam,
-  { name }: Case,
-): string {
+export function commandOfCase(exam: Exam, { name }: Case): string {
+  const { assay = "assay", program, lab, suite, score, folder } = exam;
   const scenario = name.slice(name.indexOf("/") + 1);
-  if (folder !== undefined) return folderCommand("exam", program, folder, scenario, folder);
+  if (folder !== undefined) return folderCommand("exam", exam, folder, scenario, folder);
   // A lab's own suite is found by the scenario.
   const of = score === null ? ` --suite ${shellWord(visible(suite))}` : "";
-  return `${commandWord()} exam --lab ${lab}${of} --scenario ${shellWord(visible(scenario))} --program ${shellWord(visible(program))}`;
+  return `${assay} exam --lab ${lab}${of} --scenario ${shellWord(visible(scenario))} --program ${shellWord(visible(program))}`;
 }
 
 /**

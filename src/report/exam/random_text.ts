@@ -78,9 +78,10 @@ function aboutCase({ report, trouble, note }: Case): string[] {
 }
 
 /** The command that shows the whole report. */
-function commandOf({ program, folder }: Exam, flags: string): string {
+function commandOf(exam: Exam, flags: string): string {
+  const { folder } = exam;
   if (folder === undefined) return "";
-  return folderCommand("exam", program, { ...folder, flags }, "", folder);
+  return folderCommand("exam", exam, { ...folder, flags }, "", folder);
 }
 
 function totalsOf({

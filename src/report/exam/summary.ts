@@ -6,10 +6,9 @@ import { indented, labelled } from "../words/labelled.ts";
 import { plural } from "../words/plural.ts";
 import { shorten } from "../words/shorten.ts";
 import { shownValue } from "../words/shown_value.ts";
-import { stepNameOf } from "../words/step_name.ts";
 import { visible } from "../words/visible.ts";
 import type { Case, Exam, Outcome } from "./exam.ts";
-import { renderVerdict, wrongInFiles, wrongInWords } from "./verdict_text.ts";
+import { renderVerdict, stepNameOf, wrongInFiles, wrongInWords } from "./verdict_text.ts";
 
 /**
  * Shared by all renderings of an exam. It makes text safe, because names, messages and standard error come from the program under
@@ -116,7 +115,7 @@ export function isListingFailure({ listing, report }: Pick<Case, "listing" | "re
 
 /** What is wrong with a listing, in one sentence without a full stop. */
 function listingWords({ listing, report }: Case): string {
-  const step = stepNameOf(report?.lab ?? "");
+  const step = stepNameOf(report);
   const { first_step = null, agrees_again = null, extra_lines = 0 } = listing ?? {};
   const where = first_step === null ? "" : `: the first wrong ${step} is ${first_step}`;
   const again = agrees_again === null ? "" : `, and ${step} ${agrees_again} is right again`;
@@ -171,7 +170,7 @@ function listingLines(one: Case): string[] {
     listingWords(one),
     ...labelled(
       "next",
-      `Run assay bisect to see what a right run does in that ${stepNameOf(one.report?.lab ?? "")}.`,
+      `Run assay bisect to see what a right run does in that ${stepNameOf(one.report)}.`,
     ),
     ...labelled("rerun", `${shownCommand(one)} --digests | sha256sum`),
     ...labelled("expected", expected_sha256 ?? "(no suite has its hash)"),

@@ -4,7 +4,6 @@ import { pairInWords } from "../files/shown_pair.ts";
 import type { Report } from "../schema.ts";
 import { plural } from "../words/plural.ts";
 import { shownValue } from "../words/shown_value.ts";
-import { stepNameOf } from "../words/step_name.ts";
 import { visible } from "../words/visible.ts";
 
 /** Steps between floats (units in the last place) that may come from rounding. */
@@ -17,6 +16,7 @@ type Located = Pick<
   | "lab"
   | "scenario"
   | "after"
+  | "step_name"
   | "provenance"
   | "expected"
   | "actual"
@@ -24,6 +24,11 @@ type Located = Pick<
   | "differences"
 > &
   Partial<Pick<Report, "files" | "alignment">>;
+
+/** The lab's word for a step: `tick`, `operation`, or `step` in a user's own lab. */
+export function stepNameOf(report: Pick<Report, "step_name"> | null): string {
+  return report?.step_name ?? "step";
+}
 
 /** The first line: the verdict, and what is wrong where. Scripts look for its words up to the field's name. */
 export function renderVerdict(report: Located): string {
@@ -35,7 +40,7 @@ export function renderVerdict(report: Located): string {
     first === null
       ? ""
       : `first divergence at ${first.offset_hex} (byte ${first.offset}), ${first.field}`;
-  const state = after === null ? "" : `, after ${stepNameOf(lab)} ${after}`;
+  const state = after === null ? "" : `, after ${stepNameOf(report)} ${after}`;
   return `${verdict.toUpperCase()}  ${subject}: ${place}${wrongInWords(report)}${state}\n`;
 }
 

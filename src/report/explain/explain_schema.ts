@@ -295,6 +295,10 @@ export const explainReportSchema = z
       })
       .nullable()
       .describe("The first fault that is an event; null if the program has no --events"),
+    assay: z
+      .string()
+      .optional()
+      .describe("How Assay was called, such as `npx assay`. Printed commands begin with it"),
     answer: explainAnswerSchema.nullable().describe("null if the program could not be run"),
   })
   .meta({ id: "ExplainReport" });

@@ -1,5 +1,4 @@
 import type { Lab } from "../../labs/lab.ts";
-import { commandWord } from "../words/command_word.ts";
 import { labelled } from "../words/labelled.ts";
 import { parameterOptions } from "../words/local_commands.ts";
 import { plural } from "../words/plural.ts";
@@ -146,10 +145,10 @@ function programLines({ contract, crash, lacks, trouble }: ExplainReport): strin
 function nextLines(
   lab: Lab,
   { status, first_wrong: first }: ExplainAnswer,
-  { program, faults }: ExplainReport,
+  { assay = "assay", program, faults }: ExplainReport,
 ): string[] {
   const isFoundation = faults[0]?.is_foundation === true;
-  const [assay, of] = [commandWord(), `--lab ${lab.id}`];
+  const of = `--lab ${lab.id}`;
   if (isFoundation) {
     return [
       ...labelled("next", "Mend this, then run this command again."),
@@ -158,15 +157,15 @@ function nextLines(
   }
   const exam = `${assay} exam ${of} --program ${shellWord(program)} --suite thorough`;
   const isTraced = status !== "explained" && first !== null && first.step !== null;
-  const lines = isTraced ? [traceOf(first, of), exam] : [exam];
+  const lines = isTraced ? [`${assay} trace ${of} ${tracedOptions(first)}`, exam] : [exam];
   return [...labelled("next", ...lines), ...labelled("more", "--details shows everything found")];
 }
 
-/** The command that shows a right run around the first wrong step. */
-function traceOf(first: NonNullable<ExplainAnswer["first_wrong"]>, of: string): string {
+/** The options that show a right run around the first wrong step. */
+function tracedOptions(first: NonNullable<ExplainAnswer["first_wrong"]>): string {
   const { scenario, step, query } = first;
   const named =
     scenario === null ? parameterOptions(Object.entries(query)) : `--scenario ${scenario}`;
   const around = ` --from ${Math.max(0, Number(step) - 2)} --until ${Number(step) + 1}`;
-  return `${commandWord()} trace ${of} ${named}${around} --events`;
+  return `${named}${around} --events`;
 }

@@ -4,7 +4,6 @@ import { foretoldInWords, inAList, sureness } from "../diagnosis/diagnosis_text.
 import { sectionAddresses } from "../diagnosis/specification_address.ts";
 import { stderrLines } from "../exam/summary.ts";
 import { accountLines } from "../runs/trace_words.ts";
-import { commandWord } from "../words/command_word.ts";
 import { labelled } from "../words/labelled.ts";
 import { DEFAULT_PORT, parameterOptions } from "../words/local_commands.ts";
 import { plural } from "../words/plural.ts";
@@ -58,7 +57,7 @@ export function explainSections(lab: Lab, report: ExplainReport, isWhole = true)
   return [
     headOf(answer, report),
     ...crashSections(report),
-    ...(answer === null ? [] : causeSections(answer, rules)),
+    ...(answer === null ? [] : causeSections(answer, rules, report.assay)),
     ...faultSections(report, rules),
     ...(answer === null ? [] : placeSections(lab, answer, report)),
     ...programSections(report, isWhole ? LISTED_RUNS : 1),
@@ -247,7 +246,7 @@ export const LACKS: Readonly<Record<string, string>> = {
 };
 
 /** What explains everything that was seen; else what comes closest. */
-function causeSections(answer: ExplainAnswer, rules: Quotes): Section[] {
+function causeSections(answer: ExplainAnswer, rules: Quotes, assay = "assay"): Section[] {
   const { status, explanations, explanations_total, closest, tried, left_out } = answer;
   const effort = [
     ...labelled("tried", `${triedInWords(tried)}${foretold(answer)}`),
@@ -259,7 +258,7 @@ function causeSections(answer: ExplainAnswer, rules: Quotes): Section[] {
       : [
           {
             title: "closest partial explanation",
-            lines: [...changesLines(closest.changes, "likely", rules), closest.sentence],
+            lines: [...changesLines(closest.changes, "likely", rules, assay), closest.sentence],
           },
         ];
   if (explanations.length === 0) {
@@ -271,7 +270,7 @@ function causeSections(answer: ExplainAnswer, rules: Quotes): Section[] {
   const more = explanations_total - listed.length;
   const lines = [
     ...listed.flatMap(({ changes }, i) =>
-      changesLines(changes, i > 0 ? "or" : surenessOf(answer), rules),
+      changesLines(changes, i > 0 ? "or" : surenessOf(answer), rules, assay),
     ),
     ...(more > 0 ? [`and ${more} more: the JSON report has them`] : []),
     ...effort,
@@ -292,7 +291,12 @@ function foretold({ explanations: [first] }: ExplainAnswer): string {
     : `; ${foretoldInWords(first.foretold)}`;
 }
 
-function changesLines(changes: readonly ExplainedChange[], label: string, rules: Quotes): string[] {
+function changesLines(
+  changes: readonly ExplainedChange[],
+  label: string,
+  rules: Quotes,
+  assay: string,
+): string[] {
   return changes.flatMap((change, i) => {
     const { bug, title, explanation, fix, section } = change;
     const about = bug === null ? explanation : `${bug}: ${title}`;
@@ -301,7 +305,7 @@ function changesLines(changes: readonly ExplainedChange[], label: string, rules:
       // A page without a section says nothing.
       ...(section?.includes('"') ? rules.of(section) : []),
       ...labelled("fix", fix),
-      ...(bug !== null && section === null ? labelled("more", `${commandWord()} bugs ${bug}`) : []),
+      ...(bug !== null && section === null ? labelled("more", `${assay} bugs ${bug}`) : []),
     ];
   });
 }
@@ -383,7 +387,7 @@ function nextSection(
   const program = report === null ? "PROGRAM" : shellWord(report.program);
   const around =
     step === null ? "" : ` --from ${Math.max(0, step - 2)} --until ${step + 1} --events`;
-  const assay = commandWord();
+  const assay = report?.assay ?? "assay";
   return {
     title: "next",
     lines: [
@@ -431,12 +435,12 @@ function stateSection(lab: Lab, { sentence, account, rules }: First): Section {
 }
 
 /** A program that passes every suite may still have rare bugs. */
-function beyondSection(lab: Lab, { program }: ExplainReport): Section {
+function beyondSection(lab: Lab, { assay = "assay", program }: ExplainReport): Section {
   return {
     title: "next",
     lines: [
       "Look for rare bugs in random scenarios:",
-      `${commandWord()} random --lab ${lab.id} --program ${shellWord(program)} --count 1000`,
+      `${assay} random --lab ${lab.id} --program ${shellWord(program)} --count 1000`,
     ],
   };
 }

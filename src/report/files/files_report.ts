@@ -5,7 +5,6 @@ import { LIMITS } from "../../limits.ts";
 import { ENGINE_VERSION, SCHEMA_VERSION } from "../../version.ts";
 import { differences, divergence } from "../build.ts";
 import type { Report } from "../schema.ts";
-import { commandWord } from "../words/command_word.ts";
 import { fileWord, shellWord } from "../words/shell_word.ts";
 import { alignmentDocument, skippedDocument } from "./alignment_words.ts";
 import {
@@ -31,13 +30,14 @@ export function diffCommand(
   layout: string | null,
   ignored: readonly string[],
   only: readonly string[] = [],
+  assay = "assay",
 ): string {
   const options = [
     ...(layout === null ? [] : ["--layout", layout]),
     ...ignored.flatMap((text) => ["--ignore", text]),
     ...only.flatMap((text) => ["--only", text]),
   ];
-  return [commandWord(), "diff", ...names.map(fileWord), ...options.map(shellWord)].join(" ");
+  return [assay, "diff", ...names.map(fileWord), ...options.map(shellWord)].join(" ");
 }
 
 const NO_LAYOUT = { name: "files", sha256: "0".repeat(64) };

@@ -17,14 +17,13 @@ import {
   TOOL,
   totalsLine,
 } from "../exam/summary.ts";
-import { filesSentence } from "../exam/verdict_text.ts";
+import { filesSentence, stepNameOf } from "../exam/verdict_text.ts";
 import { toldOf } from "../files/alignment_words.ts";
 import { toBase64 } from "../page_url.ts";
 import type { FindingDocument, Report } from "../schema.ts";
 import { nextOfCause, sentenceOf } from "../sentence.ts";
 import { parametersInWords, unseenInWords, whyLines } from "../text.ts";
 import { plural } from "../words/plural.ts";
-import { stepNameOf } from "../words/step_name.ts";
 import { violationsInWords } from "../words/violation_words.ts";
 import type { Format } from "./formats.ts";
 import { escaped, escapedLines, htmlDocument, table } from "./html_document.ts";
@@ -258,7 +257,7 @@ function facts(report: Report): string {
   const rows: [string, string][] = [
     ["lab", scenario === null ? lab : `${lab}, scenario ${scenario}`],
     ["parameters", parametersInWords(report)],
-    [`after ${stepNameOf(lab)}`, after === null ? "" : String(after)],
+    [`after ${stepNameOf(report)}`, after === null ? "" : String(after)],
     ["expected", `${expected.sha256} (${plural(expected.size_bytes, "byte")}, ${provenance})`],
     ["actual", `${actual.sha256}${size}`],
     ["versions", `engine ${versions.engine}, specification ${versions.specification}`],

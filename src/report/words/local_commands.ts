@@ -1,6 +1,5 @@
 import type { Scenario } from "../../labs/lab.ts";
 import type { Report } from "../schema.ts";
-import { commandWord } from "./command_word.ts";
 
 /** The default port of `assay serve`. */
 export const DEFAULT_PORT = 8787;
@@ -34,9 +33,12 @@ function optionsOf({ lab, listed, query, after }: Scenario): string {
  * The commands that reproduce a report made without an oracle over HTTP. There is no link to a page. `program` is the command that
  * writes dump.bin.
  */
-export function reproducedHere(scenario: Scenario, program: string): Report["reproduce"] {
+export function reproducedHere(
+  assay: string,
+  scenario: Scenario,
+  program: string,
+): Report["reproduce"] {
   const options = optionsOf(scenario);
-  const assay = commandWord();
   return {
     program,
     curl: null,

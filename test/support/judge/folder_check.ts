@@ -44,7 +44,7 @@ export async function checkFolders(steps: FolderPair): Promise<Falsehood[]> {
       if (text !== null) writeFileSync(file, text);
     }
   }
-  const code = await run([a, b, "--format", "text", "--output", output]);
+  const code = await run({ assay: "assay", args: [a, b, "--format", "text", "--output", output] });
   const text = readFileSync(output, "utf8");
   rmSync(folder, { recursive: true });
 

@@ -5,7 +5,6 @@ import { pageUrl } from "../../../report/page_link.ts";
 import { EMPTY_STATE, fragmentOf, type PageState, type Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import { parametersInWords } from "../../../report/text.ts";
-import { stepNameOf } from "../../../report/words/step_name.ts";
 import { ask } from "../../engine/client.ts";
 import type { HeldListing, ToldListing, Verified } from "../../engine/protocol.ts";
 import { dumpCauses, runnableIn } from "../../model/dump_causes.ts";
@@ -92,14 +91,14 @@ export function ShareDump({
 
 /** Where the run with the likeliest cause first goes wrong: `Tick 360: Node 1 …`; null if that can't be shown. */
 async function departureInWords(
-  { diagnosis, actual, lab }: Report,
+  { diagnosis, actual, step_name = "step" }: Report,
   subject: Subject | null,
 ): Promise<string | null> {
   const [cause] = diagnosis === null ? [] : dumpCauses(diagnosis);
   const bug = cause === undefined ? null : runnableIn(cause.finding);
   if (bug === null || subject === null) return null;
   const { step, sentence } = await ask("departure", { subject, bug, sha256: actual.sha256 });
-  return step === null || sentence === null ? null : `${stepNameOf(lab)} ${step}: ${sentence}`;
+  return step === null || sentence === null ? null : `${step_name} ${step}: ${sentence}`;
 }
 
 /** What the link holds; null until that is known. */
