@@ -7,6 +7,7 @@
  *   -- update [LAB]: after a small edit, does the same only for new changes and new listed scenarios.
  *   -- scores: calculates the suites' scores again from the existing tables.
  */
+
 import { execFileSync } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -20,7 +21,7 @@ import type { Lab } from "../src/labs/lab.ts";
 import type { MutantTable } from "../src/labs/parts/mutant_table.ts";
 import { type Mutants, mutantsOf } from "../src/mutants/index.ts";
 import { MutantEnded } from "../src/mutants/run.ts";
-import { buildMutants, GENERATED } from "../src/mutate/build_mutants.ts";
+import { buildMutants, GENERATED, readTable } from "../src/mutate/build_mutants.ts";
 import { runOf } from "../src/oracle/expected.ts";
 import { classify, scoresOf } from "./support/classify.ts";
 import { writeTable } from "./support/mutant_file.ts";
@@ -135,7 +136,7 @@ function progressing(): (text: string) => void {
 async function updateAll(): Promise<void> {
   for (const lab of only === undefined ? LABS : [only]) {
     const mutants = await ofLab(lab);
-    writeTable(lab, updated(lab, mutants, await tableOf(lab), { progress: progressing() }));
+    writeTable(lab, updated(lab, mutants, tableOf(lab), { progress: progressing() }));
   }
   writeScoresAnew();
 }
@@ -161,8 +162,8 @@ function writeScoresAnew(): void {
   execFileSync("node", [import.meta.filename, "scores"], { stdio: "inherit" });
 }
 
-async function tableOf(lab: Lab): Promise<MutantTable> {
-  const table = await (await ofLab(lab)).table();
+function tableOf(lab: Lab): MutantTable {
+  const table = readTable(lab.id);
   if (table === null)
     throw new Error(`${lab.id} has no table yet: node scripts/mutants.ts classify`);
   return table;
@@ -171,7 +172,7 @@ async function tableOf(lab: Lab): Promise<MutantTable> {
 async function writeAllScores(): Promise<void> {
   for (const lab of LABS) {
     const mutants = await ofLab(lab);
-    const table = await tableOf(lab);
+    const table = tableOf(lab);
     console.log(`${lab.id}: ${seenInWords(mutants.count, table)}`);
     const file = suiteFileOf(join(ROOT, "src/labs", lab.id));
     writeScores(file, scoresOf(lab, mutants.count, table));

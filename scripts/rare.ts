@@ -3,12 +3,13 @@
  * known bugs that are called unobservable. In each, a leader loses its tail and leads again. Prints lines for fixtures/<lab>/rare.tsv;
  * `npm run suites -- keep` then adds them to the suite `thorough`. The same seed gives the same scenarios.
  */
+
 import { Draws } from "../src/kernel/draws.ts";
 import { findLab } from "../src/labs/index.ts";
 import type { Scenario } from "../src/labs/lab.ts";
 import { keyOf } from "../src/labs/parts/mutant_table.ts";
 import { mutantsOf } from "../src/mutants/index.ts";
-import { buildMutants } from "../src/mutate/build_mutants.ts";
+import { buildMutants, readTable } from "../src/mutate/build_mutants.ts";
 import { Examined, protocolReadings } from "./support/mutant_runs.ts";
 import { returningLeader } from "./support/returning_leaders.ts";
 
@@ -16,7 +17,7 @@ const [id = "", seconds = "600", seed = "1"] = process.argv.slice(2);
 const lab = findLab(id);
 await buildMutants();
 const mutants = await mutantsOf(lab);
-const table = await mutants?.table();
+const table = readTable(id);
 if (!mutants || !table) throw new Error(`${id} has no table of changes`);
 const unseen = new Set(table.unseen);
 const texts = (await mutants.inWords()).filter((one) => unseen.has(keyOf(one.id)));

@@ -1,9 +1,9 @@
 import { finished, Pieces, type Work } from "../kernel/work.ts";
 import type { Lab, RunOptions, Scenario } from "../labs/lab.ts";
 import type { BugVariant } from "../labs/parts/bug.ts";
-import { keyOf, type MutantTable, tableOf } from "../labs/parts/mutant_table.ts";
 import type { BrokenRule } from "../labs/parts/places.ts";
-import type { GeneratedLab, InstrumentedLab, MutantRule } from "./generated/index.js";
+import { joinSentence, readColumns, sumsOf } from "./columns.ts";
+import type { ClassColumns, GeneratedLab, InstrumentedLab, TextColumn } from "./generated/index.js";
 import { DEARER, MOST_FUEL, MutantEnded, MutantRun } from "./run.ts";
 
 /** One small change to a lab's simulation, described in words. */
@@ -76,17 +76,20 @@ export class Mutants {
   readonly count: number;
   private readonly generated: GeneratedLab;
   private readonly made: InstrumentedLab;
+  private readonly ids: readonly string[];
   private texts: Promise<readonly Mutant[]> | null = null;
   private classified: Promise<readonly MutantClass[]> | null = null;
 
   constructor(generated: GeneratedLab, made: InstrumentedLab) {
     this.generated = generated;
     this.made = made;
-    this.count = made.ids.length - 1;
+    const { name, mutator, hash } = readColumns(made.ids);
+    this.ids = ["", ...name.map((one, i) => `${one}:${mutator[i]}:${hash[i]}`)];
+    this.count = name.length;
   }
 
   idOf(number: number): string {
-    return this.made.ids[number] as string;
+    return this.ids[number] as string;
   }
 
   /** How likely a mistake is: 0 is the likeliest. */
@@ -101,64 +104,25 @@ export class Mutants {
 
   /** The number of a mutant; null if this build doesn't have it. */
   numberOf(id: string): number | null {
-    const number = this.made.ids.indexOf(id);
+    const number = this.ids.indexOf(id);
     return number > 0 ? number : null;
   }
 
   /** The descriptions of all mutants; mutant n is at index n - 1. Loaded on first use. */
   inWords(): Promise<readonly Mutant[]> {
-    this.texts ??= this.generated.texts().then(({ texts }) =>
-      texts.slice(1).map(([file, line, where, section, mutator, sentence, ...rule], i) => ({
-        number: i + 1,
-        id: this.idOf(i + 1),
-        file,
-        line,
-        where,
-        section: section === "" ? null : section,
-        mutator,
-        sentence,
-        rule: brokenRule(rule),
-      })),
-    );
+    this.texts ??= this.generated.texts().then(({ texts }) => {
+      const columns = readColumns(texts);
+      return this.ids
+        .slice(1)
+        .map((id, i) => mutantOf(i + 1, id, (name) => columns[name][i] ?? ""));
+    });
     return this.texts;
   }
 
-  /** What is known about the mutants; null if they haven't been classified. */
-  async table(): Promise<MutantTable | null> {
-    const found = await this.generated.table();
-    return found && tableOf(found.default);
-  }
-
-  /**
-   * The classes worth trying. Mutants that are known to change no dump, or to crash or never end, are left out. A mutant that the
-   * table doesn't have gets a class of its own.
-   */
-  async classes(): Promise<readonly MutantClass[]> {
-    this.classified ??= this.table().then((table) => this.classesOf(table));
+  /** The classes worth trying: without mutants that are known to change no dump, or to crash or never end. */
+  classes(): Promise<readonly MutantClass[]> {
+    this.classified ??= this.generated.classes().then(({ classes }) => classesOf(classes));
     return this.classified;
-  }
-
-  private classesOf(table: MutantTable | null): MutantClass[] {
-    const numbers = new Map(this.made.ids.map((id, number) => [keyOf(id), number]));
-    numbers.delete(keyOf(""));
-    const columns = new Map(table?.scenarios.map((id, column) => [id, column]));
-    const found: MutantClass[] = [];
-    for (const { members, bugs, outcomes } of table?.classes ?? []) {
-      const present = members.flatMap((key) => numbers.get(key) ?? []);
-      const [number] = present;
-      if (number !== undefined) {
-        const outcomeIn = (id: string) => outcomes[columns.get(id) ?? -1] ?? null;
-        found.push({ number, members: present, outcomeIn, bugs });
-      }
-    }
-    const classed = table?.classes.map(({ members }) => members) ?? [];
-    for (const keys of [table?.unseen, table?.broken, ...classed]) {
-      for (const key of keys ?? []) numbers.delete(key);
-    }
-    for (const number of numbers.values()) {
-      found.push({ number, members: [number], outcomeIn: () => null, bugs: [] });
-    }
-    return found;
   }
 
   /** Runs the right simulation as far as the scenario asks for, and records which mutants' code it executes. */
@@ -257,12 +221,33 @@ export class Mutants {
   }
 }
 
-function brokenRule([breaks, place, isSpoken, values]: MutantRule): BrokenRule {
-  const [own, right] = values.split(" ");
+function mutantOf(number: number, id: string, text: (column: TextColumn) => string): Mutant {
+  const [own, right] = text("values").split(" ");
   return {
-    breaks,
-    place: place === "" ? null : place,
-    is_spoken: isSpoken === 1,
-    values: own === undefined || right === undefined ? null : [own, right],
+    number,
+    id,
+    file: text("file"),
+    line: Number(text("line")),
+    where: text("where"),
+    section: text("section") || null,
+    mutator: id.split(":")[1] as string,
+    sentence: joinSentence(text("words"), text("code"), text("where")),
+    rule: {
+      breaks: text("breaks"),
+      place: text("place") || null,
+      is_spoken: text("is_spoken") === "1",
+      values: own === undefined || right === undefined ? null : [own, right],
+    },
   };
+}
+
+function classesOf({ scenarios, sizes, members, outcomes, bugs }: ClassColumns): MutantClass[] {
+  const columns = new Map(scenarios.map((id, column) => [id, column]));
+  const numbers = sumsOf(members);
+  return sumsOf(sizes).map((end, i, ends) => {
+    const own = numbers.slice(ends[i - 1] ?? 0, end);
+    const letters = outcomes.slice(i * columns.size, (i + 1) * columns.size);
+    const outcomeIn = (id: string) => letters[columns.get(id) ?? -1] ?? null;
+    return { number: own[0] as number, members: own, outcomeIn, bugs: bugs[i] ?? [] };
+  });
 }

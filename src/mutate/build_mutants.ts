@@ -1,15 +1,19 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { transformSync } from "rolldown/utils";
+import { type MutantTable, tableOf } from "../labs/parts/mutant_table.ts";
 import type { Places } from "../labs/parts/places.ts";
 import type { SimulationSources } from "../labs/parts/simulation_sources.ts";
+import { differencesOf } from "../mutants/columns.ts";
 import { importsOf, parse, type Source } from "./ast.ts";
 import { BuildStamp, filesIn } from "./build_stamp.ts";
 import { type Found, Instrumenter, type MutantSite, rulesOf, signaturesOf } from "./instrument.ts";
 import { Specification } from "./specification.ts";
+import { classesModule, columnModules, idRow, textRow } from "./write_columns.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 const SRC = join(ROOT, "src");
+const COLUMNS = "src/mutants/columns.ts";
 const SPECIFICATION = "docs/specification";
 
 /** The folder of the instrumented simulations. They are generated and not committed. */
@@ -30,34 +34,45 @@ export async function buildMutants(): Promise<void> {
   const index = join(GENERATED, "index.js");
   const tables = filesIn("data").filter((path) => path.endsWith("/changes.json"));
   const folders = ["src/kernel", "src/labs", "src/mutate", SPECIFICATION];
-  const stamp = new BuildStamp(index, ["package-lock.json", ...folders, ...tables]);
+  const stamp = new BuildStamp(index, ["package-lock.json", COLUMNS, ...folders, ...tables]);
   if (stamp.isCurrent) return;
   const labs = filesIn("src/labs").flatMap((path) => {
     const [, lab = ""] = /^src\/labs\/(\w+)\/simulation\.ts$/.exec(path) ?? [];
     return lab === "" ? [] : [lab];
   });
-  const written = new Set([index, join(GENERATED, "index.d.ts")]);
+  const modules = new Map<string, string>();
+  const sites = new Map<string, readonly MutantSite[]>();
   for (const lab of labs) {
-    for (const [path, text] of (await instrumentLab(lab)).modules) {
-      const file = join(GENERATED, lab, path);
-      written.add(file);
-      writeIfNew(file, text);
-    }
+    const { mutants, modules: own } = await instrumentLab(lab);
+    sites.set(lab, mutants);
+    for (const [path, text] of own) modules.set(`${lab}/${path}`, text);
+    modules.set(`${lab}/classes.js`, classesModule(mutants, readTable(lab)));
   }
-  for (const path of filesIn("src/mutants/generated")) {
-    if (path.endsWith(".js") && !written.has(join(ROOT, path))) rmSync(join(ROOT, path));
-  }
-  const entries = labs.map((lab) => {
-    const table = `data/${lab}/changes.json`;
-    const isClassified = existsSync(join(ROOT, table));
-    return `${lab}: {
+  const columns = [
+    ...columnModules("ids", sites, idRow),
+    ...columnModules("texts", sites, textRow),
+  ];
+  const entries = labs.map(
+    (lab) => `${lab}: {
 simulation: () => import("./${lab}/index.js"),
 texts: () => import("./${lab}/texts.js"),
-table: () => ${isClassified ? `import("../../../${table}", { with: { type: "json" } })` : "Promise.resolve(null)"},
-},`;
-  });
-  writeIfNew(index, `export const GENERATED = {\n${entries.join("\n")}\n};\n`);
+classes: () => import("./${lab}/classes.js"),
+},`,
+  );
+  for (const [path, text] of columns) modules.set(path, text);
+  modules.set("index.js", `export const GENERATED = {\n${entries.join("\n")}\n};\n`);
+  for (const [path, text] of modules) writeIfNew(join(GENERATED, path), text);
+  for (const path of filesIn("src/mutants/generated")) {
+    const file = join(ROOT, path);
+    if (path.endsWith(".js") && !modules.has(relative(GENERATED, file))) rmSync(file);
+  }
   stamp.write();
+}
+
+/** What `node scripts/mutants.ts classify` found of a lab's mutants; null before it has been run. */
+export function readTable(lab: string): MutantTable | null {
+  const file = join(ROOT, "data", lab, "changes.json");
+  return existsSync(file) ? tableOf(JSON.parse(readFileSync(file, "utf8"))) : null;
 }
 
 /** Leaves a file alone if its text is the same, because Vite and wrangler watch the folder. */
@@ -111,7 +126,6 @@ export async function instrumentLab(lab: string): Promise<InstrumentedSources> {
   }
   modules.set("switch.js", switchModule(found));
   modules.set("index.js", indexModule(lab, found.mutants));
-  modules.set("texts.js", textsModule(found.mutants));
   return { mutants: found.mutants, regions: found.regions + 1, modules };
 }
 
@@ -173,36 +187,35 @@ function redirected(code: string, lab: string, path: string, copied: ReadonlySet
   });
 }
 
+/** Code for a list by the number of a mutant, of numbers that mostly grow. */
+function growing(numbers: readonly number[]): string {
+  return `sumsOf(${JSON.stringify(differencesOf([0, ...numbers]))})`;
+}
+
+function numbersOf(mutants: readonly MutantSite[], flag: keyof MutantSite): string {
+  const numbers = mutants.filter((one) => one[flag]).map(({ number }) => number);
+  return `sumsOf(${JSON.stringify(differencesOf(numbers))})`;
+}
+
 function switchModule({ mutants, regions, bodies }: Found): string {
-  const places = {
-    slots: [0, ...mutants.map(({ slot }) => slot)],
-    bodies: [0, ...mutants.map(({ body }) => body)],
-    in_constants: mutants.flatMap(({ inConstant, number }) => (inConstant ? [number] : [])),
-    region_count: regions + 1,
-    body_count: bodies + 1,
-  };
-  return `import { Switch } from "../../switch.ts";
-export const $ = new Switch(${JSON.stringify(places)});\n`;
+  return `import { sumsOf } from "../../columns.ts";
+import { Switch } from "../../switch.ts";
+export const $ = new Switch({
+slots: ${growing(mutants.map(({ slot }) => slot))},
+bodies: ${growing(mutants.map(({ body }) => body))},
+in_constants: ${numbersOf(mutants, "inConstant")},
+region_count: ${regions + 1},
+body_count: ${bodies + 1},
+});\n`;
 }
 
 function indexModule(lab: string, mutants: readonly MutantSite[]): string {
-  return `export { $ } from "./switch.js";
+  return `import { sumsOf } from "../../columns.ts";
+export { $ } from "./switch.js";
+export { ids } from "./ids.js";
 export { resolve } from "./labs/${lab}/parameters.js";
 export { start } from "./labs/${lab}/run.js";
-export const regions = ${JSON.stringify([0, ...mutants.map(({ region }) => region)])};
-export const ids = ${JSON.stringify(["", ...mutants.map(({ id }) => id)])};
+export const regions = ${growing(mutants.map(({ region }) => region))};
 export const ranks = ${JSON.stringify([0, ...mutants.map(({ rank }) => rank)])};
-export const own = ${JSON.stringify({
-    halves: mutants.flatMap(({ ofHalves, number }) => (ofHalves ? [number] : [])),
-    memory: mutants.flatMap(({ ofMemory, number }) => (ofMemory ? [number] : [])),
-  })};\n`;
-}
-
-function textsModule(mutants: readonly MutantSite[]): string {
-  const rows = mutants.map(({ file, line, where, section, mutator, sentence, rule }) => {
-    const { breaks, place, is_spoken, values } = rule;
-    const told = [breaks, place ?? "", is_spoken ? 1 : 0, values?.join(" ") ?? ""];
-    return JSON.stringify([file, line, where, section ?? "", mutator, sentence, ...told]);
-  });
-  return `export const texts = [\n["", 0, "", "", "", ""],\n${rows.join(",\n")}\n];\n`;
+export const own = { halves: ${numbersOf(mutants, "ofHalves")}, memory: ${numbersOf(mutants, "ofMemory")} };\n`;
 }

@@ -14,6 +14,7 @@ import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
 import { keyOf, type MutantTable } from "../../src/labs/parts/mutant_table.ts";
 import { type Mutants, mutantsOf } from "../../src/mutants/index.ts";
 import { MutantEnded } from "../../src/mutants/run.ts";
+import { readTable } from "../../src/mutate/build_mutants.ts";
 import { runOf } from "../../src/oracle/expected.ts";
 
 async function ofLab(lab: Lab): Promise<Mutants> {
@@ -154,7 +155,7 @@ describe.each(LABS)("the mutants of $id", (lab) => {
 
   test("give the suites the scores in the table", async ({ skip }) => {
     const mutants = await ofLab(lab);
-    const table = (await mutants.table()) as MutantTable;
+    const table = readTable(lab.id) as MutantTable;
     // A suite that is newer than the last `node scripts/mutants.ts classify` isn't in the table yet.
     const listed = listedScenarios(lab).map(({ id }) => id);
     skip(table.scenarios.length < listed.length, "the table is older than the suites");
@@ -180,7 +181,7 @@ describe.each(LABS)("the mutants of $id", (lab) => {
 
   test("give the right dump if the table says so (a sample)", async () => {
     const mutants = await ofLab(lab);
-    const table = await mutants.table();
+    const table = readTable(lab.id);
     const scenario = scenarioById(lab, lab.scenarios[0]?.id as string);
     const right = runOf(scenario).dump();
     const unseen = new Set((table?.unseen ?? []).filter((_, i) => i % 20 === 0));

@@ -1,5 +1,6 @@
 import type { Run, RunOptions } from "../../labs/lab.ts";
-import type { MutantData } from "../../labs/parts/mutant_table.ts";
+import type { BugVariant } from "../../labs/parts/bug.ts";
+import type { Columns } from "../columns.ts";
 import type { Switch } from "../switch.ts";
 
 /** What `node scripts/mutants.ts` generates from a lab's sources; the modules beside this file are not committed. */
@@ -10,32 +11,37 @@ export interface InstrumentedLab {
   start(parameters: object, options: RunOptions): Run;
   /** By number of a mutant, from 1 (0 is none): the region of the sources that it is in. */
   readonly regions: readonly number[];
-  readonly ids: readonly string[];
+  readonly ids: Columns<IdColumn>;
   /** By number: how likely the mistake is, from 0. */
   readonly ranks: readonly number[];
   /** The numbers of the mutants that only change code of our own. */
   readonly own: Readonly<Record<"halves" | "memory", readonly number[]>>;
 }
 
-/** A BrokenRule; `values` are joined by a space, and missing ones are empty. */
-export type MutantRule = readonly [breaks: string, place: string, isSpoken: 0 | 1, values: string];
+/** The parts of an id, between its colons. */
+export type IdColumn = "name" | "mutator" | "hash";
 
-/** A mutant in words, in the order of the numbers, from 1. */
-export type MutantText = readonly [
-  file: string,
-  line: number,
-  where: string,
-  section: string,
-  mutator: string,
-  sentence: string,
-  ...rule: MutantRule,
-];
+/** A mutant in words, and its BrokenRule. `values` are joined by a space, and what is null is empty. */
+export type TextColumn =
+  | ("file" | "line" | "where" | "section" | "words" | "code")
+  | ("breaks" | "place" | "is_spoken" | "values");
+
+/** The classes worth trying, from data/<lab>/changes.json. */
+export interface ClassColumns {
+  readonly scenarios: readonly string[];
+  /** By class: how many members it has. */
+  readonly sizes: readonly number[];
+  /** The numbers of all members, class by class, as differences. */
+  readonly members: readonly number[];
+  /** By class, a letter for each scenario. Classes that the file doesn't have come last, and have none. */
+  readonly outcomes: string;
+  readonly bugs: Readonly<Record<number, readonly BugVariant[]>>;
+}
 
 export interface GeneratedLab {
   readonly simulation: () => Promise<InstrumentedLab>;
-  readonly texts: () => Promise<{ readonly texts: readonly MutantText[] }>;
-  /** What `node scripts/mutants.ts classify` found; null before it has been run. */
-  readonly table: () => Promise<{ readonly default: MutantData } | null>;
+  readonly texts: () => Promise<{ readonly texts: Columns<TextColumn> }>;
+  readonly classes: () => Promise<{ readonly classes: ClassColumns }>;
 }
 
 export const GENERATED: Readonly<Record<string, GeneratedLab>>;
