@@ -1,5 +1,5 @@
 import { renameSync, rmSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, join, resolve } from "node:path";
 import type { Plugin } from "vite";
 import { QUIET, stampOf } from "./build_page.ts";
 import { VERSION_ALONE } from "./version_alone.ts";
@@ -84,7 +84,17 @@ export async function buildWorker(main = "src/worker.ts"): Promise<string> {
         preserveEntrySignatures: "strict",
         // Provided by the runtime.
         external: [/^cloudflare:/],
-        output: { entryFileNames: "[name].js", chunkFileNames: "modules/[name].js" },
+        output: {
+          entryFileNames: "[name].js",
+          chunkFileNames: "modules/[name].js",
+          // One module for all that a start loads is smaller than dozens that import each other. The main module stays
+          // apart: while it waits for the labs, these import that one.
+          codeSplitting: {
+            groups: [
+              { name: "start", tags: ["$initial"], test: (id) => id !== resolve(ROOT, main) },
+            ],
+          },
+        },
       },
     },
   });
