@@ -1,13 +1,10 @@
-import { createMcpHandler, fromJsonSchema, McpServer } from "@modelcontextprotocol/server";
-import { CfWorkerJsonSchemaValidator } from "@modelcontextprotocol/server/validators/cf-worker";
 import { LIMITS } from "../limits.ts";
 import { ENGINE_VERSION } from "../version.ts";
-import { ArgumentError, type Arguments, type Ask, type Tool, toolsOf } from "./tools.ts";
+import { ArgumentError, type Arguments, checkArgument, isObject } from "./arguments.ts";
+import { type Ask, type Tool, toolsOf } from "./tools.ts";
+import { answerMessage, LEGACY, META, MODERN, RpcError, type RpcRequest } from "./transport.ts";
 
-/**
- * The Model Context Protocol (https://modelcontextprotocol.io/specification/2026-07-28, and the revisions of 2025) without
- * sessions. Each request gets a server of its own, which calls the API.
- */
+/** The methods of the Model Context Protocol that a server with nothing but tools needs. */
 
 /** Calls the API as a client would. */
 export type AskApi = (ask: Ask) => Promise<Response>;
@@ -17,45 +14,64 @@ const INSTRUCTIONS =
   "Start with list_labs. verify says where a dump first differs and what explains it; explain leads from several observations " +
   "to the rule that the program gets wrong. Answers say how much is known: only what is called proven is.";
 
-// The usual validator generates code at run time, which the Workers runtime forbids.
-const VALIDATOR = new CfWorkerJsonSchemaValidator();
+const SERVER = { name: "assay", title: "Assay", version: ENGINE_VERSION };
+const ABOUT = { capabilities: { tools: { listChanged: true } }, instructions: INSTRUCTIONS };
+const ANNOTATIONS = { readOnlyHint: true, idempotentHint: true, openWorldHint: false };
+/** Served labs may change at any time. */
+const NOT_KEPT = { ttlMs: 0, cacheScope: "private" };
 
 type Content = { content: { type: "text"; text: string }[]; isError?: true };
 
-/** Answers a request. Its body has been read already and is passed as `body`. */
-export async function answerMcp(
-  request: Request,
-  body: unknown,
+/** Answers a request. Its body has been read already and is passed as `message`. */
+export function answerMcp(
+  { headers }: Request,
+  message: Arguments,
   labs: readonly string[],
   askApi: AskApi,
 ): Promise<Response> {
-  const handler = createMcpHandler(() => serverFor(labs, askApi), {
-    keepAliveMs: 0,
-    // Nothing ever changes, so there is nothing to subscribe to.
-    maxSubscriptions: 0,
-    maxRequestBodySize: LIMITS.mcp_body_bytes,
+  return answerMessage(headers, message, async (request) => {
+    const result = await resultOf(request, toolsOf(labs), askApi);
+    if (!request.isModern) return result;
+    return { ...result, resultType: "complete", _meta: { [`${META}serverInfo`]: SERVER } };
   });
-  return handler.fetch(request, { parsedBody: body });
 }
 
-function serverFor(labs: readonly string[], askApi: AskApi): McpServer {
-  const server = new McpServer(
-    { name: "assay", title: "Assay", version: ENGINE_VERSION },
-    { instructions: INSTRUCTIONS, jsonSchemaValidator: VALIDATOR },
-  );
-  for (const tool of toolsOf(labs)) {
-    const { name, title, description, input } = tool;
-    const inputSchema = fromJsonSchema<Arguments>(input, VALIDATOR);
-    const annotations = { readOnlyHint: true, idempotentHint: true, openWorldHint: false };
-    server.registerTool(name, { title, description, inputSchema, annotations }, (given) =>
-      answered(tool, given, askApi),
-    );
+async function resultOf(
+  { method, params, isModern }: RpcRequest,
+  tools: readonly Tool[],
+  askApi: AskApi,
+): Promise<object> {
+  if (method === "tools/list") {
+    const listed = tools.map(({ name, title, description, input }) => {
+      return { name, title, description, inputSchema: input, annotations: ANNOTATIONS };
+    });
+    return { tools: listed, ...(isModern && NOT_KEPT) };
   }
-  return server;
+  if (method === "tools/call") {
+    const { name, arguments: given = {} } = params;
+    const tool = tools.find((one) => one.name === name);
+    if (tool !== undefined && isObject(given)) return answered(tool, given, askApi);
+    const names = tools.map((one) => one.name).join(", ");
+    throw new RpcError("params", `expected a name, one of ${names}, and arguments as an object`);
+  }
+  if (!isModern && method === "ping") return {};
+  if (!isModern && method === "initialize") {
+    const protocolVersion = LEGACY.find((one) => one === params["protocolVersion"]) ?? LEGACY[0];
+    return { protocolVersion, serverInfo: SERVER, ...ABOUT };
+  }
+  if (isModern && method === "server/discover") {
+    return { supportedVersions: [MODERN], ...ABOUT, ...NOT_KEPT };
+  }
+  // Nothing ever changes, so there is nothing to subscribe to.
+  if (isModern && method === "subscriptions/listen") {
+    throw new RpcError("limit", "Subscription limit reached");
+  }
+  throw new RpcError("method", "Method not found");
 }
 
 async function answered(tool: Tool, given: Arguments, askApi: AskApi): Promise<Content> {
   try {
+    checkArgument(tool.input, given);
     const response = await askApi(tool.ask(given));
     const text = await textOf(response);
     if (text === null) {

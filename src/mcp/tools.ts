@@ -1,12 +1,6 @@
-/** The tools for coding agents. Each calls an endpoint of the API and so has the API's limits and errors. */
+import { ArgumentError, type ArgumentSchema, type Arguments } from "./arguments.ts";
 
-/** The JSON Schema of a tool's arguments. */
-export interface ArgumentsSchema {
-  readonly type: "object";
-  readonly properties: Record<string, object>;
-  readonly required: string[];
-  readonly additionalProperties: false;
-}
+/** The tools for coding agents. Each calls an endpoint of the API and so has the API's limits and errors. */
 
 /** A request to the API: a GET, or a POST if it has a body. */
 export interface Ask {
@@ -16,19 +10,14 @@ export interface Ask {
   readonly body?: string | Uint8Array<ArrayBuffer> | FormData;
 }
 
-export type Arguments = Readonly<Record<string, unknown>>;
-
 export interface Tool {
   readonly name: string;
   readonly title: string;
   readonly description: string;
-  readonly input: ArgumentsSchema;
+  readonly input: ArgumentSchema;
   /** The API request that answers a call. Throws an {@link ArgumentError} if the arguments contradict each other. */
   ask(given: Arguments): Ask;
 }
-
-/** Arguments that fit the schema but contradict each other. The message is a sentence. */
-export class ArgumentError extends Error {}
 
 const HEX_64 = "^[0-9A-Fa-f]{64}$";
 
@@ -205,7 +194,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
 
 const FORMAT = { enum: ["text", "json"], description: "Default: text" } as const;
 
-function objectOf(properties: ArgumentsSchema["properties"], required: string[]): ArgumentsSchema {
+function objectOf(properties: Record<string, ArgumentSchema>, required: string[]): ArgumentSchema {
   return { type: "object", properties, required, additionalProperties: false };
 }
 

@@ -5,6 +5,7 @@ import { apiOf } from "../http/own_api.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
 import { readText } from "../http/whole_body.ts";
 import { LIMITS } from "../limits.ts";
+import { isObject } from "../mcp/arguments.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 const EXPECTED =
@@ -44,7 +45,7 @@ export const mcp = defineEndpoint({
     pace.end();
     const labs = [...registry, ...(await servedLabs(c))].map(({ id }) => id);
     const api = apiOf(registry);
-    // This code is as large as the rest of the Worker, and only agents need it.
+    // Only agents need this code.
     const { answerMcp } = await import("../mcp/server.ts");
     return answerMcp(c.req.raw, message, labs, async ({ path, type, body }) => {
       const { signal } = c.req.raw;
@@ -81,8 +82,4 @@ function withExactIntegers(message: Message, text: string): Message {
   const given = message["params"];
   if (!isObject(params) || !isObject(given) || !Object.hasOwn(params, "arguments")) return message;
   return { ...message, params: { ...given, arguments: params["arguments"] } };
-}
-
-function isObject(value: unknown): value is Message {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
