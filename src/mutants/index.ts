@@ -2,8 +2,8 @@ import { finished, Pieces, type Work } from "../kernel/work.ts";
 import type { Lab, RunOptions, Scenario } from "../labs/lab.ts";
 import type { BugVariant } from "../labs/parts/bug.ts";
 import type { BrokenRule } from "../labs/parts/places.ts";
-import { joinSentence, readColumns, sumsOf } from "./columns.ts";
 import type { ClassColumns, GeneratedLab, InstrumentedLab, TextColumn } from "./generated/index.js";
+import { joinSentence, readColumns, sumsOf } from "./mutant_columns.ts";
 import { DEARER, MOST_FUEL, MutantEnded, MutantRun } from "./run.ts";
 
 /** One small change to a lab's simulation, described in words. */

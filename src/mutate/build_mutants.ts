@@ -4,7 +4,7 @@ import { transformSync } from "rolldown/utils";
 import { type MutantTable, tableOf } from "../labs/parts/mutant_table.ts";
 import type { Places } from "../labs/parts/places.ts";
 import type { SimulationSources } from "../labs/parts/simulation_sources.ts";
-import { differencesOf } from "../mutants/columns.ts";
+import { differencesOf } from "../mutants/mutant_columns.ts";
 import { importsOf, parse, type Source } from "./ast.ts";
 import { BuildStamp, filesIn } from "./build_stamp.ts";
 import { type Found, Instrumenter, type MutantSite, rulesOf, signaturesOf } from "./instrument.ts";
@@ -13,7 +13,7 @@ import { classesModule, columnModules, idRow, textRow } from "./write_columns.ts
 
 const ROOT = join(import.meta.dirname, "../..");
 const SRC = join(ROOT, "src");
-const COLUMNS = "src/mutants/columns.ts";
+const COLUMNS = "src/mutants/mutant_columns.ts";
 const SPECIFICATION = "docs/specification";
 
 /** The folder of the instrumented simulations. They are generated and not committed. */
@@ -198,7 +198,7 @@ function numbersOf(mutants: readonly MutantSite[], flag: keyof MutantSite): stri
 }
 
 function switchModule({ mutants, regions, bodies }: Found): string {
-  return `import { sumsOf } from "../../columns.ts";
+  return `import { sumsOf } from "../../mutant_columns.ts";
 import { Switch } from "../../switch.ts";
 export const $ = new Switch({
 slots: ${growing(mutants.map(({ slot }) => slot))},
@@ -210,7 +210,7 @@ body_count: ${bodies + 1},
 }
 
 function indexModule(lab: string, mutants: readonly MutantSite[]): string {
-  return `import { sumsOf } from "../../columns.ts";
+  return `import { sumsOf } from "../../mutant_columns.ts";
 export { $ } from "./switch.js";
 export { ids } from "./ids.js";
 export { resolve } from "./labs/${lab}/parameters.js";

@@ -1,9 +1,9 @@
 import { keyOf, type MutantTable } from "../labs/parts/mutant_table.ts";
-import { differencesOf, joinSentence, splitSentence } from "../mutants/columns.ts";
 import type { ClassColumns, IdColumn, TextColumn } from "../mutants/generated/index.js";
+import { differencesOf, joinSentence, splitSentence } from "../mutants/mutant_columns.ts";
 import type { MutantSite } from "./instrument.ts";
 
-/** Writes the modules with what is known of each mutant, as src/mutants/columns.ts describes it. */
+/** Writes the modules with what is known of each mutant, as src/mutants/mutant_columns.ts describes it. */
 
 /** Shorter texts aren't worth an import. */
 const LEAST_SHARED = 100;

@@ -1,6 +1,11 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { differencesOf, joinSentence, splitSentence, sumsOf } from "../../src/mutants/columns.ts";
+import {
+  differencesOf,
+  joinSentence,
+  splitSentence,
+  sumsOf,
+} from "../../src/mutants/mutant_columns.ts";
 
 test("numbers come back from their differences", () => {
   fc.assert(
