@@ -5,7 +5,7 @@
 import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { MOST_KIB, workerSize } from "./support/worker_size.ts";
+import { MOST_KIB, MOST_KIB_IN_ALL, workerSize } from "./support/worker_size.ts";
 import { cpuOfStart, IS_COUNTED } from "./support/workerd_cpu.ts";
 
 /** The most CPU time for a start, including warming up. The platform rejects a Worker that needs 1000 ms. */
@@ -45,9 +45,10 @@ for (const [name, environment] of ENVIRONMENTS) {
   const said = wrangler("deploy", "--dry-run", "--env", environment, "--outdir", folder);
   const [upload] = /Total Upload: .*/.exec(said) ?? ["no upload"];
   console.log(`${name}: ${upload}`);
-  const { main, largest } = workerSize(folder);
+  const { main, largest, all } = workerSize(folder);
   row("the main module and its imports, gzip", main, "KiB", MOST_KIB);
   row("the largest of the other modules, gzip", largest, "KiB", MOST_KIB);
+  row("all modules, gzip", all, "KiB", MOST_KIB_IN_ALL);
 }
 if (IS_COUNTED) row("CPU of the start, in workerd", await cpuOfStart(), "ms ", START_MS);
 else console.log("  CPU of the start: left out, there is no /proc here");

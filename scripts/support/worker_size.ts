@@ -4,6 +4,8 @@ import { gzipSync } from "node:zlib";
 
 /** The most KiB, compressed, for what a start loads and for each later module. The platform allows megabytes. */
 export const MOST_KIB = 100;
+/** The same for all modules together. */
+export const MOST_KIB_IN_ALL = 600;
 
 /** Compressed sizes in KiB. */
 export interface WorkerSize {
@@ -11,6 +13,8 @@ export interface WorkerSize {
   readonly main: number;
   /** The largest module that is loaded on demand. */
   readonly largest: number;
+  /** All modules compressed together, as wrangler counts an upload. */
+  readonly all: number;
 }
 
 /** The main module and everything that it imports, directly or not. */
@@ -28,11 +32,13 @@ function loadedAtOnce(folder: string): string[] {
 
 /** The size of the built Worker in this folder. */
 export function workerSize(folder: string): WorkerSize {
-  const kib = (file: string) => gzipSync(readFileSync(join(folder, file))).length / 1024;
+  const kib = (...files: string[]) =>
+    gzipSync(Buffer.concat(files.map((file) => readFileSync(join(folder, file))))).length / 1024;
   const main = loadedAtOnce(folder);
   const later = globSync("**/*.js", { cwd: folder }).filter((one) => !main.includes(one));
   return {
-    main: main.map(kib).reduce((sum, one) => sum + one, 0),
-    largest: Math.max(...later.map(kib)),
+    main: main.reduce((sum, file) => sum + kib(file), 0),
+    largest: Math.max(...later.map((file) => kib(file))),
+    all: kib(...main, ...later.toSorted()),
   };
 }

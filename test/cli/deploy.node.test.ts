@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { unstable_readConfig } from "wrangler";
-import { MOST_KIB, workerSize } from "../../scripts/support/worker_size.ts";
+import { MOST_KIB, MOST_KIB_IN_ALL, workerSize } from "../../scripts/support/worker_size.ts";
 import { LIMITS, RATE_PERIOD_SECONDS } from "../../src/limits.ts";
 
 /** Checks that wrangler.toml agrees with the code and the documents. */
@@ -41,8 +41,9 @@ test("all environments have the same name, but their own rate limits", () => {
   expect(new Set(namespaces).size).toBe(ENVIRONMENTS.length);
 });
 
-test("the Worker's main file and its largest other file are small", () => {
-  const { main, largest } = workerSize("build/worker");
+test("the Worker's main file, its largest other file and all files together are small", () => {
+  const { main, largest, all } = workerSize("build/worker");
   expect(main).toBeLessThan(MOST_KIB);
   expect(largest).toBeLessThan(MOST_KIB);
+  expect(all).toBeLessThan(MOST_KIB_IN_ALL);
 });
