@@ -62,7 +62,7 @@ const STATES: Readonly<Record<string, State>> = {
     },
   },
   "verify-recognised": { address: "", reach: dropped(dumpB.with(900, 0x77)) },
-  "verify-no-dump": { address: "", reach: dropped(new Uint8Array(64), ".unknown") },
+  "verify-no-dump": { address: "", reach: dropped(new Uint8Array(64), ".browser") },
   "verify-known-bug": {
     address: "#verify?lab=zab&scenario=D",
     reach: dropped(dumpD.slice().fill(0, 33, 41), ".why a"),

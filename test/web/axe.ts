@@ -1,11 +1,14 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import type { Page } from "playwright-core";
+import { settled } from "./page_clock.ts";
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 /** Lists the problems that axe-core finds. The debugger runs it, because the Content-Security-Policy blocks added scripts. */
 export async function violations(page: Page): Promise<string[]> {
+  // Text that pulses while the engine works has too little contrast at times.
+  await settled(page);
   await page.evaluate(axe);
   return page.evaluate(async () => {
     const { run } = (globalThis as unknown as { axe: typeof import("axe-core") }).axe;

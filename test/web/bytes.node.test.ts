@@ -2,6 +2,7 @@ import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { testRows } from "../support/deep.ts";
 import { violations } from "./axe.ts";
+import { copiedBy, paste, settled } from "./page_clock.ts";
 import { ORACLE, open } from "./pages.ts";
 import { dropFile } from "./support.ts";
 
@@ -37,31 +38,23 @@ describe("a submission", () => {
     const hash = await response.text();
     const printed = `SHA256 hash of dump.bin:\r\n${hash}\r\nCertUtil: done.\r\n`;
     const page = await open("#verify?lab=zab&scenario=D");
-    const field = page.locator("#content");
     const begin = async () => {
       await page.goto(`${ORACLE}/#verify?lab=zab&scenario=D`);
       await page.locator(".verdict").waitFor({ state: "detached" });
     };
-    const paste = (into: Locator, text: string) =>
-      into.evaluate((element, pasted) => {
-        const clipboardData = new DataTransfer();
-        clipboardData.setData("text/plain", pasted);
-        element.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
-      }, text);
 
     const wrong = "0".repeat(64);
-    await field.waitFor();
-    await paste(field, wrong);
+    await paste(page, wrong);
     await page.getByRole("heading", { name: "This hash is wrong." }).waitFor();
     expect(page.url()).toContain(`sha256=${wrong}`);
     await begin();
-    await paste(field, `${hash}  dump.bin`);
+    await paste(page, `${hash}  dump.bin`);
     await page.locator(".verdict.match").waitFor();
     await begin();
-    await paste(field, printed);
+    await paste(page, printed);
     await page.locator(".verdict.match").waitFor();
     await begin();
-    await paste(page.locator("body"), ` ${hash}\n`);
+    await paste(page, ` ${hash}\n`);
     await page.locator(".verdict.match").waitFor();
     await begin();
     // PowerShell writes UTF-16.
@@ -151,14 +144,13 @@ describe("a link", () => {
     await expect.poll(() => page.locator(".panes .expected .row").count()).toBeLessThan(80);
     await expect.poll(() => page.locator(".tree .item").count()).toBeLessThan(80);
     await page.waitForFunction(() => location.hash.includes("sha256="));
-    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
     await page.locator(".tree .item .name").first().click();
     await page
       .getByText("The link holds only the hash and the first difference, and opens")
       .waitFor();
-    await page.getByRole("button", { name: "Copy link" }).click();
+    await settled(page);
+    const copied = await copiedBy(page.getByRole("button", { name: "Copy link" }));
     await page.getByRole("button", { name: "copied" }).waitFor();
-    const copied = await page.evaluate(() => navigator.clipboard.readText());
     expect(copied).toMatch(/&sha256=[0-9a-f]{64}&finding=300000:.*&at=\d+$/);
     await page.reload();
     await page.getByText("the kept dump").waitFor();

@@ -4,6 +4,7 @@ import { raft } from "../../src/labs/raft/index.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { published } from "../support/scenarios.ts";
 import { isWide, violations } from "./axe.ts";
+import { recorded, settled } from "./page_clock.ts";
 import { ORACLE, open } from "./pages.ts";
 import { dropFile, dropFiles } from "./support.ts";
 
@@ -59,6 +60,7 @@ describe("two files", () => {
     await other.getByRole("button", { name: "Swap A and B" }).click();
     await said(other, "MISMATCH a.bin, byte 7: trees[1].height is 250, expected 251");
     await other.setViewportSize({ width: 390, height: 844 });
+    await settled(other);
     const marked = other.locator(".panes .actual .differs").first();
     await marked.scrollIntoViewIfNeeded();
     const box = await marked.boundingBox();
@@ -208,6 +210,7 @@ describe("two files", () => {
   test("open from an older link; texts are compared by line; the page says if they are too large for a link", async () => {
     const page = await open("#compare?lab=zab&dump=AAEC&dump_b=AAED");
     await said(page, "MISMATCH b.bin, byte 2 (0x02) is 0x03, expected 0x02");
+    await settled(page);
     const log = ["tick 1", "tick 2", "hp 40", "tick 3"];
     await dropFiles(page, {
       "a.log": bytes(log.join("\n")),

@@ -9,6 +9,7 @@ import { findLab } from "../../src/labs/index.ts";
 import { runOf } from "../../src/oracle/expected.ts";
 import { testRows } from "../support/deep.ts";
 import { isWide, violations } from "./axe.ts";
+import { settled } from "./page_clock.ts";
 import { ORACLE, open } from "./pages.ts";
 import { dropFile } from "./support.ts";
 
@@ -56,6 +57,7 @@ describe("from the verdict to the run", () => {
       .waitFor();
     await expect.poll(() => page.evaluate(() => document.activeElement?.id)).toBe("departure");
     const [right, wrong] = [side(page, "The right run"), side(page, "With the bug")];
+    await settled(page);
     // Each says what it does there.
     const said = [right, wrong].map((one) => one.locator(".does").textContent());
     expect(new Set(await Promise.all(said)).size).toBe(2);
@@ -92,6 +94,7 @@ describe("from the verdict to the run", () => {
     await expect.poll(() => markOf(side(other, "With the bug"))).toBe("100");
     // On a phone, the run with the bug is in view while it plays.
     await other.setViewportSize({ width: 390, height: 844 });
+    await settled(other);
     await other.getByRole("button", { name: "Play" }).click();
     const isInView = (part: Locator) =>
       part.evaluate((element) => {
@@ -105,6 +108,7 @@ describe("from the verdict to the run", () => {
     await other.getByRole("button", { name: "Show the right run alone" }).click();
     await other.getByRole("region", { name: "What happens in this run" }).waitFor();
     expect(other.url()).not.toContain("bug=");
+    await settled(other);
     expect(await other.evaluate(() => document.activeElement === document.body)).toBe(false);
   });
 
@@ -189,7 +193,6 @@ describe("from the verdict to the run", () => {
         .locator(".events-of-step :is(li, summary)")
         .first()
         .waitFor();
-      await page.waitForTimeout(300);
       expect(await violations(page)).toEqual([]);
       expect(await isWide(page)).toBe(false);
     },

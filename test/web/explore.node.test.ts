@@ -3,6 +3,7 @@ import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { testRows } from "../support/deep.ts";
 import { violations } from "./axe.ts";
+import { playOn, settled } from "./page_clock.ts";
 import { ORACLE, open as openPage } from "./pages.ts";
 
 /** The Explore tab in a real browser. */
@@ -10,6 +11,7 @@ import { ORACLE, open as openPage } from "./pages.ts";
 async function open(fragment: string): Promise<Page> {
   const page = await openPage(fragment);
   await page.locator(".overview .name").first().waitFor();
+  await settled(page);
   return page;
 }
 
@@ -31,6 +33,7 @@ const UNFOLDED = "&open=messages,fields";
 
 /** The ticks that each part of the page shows. They must agree. */
 async function momentShown(page: Page) {
+  await settled(page);
   const window = await textOf(page.locator("#window"));
   const drawn = await drawing(page).getAttribute("aria-label");
   return {
@@ -284,7 +287,6 @@ describe("every lab", () => {
         await page.setViewportSize({ width, height: 844 });
         await drawing(page).focus();
         await page.keyboard.press("ArrowDown");
-        await page.waitForTimeout(300);
         expect(await violations(page)).toEqual([]);
         expect(await scrolling(page)).toEqual([]);
       }
@@ -414,11 +416,19 @@ describe("a run", () => {
       }
     }
     await expect.poll(() => isInView(episodes(page))).toBe(true);
+    const flights = await page.evaluateHandle(() => {
+      const [all, { animate }] = [new Set<Element>(), Element.prototype];
+      Element.prototype.animate = function (...given) {
+        all.add(this);
+        return animate.apply(this, given);
+      };
+      return all;
+    });
     // The keys of the player work without a click.
     await page.keyboard.press("ArrowRight");
     await says("Node 1 asks all others for a vote in term 1.");
     await expect.poll(() => page.locator(".stage .flight").count()).toBe(2);
-    await expect.poll(() => page.evaluate(() => document.getAnimations().length)).toBe(2);
+    await expect.poll(() => flights.evaluate((all) => all.size)).toBe(2);
     await next(page).press("Enter");
     await says("Node 0 votes for node 1 in term 1.");
     await next(page).press("ArrowLeft");
@@ -442,6 +452,9 @@ describe("a run", () => {
     await pause.waitFor();
     await page.keyboard.press("Space");
     await play.click();
+    await playOn(page);
+    await says("Node 0 votes for node 1 in term 1.");
+    await playOn(page);
     await says("Node 1 is elected in term 1 with 2 of 3 votes.");
     const number = page.getByRole("textbox", { name: "Number of the tick" });
     await number.fill("300");
@@ -462,11 +475,14 @@ describe("a run", () => {
   const node = (page: Page, id: number) =>
     page.locator(".stage").getByRole("button", { name: new RegExp(`^node ${id}, `) });
   const act = async (page: Page, id: number, action: string) => {
+    // The picture takes no change while the last one is simulated.
+    await settled(page);
     await node(page, id).press("Enter");
     await page
       .getByRole("group", { name: `node ${id}` })
       .getByRole("button", { name: action })
       .press("Enter");
+    await settled(page);
   };
 
   test("never moves its picture or its player while somebody steps through it", async () => {
@@ -491,6 +507,7 @@ describe("a run", () => {
       [390, 844],
     ] as const) {
       await page.setViewportSize({ width, height });
+      await settled(page);
       const before = (await places()).slice(0, width > 900 ? 4 : 3);
       for (let i = 0; i < 12; i++) {
         await page.keyboard.press(width > 900 ? "ArrowRight" : "ArrowLeft");
@@ -499,6 +516,7 @@ describe("a run", () => {
     }
     // What people see first has few controls besides the picture.
     await page.setViewportSize({ width: 1280, height: 800 });
+    await settled(page);
     const controls = page.locator(".explore :is(button, a, select, input, summary):visible");
     const isOnScreen = (all: Element[]) =>
       all.filter((one) => one.getBoundingClientRect().bottom < innerHeight).length;
@@ -543,6 +561,7 @@ describe("a run", () => {
     await page.getByRole("button", { name: "Pause" }).waitFor();
     await act(page, 1, "Unplug it");
     await page.waitForFunction(() => location.hash.includes("outage="));
+    await playOn(page);
     await expect.poll(() => textOf(caption(page))).toContain("the messages are lost");
     await page.getByRole("button", { name: "Pause" }).waitFor();
     await page.goto(`${ORACLE}/#explore?lab=raft&scenario=A&tick=300`);

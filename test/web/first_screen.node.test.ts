@@ -17,6 +17,7 @@ import { dumpWith } from "../support/bugs.ts";
 import { testRows } from "../support/deep.ts";
 import { published } from "../support/scenarios.ts";
 import { isWide, violations } from "./axe.ts";
+import { paste, playOn, recorded, settled } from "./page_clock.ts";
 import { context, ORACLE, open, openUrl } from "./pages.ts";
 import { dropFile, dropFiles } from "./support.ts";
 
@@ -51,7 +52,9 @@ describe("the first screen", () => {
     await plain.close();
     expect(written).toContain("Is your program right, to the byte?");
     expect(written).toContain("Nobody leads yet.");
-    expect(await seen((await open()).locator("#page"))).toBe(written);
+    const scripted = await open();
+    await settled(scripted);
+    expect(await seen(scripted.locator("#page"))).toBe(written);
   });
 
   test("loads in two rounds of requests, with less than 80 kB of JavaScript and without zod", async () => {
@@ -101,15 +104,18 @@ describe("the first screen", () => {
     const election = page.locator(".election");
     const height = await election.evaluate((part) => part.clientHeight);
     const timers = () => election.locator(".timer").first().getAttribute("stroke-dasharray");
-    const full = await timers();
-    await expect.poll(timers).not.toBe(full);
+    await settled(page);
+    const waited = await timers();
+    await playOn(page);
     await election.getByText("hears from no leader and stands for election").waitFor();
+    expect(await timers()).not.toBe(waited);
     await election.getByRole("button", { name: "Pause" }).click();
     expect(await election.evaluate((part) => part.clientHeight)).toBe(height);
 
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.reload();
-    await election.getByText("Node 1 is elected in term 1 with 2 of 3 votes.").waitFor();
+    await settled(page);
+    expect(await seen(election)).toContain("Node 1 is elected in term 1 with 2 of 3 votes.");
     await election.getByRole("img", { name: /node 1: Leader/ }).waitFor();
     expect(await violations(page)).toEqual([]);
     await page.getByRole("link", { name: "Play it" }).click();
@@ -165,15 +171,16 @@ describe("a dropped file", () => {
     const { page, run } = await openWaiting();
     await dropFile(page, "dump.bin", WRONG);
     await page.getByText("Your file is kept until the page is ready.").waitFor();
-    // The first difference is told before the search for a cause ends.
-    const early = page.waitForFunction(() => {
-      const text = document.body.textContent ?? "";
-      return /commit_index is.*if this is scenario B.*Still searching for the exact/s.test(text);
-    });
+    const results = await recorded(page, ".result");
     run();
-    await early;
     await page.getByText("Recognised: Raft, probably scenario B").waitFor();
     await page.getByText("An empty AppendEntries does not commit").first().waitFor();
+    // The first difference is told before the search for a cause ends.
+    expect(await results()).toContainEqual(
+      expect.stringMatching(
+        /commit_index is.*if this is scenario B.*Still searching for the exact/s,
+      ),
+    );
     expect(page.url()).toContain("lab=raft&scenario=B&dump=");
     await page.getByText("change", { exact: true }).click();
     await page.getByLabel("Scenario").selectOption("A");
@@ -286,18 +293,8 @@ describe("a dropped file", () => {
 test("a pasted hash is recognised", async () => {
   const page = await open();
   const [, scenario] = raft.scenarios;
-  const recognised = page.getByText("Recognised: Raft, scenario B");
-  // A text that is pasted before the scripts run is lost.
-  await expect
-    .poll(async () => {
-      await page.evaluate((text) => {
-        const clipboardData = new DataTransfer();
-        clipboardData.setData("text/plain", text);
-        document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
-      }, `Algorithm : SHA256\nHash      : ${scenario?.sha256.toUpperCase()}`);
-      return recognised.count();
-    })
-    .toBe(1);
+  await paste(page, `Algorithm : SHA256\nHash      : ${scenario?.sha256.toUpperCase()}`);
+  await page.getByText("Recognised: Raft, scenario B").waitFor();
   await page.locator(".verdict.match").waitFor();
 });
 

@@ -2,6 +2,7 @@ import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { testRows } from "../support/deep.ts";
 import { isWide, violations } from "./axe.ts";
+import { settled } from "./page_clock.ts";
 import { context, ORACLE, open } from "./pages.ts";
 import { dropFile, openPage } from "./support.ts";
 
@@ -105,6 +106,7 @@ describe("a dropped dump", () => {
     // Keys go from difference to difference, and from field to field.
     await dropFile(page, "dump.bin", (await wrongCounter()).with(41, 9));
     await page.locator(".count", { hasText: "1 of 2" }).waitFor();
+    await settled(page);
     await page.keyboard.press("n");
     await expect.poll(() => textOf(current(page))).toBe("nodes[0].history_len");
     await page.keyboard.press("n");
@@ -115,6 +117,7 @@ describe("a dropped dump", () => {
     await page.keyboard.press("ArrowLeft");
     await expect.poll(() => textOf(current(page))).toBe("nodes[0].last_committed.counter");
     await page.locator("[role=tree]").focus();
+    await settled(page);
     await page.keyboard.press("ArrowUp");
     await page.keyboard.press("Enter");
     await expect.poll(() => textOf(current(page))).toBe("nodes[0].last_committed.epoch");
@@ -166,6 +169,7 @@ describe("a dropped dump", () => {
     await given.locator(".finding.reproduces").first().waitFor();
     const page = await open(new URL(given.url()).hash);
     await page.locator(".finding.reproduces").first().waitFor();
+    await settled(page);
     const shift = await page.evaluate(
       () =>
         new Promise<number>((resolve) => {

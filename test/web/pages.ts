@@ -1,5 +1,6 @@
 import { type BrowserContext, chromium, type Page } from "playwright-core";
 import { expect, inject } from "vitest";
+import { holdTime } from "./page_clock.ts";
 import { openPage, VIEWPORT, type Watched } from "./support.ts";
 
 /** Opens pages of the oracle that browser_setup.ts has started. Each test file has its own browser profile. */
@@ -12,16 +13,18 @@ let opened: Watched[] = [];
 export async function openContext(): Promise<void> {
   const browser = context?.browser() ?? (await chromium.connect(inject("browser")));
   context = await browser.newContext({ viewport: VIEWPORT });
-  context.setDefaultTimeout(20_000);
+  context.setDefaultTimeout(60_000);
+  await context.addInitScript(holdTime);
 }
 
 /** Closes the pages of a test. Fails if one has logged an error, or sent a request to another server. */
 export async function closePages(): Promise<void> {
   const pages = opened;
   opened = [];
-  for (const { page, complaints, elsewhere } of pages) {
+  // Also those of a test that has failed, which would slow down the next ones.
+  await Promise.all(context.pages().map((page) => page.close()));
+  for (const { complaints, elsewhere } of pages) {
     expect({ complaints, elsewhere }).toEqual({ complaints: [], elsewhere: [] });
-    await page.close();
   }
 }
 

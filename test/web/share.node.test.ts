@@ -10,6 +10,7 @@ import { zab } from "../../src/labs/zab/index.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { testRows } from "../support/deep.ts";
 import { isWide } from "./axe.ts";
+import { copiedBy, settled } from "./page_clock.ts";
 import { context, ORACLE, open, openUrl } from "./pages.ts";
 import { dropFiles, openPage } from "./support.ts";
 
@@ -59,15 +60,14 @@ testRows<[string, string, () => Promise<Files>, string]>(1, [
 ])(
   "the link and the saved report show others the same result: %s",
   async (of, holds, files, said) => {
-    await context.grantPermissions(["clipboard-read", "clipboard-write"]);
     // A wrong listing alone doesn't tell its scenario.
     const page = await open(of === "a listing" ? "#verify?lab=zab&scenario=A" : undefined);
     const content = await files();
     await dropFiles(page, content);
     await page.getByText(holds).waitFor();
     await expect.poll(() => verdict(page)).toContain(said);
-    await page.getByRole("button", { name: "Copy link" }).click();
-    const link = await page.evaluate(() => navigator.clipboard.readText());
+    await settled(page);
+    const link = await copiedBy(page.getByRole("button", { name: "Copy link" }));
 
     // A fresh profile, which has no stored dumps.
     const others = await context.browser()?.newContext({ viewport: { width: 390, height: 844 } });

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import type { FirstElection } from "../../model/first_election.ts";
 import { Stage } from "../explore/explore_stage.tsx";
 
@@ -11,13 +11,14 @@ export function Election({ election }: { election: FirstElection }) {
   const last = election.pictures.length - 1;
   const [at, setAt] = useState(0);
   const [isPlaying, setPlaying] = useState(true);
-  useEffect(() => {
+  useLayoutEffect(() => {
     // Whoever prefers less motion sees the result at once.
     if (!matchMedia("(prefers-reduced-motion: reduce)").matches) return;
     setAt(last);
     setPlaying(false);
   }, []);
-  useEffect(() => {
+  // A layout effect stops the timer at once. A later effect could let it replace the last picture.
+  useLayoutEffect(() => {
     if (!isPlaying || at === last) return;
     const time = at === 0 ? 50 : at === 1 ? WAITING : SHOWN;
     const timer = setTimeout(() => setAt(at + 1), time);

@@ -1,0 +1,112 @@
+import type { Locator, Page } from "playwright-core";
+
+/** Keeps tests independent of the machine's speed: nothing on a page plays or fades until a test lets it. */
+
+/** What {@link holdTime} adds to a page. */
+interface Held {
+  /** Short timers and jobs of the engine that aren't over. */
+  readonly pending: Set<unknown>;
+  /** The long timers, by their ids. */
+  readonly long: Map<number, () => void>;
+  /** What was copied last. The real clipboard belongs to all tests at once. */
+  copied: string | null;
+}
+
+declare const held: Held;
+
+/** Runs in each page before its scripts. */
+export function holdTime(): void {
+  const LONG = 1000;
+  const own: Held = { pending: new Set(), long: new Map(), copied: null };
+  const [start, clear] = [window.setTimeout.bind(window), window.clearTimeout.bind(window)];
+  Object.assign(globalThis, {
+    held: own,
+    setTimeout(run: (...given: unknown[]) => void, time = 0, ...given: unknown[]) {
+      const id: number = start(() => own.pending.delete(id) && run(...given), time);
+      if (time < LONG) own.pending.add(id);
+      else own.long.set(id, () => run(...given));
+      return id;
+    },
+    clearTimeout(id: number) {
+      own.pending.delete(id);
+      own.long.delete(id);
+      clear(id);
+    },
+    Worker: class extends Worker {
+      constructor(...given: ConstructorParameters<typeof Worker>) {
+        super(...given);
+        this.addEventListener("message", ({ data }) => {
+          if (!("percent" in data)) own.pending.delete(`job ${data.id}`);
+        });
+      }
+      override postMessage(job: { id: number }) {
+        own.pending.add(`job ${job.id}`);
+        super.postMessage(job);
+      }
+      override terminate() {
+        for (const one of own.pending) if (typeof one === "string") own.pending.delete(one);
+        super.terminate();
+      }
+    },
+  });
+  if (!isSecureContext) return;
+  navigator.clipboard.writeText = async (text) => {
+    own.copied = text;
+  };
+}
+
+/** Waits until the engine has answered, and the page has drawn the answers and updated its address. */
+export async function settled(page: Page): Promise<void> {
+  await page.waitForFunction(async () => {
+    for (let quiet = 0; quiet < 2; quiet = held.pending.size === 0 ? quiet + 1 : 0) {
+      await new Promise(requestAnimationFrame);
+    }
+    return true;
+  });
+}
+
+/** Lets whatever plays go on to its next picture. */
+export async function playOn(page: Page): Promise<void> {
+  await page.waitForFunction(() => held.long.size > 0);
+  await page.evaluate(() => {
+    const due = [...held.long.values()];
+    held.long.clear();
+    for (const run of due) run();
+  });
+}
+
+/** Presses a button, and returns what it copies. */
+export async function copiedBy(button: Locator): Promise<string> {
+  const page = button.page();
+  await page.evaluate(() => {
+    held.copied = null;
+  });
+  await button.click();
+  return String(await (await page.waitForFunction(() => held.copied)).jsonValue());
+}
+
+/** Records each text that a part shows from now on, however briefly. Returns a function that reads the record. */
+export async function recorded(page: Page, selector: string): Promise<() => Promise<string[]>> {
+  const texts = await page.evaluateHandle((part) => {
+    const seen = new Set<string>();
+    const note = () => seen.add(document.querySelector(part)?.textContent ?? "");
+    new MutationObserver(note).observe(document, {
+      subtree: true,
+      childList: true,
+      characterData: true,
+    });
+    return seen;
+  }, selector);
+  return () => texts.evaluate((seen) => [...seen]);
+}
+
+/** Pastes text into the page, outside of its fields. */
+export async function paste(page: Page, text: string): Promise<void> {
+  // The page listens once its first effects have run.
+  await settled(page);
+  await page.evaluate((pasted) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", pasted);
+    document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+  }, text);
+}
