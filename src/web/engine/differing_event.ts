@@ -5,9 +5,6 @@ import { capital } from "../../labs/parts/narration.ts";
 import type { EventDifferenceDocument } from "../../report/runs/events_report.ts";
 import { recordInWords } from "../../report/runs/events_words.ts";
 
-/** Who does something, and what: `node 1`, `sends node 3 entries 1 to 21`. */
-type Deed = readonly [who: string, what: string];
-
 /** What each run does at the first event that differs; null if it does nothing there. */
 export interface DifferingSides {
   readonly right: string | null;
@@ -20,7 +17,7 @@ export function differingEvent(
   { kind, expected, actual, members }: EventDifferenceDocument,
 ): DifferingSides {
   const told = (event: EventRecord | null, more: string) =>
-    event && `${capital(deedOf(lab, event).join(" "))}${more}.`;
+    event && `${capital(deedOf(lab, event))}${more}.`;
   if (kind === "missing") return { right: told(expected, ""), other: null };
   if (kind === "additional") return { right: null, other: told(actual, "") };
   const first = kind === "reordered" ? " first" : "";
@@ -36,20 +33,20 @@ export function differingEvent(
   };
 }
 
-function deedOf(lab: Lab, event: EventRecord): Deed {
+/** Who does what: `node 1 sends node 3 entries 1 to 21`. */
+function deedOf(lab: Lab, event: EventRecord): string {
   const { row_name } = lab.scope;
   const { kind, from, to, type, tick } = event;
   if (kind === "delivered" || kind === "lost") {
     const end = kind === "lost" ? "is lost" : "arrives";
-    return [`${type} from ${row_name} ${from} to ${row_name} ${to}`, end];
+    return `${type} from ${row_name} ${from} to ${row_name} ${to} ${end}`;
   }
   if (kind === "sent") {
     const message = { ...event, kind: "delivered", sent: tick } as unknown as MessageArrival;
     const unknown = { sender: [], receiver: [], commands: [] };
     const what = lab.telling?.message(message, `${row_name} ${to}`, unknown);
-    return [`${row_name} ${from}`, what ?? `sends ${row_name} ${to} ${type}`];
+    return `${row_name} ${from} ${what ?? `sends ${row_name} ${to} ${type}`}`;
   }
-  const who = `${row_name} ${event["node"]}`;
-  if (kind === "timer") return [`${who}'s ${event["timer"]} timer`, "runs out"];
-  return [who, recordInWords(lab, event).replace(`${who} `, "")];
+  if (kind !== "timer") return recordInWords(lab, event);
+  return `${row_name} ${event["node"]}'s ${event["timer"]} timer runs out`;
 }

@@ -124,14 +124,16 @@ export async function comparedStep({
   return { step, sides: [linesOf(scenario.lab, right), linesOf(scenario.lab, other)] };
 }
 
-/** Removes the number of a message. Numbers differ between runs, so they aren't compared. */
-function withoutNumber(words: string): string {
-  return words.replace(/ {2}\(seq \d+\)$/, "");
+/** An event in one line. A message comes without its number, because numbers differ between runs. */
+function lineOf(lab: Lab, record: ComparedEvent["record"]): string {
+  const { kind, from, to, type, contents, seq } = record;
+  if (seq === undefined) return recordInWords(lab, record);
+  return `${kind} ${from} -> ${to}  ${type} ${JSON.stringify(contents)}`;
 }
 
 function linesOf(lab: Lab, events: readonly ComparedEvent[]): ComparedLines {
   const lines = events.map(({ record, isOwn }) => ({
-    text: withoutNumber(recordInWords(lab, record)),
+    text: lineOf(lab, record),
     isOwn,
   }));
   const listed = lines.filter(({ isOwn }, i) => isOwn || i < LISTED).slice(0, 2 * LISTED);
