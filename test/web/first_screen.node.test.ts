@@ -50,7 +50,7 @@ describe("the first screen", () => {
     await page.goto(ORACLE);
     const written = await seen(page.locator("#page"));
     await plain.close();
-    expect(written).toContain("Is your program right, to the byte?");
+    expect(written).toContain("Find your program's bug, or learn how Raft works");
     expect(written).toContain("Nobody leads yet.");
     const scripted = await open();
     await settled(scripted);
@@ -186,7 +186,9 @@ describe("a dropped file", () => {
     await page.getByLabel("Scenario").selectOption("A");
     await page.getByText("Checked as Raft, scenario A").waitFor();
     await page.getByRole("link", { name: "Assay", exact: true }).click();
-    await page.getByRole("heading", { name: "Is your program right, to the byte?" }).waitFor();
+    await page
+      .getByRole("heading", { name: "Find your program's bug, or learn how Raft works" })
+      .waitFor();
     await page.close();
   });
 

@@ -22,8 +22,10 @@ export function Welcome({
   const name = labs.find(({ id }) => id === subject.lab)?.name;
   return (
     <div class="welcome">
-      <h1>Is your program right, to the byte?</h1>
-      <p>Check what it wrote, or learn how a cluster of computers agrees.</p>
+      <h1>Find your program's bug, or learn how {name} works</h1>
+      <p>
+        Assay names the first wrong value in a program's output, and plays right runs step by step.
+      </p>
       <div class="doors">
         <FileDoor {...{ labs, fault, onFiles }} title="Check what your program wrote">
           <button type="button" class="example" onClick={onExample}>
@@ -80,11 +82,16 @@ export function FileDoor({
             {fault}
           </p>
         )}
-        <p>One dump, two to compare, a folder, a listing or a layout: Assay recognises it.</p>
-        <p class="hint">
-          It checks {listOf(labs.map(nameInSentence))} by itself, and any other program against a
-          second dump. Your files stay in your browser.
+        <p>
+          <b>Two files of any program</b>
+          <br />
+          See where they first differ.
         </p>
+        <p>
+          <b>One dump of {listOf(labs.map(nameInSentence))}</b>
+          <br />A dump is the state that your program saved. See what is wrong, and why.
+        </p>
+        <p class="hint">Folders and layouts work too. Your files stay in your browser.</p>
       </div>
       {children}
     </section>
