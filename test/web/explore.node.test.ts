@@ -489,7 +489,6 @@ describe("a run", () => {
     const page = await open("#explore?lab=raft&scenario=A");
     await page.getByText("Node 1 hears from no leader and stands for election.").waitFor();
     await page.getByText("Term: each election begins a new one.").waitFor();
-    await page.getByText("Why?").click();
     await page.getByText("Its timer ran out before it heard from a leader.").waitFor();
     const rule = page.locator(".because blockquote");
     expect(await textOf(rule)).toMatch(/^A node that hears from no leader until [^`]*\./);

@@ -177,18 +177,19 @@ function statesWithin(
 }
 
 /**
- * The step after which the nodes are drawn for an event, and the states that have changed since. Before the last event of a step,
+ * The step after which the nodes are drawn for an event, and the states and terms that have changed since. Before the last event of a step,
  * it is the previous one. In a lab without messages, a step is a single operation, so its result is drawn at once.
  */
 export function drawnAt(
   events: readonly ToldEvent[],
   at: number,
-  { state, message_types }: Pick<Scope, "state" | "message_types">,
-): { readonly step: number; readonly moved: ReadonlyMap<number, string> | null } {
+  { state, reign, message_types }: Pick<Scope, "state" | "reign" | "message_types">,
+): { readonly step: number } & Record<"moved" | "reigns", ReadonlyMap<number, string> | null> {
   const { step } = events[at] as ToldEvent;
   const isLast = events[at + 1]?.step !== step || message_types.length === 0;
-  if (isLast) return { step, moved: null };
-  return { step: step - 1, moved: statesWithin(events, at, state) };
+  if (isLast) return { step, moved: null, reigns: null };
+  const reigns = reign === undefined ? null : statesWithin(events, at, reign.column);
+  return { step: step - 1, moved: statesWithin(events, at, state), reigns };
 }
 
 /**

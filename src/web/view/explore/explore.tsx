@@ -203,6 +203,7 @@ function Run({
   const head = departure !== null && (
     <DepartureHead
       {...{ departure, lab, timeline }}
+      tick={moment.tick}
       onStep={goTo}
       onEnd={() => change({ bug: null, at: null, from: null, until: null }, "push")}
     />

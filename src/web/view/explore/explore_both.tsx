@@ -108,12 +108,12 @@ export function BothRuns({
           <span aria-hidden="true">○</span> a value changes
         </li>
         <MarkKey marks={[...timeline.marks, ...other.marks]} />
+        <li>Faint arrows are in both runs. Click an arrow to read it.</li>
       </ul>
       <details>
         <summary class="hint">Choose the messages that are drawn</summary>
         <MessageFilter {...{ lab, choices }} drawn={pair.wrong.drawn} onChoices={setChoices} />
       </details>
-      <p class="hint">Faint arrows are the same in both runs.</p>
     </>
   );
 }
@@ -222,12 +222,16 @@ function Side({
         onChoose={setChosen}
         onPoint={setPointed}
       />
-      <Details
-        item={shown}
-        {...{ timeline, lab }}
-        onFollow={null}
-        of={`, ${title.toLowerCase()}`}
-      />
+      <div>
+        {shown !== null && (
+          <Details
+            item={shown}
+            {...{ timeline, lab }}
+            onFollow={null}
+            of={`, ${title.toLowerCase()}`}
+          />
+        )}
+      </div>
       <States {...{ timeline, lab, tick, other, departure }} of={`, ${title.toLowerCase()}`} />
       <div class="events-of-step">
         <h3>

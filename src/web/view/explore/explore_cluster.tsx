@@ -62,14 +62,31 @@ export function Cluster({
     if (isBack) stage.current?.querySelector<SVGElement>("[aria-expanded=true]")?.focus();
     setChosen(null);
   };
-  const actionsOf = (node: number): Action[] => {
+  const leads = (node: number): boolean => {
+    if (scope.leader !== undefined) return scope.leader === node;
     const column = scope.columns.findIndex(({ name }) => name === scope.state);
     const track = tracks[node]?.[column];
-    const state = track === undefined ? null : String(valueAt(track, tick));
-    const isLeading =
-      scope.leader === undefined
-        ? state === scope.columns[column]?.values?.at(-1)
-        : scope.leader === node;
+    return (
+      track !== undefined && String(valueAt(track, tick)) === scope.columns[column]?.values?.at(-1)
+    );
+  };
+  /** What is worth trying at this moment of the run. */
+  const hint = (): string => {
+    const { row_name } = scope;
+    const all = tracks.map((_, node) => node);
+    const [off, leaders] = [all.find((node) => pressed(node, null) === true), all.filter(leads)];
+    if (cuts?.of !== "links") return `Click a ${row_name} to change the run.`;
+    if (off !== undefined) {
+      return `Play on, and see what the others do. Click ${row_name} ${off} to plug it in again.`;
+    }
+    if (leaders.length === 1) {
+      return `Try it: click the leader, ${row_name} ${leaders[0]}, and unplug it. Or click a link to cut it.`;
+    }
+    const ring = timers.length > 0 ? `A ring shows a ${row_name}'s timer. ` : "";
+    return `${ring}Click a ${row_name} or a link to change the run.`;
+  };
+  const actionsOf = (node: number): Action[] => {
+    const isLeading = leads(node);
     const request = marks.find(({ step, proposal }) => proposal !== null && step > tick);
     const timer = timers[node];
     const deadline = timer === undefined ? 0 : Number(valueAt(timer, tick));
@@ -121,10 +138,7 @@ export function Cluster({
           actions={actionsOf(chosen)}
         />
       )}
-      <p class="hint">
-        {editor.fault ??
-          `Click a ${scope.row_name}${cuts?.of === "links" ? " or a link" : ""} to change the run.`}
-      </p>
+      <p class="hint">{editor.fault ?? hint()}</p>
     </div>
   );
 }

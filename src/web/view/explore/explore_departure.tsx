@@ -86,6 +86,7 @@ export function DepartureHead({
   departure,
   lab,
   timeline,
+  tick,
   onStep,
   onEnd,
 }: {
@@ -93,6 +94,8 @@ export function DepartureHead({
   lab: LabSummary;
   /** The right run. */
   timeline: Timeline;
+  /** The selected step. */
+  tick: number;
   onStep(step: number): void;
   /** Shows the right run alone. */
   onEnd(): void;
@@ -114,9 +117,9 @@ export function DepartureHead({
         <h2 id="departure" ref={heading} tabIndex={-1}>
           {inWords(departure, step_name)}
         </h2>
-        {step !== null && (
+        {step !== null && step !== tick && (
           <button type="button" class="quiet" onClick={() => onStep(step)}>
-            Go to {step_name} {step}
+            Back to {step_name} {step}
           </button>
         )}
         <button type="button" class="quiet" onClick={onEnd}>

@@ -63,9 +63,11 @@ export function Logs({
             <i /> {reign?.word} {one}{" "}
           </span>
         ))}
-        <span>
-          <i class="committed" /> committed <i /> not yet
-        </span>
+        {logs.some(({ entries }) => entries.length > 0) && (
+          <span>
+            <i class="committed" /> committed <i /> not yet
+          </span>
+        )}
       </p>
     </div>
   );
@@ -76,6 +78,7 @@ function LogRow({ log: { node, before, entries, dropped } }: { log: DrawnLog }) 
     <span class="row" aria-hidden="true">
       <b>{node}</b>
       <span class="before">{before > 0 && `… ${before} before`}</span>
+      {entries.length + dropped.length === 0 && <span class="before">its log is empty</span>}
       {entries.map((entry) => (
         <Entry key={`${entry.id} ${entry.command}`} entry={entry} />
       ))}

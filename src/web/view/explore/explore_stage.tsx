@@ -44,6 +44,7 @@ export function Stage({
   lab,
   step,
   moved = null,
+  reigns = null,
   event,
   cut = NOTHING,
   duration,
@@ -52,6 +53,8 @@ export function Stage({
   step: number;
   /** The new states of nodes that have changed since that step; null if there are none. */
   moved?: ReadonlyMap<number, string> | null;
+  /** The same for their terms. */
+  reigns?: ReadonlyMap<number, string> | null;
   /** Null if the step has no event. */
   event: Pick<ToldEvent, "nodes" | "messages"> | null;
   cut?: ReadonlySet<string>;
@@ -66,15 +69,16 @@ export function Stage({
   const nodes = places.map((place, node) => ({
     ...place,
     node,
-    ...shownOf(timeline, lab, node, step, moved),
+    ...shownOf(timeline, lab, node, step, moved, reigns),
   }));
   const leaders = nodes.filter(({ isLeading }) => isLeading);
   const titles = nodes.map(({ state, isLeading, reign, node }) => {
     const own = scope.leader === node ? `leader, ${state}` : state;
-    // Two nodes may lead at the same time, each in its own term.
-    const term = isLeading && leaders.length > 1 && reign !== null ? `, ${reign}` : "";
-    const isOff = scope.leader === undefined && controls?.pressed(node, null) === true;
-    return `${own}${term}${isOff ? ", unplugged" : ""}`;
+    // Without room for all terms, only rival leaders show theirs.
+    const hasTerm =
+      (controls !== null && nodes.length <= ROOMY) || (isLeading && leaders.length > 1);
+    const term = hasTerm && reign !== null ? `, ${reign}` : "";
+    return `${own}${term}`;
   });
   const at = (node: number): Point => places[node] as Point;
   const told = titles.map((title, node) => `${scope.row_name} ${node}: ${title}`).join(", ");
@@ -99,7 +103,8 @@ export function Stage({
       {nodes.map(({ x, y, node, state, isLeading, left }) => {
         const isActing = event?.nodes.includes(node) === true;
         const pressed = controls?.pressed(node, null) ?? false;
-        const name = `${scope.row_name} ${node}, ${titles[node]}`;
+        const isOff = scope.leader === undefined && pressed === true;
+        const name = `${scope.row_name} ${node}, ${titles[node]}${isOff ? ", unplugged" : ""}`;
         // A leader looks alike in all labs, also where nobody is elected.
         const colour = scope.leader === node ? LEADER : colourOfState(scope, state);
         return (
@@ -137,6 +142,11 @@ export function Stage({
                 y={y < height / 2 ? y - radius - 17 : y + radius + 26}
               >
                 {titles[node]}
+              </text>
+            )}
+            {isFew && isOff && (
+              <text class="unplugged" x={x} y={y < height / 2 ? y + radius + 14 : y - radius - 6}>
+                {" unplugged"}
               </text>
             )}
           </g>
@@ -177,6 +187,7 @@ function shownOf(
   node: number,
   step: number,
   moved: ReadonlyMap<number, string> | null,
+  reigns: ReadonlyMap<number, string> | null,
 ) {
   const { columns, reign } = scope;
   const placeOf = (column: string | undefined) => columns.findIndex(({ name }) => name === column);
@@ -190,7 +201,8 @@ function shownOf(
   return {
     state,
     isLeading: state === columns[placeOf(scope.state)]?.values?.at(-1),
-    reign: reign === undefined ? null : `${reign.word} ${shownIn(reign.column)}`,
+    reign:
+      reign === undefined ? null : `${reign.word} ${reigns?.get(node) ?? shownIn(reign.column)}`,
     left: left === null ? null : Math.max(0, Math.min(1, left)),
   };
 }
@@ -299,12 +311,14 @@ interface StagePlaces {
 }
 
 const [WIDTH, HEIGHT] = [360, 280];
-const FEW = 9;
+/** Up to so many nodes, there is room for their links and states, and for large nodes with their terms. */
+const [FEW, ROOMY] = [9, 5];
 
 /** Places the nodes in a ring, the first one at the top. The ring fills the height, even if there are only three. */
 export function placesOf(nodes: number): StagePlaces {
   const isFew = nodes <= FEW;
-  const radius = nodes <= 5 ? 24 : isFew ? 17 : Math.max(5, Math.min(14, Math.floor(260 / nodes)));
+  const radius =
+    nodes <= ROOMY ? 24 : isFew ? 17 : Math.max(5, Math.min(14, Math.floor(260 / nodes)));
   const margin = isFew ? radius + 32 : radius + 10;
   const ring = Array.from({ length: nodes }, (_, node) => {
     const angle = (2 * Math.PI * node) / nodes - Math.PI / 2;

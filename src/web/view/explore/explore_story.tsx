@@ -211,11 +211,11 @@ function useStory(
   return { story: isThere ? result : null, fault };
 }
 
-/** Says why an event happens, and quotes the rule behind it. Stays open when another event is selected. */
+/** Says why an event happens, and quotes the rule behind it. The user may fold it, for all events. */
 function Why({ event, lab }: { event: ToldEvent | null; lab: LabSummary }) {
   const [why, rule] = (event && reasonOf(lab.reasons, askedOf(event))) ?? [];
   return (
-    <details class="because" hidden={why === undefined}>
+    <details class="because" hidden={why === undefined} open>
       <summary>Why?</summary>
       <p>
         {why}

@@ -416,10 +416,10 @@ function OverviewLegend({
   return (
     <div class="legend">
       <ul class="key" aria-label="What the colours and marks mean">
-        {hasOther ? <li>narrow, below: the other run</li> : <StateKey scope={lab.scope} />}
+        {hasOther ? <li>thin bars: the other run</li> : <StateKey scope={lab.scope} />}
         {hasCuts && (
           <li>
-            <span class="block planned" aria-hidden="true" /> is cut off; a line: from one node only
+            <span class="block planned" aria-hidden="true" /> cut off (a line: one link)
           </li>
         )}
         {timeline.lost > 0 && (

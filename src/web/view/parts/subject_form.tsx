@@ -87,7 +87,7 @@ export function SubjectForm({
               )}
             </optgroup>
           ))}
-          <option value={BY_PARAMETERS}>by its parameters…</option>
+          <option value={BY_PARAMETERS}>your own run…</option>
         </select>
       </label>
       {subject.scenario === null &&
@@ -240,14 +240,10 @@ export function LabSelect({
       >
         {labs.map((lab) => (
           <option key={lab.id} value={lab.id}>
-            {namedIn(lab)}
+            {lab.name}
           </option>
         ))}
       </select>
     </label>
   );
-}
-
-export function namedIn({ id, name }: LabName): string {
-  return `${name} (${id})`;
 }
