@@ -26,7 +26,7 @@ const columns = columnsOf([
     actual_size: dump.length - AT,
   },
 ]);
-const sides: Sides = { expected: dump, actual, fields, columns, is_aligned: true };
+const sides: Sides = { expected: dump, actual, fields, columns };
 const differing = new Set(
   differencesOf(columns, fields, dump, actual).flatMap(({ field }) => field ?? []),
 );

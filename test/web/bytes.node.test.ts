@@ -82,7 +82,7 @@ describe("inserted or lost bytes", () => {
   test("count as one difference, and have a row in the tree", async () => {
     const page = await open("#verify?lab=zab&scenario=A");
     await dropFile(page, "dump.bin", inserted(await dumpOf("scenario=A"), 45, 2));
-    await page.locator(".count", { hasText: "1 of 1, aligned" }).waitFor();
+    await page.locator(".count", { hasText: "Difference 1 of 1" }).waitFor();
     const row = page.getByRole("treeitem", { name: "2 bytes too many", selected: true });
     await row.waitFor();
     await expect.poll(() => page.locator(".current .path").textContent()).toBe("2 bytes too many");

@@ -112,7 +112,7 @@ describe("a dropped dump", () => {
     await page.keyboard.press("n");
     await expect.poll(() => textOf(current(page))).toBe("nodes[0].last_zxid.counter");
     await page.keyboard.press("p");
-    await expect.poll(() => textOf(page.locator(".count"))).toBe("2 of 2");
+    await expect.poll(() => textOf(page.locator(".count"))).toBe("Difference 2 of 2");
     await page.locator(".panes").focus();
     await page.keyboard.press("ArrowLeft");
     await expect.poll(() => textOf(current(page))).toBe("nodes[0].last_committed.counter");

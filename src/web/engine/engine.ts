@@ -78,6 +78,22 @@ async function documentOf(findings: Findings, origin: string | null): Promise<Re
   return reportOf(findings, await versionsOf(findings.expected.scenario.lab), origin);
 }
 
+/** Whether a dump can't be read with its first wrong number, but can with the right one. */
+function hasImpossibleNumber(
+  { first_divergence: first, verdict }: Report,
+  { scenario, dump: right }: Expected,
+  dump: Uint8Array | null,
+): boolean {
+  const map = scenario.lab.field_map;
+  if (verdict !== "mismatch" || first === null || dump === null) return false;
+  const [start, end] = [first.field_offset, first.field_offset + first.expected_bytes.length / 2];
+  const isNumber = /^[ui]\d/.test(first.type ?? "") && end <= dump.length;
+  if (!isNumber || readingFault(map, dump) === null) return false;
+  const mended = Uint8Array.from(dump);
+  mended.set(right.subarray(start, end), start);
+  return readingFault(map, mended) === null;
+}
+
 /** Handles the page's jobs, by name. Modules that the first view doesn't need are loaded on demand. */
 export const HANDLERS: Handlers = {
   labs: () => REGISTRY.map(({ id, name }) => ({ id, name })),
@@ -104,7 +120,8 @@ export const HANDLERS: Handlers = {
     const run = runInWords(expected.scenario);
     const isOwn = report.verdict === "match" && expected.scenario.listed === null;
     const strongest = isOwn ? strongestScenario(expected.scenario) : null;
-    return { report, run, strongest, sides, expected: expected.dump };
+    const isImpossible = hasImpossibleNumber(report, expected, given.submission.dump);
+    return { report, run, strongest, isImpossible, sides, expected: expected.dump };
   },
 
   async explain(given) {

@@ -29,7 +29,6 @@ export function sidesOf(
     actual,
     fields: typeof source === "function" ? source(columns) : fieldsOfDump(source, expected),
     columns,
-    is_aligned: changes !== null,
     values: null,
   };
 }

@@ -129,7 +129,7 @@ export function DumpBrowser({
         <div class="bar toolbar">
           {isPair && (
             <>
-              {differences.length > 0 && (
+              {differences.length > (isOnDifference ? 1 : 0) && (
                 <>
                   <button type="button" onClick={() => goto(-1)}>
                     ◂ Previous difference
@@ -143,9 +143,8 @@ export function DumpBrowser({
                 {differences.length === 0
                   ? "no difference"
                   : isOnDifference
-                    ? `${current + 1} of ${differences.length}`
+                    ? `Difference ${current + 1} of ${differences.length}`
                     : plural(differences.length, "difference")}
-                {sides.is_aligned && differences.length > 0 && ", aligned"}
               </span>
             </>
           )}

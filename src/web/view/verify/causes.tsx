@@ -1,6 +1,7 @@
 import { bugOf, sureness } from "../../../report/diagnosis/diagnosis_text.ts";
 import { isOnlyHint, NOTHING_FITS, USUALLY } from "../../../report/diagnosis/field_hint.ts";
 import type { Report } from "../../../report/schema.ts";
+import { plural } from "../../../report/words/plural.ts";
 import { type DumpCause, severalInWords, whyOf } from "../../model/dump_causes.ts";
 import { ReadRule } from "../parts/read_rule.tsx";
 import { RuleText } from "../parts/rule_text.tsx";
@@ -10,14 +11,25 @@ export function Causes({ report, isWorking }: { report: Report; isWorking: boole
   const { causes, isExplained, isOnly, hint } = whyOf(report);
   const isCause = hint !== null && !isOnlyHint(hint);
   const isFound = causes.length > 0 || isCause;
-  const known = causes.filter(({ finding }) => finding.bug !== null).length;
-  const isMixed = known > 0 && known < causes.length;
+  const isOneOfSeveral = isExplained && causes.length > 1;
+  const known = causes.filter(({ finding }) => finding.bug !== null);
+  // Known bugs are common mistakes, so other causes are folded behind them.
+  const shown = isOneOfSeveral && known.length > 0 ? known : causes;
+  const folded = causes.filter((cause) => !shown.includes(cause));
+  const itemOf = (cause: DumpCause) => (
+    <CauseToCheck
+      key={cause.title}
+      {...{ cause, isOnly, isOneOfSeveral }}
+      lab={report.lab}
+      program={report.reproduce.program}
+    />
+  );
   return (
     <section class="causes" aria-label="Why">
-      {isExplained && causes.length > 1 && (
+      {isOneOfSeveral && (
         <p class="told">
           <b>{severalInWords(causes)}.</b>{" "}
-          {isMixed ? "Check the known bugs first: they are common mistakes." : "Check each:"}
+          {folded.length > 0 ? "Check the common mistakes first:" : "Check each:"}
         </p>
       )}
       {!isFound && !isWorking && <h3>{NOTHING_FITS}</h3>}
@@ -29,16 +41,14 @@ export function Causes({ report, isWorking }: { report: Report; isWorking: boole
             </h3>
           </li>
         )}
-        {causes.map((cause) => (
-          <CauseToCheck
-            key={cause.title}
-            {...{ cause, isOnly }}
-            lab={report.lab}
-            program={report.reproduce.program}
-            isOneOfSeveral={isExplained && causes.length > 1}
-          />
-        ))}
+        {shown.map(itemOf)}
       </ul>
+      {folded.length > 0 && (
+        <details class="other-causes">
+          <summary>{plural(folded.length, "other cause")}</summary>
+          <ul>{folded.map(itemOf)}</ul>
+        </details>
+      )}
       {isWorking && <p class="searching">Still searching for the exact cause…</p>}
       {hint !== null && !isCause && (
         <p class="hint">
@@ -49,7 +59,29 @@ export function Causes({ report, isWorking }: { report: Report; isWorking: boole
   );
 }
 
-/** A cause, what it does, and how to check it. One of several causes needs a line or two, so that all can be seen at once. */
+/** A number that contradicts the rest of its dump. No run gives that, whatever its parameters. */
+export function Impossible({
+  field,
+  expected_value,
+  actual_value,
+}: NonNullable<Report["first_divergence"]>) {
+  return (
+    <section class="causes finding reproduces" aria-label="Why">
+      <h3>
+        <b>This {field} is impossible.</b>
+      </h3>
+      <p>
+        With {actual_value}, the dump can't be read. With {expected_value}, it can.
+      </p>
+      <p>
+        <b>Check:</b> the line of your program that writes {field}, and whether the file was changed
+        afterwards.
+      </p>
+    </section>
+  );
+}
+
+/** A cause, what it does, and how to check it. */
 export function CauseToCheck({
   cause: { title, finding, example },
   lab,
@@ -74,9 +106,9 @@ export function CauseToCheck({
         <b>{isOneOfSeveral ? title : `${title}.`}</b>
         {name !== null && <code> {name}</code>}
       </h3>
-      {!isOneOfSeveral && (
+      {(!isOneOfSeveral || bug !== null) && (
         <p>
-          {explanation} <span class="hint">Evidence: {evidence}.</span>
+          {explanation} {!isOneOfSeveral && <span class="hint">Evidence: {evidence}.</span>}
         </p>
       )}
       {isOneOfSeveral && example !== null && (

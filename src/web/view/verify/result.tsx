@@ -13,18 +13,18 @@ import { plural } from "../../../report/words/plural.ts";
 import { shownValue } from "../../../report/words/shown_value.ts";
 import type { Elsewhere } from "../../engine/elsewhere.ts";
 import type { LabSummary, Sides, Verified } from "../../engine/protocol.ts";
-import { isDamagedOnly } from "../../model/dump_causes.ts";
+import { isDamagedOnly, whyOf } from "../../model/dump_causes.ts";
 import { endOf, fieldAt, leafOf, pathOf, startOf } from "../../model/dump_fields.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import { CopyLine, DownloadButton } from "../parts/copy.tsx";
 import { Background } from "../parts/share.tsx";
-import { Causes } from "./causes.tsx";
+import { Causes, Impossible } from "./causes.tsx";
 import { NextStep } from "./next_step.tsx";
 import { Alignment, Verdict, Violations } from "./report.tsx";
 
 /** The answer: right or wrong, the first wrong field, why, and what to do next. */
 export function ResultHead({
-  verified: { report, run, strongest, sides, expected },
+  verified: { report, run, strongest, isImpossible, sides, expected },
   subject,
   lab,
   elsewhere,
@@ -74,6 +74,10 @@ export function ResultHead({
             Enter your command
           </button>
         </p>
+      ) : isImpossible && first !== null && !whyOf(report).isExplained ? (
+        <div class="why" aria-busy={isDiagnosing}>
+          <Impossible {...first} />
+        </div>
       ) : (
         <div class="why" aria-busy={isDiagnosing}>
           <Causes report={report} isWorking={isDiagnosing} />
