@@ -10,7 +10,7 @@ import { zab } from "../../src/labs/zab/index.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { testRows } from "../support/deep.ts";
 import { isWide } from "./axe.ts";
-import { copiedBy, settled } from "./page_clock.ts";
+import { copiedBy, paste, settled } from "./page_clock.ts";
 import { context, ORACLE, open, openUrl } from "./pages.ts";
 import { dropFiles, openPage } from "./support.ts";
 
@@ -31,7 +31,7 @@ const log = ["tick 1", "tick 2", "hp 40", "tick 3"];
 testRows<[string, string, () => Promise<Files>, string]>(1, [
   [
     "a dump that a link can only hold packed",
-    "The link holds your dump, and opens on this computer only. To share, save the report.",
+    "The link holds your dump, and opens on this computer, or pasted into any Assay page.",
     async () => {
       // A known bug, so that the report needn't wait for a long search.
       const bug = { bug: "role-from-one", variant: 0 };
@@ -68,6 +68,16 @@ testRows<[string, string, () => Promise<Files>, string]>(1, [
     await expect.poll(() => verdict(page)).toContain(said);
     await settled(page);
     const link = await copiedBy(page.getByRole("button", { name: "Copy link" }));
+    expect(await copiedBy(page.getByRole("button", { name: "Copy as text" }))).toMatch(
+      /^MISMATCH /,
+    );
+
+    // The server of the link isn't asked, so it may be on another computer.
+    const pasted = await open("#suites?lab=kv");
+    await pasted.locator(".scenarios").first().waitFor();
+    await paste(pasted, link.replace(ORACLE, "https://assay.example"));
+    await expect.poll(() => verdict(pasted)).toContain(said);
+    await pasted.close();
 
     // A fresh profile, which has no stored dumps.
     const others = await context.browser()?.newContext({ viewport: { width: 390, height: 844 } });

@@ -8,6 +8,7 @@ import { causeOfFiles, elementsInWords } from "../../../report/files/files_cause
 import { EMPTY_STATE, firstOf, fragmentOf } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import { sentenceOf } from "../../../report/sentence.ts";
+import { renderText } from "../../../report/text.ts";
 import { plural } from "../../../report/words/plural.ts";
 import { ask } from "../../engine/client.ts";
 import type { ComparedFiles, GivenFile } from "../../engine/protocol.ts";
@@ -45,6 +46,8 @@ export function ComparedResult({
   const report = compared?.report ?? null;
   const cause = report && causeOf(report);
   const known = report?.verdict === "match" ? null : (compared?.scenario ?? null);
+  const complete = async (own: Report) =>
+    withLink(known === null ? own : await explained(own, known, actual), link);
   if (compared?.labs_apart != null) {
     return <LabsApart {...{ files, change }} labs={compared.labs_apart} />;
   }
@@ -131,6 +134,7 @@ export function ComparedResult({
               : `both files${set.layouts.length > 0 ? " and the layout" : ""}`
           }
           name="diff-report"
+          text={async () => renderText(await complete(report))}
           report={async () => {
             const [{ htmlOfReport }, { savedDumps }] = await Promise.all([
               import("../../../report/formats/html.ts"),
@@ -139,8 +143,7 @@ export function ComparedResult({
             const title = `${first} and ${second}`;
             const layouts = set.layouts.map(({ name, text }) => ({ name, bytes: utf8Bytes(text) }));
             const saved = [...files, ...layouts];
-            const found = known === null ? report : await explained(report, known, files[1]);
-            return htmlOfReport(withLink(found, link), title, savedDumps(saved, compared.sides));
+            return htmlOfReport(await complete(report), title, savedDumps(saved, compared.sides));
           }}
         />
       )}

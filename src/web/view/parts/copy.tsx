@@ -13,14 +13,14 @@ export function CopyLine(line: { text: string; label: string; isPrimary?: boolea
 /** How long the button says "copied", in milliseconds. */
 const SAID = 2000;
 
-/** `text` can be a function, for text that may change until the click. */
+/** `text` can be a function, for text that may change until the click, or isn't ready. */
 export function CopyButton({
   text,
   label = "",
   isPrimary = false,
   children = "Copy",
 }: {
-  text: string | (() => string);
+  text: string | (() => string | Promise<string>);
   label?: string;
   isPrimary?: boolean;
   children?: string;
@@ -33,7 +33,7 @@ export function CopyButton({
   }, [state]);
   const copy = async () => {
     try {
-      await navigator.clipboard.writeText(typeof text === "function" ? text() : text);
+      await navigator.clipboard.writeText(typeof text === "function" ? await text() : text);
       setState("copied");
     } catch {
       setState("cannot be copied here");
@@ -50,12 +50,15 @@ export function CopyButton({
 /** Whether no other computer can open this page's address. */
 export const IS_LOCAL = /^(localhost|.*\.localhost|127(\.\d+){3}|\[::1\])$/.test(location.hostname);
 
-/** Copies the link to the page. Says first if only this computer can open it. */
+/** Where a link to a local server opens. It holds all of its state, so any other Assay can show it. */
+export const LOCAL_LINK = "opens on this computer, or pasted into any Assay page";
+
+/** Copies the link to the page. Says first if other computers can't open it. */
 export function CopyLink({ link }: { link: string | (() => string) }) {
   return (
-    <span>
+    <span class="copy-link">
       <CopyButton text={link}>Copy link</CopyButton>
-      {IS_LOCAL && <span class="hint"> opens on this computer only</span>}
+      {IS_LOCAL && <span class="hint">It {LOCAL_LINK}.</span>}
     </span>
   );
 }

@@ -1,13 +1,14 @@
 import type { ComponentChildren } from "preact";
 import type { Report } from "../../../report/schema.ts";
-import { CopyButton, CopyLine, DownloadButton, IS_LOCAL } from "./copy.tsx";
+import { CopyButton, CopyLine, DownloadButton, IS_LOCAL, LOCAL_LINK } from "./copy.tsx";
 
-/** The buttons below every result that save its report and copy its link. */
+/** The buttons below every result that save or copy its report, and copy its link. */
 export function Share({
   link,
   holds,
   name,
   report,
+  text,
   children,
 }: {
   /** Null until it is ready, and if the result is too large for a link. */
@@ -18,25 +19,28 @@ export function Share({
   name: string;
   /** Writes the report as HTML; null if there is none to save. */
   report: (() => Promise<string>) | null;
+  /** The report as the command line prints it. */
+  text(): Promise<string>;
   /** More buttons. */
   children?: ComponentChildren;
 }) {
   return (
     <section class="share" aria-label="Share this result">
       {report !== null && (
-        <DownloadButton name={`${name}.html`} content={report}>
-          Save report
-        </DownloadButton>
+        <>
+          <DownloadButton name={`${name}.html`} content={report}>
+            Save report
+          </DownloadButton>
+          <CopyButton text={text}>Copy as text</CopyButton>
+        </>
       )}
       {link !== null && <CopyButton text={link}>Copy link</CopyButton>}
       {children}
       <span class="hint">
+        {report !== null && "The report is one file that opens anywhere. "}
         {link === null
           ? holds
-          : IS_LOCAL
-            ? `The link holds ${holds}, and opens on this computer only.`
-            : `The link holds ${holds}. No server gets it.`}
-        {IS_LOCAL && report !== null && " To share, save the report."}
+          : `The link holds ${holds}${IS_LOCAL ? `, and ${LOCAL_LINK}.` : ". No server gets it."}`}
       </span>
     </section>
   );

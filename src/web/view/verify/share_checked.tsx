@@ -4,7 +4,7 @@ import { linkedFinding } from "../../../report/diagnosis/linked_finding.ts";
 import { pageUrl } from "../../../report/page_link.ts";
 import { EMPTY_STATE, fragmentOf, type PageState, type Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
-import { parametersInWords } from "../../../report/text.ts";
+import { parametersInWords, renderText } from "../../../report/text.ts";
 import { ask } from "../../engine/client.ts";
 import type { HeldListing, ToldListing, Verified } from "../../engine/protocol.ts";
 import { dumpCauses, runnableIn } from "../../model/dump_causes.ts";
@@ -83,6 +83,7 @@ export function ShareDump({
       name={`${lab}-${run.slice(0, NAME_LENGTH).replace(/[^\w=-]+/g, "-")}-report`}
       // Without a known run, the report may be for the wrong scenario.
       report={checked.subject === null ? null : html}
+      text={async () => renderText(await complete())}
     >
       {children}
     </Share>
@@ -127,6 +128,7 @@ export function ShareListing({
       holds={isTooLarge ? "Your listing is too large for a link." : "your listing"}
       name={`${subject?.lab}-listing-report`}
       report={html}
+      text={async () => report}
     />
   );
 }

@@ -3,7 +3,7 @@ import { areEqual } from "../../../dump/bytes.ts";
 import { HASH_EXPECTED, hashInText } from "../../../dump/hash_text.ts";
 import { LIMITS } from "../../../limits.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
-import { EMPTY_STATE, type PageState, type Subject } from "../../../report/page_url.ts";
+import { EMPTY_STATE, type PageState, type Subject, TABS } from "../../../report/page_url.ts";
 import { ask, type EngineError } from "../../engine/client.ts";
 import { keepFiles } from "../../engine/early.ts";
 import { forgetDumps, keepDump, keptDump } from "../../engine/kept_dumps.ts";
@@ -241,13 +241,18 @@ export function useExample(
   };
 }
 
-/** Takes text that is pasted anywhere but into a field. */
+/** A link to a page of Assay on any server. Its fragment holds all of its state. */
+const LINK = new RegExp(`^\\s*https?://[^\\s#]+(#(?:${TABS.join("|")})\\?\\S+)\\s*$`);
+
+/** Opens a link that is pasted anywhere but into a field. `take` gets any other text. */
 export function usePastedText(take: ((text: string) => void) | null): void {
   useEffect(() => {
-    if (take === null) return;
     const onPaste = ({ target, clipboardData }: ClipboardEvent) => {
-      const isInField = target instanceof Element && target.closest("input, textarea") !== null;
-      if (!isInField) take(clipboardData?.getData("text/plain") ?? "");
+      if (target instanceof Element && target.closest("input, textarea") !== null) return;
+      const text = clipboardData?.getData("text/plain") ?? "";
+      const [, fragment] = LINK.exec(text) ?? [];
+      if (fragment === undefined) take?.(text);
+      else location.hash = fragment;
     };
     addEventListener("paste", onPaste);
     return () => removeEventListener("paste", onPaste);

@@ -91,7 +91,9 @@ export function FileDoor({
           <b>One dump of {listOf(labs.map(nameInSentence))}</b>
           <br />A dump is the state that your program saved. See what is wrong, and why.
         </p>
-        <p class="hint">Folders and layouts work too. Your files stay in your browser.</p>
+        <p class="hint">
+          Folders, layouts and pasted links work too. Your files stay in your browser.
+        </p>
       </div>
       {children}
     </section>
