@@ -112,6 +112,26 @@ describe("two files", () => {
     );
   });
 
+  test("show each bit field with its own name and value", async () => {
+    const page = await openCompare();
+    const layout = `meta: { id: lamp }
+seq: [{ id: is_on, type: b1 }, { id: mode, type: b3, enum: mode }, { id: level, type: b12 }]
+enums: { mode: { 1: steady, 2: blinking } }`;
+    const [a, b] = [Uint8Array.of(0x91, 2), Uint8Array.of(0xa1, 2)];
+    await dropFiles(page, { "a.bin": a, "b.bin": b, "lamp.ksy": bytes(layout) });
+    const rows = page.getByRole("treeitem");
+    await expect
+      .poll(() => rows.allTextContents())
+      .toEqual(["is_ontrue", "modesteady (1) → blinking (2)≠ differs", "level258"]);
+    const selected = page.locator(".item.selected .name");
+    expect([await textOf(selected), await textOf(page.locator(".current .path"))]).toEqual([
+      "mode",
+      "mode",
+    ]);
+    await rows.last().click();
+    await expect.poll(() => textOf(selected)).toBe("level");
+  });
+
   test("of two folders are compared in pairs; a click opens a pair", async () => {
     const page = await openCompare();
     // Chosen files have the path of their folder, as dropped ones.

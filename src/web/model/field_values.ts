@@ -3,14 +3,13 @@ import { decodeValue, hex } from "../../dump/value.ts";
 import type { Leaf } from "../../dump/walk.ts";
 import { shownValue } from "../../report/words/shown_value.ts";
 import { besides, type Columns } from "./columns.ts";
-import { differencesOf } from "./differences.ts";
-import { endOf, type Fields, fieldCount, leafOf, startOf } from "./dump_fields.ts";
+import { endOf, type Fields, fieldCount, leafOf, pathOf, startOf } from "./dump_fields.ts";
 
 /** Bytes of a value that is no text or number. */
 const SHOWN_BYTES = 32;
 
 /** Two dumps, and the fields of the first. */
-interface Both {
+export interface Both {
   readonly expected: Uint8Array;
   readonly actual: Uint8Array | null;
   readonly fields: Fields;
@@ -25,14 +24,22 @@ export interface KeptValues {
   readonly expected: ReadonlyMap<number, string>;
   /** Only for fields that differ. */
   readonly actual: ReadonlyMap<number, string>;
+  /** For bytes that several bit fields share: each of them. */
+  readonly bits: ReadonlyMap<number, readonly BitField[]>;
+}
+
+export interface BitField {
+  readonly name: string;
+  readonly expected: string;
+  readonly actual: string;
 }
 
 /** `leaves` come from the source, and can have functions that show a value. */
 export function valuesOf(
   leaves: readonly Leaf[],
   { expected, actual, fields, columns }: Both,
-): KeptValues {
-  const differences = actual === null ? [] : differencesOf(columns, fields, expected, actual);
+  differing: ReadonlySet<number | null>,
+): Omit<KeptValues, "bits"> {
   const kept = { expected: new Map<number, string>(), actual: new Map<number, string>() };
   const keep = (side: Map<number, string>, field: number, bytes: Uint8Array): void => {
     const size = endOf(fields, field) - startOf(fields, field);
@@ -44,7 +51,7 @@ export function valuesOf(
   for (let field = 0; field < fieldCount(fields); field++) {
     keep(kept.expected, field, expected.subarray(startOf(fields, field), endOf(fields, field)));
   }
-  for (const { field } of differences) {
+  for (const field of differing) {
     if (field === null || actual === null) continue;
     keep(
       kept.actual,
@@ -55,13 +62,31 @@ export function valuesOf(
   return kept;
 }
 
+type Valued = { readonly fields: Fields; readonly values: KeptValues | null };
+
+/** The bit fields that differ in a field's bytes; all of them if none does. Empty if the bytes are one value. */
+function toldBits({ values }: Valued, field: number): readonly BitField[] {
+  const all = values?.bits.get(field) ?? [];
+  const wrong = all.filter(({ expected, actual }) => expected !== actual);
+  return wrong.length > 0 ? wrong : all;
+}
+
+/** The path of a field. Of bit fields that share bytes, it names those that {@link valueInWords} gives. */
+export function pathInWords(sides: Valued, field: number): string {
+  const path = pathOf(sides.fields, field);
+  const names = toldBits(sides, field).map(({ name }) => name);
+  return names.length === 0 ? path : path.slice(0, path.lastIndexOf(".") + 1) + names.join(", ");
+}
+
 /** The value of a field for people to read. `bytes` are the field's bytes on that side. */
 export function valueInWords(
-  { fields, values }: { readonly fields: Fields; readonly values: KeptValues | null },
-  side: keyof KeptValues,
+  { fields, values }: Valued,
+  side: "expected" | "actual",
   field: number,
   bytes: Uint8Array,
 ): string {
+  const bits = toldBits({ fields, values }, field);
+  if (bits.length > 0) return bits.map((one) => one[side]).join(", ");
   const leaf = leafOf(fields, field);
   const size = endOf(fields, field) - startOf(fields, field);
   const value = values?.[side].get(field) ?? decodeValue(leaf, bytes, size);

@@ -4,8 +4,8 @@ import { plural } from "../../report/words/plural.ts";
 import type { GivenFile, Sides } from "../engine/protocol.ts";
 import { besides, cellsOf } from "./columns.ts";
 import { differencesOf, type MarkedDifference } from "./differences.ts";
-import { endOf, hasNames, pathOf, startOf } from "./dump_fields.ts";
-import { valueInWords } from "./field_values.ts";
+import { endOf, hasNames, startOf } from "./dump_fields.ts";
+import { pathInWords, valueInWords } from "./field_values.ts";
 import { lineAt, rowsAround } from "./hex_rows.ts";
 
 /** Bytes in a row. */
@@ -48,7 +48,7 @@ function valuesOf(
   const [start, end] = [startOf(fields, field), endOf(fields, field)];
   const theirs = besides(columns, actual, start, end);
   return {
-    field: pathOf(fields, field),
+    field: pathInWords(sides, field),
     expected: valueInWords(sides, "expected", field, expected.subarray(start, end)),
     actual: is_missing ? "missing" : valueInWords(sides, "actual", field, theirs),
   };

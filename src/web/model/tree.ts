@@ -1,5 +1,6 @@
 import type { MarkedDifference } from "./differences.ts";
 import { type Fields, fieldCount, indexOf, leafOf, pathOf } from "./dump_fields.ts";
+import type { BitField } from "./field_values.ts";
 import { lastWhere } from "./last_where.ts";
 
 /** An element of a list with its fields: `nodes[2]`, `nodes[2].history[4]`. */
@@ -68,7 +69,11 @@ function childWith({ children }: FieldGroup, field: number): FieldGroup | undefi
 }
 
 /** A row of the tree: a group, which can be opened, a field, or extra bytes. */
-export type TreeRow = { readonly level: number } & (
+export type TreeRow = {
+  readonly level: number;
+  /** One of the bit fields that share the bytes of `field`. */
+  readonly bit?: BitField;
+} & (
   | { readonly group: FieldGroup; readonly field: null; readonly extra: null }
   | { readonly group: null; readonly field: number; readonly extra: null }
   | { readonly group: null; readonly field: null; readonly extra: MarkedDifference }

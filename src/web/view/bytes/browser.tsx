@@ -20,10 +20,9 @@ import {
   hasNames,
   leafOf,
   nodeOf,
-  pathOf,
   startOf,
 } from "../../model/dump_fields.ts";
-import { type KeptValues, valueInWords } from "../../model/field_values.ts";
+import { pathInWords, valueInWords } from "../../model/field_values.ts";
 import { FieldTree } from "./field_tree.tsx";
 import { Find } from "./find.tsx";
 import { HexPanes } from "./hex_panes.tsx";
@@ -255,9 +254,10 @@ function Known({
   const node = nodeOf(fields, field);
   const own = expected.subarray(start, end);
   const others = actual === null ? null : besides(columns, actual, start, end);
-  const value = (side: keyof KeptValues, bytes: Uint8Array): string | null => {
+  const value = (side: "expected" | "actual", bytes: Uint8Array): string | null => {
     const shown = isUnnamed(leaf.kind) ? null : valueInWords(sides, side, field, bytes);
     // The hex digits are shown beside the value anyway.
+    if (sides.values?.bits.has(field)) return shown;
     return shown?.startsWith(hex(bytes.subarray(0, SHOWN_BYTES))) ? null : shown;
   };
   const isSame = others !== null && hex(others) === hex(own);
@@ -269,7 +269,7 @@ function Known({
         </span>
       ) : (
         <>
-          <span class="path">{pathOf(fields, field)}</span>
+          <span class="path">{pathInWords(sides, field)}</span>
           <span class="facts">
             {leaf.label ?? leaf.type}
             {node === null ? "" : `, node ${node}`}, from {hexOffset(start)} (byte {start})

@@ -3,7 +3,7 @@ import type { Sides } from "../../engine/protocol.ts";
 import { besides } from "../../model/columns.ts";
 import type { MarkedDifference } from "../../model/differences.ts";
 import { endOf, leafOf, startOf } from "../../model/dump_fields.ts";
-import { valueInWords } from "../../model/field_values.ts";
+import { type BitField, valueInWords } from "../../model/field_values.ts";
 import {
   type FieldGroup,
   groupsAround,
@@ -68,16 +68,24 @@ export function FieldTree({
 
   const rows = useMemo(() => {
     const isShown = (field: number) => !isFiltered || differing.has(field);
-    return rowsOf(root, open, isShown, isFiltered, extras);
-  }, [root, open, isFiltered, differing, extras]);
+    return rowsOf(root, open, isShown, isFiltered, extras).flatMap((row): TreeRow | TreeRow[] => {
+      const bits = sides.values?.bits.get(row.field ?? -1);
+      const shown = bits?.filter((bit) => !isFiltered || isWrong(bit));
+      return shown?.length ? shown.map((bit) => ({ ...row, bit })) : row;
+    });
+  }, [sides, root, open, isFiltered, differing, extras]);
+  /** Bit fields of the same bytes are selected together, so the tree remembers which one was chosen. */
+  const [chosenBit, setChosenBit] = useState<BitField | undefined>();
   const selectedRow = useMemo(() => {
-    const found = rows.findIndex(({ field, extra }) =>
+    const bits = sides.values?.bits.get(selectedField ?? -1);
+    const wanted = bits?.find((bit) => bit === chosenBit) ?? bits?.find(isWrong) ?? bits?.[0];
+    const found = rows.findIndex(({ field, extra, bit }) =>
       selectedField === null
         ? selectedExtra !== undefined && extra === selectedExtra
-        : field === selectedField,
+        : field === selectedField && (bit === undefined || bit === wanted),
     );
     return found < 0 ? null : found;
-  }, [rows, selectedField, selectedExtra]);
+  }, [rows, selectedField, selectedExtra, chosenBit]);
   useEffect(() => {
     if (selectedRow !== null) setActive(selectedRow);
   }, [selectedRow]);
@@ -91,6 +99,7 @@ export function FieldTree({
       return next;
     });
   const choose = (row: TreeRow) => {
+    setChosenBit(row.bit);
     if (row.group !== null) toggle(row.group);
     else if (row.extra !== null) onExtra(row.extra.from);
     else onSelect(row.field);
@@ -180,6 +189,10 @@ export function FieldTree({
   );
 }
 
+function isWrong({ expected, actual }: BitField): boolean {
+  return expected !== actual;
+}
+
 function Item({
   number,
   row,
@@ -200,7 +213,7 @@ function Item({
   difference: MarkedDifference | undefined;
   onChoose(row: TreeRow): void;
 }) {
-  const { group, field, extra, level } = row;
+  const { group, field, extra, level, bit } = row;
   const common = {
     id: `row-${number}`,
     role: "treeitem" as const,
@@ -242,8 +255,10 @@ function Item({
   const leaf = leafOf(sides.fields, field);
   const bytes = sides.expected.subarray(startOf(sides.fields, field), endOf(sides.fields, field));
   const value = bytes.length === 0 ? "" : valueInWords(sides, "expected", field, bytes);
+  const differs =
+    difference !== undefined && (bit === undefined || isWrong(bit) || difference.is_missing);
   const others =
-    difference === undefined || difference.is_missing || sides.actual === null
+    !differs || difference.is_missing || sides.actual === null
       ? null
       : besides(
           sides.columns,
@@ -254,12 +269,12 @@ function Item({
   return (
     <div {...common}>
       <span class={`swatch tint${leaf.index % 8}`} aria-hidden="true" />
-      <span class="name">{nameInGroup(sides.fields, field)}</span>
+      <span class="name">{bit?.name ?? nameInGroup(sides.fields, field)}</span>
       <span class="value">
-        {value}
-        {others !== null && ` → ${valueInWords(sides, "actual", field, others)}`}
+        {bit?.expected ?? value}
+        {others !== null && ` → ${bit?.actual ?? valueInWords(sides, "actual", field, others)}`}
       </span>
-      {difference !== undefined && (
+      {differs && (
         <span class="badge">
           {difference.is_missing ? "−" : "≠"}
           <span class="unseen"> {difference.is_missing ? "missing" : "differs"}</span>

@@ -1,0 +1,38 @@
+import { leafFrom } from "../../layout_language/layout/field_kinds.ts";
+import type { ReadFields } from "../../layout_language/walk/read_fields.ts";
+import { besides } from "./columns.ts";
+import { endOf, fieldAt } from "./dump_fields.ts";
+import type { BitField, Both } from "./field_values.ts";
+
+/** A dump may have millions of bit fields. So many get their values, and as many again in bytes that differ. */
+const MOST = 50_000;
+
+/** The bit fields that share bytes, by the field of those bytes. `differing` has the fields that differ. */
+export function bitFieldsOf(
+  read: ReadFields,
+  { fields, columns, actual }: Both,
+  differing: ReadonlySet<number | null>,
+): ReadonlyMap<number, readonly BitField[]> {
+  const found = new Map<number, BitField[]>();
+  const left = { same: MOST, differing: MOST };
+  for (let at = 0; at < read.size; at++) {
+    const { leaf, type } = read.kind(at);
+    if (leaf === null || !("kind" in type) || type.kind !== "bits") continue;
+    const bit = read.start(at);
+    const field = fieldAt(fields, bit >>> 3);
+    if (field === null) continue;
+    const side = differing.has(field) ? "differing" : "same";
+    if (left[side]-- <= 0 && !found.has(field)) continue;
+    const expected = read.shown(at);
+    const theirs =
+      actual === null || side === "same"
+        ? null
+        : besides(columns, actual, bit >>> 3, endOf(fields, field));
+    const other = theirs && leafFrom(leaf, bit & 7).shown?.(theirs);
+    const all = found.get(field) ?? [];
+    all.push({ name: read.name(at), expected, actual: other ?? expected });
+    found.set(field, all);
+  }
+  for (const [field, all] of found) if (all.length === 1) found.delete(field);
+  return found;
+}
