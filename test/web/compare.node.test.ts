@@ -174,18 +174,25 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     await page.getByText("Recognised: Raft, scenario A").waitFor();
   });
 
-  test("that are too large to show still show their first difference; a third file is refused", {
+  test("that are too large to show show their first difference and the progress; a third file is refused", {
     tags: "deep",
   }, async () => {
     const page = await openCompare();
     const large = new Uint8Array(5 << 20);
-    const layout = "meta: { id: large }\nseq: [{ id: heat, size: 1048576, repeat: eos }]";
+    const layout = "meta: { id: large }\nseq: [{ id: heat, type: u8le, repeat: eos }]";
     const files = { "a.bin": large, "b.bin": large.with(4 << 20, 7) };
+    const shown = await recorded(page, ".compare");
     await dropFiles(page, { ...files, "large.ksy": bytes(layout) });
-    // The difference is there before the layout is read.
-    await page.getByText("Reading both files by the layout").waitFor();
-    await said(page, "MISMATCH b.bin, byte 4194304 (0x400000) is 0x07, expected 0x00");
-    await expect.poll(() => textOf(verdict(page))).toContain("byte 4194304: heat[4]");
+    await verdict(page).getByText("byte 4194304: heat[524288]").waitFor();
+    // The difference is there while the layout is read.
+    const percents = (await shown()).flatMap((text) => {
+      const [, percent] = /about (\d+) %.*byte 4194304 \(0x400000\) is 0x07/s.exec(text) ?? [];
+      return percent === undefined ? [] : [Number(percent)];
+    });
+    expect(percents).toEqual(percents.toSorted((a, b) => a - b));
+    expect([percents.at(0) ?? 100, 100 - (percents.at(-1) ?? 0)].every((gap) => gap < 10)).toBe(
+      true,
+    );
     await expect.poll(() => page.locator(".context mark").allInnerTexts()).toEqual(["00", "07"]);
     await dropFiles(page, { "1": RIGHT, "2": RIGHT, "3": RIGHT });
     await page.getByText("3 files at once; expected two, and their layout").waitFor();

@@ -1,4 +1,4 @@
-import type { JobAnswer, JobFault, JobName, Jobs } from "./protocol.ts";
+import type { JobAnswer, JobFault, JobName, Jobs, Tell } from "./protocol.ts";
 import { isGone, renew } from "./renewal.ts";
 
 /** A job failed. */
@@ -14,6 +14,7 @@ export class EngineError extends Error {
 interface Waiting {
   resolve(result: never): void;
   reject(error: EngineError): void;
+  readonly tell: Tell | undefined;
 }
 
 const waiting = new Map<number, Waiting>();
@@ -24,11 +25,12 @@ let jobs = 0;
 export function ask<N extends JobName>(
   name: N,
   given: Jobs[N]["given"],
+  tell?: Tell,
 ): Promise<Jobs[N]["result"]> {
   thread ??= start();
   const id = jobs++;
   thread.postMessage({ id, name, given });
-  return new Promise((resolve, reject) => waiting.set(id, { resolve, reject }));
+  return new Promise((resolve, reject) => waiting.set(id, { resolve, reject, tell }));
 }
 
 /** Stops the engine, because nobody waits for its jobs any more. Their promises never settle. */
@@ -44,6 +46,7 @@ function start(): Worker {
   const worker = new Worker(new URL("./thread.ts", import.meta.url), { type: "module" });
   worker.addEventListener("message", ({ data }: MessageEvent<JobAnswer>) => {
     const one = waiting.get(data.id);
+    if ("percent" in data) return one?.tell?.(data.percent);
     waiting.delete(data.id);
     isStarted = true;
     if ("fault" in data) {

@@ -29,12 +29,14 @@ import type {
   LabSummary,
   ScenarioSummary,
   SuiteSummary,
+  Tell,
 } from "./protocol.ts";
 import { labOf, scenarioOfRun, scenarioOfSubject } from "./subject.ts";
 
 type Handlers = {
   readonly [N in JobName]: (
     given: Jobs[N]["given"],
+    tell?: Tell,
   ) => Jobs[N]["result"] | Promise<Jobs[N]["result"]>;
 };
 
@@ -185,7 +187,7 @@ export const HANDLERS: Handlers = {
     return wrongDumpOf(scenario.lab, dump, (options) => runOf(scenario, options).dump());
   },
 
-  compare: async (given) => (await import("./compare_files.ts")).comparedFiles(given),
+  compare: async (given, tell) => (await import("./compare_files.ts")).comparedFiles(given, tell),
 
   async timeline(given) {
     const { timelineOf } = await import("../model/timeline.ts");

@@ -1,9 +1,9 @@
 import { faultOf, HANDLERS } from "./engine.ts";
-import type { JobName, JobRequest, Jobs } from "./protocol.ts";
+import type { JobName, JobRequest, Jobs, Tell } from "./protocol.ts";
 
-/** The engine's thread. Answers each message with one message, in order. */
+/** The engine's thread. Answers the jobs in order. A long one may tell its progress first. */
 
-type Handler = (given: Jobs[JobName]["given"]) => unknown;
+type Handler = (given: Jobs[JobName]["given"], tell: Tell) => unknown;
 
 let queue: Promise<void> = Promise.resolve();
 
@@ -12,8 +12,9 @@ self.addEventListener("message", ({ data }: MessageEvent<JobRequest>) => {
 });
 
 async function answer({ id, name, given }: JobRequest): Promise<void> {
+  const tell: Tell = (percent) => self.postMessage({ id, percent });
   try {
-    self.postMessage({ id, result: await (HANDLERS[name] as Handler)(given) });
+    self.postMessage({ id, result: await (HANDLERS[name] as Handler)(given, tell) });
   } catch (error) {
     self.postMessage({ id, fault: faultOf(error) });
   }

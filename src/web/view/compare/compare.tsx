@@ -25,7 +25,7 @@ export function CompareView({ labs, state, change }: ViewProps) {
   const { set, put, link, isTooLarge, fault: linkFault } = useFiles({ state, change });
   const [fault, setFault] = useState<string | null>(null);
   const [folders, setFolders] = useState<Folders | null>(null);
-  const { compared, isNaming, fault: jobFault } = useCompared(set);
+  const { compared, percent, fault: jobFault } = useCompared(set);
   const [a, b] = set.files;
   const take = useCallback(async (dropped: readonly File[], side: 0 | 1 | null = null) => {
     try {
@@ -132,8 +132,8 @@ export function CompareView({ labs, state, change }: ViewProps) {
           </button>
         </section>
       )}
-      {a !== null && b !== null && (compared === null || isNaming) && jobFault === null && (
-        <Progress {...{ a, b, isNaming }} />
+      {a !== null && b !== null && (compared === null || percent !== null) && jobFault === null && (
+        <Progress {...{ a, b, percent }} />
       )}
       <ComparedResult {...{ labs, set, compared, link, isTooLarge, state, change }}>
         {(set.layouts.length > 0 || compared?.read_as === "bytes") && (
@@ -185,15 +185,18 @@ function Slot({
   );
 }
 
-/** Shown while two files are compared. Names the first byte that differs, which is known at once. */
-function Progress({ a, b, isNaming }: { a: GivenFile; b: GivenFile; isNaming: boolean }) {
-  const [at, setAt] = useState<number | null>(null);
-  useEffect(() => setAt(firstDifference(a.bytes, b.bytes)), [a, b]);
+/** Shown while two files are compared. Until there is a verdict, names the first byte that differs, which is known at once. */
+function Progress({ a, b, percent }: { a: GivenFile; b: GivenFile; percent: number | null }) {
+  const [at, setAt] = useState(-1);
+  useEffect(() => setAt(firstDifference(a.bytes, b.bytes) ?? -1), [a, b]);
   return (
-    <p class="comparing" role="status">
-      <progress aria-label="Comparing" />{" "}
-      {isNaming ? "Reading both files by the layout…" : "Comparing…"}
-      {at !== null && at >= 0 && ` The first byte that differs is ${at} (${hexOffset(at)}).`}
+    <p class="comparing">
+      <progress aria-label="Comparing" max={100} {...(percent ? { value: percent } : {})} />{" "}
+      <span role="status">
+        {percent === null ? "Comparing…" : "Reading both files by the layout…"}
+        {percent === null && at >= 0 && ` The first byte that differs is ${at} (${hexOffset(at)}).`}
+      </span>
+      {percent ? ` about ${percent} %` : ""}
     </p>
   );
 }
@@ -201,8 +204,8 @@ function Progress({ a, b, isNaming }: { a: GivenFile; b: GivenFile; isNaming: bo
 interface Compared {
   /** Null until the engine has answered. */
   readonly compared: ComparedFiles | null;
-  /** Whether large files are still being read by the layout. Until that is done, `compared` has no names of fields. */
-  readonly isNaming: boolean;
+  /** How much of large files the layout has read; null when it is done. Until then, `compared` has no names of fields. */
+  readonly percent: number | null;
   readonly fault: JobFault | null;
 }
 
@@ -219,12 +222,13 @@ function useCompared(set: FileSet): Compared {
     const isLarge = second !== null && first.bytes.length > LARGE && set.layouts.length > 0;
     let [isWanted, isDone] = [true, false];
     const compare = async () => {
-      if (isLarge) {
-        const compared = await ask("compare", { files, layouts: [] });
-        if (!isWanted) return;
-        setFound({ of: set, compared, isNaming: true, fault: null });
-      }
-      const compared = await ask("compare", { files, layouts: set.layouts });
+      const plain = isLarge ? await ask("compare", { files, layouts: [] }) : null;
+      if (!isWanted) return;
+      const tell = (percent: number) => {
+        if (isWanted && isLarge) setFound({ of: set, compared: plain, percent, fault: null });
+      };
+      tell(0);
+      const compared = await ask("compare", { files, layouts: set.layouts }, tell);
       if (!isWanted) return;
       setFound((before) => ({ of: set, compared: lastNamed(before, set, compared), ...DONE }));
     };
@@ -252,7 +256,7 @@ function useCompared(set: FileSet): Compared {
   return found?.of.files === set.files ? found : NOTHING;
 }
 
-const DONE = { isNaming: false, fault: null };
+const DONE = { percent: null, fault: null };
 const NOTHING: Compared = { compared: null, ...DONE };
 
 /** Keeps the names of the fields while the layout that the user types has an error. */

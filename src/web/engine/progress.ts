@@ -1,0 +1,47 @@
+import { Pieces } from "../../kernel/work.ts";
+import { DumpFault } from "../../layout_language/expressions/dump_expressions.ts";
+import type { LayoutFile } from "../../layout_language/layout/read_layout.ts";
+import { DumpWalk } from "../../layout_language/walk/walk_dump.ts";
+import type { Pace } from "../../oracle/pace.ts";
+
+/** How many pieces of work are done in advance, to see how many bytes one reads. */
+const SAMPLED = 8;
+
+/**
+ * A pace that tells about how much of both files the layout has read. It assumes that the rest is read as fast as the
+ * beginning, so it stays below 100.
+ */
+export function tellingPace(
+  layout: LayoutFile,
+  [a, b]: readonly [Uint8Array, Uint8Array],
+  tell: (percent: number) => void,
+): Pace {
+  const share = bytesOfPiece(layout, a) / (a.length + b.length);
+  let [pieces, told] = [0, 0];
+  return {
+    pieces: new Pieces(),
+    async pause() {
+      const percent = Math.min(99, Math.floor(100 * share * ++pieces));
+      if (percent > told) tell(percent);
+      told = percent;
+    },
+  };
+}
+
+/** Zero if the dump is read at once, or can't be read. */
+function bytesOfPiece(layout: LayoutFile, dump: Uint8Array): number {
+  const walk = new DumpWalk(layout, dump).withValues();
+  let end = 0;
+  try {
+    for (let pieces = 0; pieces < SAMPLED; ) {
+      const reached = walk.step();
+      if (reached === "end") return 0;
+      if (reached === "pause") pieces++;
+      else end = Math.max(end, walk.found.end);
+    }
+  } catch (error) {
+    if (error instanceof DumpFault) return 0;
+    throw error;
+  }
+  return end / SAMPLED;
+}
