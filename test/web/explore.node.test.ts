@@ -460,7 +460,9 @@ describe("a run", () => {
     await number.fill("300");
     await number.press("Enter");
     await pause.waitFor({ state: "detached" });
-    await says("Nothing new in tick 300. Next: tick 333.");
+    await says(
+      "Nothing new in tick 300. Next, in tick 333: Node 1 proposes cmd-1 at index 2, in term 1.",
+    );
     await number.fill("abc");
     await number.press("Enter");
     await expect.poll(() => number.inputValue()).toBe("300");
@@ -490,6 +492,7 @@ describe("a run", () => {
     await page.getByText("Node 1 hears from no leader and stands for election.").waitFor();
     await page.getByText("Term: each election begins a new one.").waitFor();
     await page.getByText("Its timer ran out before it heard from a leader.").waitFor();
+    await page.getByRole("button", { name: "node 1, Candidate, term 1" }).waitFor();
     const rule = page.locator(".because blockquote");
     expect(await textOf(rule)).toMatch(/^A node that hears from no leader until [^`]*\./);
     expect(await rule.getByRole("link").getAttribute("href")).toBe("/specification/raft#in-words");
@@ -523,9 +526,22 @@ describe("a run", () => {
     expect(await violations(page)).toEqual([]);
   });
 
+  test("shows long logs of seven nodes without cutting off a word", async () => {
+    const page = await open("#explore?lab=raft&seed=1&nodes=7&rounds=800&proposals=120&tick=790");
+    const cells = page.locator(".logs .row > *");
+    await page.locator(".logs .entry", { hasText: "cmd-115" }).nth(6).waitFor();
+    for (const width of [1280, 390]) {
+      await page.setViewportSize({ width, height: 844 });
+      await settled(page);
+      const cut = (all: Element[]) => all.filter((one) => one.scrollWidth > one.clientWidth);
+      expect(await cells.evaluateAll(cut)).toEqual([]);
+    }
+  });
+
   test("is changed in its picture: a node is unplugged, its timer ends, a link is cut, a request is sent", async () => {
     const page = await open("#explore?lab=raft&scenario=A&tick=300");
     await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.getByText("Try it: click the leader, node 1, and unplug it.").waitFor();
     await act(page, 1, "Go to the next command");
     await expect.poll(() => textOf(caption(page))).toMatch(/^Node 1 proposes cmd-1/);
     await page.getByRole("textbox", { name: "Number of the tick" }).fill("300");
@@ -533,6 +549,7 @@ describe("a run", () => {
     await act(page, 1, "Unplug it");
     await page.waitForFunction(() => location.hash.includes("outage=300,1000,1,0,"));
     await expect.poll(() => node(page, 1).getAttribute("aria-label")).toMatch(/unplugged$/);
+    await page.getByText("Click node 1 to plug it in again.").waitFor();
     await page.getByText("Term 2: node 0 is elected").waitFor();
     await next(page).click();
     await next(page).click();

@@ -38,7 +38,7 @@ export function Logs({
   const all = story === null ? [] : drawnLogs(story, tick, at, { most, hasMessages });
   const event = at === null ? null : (story?.events[at] ?? null);
   const logs = all.length > ROWS ? chosen(all, event) : all;
-  const room = logs.some(({ before }) => before > 0) ? "4.75rem" : "0";
+  const room = logs.some(({ before }) => before > 0) ? "2.75rem" : "0";
   const reigns = [...new Set(logs.flatMap(({ entries }) => entries.map((entry) => entry.reign)))]
     .filter((one) => one !== "")
     .sort((a, b) => Number.parseFloat(a) - Number.parseFloat(b));
@@ -77,7 +77,7 @@ function LogRow({ log: { node, before, entries, dropped } }: { log: DrawnLog }) 
   return (
     <span class="row" aria-hidden="true">
       <b>{node}</b>
-      <span class="before">{before > 0 && `… ${before} before`}</span>
+      <span class="before">{before > 0 && `+${before}`}</span>
       {entries.length + dropped.length === 0 && <span class="before">its log is empty</span>}
       {entries.map((entry) => (
         <Entry key={`${entry.id} ${entry.command}`} entry={entry} />

@@ -98,14 +98,15 @@ export function Story({
     else if (direction === 1) run.goTo(Math.min(story?.until ?? tick, timeline.steps - 1));
     else if (story !== null) run.goTo(story.from - 1);
   };
-  const nextIn = events[eventBeside(events, tick, at, 1) ?? -1]?.step;
+  const coming = events[eventBeside(events, tick, at, 1) ?? -1];
   const begun = cuts?.planned.filter(({ from }) => from === tick) ?? [];
   const news =
     begun.length === 0
       ? `Nothing new in ${lab.step_name} ${tick}.`
       : begun.map(({ words }) => `From here on, ${words}.`).join(" ");
   const hasNext = tick < timeline.steps - 1;
-  const next = nextIn === undefined ? "" : ` Next: ${lab.step_name} ${nextIn}.`;
+  const next =
+    coming === undefined ? "" : ` Next, in ${lab.step_name} ${coming.step}: ${coming.sentence}`;
   const nothing = hasNext ? `${news}${next}` : "The run ends here.";
   const hasBefore = eventBeside(events, tick, at, -1) !== null || (story?.from ?? 0) > 0;
   const time = SHORTEST + A_CHARACTER * (event?.sentence.length ?? 0);
