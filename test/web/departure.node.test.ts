@@ -27,6 +27,9 @@ test("each cause quotes its rule, and a listing rules out some causes", {
   const page = await open("#verify?lab=raft&scenario=A");
   await dropFile(page, "dump.bin", runOf(changed).dump());
   await page.locator(".causes").getByText("causes give exactly this dump").waitFor();
+  expect(await page.locator(".finding:visible h3 code").allInnerTexts()).toHaveLength(2);
+  await page.getByText("3 other causes").click();
+  expect(await page.locator(".finding:visible .check-by").count()).toBe(5);
   await page.locator(".causes").getByText("Read the rule").first().click();
   await expect.poll(() => page.locator(".causes pre").textContent()).toContain("quorum");
   await page.getByText("Run scenario B and drop its dump here: it tells them apart").waitFor();
@@ -48,9 +51,10 @@ describe("from the verdict to the run", () => {
     const page = await open("#verify?lab=zab&scenario=D");
     await page.getByRole("button", { name: "Example" }).click();
     await page.locator(".finding.reproduces").first().waitFor();
-    const way = page.getByRole("link", { name: /^See (both runs|the first one) in tick \d+$/ });
+    const way = page.getByRole("link", { name: /^See both runs in tick \d+$/ });
     await way.waitFor();
     const tick = Number((await way.textContent())?.match(/\d+/)?.[0]);
+    await page.getByText(`With this bug, tick ${tick} is the first that differs. Node 0`).waitFor();
     await way.click();
     await page
       .getByRole("heading", { name: `With this bug the run goes wrong in tick ${tick}` })
@@ -126,7 +130,7 @@ describe("from the verdict to the run", () => {
     await dropRunOf("leader-not-self-accepting+role-u32");
     await dropRunOf("parameters:proposals:plus-one");
     const { simulated, explanation } = await dropRunOf("scenario:A");
-    await page.getByRole("link", { name: /^See (both runs|the first one) in tick \d+$/ }).click();
+    await page.getByRole("link", { name: /^See both runs in tick \d+$/ }).click();
     const other = side(page, "The other scenario");
     await other.locator("td.departs, li.departs").first().waitFor();
     await page.getByText(explanation).waitFor();

@@ -254,6 +254,14 @@ describe("a dropped file", () => {
     await page.getByText("Checked as Raft, scenario B").waitFor();
   });
 
+  test("whose count contradicts its own bytes is called impossible, not another run", async () => {
+    const page = await open("#verify?lab=raft&scenario=A");
+    await dropFile(page, "dump.bin", dumpWith(published(raft, "A")).with(8, 200));
+    const why = page.getByRole("region", { name: "Why" });
+    await why.getByRole("heading", { name: "This node_count is impossible." }).waitFor();
+    expect(await seen(why)).toContain("With 200, the dump can't be read. With 3, it can.");
+  });
+
   test("is recognised as a listing by its first lines", { tags: "deep" }, async () => {
     const page = await open();
     const events = await fetch(`${ORACLE}/v1/labs/paxos/events?scenario=B&until=300`);

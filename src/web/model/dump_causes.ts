@@ -68,9 +68,10 @@ export function causeOf(finding: FindingDocument): DumpCause {
   return { title: finding.title, names, finding, example: null };
 }
 
-/** The cause in one sentence; null if nothing is known. */
-export function causeInWords(report: Report): string | null {
+/** The cause in one sentence; null if nothing is known. `isImpossible`: the first wrong number contradicts the rest. */
+export function causeInWords(report: Report, isImpossible = false): string | null {
   const { causes, isExplained, isOnly, hint } = whyOf(report);
+  if (isImpossible && !isExplained) return `This ${report.first_divergence?.field} is impossible.`;
   const [first] = causes;
   if (isExplained && causes.length > 1) return `${severalInWords(causes)}.`;
   if (first !== undefined) return `${capital(sureness(first.finding, isOnly))}: ${first.title}.`;

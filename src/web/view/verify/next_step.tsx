@@ -29,34 +29,36 @@ export function NextStep({
   const [first] = why.causes;
   const { text, command } = elsewhere.length > 0 ? FITS_ANOTHER : stepAfter(report, why, lab);
   return (
-    <section class="next" aria-label="What next">
-      <p>
-        <b>Next:</b> {text}
-      </p>
-      {(first !== undefined || elsewhere.length > 0) && (
-        <div class="actions">
-          {elsewhere.map(({ subject: other, title }, i) => (
-            <button
-              key={title}
-              type="button"
-              class={i === 0 ? "primary" : undefined}
-              onClick={() => onSubject(other)}
-            >
-              Verify against {title}
-            </button>
-          ))}
-          {first !== undefined && (
-            <WayToRun
-              finding={first.finding}
-              other={elsewhere[0] ?? null}
-              {...{ report, subject, lab }}
-              isOneOfSeveral={why.causes.length > 1}
-            />
-          )}
-        </div>
+    <>
+      {first !== undefined && (
+        <WayToRun
+          finding={first.finding}
+          other={elsewhere[0] ?? null}
+          {...{ report, subject, lab }}
+          isOneOfSeveral={why.causes.length > 1}
+        />
       )}
-      {command !== null && <CopyLine text={command} label="the command" isPrimary />}
-    </section>
+      <section class="next" aria-label="What next">
+        <p>
+          <b>Next:</b> {text}
+        </p>
+        {elsewhere.length > 0 && (
+          <div class="actions">
+            {elsewhere.map(({ subject: other, title }, i) => (
+              <button
+                key={title}
+                type="button"
+                class={i === 0 ? "primary" : undefined}
+                onClick={() => onSubject(other)}
+              >
+                Verify against {title}
+              </button>
+            ))}
+          </div>
+        )}
+        {command !== null && <CopyLine text={command} label="the command" isPrimary />}
+      </section>
+    </>
   );
 }
 
@@ -94,8 +96,7 @@ function stepAfter(report: Report, { causes, isExplained }: Why, lab: LabSummary
 }
 
 /**
- * Links from a cause to the right run and the run with the bug, in the first step in which they differ. If the bug doesn't change
- * the run, says so.
+ * Says what the run with a cause first does wrong, and links to both runs there. If the bug doesn't change the run, says so.
  */
 function WayToRun({
   finding,
@@ -120,28 +121,38 @@ function WayToRun({
   const { result } = useSettled("departure", bug === null ? null : { subject, bug, sha256 });
   if (other === null && (finding.kind === "encoding" || isDamagedOnly(finding))) {
     const fault = finding.kind === "encoding" ? "written wrongly" : "damaged";
-    return <span class="hint">The run is right; only its dump was {fault}.</span>;
+    return <p class="next">The run is right; only its dump was {fault}.</p>;
   }
   if (bug === null) return null;
   // Keeps the place of the link, so that nothing moves when it appears.
-  if (result === null) return <span class="way hint">Comparing both runs…</span>;
-  const { step, steps } = result;
+  if (result === null) return <p class="next hint">Comparing both runs…</p>;
+  const { step, steps, sentence } = result;
   if (step === null) {
     if (steps === null) return null;
     return (
-      <span class="way hint">
+      <p class="next">
         The run is right, but has {plural(steps.other, step_name)} instead of {steps.right}.
-      </span>
+      </p>
     );
   }
   const own = { ...subject, after: null };
   const state = { ...EMPTY_STATE, tab: "explore" as const, subject: own, tick: step };
+  const run =
+    other !== null ? "In that run" : isOneOfSeveral ? "With the first cause" : "With this bug";
   return (
-    <a
-      class={`way button${other === null && !isOneOfSeveral ? " primary" : ""}`}
-      href={fragmentOf({ ...state, bug: result.bug })}
-    >
-      See {isOneOfSeveral ? "the first one" : "both runs"} in {step_name} {step}
-    </a>
+    <div class="next">
+      <p>
+        <b>
+          {run}, {step_name} {step} is the first that differs.
+        </b>{" "}
+        {sentence}
+      </p>
+      <a
+        class={`way button${other === null && !isOneOfSeveral ? " primary" : ""}`}
+        href={fragmentOf({ ...state, bug: result.bug })}
+      >
+        See both runs in {step_name} {step}
+      </a>
+    </div>
   );
 }

@@ -251,11 +251,11 @@ function saidOf(
     return { verdict: `${labelOf(verdict)} ${sentence}`, cause };
   }
   if (verified === null) return NOTHING;
-  const { report } = verified;
+  const { report, isImpossible } = verified;
   const isDone = report.verdict !== "match" && !isDiagnosing;
   return {
     verdict: `${labelOf(report.verdict)} ${verdictInWords(report)}`,
-    cause: isDone ? causeInWords(report) : null,
+    cause: isDone ? causeInWords(report, isImpossible) : null,
   };
 }
 
