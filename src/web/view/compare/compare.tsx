@@ -57,7 +57,7 @@ export function CompareView({ labs, state, change }: ViewProps) {
   const otherFault = fault ?? linkFault ?? jobFault?.items[0]?.detail;
   return (
     <div class="compare">
-      <h1>Compare two files</h1>
+      <h1 class={a !== null && b !== null ? "unseen" : undefined}>Compare two files</h1>
       {isEmpty && (
         <p class="about">
           Two dumps, saves or logs of any program that should be the same: see where they first

@@ -101,7 +101,8 @@ export function ComparedResult({
             {compared.read_as === "lab" && compared.scenario === null && report !== null && (
               <div>
                 <p class="note">
-                  Neither is the right dump of a known scenario:{" "}
+                  Both are dumps of {compared.name}, but neither is the right one of a known
+                  scenario:{" "}
                   {report.verdict === "match"
                     ? "both may have the same bug"
                     : "either may be wrong"}
@@ -211,13 +212,6 @@ function inWords(report: Report, first: string, second: string): string {
   return sentenceOf(report, { actual: second, right: `the same as ${first}` });
 }
 
-const READ_AS: Readonly<Record<ComparedFiles["read_as"], (name: string | null) => string>> = {
-  lab: (name) => `Recognised: ${name} dumps`,
-  layout: (name) => `The layout ${name} names the fields`,
-  text: () => "Text, compared line by line",
-  bytes: () => "Compared byte by byte",
-};
-
 /** Why the files differ, and how sure that is. */
 function causeOf(report: Report): { label: "found" | "likely" | "hint"; text: string } | null {
   const found = causeOfFiles(report);
@@ -227,9 +221,9 @@ function causeOf(report: Report): { label: "found" | "likely" | "hint"; text: st
   return culprit && { label: isHint ? "hint" : "likely", text: culprit.text };
 }
 
-/** Lists further findings, and says how the files were read. */
+/** Lists further findings. */
 function Notes({
-  compared: { report, read_as, name, isSwapped, scenario, notes, layout_fault },
+  compared: { report, read_as, isSwapped, scenario, notes, layout_fault },
 }: {
   compared: ComparedFiles;
 }) {
@@ -241,6 +235,12 @@ function Notes({
       : elementsInWords(files).map((text) => ["elements", text] as const)),
     ...(files?.besides ?? []).map((text) => ["also", text] as const),
     ["field", files?.doc],
+    [
+      "note",
+      layout_fault === null || read_as === "layout"
+        ? null
+        : "Compared without the layout, which can't be read.",
+    ],
     [
       "note",
       isSwapped && scenario === null
@@ -256,8 +256,7 @@ function Notes({
   ];
   const told = rows.filter(([, text]) => text != null);
   const hidden = told.length - SHOWN_NOTES;
-  const isRead = report !== null || name !== null;
-  if (!isRead && told.length === 0) return null;
+  if (told.length === 0) return null;
   return (
     <div class="notes">
       {told.slice(0, SHOWN_NOTES).map(([label, text]) => (
@@ -266,13 +265,6 @@ function Notes({
         </p>
       ))}
       {hidden > 0 && <p class="hint">and {plural(hidden, "more note")}, in the report</p>}
-      {isRead && (
-        <p class="hint">
-          {layout_fault === null || read_as === "layout"
-            ? `${READ_AS[read_as](name)}.`
-            : "Compared without the layout, which can't be read."}
-        </p>
-      )}
     </div>
   );
 }

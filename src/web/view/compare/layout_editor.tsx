@@ -113,7 +113,7 @@ function Editor({
         </DownloadButton>
         <span class="hint">
           The language is that of{" "}
-          <a href="https://doc.kaitai.io/user_guide.html" rel="noreferrer">
+          <a href="https://doc.kaitai.io/user_guide.html" target="_blank" rel="noreferrer">
             Kaitai Struct
           </a>
           .
@@ -129,7 +129,9 @@ const FIRST = "layout.ksy";
 function firstLayout(size: number): string {
   return `meta: { id: layout, endian: le }
 seq:
-  # The fields in their order. Types are u1, u2, u4, u8, s4, f4, f8, strz and your own.
+  # List the fields in their order.
+  # Integers: u1 u2 u4 u8 s4. Floats: f4 f8.
+  # A list: add "repeat: eos" to its field.
   - { id: first, ${size < 4 ? "type: u1" : "type: u4"} }
   - { id: rest, size-eos: true }
 `;
