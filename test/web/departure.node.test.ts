@@ -54,7 +54,10 @@ describe("from the verdict to the run", () => {
     const way = page.getByRole("link", { name: /^See both runs in tick \d+$/ });
     await way.waitFor();
     const tick = Number((await way.textContent())?.match(/\d+/)?.[0]);
-    await page.getByText(`With this bug, tick ${tick} is the first that differs. Node 0`).waitFor();
+    // The verdict says what happens there.
+    expect(await page.locator(".next", { has: way }).locator("p").textContent()).toMatch(
+      new RegExp(`, tick ${tick} is the first that differs\\. .*[Nn]ode 0`),
+    );
     await way.click();
     await page
       .getByRole("heading", { name: `With this bug the run goes wrong in tick ${tick}` })
