@@ -2,6 +2,7 @@
 
 passed=0
 failed=0
+failures=()
 
 # step NAME COMMAND...: runs a command that counts as one check, and prints how many seconds it took.
 step() {
@@ -13,13 +14,14 @@ step() {
     echo "    $((SECONDS - start)) s"
   else
     failed=$((failed + 1))
+    failures+=("$name")
     echo "    FAILED after $((SECONDS - start)) s"
   fi
 }
 
 # tests quick|deep: runs the tests of that kind. Each counts as one check.
 tests() {
-  local kind=$1 start=$SECONDS tests_passed tests_failed left
+  local kind=$1 start=$SECONDS tests_passed tests_failed left failure
   local options=(--hideSkippedTests --reporter=default --reporter=json --tags-filter="$([ "$kind" = deep ] || echo '!')deep")
   echo "--- $kind tests"
   mkdir -p build
@@ -29,7 +31,10 @@ tests() {
   vitest run --project '!worker' --maxWorkers=2 "${options[@]}" --outputFile.json=build/tests.json || true
   wait "$!" || true
   cat build/worker_tests.log
-  read -r tests_passed tests_failed left < <(node scripts/support/totals.ts "$kind" build/tests.json build/worker_tests.json)
+  {
+    read -r tests_passed tests_failed left
+    while IFS= read -r failure; do failures+=("$failure"); done
+  } < <(node scripts/support/totals.ts "$kind" build/tests.json build/worker_tests.json)
   passed=$((passed + tests_passed))
   failed=$((failed + tests_failed))
   echo "    $((SECONDS - start)) s: $tests_passed passed, $tests_failed failed"
@@ -47,13 +52,15 @@ counted() {
   read -r own_passed own_failed < <(sed -nE "s/^$name: ([0-9]+) passed, ([0-9]+) failed$/\\1 \\2/p" "$log" | tail -n 1) ||
     { own_passed=0 own_failed=1; }
   if [ "$status" != 0 ] && [ "$own_failed" = 0 ]; then own_failed=1; fi
+  if [ "$own_failed" != 0 ]; then failures+=("$name: see $log"); fi
   passed=$((passed + own_passed))
   failed=$((failed + own_failed))
   echo "    $((SECONDS - start)) s"
 }
 
-# finish NAME: prints the totals, and fails if any check failed.
+# finish NAME: names the checks that failed, prints the totals, and fails if there are any.
 finish() {
+  if [ "${#failures[@]}" != 0 ]; then printf 'failed check: %s\n' "${failures[@]}"; fi
   echo "$1 took $SECONDS s"
   echo "$1: $passed passed, $failed failed"
   [ "$failed" = 0 ]

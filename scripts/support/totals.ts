@@ -1,33 +1,53 @@
 /**
- * `totals.ts quick|deep REPORT...` prints `<passed> <failed> <left>` for JSON reports of vitest. The tag `deep` tells the two kinds of tests
- * apart; `left` counts the other kind. A skipped test, a suite that couldn't run and a missing report count as failures, so that
- * nothing looks green that didn't run.
+ * `totals.ts quick|deep REPORT...` prints `<passed> <failed> <left>` for JSON reports of vitest, then a line for each failure. The tag
+ * `deep` tells the two kinds of tests apart; `left` counts the other kind. A skipped test, a file that couldn't run and a missing report
+ * count as failures, so that nothing looks green that didn't run.
  */
 import { existsSync, readFileSync } from "node:fs";
+import { relative } from "node:path";
+import { stripVTControlCharacters } from "node:util";
 
 interface VitestReport {
   readonly success: boolean;
   readonly testResults: readonly {
+    readonly name: string;
+    readonly message: string;
     readonly assertionResults: readonly {
+      readonly fullName: string;
       readonly status: string;
+      readonly failureMessages: readonly string[] | null;
       readonly tags: readonly string[];
     }[];
   }[];
 }
 
-const [kind, ...files] = process.argv.slice(2);
+const [kind, ...reports] = process.argv.slice(2);
+const failures: string[] = [];
+let [passed, left] = [0, 0];
 
-/** The number of tests that passed, that failed, and of the other kind. */
-function totalsOf(file: string): readonly [number, number, number] {
-  if (!existsSync(file)) return [0, 1, 0];
-  const report = JSON.parse(readFileSync(file, "utf8")) as VitestReport;
-  const all = report.testResults.flatMap(({ assertionResults }) => assertionResults);
-  const meant = all.filter(({ tags }) => tags.includes("deep") === (kind === "deep"));
-  const passed = meant.filter(({ status }) => status === "passed").length;
-  const failed = meant.length - passed;
-  const isRed = !report.success || passed === 0;
-  return [passed, failed === 0 && isRed ? 1 : failed, all.length - meant.length];
+const firstLine = (text: string): string =>
+  stripVTControlCharacters(text).replace(/\n.*/s, "").slice(0, 200);
+
+function count(report: string): void {
+  const { success, testResults } = JSON.parse(readFileSync(report, "utf8")) as VitestReport;
+  const before = { passed, failed: failures.length };
+  for (const { name, message, assertionResults } of testResults) {
+    const file = relative(".", name);
+    if (message !== "") failures.push(`${file}: ${firstLine(message)}`);
+    for (const { fullName, status, failureMessages, tags } of assertionResults) {
+      const why = failureMessages?.[0] ?? status;
+      if (tags.includes("deep") !== (kind === "deep")) left++;
+      else if (status === "passed") passed++;
+      else failures.push(`${file} > ${firstLine(fullName)}: ${firstLine(why)}`);
+    }
+  }
+  if (failures.length > before.failed) return;
+  if (!success) failures.push(`${report}: an error outside the tests; see vitest's output above`);
+  else if (passed === before.passed) failures.push(`${report}: no test ran`);
 }
 
-const totals = files.map(totalsOf);
-console.log([0, 1, 2].map((i) => totals.reduce((sum, one) => sum + (one[i] ?? 0), 0)).join(" "));
+for (const report of reports) {
+  if (existsSync(report)) count(report);
+  else failures.push(`${report}: vitest wrote no report`);
+}
+console.log([`${passed} ${failures.length} ${left}`, ...failures].join("\n"));
