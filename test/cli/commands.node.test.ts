@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
 import { randomCases, suiteCases } from "../../src/cli/exam/cases.ts";
 import { Draws } from "../../src/kernel/draws.ts";
 import { scenarioOfFlags, scenarioOfSuite } from "../../src/labs/define.ts";
@@ -15,10 +15,11 @@ import {
   BIN_COMMAND,
   COMPILED,
   type Environment,
+  expectEnded,
   flip,
   HASH_OF_A,
-  isRunning,
   NOWHERE,
+  pidIn,
   program,
   published,
   ROOT,
@@ -822,7 +823,7 @@ test("a signal to the command line ends the programs that it runs", async () => 
     until [ -s ${marker} ]; do sleep 0.05; done
     kill -TERM $pid; wait $pid; echo $?`;
   expect((await run("bash", ["-c", line], { env: COMPILED })).stdout).toBe("143\n");
-  await vi.waitFor(() => expect(isRunning(Number(readFileSync(marker, "utf8")))).toBe(false));
+  await expectEnded(await pidIn(marker));
 });
 
 // A process of its own: its standard output and exit code are real.

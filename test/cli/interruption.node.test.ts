@@ -1,6 +1,5 @@
-import { readFileSync } from "node:fs";
-import { expect, test, vi } from "vitest";
-import { HASH_OF_A, isRunning, script, temporaryFolder, within } from "./support.ts";
+import { expect, test } from "vitest";
+import { expectEnded, HASH_OF_A, pidIn, script, temporaryFolder, within } from "./support.ts";
 
 const ZERO = "0".repeat(64);
 
@@ -19,15 +18,11 @@ test.each([
     const program = script(folder, "p.sh", body);
     const line = [command, "--lab", "zab", "--jobs", "1", "--program", program, ...more];
     const ended = within(line);
-    const pid = await vi.waitFor(() => {
-      const text = readFileSync(`${folder}/pid`, "utf8");
-      expect(text).toMatch(/\n/);
-      return Number(text);
-    });
+    const pid = await pidIn(`${folder}/pid`);
     process.emit("SIGINT");
     const { stdout, ...rest } = await ended;
     expect([rest.code, stdout.split("\n").at(-2)]).toEqual([code, totals]);
     expect(stdout).not.toContain("conclusion");
-    await vi.waitFor(() => expect(isRunning(pid)).toBe(false));
+    await expectEnded(pid);
   },
 );

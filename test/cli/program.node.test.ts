@@ -1,11 +1,20 @@
 import { spawn } from "node:child_process";
 import { chmodSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
 import { programEnvironment, runProgram } from "../../src/cli/program/program.ts";
 import { programWord } from "../../src/cli/program/program_word.ts";
 import { LIMITS } from "../../src/limits.ts";
-import { isRunning, NOWHERE, ROOT, script, temporaryFolder, write } from "./support.ts";
+import {
+  expectEnded,
+  isRunning,
+  NOWHERE,
+  pidIn,
+  ROOT,
+  script,
+  temporaryFolder,
+  write,
+} from "./support.ts";
 
 /** Time limits in milliseconds: one that no program here reaches, and one for programs that should time out. */
 const PATIENCE = 30_000;
@@ -215,13 +224,9 @@ test("a program ends when assay is killed", async () => {
   const program = script(folder, "p.sh", `echo $$ > ${folder}/pid; sleep 60; :`);
   const line = ["exam", "--lab", "zab", "--scenario", "A", "--program", program];
   const exam = spawn(process.execPath, [join(ROOT, "src/cli/start.js"), ...line]);
-  const pid = await vi.waitFor(() => {
-    const text = readFileSync(`${folder}/pid`, "utf8");
-    expect(text).toMatch(/\n/);
-    return Number(text);
-  }, 30_000);
+  const pid = await pidIn(`${folder}/pid`);
   exam.kill("SIGKILL");
-  await vi.waitFor(() => expect(isRunning(pid)).toBe(false), 10_000);
+  await expectEnded(pid);
 });
 
 test("a program finds our Node only if there is no other", () => {
@@ -238,7 +243,7 @@ test("a child that a program leaves in the background is ended after it", async 
   const result = await runProgram(script(folder, "p.sh", body), "", PATIENCE);
   expect(result).toMatchObject({ kind: "output", stdout: Buffer.from("x") });
   const pid = Number(readFileSync(`${folder}/pid`, "utf8"));
-  await vi.waitFor(() => expect(isRunning(pid)).toBe(false));
+  await expectEnded(pid);
 });
 
 describe("a program that times out", () => {
@@ -272,7 +277,7 @@ describe("a program that times out", () => {
     await runProgram(command, "", 400);
     const pid = Number(readFileSync(`${folder}/pid`, "utf8"));
     expect(pid).toBeGreaterThan(1);
-    await vi.waitFor(() => expect(isRunning(pid)).toBe(false));
+    await expectEnded(pid);
   });
 
   test("isn't waited for because of a child in another session", async () => {

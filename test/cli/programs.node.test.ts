@@ -1,11 +1,13 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
 import { namesOfCommands } from "../../src/cli/exam/program_names.ts";
 import { programsExamSchema } from "../../src/report/exam/exam.ts";
 import {
+  eventually,
+  expectEnded,
   flip,
-  isRunning,
+  pidIn,
   program,
   published,
   script,
@@ -108,18 +110,16 @@ test("Ctrl-C ends all programs and reports the cases that didn't run", async () 
   const slow = script(folder, "slow.sh", `echo $$ > ${folder}/pid; exec sleep 60`);
   const quick = script(folder, "quick.sh", `echo "$*" >> ${folder}/runs; exec ${RIGHT} "$@"`);
   const ended = exam([quick, slow], "--jobs", "2", "--names", "right,slow");
-  await vi.waitFor(() => expect(existsSync(`${folder}/pid`)).toBe(true));
+  const pid = await pidIn(`${folder}/pid`);
   // The first case is judged when the second begins.
   const { flags } = published("B");
-  await vi.waitFor(() => expect(readFileSync(`${folder}/runs`, "utf8")).toContain(flags), 10_000);
+  await eventually(() => expect(readFileSync(`${folder}/runs`, "utf8")).toContain(flags));
   process.emit("SIGINT");
   const { code, stdout } = await ended;
   expect(code).toBe(2);
   expect(stdout).toMatch(/^zab\/A {2}passed {2}not run$/m);
   expect(stdout).toMatch(/\nslow +0 passed, 0 failed, 0 in trouble, 6 not run\n$/);
-  const pid = Number(readFileSync(`${folder}/pid`, "utf8"));
-  // On a busy machine a killed process takes a moment to end.
-  await vi.waitFor(() => expect(isRunning(pid)).toBe(false));
+  await expectEnded(pid);
 });
 
 test("--list prints a command for each program", async () => {

@@ -1,10 +1,10 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
-import { expect, onTestFinished, vi } from "vitest";
+import { expect, onTestFinished } from "vitest";
 import { testRows } from "../support/deep.ts";
 import { orchardDump, writeOrchard } from "../support/orchard.ts";
-import { ROOT, temporaryFolder } from "./support.ts";
+import { eventually, ROOT, temporaryFolder } from "./support.ts";
 
 testRows(1, ["SIGTERM", "SIGKILL"])(
   "the oracle starts from any folder, and ends on %s",
@@ -43,6 +43,6 @@ testRows(1, ["SIGTERM", "SIGKILL"])(
     serving.kill(signal);
     await ended;
     // Of a process that was killed, another one ends the rest.
-    await vi.waitFor(() => expect(fetch(`${url}/healthz`)).rejects.toThrow());
+    await eventually(() => expect(fetch(`${url}/healthz`)).rejects.toThrow());
   },
 );
