@@ -88,7 +88,7 @@ export async function heldBy(rows: readonly Row[]): Promise<number> {
   return withOracle(true, rows, async ({ origin, inspector: address }) => {
     const requests = await prepared(origin, rows);
     const inspector = await Inspector.open(address as URL);
-    await inspector.collectGarbage();
+    await inspector.collectGarbage(async () => (await fetch(`${origin}/healthz`)).text());
     const idle = await inspector.held();
     let most = idle;
     const endWatching = watching(async () => {

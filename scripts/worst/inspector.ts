@@ -25,8 +25,13 @@ export class Inspector {
     return new Inspector(socket);
   }
 
-  async collectGarbage(): Promise<void> {
-    await this.ask("HeapProfiler.collectGarbage");
+  /** workerd only collects when the Worker has work, so `request` is sent until it has. */
+  async collectGarbage(request: () => Promise<unknown>): Promise<void> {
+    let isCollected = false;
+    this.ask("HeapProfiler.collectGarbage").then(() => {
+      isCollected = true;
+    });
+    while (!isCollected) await request();
   }
 
   /** The size of all heap objects, including garbage, and of all buffers, in megabytes. */
