@@ -1,7 +1,5 @@
 import type { DigestList } from "../oracle/any_lab.ts";
 import type { ListingReport } from "../report/runs/listing_report.ts";
-import { blocksOf, labelled } from "../report/words/labelled.ts";
-import { plural } from "../report/words/plural.ts";
 import { SCHEMA_VERSION } from "../version.ts";
 import { recordedVersions } from "./judge_recorded.ts";
 import type { RecordedCase } from "./read_cases.ts";
@@ -76,36 +74,4 @@ function verdictOf(
   if (isCut) return "truncated";
   if (extraLines > 0) return "trailing-lines";
   return isPart ? "partial" : "match";
-}
-
-/** The report as text. */
-export function recordedListingText(report: ListingReport): string {
-  const { verdict, lab, scenario, listing, first_divergence: first, reproduce } = report;
-  const start = `${verdict.toUpperCase()}  ${lab} ${scenario}: `;
-  if (verdict === "match") return `${start}all ${plural(listing.lines, "line")} are right\n`;
-  const again = first?.agrees_again ?? null;
-  const wrong = first && `${first.differing_lines} of ${plural(listing.lines, "line")}`;
-  const commands = [reproduce.program, reproduce.curl].filter((line) => line !== null);
-  return `${start}${placeOf(report)}\n${blocksOf([
-    labelled("rerun", ...commands),
-    first === null
-      ? []
-      : [
-          ...labelled("wrong", `${wrong}${again === null ? "" : `; step ${again} is right again`}`),
-          ...labelled("expected", first.expected_sha256),
-          ...labelled("actual", first.actual_sha256),
-        ],
-  ])}`;
-}
-
-function placeOf({ listing, first_divergence: first }: ListingReport): string {
-  if (first !== null) return `the first wrong line is line ${first.line}, of step ${first.step}`;
-  const { missing_from, missing_lines, extra_lines } = listing;
-  if (missing_from !== null) {
-    return `every line is right, but step ${missing_from} and all after it are missing`;
-  }
-  const start = "every line is right, but";
-  return extra_lines > 0
-    ? `${start} ${plural(extra_lines, "line")} too many ${extra_lines === 1 ? "follows" : "follow"}`
-    : `${start} ${plural(missing_lines, "line")} at the beginning ${missing_lines === 1 ? "is" : "are"} missing`;
 }

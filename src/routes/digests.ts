@@ -1,20 +1,10 @@
-import { digestsOf, type StepDigest, type StepRange } from "../digests/digests.ts";
-import { planBody, readBody } from "../http/body.ts";
-import { conditional } from "../http/conditional.ts";
+import type { StepDigest } from "../digests/digests.ts";
 import { FORM_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT, negotiate, TEXT_OR_NDJSON } from "../http/negotiate.ts";
-import { originOf } from "../http/origin.ts";
 import { SWITCH } from "../http/query.ts";
 import { jsonResponse, judged, textResponse } from "../http/respond.ts";
-import { judgeListing } from "../judge/judge_listing.ts";
-import type { Scenario } from "../labs/lab.ts";
 import { LIMITS } from "../limits.ts";
-import {
-  listingReport,
-  listingReportSchema,
-  renderListingReport,
-} from "../report/runs/listing_report.ts";
-import { versionsOf } from "../version.ts";
+import { listingReportSchema } from "../report/runs/listing_report.ts";
 import {
   BODY_HEADERS,
   ETAG,
@@ -25,7 +15,7 @@ import {
   verdictResponses,
 } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import { FROM, type RangeQuery, rangeOf, refused, STRIDE, UNTIL } from "./range.ts";
+import { FROM, STRIDE, UNTIL } from "./range.ts";
 
 type Format = (typeof TEXT_OR_NDJSON)[number]["name"];
 
@@ -52,6 +42,7 @@ export const getDigests = defineEndpoint({
     format: formatOf(TEXT_OR_NDJSON),
   },
   takes: "run",
+  isForAnyLab: true,
   headers: REVALIDATION,
   responses: {
     200: {
@@ -66,36 +57,25 @@ export const getDigests = defineEndpoint({
     },
     304: NOT_MODIFIED,
   },
-  async handle({ c, lab, scenario, query, pace }) {
-    const range = limitedRange(scenario, query);
+  async handle({ c, scenario, query }) {
     const format = query.format ?? negotiate(c.req.header("Accept"), TEXT_OR_NDJSON);
-    return conditional(c, lab, ["digests", format, scenario.query, range], async () => {
-      // Make all lines before sending the first, so that an exceeded limit can still be an error.
-      const pieces: string[] = [];
-      let lines: string[] = [];
-      for await (const digest of digestsOf(scenario, range, { pace })) {
-        if (lines.push(LINES[format](digest)) < LINES_OF_A_PIECE) continue;
-        pieces.push(lines.join(""));
-        lines = [];
-      }
-      const type = format === "ndjson" ? { "Content-Type": "application/x-ndjson" } : {};
-      return textResponse([...pieces, ...lines].join(""), 200, type);
-    });
+    return scenario.tagged(
+      ["digests", format, query.from ?? 0, query.until, query.stride ?? 1],
+      async () => {
+        // Make all lines before sending the first, so that an exceeded limit can still be an error.
+        const pieces: string[] = [];
+        let lines: string[] = [];
+        for await (const digest of scenario.digests(query)) {
+          if (lines.push(LINES[format](digest)) < LINES_OF_A_PIECE) continue;
+          pieces.push(lines.join(""));
+          lines = [];
+        }
+        const type = format === "ndjson" ? { "Content-Type": "application/x-ndjson" } : {};
+        return textResponse([...pieces, ...lines].join(""), 200, type);
+      },
+    );
   },
 });
-
-/** The requested range. Throws a Problem if it has too many lines. */
-function limitedRange(scenario: Scenario, query: RangeQuery): StepRange {
-  const range = rangeOf(scenario, query);
-  const { from, until, stride } = range;
-  if (Math.ceil((until - from) / stride) > LIMITS.digest_lines) {
-    throw refused(
-      "until",
-      `the range from ${from} until ${until} has more than ${LIMITS.digest_lines} digests; expected a smaller range or a larger stride`,
-    );
-  }
-  return range;
-}
 
 const CONTENT = {
   "application/json": { schema: listingReportSchema },
@@ -123,6 +103,7 @@ export const verifyDigests = defineEndpoint({
     fail: FAIL,
   },
   takes: "run",
+  isForAnyLab: true,
   requestBody: {
     description:
       `The program's output with --digests, or NDJSON as from GET …/digests: at most ${LIMITS.digest_lines} lines. ` +
@@ -138,21 +119,12 @@ export const verifyDigests = defineEndpoint({
   },
   headers: BODY_HEADERS,
   responses: verdictResponses(CONTENT, "match, mismatch, truncated, partial or trailing-lines"),
-  async handle({ c, scenario, query, pace }) {
+  async handle({ c, scenario, query }) {
     const format = query.format ?? negotiate(c.req.header("Accept"), JSON_OR_TEXT);
-    const part = rangeOf(scenario, query);
-    const plan = planBody(c.req.raw.headers);
-    const origin = originOf(c.req.url);
-    const findings = await judgeListing(
-      scenario,
-      part,
-      (push) => readBody(c.req.raw, plan, LIMITS.body_bytes, push),
-      { pace, diagnoses: query.diagnosis !== false },
-    );
-    const report = listingReport(findings, await versionsOf(scenario.lab), origin);
+    const { report, text } = await scenario.judgeListing(query, query.diagnosis !== false);
     const { status, headers } = judged(report, query.fail);
     return format === "text"
-      ? textResponse(renderListingReport(scenario, report), status, headers)
+      ? textResponse(text(), status, headers)
       : jsonResponse(report, status, headers);
   },
 });

@@ -1,13 +1,16 @@
 import * as z from "zod";
 import { scenarioOfSuite } from "../labs/define.ts";
 import type { Lab } from "../labs/lab.ts";
-import type { SuiteScenario } from "../labs/parts/suite.ts";
-import { parametersSchema, sha256Schema, versionsSchema } from "../report/schema.ts";
-import type { Versions } from "../version.ts";
+import { type Suite, type SuiteScenario, suiteById } from "../labs/parts/suite.ts";
+import { ALIAS_OF } from "../report/diagnosis/bug_document.ts";
+import { mutationScoreSchema } from "../report/exam/exam.ts";
+import { parametersSchema, sha256Schema, subjectFields, versionsSchema } from "../report/schema.ts";
+import { suiteSha256, type Versions } from "../version.ts";
+import { find } from "./find.ts";
 
-/** The JSON documents that describe labs and scenarios, with their schemas. */
+/** The JSON documents that describe labs, suites and scenarios, with their schemas. */
 
-export const servedProvenanceSchema = z
+const servedProvenanceSchema = z
   .enum(["published", "computed", "recorded"])
   .describe(
     "published: from the lab's own table; computed: simulated by the specification; recorded: printed by a reference program",
@@ -112,16 +115,58 @@ export const labSummarySchema = z
   })
   .meta({ id: "LabSummary" });
 
+export const suiteSummarySchema = z
+  .strictObject({
+    id: z.string(),
+    alias_of: ALIAS_OF,
+    version: z.string(),
+    title: z.string(),
+    sha256: z.string().describe("SHA-256 of the suite: its scenarios and hashes"),
+    scenarios: z.array(z.string()).describe("Ids"),
+    mutation: mutationScoreSchema
+      .nullable()
+      .describe(
+        "How many single changes of the simulation the suite detects; null if none were tried",
+      ),
+    href: z.string(),
+  })
+  .meta({ id: "SuiteSummary" });
+
+export const expectedSchema = z
+  .strictObject({
+    ...subjectFields,
+    after: z
+      .int()
+      .nullable()
+      .describe("The state after this step, from 0; null for the final state"),
+    sha256: sha256Schema,
+    size_bytes: z.int(),
+    ignored: z
+      .array(z.string())
+      .optional()
+      .describe("Fields that may differ (recorded labs only). Then compare dumps, not hashes"),
+    provenance: servedProvenanceSchema,
+    command: z.string().describe("The command line of a program under exam"),
+    versions: versionsSchema,
+  })
+  .meta({ id: "Expected" });
+
+export type LabDocument = z.infer<typeof labSchema>;
+export type ScenarioDocument = z.infer<typeof scenarioSchema>;
+export type SuiteDocument = z.infer<typeof suiteSummarySchema>;
+/** The members of an answer that describe the case, not its dump. */
+export type AboutCase = Omit<
+  z.infer<typeof expectedSchema>,
+  "sha256" | "size_bytes" | "provenance"
+>;
+
 export function labSummary(lab: Lab): z.infer<typeof labSummarySchema> {
   const { id, title, summary } = lab;
   const scenarios = lab.scenarios.map((scenario) => scenario.id);
   return { id, title, summary, kind: "simulated", scenarios, href: `/v1/labs/${id}` };
 }
 
-export function scenarioDocument(
-  lab: Lab,
-  scenario: SuiteScenario,
-): z.infer<typeof scenarioSchema> {
+export function scenarioDocument(lab: Lab, scenario: SuiteScenario): ScenarioDocument {
   const { parameters, command, published } = scenarioOfSuite(lab, scenario);
   return {
     id: scenario.id,
@@ -136,6 +181,24 @@ export function scenarioDocument(
   };
 }
 
+export async function suiteSummary(lab: Lab, suite: Suite): Promise<SuiteDocument> {
+  const { id, version, title, scenarios, mutation } = suite;
+  return {
+    id,
+    version,
+    title,
+    sha256: await suiteSha256(suite),
+    scenarios: scenarios.map((scenario) => scenario.id),
+    mutation: mutation && { ...mutation },
+    href: `/v1/labs/${lab.id}/suites/${id}`,
+  };
+}
+
+/** Finds a suite by its id or an older one. Throws a Problem that names the valid ids. */
+export function findSuite({ id: lab, suites }: Lab, id: string): Suite {
+  return suiteById(suites, id) ?? find(suites, id, "suite", `${lab} has no suite`);
+}
+
 /** The rows of a lab's layout table. */
 function layoutTable(lab: Lab): z.infer<typeof layoutRowSchema>[] {
   return lab.field_map.leaves.map(({ kind, type, size, sizeFrom, note }) => ({
@@ -146,7 +209,7 @@ function layoutTable(lab: Lab): z.infer<typeof layoutRowSchema>[] {
   }));
 }
 
-export function labDocument(lab: Lab, versions: Versions): z.infer<typeof labSchema> {
+export function labDocument(lab: Lab, versions: Versions): LabDocument {
   return {
     id: lab.id,
     title: lab.title,

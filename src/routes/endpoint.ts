@@ -1,14 +1,16 @@
 import type { Context } from "hono";
 import type * as z from "zod";
+import { Problem } from "../errors.ts";
 import { diagnosisWorkOf } from "../http/bindings.ts";
 import { type InWords, requireMediaType } from "../http/media_type.ts";
 import { type QueryDeclaration, type QueryValues, readQuery } from "../http/query.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
 import { PIECES } from "../http/request_log.ts";
-import { scenarioOf, scenarioParameters } from "../http/scenario_query.ts";
 import { RequestPace } from "../http/turns.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
 import { findLabIn, type Registry } from "../labs/lab_entry.ts";
+import { offerSimulated } from "./offer_simulated.ts";
+import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
 
 /** A representation in an answer: JSON has a schema, which may depend on the lab; others have an example. */
 export type Content =
@@ -60,12 +62,12 @@ export interface EndpointDoc<
   readonly responses: Readonly<Record<number, ResponseDoc>>;
 }
 
-/** A parsed request. */
-export interface Call<T extends Takes, Q extends QueryDeclaration> {
+/** A parsed request. If the endpoint is for `Any` lab, its handler sees only what every lab offers. */
+export interface Call<T extends Takes, Q extends QueryDeclaration, Any = false> {
   readonly c: Context;
   readonly registry: Registry;
-  readonly lab: T extends "nothing" ? null : Lab;
-  readonly scenario: T extends "run" | "state" ? Scenario : null;
+  readonly lab: T extends "nothing" ? null : Any extends true ? OfferedLab : Lab;
+  readonly scenario: T extends "run" | "state" ? (Any extends true ? OfferedRun : Scenario) : null;
   readonly query: QueryValues<Q>;
   /** The media type of the body, without parameters; "" if the request has none. */
   readonly bodyType: string;
@@ -81,24 +83,32 @@ export interface Endpoint extends EndpointDoc {
 }
 
 /** Defines an endpoint. Its declaration gives the query values their types; undeclared parameters are refused. */
-export function defineEndpoint<const T extends Takes, Q extends QueryDeclaration>(
-  declared: EndpointDoc<T, Q> & { handle(call: Call<T, Q>): Response | Promise<Response> },
+export function defineEndpoint<
+  const T extends Takes,
+  Q extends QueryDeclaration,
+  Any extends boolean = false,
+>(
+  declared: EndpointDoc<T, Q> & {
+    /** Whether it also answers for labs without a simulation. */
+    readonly isForAnyLab?: Any;
+    handle(call: Call<T, Q, Any>): Response | Promise<Response>;
+  },
 ): Endpoint {
-  const { handle, ...doc } = declared;
-  const takes: Takes = doc.takes;
+  const { handle, isForAnyLab = false, ...doc } = declared;
   return {
     ...doc,
     async answer(c, registry, readScenario) {
       const pace = new RequestPace(c.req.raw.signal, diagnosisWorkOf(c));
       try {
         await pace.arrive();
-        if (takes !== "nothing" && !isSimulated(c, registry)) {
-          const labs = await servedLabs(c);
-          findLabIn([...registry, ...labs], c.req.param("lab") ?? "");
-          const { answerForRecorded } = await import("./recorded_answers.ts");
-          return await answerForRecorded(c, labs, doc, pace, readScenario);
-        }
-        return await handle(await read(c, registry, doc, pace, readScenario));
+        const lab = doc.takes === "nothing" ? null : await offeredLab(c, registry, pace);
+        if (!isForAnyLab && lab?.simulation === null) throw needsSimulation(lab, doc);
+        const { run, ...given } = await read(c, lab, doc, pace, readScenario);
+        const subject = isForAnyLab
+          ? { lab, scenario: run }
+          : { lab: lab?.simulation ?? null, scenario: run?.simulation ?? null };
+        // The lines above set to null what T says. The compiler can't see that.
+        return await handle({ c, registry, pace, ...subject, ...given } as Call<T, Q, Any>);
       } finally {
         // The body of an answer to HEAD is never read, so don't wait until it has been sent.
         pace.end(c.req.method === "HEAD");
@@ -108,37 +118,50 @@ export function defineEndpoint<const T extends Takes, Q extends QueryDeclaration
   };
 }
 
-function isSimulated(c: Context, registry: Registry): boolean {
-  const id = c.req.param("lab");
-  return registry.some((one) => one.id === id);
+/** The lab that the path names. Throws `not-found` if there is none. */
+async function offeredLab(c: Context, registry: Registry, pace: RequestPace): Promise<OfferedLab> {
+  const id = c.req.param("lab") ?? "";
+  const simulated = registry.find((one) => one.id === id);
+  const found = simulated ?? findLabIn([...registry, ...(await servedLabs(c))], id);
+  if ("load" in found) return offerSimulated(c, registry, await found.load(), pace);
+  const { offerRecorded } = await import("./offer_recorded.ts");
+  return offerRecorded(c, found, pace);
 }
 
-/** Throws `not-found` for an unknown lab, `invalid-parameters` or `unsupported-media-type`. */
-async function read<T extends Takes, Q extends QueryDeclaration>(
+function needsSimulation({ id }: OfferedLab, { operationId }: EndpointDoc): Problem {
+  const item =
+    operationId === "scoreSuite"
+      ? {
+          parameter: "suite",
+          detail: `a score needs known bugs, and ${id} has none; send each dump to ${id}/verify`,
+        }
+      : {
+          parameter: "lab",
+          detail: `this needs a simulation, but ${id} has recorded dumps; expected ${id}/expected, verify, digests, scenarios or suites`,
+        };
+  return new Problem("needs-simulation", [item]);
+}
+
+/** Throws `invalid-parameters` or `unsupported-media-type`. */
+async function read(
   c: Context,
-  registry: Registry,
-  { takes, query: declaration, requestBody }: EndpointDoc<T, Q>,
+  lab: OfferedLab | null,
+  { takes, query: declaration, requestBody }: EndpointDoc,
   pace: RequestPace,
   readScenario: ReadScenario | undefined,
-): Promise<Call<T, Q>> {
-  const what: Takes = takes;
-  const lab = what === "nothing" ? null : await labOf(c, registry);
-  const isOfRun = what === "run" || what === "state";
-  const others = isOfRun && lab !== null ? scenarioParameters(lab, what) : [];
+) {
+  const isOfRun = lab !== null && (takes === "run" || takes === "state");
+  const others = isOfRun ? lab.parameters(takes) : [];
   const body = readScenario === undefined ? null : String(await readScenario(pace));
   if (body !== null) await pace.beginReading(body);
   const { values, rest } = readQuery(c.req.url, declaration, body === null ? others : []);
   const given = body === null ? rest : readQuery(`form:?${body}`, {}, others).rest;
-  const scenario = isOfRun && lab !== null ? scenarioOf(lab, given) : null;
+  const run = isOfRun ? lab.runOf(given) : null;
   const bodyType =
     requestBody === undefined
       ? ""
       : requireMediaType(c.req.header("Content-Type"), requestBody.content, c.req.url);
-  if (scenario !== null) pace.weigh(scenario.weight, (scenario.after ?? scenario.steps - 1) + 1);
-  // The lines above set to null what T says. The compiler can't see that.
-  return { c, registry, lab, scenario, query: values, bodyType, pace } as Call<T, Q>;
-}
-
-function labOf(c: Context, registry: Registry): Promise<Lab> {
-  return findLabIn(registry, c.req.param("lab") ?? "").load();
+  const scenario = run?.simulation;
+  if (scenario) pace.weigh(scenario.weight, (scenario.after ?? scenario.steps - 1) + 1);
+  return { run, query: values, bodyType };
 }

@@ -1,24 +1,18 @@
 import type { Context } from "hono";
-import { annotate } from "../dump/annotate.ts";
-import { conditional } from "../http/conditional.ts";
-import { expectedOf } from "../http/expected_store.ts";
+import { Problem, WorkLimitError } from "../errors.ts";
+import { reprDigest } from "../http/digest.ts";
 import { hotAnswersOf } from "../http/hot_answers.ts";
+import { negotiate } from "../http/negotiate.ts";
+import { inPieces, jsonResponse, LARGE_BODY, textResponse } from "../http/respond.ts";
 import type { RequestPace } from "../http/turns.ts";
-import type { Scenario } from "../labs/lab.ts";
 import type { Registry } from "../labs/lab_entry.ts";
 import { choice } from "../labs/parts/parameter_types.ts";
 import { LIMITS } from "../limits.ts";
-import type { Expected } from "../oracle/expected.ts";
-import type { Versions } from "../version.ts";
+import type { RightDump } from "../oracle/any_lab.ts";
 import { ETAG, NOT_MODIFIED, REVALIDATION } from "./declarations.ts";
+import { type AboutCase, expectedSchema } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import {
-  type AboutCase,
-  annotatedResponse,
-  expectedFormat,
-  expectedResponse,
-  expectedSchema,
-} from "./expected_answer.ts";
+import type { OfferedRun } from "./offered_lab.ts";
 
 const HEADERS = {
   ...ETAG,
@@ -48,6 +42,7 @@ export const getExpected = defineEndpoint({
     "or as application/octet-stream (the dump). `format` chooses, then Accept. The default is JSON.",
   query: { format: FORMAT },
   takes: "state",
+  isForAnyLab: true,
   headers: REVALIDATION,
   responses: {
     200: {
@@ -57,11 +52,11 @@ export const getExpected = defineEndpoint({
     },
     304: NOT_MODIFIED,
   },
-  async handle({ c, registry, scenario, query, pace }) {
+  async handle(call) {
+    const { c, scenario, query, pace } = call;
     const format = expectedFormat(query.format, c.req.header("Accept"));
-    return answer({ c, registry, scenario, pace }, format, (expected, versions) =>
-      expectedResponse(format, aboutOf(scenario, versions), expected, pace),
-    );
+    const about = await scenario.about();
+    return answer(call, format, (right) => expectedResponse(format, about, right, pace));
   },
 });
 
@@ -77,6 +72,7 @@ export const getAnnotated = defineEndpoint({
     format: { type: choice("text"), description: "The only format is text" },
   },
   takes: "state",
+  isForAnyLab: true,
   headers: REVALIDATION,
   responses: {
     200: {
@@ -86,59 +82,80 @@ export const getAnnotated = defineEndpoint({
     },
     304: NOT_MODIFIED,
   },
-  async handle({ c, registry, lab, scenario, pace }) {
-    const listed = (dump: Uint8Array) => [annotate(lab.field_map, dump)];
-    return answer({ c, registry, scenario, pace }, "annotated", (expected) =>
-      annotatedResponse(listed, expected),
-    );
+  handle(call) {
+    const { annotate } = call.scenario;
+    if (annotate === null) {
+      const detail = `${call.lab.id} has no layout.ksy, which names the fields`;
+      throw new Problem("not-found", [{ parameter: "lab", detail }]);
+    }
+    return answer(call, "annotated", ({ dump }) => {
+      const most = LIMITS.annotated_dump_bytes;
+      if (dump.length > most) {
+        throw new WorkLimitError("bytes of annotated dump", most, `a dump of ${dump.length} bytes`);
+      }
+      return textResponse([...annotate(dump)].join(""));
+    });
   },
 });
-
-type Render = (expected: Expected, versions: Versions) => Response;
 
 /** Answers about larger dumps are not cached. */
 const HOT_DUMP_BYTES = 16 * 1024;
 
-/** The answer, and whether to cache it: the dump must be small and have been requested before. */
-async function rendered(
-  c: Context,
-  scenario: Scenario,
-  pace: RequestPace,
-  render: Render,
-  versions: Versions,
-): Promise<{ response: Response; isKept: boolean }> {
-  const { expected, origin } = await expectedOf(c, scenario, pace);
-  const response = render(expected, versions);
-  response.headers.set("Assay-Provenance", expected.provenance);
-  response.headers.set("Assay-Expected", origin);
-  const isKept = origin === "cached" && expected.dump.length <= HOT_DUMP_BYTES;
-  return { response, isKept };
-}
-
-/** Answers with a rendering of the expected dump. */
+/** Answers with a rendering of the right dump. */
 function answer(
-  {
-    c,
-    registry,
-    scenario,
-    pace,
-  }: { c: Context; registry: Registry; scenario: Scenario; pace: RequestPace },
+  { c, registry, scenario }: { c: Context; registry: Registry; scenario: OfferedRun },
   variant: string,
-  render: Render,
+  render: (right: RightDump) => Response,
 ): Promise<Response> {
-  const parts = [variant, scenario.query, scenario.after];
-  return conditional(c, scenario.lab, parts, async (versions) => {
-    const { response, isKept } = await rendered(c, scenario, pace, render, versions);
-    // A POST's URL doesn't identify its scenario, so don't cache the answer.
+  return scenario.tagged([variant], async () => {
+    const { origin, ...right } = await scenario.dump();
+    const response = render(right);
+    response.headers.set("Assay-Provenance", right.provenance);
+    if (origin !== undefined) response.headers.set("Assay-Expected", origin);
+    // With ignored fields, other hashes may be right too.
+    const { ignored } = scenario;
+    if (ignored.length > 0) response.headers.set("Assay-Ignored", ignored.join(", "));
+    // Only what was requested before is kept. A POST's URL doesn't identify its scenario.
+    const isKept = origin === "cached" && right.dump.length <= HOT_DUMP_BYTES;
     if (isKept && c.req.method !== "POST") hotAnswersOf(registry).mayKeep(response);
     return response;
   });
 }
 
-function aboutOf(
-  { lab, listed, parameters, after, command }: Scenario,
-  versions: Versions,
-): AboutCase {
-  const scenario = listed?.id ?? null;
-  return { lab: lab.id, scenario, parameters: { ...parameters }, after, command, versions };
+const OFFERS = [
+  { name: "json", mediaType: "application/json" },
+  { name: "text", mediaType: "text/plain" },
+  { name: "dump", mediaType: "application/octet-stream" },
+] as const;
+
+type Format = (typeof OFFERS)[number]["name"];
+const OTHER_NAMES: Readonly<Record<string, Format>> = { hash: "text", binary: "dump" };
+
+/** The format that a query names, or else the one that Accept does. */
+function expectedFormat(named: string | undefined, accept: string | undefined): Format {
+  if (named === undefined) return negotiate(accept, OFFERS);
+  return OTHER_NAMES[named] ?? (named as Format);
+}
+
+function expectedResponse(
+  format: Format,
+  about: AboutCase,
+  { dump, sha256, provenance }: RightDump,
+  pace: RequestPace,
+): Response {
+  if (format === "text") return textResponse(sha256);
+  if (format === "json") {
+    const right = { sha256, size_bytes: dump.length, provenance };
+    return jsonResponse({ ...about, ...right });
+  }
+  const { lab, scenario, after } = about;
+  const name = `${lab}-${scenario ?? sha256.slice(0, 12)}${after === null ? "" : `-after-${after}`}`;
+  const body = dump.length > LARGE_BODY ? inPieces(dump, pace) : dump;
+  return new Response(body as BodyInit, {
+    headers: {
+      "Content-Type": "application/octet-stream",
+      "Content-Disposition": `attachment; filename="${name}.bin"`,
+      "Repr-Digest": reprDigest(sha256),
+    },
+  });
 }

@@ -3,20 +3,10 @@ import { Problem } from "../errors.ts";
 import { DOCUMENT_CACHE } from "../http/conditional.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
 import { jsonResponse } from "../http/respond.ts";
-import { listedScenarios } from "../labs/define.ts";
 import { loadLabs } from "../labs/lab_entry.ts";
 import type { ParameterType } from "../labs/parts/parameter_types.ts";
-import { versionsOf } from "../version.ts";
-import {
-  labDocument,
-  labSchema,
-  labSummary,
-  labSummarySchema,
-  scenarioDocument,
-  scenarioSchema,
-} from "./documents.ts";
+import { labSchema, labSummary, labSummarySchema, scenarioSchema } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import { find } from "./find.ts";
 
 const labsSchema = z.strictObject({ labs: z.array(labSummarySchema) }).meta({ id: "LabList" });
 const scenariosSchema = z
@@ -38,7 +28,7 @@ export const listLabs = defineEndpoint({
     const labs = (await loadLabs(registry)).map(labSummary);
     const served = await servedLabs(c);
     if (served.length === 0) return jsonResponse({ labs }, 200, DOCUMENT_CACHE);
-    const { summariesOfRecorded } = await import("./recorded_answers.ts");
+    const { summariesOfRecorded } = await import("./offer_recorded.ts");
     const recorded = await summariesOfRecorded(c, served);
     return jsonResponse({ labs: [...labs, ...recorded] }, 200, { "Cache-Control": "no-cache" });
   },
@@ -54,12 +44,11 @@ export const getLab = defineEndpoint({
     "invariants; and behaviour that the published hashes don't check.",
   query: {},
   takes: "lab",
+  isForAnyLab: true,
   responses: {
     200: { description: "The lab", content: { "application/json": { schema: labSchema } } },
   },
-  async handle({ lab }) {
-    return jsonResponse(labDocument(lab, await versionsOf(lab)), 200, DOCUMENT_CACHE);
-  },
+  handle: ({ lab }) => lab.tagged(["lab"], async () => jsonResponse(await lab.document())),
 });
 
 export const listScenarios = defineEndpoint({
@@ -70,16 +59,15 @@ export const listScenarios = defineEndpoint({
   description: "With parameters, command line, published hash and size.",
   query: {},
   takes: "lab",
+  isForAnyLab: true,
   responses: {
     200: {
       description: "The scenarios",
       content: { "application/json": { schema: scenariosSchema } },
     },
   },
-  handle({ lab }) {
-    const scenarios = lab.scenarios.map((scenario) => scenarioDocument(lab, scenario));
-    return jsonResponse({ scenarios }, 200, DOCUMENT_CACHE);
-  },
+  handle: ({ lab }) =>
+    lab.tagged(["scenarios"], async () => jsonResponse({ scenarios: lab.scenarios() })),
 });
 
 export const getScenario = defineEndpoint({
@@ -90,6 +78,7 @@ export const getScenario = defineEndpoint({
   description: "With parameters, command line, hash and size.",
   query: {},
   takes: "lab",
+  isForAnyLab: true,
   responses: {
     200: {
       description: "The scenario",
@@ -98,8 +87,7 @@ export const getScenario = defineEndpoint({
   },
   handle({ c, lab }) {
     const id = c.req.param("id") ?? "";
-    const scenario = find(listedScenarios(lab), id, "id", `${lab.id} has no scenario`);
-    return jsonResponse(scenarioDocument(lab, scenario), 200, DOCUMENT_CACHE);
+    return lab.tagged(["scenario", id], async () => jsonResponse(lab.scenario(id)));
   },
 });
 
@@ -136,7 +124,7 @@ export const getLabFile = defineEndpoint({
       const detail = `there is no recorded lab ${JSON.stringify(lab.slice(0, 80))}; ${known}`;
       throw new Problem("not-found", [{ parameter: "lab", detail }]);
     }
-    const { fileOfRecorded } = await import("./recorded_answers.ts");
+    const { fileOfRecorded } = await import("./offer_recorded.ts");
     return fileOfRecorded(c, served, path);
   },
 });

@@ -3,7 +3,12 @@ import { readDump } from "../layout_language/walk/read_fields.ts";
 import { recordedVersions } from "../recorded/judge_recorded.ts";
 import { goldenOf, type RecordedLab } from "../recorded/recorded_lab.ts";
 import { plural } from "../report/words/plural.ts";
-import type { labSchema, labSummarySchema, scenarioSchema } from "./documents.ts";
+import type {
+  LabDocument,
+  labSummarySchema,
+  ScenarioDocument,
+  SuiteDocument,
+} from "./documents.ts";
 
 /** The documents that describe a lab with recorded dumps, in the same form as for simulated labs. */
 
@@ -26,11 +31,7 @@ export function summaryOf(
 }
 
 /** The cases that have a recorded dump. */
-export function recordedScenarios({
-  id: lab,
-  cases,
-  manifest,
-}: RecordedLab): z.infer<typeof scenarioSchema>[] {
+export function recordedScenarios({ id: lab, cases, manifest }: RecordedLab): ScenarioDocument[] {
   return cases.flatMap(({ name, flags }) => {
     const known = manifest?.cases.get(name);
     if (known === undefined || known.flags !== flags) return [];
@@ -49,19 +50,19 @@ export function recordedScenarios({
   });
 }
 
-export function recordedSuite(lab: RecordedLab) {
+export function recordedSuite(lab: RecordedLab): SuiteDocument {
   return {
     id: ALL,
     version: "1",
     title: "All recorded cases",
     sha256: lab.sha256,
-    scenarios: recordedScenarios(lab),
+    scenarios: recordedScenarios(lab).map(({ id }) => id),
     mutation: null,
     href: `/v1/labs/${lab.id}/suites/${ALL}`,
   };
 }
 
-export async function recordedLabDocument(lab: RecordedLab): Promise<z.infer<typeof labSchema>> {
+export async function recordedLabDocument(lab: RecordedLab): Promise<LabDocument> {
   const { id, title, summary, kind } = recordedSummary(lab);
   const leaves = await leavesOf(lab);
   const suite = recordedSuite(lab);
@@ -72,7 +73,7 @@ export async function recordedLabDocument(lab: RecordedLab): Promise<z.infer<typ
     kind,
     program: "PROGRAM",
     parameters: [],
-    scenarios: suite.scenarios,
+    scenarios: recordedScenarios(lab),
     suites: [{ id: suite.id, title: suite.title, href: suite.href }],
     layout: leaves.map(({ kind: field, label, type, size, doc }) => ({
       field,

@@ -26,8 +26,8 @@ import type { GivenText } from "../text/given_text.ts";
 import { CASE_HEADING, cellsOf } from "../text/line_cells.ts";
 import { suiteSha256, versionsOf } from "../version.ts";
 import { BODY_HEADERS, formatOf } from "./declarations.ts";
+import { findSuite } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import { findSuite } from "./suites.ts";
 
 const EXPECTED = '{"hashes": {"ID": "<64 hex digits>", …}}';
 const EXPECTED_LINE = "expected ID HASH, or ID HASH DIGESTS_HASH, with 64 hex digits in each hash";

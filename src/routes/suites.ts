@@ -1,65 +1,23 @@
 import * as z from "zod";
-import { DOCUMENT_CACHE, variesBy } from "../http/conditional.ts";
+import { variesBy } from "../http/conditional.ts";
 import { JSON_OR_TEXT, negotiate } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
 import { jsonResponse, textResponse } from "../http/respond.ts";
-import { scenarioOfSuite } from "../labs/define.ts";
-import type { Lab } from "../labs/lab.ts";
-import { type Suite, suiteById, withOlderIds } from "../labs/parts/suite.ts";
-import { ALIAS_OF } from "../report/diagnosis/bug_document.ts";
-import { mutationScoreSchema } from "../report/exam/exam.ts";
-import { suiteSha256 } from "../version.ts";
 import { formatOf } from "./declarations.ts";
-import { scenarioDocument, scenarioSchema } from "./documents.ts";
+import { scenarioSchema, suiteSummarySchema } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import { find } from "./find.ts";
-
-const summarySchema = z
-  .strictObject({
-    id: z.string(),
-    alias_of: ALIAS_OF,
-    version: z.string(),
-    title: z.string(),
-    sha256: z.string().describe("SHA-256 of the suite: its scenarios and hashes"),
-    scenarios: z.array(z.string()).describe("Ids"),
-    mutation: mutationScoreSchema
-      .nullable()
-      .describe(
-        "How many single changes of the simulation the suite detects; null if none were tried",
-      ),
-    href: z.string(),
-  })
-  .meta({ id: "SuiteSummary" });
 
 const suitesSchema = z
-  .strictObject({ lab: z.string(), suites: z.array(summarySchema) })
+  .strictObject({ lab: z.string(), suites: z.array(suiteSummarySchema) })
   .meta({ id: "SuiteList" });
 
 const suiteSchema = z
   .strictObject({
     lab: z.string(),
-    ...summarySchema.shape,
+    ...suiteSummarySchema.shape,
     scenarios: z.array(scenarioSchema),
   })
   .meta({ id: "Suite" });
-
-async function summary(lab: Lab, suite: Suite): Promise<z.infer<typeof summarySchema>> {
-  const { id, version, title, scenarios, mutation } = suite;
-  return {
-    id,
-    version,
-    title,
-    sha256: await suiteSha256(suite),
-    scenarios: scenarios.map((scenario) => scenario.id),
-    mutation: mutation && { ...mutation },
-    href: `/v1/labs/${lab.id}/suites/${id}`,
-  };
-}
-
-/** Finds a suite by its id or an older one. Throws a Problem that names the valid ids. */
-export function findSuite({ id: lab, suites }: Lab, id: string): Suite {
-  return suiteById(suites, id) ?? find(suites, id, "suite", `${lab} has no suite`);
-}
 
 export const listSuites = defineEndpoint({
   method: "GET",
@@ -71,18 +29,12 @@ export const listSuites = defineEndpoint({
     "older id, with `alias_of`.",
   query: {},
   takes: "lab",
+  isForAnyLab: true,
   responses: {
     200: { description: "The suites", content: { "application/json": { schema: suitesSchema } } },
   },
-  async handle({ lab }) {
-    const suites = await Promise.all(
-      withOlderIds(lab.suites).map(async ({ suite, ...alias }) => ({
-        ...(await summary(lab, suite)),
-        ...alias,
-      })),
-    );
-    return jsonResponse({ lab: lab.id, suites }, 200, DOCUMENT_CACHE);
-  },
+  handle: ({ lab }) =>
+    lab.tagged(["suites"], async () => jsonResponse({ lab: lab.id, suites: await lab.suites() })),
 });
 
 export const getSuite = defineEndpoint({
@@ -101,6 +53,7 @@ export const getSuite = defineEndpoint({
     },
   },
   takes: "lab",
+  isForAnyLab: true,
   responses: {
     200: {
       description: "The suite",
@@ -111,26 +64,20 @@ export const getSuite = defineEndpoint({
     },
   },
   async handle({ c, lab, query }) {
-    const suite = findSuite(lab, c.req.param("suite") ?? "");
+    const { summary, scenarios } = await lab.suite(c.req.param("suite") ?? "");
     const format = query.format ?? negotiate(c.req.header("Accept"), JSON_OR_TEXT);
-    const headers = { ...DOCUMENT_CACHE, ...variesBy(query.format) };
-    if (format === "text")
-      return textResponse(suiteLines(lab, suite, query.digests === true), 200, headers);
-    const scenarios = suite.scenarios.map((scenario) => scenarioDocument(lab, scenario));
-    return jsonResponse({ lab: lab.id, ...(await summary(lab, suite)), scenarios }, 200, headers);
+    const headers = variesBy(query.format);
+    return lab.tagged([summary.id, format], async () => {
+      if (format === "json")
+        return jsonResponse({ lab: lab.id, ...summary, scenarios }, 200, headers);
+      const lines = scenarios.map(({ id, size_bytes, sha256, digests_sha256 }) => {
+        // Optional, because a loop that reads four columns would take a fifth one for a part of the id.
+        const listing =
+          query.digests === true && digests_sha256 !== null ? `\t${digests_sha256}` : "";
+        // A shell's read drops an empty first column.
+        return `${lab.flagsOf(id) || " "}\t${size_bytes}\t${sha256}\t${id}${listing}\n`;
+      });
+      return textResponse(lines.join(""), 200, headers);
+    });
   },
 });
-
-/**
- * Lines for a shell loop or for `--suite FILE`. The hashes of listings are optional, because a loop that reads four columns would
- * take a fifth one for a part of the id.
- */
-function suiteLines(lab: Lab, { scenarios }: Suite, hasDigests: boolean): string {
-  return scenarios
-    .map((one) => {
-      const { flags } = scenarioOfSuite(lab, one);
-      const listing = hasDigests ? `\t${one.digests_sha256}` : "";
-      return `${flags}\t${one.size_bytes}\t${one.sha256}\t${one.id}${listing}\n`;
-    })
-    .join("");
-}

@@ -1,28 +1,17 @@
 import * as z from "zod";
 import type { Recognised } from "../diagnose/recognise.ts";
-import { areEqual } from "../dump/bytes.ts";
 import { SHA256_DIGITS } from "../dump/hash_text.ts";
-import { hex } from "../dump/value.ts";
 import { Problem } from "../errors.ts";
-import { type BodyPlan, planBody, readBody } from "../http/body.ts";
-import { StreamedDigest } from "../http/digest.ts";
 import { expectedOf } from "../http/expected_store.ts";
 import { hotAnswersOf } from "../http/hot_answers.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
-import type { RequestPace } from "../http/turns.ts";
 import { readHash, readWhole } from "../http/whole_body.ts";
 import { judge } from "../judge/judge.ts";
-import {
-  type DumpSubmission,
-  type HashSubmission,
-  SubmissionReader,
-  submissionOf,
-} from "../judge/submission.ts";
+import { submissionOf } from "../judge/submission.ts";
 import { scenarioOfSuite } from "../labs/define.ts";
 import { choice } from "../labs/parts/parameter_types.ts";
 import { LIMITS } from "../limits.ts";
-import type { Expected } from "../oracle/expected.ts";
 import { reportOf } from "../report/build.ts";
 import { shownInWords } from "../report/runs/asked_run.ts";
 import { versionsOf } from "../version.ts";
@@ -72,71 +61,19 @@ export const verify = defineEndpoint({
     },
   },
   takes: "state",
+  isForAnyLab: true,
   ...dumpOrHash(LIMITS.body_bytes),
   responses: REPORT_RESPONSES,
-  async handle({ c, registry, lab, scenario, query, bodyType, pace }) {
+  async handle({ c, registry, scenario, query, bodyType }) {
     const format = reportFormat(c, query.format);
-    const plan = planBody(c.req.raw.headers);
-    const origin = originOf(c.req.url);
-    // Read a hash before simulating anything. A dump is compared while it arrives.
-    const hash = bodyType === JSON_TYPE ? await hashIn(c.req.raw, pace) : null;
-    const { expected } = await expectedOf(c, scenario, pace);
-    pace.leave();
-    const dump = hash === null ? await readDump(c.req.raw, plan, expected) : null;
-    const isRightDump = hash === null && dump === null;
-    const submission = hash ?? dump ?? rightDump(expected);
     const until = DEPTHS[query.diagnosis ?? "1"];
-    const findings = await judge(expected, submission, until, registry, pace);
-    const report = reportOf(findings, await versionsOf(lab), origin);
-    const name = `${lab.id}/${report.scenario ?? "scenario"}`;
-    const response = await reportResponse(report, format, query.fail, [name, scenario.command]);
-    if (isRightDump) hotAnswersOf(registry).mayKeep(response, expected.dump);
+    const { report, command, lasting } = await scenario.judge(bodyType === JSON_TYPE, until);
+    const name = `${report.lab}/${report.scenario ?? "scenario"}`;
+    const response = await reportResponse(report, format, query.fail, [name, command]);
+    if (lasting !== null) hotAnswersOf(registry).mayKeep(response, lasting);
     return response;
   },
 });
-
-/** Reads a dump and compares it while it arrives. Returns null if it came in one piece and is right: then it needs no hash. */
-async function readDump(
-  request: Request,
-  plan: BodyPlan,
-  expected: Expected,
-): Promise<DumpSubmission | null> {
-  let isRight = false;
-  const begin = () => ({
-    reader: new SubmissionReader(expected),
-    digest: new StreamedDigest("sha-256"),
-  });
-  let parts: ReturnType<typeof begin> | null = null;
-  const take = async (piece: Uint8Array): Promise<void> => {
-    parts ??= begin();
-    parts.reader.push(piece);
-    await parts.digest.write(piece);
-  };
-  await readBody(request, plan, LIMITS.body_bytes, async (piece) => {
-    if (isRight) {
-      isRight = false;
-      await take(expected.dump);
-    } else if (parts === null && areEqual(piece, expected.dump)) {
-      isRight = true;
-      return;
-    }
-    await take(piece);
-  });
-  if (isRight) return null;
-  const { reader, digest } = parts ?? begin();
-  return reader.finish(hex(await digest.finish()));
-}
-
-/** The expected dump as a submission. */
-function rightDump(expected: Expected): DumpSubmission {
-  const reader = new SubmissionReader(expected);
-  reader.push(expected.dump);
-  return reader.finish(expected.sha256);
-}
-
-async function hashIn(request: Request, pace: RequestPace): Promise<HashSubmission> {
-  return { kind: "hash", sha256: await readHash(request, pace) };
-}
 
 export const verifyAny = defineEndpoint({
   method: "POST",

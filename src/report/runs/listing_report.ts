@@ -178,9 +178,19 @@ export function renderListingReport(scenario: Scenario, report: ListingReport): 
   return `${verdict.toUpperCase()}  ${subjectOf(report)}: ${answerOf(lab, report)}\n${rest}`;
 }
 
+/** The same for a lab with recorded digests, of whose run nothing else is known. */
+export function recordedListingText(report: ListingReport): string {
+  const { verdict, lab, scenario, listing, first_divergence: first, reproduce } = report;
+  const words = { step_name: "step" };
+  const commands = [reproduce.program, reproduce.curl].filter((line) => line !== null);
+  const place = first === null ? [] : rowsOfPlace(words, listing, first).map(rowLine);
+  const rest = verdict === "match" ? "" : blocksOf([labelled("rerun", ...commands), place]);
+  return `${verdict.toUpperCase()}  ${lab} ${scenario}: ${answerOf(words, report)}\n${rest}`;
+}
+
 /** The first wrong line; without one, how much of the run the listing shows. */
 function answerOf(
-  { step_name }: Lab,
+  { step_name }: Pick<Lab, "step_name">,
   { verdict, listing, first_divergence: first }: ListingReport,
 ): string {
   const { lines, missing_from, missing_lines, extra_lines } = listing;
@@ -218,7 +228,7 @@ function extentInWords({ step_name }: Lab, { listing, steps }: ListingReport): s
 
 /** What is told of the first wrong line. */
 function rowsOfPlace(
-  { step_name }: Lab,
+  { step_name }: Pick<Lab, "step_name">,
   { lines }: ListingReport["listing"],
   place: NonNullable<ListingReport["first_divergence"]>,
 ): ToldRow[] {
