@@ -298,7 +298,7 @@ describe("bisect", () => {
     expect(right).toMatchObject({
       code: 0,
       stdout:
-        "MATCH  the state after the last of 50 steps is right; without --digests, no other was compared\n",
+        "MATCH  the state after the last step is right; without --digests no other was compared\n",
     });
   });
 

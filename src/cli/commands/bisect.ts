@@ -1,15 +1,20 @@
-import type { Scenario } from "../../labs/lab.ts";
-import type { Case } from "../../report/exam/exam.ts";
 import { examOf } from "../../report/exam/exam_of.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";
-import { accountLines } from "../../report/runs/trace_words.ts";
-import { renderText } from "../../report/text.ts";
+import type { Versions } from "../../version.ts";
 import { artifactOf } from "../artifact.ts";
-import { bisectedCase } from "../exam/bisected_case.ts";
+import { SimulatedSteps } from "../bisection/bisect_simulated.ts";
+import { type BisectedCase, bisect } from "../bisection/bisection.ts";
 import { versionsBehind } from "../exam/examine.ts";
-import { firstDivergence, type ProgramFinding } from "../exam/first_divergence.ts";
 import { labFolderIn } from "../lab_folder/lab_option.ts";
-import { labOf, labsIn, readCommandLine, scenarioOf, timeoutOf } from "../options.ts";
+import {
+  type CommandLine,
+  labOf,
+  labsIn,
+  OF_REPORTS,
+  readCommandLine,
+  scenarioOf,
+  timeoutOf,
+} from "../options.ts";
 import { judgeOf, stateOracleOf } from "../oracles/oracles.ts";
 import { checkOutputs, writeOutputs } from "../output.ts";
 import { programOf } from "../program/program_word.ts";
@@ -35,54 +40,40 @@ halves: the tick found is wrong and the one before it right, but earlier ones ma
 
 export async function run(call: Invocation): Promise<number> {
   const folder = labFolderIn(call.args);
-  if (folder !== null) {
-    const { bisectInFolder } = await import("../lab_folder/bisect_in_folder.ts");
-    return bisectInFolder(folder, call);
-  }
-  const line = readCommandLine(
-    call,
-    ["program", "lab", "scenario", "timeout", "endpoint", "format", "output", "color"],
-    { labs: await labsIn(call.args) },
-  );
+  if (folder === null) return ofSimulated(call);
+  const { readFolderLine } = await import("../lab_folder/folder_line.ts");
+  const { bisectInFolder } = await import("../bisection/bisect_in_folder.ts");
+  const { recordedVersions } = await import("../../recorded/judge_recorded.ts");
+  const asked = await readFolderLine(folder, call, ["program", "steps", "ignore", ...OF_REPORTS]);
+  const { line, lab } = asked;
+  checkOutputs(line);
+  const found = await bisectInFolder(asked, programOf(line));
+  return write(line, lab.id, recordedVersions(lab), found);
+}
+
+async function ofSimulated(call: Invocation): Promise<number> {
+  const takes = ["program", "lab", "scenario", "timeout", "endpoint", ...OF_REPORTS] as const;
+  const line = readCommandLine(call, takes, { labs: await labsIn(call.args) });
   checkOutputs(line);
   const lab = await labOf(line);
   const program = programOf(line);
   const scenario = scenarioOf(line, lab);
   if (scenario.steps === 0) throw new UsageError(`the run has no ${lab.step_name} to look into`);
-  const timeout = timeoutOf(line);
-
-  const endpoint = line.text("endpoint");
-  const judge = await judgeOf(line);
-  const finding = await firstDivergence(program, scenario, timeout, stateOracleOf(endpoint));
-  const bisection = { program, judge, timeoutMilliseconds: timeout };
-  const one = await bisectedCase(bisection, scenario, finding);
-  const versions = await versionsBehind([one], lab);
-  const exam = examOf(
-    { assay: line.assay, program, lab: lab.id, suite: "bisection", versions },
-    [one],
-    [],
-    {
-      artifact: artifactOf(program),
-    },
-  );
-  writeOutputs(line, exam, textOf(scenario, finding, one) ?? renderExamText(exam));
-  return exitCodeOf(exam);
+  const examined = {
+    program,
+    timeoutMilliseconds: timeoutOf(line),
+    judge: await judgeOf(line),
+    oracle: stateOracleOf(line.text("endpoint")),
+  };
+  const found = await bisect(new SimulatedSteps(examined, scenario));
+  return write(line, lab.id, await versionsBehind([found.result], lab), found);
 }
 
-/** The finding as text; null if the case's own report says it all. */
-function textOf(
-  scenario: Scenario,
-  finding: ProgramFinding,
-  { outcome, report, note }: Case,
-): string | null {
-  if (outcome === "passed" && note !== null) return `MATCH  ${note}\n`;
-  if (finding.kind !== "divergence" || report === null) return null;
-  return [
-    `${note ?? ""}`,
-    "",
-    renderText(report).trimEnd(),
-    "",
-    ...accountLines(scenario.lab, finding.account),
-    "",
-  ].join("\n");
+/** Writes the result as an exam of one case. Returns the exit code. */
+function write(line: CommandLine, lab: string, versions: Versions, found: BisectedCase): number {
+  const program = programOf(line);
+  const facts = { assay: line.assay, program, lab, suite: "bisection", versions };
+  const exam = examOf(facts, [found.result], [], { artifact: artifactOf(program) });
+  writeOutputs(line, exam, found.text ?? renderExamText(exam));
+  return exitCodeOf(exam);
 }

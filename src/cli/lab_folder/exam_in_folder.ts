@@ -1,5 +1,5 @@
 import type { DigestList, RightDump } from "../../oracle/any_lab.ts";
-import { judgeRecorded, recordedVersions } from "../../recorded/judge_recorded.ts";
+import { recordedVersions } from "../../recorded/judge_recorded.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, Trouble } from "../../report/exam/exam.ts";
 import { examOf } from "../../report/exam/exam_of.ts";
@@ -9,9 +9,10 @@ import type { Interruption } from "../interruption.ts";
 import { jobsOf, type OptionName, timeoutOf } from "../options.ts";
 import { checkOutputs } from "../output.ts";
 import { dumpOfProgram } from "../program/program_dump.ts";
+import { badOutput } from "../program/program_feed.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";
 import { randomIn } from "./changing_dumps.ts";
-import { digestsCommand, dumpCommand, reproducedInFolder } from "./folder_commands.ts";
+import { digestsCommand, dumpCommand, judgeInFolder } from "./folder_commands.ts";
 import { type FolderLine, folderOf, isWhole, readFolderLine } from "./folder_line.ts";
 import { isServedLab } from "./lab_option.ts";
 import { tellOrphans } from "./open_folder.ts";
@@ -150,21 +151,9 @@ export async function examineCase(
   const dump = await dumpOfProgram(program, one.flags, timeout);
   const seconds = (performance.now() - start) / 1000;
   if (!Buffer.isBuffer(dump)) return troubled(dump, seconds);
-  const reproduce = reproducedInFolder(asked, program, one);
-  const { lab, ignoring } = asked;
-  const named = "the program's dump";
-  const report = await judgeRecorded(
-    lab,
-    one,
-    expected,
-    dump,
-    named,
-    reproduce,
-    undefined,
-    ignoring,
-  );
+  const report = await judgeInFolder(asked, program, one, expected, dump);
   const { check, note, fault } =
-    steps === null || isWhole(ignoring)
+    steps === null || isWhole(asked.ignoring)
       ? await digests.compare(one, steps, dump)
       : uncompared("digests also cover what --ignore names");
   const result = { ...facts, report, trouble: null, seconds, ...(check && { listing: check }) };
@@ -182,7 +171,7 @@ export async function examineCase(
   }
   if (fault !== undefined) {
     const command = digestsCommand(program, one);
-    return { ...troubled({ kind: "bad-output", message: fault, stderr: "" }, seconds), command };
+    return { ...troubled(badOutput(fault), seconds), command };
   }
   return check?.verdict === "mismatch"
     ? { ...result, outcome: "failed", command: digestsCommand(program, one) }

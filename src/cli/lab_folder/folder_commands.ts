@@ -1,4 +1,8 @@
+import type { Ignoring } from "../../files/files_findings.ts";
+import type { RightDump } from "../../oracle/any_lab.ts";
+import { judgeRecorded } from "../../recorded/judge_recorded.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
+import type { RecordedLab } from "../../recorded/recorded_lab.ts";
 import type { Report } from "../../report/schema.ts";
 import { shellWord } from "../../report/words/shell_word.ts";
 import type { CommandLine } from "../options.ts";
@@ -33,13 +37,14 @@ export interface FolderSubject {
   /** Whether the case was given as flags after `--`, and isn't in the lab. */
   readonly isGiven: boolean;
   readonly right: { readonly reference: string | null };
-  /** What `--ignore` names. */
-  readonly ignored?: readonly string[];
+  readonly lab: RecordedLab;
+  /** What may differ, beside the fields that the layout ignores. */
+  readonly ignoring?: Ignoring;
 }
 
 /** The commands that reproduce a report. `program` wrote the dump. */
 export function reproducedInFolder(
-  { line, folder, isGiven, right: { reference }, ignored = [] }: FolderSubject,
+  { line, folder, isGiven, right: { reference } }: FolderSubject,
   program: string,
   one: RecordedCase,
   after: number | null = null,
@@ -50,7 +55,10 @@ export function reproducedInFolder(
     ...(reference === null ? [] : [`--reference ${shellWord(reference)}`]),
     ...(after === null ? [] : [`--after ${after}`]),
   ].join(" ");
-  const ignoring = ignored.map((name) => ` --ignore ${shellWord(name)}`).join("");
+  const ignoring = line
+    .texts("ignore")
+    .map((name) => ` --ignore ${shellWord(name)}`)
+    .join("");
   const end = isGiven ? ` -- ${one.flags}` : "";
   return {
     program: `${dumpCommand(program, one, after)}${writesFile(program) ? "" : " > dump.bin"}`,
@@ -59,4 +67,17 @@ export function reproducedInFolder(
     expected_dump: `${line.assay} expected ${options} --format dump --output expected.bin${end}`,
     page: null,
   };
+}
+
+/** Compares the dump that `program` wrote with the right one. `name` is what the report calls the dump. */
+export function judgeInFolder(
+  subject: FolderSubject,
+  program: string,
+  one: RecordedCase,
+  right: RightDump,
+  dump: Uint8Array,
+  name = "the program's dump",
+): Promise<Report> {
+  const reproduce = reproducedInFolder(subject, program, one, right.after);
+  return judgeRecorded(subject.lab, one, right, dump, name, reproduce, undefined, subject.ignoring);
 }

@@ -2,7 +2,7 @@ import { basename, resolve } from "node:path";
 import type { Ignoring } from "../../files/files_findings.ts";
 import { LabFileError } from "../../recorded/lab_files.ts";
 import { type RecordedCase, readCases } from "../../recorded/read_cases.ts";
-import { type RecordedLab, recordedCase } from "../../recorded/recorded_lab.ts";
+import { recordedCase } from "../../recorded/recorded_lab.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { shellWord } from "../../report/words/shell_word.ts";
 import { readText } from "../files.ts";
@@ -23,9 +23,7 @@ import { RightDumps, type RightLab } from "./right_dumps.ts";
 
 /** A command line about a lab in a folder. */
 export interface FolderLine extends FolderSubject {
-  readonly lab: RecordedLab;
   readonly right: RightLab;
-  /** What may differ, beside the fields that the layout ignores. */
   readonly ignoring: Ignoring;
 }
 
@@ -66,7 +64,7 @@ export async function readFolderLine(
   const right = new RightDumps(folder, lab, program, timeoutOf(line));
   const ignoring = ignoredOf(line, lab.layout !== null);
   checkFields(ignoring, lab.layout);
-  return { folder, isGiven, line, lab, right, ignoring, ignored: line.texts("ignore") };
+  return { folder, isGiven, line, lab, right, ignoring };
 }
 
 /** Whether nothing is ignored. Otherwise digests can't be compared, because they also cover what may differ. */
@@ -80,8 +78,9 @@ export function folderOf({
   isGiven,
   lab,
   right,
-  ignored = [],
+  line,
 }: FolderLine): NonNullable<Exam["folder"]> {
+  const ignored = line.texts("ignore");
   return {
     path: folder,
     flags: isGiven ? (lab.cases[0]?.flags ?? "") : null,

@@ -11,6 +11,7 @@ import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { ListingCheck, Trouble } from "../../report/exam/exam.ts";
 import { encodingOf, GivenText } from "../../text/given_text.ts";
 import { outputOfProgram } from "../program/program_dump.ts";
+import { badOutput } from "../program/program_feed.ts";
 
 /** The result of comparing a case's digests. `check` is null if they weren't compared; the note may say why. */
 export interface ComparedDigests {
@@ -91,7 +92,7 @@ export class ProgramDigests {
     const isOther = !digests.isListing || isDump || !isText(Buffer.from(text));
     this.isLacking ??= isOther;
     if (this.isLacking) return null;
-    return { kind: "bad-output", message: `--digests can't be read: ${digests.fault}`, stderr: "" };
+    return badOutput(`--digests can't be read: ${digests.fault}`);
   }
 }
 

@@ -1,16 +1,16 @@
-import { judgeRecorded, judgeRecordedHash } from "../../recorded/judge_recorded.ts";
+import { judgeRecordedHash } from "../../recorded/judge_recorded.ts";
 import { readFileDump } from "../files.ts";
 import { checkOutputs, writeReport } from "../output.ts";
 import { givenHash } from "../recognised_scenario.ts";
 import { type Invocation, UsageError } from "../usage.ts";
-import { reproducedInFolder } from "./folder_commands.ts";
+import { judgeInFolder, reproducedInFolder } from "./folder_commands.ts";
 import { caseOfLine, readFolderLine, stepOfLine } from "./folder_line.ts";
 
 /** `assay verify` for a lab in a folder. */
 export async function verifyInFolder(folder: string, call: Invocation): Promise<number> {
   const takes = ["after", "sha256", "ignore", "format", "output", "color"] as const;
   const asked = await readFolderLine(folder, call, takes, { positionals: 1 });
-  const { line, lab, right, ignoring } = asked;
+  const { line, lab, right } = asked;
   checkOutputs(line);
   const one = caseOfLine(asked);
   const after = stepOfLine(line);
@@ -25,7 +25,7 @@ export async function verifyInFolder(folder: string, call: Invocation): Promise<
   const report =
     dump === null
       ? judgeRecordedHash(lab, one, expected, sha256 ?? "", reproduce)
-      : await judgeRecorded(lab, one, expected, dump, file ?? "", reproduce, undefined, ignoring);
+      : await judgeInFolder(asked, "PROGRAM", one, expected, dump, file);
   const name = `${lab.id}/${one.name}`;
   return writeReport(line, report, { name, command: reproduce.program, files: line.positionals });
 }

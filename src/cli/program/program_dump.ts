@@ -2,6 +2,7 @@ import { LIMITS } from "../../limits.ts";
 import type { Trouble } from "../../report/exam/exam.ts";
 import { DumpFile, writesFile } from "./dump_file.ts";
 import { runProgram } from "./program.ts";
+import { badOutput } from "./program_feed.ts";
 
 class TooLarge extends Error {}
 
@@ -36,8 +37,7 @@ async function printed(
     return result.kind === "trouble" ? result.trouble : Buffer.concat(pieces);
   } catch (error) {
     if (!(error instanceof TooLarge)) throw error;
-    const message = `the program printed more than ${LIMITS.file_bytes} bytes`;
-    return { kind: "bad-output", message, stderr: "" };
+    return badOutput(`the program printed more than ${LIMITS.file_bytes} bytes`);
   }
 }
 
@@ -52,8 +52,7 @@ export async function dumpOfProgram(
   const args = `${flags} ${output}`.trimStart();
   const dump = await printed(program, args, timeoutMilliseconds);
   if (!Buffer.isBuffer(dump) || dump.length > 0) return dump;
-  const message = `the program printed nothing with ${output}; expected its dump`;
-  return { kind: "bad-output", message, stderr: "" };
+  return badOutput(`the program printed nothing with ${output}; expected its dump`);
 }
 
 /** The command says by itself that a dump is wanted, so `--dump` isn't added. */
@@ -71,7 +70,7 @@ async function writtenDump(
     const dump = file.read();
     if (Buffer.isBuffer(dump) && dump.length > 0) return dump;
     const message = Buffer.isBuffer(dump) ? "the program wrote an empty dump" : dump;
-    return { kind: "bad-output", message, stderr: "" };
+    return badOutput(message);
   } finally {
     file.remove();
   }

@@ -13,6 +13,16 @@ export class ProgramFault extends Error {
   }
 }
 
+/** The trouble of a program that printed something unusable. */
+export function badOutput(message: string, stderr = ""): Trouble {
+  return { kind: "bad-output", message, stderr };
+}
+
+/** The trouble of a run with `flag`. */
+export function faultWith(flag: string, trouble: Trouble): ProgramFault {
+  return new ProgramFault({ ...trouble, message: `with ${flag}, ${trouble.message}` });
+}
+
 /** Passes on a program's output of any length while it runs. Throws a ProgramFault if the program fails. */
 export function fedBy(program: string, args: string, timeoutMilliseconds: number): Feed {
   return async (push) => {

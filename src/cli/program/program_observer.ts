@@ -8,6 +8,7 @@ import { inParallel } from "../exam/examine.ts";
 import { faultOfListing } from "./listing_form.ts";
 import { readPrintedHash } from "./printed_hash.ts";
 import { runProgram } from "./program.ts";
+import { badOutput } from "./program_feed.ts";
 
 /** A run that gave no answer. */
 export interface NoAnswer {
@@ -147,10 +148,6 @@ export class ProgramObserver {
     if (!this.isOver()) this.trouble.push({ scenario: seen.scenario, flags, trouble });
     return seen;
   }
-}
-
-function badOutput(message: string, stderr: string): Trouble {
-  return { kind: "bad-output", message, stderr };
 }
 
 /**

@@ -1,11 +1,10 @@
 import { areEqual } from "../../dump/bytes.ts";
 import { sha256Hex } from "../../dump/sha256.ts";
 import type { Draws } from "../../kernel/draws.ts";
-import { judgeRecorded } from "../../recorded/judge_recorded.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Trouble } from "../../report/exam/exam.ts";
 import { inParallel } from "../exam/examine.ts";
-import { reproducedInFolder } from "../lab_folder/folder_commands.ts";
+import { judgeInFolder } from "../lab_folder/folder_commands.ts";
 import type { FolderLine } from "../lab_folder/folder_line.ts";
 import { progress } from "../output.ts";
 import { dumpOfProgram } from "../program/program_dump.ts";
@@ -168,8 +167,7 @@ export async function compareEndings(
   if (!Buffer.isBuffer(actual)) return { kind: "differ", way: `program ${actual.kind}` };
   if (areEqual(right, actual)) return AGREE;
   const golden = { dump: right, sha256: await sha256Hex(right), provenance: "reference" } as const;
-  const reproduce = reproducedInFolder(asked, program, one);
-  const report = await judgeRecorded(asked.lab, one, golden, actual, "the dump", reproduce);
+  const report = await judgeInFolder(asked, program, one, golden, actual);
   if (report.verdict === "match") return AGREE;
   const field = report.first_divergence?.field ?? "";
   // trees[3].height and trees[5].height are the same field, and so are two lines of a text.
