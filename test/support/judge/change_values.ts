@@ -2,7 +2,16 @@ import type { OrderName } from "../../../src/layout_language/causes/named_orders
 import { isBefore } from "./applied_order.ts";
 import type { Choices } from "./choices.ts";
 import { makeElement, makeValue } from "./make_values.ts";
-import type { Field, Kind, Layout, Structure, Value, Values, WholeKind } from "./model.ts";
+import {
+  type Field,
+  type Kind,
+  type Layout,
+  type Structure,
+  typeName,
+  type Value,
+  type Values,
+  type WholeKind,
+} from "./model.ts";
 import { type Habits, NO_HABITS, writeValues } from "./write_values.ts";
 
 type Changed = Record<string, Value>;
@@ -177,8 +186,13 @@ function otherWriting(choices: Choices, layout: Layout): Layout {
   return { ...layout, main: replaced(layout.main, field, { ...kind, bytes, isLittle }) };
 }
 
-/** The layout with another type, such as `u4le`, for the numbers at some paths: `units[].hp`. */
-export function withType(layout: Layout, paths: readonly string[], type: string): Layout {
+/** The layout with another type, such as `u4le`, for the numbers of the type `old` at some paths: `units[].hp`. */
+export function withType(
+  layout: Layout,
+  paths: readonly string[],
+  old: string,
+  type: string,
+): Layout {
   const written = { bytes: Number(/\d/.exec(type)?.[0]), isLittle: type.endsWith("le") };
   const changed = (structure: Structure, outer: string): Structure => {
     const inKind = (kind: Kind, path: string): Kind => {
@@ -186,8 +200,8 @@ export function withType(layout: Layout, paths: readonly string[], type: string)
       if (kind.is === "switch") {
         return { ...kind, cases: kind.cases.map((type) => type && changed(type, path)) };
       }
-      const isNumber = kind.is === "whole" || kind.is === "float";
-      return isNumber && paths.includes(path) ? ({ ...kind, ...written } as Kind) : kind;
+      const isMeant = (kind.is === "whole" || kind.is === "float") && typeName(kind) === old;
+      return isMeant && paths.includes(path) ? ({ ...kind, ...written } as Kind) : kind;
     };
     const fields = structure.fields.map((field) => {
       const path = `${outer === "" ? "" : `${outer}.`}${field.id}${field.repeat === null ? "" : "[]"}`;

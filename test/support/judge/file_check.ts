@@ -123,8 +123,8 @@ function checkFindings(
     doubts.check("changes", areRight, changes);
   }
   if (widths !== null) {
-    const { fields, actual: type } = widths;
-    const other = readValues(withType(pair.layout, fields, type), pair.files[1]);
+    const { fields, expected: old, actual: type } = widths;
+    const other = readValues(withType(pair.layout, fields, old, type), pair.files[1]);
     const areRight = comparison.groups
       .flatMap(({ fields }) => fields)
       .every(

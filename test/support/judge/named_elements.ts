@@ -17,15 +17,16 @@ export function placesIn({ leaves, fault }: Reading, path: string): string[] {
           const element = leaf.path?.slice(0, -`.${key}`.length) ?? "";
           const isOfList = element.startsWith(list) && /^\[\d+\]$/.test(element.slice(list.length));
           const isKey = isOfList && leaf.path === `${element}.${key}`;
-          return isKey && isShownAs(leaf, value) && !isOtherText(leaf, value ?? "")
+          return isKey && isShownAs(leaf, value) && !isOtherValue(leaf, value ?? "")
             ? placesIn({ leaves, fault }, element + rest)
             : [];
         });
   return elements.filter((place) => leaves.some((leaf) => isIn(leaf.path ?? "", place)));
 }
 
-/** Whether a plain text is another one. Others may be shown with escapes. */
-function isOtherText({ value }: Leaf, shown: string): boolean {
+/** Whether a key is another number or plain text, whatever its hex digits. Other texts may be shown with escapes. */
+function isOtherValue({ value }: Leaf, shown: string): boolean {
+  if (typeof value === "bigint") return String(value) !== shown;
   return typeof value === "string" && /^[ -[\]-~é日ü]*$/.test(shown) && value !== shown;
 }
 
@@ -51,13 +52,18 @@ export function leafNamed(reading: Reading, path: string): Leaf | null {
   return place === undefined ? null : leafAt(reading, place);
 }
 
-/** The elements of a list as text, with or without what may differ. */
-export function elementsOf({ leaves }: Reading, list: string, isWhole = false): string[] {
+export function isCompared({ ignored }: Leaf): boolean {
+  return ignored === null;
+}
+
+/** The elements of a list as text, with some of their fields. */
+export function elementsOf({ leaves }: Reading, list: string, isShown = isCompared): string[] {
   const elements = new Map<string, string>();
-  for (const { path, raw, ignored } of leaves) {
+  for (const leaf of leaves) {
+    const { path, raw } = leaf;
     if (path === null || !path.startsWith(`${list}[`)) continue;
     const [, index = "", rest = ""] = /^(\d+)\](.*)$/.exec(path.slice(list.length + 1)) ?? [];
-    const field = isWhole || ignored === null ? `${rest}=${raw} ` : "";
+    const field = isShown(leaf) ? `${rest}=${raw} ` : "";
     elements.set(index, (elements.get(index) ?? "") + field);
   }
   return [...elements.values()];

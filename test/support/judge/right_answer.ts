@@ -84,11 +84,13 @@ function wrongField(
   const inside = readings[0].leaves.find(
     (leaf) => leaf.path !== path && isIn(leaf.path ?? "", path ?? "?"),
   );
-  const whole = inside && { ...inside, end: files[0].length };
+  const whole = inside && actual?.kind === null ? { ...inside, end: files[0].length } : null;
   const [ours, theirs] = [expected ?? whole, actual ?? other];
   // Of a field that only one file has, the place where it stands or would stand.
   const isInBoth = ours != null && actual !== null;
-  const offset = isInBoth ? offsetOf([files[0], ours], [files[1], actual]) : theirs?.start;
+  const offset = isInBoth
+    ? offsetOf([files[0], withSize(ours)], [files[1], withSize(actual)])
+    : theirs?.start;
   const isUnnamed = one?.path === null || other?.path === null;
   const right = offset ?? files[1].length;
   // Ignored fields may follow the place where a missing field would stand.
@@ -159,12 +161,15 @@ function nameOf({ path, around }: Leaf): string {
   return path ?? around ?? "";
 }
 
+/** Why a field may differ if only a given name says so. */
+export const GIVEN = "--ignore";
+
 /** Marks the fields that `names` lets differ. What can't be read is never ignored. */
 function ignoring({ leaves, fault }: Reading, names: readonly string[]): Reading {
   const isFree = (leaf: Leaf, i: number) =>
     isNamed(leaf.path ?? leaf.around ?? "", names) && !(fault !== null && i === leaves.length - 1);
   const marked = leaves.map((leaf, i) =>
-    isFree(leaf, i) ? { ...leaf, ignored: leaf.ignored ?? "--ignore" } : leaf,
+    isFree(leaf, i) ? { ...leaf, ignored: leaf.ignored ?? GIVEN } : leaf,
   );
   return { leaves: marked, fault };
 }
@@ -174,6 +179,13 @@ function isNamed(path: string, names: readonly string[]): boolean {
   return [path, path.replaceAll(/\[\d+\]/g, "[]")].some((one) =>
     names.some((name) => one === name || one.startsWith(`${name}.`) || one.startsWith(`${name}[`)),
   );
+}
+
+/** A text of a fixed size ends with that size, not with its zero. */
+function withSize(leaf: Leaf): Leaf {
+  const { kind, start } = leaf;
+  const isSized = kind?.is === "text" && kind.extent.by === "size";
+  return isSized ? { ...leaf, end: start + kind.extent.size } : leaf;
 }
 
 /** The first byte that differs between two fields, or the end of the shorter one. */

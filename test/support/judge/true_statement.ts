@@ -1,7 +1,7 @@
 import type { Said } from "./first_line.ts";
-import { countOf, elementsOf, leafNamed, listOf, placesIn } from "./named_elements.ts";
+import { countOf, elementsOf, isCompared, leafNamed, listOf, placesIn } from "./named_elements.ts";
 import type { Leaf } from "./read_values.ts";
-import { isIn, type RightAnswer } from "./right_answer.ts";
+import { GIVEN, isIn, type RightAnswer } from "./right_answer.ts";
 import { isShownAs, isUnclear } from "./shown_value.ts";
 
 /** Whether a statement is true, and speaks of the first place that differs. */
@@ -59,8 +59,14 @@ function isQuoted(leaf: Leaf | null, text: string): boolean {
 }
 
 function isReordered({ expected, actual }: RightAnswer, list: string, isSame: boolean): boolean {
-  return [true, false].some((isWhole) => {
-    const [ours, theirs] = [expected, actual].map((all) => elementsOf(all, list, isWhole));
+  // `--ignore list[0].hp` hides a field of other elements in each file, if these were moved.
+  const views = [
+    () => true,
+    isCompared,
+    (leaf: Leaf) => isCompared(leaf) || leaf.ignored === GIVEN,
+  ];
+  return views.some((isShown) => {
+    const [ours, theirs] = [expected, actual].map((all) => elementsOf(all, list, isShown));
     const areSame = String(ours?.toSorted()) === String(theirs?.toSorted());
     return isSame ? areSame && String(ours) !== String(theirs) : (ours?.length ?? 0) > 1;
   });
