@@ -3,6 +3,7 @@ import { isRising, type Pairing, pairItems } from "../compare/pairing.ts";
 import type { Pieces, Work } from "../kernel/work.ts";
 import { excerpt } from "../text/excerpt.ts";
 import type { JsonText, PartChoice } from "../text/json_text.ts";
+import { isPlainName } from "./json_places.ts";
 
 /** The elements of an array, or the texts of a file that has one on each line. */
 export interface JsonList {
@@ -213,13 +214,13 @@ function* keyOfLists(
   return null;
 }
 
-/** An element by its key: `id=7`. */
+/** An element by its key: `id=7`, or `"the id"=7`. */
 export function nameByKey(text: JsonText, start: number, { name, member }: ListKey): string {
   let value = -1;
   text.readParts(start, null, (at) => {
     if (text.nameKey === member) value = at;
   });
-  return `${name}=${excerpt(text.valueAt(value))}`;
+  return `${isPlainName(name) ? name : `"${name}"`}=${excerpt(text.valueAt(value))}`;
 }
 
 /** The numbers of the values that the elements have by a name; null if an element has none, or two have the same. */

@@ -62,8 +62,13 @@ function joined(path: string, step: string): string {
 
 /** A member as a step of a path: `hp`, or `["the wind"]`. An object may have a name twice: `hp (2nd)`. */
 export function memberStep(name: string, repeat: number): string {
-  const step = /^[\w$-]+$/.test(name) ? name : `["${name}"]`;
+  const step = isPlainName(name) ? name : `["${name}"]`;
   return repeat === 0 ? step : `${step} (${ORDINALS[repeat - 1] ?? `${repeat + 1}th`})`;
+}
+
+/** Whether a path can have the name without quotes. */
+export function isPlainName(name: string): boolean {
+  return /^[\w$-]+$/.test(name);
 }
 
 const ORDINALS = ["2nd", "3rd"];

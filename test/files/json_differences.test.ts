@@ -19,6 +19,14 @@ const STATE = {
 };
 const text = JSON.stringify(STATE);
 
+test("a key whose name is no plain word has quotes", async () => {
+  const units = [1, 2, 3].map((id) => ({ "unit id": id, hp: 9 }));
+  const texts = [units, units.slice(1)].map((all) => JSON.stringify({ units: all }));
+  expect(await told(texts[0] as string, texts[1] as string)).toEqual([
+    'units["unit id"=1] is missing',
+  ]);
+});
+
 test.each([
   ["a value", text.replace("1.5", "1.25"), ["units[0].hp is 1.25, expected 1.5"]],
   [

@@ -112,7 +112,7 @@ function memberPath(path: string, name: string): string {
   return path === "" ? name : `${path}.${name}`;
 }
 
-const STEP = /^(?:\.?(\w+)|\["([^"]*)"\]|\[(\d+)\]|\[(\w+)=([^\]]*)\])/;
+const STEP = /^(?:\.?(\w+)|\["([^"]*)"\]|\[(\d+)\]|\[(\w+|"[^"]*")=([^\]]*)\])/;
 
 /** The value at a path such as `units[id=7].hp`; null if there is none. */
 function valueAt(root: Json, path: string): Json | null {
@@ -125,7 +125,10 @@ function valueAt(root: Json, path: string): Json | null {
     const items: readonly Json[] = value.is === "array" ? value.items : [];
     if (index !== undefined) value = items[Number(index)] ?? null;
     else if (key === undefined) value = memberOf(value, plain ?? quoted);
-    else value = items.find((item) => isSpelled(memberOf(item, key), known ?? "")) ?? null;
+    else
+      value =
+        items.find((item) => isSpelled(memberOf(item, key.replaceAll('"', "")), known ?? "")) ??
+        null;
   }
   return value;
 }
@@ -157,10 +160,9 @@ function isTrue({ what, path, expected, actual }: JsonDifference, [ours, theirs]
 
 /** Whether a state lacks only the member of this name. */
 function isLostMember(theirs: Json, path: string): boolean {
-  const [, holder = ""] = /^(.*?)\.?(?:\w+|\["[^"]*"\])$/.exec(path) ?? [];
-  return !path.endsWith("]") || path.endsWith('"]')
-    ? valueAt(theirs, path) === null && valueAt(theirs, holder)?.is === "object"
-    : false;
+  const [, holder] = /^(.*?)\.?(?:\w+|\["[^"]*"\])$/.exec(path) ?? [];
+  if (holder === undefined) return false;
+  return valueAt(theirs, path) === null && valueAt(theirs, holder)?.is === "object";
 }
 
 /**
@@ -227,7 +229,7 @@ function isFirst(
   const path = said.path === "the file" ? "" : said.path;
   // A value in a list whose elements were moved stands for the list.
   const moved = differences.find((one) => one.what === "elements" && isInside(path, one.path));
-  const list = moved?.path ?? path.replace(/\[(\w+=.*|\d+\])$/s, "");
+  const list = moved?.path ?? path.replace(/\[((\w+|"[^"]*")=.*|\d+\])$/s, "");
   return firsts.some((first) => {
     if (said.what === "order") return first === null || startOf(path) <= startOf(first);
     if (first === null) return false;
