@@ -6,8 +6,14 @@ import { LIMITS } from "../limits.ts";
 import type { FieldRange } from "./field_paths.ts";
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
 
-/** The differing fields by kind, as reports list them. */
-export function groupsOf(differences: LayoutDifferences): DifferenceGroup[] {
+/**
+ * The differing fields by kind, as reports list them. `doubles` are the paths of floats that the actual dump has in 8 bytes and the
+ * layout in 4: they need more digits.
+ */
+export function groupsOf(
+  differences: LayoutDifferences,
+  doubles: readonly string[],
+): DifferenceGroup[] {
   const groups = new Map<FieldKind, DifferenceGroup>();
   for (const [kind, { count, first_offset }] of differences.kinds) {
     if (groups.size === LIMITS.listed_groups) break;
@@ -20,11 +26,19 @@ export function groupsOf(differences: LayoutDifferences): DifferenceGroup[] {
       if (listed === LIMITS.listed_differences) return [...groups.values()];
       const group = groups.get(differences.ours.kinds.first(kind));
       if (group === undefined) continue;
-      group.fields.push(value);
+      const isDouble = doubles.includes(kind.path) && /^f4/.test(kind.leaf?.label ?? "");
+      group.fields.push(
+        isDouble ? { ...value, actual_value: asDouble(value.actual_value) } : value,
+      );
       listed++;
     }
   }
   return [...groups.values()];
+}
+
+function asDouble(single: ListedValue["actual_value"]): ListedValue["actual_value"] {
+  const value = Math.fround(Number(single));
+  return Number.isFinite(value) && value !== 0 ? String(value) : single;
 }
 
 type ValueOfKind = ListedValue & { readonly kind: FieldKind };

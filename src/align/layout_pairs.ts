@@ -63,7 +63,7 @@ export class LayoutPairs {
     const { ours, theirs, values, way } = this;
     if (this.pieces.isFull(UNITS_OF_A_FIELD)) yield;
     const [kind, other] = [ours.kind(i), theirs.kind(j)];
-    const mayDiffer = kind.ignored !== null || other.ignored !== null;
+    const mayDiffer = (kind.ignored !== null || other.ignored !== null) && !isLopsided(kind, other);
     if (mayDiffer && areIgnored(kind, other)) {
       if (!haveSameBytes(ours, i, theirs, j)) {
         this.found.ignore(way, [i, ours.next(i)], [j, theirs.next(j)]);
@@ -105,7 +105,7 @@ export class LayoutPairs {
         }
         if (order >= 0) {
           const key = yield* this.listKey([until, until], [j, otherUntil]);
-          this.add("added", [until, until], [j, otherUntil], key, before);
+          this.add("added", [until, until], [j, otherUntil], key, last);
         }
         known = undefined;
       } else {
@@ -293,9 +293,15 @@ function isNothing(fields: ReadFields, [from, until]: FieldRange): boolean {
 
 /** Whether two fields at the same place may differ. Those of different types are different fields, and each may differ or not. */
 function areIgnored(one: FieldKind, other: FieldKind): boolean {
-  if (one.same !== other.same) return false;
-  if (one.ignored !== null && other.ignored !== null) return true;
-  return one.field === other.field && ![one.ignored, other.ignored].includes(IS_NOTHING);
+  return one.same === other.same && one.ignored !== null && other.ignored !== null;
+}
+
+/** Whether a field may differ at only one of its two indexes, because its element was moved. Then it is compared. */
+function isLopsided(one: FieldKind, other: FieldKind): boolean {
+  if (one.field !== other.field || (one.ignored === null) === (other.ignored === null)) {
+    return false;
+  }
+  return ![one.ignored, other.ignored].includes(IS_NOTHING);
 }
 
 /** Elements of a list that may differ. `before` is the element before them, or -1, and `end` the number after them. */

@@ -19,7 +19,7 @@ import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
 import { ReadFields } from "../layout_language/walk/read_fields.ts";
 import { LIMITS } from "../limits.ts";
 import type { FilesFindings, Ignoring, LayoutReading, TwoFiles } from "./files_findings.ts";
-import { explainingFiles } from "./written_otherwise.ts";
+import { type DifferentWidths, explainingFiles } from "./written_otherwise.ts";
 import { wrongField } from "./wrong_field.ts";
 import { wrongInstance } from "./wrong_instance.ts";
 
@@ -64,7 +64,7 @@ export function* comparingByLayout(
     base: 0,
     left_out: 0,
     comparison: {
-      ...comparisonOf(explained.widths?.differences ?? differences, first),
+      ...comparisonOf(explained.widths?.differences ?? differences, first, explained.widths),
       first: divergence,
     },
     alignment,
@@ -96,6 +96,7 @@ function fitsAlike(ours: ReadFields, theirs: ReadFields): boolean {
 function comparisonOf(
   differences: LayoutDifferences,
   first: FirstDifference | null,
+  widths: DifferentWidths | null,
 ): Omit<Comparison, "first"> {
   const { ours, theirs, kinds, fields, bytes } = differences;
   const [size, otherSize] = [ours.dump.length, theirs.dump.length];
@@ -117,7 +118,9 @@ function comparisonOf(
       verdict === "trailing-bytes"
         ? otherSize - (first?.actual_offset ?? 0)
         : Math.max(0, otherSize - size),
-    groups: isCut ? [] : groupsOf(differences),
+    groups: isCut
+      ? []
+      : groupsOf(differences, widths?.actual.startsWith("f8") ? widths.fields : []),
     groups_count: isCut ? 0 : kinds.size,
   };
 }

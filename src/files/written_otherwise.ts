@@ -42,6 +42,7 @@ const NOTHING: WrittenOtherwise = {
 function* findingWidths({ ours, theirs, fields }: LayoutDifferences): Work<DifferentWidths | null> {
   let best: DifferentWidths | null = null;
   for (const found of yield* readingByWidths(ours, theirs)) {
+    if (!isOfAll(found, theirs.dump.length)) continue;
     const differences = new LayoutDifferences(ours, found.corrected);
     yield* new LayoutPairs(new SameValues(ours, found.corrected), differences).compare();
     const { total, kept, moved } = differences;
@@ -55,6 +56,15 @@ function* findingWidths({ ours, theirs, fields }: LayoutDifferences): Work<Diffe
     }
   }
   return best;
+}
+
+/** Whether all numbers of that path and type have the other width. The cases of a switch may share a path, and only one may have it. */
+function isOfAll({ fields, expected, actual, corrected }: OtherWidths, size: number): boolean {
+  const count = corrected.kinds.all
+    .filter(({ path, leaf }) => leaf?.label === expected && fields.includes(path))
+    .reduce((sum, kind) => sum + corrected.count(kind), 0);
+  const bytesOf = (type: string) => Number(type.charAt(1));
+  return corrected.dump.length + count * (bytesOf(actual) - bytesOf(expected)) === size;
 }
 
 /** Finds out how a program wrote a differing file. `ignored` has additional fields that may differ. */
@@ -71,7 +81,8 @@ export function* explainingFiles(
   const cause =
     ours.dump.length === theirs.dump.length
       ? yield* findingCharacters(ours, actual)
-      : yield* findingWriting(ours, actual, ignored);
+      : // Bytes that seem to be behind the end of a text may be anything if the fields are shifted.
+        yield* findingWriting(ours, theirs.written, ignored);
   if (cause !== null) return { ...NOTHING, cause };
   const widths = yield* findingWidths(differences);
   if (widths !== null) return { ...NOTHING, widths };

@@ -9,11 +9,11 @@ import { fromHex } from "../support/hex.ts";
 const NAMES = { expected: "a", actual: "b", layout: null };
 
 /** Both dumps are hex digits. `fields` is the layout without its head. */
-async function judged(fields: string, expected: string, actual: string) {
+async function judged(fields: string, expected: string, actual: string, ignored: string[] = []) {
   const text = `meta: {id: t, endian: le, encoding: UTF-8}\n${fields}`;
   const layout = readLayout("t.ksy", text, () => null);
   const files = [fromHex(expected), fromHex(actual)] as const;
-  return judgeFiles(files, layout, { fields: [], spans: [] });
+  return judgeFiles(files, layout, { fields: ignored, spans: [] });
 }
 
 async function told(...given: Parameters<typeof judged>): Promise<string> {
@@ -106,6 +106,64 @@ describe("the first line has values as each file has them", () => {
     ],
   ])("%s", async (_, fields, expected, actual, line) => {
     expect(await told(fields, expected, actual)).toBe(line);
+  });
+});
+
+/** A list of tagged values: both cases call theirs `value`. */
+function tagged(one: string, other: string): string {
+  return `seq: [{id: items, type: item, repeat: eos}]
+types:
+  item: {seq: [{id: tag, type: u1}, {id: body, type: {switch-on: tag, cases: {1: one, 2: other}}}]}
+  one: {seq: [${one}]}
+  other: {seq: [${other}]}`;
+}
+
+describe("a finding is only told if it gives the actual dump", () => {
+  const widthsOf = async (...given: Parameters<typeof judged>) =>
+    (await judged(...given)).widths?.actual ?? null;
+
+  test("a width must hold for all cases of a switch that share the path and the type", async () => {
+    const same = tagged("{id: value, type: u1}", "{id: value, type: u1}");
+    expect(await widthsOf(same, "010502060207", "01050002060208")).toBeNull();
+    const mixed = tagged("{id: value, type: u1}", "{id: value, type: s1}");
+    expect(await widthsOf(mixed, "010502060207", "01050002060208")).toBe("u2le");
+  });
+
+  test("a float that is written in 8 bytes has all its digits", async () => {
+    const fields = "seq: [{id: n, type: u1}, {id: x, type: f4be}]";
+    const report = reportOfFiles(
+      await judged(fields, "0100000000", "013fb99999a0000000"),
+      NAMES,
+      "",
+    );
+    expect(JSON.stringify(report.files)).toContain("x is 0.10000000149011612, expected 0");
+  });
+
+  test("a cause doesn't overlook bytes that only seem to be behind the end of a text", async () => {
+    const fields = `seq: [{id: n, type: u1}, {id: hp, type: u2}, {id: name, type: strz, size: 4}, {id: rest, size-eos: true, -assay-ignore: x}]`;
+    // One more byte moves a zero of hp into the name as the layout reads it.
+    const causeOf = async (actual: string) =>
+      (await judged(fields, "01070000000000", actual)).cause;
+    expect(await causeOf("0100070000000000")).not.toBeNull();
+    expect(await causeOf("0100070061620000")).toBeNull();
+  });
+
+  test("an insertion is placed at a field that the expected dump has", async () => {
+    const fields = tagged("{id: n, type: u2}", "{id: xs, type: u1, repeat: expr, repeat-expr: 3}");
+    const { alignment } = await judged(fields, "0201020302040506", "01090902040506");
+    const inserted =
+      "edits" in alignment && alignment.edits.find(({ root }) => root.kind === "inserted");
+    expect(inserted).toMatchObject({
+      site: { path: "items[0].body.xs[2]" },
+      detail: { relation: "after" },
+    });
+  });
+
+  test("a field that may differ at one index is compared if its element was moved", async () => {
+    const sentence = (actual: string) =>
+      told(SCORES, "0109020803070406", actual, ["scores[0].points"]);
+    expect(await sentence("0406030702080109")).toContain("the same 4 elements in another order");
+    expect(await sentence("0405030702080109")).not.toContain("the same 4 elements");
   });
 });
 

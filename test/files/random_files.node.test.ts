@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
-import { judgeSamples, smallestOf } from "../support/judge/run_samples.ts";
-import { SUBJECTS } from "../support/judge/subjects.ts";
+import { Choices } from "../support/judge/choices.ts";
+import { falsehoods, judgeSamples, smallestOf } from "../support/judge/run_samples.ts";
+import { SUBJECTS, type Subject } from "../support/judge/subjects.ts";
 
 test.each(SUBJECTS.map((subject) => [subject.name, subject] as const))(
   "what a report says about random %s is true",
@@ -10,3 +11,17 @@ test.each(SUBJECTS.map((subject) => [subject.name, subject] as const))(
     expect(first && (await smallestOf(subject, first))).toBeUndefined();
   },
 );
+
+/** Rare samples: switches whose cases share a path, names with an index, keys that look like something else. */
+const RARE = [
+  ["dumps", 5005, [6110, 14938, 44677, 117334, 156780]],
+  ["dumps", 11, [2312, 19853, 54169, 112156, 122437]],
+  ["json", 5005, [42904, 53257]],
+] as const;
+
+test.each(RARE)("and about rare %s of the seed %i", async (name, seed, samples) => {
+  const [subject] = SUBJECTS.filter((one) => one.name === name) as [Subject<unknown>];
+  for (const sample of samples) {
+    expect(await falsehoods(subject, Choices.random(seed, sample))).toEqual([]);
+  }
+});
