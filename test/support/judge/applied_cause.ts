@@ -106,9 +106,22 @@ function textCountedBy(length: Leaf, leaves: readonly Leaf[]): Leaf | null {
 
 /** Whether a file has these bytes. What may differ may also have another size. */
 export function isWritten(bytes: readonly (number | null)[], file: Uint8Array): boolean {
-  const pattern = bytes.map((byte) =>
-    byte === null ? "(?:..)*" : byte.toString(16).padStart(2, "0"),
-  );
-  const parts = pattern.filter((part, i) => part.length === 2 || part !== pattern[i - 1]);
-  return new RegExp(`^${parts.join("")}$`).test(Buffer.from(file).toString("hex"));
+  // A regular expression would take hours for some files with many ignored fields.
+  const [first = "", ...parts] = bytes
+    .map((byte) => (byte === null ? ANY : String.fromCharCode(byte)))
+    .join("")
+    .split(ANY);
+  const text = Buffer.from(file).toString("latin1");
+  const last = parts.pop();
+  if (last === undefined) return text === first;
+  let at = first.length;
+  for (const part of parts) {
+    const found = text.indexOf(part, at);
+    if (found < 0) return false;
+    at = found + part.length;
+  }
+  return text.startsWith(first) && text.slice(at).endsWith(last);
 }
+
+/** No byte has this character. */
+const ANY = "…";
