@@ -47,6 +47,8 @@ export function readFlagTable(
       const whose = name === undefined ? "the flags" : `the flags of ${name}`;
       refuse(line, `a spreadsheet has put ${flags} in place of ${whose}; type them again, as text`);
     }
+    if (flags.includes("\0"))
+      refuse(line, "the flags have a NUL, which no program can get; remove it");
     const isSuite = others.some((cell) => HASH.test(cell));
     const most = heading?.length ?? (isSuite ? cells.length : 2);
     if (separator !== null && separator !== "\t" && cells.findLastIndex(Boolean) >= most) {
@@ -100,8 +102,11 @@ interface Row {
 
 /** A quoted cell up to the next separator. It may have line ends. */
 const QUOTED = String.raw`[^\S\n\t]*"((?:[^"]|"")*)"[^\S\n\t]*(?=`;
-/** Flags that a spreadsheet has put in quotes. Other quotes in a table with tabs belong to the program's shell. */
-const QUOTED_FLAGS = /^-.* /s;
+/**
+ * Flags that a spreadsheet has put in quotes: they begin with `-`, or their own quotes are doubled. Other quotes in a table with tabs
+ * belong to the program's shell.
+ */
+const QUOTED_FLAGS = /^\s*-.* |""/s;
 
 function rowsOf(text: string, separator: Separator): Row[] {
   const quoted = new RegExp(`${QUOTED}${separator}|\n|$)`, "y");

@@ -136,6 +136,13 @@ test.each([
   ]);
 });
 
+test.each([
+  ['" --name ""a b"" "', '--name "a b"'],
+  ['"run ""a b"""', 'run "a b"'],
+])("a spreadsheet's quotes around %s are no part of the flags", (cell, flags) => {
+  expect(readCases("c", `${cell}\tone`)).toEqual([{ name: "one", flags }]);
+});
+
 test("a case that is recorded stays, though its line may be meant in two ways", async () => {
   const flags = "--fruit apple,pear";
   const recorded = new Map([["fruit-apple-pear", { flags }]]);
@@ -163,6 +170,7 @@ test.each([
   ["\u2013days 1\tone", "c:1: the flags have a long dash, \u2013; type -- instead"],
   ["-a\u00a01\tone", "c:1: a no-break space is in the flags"],
   ["-a 1\n-a=1", "c:2: line 1 has the name a-1 too"],
+  ["-a 1\tone\n-a \0\ttwo", "c:2: the flags have a NUL"],
   ["é", "c:1: this case needs a name; expected FLAGS<TAB>NAME"],
 ])("the cases %j are refused", (text, message) => {
   expect(() => readCases("c", text)).toThrow(message);
