@@ -191,8 +191,10 @@ class Reader {
     [this.at, this.end] = [start, next];
     this.structure(type, place);
     this.skipBits();
-    if (this.at < next)
-      this.unnamed(next, { ...BEHIND, ignored: place.ignored, around: place.path });
+    if (this.at < next) {
+      const order = [...place.order, ...BEHIND.order];
+      this.unnamed(next, { ...BEHIND, order, ignored: place.ignored, around: place.path });
+    }
     this.end = outerEnd;
   }
 
