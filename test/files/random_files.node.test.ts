@@ -16,7 +16,7 @@ test.each(SUBJECTS.map((subject) => [subject.name, subject] as const))(
 const RARE = [
   ["dumps", 5005, [6110, 14938, 44677, 117334, 156780]],
   ["dumps", 11, [2312, 19853, 54169, 112156, 122437, 237754]],
-  ["dumps", 12, [32008]],
+  ["dumps", 12, [32008, 195442, 259862]],
   ["json", 5005, [42904, 53257]],
 ] as const;
 

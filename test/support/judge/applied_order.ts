@@ -3,6 +3,8 @@ import type { OrderName } from "../../../src/layout_language/causes/named_orders
 import type { Leaf, Reading } from "./read_values.ts";
 
 type Key = bigint | string;
+/** Keys by the path of their list. */
+type Lists = ReadonlyMap<string, Key[]>;
 type OrderCause = Extract<FilesCause, { kind: "element-order" }>;
 
 /** Whether only the order of some lists differs, and whether both files have them in the orders that the cause names. */
@@ -11,11 +13,14 @@ export function isOfOtherOrder(
   readings: readonly [Reading, Reading],
 ): boolean {
   const [ours, theirs] = readings.map(({ leaves }) => withoutIndexes(leaves, list));
-  const lists = readings.map(({ leaves }) => keysIn(leaves, list, key)) as [Key[][], Key[][]];
-  // Other lists may have the same name.
-  const moved = lists[0].flatMap((keys, i) =>
-    String(keys) === String(lists[1][i]) ? [] : [[keys, lists[1][i] ?? []] as const],
+  const lists = readings.map(({ leaves }) => keysIn(leaves, list, key)) as [Lists, Lists];
+  // Other lists may have the same name. Those inside moved elements were only carried along.
+  const differing = [...lists[0]].filter(
+    ([path, keys]) => String(keys) !== String(lists[1].get(path)),
   );
+  const moved = differing
+    .filter(([path]) => !differing.some(([outer]) => path.startsWith(`${outer}[`)))
+    .map(([path, keys]) => [keys, lists[1].get(path) ?? []] as const);
   const areSorted = (side: 0 | 1, order: OrderName | null) =>
     order === null || moved.every((keys) => isSorted(keys[side], order));
   return ours === theirs && areSorted(0, expected) && areSorted(1, actual);
@@ -32,7 +37,7 @@ function withoutIndexes(leaves: readonly Leaf[], list: string): string {
 }
 
 /** The keys of the elements, for each list of this name. */
-function keysIn(leaves: readonly Leaf[], list: string, key: string | null): Key[][] {
+function keysIn(leaves: readonly Leaf[], list: string, key: string | null): Lists {
   const part = key === null ? "" : `\\.${key}`;
   const element = new RegExp(`^((?:.*\\.)?${list})\\[\\d+\\]${part}$`);
   const lists = new Map<string, Key[]>();
@@ -42,7 +47,7 @@ function keysIn(leaves: readonly Leaf[], list: string, key: string | null): Key[
     if (name === undefined || (typeof value !== "bigint" && typeof value !== "string")) continue;
     lists.set(name, [...(lists.get(name) ?? []), value]);
   }
-  return [...lists.values()];
+  return lists;
 }
 
 export function isSorted(keys: readonly Key[], order: OrderName): boolean {

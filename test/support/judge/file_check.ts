@@ -148,8 +148,11 @@ function checkFindings(
     });
     // Fields of different types are different fields.
     const [one, other] = [leafNamed(expected, path), leafNamed(read, path)];
+    const [has, lacks] = what === "added" ? [other, one] : [one, other];
     const isOther =
       (one !== null && other !== null && one.holder !== other.holder) ||
+      // The other type may have a list or a structure of that name.
+      (what !== "different" && has !== null && lacks === null) ||
       isOtherAround(path, [expected, read]) ||
       keyed?.differences.some((one) => one.path === path && one.what !== what);
     doubts.check(`element: ${what}`, isThere || isOther === true, difference);
