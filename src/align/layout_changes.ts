@@ -42,7 +42,9 @@ export function byteChanges(differences: LayoutDifferences): Change[] | null {
     const [start, other] = isShared ? [between.at, between.other] : [from, otherFrom];
     if (!between.skipTo(start, other)) return null;
     if (until <= start && otherUntil <= other) continue;
-    changes.push(...changesBetween(differences, [start, until], [other, otherUntil]));
+    for (const change of changesBetween(differences, [start, until], [other, otherUntil])) {
+      changes.push(change);
+    }
     [between.at, between.other] = [until, otherUntil];
   }
   const isWhole = between.skipTo(ours.dump.length, theirs.dump.length) && areInOrder(changes);

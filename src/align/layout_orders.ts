@@ -173,16 +173,15 @@ export function reorderingsIn({ ours, moved }: LayoutDifferences): Reordering[] 
   return [...kinds.values()].map((all) => {
     const first = all[0] as MovedList;
     const elements = elementsOf(ours, first);
-    const places = new Map(elements.map((element, place) => [element, place]));
-    const middle = [...first.order].map((element) => places.get(element) ?? 0);
+    const middle = first.order.map((element) => ours.index(element));
     const start = middle.reduce((least, place) => Math.min(least, place), elements.length);
     const order = [...elements.keys()];
-    order.splice(start, middle.length, ...middle);
+    for (const [i, place] of middle.entries()) order[start + i] = place;
     return {
       kind: ours.kind(first.ours[0]).path.replace(/\[\]$/, ""),
       path: pathOfList(ours, first),
       order,
-      names: namesOf(ours, elements),
+      names: elements.length > LIMITS.waiting_elements ? null : namesOf(ours, elements),
       places: all.length,
     };
   });

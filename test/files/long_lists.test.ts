@@ -26,3 +26,28 @@ test.each([
     notes,
   );
 });
+
+/** More than a function can take as arguments. */
+const MANY = 150_000;
+
+async function reportOn(fields: string, expected: Uint8Array, actual: Uint8Array) {
+  const given = readLayout("t.ksy", `meta: {id: t}\nseq: [${fields}]`, () => null);
+  const findings = await judgeFiles([expected, actual], given, { fields: [], spans: [] });
+  return reportOfFiles(findings, { expected: "a.bin", actual: "b.bin", layout: null }, "");
+}
+
+test("a very long list may be in another order", async () => {
+  const numbers = Uint32Array.from({ length: MANY }, (_, i) => i);
+  const { files } = await reportOn(
+    "{id: ids, type: u4le, repeat: eos}",
+    new Uint8Array(numbers.buffer),
+    new Uint8Array(numbers.toReversed().buffer),
+  );
+  expect(files?.cause?.description).toBe("the reverse order of ids gives exactly these bytes");
+});
+
+test("a block may differ in very many places", async () => {
+  const actual = Uint8Array.from({ length: 2 * MANY }, (_, i) => i % 2);
+  const report = await reportOn("{id: block, size-eos: true}", new Uint8Array(2 * MANY), actual);
+  expect(report.differences?.bytes).toBe(MANY);
+});
