@@ -72,6 +72,14 @@ const SHAPES: readonly Shape[] = [
     },
   },
   {
+    name: "JSON on lines, reversed",
+    bytes: 70,
+    part: (i, count) => [
+      `${JSON.stringify(unit(i))}\n`,
+      `${JSON.stringify(unit(count - 1 - i))}\n`,
+    ],
+  },
+  {
     name: "text: a line inserted, another changed",
     bytes: 24,
     part: (i, count) => {
@@ -84,6 +92,11 @@ const SHAPES: readonly Shape[] = [
     bytes: 13,
     part: (i) => [`tick ${i} `, `tick ${i}\n`],
   },
+  {
+    name: "text: every other line changed",
+    bytes: 24,
+    part: (i) => [`tick ${i} units ${i % 7}\n`, `tick ${i} units ${i % 2 === 0 ? i % 7 : 9}\n`],
+  },
   { name: "bytes: a value changed", bytes: 16, part: changedRecord },
   {
     name: "bytes: a record inserted",
@@ -91,6 +104,24 @@ const SHAPES: readonly Shape[] = [
     part: (i) => [record(i), (i === 0 ? record(7, 7) : "") + record(i)],
   },
   { name: "a layout: a value changed", bytes: 16, part: changedRecord, layout: RECORDS },
+  {
+    name: "a layout: every record changed",
+    bytes: 16,
+    part: (i) => [record(i), record(i, 252)],
+    layout: RECORDS,
+  },
+  {
+    name: "a layout: every 100th record lost",
+    bytes: 16,
+    part: (i) => [record(i), i % 100 === 0 ? "" : record(i)],
+    layout: RECORDS,
+  },
+  {
+    name: "a layout: reversed",
+    bytes: 16,
+    part: (i, count) => [record(i), record(count - 1 - i)],
+    layout: RECORDS,
+  },
   {
     name: "folders of steps, with a layout",
     bytes: 16,
