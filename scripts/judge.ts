@@ -26,7 +26,7 @@ if (![count, seed, from].every(Number.isSafeInteger) || count < 1 || subjects.le
 /** How many samples are judged between two lines that tell how far it is. */
 const PIECE = 20_000;
 
-let [changes, falsities] = [0, 0];
+let [changes, falsities, passed, failed] = [0, 0, 0, 0];
 for (const subject of subjects) {
   const until = from + (subjects.length === 1 ? count : Math.ceil(count * subject.share));
   const judged = new Judged();
@@ -42,6 +42,8 @@ for (const subject of subjects) {
     console.log(`${subject.name}: ${done} pairs with ${judged.changes} changes`);
   }
   changes += judged.changes;
+  passed += until - from - judged.failed;
+  failed += judged.failed;
   for (const group of [...judged.groups.values()].sort((a, b) => b.count - a.count)) {
     falsities += group.count;
     console.log(
@@ -51,4 +53,6 @@ for (const subject of subjects) {
   }
 }
 console.log(`judge: ${changes} changes, ${falsities} false statements`);
+// `npm run deep` adds these pairs to its totals, and takes their absence for a failure.
+console.log(`judge: ${passed} passed, ${failed} failed`);
 process.exitCode = falsities === 0 ? 0 : 1;

@@ -14,6 +14,8 @@ export interface Group {
 /** Counts the changes that were judged, and collects the false statements by kind. */
 export class Judged {
   changes = 0;
+  /** Samples with a false statement. */
+  failed = 0;
   readonly groups = new Map<string, Group>();
 
   add(kind: string, made: readonly number[], sample: number): void {
@@ -36,9 +38,9 @@ export async function judgeSamples<Sample>(
 ): Promise<Judged> {
   for (let sample = from; sample < until; sample++) {
     const choices = Choices.random(seed, sample);
-    for (const { kind } of await falsehoods(subject, choices)) {
-      judged.add(kind, choices.made, sample);
-    }
+    const found = await falsehoods(subject, choices);
+    for (const { kind } of found) judged.add(kind, choices.made, sample);
+    if (found.length > 0) judged.failed++;
     judged.changes += choices.changes;
   }
   return judged;
