@@ -136,6 +136,8 @@ const SHAPES: readonly Shape[] = [
  * faster than the files. With a word, only shapes whose names have it.
  */
 export function diffRows(word = ""): void {
+  // After a change of the source, the first start builds the command, and would be measured too.
+  spawnSync(join(ROOT, "bin/assay"), ["--version"]);
   const sizes = MEGABYTES.map((size) => `${size} MB`.padStart(18)).join("");
   console.log(`${"".padEnd(42)}${sizes}${"ratio".padStart(8)}`);
   for (const shape of SHAPES.filter(({ name }) => name.includes(word))) {
