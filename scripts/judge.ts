@@ -23,35 +23,43 @@ if (![count, seed, from].every(Number.isSafeInteger) || count < 1 || subjects.le
   process.exit(2);
 }
 
+/** The subjects take turns within this many samples, so that a bug in any of them shows early. */
+const ROUND = 1000;
 /** How many samples are judged between two lines that tell how far it is. */
 const PIECE = 20_000;
 
-let [changes, falsities, passed, failed] = [0, 0, 0, 0];
-for (const subject of subjects) {
-  const until = from + (subjects.length === 1 ? count : Math.ceil(count * subject.share));
-  const judged = new Judged();
-  const commandFor = (sample: number) =>
-    `node scripts/judge.ts --only ${subject.name} --seed ${seed} --sample ${sample}`;
-  for (let at = from; at < until; at += PIECE) {
+const runs = subjects.map((subject) => ({ subject, judged: new Judged(), done: 0 }));
+const sum = (part: (run: (typeof runs)[number]) => number) =>
+  runs.reduce((total, run) => total + part(run), 0);
+const commandFor = ({ name }: { readonly name: string }, sample: number) =>
+  `node scripts/judge.ts --only ${name} --seed ${seed} --sample ${sample}`;
+
+for (let at = 0; at < count; ) {
+  at = Math.min(at + ROUND, count);
+  for (const run of runs) {
+    const { subject, judged, done } = run;
     const known = judged.groups.size;
-    await judgeSamples(subject, seed, at, Math.min(at + PIECE, until), judged);
+    run.done = runs.length === 1 ? at : Math.ceil(at * subject.share);
+    await judgeSamples(subject, seed, from + done, from + run.done, judged);
     for (const { kind, sample } of [...judged.groups.values()].slice(known)) {
-      console.log(`false: ${kind}; ${commandFor(sample)}`);
+      console.log(`false: ${kind}; ${commandFor(subject, sample)}`);
     }
-    const done = Math.min(at + PIECE, until) - from;
-    console.log(`${subject.name}: ${done} pairs with ${judged.changes} changes`);
   }
-  changes += judged.changes;
-  passed += until - from - judged.failed;
-  failed += judged.failed;
+  if (at % PIECE === 0) console.log(`${at} pairs with ${sum((run) => run.judged.changes)} changes`);
+}
+
+let falsities = 0;
+for (const { subject, judged } of runs) {
   for (const group of [...judged.groups.values()].sort((a, b) => b.count - a.count)) {
     falsities += group.count;
-    console.log(
-      `\n### ${subject.name}, ${group.kind}: ${group.count}; ${commandFor(group.sample)}`,
-    );
+    const command = commandFor(subject, group.sample);
+    console.log(`\n### ${subject.name}, ${group.kind}: ${group.count}; ${command}`);
     console.log(await smallestOf(subject, group));
   }
 }
+const changes = sum((run) => run.judged.changes);
+const failed = sum((run) => run.judged.failed);
+const passed = sum((run) => run.done) - failed;
 console.log(`judge: ${changes} changes, ${falsities} false statements`);
 // `npm run deep` adds these pairs to its totals, and takes their absence for a failure.
 console.log(`judge: ${passed} passed, ${failed} failed`);
