@@ -15,9 +15,14 @@ function nearNames(text: string, names: readonly string[]): string[] {
     .map(({ name }) => name);
 }
 
-/** The hint after an unknown word: `did you mean A or B?`, or `otherwise` if no name is similar. */
-export function didYouMean(text: string, names: readonly string[], otherwise: string): string {
-  const near = nearNames(text, [...new Set(names)]);
+/** The hint after an unknown word: `did you mean A or B?`, or `otherwise` if no name is similar. `prefix` begins each name. */
+export function didYouMean(
+  text: string,
+  names: readonly string[],
+  otherwise: string,
+  prefix = "",
+): string {
+  const near = nearNames(text, [...new Set(names)]).map((name) => prefix + name);
   return near.length > 0 ? `did you mean ${near.join(" or ")}?` : otherwise;
 }
 

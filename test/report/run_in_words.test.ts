@@ -11,17 +11,17 @@ test.each<[Lab, string, string]>([
   [
     raft,
     `--seed 2024 --nodes 3 --rounds 900 --proposals 1 --outage ${OUTAGE}`,
-    "seed 2024, 3 nodes, 900 rounds, 1 proposal, node 0 cut off from all others in ticks 300 to 599",
+    "seed 2024, 3 nodes, 900 rounds, 1 proposal, node 0 is cut off from all others in ticks 300 to 599",
   ],
   [
     raft,
     "--seed 3 --nodes 5 --rounds 1500 --proposals 10 --partition 0,1",
-    "seed 3, 5 nodes, 1500 rounds, 10 proposals, the link 0 -> 1 cut",
+    "seed 3, 5 nodes, 1500 rounds, 10 proposals, the link 0 -> 1 is cut",
   ],
   [
     kv,
     "--seed 7 --ops 2000 --keys 128 --scenario partition",
-    "seed 7, 2000 ops, 128 keys, workload partition, replicas 3 and 4 cut off in operations 500 to 1499",
+    "seed 7, 2000 ops, 128 keys, workload partition, replicas 3 and 4 are cut off in operations 500 to 1499",
   ],
 ])("%# the parameters of a run are told in words", (lab, flags, words) => {
   expect(runInWords(scenarioOfFlags(lab, flags))).toBe(words);

@@ -10,6 +10,7 @@ import { eventFlags } from "./event_range.ts";
 import { EventsForm, ListingForm, lengthFault } from "./listing_form.ts";
 import { type PrintedHash, readPrintedHash } from "./printed_hash.ts";
 import { type ProgramResult, runProgram } from "./program.ts";
+import { otherEnd } from "./program_failure.ts";
 
 type Finding = Pick<ContractCheck, "outcome" | "message">;
 
@@ -235,8 +236,8 @@ function absent(flag: string): Finding {
 /** Checks for a refusal: exit code 2, and a message on standard error. */
 function refused(result: ProgramResult): Finding {
   if (result.kind === "output") return broken("the program ended with exit code 0; expected 2");
-  const { kind, message, stderr } = result.trouble;
-  if (kind === "crashed") return broken(message.replace("exit code 0", "exit code 2"));
+  const { kind, stderr } = result.trouble;
+  if (kind === "crashed" && result.ending) return broken(otherEnd(result.ending, 2));
   if (kind !== "refused") return troubled(result);
   return stderr.trim() === "" ? broken("exit code 2, and no message on standard error") : KEPT;
 }

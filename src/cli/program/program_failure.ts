@@ -38,9 +38,14 @@ export function failureOf(
       return { kind: "refused", message: "the program refused its flags (exit code 2)" };
     }
   }
+  return { kind: "crashed", message: otherEnd({ code, signal }, 0) };
+}
+
+/** Says that a program didn't end with the `expected` exit code. */
+export function otherEnd({ code, signal }: ProcessEnd, expected: number): string {
   const name = signal ?? signalName((code ?? 0) - SHELL.signal);
   const how = name === null ? `ended with exit code ${code}` : `was killed by ${name}`;
-  return { kind: "crashed", message: `the program ${how}; expected exit code 0` };
+  return `the program ${how}; expected exit code ${expected}`;
 }
 
 const faults = new Map<string, string | null>();

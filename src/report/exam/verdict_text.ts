@@ -25,6 +25,8 @@ type Located = Pick<
 > &
   Partial<Pick<Report, "files" | "alignment">>;
 
+type First = NonNullable<Report["first_divergence"]>;
+
 /** The lab's word for a step: `tick`, `operation`, or `step` in a user's own lab. */
 export function stepNameOf(report: Pick<Report, "step_name"> | null): string {
   return report?.step_name ?? "step";
@@ -32,8 +34,8 @@ export function stepNameOf(report: Pick<Report, "step_name"> | null): string {
 
 /** The first line: the verdict, and what is wrong where. Scripts look for its words up to the field's name. */
 export function renderVerdict(report: Located): string {
-  if (report.files !== undefined) return `${visible(filesVerdict(report))}\n`;
-  const { verdict, lab, scenario, after, provenance, first_divergence: first } = report;
+  const { verdict, lab, scenario, after, provenance, files, first_divergence: first } = report;
+  if (files !== undefined) return `${verdict.toUpperCase()}  ${visible(filesVerdict(report))}\n`;
   const unpublished = provenance === "given" ? "(two given dumps)" : "(unpublished scenario)";
   const subject = `${lab} ${scenario === null ? unpublished : `scenario ${scenario}`}`;
   const place =
@@ -46,43 +48,44 @@ export function renderVerdict(report: Located): string {
 
 /** The first line without the verdict itself, of dumps of the user's own program. */
 export function filesSentence(report: Located): string {
-  const sentence = visible(filesVerdict(report)).replace(/^\S+\s+/, "");
-  const { field = "", type = null } = report.first_divergence ?? {};
-  // The command line keeps the name that scripts look for.
-  const isUnnamed = field.startsWith("@") && type === "hex";
-  return isUnnamed
-    ? sentence
-        .replace(`: ${field} is `, ` (${field.slice(1)}) is 0x`)
-        .replace(", expected ", ", expected 0x")
-    : sentence;
+  const { verdict, first_divergence: first } = report;
+  // Bytes without a name. The command line keeps the name that scripts look for.
+  const isUnnamed = verdict === "mismatch" && first?.type === "hex" && first.field.startsWith("@");
+  if (!isUnnamed || foundInFiles(report, first) !== null) return visible(filesVerdict(report));
+  const place = `${subjectOfFiles(report)}, byte ${first.offset} (${first.field.slice(1)})`;
+  return visible(`${place} ${wrongValue(first, "0x")}`);
 }
 
-/** The same for the user's own program. After inserted or lost bytes, values mean nothing. */
-function filesVerdict(report: Located): string {
-  const { verdict, lab, scenario, after, files, first_divergence: first } = report;
+function subjectOfFiles({ lab, scenario, after, files }: Located): string {
   const step = after === null ? "" : `, after step ${after}`;
-  const subject = scenario === null ? files?.actual : `${lab} ${scenario}${step}`;
-  const start = `${verdict.toUpperCase()}  ${subject}`;
-  if (first === null && files?.finding !== undefined) return `${start}: ${files.finding}`;
-  if (first === null) {
-    return files?.ignored.length === 0
-      ? `${start}: ${wrongInWords(report)}`
-      : `${start}: all bytes agree, except in ignored fields`;
-  }
-  return `${start}, byte ${first.offset}: ${wrongInFiles(report, first)}`;
+  return scenario === null ? `${files?.actual}` : `${lab} ${scenario}${step}`;
+}
+
+/** What follows the verdict for the user's own program. */
+function filesVerdict(report: Located): string {
+  const { files, first_divergence: first } = report;
+  const subject = subjectOfFiles(report);
+  if (first !== null) return `${subject}, byte ${first.offset}: ${wrongInFiles(report, first)}`;
+  if (files?.finding !== undefined) return `${subject}: ${files.finding}`;
+  return files?.ignored.length === 0
+    ? `${subject}: ${wrongInWords(report)}`
+    : `${subject}: all bytes agree, except in ignored fields`;
 }
 
 /** What is wrong at the first difference of dumps of the user's own program. */
-export function wrongInFiles(
-  report: Located,
-  first: NonNullable<Located["first_divergence"]>,
-): string {
+export function wrongInFiles(report: Located, first: First): string {
+  return (
+    foundInFiles(report, first) ?? `${first.field}${wrongInWords(report)}${apartInWords(first)}`
+  );
+}
+
+/** What says more than the two values; null if nothing does. After inserted or lost bytes, values mean nothing. */
+function foundInFiles(report: Located, first: First): string | null {
   const { verdict, files, alignment } = report;
   if (files?.finding !== undefined && verdict === "mismatch") return files.finding;
   if (files?.order && verdict === "mismatch") return files.order.description;
-  const read = `${first.field}${wrongInWords(report)}`;
   if (files?.is_misfit === true) {
-    return `the layout doesn't fit ${files.expected}; read by it, ${read}`;
+    return `the layout doesn't fit ${files.expected}; read by it, ${first.field}${wrongInWords(report)}`;
   }
   const { elements } = files ?? {};
   const element = elements?.differences.find(({ path }) => path === elements.first);
@@ -92,25 +95,25 @@ export function wrongInFiles(
       ? element.description
       : `${element.path}${wrongInWords(report)}${apartInWords(first)}`;
   }
-  if (verdict === "trailing-bytes") return wrongInWords(report).replace(/^: /, "");
+  if (verdict === "trailing-bytes") return extraInWords(report, first);
   const [edit] = alignment?.edits ?? [];
   const isMove = edit?.kind === "inserted" || edit?.kind === "removed";
   const isShifted =
     verdict === "mismatch" && isMove && alignment != null && toldOf(alignment).length <= MOST_TOLD;
   if (isShifted) return edit.description;
   const presence = verdict === "mismatch" ? presenceOf(first) : null;
-  return presence === null ? `${read}${apartInWords(first)}` : `${first.field} ${presence}`;
+  return presence && `${first.field} ${presence}`;
 }
 
 /** What to say of a field that only one of the dumps has; null if both do. */
-function presenceOf(first: NonNullable<Report["first_divergence"]>): string | null {
+function presenceOf(first: First): string | null {
   if (first.actual_value === null && first.actual_bytes === "") return "is missing";
   const isAdded = first.expected_value === null && first.expected_bytes === "";
   return isAdded ? "is there, but not expected" : null;
 }
 
 /** How far apart two numbers are, where that says more than the numbers: floats that were rounded, and overflows. */
-function apartInWords(first: NonNullable<Report["first_divergence"]>): string {
+function apartInWords(first: First): string {
   const { type, expected_bytes, actual_bytes } = first;
   const steps = stepsApart(type, expected_bytes, actual_bytes);
   if (steps === null) return lostBitsInWords(type, expected_bytes, actual_bytes);
@@ -127,24 +130,28 @@ export function wrongInWords(report: Located): string {
     const { size_bytes: size } = expected;
     return size === 0 ? "both dumps are empty" : `all ${plural(size, "byte")} agree`;
   }
-  const { missing_bytes: missing = 0, extra_bytes: extra = 0 } = differences ?? {};
+  const missing = differences?.missing_bytes ?? 0;
   if (verdict === "truncated") {
     const all = plural(expected.size_bytes, "byte");
     return first.offset === 0
       ? ": the dump is empty"
       : `: the dump ends here, ${missing} of ${all} are missing`;
   }
-  if (verdict === "trailing-bytes") {
-    const text = shownValue(null, first.actual_value, first.actual_bytes);
-    const more = extra > first.actual_bytes.length / 2 ? "..." : "";
-    return `: ${plural(extra, "byte")} too many (${text}${more})`;
-  }
-  return ` ${wrongValue(first)}`;
+  return verdict === "trailing-bytes"
+    ? `: ${extraInWords(report, first)}`
+    : ` ${wrongValue(first)}`;
 }
 
-/** `is 0, expected 1` */
-function wrongValue(first: NonNullable<Report["first_divergence"]>): string {
+function extraInWords({ differences }: Located, first: First): string {
+  const extra = differences?.extra_bytes ?? 0;
+  const text = shownValue(null, first.actual_value, first.actual_bytes);
+  const more = extra > first.actual_bytes.length / 2 ? "..." : "";
+  return `${plural(extra, "byte")} too many (${text}${more})`;
+}
+
+/** `is 0, expected 1`; `prefix` stands before each value. */
+function wrongValue(first: First, prefix = ""): string {
   const { type, actual_value, actual_bytes, expected_value, expected_bytes } = first;
-  const actual = shownValue(type, actual_value, actual_bytes);
-  return pairInWords(actual, shownValue(type, expected_value, expected_bytes));
+  const actual = prefix + shownValue(type, actual_value, actual_bytes);
+  return pairInWords(actual, prefix + shownValue(type, expected_value, expected_bytes));
 }

@@ -2,6 +2,7 @@ import type { Lab } from "../../labs/lab.ts";
 import type { Account } from "../../trace/account.ts";
 import { foretoldInWords, inAList, sureness } from "../diagnosis/diagnosis_text.ts";
 import { sectionAddresses } from "../diagnosis/specification_address.ts";
+import { readReference } from "../diagnosis/specification_rules.ts";
 import { stderrLines } from "../exam/summary.ts";
 import { accountLines } from "../runs/trace_words.ts";
 import { labelled } from "../words/labelled.ts";
@@ -303,7 +304,7 @@ function changesLines(
     return [
       ...labelled(i === 0 ? label : "and", about, ...(bug === null ? [] : [explanation])),
       // A page without a section says nothing.
-      ...(section?.includes('"') ? rules.of(section) : []),
+      ...(section !== null && readReference(section) !== null ? rules.of(section) : []),
       ...labelled("fix", fix),
       ...(bug !== null && section === null ? labelled("more", `${assay} bugs ${bug}`) : []),
     ];
@@ -407,7 +408,7 @@ function nextSection(
 /** The first wrong state, and the rules that a right run applies in its step. */
 function stateSection(lab: Lab, { sentence, account, rules }: First): Section {
   const told = account as Account | null;
-  const named = rules.filter(({ section }) => section?.includes('"'));
+  const named = rules.filter(({ section }) => readReference(section ?? "") !== null);
   const fresh = named.filter(({ is_new }) => is_new);
   const sections = [...new Set((fresh.length > 0 ? fresh : named).map(({ section }) => section))];
   return {

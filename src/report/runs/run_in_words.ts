@@ -5,14 +5,13 @@ import { plural } from "../words/plural.ts";
 /** Cuts that are told one by one. */
 const TOLD_CUTS = 2;
 
-/** The parameters of a run: `seed 2024, 5 nodes, 900 rounds, 30 proposals, node 0 cut off from all others in ticks 300 to 599`. */
+/** The parameters of a run: `seed 2024, 5 nodes, 900 rounds, 30 proposals, node 0 is cut off from all others in ticks 300 to 599`. */
 export function runInWords(scenario: Scenario): string {
   const { lab, query, parameters, steps } = scenario;
   const cuts = lab.cuts?.cutsIn(scenario) ?? [];
   const told = cuts.map(({ words, from, until }) => {
-    const what = words.replace(/ (?:is|are) cut\b/, " cut");
     const isWhole = from === 0 && until === steps;
-    return isWhole ? what : `${what} in ${spanned(lab.step_name, from, until)}`;
+    return isWhole ? words : `${words} in ${spanned(lab.step_name, from, until)}`;
   });
   return [
     ...query
