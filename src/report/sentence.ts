@@ -1,4 +1,5 @@
 import { hexOffset } from "../dump/value.ts";
+import { listed } from "../labs/parts/narration.ts";
 import type { Report } from "./schema.ts";
 import { plural } from "./words/plural.ts";
 import { shownValue } from "./words/shown_value.ts";
@@ -50,9 +51,7 @@ export function wrongFieldIn(report: Report): string | null {
 /** What to do once the cause is known. `confirm` has more scenarios that fail with it. */
 export function nextOfCause(confirm: readonly string[]): string {
   if (confirm.length === 0) return "Fix it, and check the new dump.";
-  const last = confirm.at(-1);
-  const them = confirm.length === 1 ? last : `${confirm.slice(0, -1).join(", ")} and ${last}`;
-  return `Fix it, then run scenario ${them} too: this bug fails there as well.`;
+  return `Fix it, then run scenario ${listed(confirm)} too: this bug fails there as well.`;
 }
 
 /** `node 0, last_zxid.counter is 4, expected 5` */

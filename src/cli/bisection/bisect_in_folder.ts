@@ -36,7 +36,7 @@ import { linesBefore, stateDifference } from "./state_difference.ts";
 export async function bisectInFolder(asked: FolderLine, program: string): Promise<BisectedCase> {
   const one = caseOfLine(asked);
   const { line, right } = asked;
-  const steps = line.text("steps") === undefined ? null : wholeNumber(line, "steps", 1, 1, 2 ** 40);
+  const steps = wholeNumber(line, "steps", null, 1, 2 ** 40);
   if (right.reference !== null) return bisect(new StepsOfReference(asked, program, one, steps));
   const result = await byRecordedDigests(asked, program, one);
   return { result, text: textByDigests(asked, program, one, result) };

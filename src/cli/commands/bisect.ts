@@ -9,9 +9,8 @@ import { labFolderIn } from "../lab_folder/lab_option.ts";
 import {
   type CommandLine,
   labOf,
-  labsIn,
   OF_REPORTS,
-  readCommandLine,
+  readScenarioLine,
   scenarioOf,
   timeoutOf,
 } from "../options.ts";
@@ -52,8 +51,7 @@ export async function run(call: Invocation): Promise<number> {
 }
 
 async function ofSimulated(call: Invocation): Promise<number> {
-  const takes = ["program", "lab", "scenario", "timeout", "endpoint", ...OF_REPORTS] as const;
-  const line = readCommandLine(call, takes, { labs: await labsIn(call.args) });
+  const line = await readScenarioLine(call, ["program", "timeout", "endpoint", ...OF_REPORTS]);
   checkOutputs(line);
   const lab = await labOf(line);
   const program = programOf(line);

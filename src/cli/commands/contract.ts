@@ -1,8 +1,8 @@
 import { scenarioOfSuite } from "../../labs/define.ts";
 import { type Contract, contractOf, renderContractText } from "../../report/contract.ts";
 import { versionsOf } from "../../version.ts";
-import { labOf, labsIn, readCommandLine, scenarioOf, timeoutOf } from "../options.ts";
-import { checkOutputs, writeAll } from "../output.ts";
+import { labOf, namesScenario, readScenarioLine, scenarioOf, timeoutOf } from "../options.ts";
+import { checkOutputs, type Renderings, writeFormats } from "../output.ts";
 import { contractChecks } from "../program/contract_checks.ts";
 import { programOf } from "../program/program_word.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";
@@ -21,24 +21,21 @@ Exit codes: 0 the contract is kept, 1 it is broken, 2 no verdict.
   --output FILE         where the report goes in the format before it; repeat the pair for both formats
 `;
 
-const RENDERINGS: Readonly<Record<string, (contract: Contract) => string>> = {
+const RENDERINGS: Renderings<[Contract]> = {
   text: renderContractText,
   json: (contract) => `${JSON.stringify(contract, null, 2)}\n`,
 };
 
 export async function run(call: Invocation): Promise<number> {
-  const line = readCommandLine(
-    call,
-    ["program", "lab", "scenario", "timeout", "format", "output"],
-    { labs: await labsIn(call.args) },
-  );
+  const line = await readScenarioLine(call, ["program", "timeout", "format", "output"]);
   checkOutputs(line, RENDERINGS);
   const lab = await labOf(line);
   const program = programOf(line);
-  const isGiven = line.text("scenario") !== undefined || line.parameters.size > 0;
   const [first] = lab.suites[0].scenarios;
   const scenario =
-    isGiven || first === undefined ? scenarioOf(line, lab) : scenarioOfSuite(lab, first);
+    namesScenario(line) || first === undefined
+      ? scenarioOf(line, lab)
+      : scenarioOfSuite(lab, first);
   if (scenario.steps === 0) {
     throw new UsageError(
       `the run has no ${lab.step_name}; expected one at least, to ask for states`,
@@ -46,7 +43,7 @@ export async function run(call: Invocation): Promise<number> {
   }
   const checks = await contractChecks(program, scenario, timeoutOf(line));
   const contract = contractOf({ program, lab: lab.id, versions: await versionsOf(lab) }, checks);
-  writeAll(line, ({ format }) => (RENDERINGS[format] as (typeof RENDERINGS)[string])(contract));
+  writeFormats(line, RENDERINGS, contract);
   const { trouble, broken } = contract.totals;
   if (trouble > 0) return EXIT.trouble;
   return broken > 0 ? EXIT.divergence : EXIT.match;

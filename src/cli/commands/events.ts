@@ -2,15 +2,8 @@ import { type EventRange, listedEvents } from "../../events/events_of_run.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { type EventsReport, renderEventsReport } from "../../report/runs/events_report.ts";
 import { comparedEvents } from "../exam/first_event.ts";
-import {
-  type CommandLine,
-  labOf,
-  labsIn,
-  readCommandLine,
-  scenarioOf,
-  timeoutOf,
-} from "../options.ts";
-import { checkOutputs, writeAll } from "../output.ts";
+import { type CommandLine, labOf, readScenarioLine, scenarioOf, timeoutOf } from "../options.ts";
+import { checkOutputs, type Renderings, writeAll, writeFormats } from "../output.ts";
 import { eventRangeOf } from "../program/event_range.ts";
 import { programOf } from "../program/program_word.ts";
 import { EXIT, type Invocation, notice } from "../usage.ts";
@@ -27,17 +20,20 @@ Prints every message, timer and proposal of a right run, one line of JSON each, 
   --output FILE         one after each --format; one format may go to standard output
 `;
 
-const RENDERINGS: Readonly<Record<string, (scenario: Scenario, report: EventsReport) => string>> = {
+const RENDERINGS: Renderings<[Scenario, EventsReport]> = {
   text: renderEventsReport,
   json: (_, report) => `${JSON.stringify(report, null, 2)}\n`,
 };
 
 export async function run(call: Invocation): Promise<number> {
-  const line = readCommandLine(
-    call,
-    ["program", "lab", "scenario", "from", "until", "timeout", "format", "output"],
-    { labs: await labsIn(call.args) },
-  );
+  const line = await readScenarioLine(call, [
+    "program",
+    "from",
+    "until",
+    "timeout",
+    "format",
+    "output",
+  ]);
   checkOutputs(line, RENDERINGS);
   const scenario = scenarioOf(line, await labOf(line));
   const range = eventRangeOf(scenario, line.text("from"), line.text("until"), "--");
@@ -58,8 +54,6 @@ async function compared(
     notice(`assay events: with --events, ${message}\n${stderr}`.trimEnd());
     return EXIT.trouble;
   }
-  writeAll(line, ({ format }) =>
-    (RENDERINGS[format] as typeof renderEventsReport)(scenario, report),
-  );
+  writeFormats(line, RENDERINGS, scenario, report);
   return report.verdict === "match" ? EXIT.match : EXIT.divergence;
 }

@@ -3,14 +3,7 @@ import type { AnyLab } from "../../oracle/any_lab.ts";
 import { digestText } from "../../recorded/digest_list.ts";
 import { mayDiffer } from "../../recorded/judge_recorded.ts";
 import { labFolderIn } from "../lab_folder/lab_option.ts";
-import {
-  type CommandLine,
-  labOf,
-  labsIn,
-  namesakes,
-  readCommandLine,
-  scenarioOf,
-} from "../options.ts";
+import { type CommandLine, labOf, namesakes, readScenarioLine, scenarioOf } from "../options.ts";
 import { checkOutputs, writeAll } from "../output.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 
@@ -27,17 +20,17 @@ const FORMATS = { hash: null, dump: null, annotated: null, digests: null };
 
 export async function run(call: Invocation): Promise<number> {
   const folder = labFolderIn(call.args);
+  const takes = ["after", "format", "output"] as const;
   const usual = { format: "hash" };
   if (folder === null) {
-    const takes = ["lab", "scenario", "after", "format", "output"] as const;
-    const line = readCommandLine(call, takes, { labs: await labsIn(call.args), ...usual });
+    const line = await readScenarioLine(call, takes, usual);
     checkOutputs(line, FORMATS);
     const lab = await labOf(line);
     const { after, ...scenario } = scenarioOf(line, lab);
     return print(line, simulatedLab(lab), { ...scenario, after: null }, after);
   }
   const { caseOfLine, readFolderLine, stepOfLine } = await import("../lab_folder/folder_line.ts");
-  const asked = await readFolderLine(folder, call, ["after", "format", "output"], usual);
+  const asked = await readFolderLine(folder, call, takes, usual);
   checkOutputs(asked.line, FORMATS);
   return print(asked.line, asked.right, caseOfLine(asked), stepOfLine(asked.line));
 }

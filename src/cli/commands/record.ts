@@ -3,6 +3,7 @@ import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, ListingCheck } from "../../report/exam/exam.ts";
 import { examOf } from "../../report/exam/exam_of.ts";
 import { caseLines } from "../../report/exam/summary.ts";
+import { paragraphs } from "../../report/words/labelled.ts";
 import { plural } from "../../report/words/plural.ts";
 import { artifactOf } from "../artifact.ts";
 import { matchingCases, select } from "../exam/cases.ts";
@@ -171,8 +172,5 @@ function textOf(recorded: readonly Recorded[], listings: number, folder: string)
     ({ recording: { kind } }) => kind === "new" || kind === "updated",
   );
   const end = isWritten || listings > 0 ? [`Commit ${folder}/golden.`] : [];
-  return `${[rows, ...blocks, next, end]
-    .filter((block) => block.length > 0)
-    .map((block) => block.join("\n"))
-    .join("\n\n")}\n`;
+  return paragraphs([rows, ...blocks, next, end]);
 }

@@ -1,17 +1,10 @@
-import type { Lab, Scenario } from "../../labs/lab.ts";
+import type { Scenario } from "../../labs/lab.ts";
 import { diagram } from "../../report/runs/diagram.ts";
 import { traceAsText, traceLineAsJson } from "../../report/runs/trace_text.ts";
 import { traceOf } from "../../trace/lines.ts";
 import { defaultWindow, windowOf } from "../../trace/window.ts";
-import {
-  type CommandLine,
-  labOf,
-  labsIn,
-  readCommandLine,
-  scenarioOf,
-  wholeNumber,
-} from "../options.ts";
-import { checkOutputs, writeAll } from "../output.ts";
+import { type CommandLine, labOf, readScenarioLine, scenarioOf, wholeNumber } from "../options.ts";
+import { checkOutputs, type Renderings, writeFormats } from "../output.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";
 
 export const help = `assay trace --lab LAB (--scenario ID | parameters) [options]
@@ -28,17 +21,14 @@ Shows what a right run does: the state of every node after each tick (operation)
   --output FILE         one after each --format; one format may go to standard output
 `;
 
-/** Makes the text for an output. */
-type Rendering = (scenario: Scenario, line: CommandLine) => string;
-
-const RENDERINGS: Readonly<Record<string, Rendering>> = {
+const RENDERINGS: Renderings<[Scenario, CommandLine]> = {
   text: (scenario, line) => traceAsText(scenario.lab, linesOf(scenario, line)),
   ndjson: (scenario, line) =>
     linesOf(scenario, line)
       .map((one) => `${traceLineAsJson(scenario.lab, one)}\n`)
       .join(""),
   svg: (scenario, line) => {
-    const mark = stepOf(line, "mark", scenario.steps - 1);
+    const mark = wholeNumber(line, "mark", null, 0, scenario.steps - 1);
     const { from, until } = boundsOf(scenario, line, (given) =>
       defaultWindow(scenario, given, mark),
     );
@@ -47,31 +37,10 @@ const RENDERINGS: Readonly<Record<string, Rendering>> = {
 };
 
 export async function run(call: Invocation): Promise<number> {
-  const line = readCommandLine(
-    call,
-    [
-      "lab",
-      "scenario",
-      "from",
-      "until",
-      "step",
-      "mark",
-      "changes",
-      "events",
-      "fields",
-      "format",
-      "output",
-    ],
-    { labs: await labsIn(call.args) },
-  );
+  const takes = ["from", "until", "step", "mark", "changes", "events", "fields"] as const;
+  const line = await readScenarioLine(call, [...takes, "format", "output"]);
   checkOutputs(line, RENDERINGS);
-  const lab: Lab = await labOf(line);
-  const scenario = scenarioOf(line, lab);
-  // Make all outputs before writing any: some formats alone reveal wrong options.
-  const contents = line.outputs.map(({ format }) =>
-    (RENDERINGS[format] as Rendering)(scenario, line),
-  );
-  writeAll(line, (output) => contents[line.outputs.indexOf(output)] as string);
+  writeFormats(line, RENDERINGS, scenarioOf(line, await labOf(line)), line);
   return EXIT.match;
 }
 
@@ -100,14 +69,13 @@ function boundsOf(
   line: CommandLine,
   complete: (given: Bounds<number | null>) => Bounds<number>,
 ): Bounds<number> {
-  const given = { from: stepOf(line, "from", steps), until: stepOf(line, "until", steps) };
+  const given = {
+    from: wholeNumber(line, "from", null, 0, steps),
+    until: wholeNumber(line, "until", null, 0, steps),
+  };
   const bounds = complete(given);
   if (bounds.from <= bounds.until) return bounds;
   throw new UsageError(
     `--from is ${bounds.from}; expected at most --until, which is ${bounds.until}`,
   );
-}
-
-function stepOf(line: CommandLine, name: "from" | "until" | "mark", most: number): number | null {
-  return line.text(name) === undefined ? null : wholeNumber(line, name, 0, 0, most);
 }

@@ -113,7 +113,5 @@ export function caseOfLine({ line, lab }: FolderLine): RecordedCase {
 
 /** The step of `--after`; null for the final state. */
 export function stepOfLine(line: CommandLine): number | null {
-  return line.text("after") === undefined
-    ? null
-    : wholeNumber(line, "after", 0, 0, Number.MAX_SAFE_INTEGER);
+  return wholeNumber(line, "after", null, 0, Number.MAX_SAFE_INTEGER);
 }

@@ -94,8 +94,7 @@ function list(line: CommandLine, pattern: FlagPattern, draws: Draws): number {
 
 /** `--count` and `--minutes`. With minutes alone, the number of runs is open. */
 function boundsOf(line: CommandLine, interruption: Interruption) {
-  const minutes =
-    line.text("minutes") === undefined ? null : wholeNumber(line, "minutes", 1, 1, 1_440);
+  const minutes = wholeNumber(line, "minutes", null, 1, 1_440);
   const usual = minutes === null ? 1_000 : LIMITS.random_scenarios;
   const until = minutes === null ? Number.POSITIVE_INFINITY : performance.now() + minutes * 60_000;
   return {

@@ -6,27 +6,12 @@ export function examOf(
   facts: Pick<Exam, "program" | "lab" | "suite" | "versions" | "assay">,
   cases: readonly Case[],
   staleEntries: readonly string[] = [],
-  {
-    score = null,
-    conclusion = null,
-    artifact = null,
-    not_run = 0,
-    lacks = [],
-    differing_runs,
-    folder,
-  }: Partial<
-    Pick<
-      Exam,
-      "score" | "conclusion" | "artifact" | "not_run" | "lacks" | "differing_runs" | "folder"
-    >
-  > = {},
+  more: Partial<Omit<Exam, keyof typeof facts | "cases" | "totals" | "stale_entries">> = {},
 ): Exam {
   const count = (outcome: Outcome): number => cases.filter((one) => one.outcome === outcome).length;
-  const { program, lab, suite, versions, assay } = facts;
+  const { versions, ...subject } = facts;
   return {
-    program,
-    lab,
-    suite,
+    ...subject,
     cases: [...cases],
     totals: {
       passed: count("passed"),
@@ -35,15 +20,13 @@ export function examOf(
       known_failing: count("known-failing"),
       unexpectedly_passed: count("unexpectedly-passed"),
     },
-    not_run,
+    not_run: 0,
     stale_entries: [...staleEntries],
-    score,
-    conclusion,
-    ...(differing_runs && { differing_runs }),
-    ...(folder && { folder }),
-    lacks,
-    ...(assay && { assay }),
-    artifact,
+    score: null,
+    conclusion: null,
+    lacks: [],
+    artifact: null,
+    ...more,
     versions,
   };
 }

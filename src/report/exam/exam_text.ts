@@ -1,7 +1,7 @@
 import { linkedFinding } from "../diagnosis/linked_finding.ts";
 import { pageUrl } from "../page_link.ts";
 import { columnLines } from "../words/column_lines.ts";
-import { labelled } from "../words/labelled.ts";
+import { labelled, paragraphs } from "../words/labelled.ts";
 import { givenParameters, parameterOptions } from "../words/local_commands.ts";
 import { plural } from "../words/plural.ts";
 import { shellWord } from "../words/shell_word.ts";
@@ -35,7 +35,7 @@ export function renderExamText(exam: Exam, page: string | null = null): string {
   const known = isExplained(exam.conclusion);
   const isTold = known || exam.conclusion?.first_fault !== undefined;
   const short = exam.cases.filter(({ outcome }) => outcome === "unexpectedly-passed");
-  const blocks = [
+  return paragraphs([
     table(exam.cases),
     concludingLines(exam),
     ...full(exam.cases, "failed", known, isTold),
@@ -49,11 +49,7 @@ export function renderExamText(exam: Exam, page: string | null = null): string {
     page === null ? [] : pageLines(exam, page),
     machineLines([exam]),
     [totalsLine(exam)],
-  ];
-  return `${blocks
-    .filter((block) => block.length > 0)
-    .map((block) => block.join("\n"))
-    .join("\n\n")}\n`;
+  ]);
 }
 
 /** Optional flags that the program lacks, and passes that say less than others. */

@@ -1,8 +1,10 @@
+import { listed } from "../../labs/parts/narration.ts";
 import { culpritInWords } from "../diagnosis/culprit_words.ts";
 import { plural } from "../words/plural.ts";
 import { shellWord } from "../words/shell_word.ts";
 import { visible } from "../words/visible.ts";
 import type { Case, Exam, ProgramsExam } from "./exam.ts";
+import { examOf } from "./exam_of.ts";
 import { folderCommand } from "./folder_command.ts";
 import { caseSummary, isBad, isListingFailure, reproducedBy, shownName } from "./summary.ts";
 
@@ -32,24 +34,18 @@ export function labelledExams({ programs }: ProgramsExam): Exam[] {
 export function mergedExam(value: ProgramsExam): Exam {
   const exams = labelledExams(value);
   const [first] = exams as [Exam];
-  const sum = (count: (exam: Exam) => number): number =>
-    exams.reduce((total, exam) => total + count(exam), 0);
   const labelled = exams.map(({ cases }) => new Map(cases.map((one) => [one.name, one])));
   const cases = sharedCases(value).flatMap(({ name }) =>
     value.programs.flatMap((program, i) => labelled[i]?.get(`${program.name}:${name}`) ?? []),
   );
+  const not_run = exams.reduce((sum, exam) => sum + exam.not_run, 0);
+  const { totals } = examOf(first, cases);
   return {
     ...first,
     program: "",
     cases,
-    totals: {
-      passed: sum(({ totals }) => totals.passed),
-      failed: sum(({ totals }) => totals.failed),
-      trouble: sum(({ totals }) => totals.trouble),
-      known_failing: sum(({ totals }) => totals.known_failing),
-      unexpectedly_passed: sum(({ totals }) => totals.unexpectedly_passed),
-    },
-    not_run: sum(({ not_run }) => not_run),
+    totals,
+    not_run,
     score: null,
     conclusion: null,
     lacks: [],
@@ -113,7 +109,7 @@ export function agreements(value: ProgramsExam): string[] {
       const alike = value.programs.filter((_, i) => key !== undefined && wrong[i]?.key === key);
       if (alike.length < 2) continue;
       const what = wrong.find((one) => one?.key === key)?.what;
-      const who = `${inWords(alike.map((program) => program.name))} give the same wrong ${what}`;
+      const who = `${listed(alike.map((program) => program.name))} give the same wrong ${what}`;
       const known = found.get(who);
       if (known === undefined) found.set(who, { first: name, others: 0 });
       else known.others++;
@@ -139,9 +135,4 @@ function wrongIn(
     key: `${first.offset} ${first.field} ${first.actual_bytes}`,
     what: visible(first.field),
   };
-}
-
-/** `a, b and c` */
-export function inWords(names: readonly string[]): string {
-  return names.join(", ").replace(/, ([^,]*)$/, " and $1");
 }

@@ -1,4 +1,4 @@
-import { indented, labelled } from "../words/labelled.ts";
+import { indented, labelled, paragraphs } from "../words/labelled.ts";
 import { plural } from "../words/plural.ts";
 import { visible } from "../words/visible.ts";
 import type { Case, Exam } from "./exam.ts";
@@ -54,10 +54,7 @@ export function renderRandomText(
   const next = isKeepable
     ? ["Run this again with --keep to add these flags to the lab's cases."]
     : [];
-  return `${[...blocks, next, totals]
-    .filter((block) => block.length > 0)
-    .map((block) => block.join("\n"))
-    .join("\n\n")}\n`;
+  return paragraphs([...blocks, next, totals]);
 }
 
 /** What goes wrong, in one line. */

@@ -61,7 +61,7 @@ function renderHtml(exam: Exam): string {
     return htmlOfReport(one.report, one.name);
   }
   const title = `${TOOL}: ${exam.program === "" ? exam.lab : shownName(exam.program)}`;
-  return htmlDocument(title, [`<h1>${escaped(title)}</h1>`, ...examParts(exam)]);
+  return htmlDocument(title, examParts(exam));
 }
 
 /** All that is known of an exam. */
@@ -89,9 +89,7 @@ function isAlone(exam: Exam): boolean {
 
 /** One report as a file of its own; `name` is the scenario's, for its title. */
 export function htmlOfReport(report: Report, name: string, dumps?: SavedDumps): string {
-  const title = `${TOOL}: ${shownName(name)}`;
-  const parts = reportParts(report, false, dumps);
-  return htmlDocument(title, [`<h1>${escaped(title)}</h1>`, ...parts]);
+  return htmlDocument(`${TOOL}: ${shownName(name)}`, reportParts(report, false, dumps));
 }
 
 /** Both dumps, to be read and saved by people who have only the report. */
@@ -185,7 +183,6 @@ export function htmlOfListing(
 ): string {
   const title = `${TOOL}: ${shownName(name)}`;
   return htmlDocument(title, [
-    `<h1>${escaped(title)}</h1>`,
     verdictLine(told.verdict, told.sentence),
     linkTo(told.page),
     toldLines(linesBelow(told.text), told.page),

@@ -55,6 +55,7 @@ ${STYLE}${style}
 </head>
 <body>
 <main>
+<h1>${escaped(title)}</h1>
 ${parts.filter((part) => part !== "").join("\n")}
 </main>
 </body>

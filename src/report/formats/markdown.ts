@@ -15,6 +15,7 @@ import {
 } from "../exam/summary.ts";
 import { plural } from "../words/plural.ts";
 import { visible } from "../words/visible.ts";
+import { escaped } from "./html_document.ts";
 
 /**
  * GitHub takes at most 1 MiB of summary from a step and drops all of a longer one (GitHub Docs,
@@ -24,23 +25,26 @@ import { visible } from "../words/visible.ts";
 export const SUMMARY_BYTES = 1024 * 1024;
 export const TABLE_BYTES = SUMMARY_BYTES / 2;
 /** Room for what is written after the reports, and for the blank lines between blocks. */
-export const RESERVED_BYTES = 4096;
+const RESERVED_BYTES = 4096;
 const FULL_REPORTS = 10;
 const LISTED_FAULTS = 10;
 
 /** The exam as GitHub-flavoured Markdown: fits a step summary, or a comment. */
 export function renderMarkdown(exam: Exam): string {
   const heading = `## ${TOOL}: ${verdict(exam)}\n\n${totalsLine(exam)}`;
-  const blocks = [heading, conclusion(exam), table(exam.cases), ...faults(exam)].filter(
-    (block) => block !== "",
-  );
+  return summary([heading, conclusion(exam), table(exam.cases)], exam, exam.cases);
+}
+
+/** The blocks, then the exam's faults, the reports of `cases` as far as they fit, and what was examined. */
+export function summary(given: readonly string[], exam: Exam, cases: readonly Case[]): string {
+  const blocks = [...given, ...faults(exam)].filter((block) => block !== "");
   const used = blocks.reduce((sum, block) => sum + utf8Length(block) + 2, 0);
-  blocks.push(...details(exam.cases, SUMMARY_BYTES - RESERVED_BYTES - used), subject(exam));
+  blocks.push(...details(cases, SUMMARY_BYTES - RESERVED_BYTES - used), subject(exam));
   return `${blocks.join("\n\n")}\n`;
 }
 
 /** What was examined, by what. */
-export function subject({ program, lab, suite, versions }: Exam): string {
+function subject({ program, lab, suite, versions }: Exam): string {
   return [
     ...(program === "" ? [] : [`program ${code(shownName(program))}`]),
     `lab ${code(shownName(lab))}`,
@@ -109,7 +113,7 @@ function conclusion(exam: Exam): string {
   return lines.length === 0 ? "" : fenced(lines.join("\n"));
 }
 
-export function faults(exam: Exam): string[] {
+function faults(exam: Exam): string[] {
   const all = faultsOf(exam);
   const lines = all.slice(0, LISTED_FAULTS).map(({ message }) => `- ${code(message)}`);
   const rest = all.length - lines.length;
@@ -118,7 +122,7 @@ export function faults(exam: Exam): string[] {
 }
 
 /** The reports in full of the cases that did not pass, as far as `bytes` go. */
-export function details(cases: readonly Case[], bytes: number): string[] {
+function details(cases: readonly Case[], bytes: number): string[] {
   const bad = cases.filter(({ outcome }) => isBad(outcome));
   const blocks: string[] = [];
   let left = bytes;
@@ -159,7 +163,7 @@ function fenced(text: string): string {
 function report(one: Case): string {
   return [
     "<details>",
-    `<summary><code>${html(`${shownName(one.name)}: ${caseSummary(one)}`)}</code></summary>`,
+    `<summary><code>${escaped(`${shownName(one.name)}: ${caseSummary(one)}`)}</code></summary>`,
     "",
     fenced(caseLines(one).join("\n")),
     "",
@@ -175,15 +179,4 @@ function report(one: Case): string {
 export function code(text: string): string {
   const inert = visible(text).replaceAll("`", "\\x60").replaceAll("|", "\\x7c");
   return inert.trim() === "" ? "" : `\`${inert}\``;
-}
-
-const ENTITIES: Readonly<Record<string, string>> = {
-  "&": "&amp;",
-  "<": "&lt;",
-  ">": "&gt;",
-  '"': "&quot;",
-};
-
-function html(text: string): string {
-  return text.replace(/[&<>"]/g, (character) => ENTITIES[character] ?? "");
 }

@@ -1,12 +1,7 @@
+import { listed } from "../../labs/parts/narration.ts";
 import { culpritInWords } from "../diagnosis/culprit_words.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
-import {
-  agreements,
-  commandOfCase,
-  inWords,
-  type SharedCase,
-  sharedCases,
-} from "../exam/programs_exam.ts";
+import { agreements, commandOfCase, type SharedCase, sharedCases } from "../exam/programs_exam.ts";
 import {
   caseSummary,
   isBad,
@@ -41,7 +36,7 @@ h2{overflow-wrap:anywhere}`;
  */
 export function renderProgramsHtml(value: ProgramsExam): string {
   const { programs } = value;
-  const title = `${TOOL}: ${inWords(programs.map(({ name }) => name))}`;
+  const title = `${TOOL}: ${listed(programs.map(({ name }) => name))}`;
   const cases = sharedCases(value);
   const right = cases.filter(isRight).length;
   const heads = ["case", ...programs.map(({ name }) => escaped(name))];
@@ -52,7 +47,6 @@ export function renderProgramsHtml(value: ProgramsExam): string {
   return htmlDocument(
     title,
     [
-      `<h1>${escaped(title)}</h1>`,
       ...programs.map(totals),
       ...agreements(value).map((sentence) => `<p>${escaped(sentence)}</p>`),
       filter,

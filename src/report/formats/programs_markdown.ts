@@ -1,51 +1,31 @@
 import { utf8Length } from "../../dump/utf8_bytes.ts";
+import { listed } from "../../labs/parts/narration.ts";
 import type { ProgramsExam } from "../exam/exam.ts";
-import {
-  agreements,
-  firstBadCases,
-  firstFailures,
-  inWords,
-  mergedExam,
-} from "../exam/programs_exam.ts";
+import { agreements, firstBadCases, firstFailures, mergedExam } from "../exam/programs_exam.ts";
 import { isBad, TOOL, totalsLine } from "../exam/summary.ts";
 import { plural } from "../words/plural.ts";
-import {
-  code,
-  details,
-  faults,
-  RESERVED_BYTES,
-  SUMMARY_BYTES,
-  subject,
-  TABLE_BYTES,
-} from "./markdown.ts";
+import { code, summary, TABLE_BYTES } from "./markdown.ts";
 import { programsTable } from "./programs_text.ts";
 
 /** Several programs side by side as GitHub-flavoured Markdown: the table, and the first failure of each program, in a line and in full. */
 export function renderProgramsMarkdown(value: ProgramsExam): string {
-  const merged = mergedExam(value);
   const { programs } = value;
   const blocks = [
     `## ${TOOL}: ${verdict(value)}`,
     programs.map(({ name, exam }) => `- ${code(name)}: ${totalsLine(exam)}`).join("\n"),
     table(value),
     firstFailures(value)
-      .map(({ name, summary, command }) => `- ${code(name)}: ${code(summary)}<br>${code(command)}`)
+      .map((one) => `- ${code(one.name)}: ${code(one.summary)}<br>${code(one.command)}`)
       .join("\n"),
     agreements(value).map(code).join("\n\n"),
-    ...faults(merged),
-  ].filter((block) => block !== "");
-  const used = blocks.reduce((sum, block) => sum + utf8Length(block) + 2, 0);
-  blocks.push(
-    // The others are mostly the same mistake again.
-    ...details(firstBadCases(value), SUMMARY_BYTES - RESERVED_BYTES - used),
-    subject({ ...merged, program: "" }),
-  );
-  return `${blocks.join("\n\n")}\n`;
+  ];
+  // The other reports are mostly the same mistake again.
+  return summary(blocks, mergedExam(value), firstBadCases(value));
 }
 
 function verdict({ programs }: ProgramsExam): string {
   const bad = programs.filter(({ exam }) => exam.cases.some(({ outcome }) => isBad(outcome)));
-  if (bad.length > 0) return `${inWords(bad.map(({ name }) => name))} did not pass`;
+  if (bad.length > 0) return `${listed(bad.map(({ name }) => name))} did not pass`;
   if (programs.some(({ exam }) => exam.stale_entries.length > 0)) {
     return "the known-failing list has stale entries";
   }

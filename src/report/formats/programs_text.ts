@@ -9,7 +9,7 @@ import {
 } from "../exam/programs_exam.ts";
 import { faultsOf, outcomeWords, shownName, totalsLine } from "../exam/summary.ts";
 import { columnLines } from "../words/column_lines.ts";
-import { labelled } from "../words/labelled.ts";
+import { labelled, paragraphs } from "../words/labelled.ts";
 
 /** Cases up to which the table lists those that every program passed as well. */
 const LISTED_CASES = 50;
@@ -18,7 +18,7 @@ const LISTED_CASES = 50;
 export function renderProgramsText(value: ProgramsExam): string {
   const { programs } = value;
   const width = Math.max(...programs.map(({ name }) => name.length)) + 2;
-  const blocks = [
+  return paragraphs([
     columnLines(programsTable(value)),
     firstFailures(value).flatMap(({ name, summary, command }) => [
       `${name.padEnd(width)}${summary}`,
@@ -31,11 +31,7 @@ export function renderProgramsText(value: ProgramsExam): string {
     faultsOf(mergedExam(value)).map(({ message }) => `FAILED  ${message}`),
     machineLines(programs.map(({ exam }) => exam)),
     programs.map(({ name, exam }) => `${name.padEnd(width)}${totalsLine(exam)}`),
-  ];
-  return `${blocks
-    .filter((block) => block.length > 0)
-    .map((block) => block.join("\n"))
-    .join("\n\n")}\n`;
+  ]);
 }
 
 /** The table: a column for each program, a row for each case. If there are very many, only those that some program failed. */

@@ -19,10 +19,13 @@ export function indented(lines: readonly string[]): string[] {
   return lines.map((line) => (line === "" ? "" : `  ${line}`));
 }
 
-/** Joins blocks of indented lines with blank lines between them. Empty blocks are left out. Ends with a newline unless it is empty. */
-export function blocksOf(blocks: readonly (readonly string[])[]): string {
+/** Joins blocks of lines with blank lines between them. Empty blocks are left out. Ends with a newline unless it is empty. */
+export function paragraphs(blocks: readonly (readonly string[])[]): string {
   const shown = blocks.filter((block) => block.length > 0);
-  return shown.length === 0
-    ? ""
-    : `${shown.map((block) => indented(block).join("\n")).join("\n\n")}\n`;
+  return shown.map((block) => `${block.join("\n")}\n`).join("\n");
+}
+
+/** The same, indented. */
+export function blocksOf(blocks: readonly (readonly string[])[]): string {
+  return paragraphs(blocks.map(indented));
 }
