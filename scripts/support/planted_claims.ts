@@ -1,4 +1,4 @@
-import { PATIENT } from "../../src/cli/oracles/explain_oracle.ts";
+import { LOCAL_BUDGET } from "../../src/cli/oracles/explain_oracle.ts";
 import type { Diagnosis } from "../../src/diagnose/findings.ts";
 import { wholeRun } from "../../src/digests/listing_comparator.ts";
 import { foretelling } from "../../src/explain/foretelling.ts";
@@ -118,7 +118,7 @@ async function claimsOfProgram(
         })),
       },
       { isOver: () => false, observe: (scenarios) => observed(built, scenarios) },
-      PATIENT,
+      LOCAL_BUDGET,
     ),
   );
 }

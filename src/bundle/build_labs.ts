@@ -11,7 +11,7 @@ import { basename, dirname, join } from "node:path";
 import { LABS } from "../labs/index.ts";
 import { LIMITS } from "../limits.ts";
 import { indexText, LAB_ID, LAB_INDEX, labAsset, type ServedLab } from "../recorded/lab_files.ts";
-import { digestsOf, goldenOf, openRecordedLab } from "../recorded/recorded_lab.ts";
+import { goldenDigestsOf, goldenOf, openRecordedLab } from "../recorded/recorded_lab.ts";
 
 /**
  * Copies the labs in the folders of `labs` into a built page, with only the files that an oracle reads. Throws an Error that
@@ -60,7 +60,7 @@ async function copyLab(folder: string, target: string): Promise<ServedLab> {
     for (const one of lab.cases) {
       if (lab.manifest?.cases.has(one.name) !== true) continue;
       await goldenOf(lab, one);
-      await digestsOf(lab, one);
+      await goldenDigestsOf(lab, one);
     }
     return { id, version: lab.sha256 };
   } catch (error) {

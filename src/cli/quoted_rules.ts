@@ -71,7 +71,7 @@ export function ruleWith(sought: RuleSought): QuotedRule | null {
 }
 
 /** Quotes the sections of the specification that a report names, if they are short. */
-export function rulesOf(
+export function quotedSections(
   faults: readonly Fault[],
   { explanations, closest }: ExplainAnswer,
 ): ExplainReport["rules"] {
@@ -84,7 +84,7 @@ export function rulesOf(
 }
 
 /** The rule that the cause breaks, if a cause was found; else the rule for what goes wrong first. */
-export function ruleOf(
+export function brokenRuleOf(
   lab: Lab,
   [fault]: readonly Fault[],
   answer: ExplainAnswer,

@@ -10,15 +10,15 @@ import type { Endpoint, EndpointDoc, ResponseDoc } from "./endpoint.ts";
 const EXPECTED =
   'the parameters of a scenario as strings or integers, above 2^53 - 1 only as strings: {"seed": "42", …}';
 
-/** {@link scenarioSchema} documents this shape. */
+/** {@link scenarioBodySchema} documents this shape. */
 export const scenarioShape = recordOf(either(textOf(), integer()));
-export const scenarioSchema = z
+export const scenarioBodySchema = z
   .record(z.string(), z.union([z.string(), z.int()]))
   .meta({ id: "ScenarioSubmission" });
 
 const CONTENT = {
   [FORM_TYPE]: { example: "seed=42&nodes=3&rounds=1000&proposals=5", is: "a form" },
-  [JSON_TYPE]: { schema: scenarioSchema, is: "an object of parameters" },
+  [JSON_TYPE]: { schema: scenarioBodySchema, is: "an object of parameters" },
 };
 
 /**

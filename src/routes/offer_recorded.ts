@@ -16,7 +16,7 @@ import type { RecordedCase } from "../recorded/read_cases.ts";
 import {
   annotating,
   CASES,
-  digestsOf,
+  goldenDigestsOf,
   goldenFile,
   goldenOf,
   type RecordedLab,
@@ -147,7 +147,7 @@ function recordedRun(
     `'${originOf(c.req.url)}/v1/labs/${id}/${path}?scenario=${one.name}&format=${format}'`;
   const dump = () => usable(id, goldenOf(lab, one));
   const rightDigests = async (): Promise<DigestList> => {
-    const digests = await usable(id, digestsOf(lab, one));
+    const digests = await usable(id, goldenDigestsOf(lab, one));
     if (digests !== null) return digests;
     const detail = `${id} has no recorded digests for ${one.name}`;
     throw new Problem("not-found", [{ parameter: "scenario", detail }]);

@@ -19,7 +19,7 @@ import { diagnosisDocument } from "../report/diagnosis/diagnosis_words.ts";
 import { concludingLines, conclusionOf, diagnosisUnder } from "../report/exam/conclusion.ts";
 import { conclusionSchema, scoreSchema } from "../report/exam/exam.ts";
 import { scoreDocument } from "../report/exam/score.ts";
-import { causeInWords } from "../report/exam/summary.ts";
+import { causeSuffix } from "../report/exam/summary.ts";
 import { diagnosisSchema, sha256Schema, versionsSchema } from "../report/schema.ts";
 import { labelled } from "../report/words/labelled.ts";
 import type { GivenText } from "../text/given_text.ts";
@@ -177,7 +177,7 @@ function renderScored(
     ...scenarios.map(({ id, verdict, expected, actual, diagnosis }) => {
       const isListing = verdict === "failed" && actual === expected;
       const what = isListing ? ": the final dump is right, but an earlier state is wrong" : "";
-      return `${id}  ${verdict}${what}${causeInWords({ diagnosis })}`;
+      return `${id}  ${verdict}${what}${causeSuffix({ diagnosis })}`;
     }),
     ...concludingLines({ score, conclusion }),
     ...(newer.length === 0

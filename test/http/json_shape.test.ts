@@ -7,7 +7,7 @@ import { LIMITS } from "../../src/limits.ts";
 import { explainRequestSchema } from "../../src/report/explain/explain_schema.ts";
 import { bisectRequestSchema } from "../../src/report/runs/bisect_answer.ts";
 import { bisectRequestShape } from "../../src/routes/bisect.ts";
-import { scenarioSchema, scenarioShape } from "../../src/routes/by_body.ts";
+import { scenarioBodySchema, scenarioShape } from "../../src/routes/by_body.ts";
 import { explainRequestShape } from "../../src/routes/explain.ts";
 import { hashesSchema, hashesShape } from "../../src/routes/score.ts";
 import { hashBodySchema } from "../../src/routes/verify.ts";
@@ -16,7 +16,7 @@ import { hashBodySchema } from "../../src/routes/verify.ts";
 const BODIES: readonly [string, BodyShape<unknown>, z.ZodType][] = [
   ["a hash", hashBodyShape, hashBodySchema],
   ["the hashes of a suite", hashesShape, hashesSchema],
-  ["a scenario", scenarioShape, scenarioSchema],
+  ["a scenario", scenarioShape, scenarioBodySchema],
   ["a bisection request", bisectRequestShape, bisectRequestSchema],
   ["observations for explain", explainRequestShape, explainRequestSchema],
 ];

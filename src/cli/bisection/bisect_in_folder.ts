@@ -16,7 +16,12 @@ import {
   judgeInFolder,
   outputFlag,
 } from "../lab_folder/folder_commands.ts";
-import { caseOfLine, type FolderLine, folderOf, isWhole } from "../lab_folder/folder_line.ts";
+import {
+  caseOfLine,
+  type FolderLine,
+  folderOf,
+  ignoresNothing,
+} from "../lab_folder/folder_line.ts";
 import { ProgramDigests } from "../lab_folder/program_digests.ts";
 import { timeoutOf, wholeNumber } from "../options.ts";
 import { dumpOfProgram } from "../program/program_dump.ts";
@@ -157,7 +162,8 @@ class StepsOfReference implements SteppedCase {
     const actual = printed !== null && "words" in printed ? printed : null;
     const run = this.stepsOf(expected ?? actual);
     const check = expected && actual && (await compareDigests(expected, actual));
-    const isAlike = isWhole(asked.ignoring) && check && areComparable(expected, actual, check);
+    const isAlike =
+      ignoresNothing(asked.ignoring) && check && areComparable(expected, actual, check);
     const digests = isAlike ? { listing: check } : {};
     const isBorneOut = isAlike && (await this.bearOut(run, check.first_step));
     const doubt = isBorneOut ? null : await this.doubtIn(run, expected);

@@ -1,7 +1,7 @@
 import { type EventRange, listedEvents } from "../../events/events_of_run.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { type EventsReport, renderEventsReport } from "../../report/runs/events_report.ts";
-import { comparedEvents } from "../exam/first_event.ts";
+import { judgeProgramEvents } from "../exam/first_event.ts";
 import { type CommandLine, labOf, readScenarioLine, scenarioOf, timeoutOf } from "../options.ts";
 import { checkOutputs, type Renderings, writeAll, writeFormats } from "../output.ts";
 import { eventRangeOf } from "../program/event_range.ts";
@@ -48,7 +48,7 @@ async function compared(
   scenario: Scenario,
   range: EventRange,
 ): Promise<number> {
-  const report = await comparedEvents(program, scenario, range, timeoutOf(line));
+  const report = await judgeProgramEvents(program, scenario, range, timeoutOf(line));
   if ("trouble" in report) {
     const { message, stderr } = report.trouble;
     notice(`assay events: with --events, ${message}\n${stderr}`.trimEnd());

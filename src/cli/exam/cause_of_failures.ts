@@ -11,7 +11,7 @@ import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
 import { plural } from "../../report/words/plural.ts";
 import { suiteSha256 } from "../../version.ts";
 import type { Interruption } from "../interruption.ts";
-import { PATIENT } from "../oracles/explain_oracle.ts";
+import { LOCAL_BUDGET } from "../oracles/explain_oracle.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
 import { notice } from "../usage.ts";
 import { namedSuite, type SuiteCase } from "./cases.ts";
@@ -44,7 +44,7 @@ export async function concludedExam(
   const versions = await versionsBehind(cases, lab);
   const score = await scoreOfExam(lab, suite, cases);
   const isLargeRunWrong = ofLarge !== undefined && ofLarge.outcome !== "passed";
-  const seen = evidenceOf(lab, isLargeRunWrong ? selected : asked, cases);
+  const seen = evidenceOfExam(lab, isLargeRunWrong ? selected : asked, cases);
   const examined = { lab, examination, selected, cases, seen, jobs, interruption };
   const found = await causeOfFailures(examined);
   const facts = { program, lab: lab.id, suite, versions };
@@ -113,7 +113,7 @@ export async function causeOfFailures({
     },
   };
   // The cause must explain everything that the exam has seen, give the program's events, and predict new scenarios.
-  const options = { ...PATIENT, pace: interruption.pace };
+  const options = { ...LOCAL_BUDGET, pace: interruption.pace };
   const diagnosis = await interruption.unlessOver(() => foretelling(seen, asked, options));
   if (diagnosis === null && interruption.isOver) return { conclusion: null, lacks };
   giveSeconds(SECONDS_FOR_FAULTS);
@@ -158,7 +158,7 @@ function isKnownBug(diagnosis: Diagnosis | null): boolean {
  * Collects what an exam has seen of a program: all cases with an answer, passed or failed. Of very many, it takes the failed ones
  * first and leaves out the rest.
  */
-export function evidenceOf(
+export function evidenceOfExam(
   lab: Lab,
   selected: readonly SuiteCase[],
   cases: readonly Case[],

@@ -12,7 +12,7 @@ import type { Asking, ExplainOracle } from "../oracles/explain_oracle.ts";
 import { contractChecks } from "../program/contract_checks.ts";
 import { differingRunsAmong } from "../program/differing_runs.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
-import { firstEventOf, ruleOf, rulesOf } from "../quoted_rules.ts";
+import { brokenRuleOf, firstEventOf, quotedSections } from "../quoted_rules.ts";
 import { notice, UsageError } from "../usage.ts";
 import { isWrong, lookBeyondSuites } from "./beyond_suites.ts";
 import { crashOf, isCrash } from "./crashes.ts";
@@ -130,7 +130,7 @@ export class Explaining {
     const { smallest } = this;
     const faults = [...this.faults.known];
     const first_event = firstEventOf(faults);
-    const rules = rulesOf(faults, answer);
+    const rules = quotedSections(faults, answer);
     const trouble = observer.trouble.map(({ flags, trouble: { message } }) => ({
       command: `${program} ${flags}`,
       message,
@@ -149,7 +149,7 @@ export class Explaining {
       smallest,
       first_event,
       has_other_events: answer.closest?.has_other_events ?? false,
-      rule: ruleOf(lab, faults, answer),
+      rule: brokenRuleOf(lab, faults, answer),
       answer,
     };
   }

@@ -16,7 +16,7 @@ import { fedBy, ProgramFault } from "../program/program_feed.ts";
  * Compares a program's --events with the right run while the program prints them. Throws a Problem for a line that isn't an
  * event.
  */
-export async function comparedEvents(
+export async function judgeProgramEvents(
   program: string,
   scenario: Scenario,
   range: EventRange,
@@ -42,7 +42,7 @@ export async function firstEventIn(
 ): Promise<EventDifferenceDocument | "none" | null> {
   const range = { from: 0, until: scenario.steps };
   try {
-    const found = await comparedEvents(program, scenario, range, timeoutMilliseconds);
+    const found = await judgeProgramEvents(program, scenario, range, timeoutMilliseconds);
     if (!("trouble" in found)) return found.first_difference;
     return found.trouble.kind === "refused" ? "none" : null;
   } catch (error) {

@@ -13,7 +13,7 @@ import { badOutput } from "../program/program_feed.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";
 import { randomIn } from "./changing_dumps.ts";
 import { digestsCommand, dumpCommand, judgeInFolder } from "./folder_commands.ts";
-import { type FolderLine, folderOf, isWhole, readFolderLine } from "./folder_line.ts";
+import { type FolderLine, folderOf, ignoresNothing, readFolderLine } from "./folder_line.ts";
 import { isServedLab } from "./lab_option.ts";
 import { tellOrphans } from "./open_folder.ts";
 import { digestsOfProgram, ProgramDigests, uncompared } from "./program_digests.ts";
@@ -37,8 +37,8 @@ export async function examInFolder(
       `${folder} has no recorded dumps; run assay record, or give --reference CMD`,
     );
   }
-  const isWhole = !asked.isGiven && (line.text("suite") ?? "published") === "published";
-  if (isWhole && !isServedLab(folder)) tellOrphans("exam", folder, lab);
+  const isAll = !asked.isGiven && (line.text("suite") ?? "published") === "published";
+  if (isAll && !isServedLab(folder)) tellOrphans("exam", folder, lab);
   const timeout = timeoutOf(line);
   const jobs = jobsOf(line);
   // Each right dump is read or made only once for several programs.
@@ -153,7 +153,7 @@ export async function examineCase(
   if (!Buffer.isBuffer(dump)) return troubled(dump, seconds);
   const report = await judgeInFolder(asked, program, one, expected, dump);
   const { check, note, fault } =
-    steps === null || isWhole(asked.ignoring)
+    steps === null || ignoresNothing(asked.ignoring)
       ? await digests.compare(one, steps, dump)
       : uncompared("digests also cover what --ignore names");
   const result = { ...facts, report, trouble: null, seconds, ...(check && { listing: check }) };

@@ -68,7 +68,7 @@ export async function readFolderLine(
 }
 
 /** Whether nothing is ignored. Otherwise digests can't be compared, because they also cover what may differ. */
-export function isWhole({ fields, spans }: Ignoring): boolean {
+export function ignoresNothing({ fields, spans }: Ignoring): boolean {
   return fields.length + spans.length === 0;
 }
 

@@ -1,7 +1,12 @@
 import { sha256Hex } from "../../dump/sha256.ts";
 import type { AnyLab, DigestList, RightDump } from "../../oracle/any_lab.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
-import { annotating, digestsOf, goldenOf, type RecordedLab } from "../../recorded/recorded_lab.ts";
+import {
+  annotating,
+  goldenDigestsOf,
+  goldenOf,
+  type RecordedLab,
+} from "../../recorded/recorded_lab.ts";
 import type { Trouble } from "../../report/exam/exam.ts";
 import { dumpOfProgram } from "../program/program_dump.ts";
 import { lastWords } from "../program/program_failure.ts";
@@ -43,7 +48,7 @@ export class RightDumps implements RightLab {
 
   /** The right digest of each step; null if there are none. Throws a UsageError if they can't be read. */
   async digestsOf(one: RecordedCase): Promise<DigestList | null> {
-    if (this.digests === null) return inFolder(this.folder, digestsOf(this.lab, one));
+    if (this.digests === null) return inFolder(this.folder, goldenDigestsOf(this.lab, one));
     const digests = await this.digests.of(one);
     if (digests === null || "words" in digests) return digests;
     if (digests.kind === "bad-output") throw new UsageError(ofReference(digests));

@@ -29,7 +29,7 @@ export type Asking = Pick<ExplainOptions, "isOver" | "isEnded" | "onSeveral">;
 class Ended extends Error {}
 
 /** Higher limits than on a server, where others wait. */
-export const PATIENT = { work: LIMITS.exam_work, bytes: 20 * LIMITS.changed_bytes };
+export const LOCAL_BUDGET = { work: LIMITS.exam_work, bytes: 20 * LIMITS.changed_bytes };
 /** More than on a server, because nobody else waits. --budget sets the limit. */
 const SEVERAL_WORK = 50 * LIMITS.several_work;
 
@@ -56,7 +56,7 @@ class LocalExplainOracle implements ExplainOracle {
     };
     const pace = { pieces: new Pieces(), pause };
     const { memory } = this;
-    const more = { single: PATIENT, several_work: SEVERAL_WORK, memory };
+    const more = { single: LOCAL_BUDGET, several_work: SEVERAL_WORK, memory };
     const options = { pace, ...more, ...asking, onSeveral };
     try {
       return explainAnswer(await explain(lab, observations, options), await versionsOf(lab), null);

@@ -31,9 +31,9 @@ export function conclusionOf(
   const failures = cases.filter(({ outcome }) => isFailure(outcome)).length;
   if (failures === 0) return null;
   const document = diagnosis && diagnosisDocument(lab, diagnosis);
-  const isExplained = document !== null && isReproduced(document);
-  const in_common = isExplained ? [] : inCommon(lab, cases);
-  const explained_by = isExplained
+  const hasOneCause = document !== null && isReproduced(document);
+  const in_common = hasOneCause ? [] : inCommon(lab, cases);
+  const explained_by = hasOneCause
     ? namedBugs(reproducingFindings({ diagnosis: document }))
     : in_common;
   const first_fault = fault === null ? {} : { first_fault: fault };
@@ -151,11 +151,11 @@ export function concludingLines({
   return [
     ...(unseen === "" ? [] : labelled("next", unseen)),
     ...(conclusion === null ? [] : conclusionLines(conclusion)),
-    ...(score === null || unseen !== "" || isExplained(conclusion) ? [] : scoreLine(score)),
+    ...(score === null || unseen !== "" || hasOneCause(conclusion) ? [] : scoreLine(score)),
   ];
 }
 
 /** Whether one cause explains everything that was seen. Then the cases need no causes of their own. */
-export function isExplained(conclusion: Exam["conclusion"]): boolean {
+export function hasOneCause(conclusion: Exam["conclusion"]): boolean {
   return conclusion?.diagnosis != null && isReproduced(conclusion.diagnosis);
 }

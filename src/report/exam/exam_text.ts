@@ -6,7 +6,7 @@ import { givenParameters, parameterOptions } from "../words/local_commands.ts";
 import { plural } from "../words/plural.ts";
 import { shellWord } from "../words/shell_word.ts";
 import { visible } from "../words/visible.ts";
-import { concludingLines, isExplained } from "./conclusion.ts";
+import { concludingLines, hasOneCause } from "./conclusion.ts";
 import type { Case, Exam } from "./exam.ts";
 import { folderCommand } from "./folder_command.ts";
 import {
@@ -32,7 +32,7 @@ const LISTED_CASES = 50;
  * colour; the last line has the totals. `page` is the address of the page if one runs on this machine.
  */
 export function renderExamText(exam: Exam, page: string | null = null): string {
-  const known = isExplained(exam.conclusion);
+  const known = hasOneCause(exam.conclusion);
   const isTold = known || exam.conclusion?.first_fault !== undefined;
   const short = exam.cases.filter(({ outcome }) => outcome === "unexpectedly-passed");
   return paragraphs([
@@ -99,7 +99,7 @@ function nextLines(exam: Exam): string[] {
     `${assay} ${name} --lab ${lab} --program ${shellWord(visible(program))}${more}`;
   if (totals.failed > 0) {
     // A known cause needs no search.
-    if (isExplained(conclusion) || (conclusion?.in_common.length ?? 0) > 0) return [];
+    if (hasOneCause(conclusion) || (conclusion?.in_common.length ?? 0) > 0) return [];
     const failed = cases.find(({ outcome }) => outcome === "failed")?.report ?? null;
     // A scenario that no suite has is named by its parameters.
     const isListed = failed === null || failed.scenario !== null;
@@ -174,7 +174,7 @@ function isSameTrouble(a: Case, b: Case): boolean {
 function full(
   cases: readonly Case[],
   outcome: "failed" | "trouble",
-  isExplained: boolean,
+  hasOneCause: boolean,
   isTold: boolean,
 ): string[][] {
   const all = cases.filter((one) => one.outcome === outcome);
@@ -183,7 +183,7 @@ function full(
   const distinct = all.filter(
     (one, i) => all.findIndex((other) => isSameTrouble(one, other)) === i,
   );
-  const shown = isExplained && best !== undefined ? [best] : distinct.slice(0, FULL_REPORTS);
+  const shown = hasOneCause && best !== undefined ? [best] : distinct.slice(0, FULL_REPORTS);
   const alike = (one: Case): number => all.filter((other) => isSameTrouble(one, other)).length - 1;
   const blocks = shown.map((one) => [
     `${outcome.toUpperCase()}  ${shownName(one.name)}`,

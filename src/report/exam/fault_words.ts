@@ -13,7 +13,7 @@ import {
 } from "../diagnosis/sought_rule.ts";
 import { toldOf } from "../files/alignment_words.ts";
 import { type EventDifferenceDocument, ruleOf, toldRows } from "../runs/events_report.ts";
-import { causeInWords, recordInWords, timerInWords } from "../runs/events_words.ts";
+import { eventCauseInWords, recordInWords, timerInWords } from "../runs/events_words.ts";
 import type { Report } from "../schema.ts";
 import { rowLine } from "../words/labelled.ts";
 import { shownValue } from "../words/shown_value.ts";
@@ -108,7 +108,7 @@ function happening(lab: Lab, first: EventDifferenceDocument): string {
   if (timer !== null) {
     return timerFault(lab, { event: wrong, isMissing: kind !== "additional", cause: timer });
   }
-  const when = cause.event === null ? "" : `, when ${causeInWords(lab, cause, wrong)}`;
+  const when = cause.event === null ? "" : `, when ${eventCauseInWords(lab, cause, wrong)}`;
   const [member] = members;
   switch (kind) {
     case "missing":

@@ -70,16 +70,16 @@ export function shownDivergence(report: Report | null): ShownDivergence | null {
 function reportSummary(report: Report): string {
   const { verdict, first_divergence: first } = report;
   if (verdict === "match") return "match";
-  if (first === null) return `${verdict}: ${wrongInWords(report)}${causeInWords(report)}`;
+  if (first === null) return `${verdict}: ${wrongInWords(report)}${causeSuffix(report)}`;
   const wrong =
     report.files === undefined
-      ? `${first.field}${wrongInWords(report)}${causeInWords(report)}`
+      ? `${first.field}${wrongInWords(report)}${causeSuffix(report)}`
       : wrongInFiles(report, first);
   return `${verdict} at ${first.offset_hex} (byte ${first.offset}), ${wrong}`;
 }
 
 /** `; cause: this-bug`, with `likely` if it may be another one; empty without a cause. */
-export function causeInWords(report: Pick<Report, "diagnosis">): string {
+export function causeSuffix(report: Pick<Report, "diagnosis">): string {
   const cause = reproducedBy(report);
   if (cause === "" || report.diagnosis === null) return "";
   return `; cause: ${isOnlyCause(report.diagnosis) ? "" : "likely "}${cause}`;

@@ -7,6 +7,7 @@ import { wrapped } from "../words/wrapped.ts";
 import type { ExplainAnswer, ExplainedChange, ExplainReport } from "./explain_schema.ts";
 import {
   crashInWords,
+  effortInWords,
   explainSections,
   headOf,
   LACKS,
@@ -14,7 +15,6 @@ import {
   type Section,
   stoppedLines,
   surenessOf,
-  triedInWords,
 } from "./explain_text.ts";
 import { faultAndRule, quotedRule } from "./quoted_rule.ts";
 
@@ -88,7 +88,7 @@ function causeLines(answer: ExplainAnswer, report: ExplainReport): string[] {
   if (first === undefined) {
     if (answer.status !== "unexplained") return stopped;
     return [
-      ...told("cause", `not found among ${triedInWords(tried)}`),
+      ...told("cause", `not found among ${effortInWords(tried)}`),
       ...(answer.closest?.has_other_events ? similarLines(answer.closest) : []),
       ...stopped,
     ];

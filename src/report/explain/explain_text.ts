@@ -250,7 +250,7 @@ export const LACKS: Readonly<Record<string, string>> = {
 function causeSections(answer: ExplainAnswer, rules: Quotes, assay = "assay"): Section[] {
   const { status, explanations, explanations_total, closest, tried, left_out } = answer;
   const effort = [
-    ...labelled("tried", `${triedInWords(tried)}${foretold(answer)}`),
+    ...labelled("tried", `${effortInWords(tried)}${foretold(answer)}`),
     ...left_out.flatMap(({ what, why }) => labelled("not tried", `${what} (${why})`)),
   ];
   const partial =
@@ -311,7 +311,7 @@ function changesLines(
   });
 }
 
-export function triedInWords({ bugs, changes, sets }: ExplainAnswer["tried"]): string {
+export function effortInWords({ bugs, changes, sets }: ExplainAnswer["tried"]): string {
   const all = [plural(bugs, "known bug"), plural(changes, "single change")];
   return inAList(sets === 0 ? all : [...all, `${plural(sets, "combination")} of them`]);
 }

@@ -20,7 +20,7 @@ import { blocksOf, labelled } from "../words/labelled.ts";
 import { plural } from "../words/plural.ts";
 import { versionsInWords } from "../words/versions_words.ts";
 import { accountDocument, accountSchema } from "./trace_schema.ts";
-import { accountLines, subjectOf } from "./trace_words.ts";
+import { accountLines, subjectInWords } from "./trace_words.ts";
 
 /** The requests and answers of a bisection. */
 
@@ -202,5 +202,5 @@ export function renderBisectAnswer({ lab }: Scenario, answer: BisectAnswer): str
       ...(first === null ? [] : labelled("versions", versionsInWords(versions))),
     ],
   ];
-  return `${status.toUpperCase()}  ${subjectOf(answer)}: ${message}\n${blocksOf(blocks)}`;
+  return `${status.toUpperCase()}  ${subjectInWords(answer)}: ${message}\n${blocksOf(blocks)}`;
 }

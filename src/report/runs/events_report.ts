@@ -15,8 +15,8 @@ import { schemaVersion, subjectFields, versionsSchema } from "../schema.ts";
 import { blocksOf, labelled, rowLine, type ToldRow } from "../words/labelled.ts";
 import { plural } from "../words/plural.ts";
 import { versionsInWords } from "../words/versions_words.ts";
-import { causeInWords, recordInWords, timerInWords } from "./events_words.ts";
-import { subjectOf } from "./trace_words.ts";
+import { eventCauseInWords, recordInWords, timerInWords } from "./events_words.ts";
+import { subjectInWords } from "./trace_words.ts";
 
 const step = z.int().min(0).describe("A tick (operation) of the run, from 0");
 const line = z.int().min(1).describe("The number of a line, from 1");
@@ -221,7 +221,7 @@ function withoutLateTimer({ late_timer: _, ...rest }: EventDifference & EventsAf
 /** The report for a person; ends with a newline. */
 export function renderEventsReport({ lab }: Scenario, report: EventsReport): string {
   const { verdict, listing, first_difference: first, reproduce, versions } = report;
-  const head = `${verdict.toUpperCase()}  ${subjectOf(report)}: ${answerOf(lab, report)}\n`;
+  const head = `${verdict.toUpperCase()}  ${subjectInWords(report)}: ${answerOf(lab, report)}\n`;
   if (first === null) return head;
   const commands = [reproduce.program, reproduce.curl].filter((one) => one !== null);
   const { wrong, around } = toldRows(lab, first);
@@ -301,7 +301,7 @@ function rowsOf(lab: Lab, first: EventDifferenceDocument): ToldRow[] {
       text: `${member} is ${JSON.stringify(values.actual)}, expected ${JSON.stringify(values.expected)}`,
     })),
     ...(foundation === null
-      ? [{ label: "during", text: causeInWords(lab, cause, wrong) }]
+      ? [{ label: "during", text: eventCauseInWords(lab, cause, wrong) }]
       : [{ label: "why", text: foundationInWords(lab, foundation) }]),
     ...(put_off === null ? [] : [{ label: "timer", text: settingInWords(lab, put_off, wrong) }]),
     ...(timer === null ? [] : [{ label: "why", text: timerInWords(lab, timer) }]),
@@ -326,7 +326,7 @@ function settingInWords(
   { tick, deadline, cause }: NonNullable<EventDifferenceDocument["put_off"]>,
   of: EventRecord,
 ): string {
-  const how = causeInWords(lab, cause, of);
+  const how = eventCauseInWords(lab, cause, of);
   return `a right run puts it off to ${lab.step_name} ${deadline}, in ${lab.step_name} ${tick}: ${how}`;
 }
 

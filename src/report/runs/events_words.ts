@@ -20,7 +20,7 @@ export function recordInWords({ events, scope }: Words, record: EventRecord): st
 }
 
 /** How an event came about, in words. */
-export function causeInWords(lab: Words, { by, event }: EventCause, of: EventRecord): string {
+export function eventCauseInWords(lab: Words, { by, event }: EventCause, of: EventRecord): string {
   const node = `${lab.scope.row_name} ${of["node"] ?? of["from"]}`;
   switch (by) {
     case "message":

@@ -20,7 +20,7 @@ import { blocksOf, labelled, rowLine, type ToldRow } from "../words/labelled.ts"
 import { plural } from "../words/plural.ts";
 import { versionsInWords } from "../words/versions_words.ts";
 import { accountDocument, accountSchema } from "./trace_schema.ts";
-import { accountLines, subjectOf } from "./trace_words.ts";
+import { accountLines, subjectInWords } from "./trace_words.ts";
 
 const step = z.int().min(0).describe("A tick (operation) of the run, from 0");
 
@@ -175,7 +175,7 @@ export function renderListingReport(scenario: Scenario, report: ListingReport): 
     ],
   ];
   const rest = verdict === "match" ? "" : blocksOf(blocks);
-  return `${verdict.toUpperCase()}  ${subjectOf(report)}: ${answerOf(lab, report)}\n${rest}`;
+  return `${verdict.toUpperCase()}  ${subjectInWords(report)}: ${answerOf(lab, report)}\n${rest}`;
 }
 
 /** The same for a lab with recorded digests, of whose run nothing else is known. */

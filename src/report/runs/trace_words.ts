@@ -42,6 +42,12 @@ function more(count: number, noun: string): string[] {
 }
 
 /** What an answer is about, in words. */
-export function subjectOf({ lab, scenario }: { lab: string; scenario: string | null }): string {
+export function subjectInWords({
+  lab,
+  scenario,
+}: {
+  lab: string;
+  scenario: string | null;
+}): string {
   return `${lab} ${scenario === null ? "(unpublished scenario)" : `scenario ${scenario}`}`;
 }
