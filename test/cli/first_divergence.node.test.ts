@@ -3,7 +3,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { stateOracleOf } from "../../src/cli/oracles/oracles.ts";
-import { afterStep } from "../../src/labs/define.ts";
+import { afterStep, scenarioOfFlags } from "../../src/labs/define.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { LocalJudge } from "../../src/library/local_judge.ts";
 import type { Exam } from "../../src/report/exam/exam.ts";
@@ -193,6 +193,22 @@ test("says if the states become right again", async () => {
   expect(code).toBe(1);
   expect(stdout).toContain(
     "after tick 20 (7 runs of the program); the one after tick 21 is right again\n",
+  );
+});
+
+test("compares a short run tick by tick, and so finds a state that becomes right again", async () => {
+  const flags = "--seed 1 --nodes 1 --rounds 12 --proposals 1";
+  const run = scenarioOfFlags(zab, flags).start();
+  const all = Array.from({ length: run.steps }, (_, tick) => {
+    run.step();
+    return tick === 2 ? run.dump().with(0x10, 7) : Uint8Array.from(run.dump());
+  });
+  const program = programOf(all, { digests: false });
+  const line = ["bisect", "--lab", "zab", ...flags.split(" "), "--program", program];
+  const { code, stdout } = await within(line);
+  expect(code).toBe(1);
+  expect(stdout).toMatch(
+    /^the first state that is wrong is the one after tick 2 \(6 runs of the program\)\n/,
   );
 });
 
