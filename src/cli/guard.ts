@@ -20,7 +20,7 @@ for one in $left; do kill -s KILL -- "$one"; done`;
 let input: Writable | null = null;
 
 /** Starts the guard if it isn't running. Takes a while, so call it before you start what it guards. */
-export function startGuard(): void {
+function startGuard(): void {
   if (input !== null || process.platform === "win32") return;
   // In its own session, so that it survives when the whole group is ended.
   const child = spawn("sh", ["-c", GUARD], { detached: true, stdio: ["pipe", "ignore", "ignore"] });
@@ -35,7 +35,7 @@ export function startGuard(): void {
  * Makes sure that a process ends with this one, even after kill -9. `-ID` stands for a process group. Call the result when the
  * process has ended.
  */
-export function guarded(id: number): () => void {
+function guarded(id: number): () => void {
   startGuard();
   input?.write(`+ ${id}\n`);
   return () => void input?.write(`- ${id}\n`);

@@ -11,7 +11,7 @@ import { fitsInteger, INTEGERS, integerText, sizeOfNumber } from "./numbers.ts";
 
 /**
  * Rejects a layout that can't be walked or whose fields can't be told apart: throws an Error with the path of the first
- * such field. This checks the declaration; check_value.ts checks the values to be written.
+ * such field.
  */
 export function checkLayout(layout: Layout<never>): void {
   checkFields(layout, { owner: "", inRepeat: false, keyed: null }, new Lookup());

@@ -236,7 +236,7 @@ function hashOf(text: string): string | null {
 }
 
 /** The hash of a dump: 64 hex digits, in lower case. */
-export function isHash(text: string): boolean {
+function isHash(text: string): boolean {
   return /^[0-9a-f]{64}$/.test(text);
 }
 

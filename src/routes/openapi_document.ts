@@ -23,7 +23,7 @@ const COMPONENTS = "#/components/schemas/";
  * The OpenAPI 3.1 document, made from the same declarations that the app uses. An endpoint for a lab appears once for each lab,
  * because the parameters are the lab's.
  */
-export function openApiDocument(endpoints: readonly Endpoint[], labs: Labs): Json {
+function openApiDocument(endpoints: readonly Endpoint[], labs: Labs): Json {
   const paths: Record<string, Json> = {};
   for (const endpoint of endpoints) {
     const ofEach: readonly (Lab | null)[] = endpoint.takes === "nothing" ? [null] : labs;
@@ -222,7 +222,7 @@ function requestSchemas(paths: Readonly<Record<string, Json>>): Set<string> {
 }
 
 /** Allows additional members in the schema of an answer, because later versions may add some. */
-export function openSchema(schema: object): Json {
+function openSchema(schema: object): Json {
   return JSON.parse(JSON.stringify(schema), (key, value) =>
     key === "additionalProperties" && value === false ? undefined : value,
   );

@@ -24,7 +24,7 @@ export const hashBodySchema = z
   .meta({ id: "HashSubmission" });
 
 /** Documents a request with a dump of at most `most` bytes or with a hash. */
-export const dumpOrHash = (most: number) => ({
+const dumpOrHash = (most: number) => ({
   requestBody: {
     description: `The dump as raw bytes, at most ${most}, or its hash as JSON. Content-Encoding may be gzip.`,
     content: {

@@ -5,7 +5,6 @@ import { FieldTable } from "../../src/align/field_table.ts";
 import { findOrder } from "../../src/align/order.ts";
 import { Comparator } from "../../src/compare/comparator.ts";
 import { checkLayout } from "../../src/dump/check_layout.ts";
-import { checkValue } from "../../src/dump/check_value.ts";
 import { encode } from "../../src/dump/encode.ts";
 import { FieldMap } from "../../src/dump/field_map.ts";
 import {
@@ -124,9 +123,8 @@ const sensor: fc.Arbitrary<Sensor> = fc.record({
 });
 const anySensors = fc.array(sensor, { minLength: 1, maxLength: 4 });
 
-test("the layout and its values are valid", () => {
-  checkLayout(layout);
-  fc.assert(fc.property(anySensors, (value) => checkValue(layout, value)));
+test("the layout is valid", () => {
+  expect(() => checkLayout(layout)).not.toThrow();
 });
 
 function changes(before: readonly Sensor[], after: readonly Sensor[]) {

@@ -71,7 +71,7 @@ export class RightDumps implements RightLab {
 }
 
 /** Describes a failure of the reference program. */
-export function ofReference({ message, stderr }: Trouble): string {
+function ofReference({ message, stderr }: Trouble): string {
   const words = lastWords(stderr);
   return `--reference: ${message}${words === "" ? "" : ` (${words})`}`;
 }

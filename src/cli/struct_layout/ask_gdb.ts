@@ -28,7 +28,7 @@ export function typeCommand(program: string, names: readonly string[]): string {
   return ["gdb", ...typeArguments(program, names)].map(shellWord).join(" ");
 }
 
-export function gdbArguments(program: string, commands: readonly string[]): string[] {
+function gdbArguments(program: string, commands: readonly string[]): string[] {
   const each = commands.flatMap((command) => ["-ex", command]);
   return ["-batch", "-nx", ...SETTINGS, ...each, "--", program];
 }

@@ -108,7 +108,7 @@ const ALIKE = "This bug gives the same states, but other messages. Yours is simi
 const EXCLUDED = "what explains this case alone doesn't explain the others";
 
 /** What goes wrong first, the cause of all failures, and what to do next. */
-export function conclusionLines(conclusion: Conclusion): string[] {
+function conclusionLines(conclusion: Conclusion): string[] {
   const { first_fault: fault } = conclusion;
   const wrong = fault === undefined ? [] : faultAndRule(fault);
   if (fault?.is_foundation) {

@@ -22,7 +22,7 @@ import { escaped } from "./html_document.ts";
  * "Workflow commands", step isolation and limits). A part of it is for the table, so that a long
  * table leaves room for reports.
  */
-export const SUMMARY_BYTES = 1024 * 1024;
+const SUMMARY_BYTES = 1024 * 1024;
 export const TABLE_BYTES = SUMMARY_BYTES / 2;
 /** Room for what is written after the reports, and for the blank lines between blocks. */
 const RESERVED_BYTES = 4096;
