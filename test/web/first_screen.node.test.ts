@@ -86,6 +86,7 @@ describe("the first screen", () => {
     run();
     await page.getByText("example.bin, 213 bytes").waitFor();
     await expect.poll(() => seen(page.locator(".verdict").first())).toContain(said);
+    await page.getByText("commit_index: entries that it knows to be committed.").waitFor();
     await page.locator(".finding.reproduces").first().waitFor();
     expect(await violations(page)).toEqual([]);
     expect(await isWide(page)).toBe(false);

@@ -131,7 +131,7 @@ export function newWordsIn(
   if (kind === "injected" || kind === "proposed") {
     words.push(["log", "each node's list of commands, the boxes here. An index is a place in it."]);
   }
-  if (isElected) words.push(["quorum", "more than half of the nodes."]);
+  if (isElected || isCommitted) words.push(["quorum", "more than half of the nodes."]);
   if (isCommitted)
     words.push(["committed", "a quorum has it, so it stays. A node fills the box once it knows."]);
   return words;

@@ -100,7 +100,7 @@ export function DepartureHead({
   /** Shows the right run alone. */
   onEnd(): void;
 }) {
-  const { bug, explanation, step, timer } = departure;
+  const { explanation, step, timer } = departure;
   const { step_name } = lab;
   const shownRule = useRuleOf(lab.id, departure);
   const heading = useRef<HTMLHeadingElement>(null);
@@ -131,10 +131,9 @@ export function DepartureHead({
         {explanation} {timer !== null && setTimerInWords(timer, timeline, lab)}{" "}
         {shownRule !== null && (
           <>
-            Rule: <RuleText>{shownRule}</RuleText>.{" "}
+            Rule: <RuleText>{shownRule}</RuleText>.
           </>
         )}
-        <code>{bug.replace(/:0(?=$|\+)/g, "")}</code>
       </p>
     </section>
   );

@@ -223,7 +223,7 @@ function Why({ event, lab }: { event: ToldEvent | null; lab: LabSummary }) {
         {event?.messages[0] !== undefined && ` The message is called ${event.messages[0].type}.`}
       </p>
       <blockquote>
-        {rule} <a href={specificationOf(lab.id, "In words")}>The rules of {lab.name}</a>
+        {rule} <a href={specificationOf(lab.id, "In words")}>All rules</a>
       </blockquote>
     </details>
   );

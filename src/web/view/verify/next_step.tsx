@@ -126,7 +126,7 @@ function WayToRun({
   if (bug === null) return null;
   // Keeps the place of the link, so that nothing moves when it appears.
   if (result === null) return <p class="next hint">Comparing both runs…</p>;
-  const { step, steps, sentence } = result;
+  const { step, steps, sentence, sides } = result;
   if (step === null) {
     if (steps === null) return null;
     return (
@@ -145,7 +145,7 @@ function WayToRun({
         <b>
           {run}, {step_name} {step} is the first that differs.
         </b>{" "}
-        {sentence}
+        {sentence} {sides?.right && sides.other && `In the right run: ${sides.right}`}
       </p>
       <a
         class={`way button${other === null && !isOneOfSeveral ? " primary" : ""}`}

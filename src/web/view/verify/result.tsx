@@ -51,6 +51,8 @@ export function ResultHead({
   const isDamaged = wasDamaged(report);
   const wrong = isDamaged ? null : wrongFieldIn(report);
   const first = report.first_divergence;
+  const name = first?.node == null || wrong === null ? null : first.field.split(".")[1];
+  const column = lab.scope.columns.find((one) => one.name === name);
   return (
     <>
       {finding !== null && report.verdict === "mismatch" ? (
@@ -65,6 +67,12 @@ export function ResultHead({
             </span>
           )}
         </Verdict>
+      )}
+      {column !== undefined && (
+        <p class="note meaning">
+          A {lab.scope.row_name}'s <code>{column.name}</code>:{" "}
+          {column.description.replace(/^./, (letter) => letter.toLowerCase())}.
+        </p>
       )}
       {report.verdict === "match" ? (
         <p class="note">

@@ -24,7 +24,8 @@ export function Welcome({
     <div class="welcome">
       <h1>Find your program's bug, or learn how {name} works</h1>
       <p>
-        Assay names the first wrong value in a program's output, and plays right runs step by step.
+        Assay names the first wrong value in a program's output. It also plays a correct cluster,
+        step by step.
       </p>
       <div class="doors">
         <FileDoor {...{ labs, fault, onFiles }} title="Check what your program wrote">
