@@ -58,7 +58,7 @@ const STATES: Readonly<Record<string, State>> = {
     address: "",
     async reach(page) {
       await page.getByRole("button", { name: "Example" }).click();
-      await shown(".why[aria-busy=false]")(page);
+      await shown("a.way")(page);
     },
   },
   "verify-recognised": { address: "", reach: dropped(dumpB.with(900, 0x77)) },
@@ -172,7 +172,7 @@ const STATES: Readonly<Record<string, State>> = {
 
 /** The pictures in the documents: a state, and the part of it to show. */
 const PICTURES = {
-  "verify.png": { state: "verify-known-bug", from: 48, height: 752 },
+  "verify.png": { state: "verify-example", from: 48, height: 752 },
   "explore.png": { state: "explore-election", from: 48, height: 800 },
   "departure.png": { state: "explore-departure", from: 48, height: 800 },
 } as const;

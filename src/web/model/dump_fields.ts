@@ -54,7 +54,7 @@ export function fieldsOfDump(map: FieldSource, dump: Uint8Array): Fields {
 }
 
 /** How many lists are around a field of this kind. */
-export function depthOf(kind: string): number {
+function depthOf(kind: string): number {
   return kind.split("[]").length - 1;
 }
 

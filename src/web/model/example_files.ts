@@ -3,7 +3,7 @@ import type { FileSet } from "./packed_files.ts";
 
 /** An example: two dumps of a small race, written by two programs, and their layout. */
 
-export const EXAMPLE_LAYOUT = `meta: { id: race, endian: le }
+const EXAMPLE_LAYOUT = `meta: { id: race, endian: le }
 seq:
   - { id: magic, contents: RACE }
   - { id: lap, type: u2 }

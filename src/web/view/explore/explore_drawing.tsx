@@ -132,7 +132,7 @@ function AccountOfStep({ lab, subject, tick }: Pick<RunProps, "lab" | "subject" 
 }
 
 /** Shows the way of a proposal from node to node, and its messages in the window. */
-export function FollowedProposal({
+function FollowedProposal({
   followed,
   items,
   lab,

@@ -208,7 +208,7 @@ interface KeyedDrawing {
 }
 
 /** Handles a key of the drawing. Returns false for any other key. */
-export function keyed(
+function keyed(
   { key, shiftKey, altKey, ctrlKey, metaKey }: KeyboardEvent,
   { steps, moment, onMoment, items, chosen, onChoose }: KeyedDrawing,
   choose: (item: Item | undefined) => void,

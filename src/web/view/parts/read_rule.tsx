@@ -64,13 +64,13 @@ export async function ruleOfBug(lab: string, bug: string): Promise<RuleText | nu
 }
 
 /** The rules of a lab's page, or of `kernel`; none if it can't be read. */
-export async function rulesOf(name: string): Promise<RuleText[]> {
+async function rulesOf(name: string): Promise<RuleText[]> {
   const response = await fetch(`${specificationOf(name)}.txt`).catch(() => null);
   return response?.ok ? rulesIn(`${name}.md`, await response.text()) : [];
 }
 
 /** Joins the wrapped lines of paragraphs, and removes the Markdown of links and bold text. */
-export function paragraphsOf(lines: readonly string[]): string {
+function paragraphsOf(lines: readonly string[]): string {
   const text = lines.map((line) => withoutLinks(line).replaceAll("**", "")).join("\n");
   // List items and table rows keep their own line.
   return text.replace(/([^\n])\n *(?=[^\s|\d-])/g, "$1 ").trim();

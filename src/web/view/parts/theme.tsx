@@ -7,7 +7,7 @@ type Theme = (typeof THEMES)[number];
 const KEY = "assay-theme";
 
 /** The theme that the user chose before; `auto` if there is none, or if the browser blocks storage. */
-export function storedTheme(): Theme {
+function storedTheme(): Theme {
   try {
     const stored = localStorage.getItem(KEY);
     return THEMES.find((theme) => theme === stored) ?? "auto";
@@ -16,7 +16,7 @@ export function storedTheme(): Theme {
   }
 }
 
-export function applyTheme(theme: Theme): void {
+function applyTheme(theme: Theme): void {
   if (theme === "auto") delete document.documentElement.dataset["theme"];
   else document.documentElement.dataset["theme"] = theme;
 }

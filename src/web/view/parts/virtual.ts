@@ -17,7 +17,7 @@ export interface View {
 }
 
 /** The browser's font size relative to the default of 16 pixels. */
-export function scaleOfText(): number {
+function scaleOfText(): number {
   return Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
 }
 
