@@ -52,7 +52,8 @@ export function ResultHead({
   const wrong = isDamaged ? null : wrongFieldIn(report);
   const first = report.first_divergence;
   const name = first?.node == null || wrong === null ? null : first.field.split(".")[1];
-  const column = lab.scope.columns.find((one) => one.name === name);
+  // Values with names, such as roles, explain themselves.
+  const column = lab.scope.columns.find((one) => one.name === name && one.values === undefined);
   return (
     <>
       {finding !== null && report.verdict === "mismatch" ? (
