@@ -90,6 +90,10 @@ describe("the first screen", () => {
     await page.locator(".finding.reproduces").first().waitFor();
     expect(await violations(page)).toEqual([]);
     expect(await isWide(page)).toBe(false);
+    // The wrong byte and its field are in the window, although their lists reach below it.
+    for (const part of [".actual .differs", ".item.selected"]) {
+      expect((await page.locator(part).boundingBox())?.y).toBeLessThan(800);
+    }
     await page.close();
   });
 

@@ -101,7 +101,10 @@ export function useRowInView(
     const scale = scaleOfText();
     const [top, bottom] = [row * rowHeight * scale, (row + 1) * rowHeight * scale];
     const { scrollTop, clientHeight } = element;
-    const height = clientHeight - head * scale;
+    // The window may end above the last rows.
+    const inWindow = innerHeight - element.getBoundingClientRect().top;
+    const isPartlySeen = inWindow > (head + 3 * rowHeight) * scale;
+    const height = Math.min(clientHeight, isPartlySeen ? inWindow : clientHeight) - head * scale;
     if (top >= scrollTop && bottom <= scrollTop + height) return;
     element.scrollTop = Math.max(0, top - height / 3);
   }, [ref, row, rowHeight, key]);
