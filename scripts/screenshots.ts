@@ -65,7 +65,7 @@ const STATES: Readonly<Record<string, State>> = {
   "verify-no-dump": { address: "", reach: dropped(new Uint8Array(64), ".browser") },
   "verify-known-bug": {
     address: "#verify?lab=zab&scenario=D",
-    reach: dropped(dumpD.slice().fill(0, 33, 41), ".why a"),
+    reach: dropped(dumpD.slice().fill(0, 33, 41), "a.way"),
   },
   "verify-unknown": {
     address: "#verify?lab=zab&scenario=B",
