@@ -9,7 +9,7 @@ const SAMPLED = 8;
 
 /**
  * A pace that tells about how much of both files the layout has read. It assumes that the rest is read as fast as the
- * beginning, so it stays below 100.
+ * beginning. At 100, the fields remain to be compared.
  */
 export function tellingPace(
   layout: LayoutFile,
@@ -21,7 +21,7 @@ export function tellingPace(
   return {
     pieces: new Pieces(),
     async pause() {
-      const percent = Math.min(99, Math.floor(100 * share * ++pieces));
+      const percent = Math.min(100, Math.floor(100 * share * ++pieces));
       if (percent > told) tell(percent);
       told = percent;
     },

@@ -189,14 +189,21 @@ function Slot({
 function Progress({ a, b, percent }: { a: GivenFile; b: GivenFile; percent: number | null }) {
   const [at, setAt] = useState(-1);
   useEffect(() => setAt(firstDifference(a.bytes, b.bytes) ?? -1), [a, b]);
+  const isReading = percent !== null && percent < 100;
+  const share = isReading && percent > 0 ? percent : null;
   return (
     <p class="comparing">
-      <progress aria-label="Comparing" max={100} {...(percent ? { value: percent } : {})} />{" "}
+      <progress
+        aria-label="Comparing"
+        max={100}
+        key={share === null}
+        {...(share === null ? {} : { value: share })}
+      />{" "}
       <span role="status">
-        {percent === null ? "Comparing…" : "Reading both files by the layout…"}
+        {isReading ? "Reading both files by the layout…" : "Comparing…"}
         {percent === null && at >= 0 && ` The first byte that differs is ${at} (${hexOffset(at)}).`}
       </span>
-      {percent ? ` about ${percent} %` : ""}
+      {share !== null && ` about ${share} %`}
     </p>
   );
 }
