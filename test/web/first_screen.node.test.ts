@@ -19,7 +19,7 @@ import { published } from "../support/scenarios.ts";
 import { isWide, violations } from "./axe.ts";
 import { paste, playOn, recorded, settled } from "./page_clock.ts";
 import { context, ORACLE, open, openUrl } from "./pages.ts";
-import { dropFile, dropFiles } from "./support.ts";
+import { dropFile, dropFiles, VIEWPORT } from "./support.ts";
 
 /** The first screen, the specification, and the handling of dropped files, in a real browser. */
 
@@ -90,9 +90,9 @@ describe("the first screen", () => {
     await page.locator(".finding.reproduces").first().waitFor();
     expect(await violations(page)).toEqual([]);
     expect(await isWide(page)).toBe(false);
-    // The wrong byte and its field are in the window, although their lists reach below it.
+    // The wrong byte and its field are in the window, although they are near the end of the dump.
     for (const part of [".actual .differs", ".item.selected"]) {
-      expect((await page.locator(part).boundingBox())?.y).toBeLessThan(800);
+      expect((await page.locator(part).boundingBox())?.y).toBeLessThan(VIEWPORT.height - 24);
     }
     await page.close();
   });
