@@ -21,7 +21,7 @@ const COMMANDS = join(ROOT, "build/commands");
 const PACKAGES = join(ROOT, "build/packages");
 const hasAll = existsSync(join(ROOT, "node_modules/.installed"));
 /** The bundler, and what the sources of the command line import. */
-const NAMES = ["rolldown", "yaml", "zod"];
+const NAMES = ["js-yaml", "rolldown", "zod"];
 /** Only the oracle needs them. It isn't started from here. */
 const ELSEWHERE = ["miniflare", "vite", "wrangler"];
 

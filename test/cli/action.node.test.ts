@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { chmodSync, copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { parse } from "yaml";
+import { load } from "js-yaml";
 import { examSchema, programsExamSchema } from "../../src/report/exam/exam.ts";
 import { testRows } from "../support/deep.ts";
 import { orchardFolder, orchardProgram } from "./orchard_program.ts";
@@ -37,7 +37,7 @@ interface Action {
   readonly runs: { readonly using: string; readonly steps: readonly Step[] };
 }
 
-const action: Action = parse(readFileSync(join(ROOT, "action.yml"), "utf8"));
+const action: Action = load(readFileSync(join(ROOT, "action.yml"), "utf8"));
 /** The annotation with the cause of the failures, or with the bugs that are ruled out. */
 const CONCLUSION = /^::notice title=Assay%3A conclusion::/;
 const SCRIPT = readFileSync(join(ROOT, "scripts/action.sh"), "utf8");
@@ -93,7 +93,7 @@ test("the action installs the package of its own version by its hash, or runs th
 });
 
 test("the release workflow runs only for a tag of its version, can't write here, and runs no expression", () => {
-  const workflow = parse(readFileSync(join(ROOT, ".github/workflows/release.yml"), "utf8"));
+  const workflow = load(readFileSync(join(ROOT, ".github/workflows/release.yml"), "utf8"));
   expect(workflow.on).toEqual({ push: { tags: ["v*"] } });
   expect(workflow.permissions).toEqual({ contents: "read", "id-token": "write" });
   const steps: Step[] = workflow.jobs.publish.steps;
@@ -106,7 +106,7 @@ test("the release workflow runs only for a tag of its version, can't write here,
 });
 
 test("the workflow for changes may only read, and runs no expression", () => {
-  const workflow = parse(readFileSync(join(ROOT, ".github/workflows/ci.yml"), "utf8"));
+  const workflow = load(readFileSync(join(ROOT, ".github/workflows/ci.yml"), "utf8"));
   expect(workflow).toMatchObject({
     on: ["push", "pull_request"],
     permissions: { contents: "read" },
@@ -265,7 +265,7 @@ describe.concurrent("scripts/action.sh", () => {
   }, async () => {
     const page = readFileSync(join(ROOT, "docs/ci.md"), "utf8");
     const [, printed = ""] = /^```yaml\n(- uses: .*?)^```$/ms.exec(page) ?? [];
-    const [{ with: inputs }] = parse(printed);
+    const [{ with: inputs }] = load(printed);
     const work = temporaryFolder();
     mkdirSync(join(work, "ci"));
     writePackage(join(work, inputs.package));

@@ -1,7 +1,7 @@
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { parse } from "yaml";
+import { load } from "js-yaml";
 import { testRows } from "../support/deep.ts";
 import { STRICT_NPM, served, writePackage } from "./stand_in_package.ts";
 import {
@@ -52,8 +52,8 @@ test("every example is tested", () => {
 });
 
 describe.each(["rust.yml", "go.yml", "cpp.yml"])("%s", (name) => {
-  const workflow = parse(textOf(name));
-  const { inputs } = parse(readFileSync(join(ROOT, "action.yml"), "utf8"));
+  const workflow = load(textOf(name));
+  const { inputs } = load(readFileSync(join(ROOT, "action.yml"), "utf8"));
   const { steps } = workflow.jobs.zab;
 
   test("runs on push and pull_request, may only read, and runs no expression", () => {
@@ -64,7 +64,7 @@ describe.each(["rust.yml", "go.yml", "cpp.yml"])("%s", (name) => {
 
   test("gives the action the inputs that it needs and no others, even with the commented lines", () => {
     // The action's test runs it with the same path of a package.
-    const whole = parse(textOf(name).replace(/^( +)# (?=[a-z-]+: )/gm, "$1"));
+    const whole = load(textOf(name).replace(/^( +)# (?=[a-z-]+: )/gm, "$1"));
     for (const { steps: some } of [workflow.jobs.zab, whole.jobs.zab]) {
       const [{ with: given }, ...others] = some.filter(
         ({ uses }: { uses?: string }) => uses === "OWNER/assay@COMMIT",
@@ -80,7 +80,7 @@ describe.each(["rust.yml", "go.yml", "cpp.yml"])("%s", (name) => {
 test("gitlab.yml exits with the exam's code, and writes the files that it names", {
   tags: "deep",
 }, async () => {
-  const { script, variables, artifacts } = parse(textOf("gitlab.yml")).conformance;
+  const { script, variables, artifacts } = load(textOf("gitlab.yml")).conformance;
   const paths = { package: variables.ASSAY, program: variables.PROGRAM };
   const folder = repository(paths, flip(0x1d));
   const env = { ...COMPILED, ...STRICT_NPM, ...variables, CI_BUILDS_DIR: temporaryFolder() };
@@ -94,7 +94,7 @@ test("gitlab.yml exits with the exam's code, and writes the files that it names"
 });
 
 test("gitlab.yml has a package path that npm recognises as a file", () => {
-  expect(parse(textOf("gitlab.yml")).conformance.variables.ASSAY).toBe("./ci/assay.tgz");
+  expect(load(textOf("gitlab.yml")).conformance.variables.ASSAY).toBe("./ci/assay.tgz");
 });
 
 describe.concurrent("exam.sh", () => {

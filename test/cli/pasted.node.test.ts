@@ -1,7 +1,7 @@
 import { chmodSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { parse } from "yaml";
+import { load } from "js-yaml";
 import { BIN_COMMAND, COMPILED, ROOT, run, temporaryFolder, write } from "./support.ts";
 
 /** Runs the commands in the documents, and compares their output with the shown one. */
@@ -55,8 +55,8 @@ describe.concurrent("pasted examples", { tags: "deep" }, () => {
 test("the workflow for users' own programs gives the action only inputs that it has", () => {
   const page = readFileSync(join(ROOT, "docs/own_programs.md"), "utf8");
   const [, text = ""] = /^```yaml\n(on: .*?)^```$/ms.exec(page) ?? [];
-  const { steps } = parse(text).jobs.same_bytes;
-  const { inputs } = parse(readFileSync(join(ROOT, "action.yml"), "utf8"));
+  const { steps } = load(text).jobs.same_bytes;
+  const { inputs } = load(readFileSync(join(ROOT, "action.yml"), "utf8"));
   expect(Object.keys(inputs)).toEqual(expect.arrayContaining(Object.keys(steps.at(-1).with)));
 });
 

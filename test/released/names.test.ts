@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { parse } from "yaml";
+import { load } from "js-yaml";
 import packageJson from "../../package.json" with { type: "json" };
 import { LABS } from "../../src/labs/index.ts";
 import * as library from "../../src/library/index.ts";
@@ -28,7 +28,7 @@ test("the API has every operation, parameter, member and value", () => {
 });
 
 test("the action has its inputs and outputs, and no new input is required", () => {
-  const { inputs, outputs } = parse(textOf("action.yml"));
+  const { inputs, outputs } = load(textOf("action.yml"));
   expect(Object.keys(inputs)).toEqual(
     expect.arrayContaining(
       "lab program suite scenario known-failing package integrity endpoint timeout working-directory".split(

@@ -1,8 +1,16 @@
-import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from "yaml";
+import {
+  COLLECTION_STYLE,
+  EVENT_ID,
+  type Event,
+  getScalarValue,
+  type MappingEvent,
+  SCALAR_STYLE,
+  type ScalarEvent,
+  type SequenceEvent,
+} from "js-yaml";
 import { refuse, type SourcePlace } from "./layout_error.ts";
+import { LEVELS, type YamlEvents, yamlEvents } from "./yaml_events.ts";
 
-/** How deep a layout may nest. Real ones have about ten levels. */
-const LEVELS = 64;
 /** How many nodes a layout may have once its aliases are expanded. */
 const NODES = 200_000;
 
@@ -27,73 +35,132 @@ export interface YamlMap extends SourcePlace {
 export type YamlNode = YamlText | YamlList | YamlMap;
 
 export function readYaml(file: string, text: string): YamlNode {
-  const lines = new LineCounter();
-  const document = parseDocument(text, {
-    schema: "failsafe",
-    lineCounter: lines,
-    // The parser's check is slow: it compares each key with all others.
-    uniqueKeys: false,
-  });
-  const [error] = document.errors;
-  if (error !== undefined) {
-    const { at, words } = yamlFault(error, text);
-    refuse({ file, line: lines.linePos(at).line }, `this is not YAML: ${words}`);
-  }
-  return new Converter(file, lines).node(document.contents, 1, 0);
+  return new Converter(file, yamlEvents(file, text)).node(1, 0);
 }
+
+/** A node that aliases may refer to, with the number of nodes in it. */
+interface Anchored {
+  readonly node: YamlNode;
+  readonly count: number;
+  /** How many levels lie below it. */
+  readonly levels: number;
+}
+
+/** What follows a key that has a value. */
+const COLON = /['"]?\s*:/y;
 
 class Converter {
   private readonly file: string;
-  private readonly lines: LineCounter;
-  /** The nodes that aliases refer to. An anchor always comes before its aliases. */
-  private readonly anchors = new Map<string, unknown>();
+  private readonly text: string;
+  private readonly events: readonly Event[];
+  /** null while the node is being read. */
+  private readonly anchors = new Map<string, Anchored | null>();
+  /** The first event begins the document. */
+  private next = 1;
   private count = 0;
+  private deepest = 0;
+  private line = 1;
+  private lineEnd: number;
 
-  constructor(file: string, lines: LineCounter) {
+  constructor(file: string, { text, events }: YamlEvents) {
     this.file = file;
-    this.lines = lines;
+    this.text = text;
+    this.events = events;
+    this.lineEnd = text.indexOf("\n");
   }
 
-  node(given: unknown, line: number, level: number): YamlNode {
-    const node = isAlias(given) ? this.anchors.get(given.source) : given;
-    if (isAlias(given) && node === undefined) {
-      refuse(
-        { file: this.file, line },
-        `*${given.source} names no anchor; expected &${given.source} before it`,
-      );
+  /** Reads the next node. `line` is its line if it is empty. */
+  node(line: number, level: number): YamlNode {
+    const event = this.events[this.next++];
+    const { file } = this;
+    if (event === undefined || !("anchorStart" in event)) {
+      return { kind: "text", text: "", isQuoted: false, file, line };
     }
-    if (isNode(node) && !isAlias(node) && node.anchor) this.anchors.set(node.anchor, node);
-    const range = (node as { range?: [number, number, number] | null } | null)?.range;
-    const place = { file: this.file, line: range ? this.lines.linePos(range[0]).line : line };
-    if (level > LEVELS) refuse(place, `more than ${LEVELS} levels; expected fewer`);
-    if (++this.count > NODES) refuse(place, `more than ${NODES} values; expected a smaller layout`);
-    if (isMap(node)) {
-      const entries = new Map<string, YamlNode>();
-      for (const { key, value } of node.items) {
-        const name = this.node(key, place.line, level + 1);
-        if (name.kind !== "text") refuse(name, "a key isn't a text; expected a name");
-        // In `{doc: Trees, grown}`, the parser takes `grown` for a key without a value.
-        if (node.flow && value === null) {
-          const isPair = /^(id|type|size|repeat|if|enum|encoding|contents|pos) \S+$/.test(
-            name.text,
-          );
-          const advice = isPair
-            ? `expected "${name.text.replace(" ", ": ")}"`
-            : "put quotes around a text with a comma";
-          refuse(name, `"${name.text}" has no value; ${advice}`);
-        }
-        if (entries.has(name.text)) refuse(name, `${name.text} is given twice; expected it once`);
-        entries.set(name.text, this.node(value, name.line, level + 1));
-      }
-      return { kind: "map", entries, ...place };
+    const name = event.anchorStart < 0 ? null : this.text.slice(event.anchorStart, event.anchorEnd);
+    if (event.type === EVENT_ID.ALIAS) return this.aliased(name ?? "", { file, line }, level);
+    if (name === null) return this.own(event, line, level);
+    const { count, deepest } = this;
+    this.anchors.set(name, null);
+    this.deepest = level;
+    const node = this.own(event, line, level);
+    this.anchors.set(name, { node, count: this.count - count, levels: this.deepest - level });
+    this.deepest = Math.max(deepest, this.deepest);
+    return node;
+  }
+
+  /** An alias shares its node, but counts as a copy: the readers of the layout visit it again. */
+  private aliased(name: string, place: SourcePlace, level: number): YamlNode {
+    const found = this.anchors.get(name);
+    if (found === undefined) refuse(place, `*${name} names no anchor; expected &${name} before it`);
+    if (found === null) refuse(place, `more than ${LEVELS} levels: *${name} is inside &${name}`);
+    this.add(found.count, level + found.levels, place);
+    return found.node;
+  }
+
+  private own(
+    event: ScalarEvent | SequenceEvent | MappingEvent,
+    line: number,
+    level: number,
+  ): YamlNode {
+    const start = event.type === EVENT_ID.SCALAR ? event.valueStart : event.start;
+    const place = { file: this.file, line: start < 0 ? line : this.lineAt(start) };
+    this.add(1, level, place);
+    if (event.type === EVENT_ID.SCALAR) {
+      const isQuoted = event.style !== SCALAR_STYLE.PLAIN;
+      return { kind: "text", text: getScalarValue(this.text, event), isQuoted, ...place };
     }
-    if (isSeq(node)) {
-      const items = node.items.map((item) => this.node(item, place.line, level + 1));
+    if (event.type === EVENT_ID.SEQUENCE) {
+      const items: YamlNode[] = [];
+      while (!this.ends()) items.push(this.node(place.line, level + 1));
       return { kind: "list", items, ...place };
     }
-    const isQuoted = isScalar(node) && node.type !== "PLAIN";
-    const text = isScalar(node) ? String(node.value ?? "") : "";
-    return { kind: "text", text, isQuoted, ...place };
+    const entries = new Map<string, YamlNode>();
+    while (!this.ends()) {
+      const key = this.events[this.next];
+      const name = this.node(place.line, level + 1);
+      if (name.kind !== "text") refuse(name, "a key isn't a text; expected a name");
+      if (event.style === COLLECTION_STYLE.FLOW && key?.type === EVENT_ID.SCALAR) {
+        this.checkValue(name, key);
+      }
+      if (entries.has(name.text)) refuse(name, `${name.text} is given twice; expected it once`);
+      entries.set(name.text, this.node(name.line, level + 1));
+    }
+    return { kind: "map", entries, ...place };
+  }
+
+  /** In `{doc: Trees, grown}`, the parser takes `grown` for a key without a value. */
+  private checkValue(name: YamlText, { valueEnd }: ScalarEvent): void {
+    const value = this.events[this.next];
+    COLON.lastIndex = valueEnd;
+    if (value?.type !== EVENT_ID.SCALAR || value.valueStart >= 0 || COLON.test(this.text)) return;
+    const isPair = /^(id|type|size|repeat|if|enum|encoding|contents|pos) \S+$/.test(name.text);
+    const advice = isPair
+      ? `expected "${name.text.replace(" ", ": ")}"`
+      : "put quotes around a text with a comma";
+    refuse(name, `"${name.text}" has no value; ${advice}`);
+  }
+
+  /** Whether the list or map ends here. If so, it goes on behind it. */
+  private ends(): boolean {
+    const isEnd = this.events[this.next]?.type === EVENT_ID.POP;
+    if (isEnd) this.next++;
+    return isEnd;
+  }
+
+  private add(count: number, level: number, place: SourcePlace): void {
+    this.count += count;
+    this.deepest = Math.max(this.deepest, level);
+    if (level > LEVELS) refuse(place, `more than ${LEVELS} levels; expected fewer`);
+    if (this.count > NODES) refuse(place, `more than ${NODES} values; expected a smaller layout`);
+  }
+
+  /** Offsets must come in rising order. */
+  private lineAt(offset: number): number {
+    while (this.lineEnd >= 0 && this.lineEnd < offset) {
+      this.line++;
+      this.lineEnd = this.text.indexOf("\n", this.lineEnd + 1);
+    }
+    return this.line;
   }
 }
 
@@ -135,58 +202,4 @@ export function wholeNumberOf(text: string): bigint | null {
   } catch {
     return null;
   }
-}
-
-/** An error of the YAML parser. */
-export interface ParserFault {
-  readonly code: string;
-  readonly message: string;
-  readonly pos: readonly [from: number, until: number];
-}
-
-/** The error in plain words, and the offset in the text that needs a look. */
-export interface YamlFault {
-  readonly at: number;
-  readonly words: string;
-}
-
-function yamlFault({ code, message, pos: [at] }: ParserFault, text: string): YamlFault {
-  const [first = ""] = message.split("\n");
-  const [line = ""] = text.slice(text.lastIndexOf("\n", at - 1) + 1).split("\n");
-  if (line.includes("\u00a0")) {
-    return { at, words: "a no-break space stands in this line; type a plain one" };
-  }
-  if (/^Flow (map|seq)/.test(first) || code === "MISSING_CHAR") {
-    const open = openAt(text, at);
-    const ends: Record<string, string> = { "{": "}", "[": "]" };
-    const sign = open === null ? "" : text.charAt(open);
-    if (open !== null) return { at: open, words: `this ${sign} has no ${ends[sign] ?? sign}` };
-  }
-  if (code === "BLOCK_IN_FLOW" || /at node end$/.test(first)) {
-    return { at, words: "a comma is missing, or quotes around a text that has a colon" };
-  }
-  if (code === "BLOCK_AS_IMPLICIT_KEY") {
-    return { at, words: "there is a second colon; expected { } around, or quotes around a text" };
-  }
-  return { at, words: first.replace(/ at line .*$/, "") };
-}
-
-/** The innermost bracket or quote that is still open at `end`; null if there is none. */
-function openAt(text: string, end: number): number | null {
-  const open: number[] = [];
-  let quote: number | null = null;
-  for (let i = 0; i < end; i++) {
-    const sign = text.charAt(i);
-    const before = text.charAt(i - 1);
-    if (quote !== null) {
-      if (sign === "\\" && text.charAt(quote) === '"') i++;
-      else if (sign === text.charAt(quote)) quote = null;
-    } else if (/["']/.test(sign) && /^[\s,:[{]?$/.test(before)) quote = i;
-    else if (sign === "#" && /^\s?$/.test(before)) {
-      const line = text.indexOf("\n", i);
-      i = line < 0 ? end : line;
-    } else if (/[[{]/.test(sign)) open.push(i);
-    else if (/[\]}]/.test(sign)) open.pop();
-  }
-  return quote ?? open.at(-1) ?? null;
 }

@@ -1,0 +1,103 @@
+import { EVENT_ID, type Event, parseEvents, YAMLException } from "js-yaml";
+import { refuse } from "./layout_error.ts";
+
+/** How deep a layout may nest. Real ones have about ten levels. */
+export const LEVELS = 64;
+
+/** What the parser found in a text. The events' offsets refer to `text`. */
+export interface YamlEvents {
+  readonly text: string;
+  readonly events: readonly Event[];
+}
+
+/**
+ * The text for the parser, with the same offsets. The parser refuses control characters, which a description in another code page may
+ * have, and takes tabs between `{ }` for indentation.
+ */
+function tamed(text: string): string {
+  return text
+    .replace(/[^\P{Cc}\t\n\r]|[\ud800-\udfff\ufffe\uffff]/gu, "_")
+    .replace(/[^\t\n ].*/g, (line) => line.replaceAll("\t", " "));
+}
+
+/** Parses a layout. Throws a LayoutError that says in plain words what is wrong. */
+export function yamlEvents(file: string, text: string, isIndented = false): YamlEvents {
+  let events: Event[];
+  try {
+    events = parseEvents(tamed(text), { maxDepth: 2 * LEVELS });
+  } catch (error) {
+    if (!(error instanceof YAMLException)) throw error;
+    const offset = error.mark?.position ?? 0;
+    // People put a closing bracket right below its key, although YAML wants it further to the right.
+    if (!isIndented && /[\]}]/.test(text.charAt(offset))) {
+      return yamlEvents(file, text.replace(/^(?= *[\]}])/gm, " "), true);
+    }
+    const { at, words } = faultOf(error.reason, text, offset);
+    refuse({ file, line: text.slice(0, at).split("\n").length }, `this is not YAML: ${words}`);
+  }
+  if (events.findLastIndex(({ type }) => type === EVENT_ID.DOCUMENT) > 0) {
+    const line = text.split("\n").findLastIndex((one) => /^(---|\.\.\.)/.test(one)) + 1;
+    refuse({ file, line }, "a second document begins here; expected one layout in a file");
+  }
+  return { text, events };
+}
+
+/** The parser's reason in plain words, and the offset in the text that needs a look. */
+function faultOf(reason: string, text: string, found: number): { at: number; words: string } {
+  const lineStart = (offset: number): number => text.slice(0, offset).lastIndexOf("\n") + 1;
+  // A key without a colon goes on in the next line, where the parser stops.
+  const above = text.slice(0, lineStart(found)).trimEnd();
+  const isKeyAbove =
+    reason.includes("multiline key") ||
+    (/^[ \w-]+:$/.test(text.slice(lineStart(found), found + 1)) &&
+      /^[ -]*\w[\w-]*(:[^ ]| [^:]*$)/.test(above.slice(lineStart(above.length))));
+  const at = isKeyAbove ? above.length : found;
+  const before = text.slice(lineStart(at), at);
+  const said = (words: string) => ({ at, words });
+  if (reason.startsWith("nesting")) return said(`more than ${LEVELS} levels; expected fewer`);
+  if (/^.*\u00a0/.test(text.slice(lineStart(at)))) {
+    return said("a no-break space stands in this line; type a plain one");
+  }
+  const open = openAt(text, at);
+  if (open !== null && (before.trim() === "" || reason.startsWith("unexpected end"))) {
+    const sign = text.charAt(open);
+    const end = { "{": "}", "[": "]" }[sign];
+    return end !== undefined && openAt(text, text.length) === null
+      ? said(`this line is inside ${sign} ${end}; indent it more`)
+      : { at: open, words: `this ${sign} has no ${end ?? sign}` };
+  }
+  if (isKeyAbove || reason.startsWith("expected ':'")) {
+    return said("expected a colon and a space after the key");
+  }
+  if (reason.startsWith("missed comma")) {
+    return said("a comma is missing, or quotes around a text that has a colon");
+  }
+  if (!/^(bad indentation|end of the stream)/.test(reason)) return said(reason);
+  const sign = text.charAt(at);
+  if (sign === ":" && /:\s/.test(before)) {
+    return said("there is a second colon; expected { } around, or quotes around a text");
+  }
+  return sign === ":" || (before.trim() === "" && /[\w-]/.test(sign))
+    ? said("this line doesn't fit below the one above it; check its indentation and its dash")
+    : said(`${JSON.stringify(sign)} can't stand here; expected quotes around the whole text`);
+}
+
+/** The innermost bracket or quote that is still open at `end`; null if there is none. */
+function openAt(text: string, end: number): number | null {
+  const open: number[] = [];
+  let quote: number | null = null;
+  for (let i = 0; i < end; i++) {
+    const sign = text.charAt(i);
+    const before = text.charAt(i - 1);
+    if (quote !== null) {
+      if (sign === "\\" && text.charAt(quote) === '"') i++;
+      else if (sign === text.charAt(quote)) quote = null;
+    } else if (/["']/.test(sign) && /^[\s,:[{]?$/.test(before)) quote = i;
+    else if (sign === "#" && /^\s?$/.test(before)) {
+      const line = text.indexOf("\n", i);
+      i = line < 0 ? end : line;
+    } else if (/[[{]/.test(sign)) open.push(i);
+    else if (/[\]}]/.test(sign)) open.pop();
+  }
+  return quote ?? open.at(-1) ?? null;
+}
