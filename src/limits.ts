@@ -160,7 +160,7 @@ export const LIMITS = {
   align_steps: 32 * 1024 * 1024,
 
   // Layouts of your own programs
-  /** Characters of a layout file. The largest official one has some 100 000. */
+  /** Characters of a layout file; over HTTP, bytes of all its files together. The largest official one has some 180 000. */
   layout_characters: 512 * 1024,
   /** Files that a layout is made of: itself and its imports. */
   layout_files: 100,

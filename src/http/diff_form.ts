@@ -54,6 +54,11 @@ export async function readDiffForm(request: Request, pace: RequestPace): Promise
   const [other] = actual;
   if (right === undefined) problems.push(fault("expected", missing("expected")));
   if (other === undefined) problems.push(fault("actual", missing("actual")));
+  const layoutBytes = (given.get("layout") ?? []).reduce((sum, { bytes }) => sum + bytes.length, 0);
+  if (problems.length === 0 && layoutBytes > PARTS.layout.bytes) {
+    const most = `expected at most ${PARTS.layout.bytes} (layout_characters)`;
+    problems.push(fault("layout", `has ${layoutBytes} bytes in all its files; ${most}. ${LARGER}`));
+  }
   if (problems.length > 0 || right === undefined || other === undefined) {
     throw new Problem("invalid-body", problems);
   }

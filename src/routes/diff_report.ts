@@ -52,7 +52,7 @@ export async function reportOnTwo(
     text: textOf(part),
   }));
   const chosen = { ignored: form.ignored.map(textOf), only: form.only.map(textOf) };
-  for (const { text } of texts) await pace.beginReading(text);
+  await pace.beginReading(texts.map(({ text }) => text).join(""));
   const layout = layoutOf(texts);
   const choice = choiceOf(chosen, layout?.read ?? null, dumps);
   const program = diffCommand(names, layout?.file ?? null, chosen.ignored, chosen.only);

@@ -33,6 +33,13 @@ async function problemOf(response: Response): Promise<string> {
   return `${status} ${detail}`;
 }
 
+test("the files of a layout have one limit together", async () => {
+  const long = `${LAYOUT}# ${"x".repeat(300_000)}`;
+  expect(await problemOf(await send([...BOTH, layout(long, "a.ksy"), layout(long, "b.ksy")]))).toBe(
+    `400 layout has ${2 * long.length} bytes in all its files; expected at most 524288 (layout_characters). assay diff takes larger files`,
+  );
+});
+
 describe("two dumps", () => {
   test("are compared as bytes, and fail=1 answers a mismatch with 422", async () => {
     const response = await send(BOTH, "?format=text&fail=1");
