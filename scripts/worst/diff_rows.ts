@@ -90,6 +90,7 @@ const lines = (count: number, of: (i: number) => string): string =>
   Array.from({ length: count }, (_, i) => `${of(i)}\n`).join("");
 
 const SMALL = filled(3, (i) => 97 + i);
+const COUNT = new Uint8Array(Uint32Array.of(450_000).buffer);
 const ZEROS = new Uint8Array(LARGEST);
 
 const LAYOUTS: Readonly<Record<string, () => TwoFiles>> = {
@@ -152,6 +153,12 @@ types:
     const expected = noise(LARGEST);
     return { expected, actual: withoutByte(expected, 1_000), layout: listOf("type: u4") };
   },
+  "numbers of another width": () => ({
+    expected: filled(900_004, (i) => COUNT[i] ?? 1 - (i % 2)),
+    actual: filled(1_800_004, (i) => COUNT[i] ?? Number(i % 4 === 0)),
+    layout: `meta: {id: t, endian: le}
+seq: [{id: n, type: u4}, {id: a, type: u2, repeat: expr, repeat-expr: n}]`,
+  }),
   "numbers in another order": () => {
     const expected = noise(400_000);
     return { expected, actual: expected.toReversed(), layout: listOf("type: u4") };

@@ -9,6 +9,22 @@ export function release({ buffer }: { readonly buffer: ArrayBufferLike }): void 
   buffer.transfer(0);
 }
 
+/** The engine collects smaller arrays soon enough. */
+const LARGE_BYTES = 64 * 1024;
+
+/** Frees those arrays that are large. Nobody else may use them, or other parts of their buffers. */
+export function releaseLarge(...arrays: readonly ArrayBufferView[]): void {
+  for (const array of arrays) if (array.byteLength >= LARGE_BYTES) release(array);
+}
+
+/** A copy with room for `length` elements; new ones are 0. Frees the array if it is large. */
+export function enlarged<C extends Column>(column: C, length: number): C {
+  const larger = new (column.constructor as new (length: number) => C)(length);
+  larger.set(column);
+  releaseLarge(column);
+  return larger;
+}
+
 type Column = Uint8Array | Int32Array | Uint32Array;
 
 /**
@@ -20,8 +36,7 @@ export function grown<C extends Column>(column: C, room = 0): C {
   if (length > LIMITS.column_elements) {
     throw new WorkLimitError("elements in a column", LIMITS.column_elements, `${length}`);
   }
-  const larger = new (column.constructor as new (length: number) => C)(length);
-  larger.set(column);
+  const larger = enlarged(column, length);
   release(column);
   return larger;
 }

@@ -1,4 +1,4 @@
-import { concatenated } from "../../dump/bytes.ts";
+import { enlarged } from "../../kernel/memory.ts";
 import { Pieces, type Work } from "../../kernel/work.ts";
 import { DumpFault } from "../expressions/dump_expressions.ts";
 import type { ReadStruct } from "../expressions/layout_value.ts";
@@ -63,7 +63,14 @@ function* rewritten(
   types: ReadonlyMap<PlainType, NumberType>,
   expected: NumberType,
 ): Work<Uint8Array | null> {
-  const parts: Uint8Array[] = [];
+  let written = new Uint8Array(dump.length);
+  let size = 0;
+  const write = (bytes: Uint8Array): void => {
+    if (size + bytes.length > written.length)
+      written = enlarged(written, 2 * (size + bytes.length));
+    written.set(bytes, size);
+    size += bytes.length;
+  };
   const pieces = new Pieces();
   const walk = new DumpWalk(kinds.layout, dump, null, types);
   const numbers = new Set<PlainType>(types.values());
@@ -80,12 +87,14 @@ function* rewritten(
       const other = otherNumber(bytes, number, expected.bytes);
       const back = otherNumber(other, expected, number.bytes);
       if (!back.every((byte, i) => byte === bytes[i])) return null;
-      parts.push(dump.subarray(done, start), other);
+      write(dump.subarray(done, start));
+      write(other);
       done = end;
     }
   } catch (error) {
     if (!(error instanceof DumpFault)) throw error;
     return null;
   }
-  return concatenated([...parts, dump.subarray(done)]);
+  write(dump.subarray(done));
+  return written.subarray(0, size);
 }
