@@ -1,5 +1,6 @@
 import { SHA256_DIGITS } from "../dump/hash_text.ts";
 import { Problem } from "../errors.ts";
+import { releaseLarge } from "../kernel/memory.ts";
 import { LIMITS } from "../limits.ts";
 import { GivenText } from "../text/given_text.ts";
 import { planBody, readBody } from "./body.ts";
@@ -11,7 +12,7 @@ import type { RequestPace } from "./turns.ts";
 const FIRST_BYTES = 16 * 1024;
 
 /**
- * Reads a whole body into memory, when there is room for it. `remedy` tells what to do if it is too large. Throws like
+ * Reads a whole body into memory, when there is room for it. It is freed when the request has been answered. `remedy` tells what to do if it is too large. Throws like
  * {@link readBody}.
  */
 export async function readWhole(
@@ -25,6 +26,7 @@ export async function readWhole(
   const isKnown = !plan.isGzip && announced <= most;
   return pace.reading(isKnown ? announced : most, async () => {
     let whole = new Uint8Array(isKnown ? announced : FIRST_BYTES);
+    pace.whenAnswered(() => releaseLarge(whole));
     let length = 0;
     const take = (piece: Uint8Array): void => {
       const needed = length + piece.length;

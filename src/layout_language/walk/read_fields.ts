@@ -1,5 +1,6 @@
 import { unnamedPath } from "../../dump/unnamed_bytes.ts";
 import { decodeValue } from "../../dump/value.ts";
+import { enlarged, releaseLarge } from "../../kernel/memory.ts";
 import { finished, type Work } from "../../kernel/work.ts";
 import { DumpFault } from "../expressions/dump_expressions.ts";
 import type { LayoutValue, ReadStruct } from "../expressions/layout_value.ts";
@@ -95,6 +96,12 @@ export class ReadFields {
     while (fields.open.length > 0) fields.leave();
     fields.places[fields.size] = 8 * dump.length;
     return fields;
+  }
+
+  /** Frees the memory of these fields, and of those made from them by `in` or `withoutLeftovers`. */
+  release(): void {
+    releaseLarge(this.kindIds, this.indexes, this.places);
+    if (this.padded !== null) releaseLarge(this.padded);
   }
 
   /** The same fields in another dump of the same size. */
@@ -246,7 +253,7 @@ export class ReadFields {
     let byte = start;
     while (byte < end && this.dump[byte] === (pad ?? 0)) byte++;
     if (byte >= end) return;
-    this.padded ??= Uint8Array.from(this.dump);
+    this.padded ??= new Uint8Array(this.dump);
     this.padded.fill(pad ?? 0, start, end);
     if (this.leftovers.length < MOST_LEFTOVERS) this.leftovers.push({ at, start, end });
   }
@@ -275,14 +282,10 @@ export class ReadFields {
   }
 
   private grow(): void {
-    const { kindIds, indexes, places } = this;
-    const size = 2 * places.length;
-    this.kindIds = new Uint32Array(size);
-    this.kindIds.set(kindIds);
-    this.indexes = new Int32Array(size);
-    this.indexes.set(indexes);
-    this.places = new Uint32Array(size);
-    this.places.set(places);
+    const size = 2 * this.places.length;
+    this.kindIds = enlarged(this.kindIds, size);
+    this.indexes = enlarged(this.indexes, size);
+    this.places = enlarged(this.places, size);
   }
 
   /** Ends the structures that `holder` isn't in, and begins those that it is in. */
