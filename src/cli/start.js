@@ -1,4 +1,5 @@
 import * as module from "node:module";
+import "./old_node.js";
 
 const OLDEST_NODE = 20;
 
@@ -9,18 +10,5 @@ if (Number.parseInt(process.versions.node, 10) < OLDEST_NODE) {
   // Each start reuses what the last one compiled. This file is JavaScript so that all TypeScript comes from that cache: loading
   // Node's type stripping takes 60 ms.
   module.enableCompileCache?.();
-  // Node 20 lacks it.
-  Map.groupBy ??= groupBy;
   await import("./bin.ts");
-}
-
-function groupBy(items, keyOf) {
-  const groups = new Map();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
 }
