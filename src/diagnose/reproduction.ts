@@ -25,10 +25,16 @@ export interface Reproduction {
   readonly messages: Messages;
 }
 
+/** A program is diagnosed again after each round of new scenarios, with all earlier ones. */
+const works = new WeakMap<Scenario, number>();
+
 /** The work of the right run of a scenario. */
 export async function workOfRight(scenario: Scenario, pace: Pace | undefined): Promise<number> {
+  const known = works.get(scenario);
+  if (known !== undefined) return known;
   const run = await paced(running(scenario), pace);
   const work = workOf(run);
+  works.set(scenario, work);
   run.release?.();
   if (pace?.pieces.isFull(UNITS_OF_A_RUN + work)) await pace.pause();
   return work;
