@@ -5,14 +5,16 @@
  *   -- PATTERN…: only bugs whose id contains one of these words; `kv/` selects a lab.
  *   -- seek N: for each bug that was never seen, looks for the first of N random scenarios whose listing reveals it.
  */
+import { availableParallelism } from "node:os";
 import { randomCases } from "../src/cli/exam/cases.ts";
+import { inParallel } from "../src/cli/exam/examine.ts";
 import { Draws } from "../src/kernel/draws.ts";
 import { findLab, LABS } from "../src/labs/index.ts";
 import { buildMutants } from "../src/mutate/build_mutants.ts";
 import { type Built, builtInTurn } from "./support/planted_builds.ts";
 import { Engine } from "./support/planted_claims.ts";
 import { type Examined, examine, type Trial, trialOf } from "./support/planted_exam.ts";
-import { type Plant, plantsIn, readPlants } from "./support/planted_patches.ts";
+import { filesOf, type Plant, readPlants } from "./support/planted_patches.ts";
 import { printedBy, Right } from "./support/planted_runs.ts";
 import { plantedText } from "./support/planted_text.ts";
 
@@ -30,9 +32,9 @@ const wanted = plants.filter(
 await buildMutants();
 const right = new Right();
 const engine = new Engine();
-/** C++ takes longest to build, so its programs come last: the others are examined meanwhile. */
-const cost = ({ port }: Plant): number => (port === "cpp" ? 1 : 0);
-const inTurn = LABS.flatMap((lab) => plantsIn(lab, wanted)).toSorted((a, b) => cost(a) - cost(b));
+/** Bugs in the same file follow each other, so that only this file is compiled again. */
+const place = (plant: Plant): string => [plant.port, ...filesOf(plant)].join(" ");
+const inTurn = wanted.toSorted((a, b) => place(a).localeCompare(place(b), "en"));
 const builds = builtInTurn(inTurn, ({ lab }) => findLab(lab));
 const programOf = (plant: Plant): Promise<Built> => builds.get(plant) as Promise<Built>;
 const trials = new Map(
@@ -48,14 +50,15 @@ const trials = new Map(
   }),
 );
 const examined = new Map<Plant, Examined>();
-for (const plant of inTurn) {
+// The engine explains one program while another one runs.
+await inParallel(inTurn, availableParallelism(), async (plant) => {
   const trial = trials.get(plant.lab) as Trial;
   examined.set(plant, await examine(plant, await programOf(plant), trial, right, engine));
   // Save now, in case the script is stopped.
   right.save();
   engine.save();
   process.stderr.write(`\r\u001b[K${examined.size} of ${wanted.length}: ${plant.id}`);
-}
+});
 const all = wanted.flatMap((plant) => examined.get(plant) ?? []);
 process.stderr.write("\r\u001b[K");
 

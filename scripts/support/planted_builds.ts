@@ -29,7 +29,8 @@ interface Build {
 
 const BUILDS: Readonly<Record<string, Build>> = {
   rust: {
-    command: (program) => `cargo build --release --quiet --bin ${program}`,
+    command: (program) =>
+      `cargo build --release --quiet --bin ${program} --config profile.release.opt-level=1 --config profile.release.incremental=true`,
     programs: "target/release",
     sources: /^(src\/|Cargo\.)/,
   },
@@ -41,7 +42,7 @@ const BUILDS: Readonly<Record<string, Build>> = {
   cpp: {
     // A planted bug may leave unused code.
     command: (program) =>
-      `cmake -S . -B build -DSTRICT_WARNINGS=OFF >&2 && cmake --build build --target ${program} -j2 >&2`,
+      `cmake -S . -B build -DSTRICT_WARNINGS=OFF -DCMAKE_CXX_FLAGS_RELEASE='-O1 -DNDEBUG' >&2 && cmake --build build --target ${program} -j2 >&2`,
     programs: "build",
     sources: /^(src\/|CMakeLists)/,
   },

@@ -132,7 +132,7 @@ async function observed(built: Built, scenarios: readonly Scenario[]): Promise<O
     const [sha256, digests_sha256] = [hashes[i] as string, listings[i] as string];
     if (sha256 === TROUBLE || digests_sha256 === TROUBLE) return [];
     const observed = { scenario, sha256, digests_sha256, digests: null };
-    return [{ ...observed, events_sha256: events[i] as string }];
+    return [{ ...observed, events_sha256: events[i] === TROUBLE ? null : (events[i] as string) }];
   });
 }
 

@@ -1,9 +1,11 @@
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { availableParallelism } from "node:os";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { promisify } from "node:util";
 import type { Scenario } from "../../src/labs/lab.ts";
+import { LIMITS } from "../../src/limits.ts";
 import { type Built, KEPT, keyOfFolders } from "./planted_builds.ts";
 
 /** The hashes of a program's output for a scenario, or TROUBLE. */
@@ -17,11 +19,13 @@ export interface Printed {
 /** The flag for each kind of output. A program prints its hash without a flag; we hash the listings. */
 const MODES = { hash: null, listing: "--digests", events: "--events" } as const;
 
-/** Stands for a hash if the program crashes or doesn't end. */
+/** Stands for a hash if the program crashes, doesn't end, or prints more events than an exam reads. */
 export const TROUBLE = "trouble";
 
 const TIMEOUT_MILLISECONDS = 20_000;
 const MOST_BYTES = 1 << 28;
+
+const run = promisify(execFile);
 
 /** Values that are kept in a file between runs. */
 export class Kept<T> {
@@ -63,14 +67,8 @@ export async function printedBy(
   const kept = new Kept<string>(`runs/${built.key}-${what}.json`);
   const all = [...new Set(scenarios.map(({ flags }) => flags))];
   const left = all.filter((flags) => !kept.has(flags));
-  const size = Math.ceil(left.length / availableParallelism());
-  const parts = Array.from({ length: Math.ceil(left.length / size) || 0 }, (_, i) =>
-    left.slice(i * size, (i + 1) * size),
-  );
-  const printed = await Promise.all(
-    parts.map((part) => hashesOf(built.program, part, MODES[what])),
-  );
-  const found = new Map(left.map((flags, i) => [flags, printed.flat()[i] as string]));
+  const printed = left.length === 0 ? [] : await hashesOf(built.program, left, MODES[what]);
+  const found = new Map(left.map((flags, i) => [flags, printed[i] as string]));
   const hashes: string[] = [];
   for (const { flags } of scenarios) {
     hashes.push(await kept.of(flags, () => found.get(flags) as string));
@@ -79,26 +77,51 @@ export async function printedBy(
   return hashes;
 }
 
-/** Runs the program on each line, and prints a hash or `trouble`. A program without a mode prints its hash itself. */
+/**
+ * Runs the program on each line, with its output in a numbered file, and prints its exit code. Limits on CPU time and file size end a
+ * program that doesn't stop. Unlike a timeout they need no further process, and don't depend on the load.
+ */
 const RUN_ALL = `
-set -o pipefail
+ulimit -c 0 -t ${TIMEOUT_MILLISECONDS / 1000} -f ${MOST_BYTES / 1024}
+i=0
 while read -r flags; do
-  if [ "$2" = "" ]; then printed=$(timeout -s KILL "$3" "$1" $flags 2>/dev/null)
-  else printed=$(timeout -s KILL "$3" "$1" $flags "$2" 2>/dev/null | sha256sum); fi
-  if [ $? = 0 ]; then echo "\${printed%% *}"; else echo ${TROUBLE}; fi
-done`;
+  "$1" $flags $2 >"$3/$i"
+  echo $?
+  i=$((i + 1))
+done 2>/dev/null`;
 
 /** One shell starts all runs: starting each from this large process took most of the time. */
-function hashesOf(program: string, all: readonly string[], mode: string | null): Promise<string[]> {
-  const args = ["-c", RUN_ALL, "bash", program, mode ?? "", String(TIMEOUT_MILLISECONDS / 1000)];
-  return new Promise((resolve, reject) => {
-    const child = execFile("bash", args, { maxBuffer: MOST_BYTES }, (error, stdout) => {
-      const hashes = stdout.trimEnd().split("\n");
-      if (error === null && hashes.length === all.length) resolve(hashes);
-      else reject(error ?? new Error(`${program} gave ${hashes.length} of ${all.length} answers`));
+async function hashesOf(
+  program: string,
+  all: readonly string[],
+  mode: string | null,
+): Promise<string[]> {
+  const folder = mkdtempSync(join(tmpdir(), "assay-planted-"));
+  try {
+    // A Go program starts faster with one thread.
+    const env = { ...process.env, GOMAXPROCS: "1" };
+    const shell = run("bash", ["-c", RUN_ALL, "bash", program, mode ?? "", folder], { env });
+    shell.child.stdin?.end(all.map((flags) => `${flags}\n`).join(""));
+    const codes = (await shell).stdout.trimEnd().split("\n");
+    if (codes.length !== all.length) {
+      throw new Error(`${program} gave ${codes.length} of ${all.length} answers`);
+    }
+    return codes.map((code, i) => {
+      if (code !== "0") return TROUBLE;
+      const printed = readFileSync(join(folder, String(i)));
+      if (mode === MODES.events && linesOf(printed) > LIMITS.verified_events) return TROUBLE;
+      // Without a mode, a program prints its hash itself.
+      return mode === null ? printed.toString("latin1").replace(/\n+$/, "") : sha256(printed);
     });
-    child.stdin?.end(all.map((flags) => `${flags}\n`).join(""));
-  });
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+function linesOf(text: Buffer): number {
+  let lines = 0;
+  for (let at = text.indexOf(10); at >= 0; at = text.indexOf(10, at + 1)) lines++;
+  return lines;
 }
 
 /** A program's standard output; null if it crashes or doesn't end. */
