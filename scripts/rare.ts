@@ -1,67 +1,73 @@
 /**
- * `node scripts/rare.ts LAB [SECONDS]` looks for scenarios that show what no suite shows: single changes that had no effect so far, and
- * known bugs that are called unobservable. In each, a leader loses its tail and leads again. Prints lines for fixtures/<lab>/rare.tsv;
- * `npm run suites -- keep` then adds them to the suite `thorough`. The same seed gives the same scenarios.
+ * `node scripts/rare.ts LAB [SECONDS [SEED]]` looks for scenarios that show what no suite shows: single changes, and known bugs that
+ * are called unobservable. It stops after SECONDS of CPU, and prints lines for fixtures/<lab>/rare.tsv. `npm run suites -- keep` then
+ * adds them to the suite `thorough`, and `node scripts/mutants.ts update` to the tables. The same seed gives the same scenarios.
  */
-
 import { Draws } from "../src/kernel/draws.ts";
 import { findLab } from "../src/labs/index.ts";
 import type { Scenario } from "../src/labs/lab.ts";
-import { keyOf } from "../src/labs/parts/mutant_table.ts";
+import { isOtherDump, keyOf } from "../src/labs/parts/mutant_table.ts";
 import { mutantsOf } from "../src/mutants/index.ts";
 import { buildMutants, readTable } from "../src/mutate/build_mutants.ts";
+import { GroupedSights } from "./support/grouped_sights.ts";
 import { Examined, protocolReadings } from "./support/mutant_runs.ts";
-import { returningLeader } from "./support/returning_leaders.ts";
+import { rareScenarios } from "./support/rare_scenarios.ts";
 
-const [id = "", seconds = "600", seed = "1"] = process.argv.slice(2);
+const [id = "", seconds = "200", seed = "1"] = process.argv.slice(2);
 const lab = findLab(id);
 await buildMutants();
 const mutants = await mutantsOf(lab);
 const table = readTable(id);
 if (!mutants || !table) throw new Error(`${id} has no table of changes`);
-const unseen = new Set(table.unseen);
-const texts = (await mutants.inWords()).filter((one) => unseen.has(keyOf(one.id)));
+const isInSuite = (outcomes: string): boolean =>
+  [...outcomes].some((letter) => letter === "l" || isOtherDump(letter));
+const onlyRandom = table.classes.filter(({ outcomes }) => !isInSuite(outcomes));
+const keys = new Set([...table.unseen, ...onlyRandom.flatMap(({ members }) => members)]);
+const changes = (await mutants.inWords()).filter((one) => keys.has(keyOf(one.id)));
 const hidden = new Set(lab.bugs.flatMap((bug) => (bug.is_observable ? [] : [bug.id])));
 const bugs = protocolReadings(lab).filter(({ bug }) => hidden.has(bug));
 
-const end = performance.now() + 1000 * Number(seconds);
-const draws = new Draws({ hi: 0, lo: Number(seed) });
-const found: { readonly scenario: Scenario; readonly shows: ReadonlySet<string> }[] = [];
-/** A change that so many scenarios show isn't run again. */
-const ENOUGH = 3;
-const times = new Map<string, number>();
+const groups = new GroupedSights(
+  changes.map(({ number }) => number),
+  mutants,
+);
+const shown = new Set<number>();
+const found: Scenario[] = [];
 let tried = 0;
-while (performance.now() < end) {
-  const scenario = returningLeader(lab, draws);
-  if (scenario === null) break;
+for (const scenario of rareScenarios(lab, new Draws({ hi: 0, lo: Number(seed) }))) {
+  const { user, system } = process.cpuUsage();
+  if (user + system > 1e6 * Number(seconds)) break;
   tried++;
   const examined = new Examined(scenario, mutants);
-  const shows = new Set<string>();
-  const isOpen = (name: string): boolean => (times.get(name) ?? 0) < ENOUGH;
-  for (const { number, where, sentence } of texts) {
-    const name = `${where}: ${sentence}`;
-    if (!isOpen(name)) continue;
-    const sight = examined.sight(number);
-    if (sight === "dump" || sight === "listing") shows.add(name);
-  }
-  for (const bug of bugs) {
-    if (isOpen(bug.bug) && examined.bug(bug).outcome !== "same") shows.add(bug.bug);
-  }
-  for (const name of shows) times.set(name, (times.get(name) ?? 0) + 1);
-  if (shows.size > 0) found.push({ scenario, shows });
-  process.stderr.write(`\r\u001b[K${tried} scenarios tried, ${times.size} changes shown`);
+  const numbers = groups.shownBy(examined);
+  const ids = bugsShownBy(examined).filter((bug) => hidden.delete(bug));
+  for (const number of numbers) shown.add(number);
+  if (numbers.length + ids.length > 0) found.push(scenario);
+  process.stderr.write(`\r\u001b[K${tried} scenarios tried, ${shown.size} changes shown`);
 }
-process.stderr.write("\n");
+console.error(`\n${groups.size} changes and ${hidden.size} known bugs are still not shown`);
 
-const open = new Set(times.keys());
+// A scenario may also show what an earlier one showed first, so fewer may do.
+const candidates = found.map((scenario) => ({ scenario, shows: namesShownBy(scenario) }));
+const open = new Set(candidates.flatMap(({ shows }) => shows));
 while (open.size > 0) {
-  const gain = ({ shows }: (typeof found)[number]): number =>
-    [...shows].filter((name) => open.has(name)).length;
-  const [best] = found.toSorted(
-    (a, b) => gain(b) - gain(a) || a.scenario.flags.length - b.scenario.flags.length,
+  const [best] = candidates
+    .map(({ scenario, shows }) => ({ scenario, shows: shows.filter((name) => open.has(name)) }))
+    .toSorted((a, b) => b.shows.length - a.shows.length || a.scenario.steps - b.scenario.steps);
+  if (best === undefined) break;
+  for (const name of best.shows) open.delete(name);
+  console.log(`${best.scenario.flags}\t${best.shows.join(" | ")}`);
+}
+
+function bugsShownBy(examined: Examined): string[] {
+  return bugs.filter((one) => examined.bug(one).outcome !== "same").map(({ bug }) => bug);
+}
+
+/** Changes that only crash or never end are left out: nobody needs a suite to notice them. */
+function namesShownBy(scenario: Scenario): string[] {
+  const examined = new Examined(scenario, mutants as NonNullable<typeof mutants>);
+  const seen = changes.filter(
+    ({ number }) => shown.has(number) && ["dump", "listing"].includes(examined.sight(number)),
   );
-  if (best === undefined || gain(best) === 0) break;
-  const shown = [...best.shows].filter((name) => open.has(name));
-  for (const name of shown) open.delete(name);
-  console.log(`${best.scenario.flags}\t${shown.join(" | ")}`);
+  return [...new Set([...seen.map(({ sentence }) => sentence), ...bugsShownBy(examined)])];
 }

@@ -1,0 +1,157 @@
+import type { Draws } from "../../src/kernel/draws.ts";
+import { legalScenario } from "../../src/labs/define.ts";
+import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
+
+/** Ticks after which a cluster without faults has a leader, and in which others elect a new one. */
+const FIRST_LEADER = 300;
+const ELECTION = 320;
+const MOST_STEPS = 1700;
+const LONGEST_FLAGS = 1500;
+/** Draws until a leader returns. */
+const ATTEMPTS = 200;
+
+/** A set of nodes that is cut off from the others for a while. */
+interface Cut {
+  readonly from: number;
+  readonly until: number;
+  readonly side: ReadonlySet<number>;
+  /** Set if messages are lost in one direction only: those that leave the side, or those that enter it. */
+  readonly only?: "out" | "in" | undefined;
+}
+
+/** Scenarios that are small enough for a suite, of several kinds in turn. Always the same ones for a seed. */
+export function* rareScenarios(lab: Lab, draws: Draws): Generator<Scenario, never> {
+  const drawn = () => legalScenario(lab, lab.random(draws));
+  const directed = () => legalScenario(lab, (lab.directed ?? lab.random)(draws));
+  const [restless, returning] = [
+    () => restlessCluster(lab, draws),
+    () => returningLeader(lab, draws),
+  ];
+  const kinds =
+    lab.parameters["outage"] === undefined
+      ? [drawn, directed]
+      : [restless, drawn, restless, directed, restless, returning, restless, restless];
+  for (let i = 0; ; i++) {
+    const scenario = kinds[i % kinds.length]?.() ?? null;
+    if (scenario === null || scenario.steps === 0) continue;
+    if (scenario.steps <= MOST_STEPS && scenario.flags.length <= LONGEST_FLAGS) yield scenario;
+  }
+}
+
+/** A scenario whose faults begin just when a node changes its role, so that elections and synchronizations break off halfway. */
+function restlessCluster(lab: Lab, draws: Draws): Scenario | null {
+  const nodes = draws.pick([2, 3, 3, 3, 4, 4, 5, 5, 5]);
+  const given = new Map([
+    ["seed", draws.u64()],
+    ["nodes", String(nodes)],
+    ["rounds", String(draws.between(700, MOST_STEPS))],
+    ["proposals", String(draws.pick([draws.below(8), draws.below(30), draws.below(120)]))],
+  ]);
+  const cuts: Cut[] = [];
+  let scenario = legalScenario(lab, given);
+  let at = 0;
+  for (let times = draws.between(2, 8); times > 0 && scenario !== null; times--) {
+    const change = nextChange(scenario, at);
+    if (change === null) break;
+    const from = change.tick + draws.pick([draws.below(4), draws.below(12), draws.below(150)]);
+    const until = from + draws.pick([1 + draws.below(8), draws.below(160), 150 + draws.below(400)]);
+    const first = draws.below(3) > 0 ? change.node : draws.below(nodes);
+    const side = new Set([first, ...someOf(draws, nodes, draws.below(nodes >> 1))]);
+    cuts.push({ from, until, side, only: draws.pick([undefined, "out", "in"] as const) });
+    scenario = legalScenario(lab, new Map([...given, ["outage", outageOf(nodes, cuts)]]));
+    at = draws.pick([from + 1, draws.between(from, until), until]);
+  }
+  return scenario;
+}
+
+/** The first change of a node's role from a tick on; null if there is none. */
+function nextChange(scenario: Scenario, from: number): { tick: number; node: number } | null {
+  const run = scenario.start();
+  try {
+    while (run.step_index < Math.min(from, run.steps)) run.step();
+    const before = rolesIn(scenario.lab, run);
+    while (run.step_index < run.steps) {
+      const tick = run.step_index;
+      run.step();
+      const node = rolesIn(scenario.lab, run).findIndex((role, i) => role !== before[i]);
+      if (node >= 0) return { tick, node };
+    }
+    return null;
+  } finally {
+    run.release?.();
+  }
+}
+
+function rolesIn({ scope: { columns, state } }: Lab, run: Run): string[] {
+  const role = columns.findIndex(({ name }) => name === state);
+  return run.scope().map((row) => String(row[role]));
+}
+
+/**
+ * A scenario in which a leader is cut off while it takes commands, loses them to another leader, and leads again. Random faults hardly
+ * ever do that. Null if none was found.
+ */
+function returningLeader(lab: Lab, draws: Draws): Scenario | null {
+  for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+    const nodes = draws.pick([3, 4, 5, 5, 5, 6, 7]);
+    const given = new Map([
+      ["seed", draws.u64()],
+      ["nodes", String(nodes)],
+      ["rounds", String(draws.between(1200, MOST_STEPS))],
+      ["proposals", String(draws.pick([draws.below(20), draws.between(20, 150)]))],
+    ]);
+    const cuts: Cut[] = [];
+    const withCuts = (): Scenario | null =>
+      legalScenario(lab, new Map([...given, ["outage", outageOf(nodes, cuts)]]));
+    let at = FIRST_LEADER + draws.below(150);
+    const first = leaderIn(legalScenario(lab, given), at);
+    if (first === null) continue;
+    // Too few to commit anything, so what they append is lost.
+    const most = Math.ceil(nodes / 2) - 1;
+    const side = new Set([first, ...someOf(draws, nodes, draws.below(most))]);
+    cuts.push({ from: at, until: at + ELECTION + draws.below(120), side });
+    at = (cuts[0] as Cut).until + draws.pick([draws.below(12), draws.below(160)]);
+    const second = leaderIn(withCuts(), at);
+    if (second === null || side.has(second)) continue;
+    cuts.push({ from: at, until: at + ELECTION + draws.below(200), side: new Set([second]) });
+    const scenario = withCuts();
+    const end = Math.min((cuts[1] as Cut).until, Number(scenario?.steps) - 1);
+    if (leaderIn(scenario, end) === first) return scenario;
+  }
+  return null;
+}
+
+function someOf(draws: Draws, nodes: number, count: number): number[] {
+  return Array.from({ length: count }, () => draws.below(nodes));
+}
+
+function outageOf(nodes: number, cuts: readonly Cut[]): string {
+  const links: number[] = [];
+  for (const { from, until, side, only } of cuts) {
+    for (let src = 0; src < nodes; src++) {
+      for (let dst = 0; dst < nodes; dst++) {
+        const direction = side.has(src) ? "out" : "in";
+        const isCut = side.has(src) !== side.has(dst) && (only ?? direction) === direction;
+        if (isCut) links.push(from, until, src, dst);
+      }
+    }
+  }
+  return links.join(",");
+}
+
+/** The node that became leader last before a tick; null if there is none. */
+function leaderIn(scenario: Scenario | null, tick: number): number | null {
+  if (scenario === null || tick >= scenario.steps) return null;
+  const run = scenario.start();
+  const since = new Map<number, number>();
+  while (run.step_index < tick) {
+    run.step();
+    for (const [node, role] of rolesIn(scenario.lab, run).entries()) {
+      if (!/^Lead/.test(role)) since.delete(node);
+      else if (!since.has(node)) since.set(node, run.step_index);
+    }
+  }
+  run.release?.();
+  const [latest] = [...since].toSorted(([, a], [, b]) => b - a);
+  return latest?.[0] ?? null;
+}
