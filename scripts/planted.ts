@@ -1,7 +1,7 @@
 /**
  * `node scripts/planted.ts` builds every bug of conformance/planted into its port, runs it on the suites and on random scenarios, and
- * compares the diagnosis with the real bug. It prints a table and totals, and fails if a wrong explanation was called proven.
- * build/planted keeps results for the next run.
+ * compares the diagnosis with the real bug. It prints a table and totals, and fails if a wrong explanation was called proven
+ * or a bug can't be built. build/planted keeps results for the next run.
  *   -- PATTERN…: only bugs whose id contains one of these words; `kv/` selects a lab.
  *   -- seek N: for each bug that was never seen, looks for the first of N random scenarios whose listing reveals it.
  */
@@ -53,7 +53,13 @@ const examined = new Map<Plant, Examined>();
 // The engine explains one program while another one runs.
 await inParallel(inTurn, availableParallelism(), async (plant) => {
   const trial = trials.get(plant.lab) as Trial;
-  examined.set(plant, await examine(plant, await programOf(plant), trial, right, engine));
+  // One patch that doesn't compile any more shouldn't cost the whole run.
+  const built = await programOf(plant).catch((error: Error) => {
+    console.error(`\n${plant.id} can't be built: ${error.message}`);
+    return null;
+  });
+  if (built === null) return;
+  examined.set(plant, await examine(plant, built, trial, right, engine));
   // Save now, in case the script is stopped.
   right.save();
   engine.save();
@@ -65,7 +71,10 @@ process.stderr.write("\r\u001b[K");
 if (seeks > 0) await seek(seeks);
 else {
   console.log(plantedText(LABS, all));
-  process.exitCode = all.some(({ wronglyProven }) => wronglyProven.length > 0) ? 1 : 0;
+  const unbuilt = wanted.filter((plant) => !examined.has(plant));
+  for (const { id } of unbuilt) console.log(`not built: ${id}`);
+  const isWrong = all.some(({ wronglyProven }) => wronglyProven.length > 0);
+  process.exitCode = isWrong || unbuilt.length > 0 ? 1 : 0;
 }
 
 /** Runs one scenario at a time, because most bugs are seen early. */

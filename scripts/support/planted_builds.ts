@@ -10,7 +10,7 @@ import {
   rmSync,
   writeFileSync,
 } from "node:fs";
-import { dirname, join, relative } from "node:path";
+import { dirname, join, posix, relative } from "node:path";
 import { promisify } from "node:util";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { Lab } from "../../src/labs/lab.ts";
@@ -21,7 +21,7 @@ export const KEPT = join(ROOT, "build/planted");
 
 /** How to build one program in a copy of a port as quickly as possible, and where to find it. */
 interface Build {
-  readonly command: (program: string) => string;
+  readonly command: (program: string, sources: ReadonlyMap<string, string>) => string;
   readonly programs: string;
   /** The files of the port that are needed. */
   readonly sources: RegExp;
@@ -40,13 +40,51 @@ const BUILDS: Readonly<Record<string, Build>> = {
     sources: /^((cmd|internal)\/.*\.go|go\.mod)$/,
   },
   cpp: {
-    // A planted bug may leave unused code.
-    command: (program) =>
-      `cmake -S . -B build -DSTRICT_WARNINGS=OFF -DCMAKE_CXX_FLAGS_RELEASE='-O1 -DNDEBUG' >&2 && cmake --build build --target ${program} -j2 >&2`,
+    command: cppCommand,
     programs: "build",
-    sources: /^(src\/|CMakeLists)/,
+    sources: /^src\//,
   },
 };
+
+const COMPILE = "c++ -std=c++20 -O1 -DNDEBUG -Isrc";
+
+/**
+ * Compiles only the files of one lab, and keeps each object by its sources. CMake would compile all labs after a change of a shared
+ * header, and again when the change is taken back. The standard headers are compiled once.
+ */
+function cppCommand(program: string, sources: ReadonlyMap<string, string>): string {
+  const own = new RegExp(
+    `^src/(${program}|(cluster|${program.replace(/ctl$/, "")})/\\w+|\\w+(?<!ctl))\\.cpp$`,
+  );
+  const standard = [...new Set([...sources.values()].join("").match(/^#include <\w+>/gm))].sort();
+  const header = `build/${keyOf([COMPILE, ...standard])}.hpp`;
+  const made = (target: string, command: string): string =>
+    `{ [ -f ${target} ] || { ${command} -o build/part && mv build/part ${target}; }; }`;
+  const objects = [...sources.keys()]
+    .filter((file) => own.test(file))
+    .map((file) => ({ file, object: `build/${keyOf([COMPILE, ...textsOf(file, sources)])}.o` }));
+  return [
+    "mkdir -p build",
+    made(
+      `${header}.gch`,
+      `echo '${standard.join("\n")}' >${header} && ${COMPILE} -x c++-header ${header}`,
+    ),
+    ...objects.map(({ file, object }) => made(object, `${COMPILE} -include ${header} -c ${file}`)),
+    `c++ ${objects.map(({ object }) => object).join(" ")} -o build/${program}`,
+  ].join(" && ");
+}
+
+/** The text of a C++ file, and of all files of the port that it includes, directly or not. */
+function textsOf(file: string, sources: ReadonlyMap<string, string>): string[] {
+  const files = new Set([file]);
+  for (const one of files) {
+    for (const [, name = ""] of sources.get(one)?.matchAll(/^#include "(.+)"/gm) ?? []) {
+      const beside = posix.join(posix.dirname(one), name);
+      files.add(sources.has(beside) ? beside : `src/${name}`);
+    }
+  }
+  return [...files].map((one) => sources.get(one) ?? "");
+}
 
 export const PORT_NAMES: readonly string[] = Object.keys(BUILDS);
 
@@ -85,7 +123,8 @@ export async function built(plant: Plant, lab: Lab): Promise<Built> {
   restore(work, sources);
   const applied = ["apply", `--directory=${relative(ROOT, work)}`, "-"];
   execFileSync("git", applied, { cwd: ROOT, input: plant.diff });
-  await run("sh", ["-c", build.command(lab.program)], { cwd: work, maxBuffer: 1 << 26 });
+  const patched = sourcesIn(work, build.sources);
+  await run("sh", ["-c", build.command(lab.program, patched)], { cwd: work, maxBuffer: 1 << 26 });
   mkdirSync(dirname(program), { recursive: true });
   // Rename it only when it is complete, because the script may be stopped at any time.
   copyFileSync(join(work, build.programs, lab.program), `${program}.part`);
