@@ -27,15 +27,48 @@ export function* rareScenarios(lab: Lab, draws: Draws): Generator<Scenario, neve
     () => restlessCluster(lab, draws),
     () => returningLeader(lab, draws),
   ];
+  const shifting = () => shiftingMajority(lab, draws);
   const kinds =
     lab.parameters["outage"] === undefined
       ? [drawn, directed]
-      : [restless, drawn, restless, directed, restless, returning, restless, restless];
+      : [
+          restless,
+          drawn,
+          restless,
+          directed,
+          restless,
+          returning,
+          shifting,
+          shifting,
+          shifting,
+          shifting,
+        ];
   for (let i = 0; ; i++) {
     const scenario = kinds[i % kinds.length]?.() ?? null;
     if (scenario === null || scenario.steps === 0) continue;
     if (scenario.steps <= MOST_STEPS && scenario.flags.length <= LONGEST_FLAGS) yield scenario;
   }
+}
+
+/** A scenario in which one minority after the other is cut off, so that the nodes end up with the entries of different leaders. */
+function shiftingMajority(lab: Lab, draws: Draws): Scenario | null {
+  const nodes = 5;
+  const cuts: Cut[] = [];
+  let from = draws.between(FIRST_LEADER - 100, FIRST_LEADER);
+  for (let times = draws.between(3, 5); times > 0; times--) {
+    const until = from + draws.pick([draws.between(10, 100), draws.between(180, ELECTION)]);
+    cuts.push({ from, until, side: new Set(someOf(draws, nodes, 2)) });
+    // Where two cuts overlap, there may be no majority at all.
+    from = Math.max(from, until - draws.pick([0, draws.below(100)]));
+  }
+  const given = new Map([
+    ["seed", draws.u64()],
+    ["nodes", String(nodes)],
+    ["rounds", String(from + 100)],
+    ["proposals", String(draws.between(10, 60))],
+    ["outage", outageOf(nodes, cuts)],
+  ]);
+  return legalScenario(lab, given);
 }
 
 /** A scenario whose faults begin just when a node changes its role, so that elections and synchronizations break off halfway. */
