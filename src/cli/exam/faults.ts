@@ -6,6 +6,7 @@ import { stateBefore } from "../../judge/judge_events.ts";
 import { finished } from "../../kernel/work.ts";
 import { afterStep } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
+import { wrongEvent } from "../../report/diagnosis/sought_rule.ts";
 import {
   type BehindState,
   eventFault,
@@ -14,6 +15,7 @@ import {
 } from "../../report/exam/fault_words.ts";
 import { valuesOfRule } from "../../report/exam/rule_values.ts";
 import type { Fault } from "../../report/explain/explain_schema.ts";
+import type { EventDifferenceDocument } from "../../report/runs/events_report.ts";
 import type { Report } from "../../report/schema.ts";
 import { tracedColumns } from "../../trace/lines.ts";
 import { dumpsOfDigest } from "../program/digest_dumps.ts";
@@ -132,13 +134,26 @@ export class Faults {
       shown.push({ fault, command: `${commandOf(program, scenario)} --events` });
     }
     const step = await firstWrongStep();
-    const isFirst = event !== null && (step === null || event.tick <= step);
-    if (isFirst || event?.foundation) return shown;
+    if (event?.foundation) return shown;
+    if (event !== null && (step === null || event.tick <= step)) {
+      const role = event.tick === step ? await this.wrongRole(scenario, event) : null;
+      return role === null ? shown : [role, ...shown];
+    }
     const state =
       step === null && report !== null
         ? this.finalState(scenario, report)
         : await this.wrongState(scenario, step);
     return state === null ? shown : [state, ...shown];
+  }
+
+  /** The node's wrong role, if an earlier message of the same tick may have caused it: the wrong event only follows from that. */
+  private async wrongRole(
+    scenario: Scenario,
+    event: EventDifferenceDocument,
+  ): Promise<Shown | null> {
+    const field = roleBehind(scenario, event);
+    const state = field === null ? null : await this.wrongState(scenario, event.tick);
+    return state?.field === field ? state : null;
   }
 
   private finalState(scenario: Scenario, report: Report): Shown | null {
@@ -166,16 +181,16 @@ export class Faults {
     const command = `${commandOf(program, scenario)} ${flag}`;
     const printed = await runProgram(program, `${scenario.flags} ${flag}`, timeoutMilliseconds);
     if (printed.kind === "trouble") return null;
-    const judged = async (until: "place" | "bugs"): Promise<FaultInWords | null> => {
+    const judged = async (until: "place" | "bugs"): Promise<Shown | null> => {
       const report: Report = await judge.onDump(scenario, printed.stdout, until);
-      return stateFault(scenario.lab, report, place, behindState(scenario, report));
+      const fault = stateFault(scenario.lab, report, place, behindState(scenario, report));
+      return fault && { fault, command, field: report.first_divergence?.field };
     };
     try {
-      const fault = await judged("place");
-      if (fault === null) return null;
+      const shown = await judged("place");
       // Finding inserted, lost or swapped elements takes longer, so it is done once for each kind of fault.
-      const isKnown = this.found.has(fault.kind);
-      return { fault: isKnown ? fault : ((await judged("bugs")) ?? fault), command };
+      if (shown === null || this.found.has(shown.fault.kind)) return shown;
+      return (await judged("bugs")) ?? shown;
     } catch (error) {
       if (!(error instanceof OracleError || error instanceof Problem)) throw error;
       return null;
@@ -186,6 +201,30 @@ export class Faults {
 interface Shown {
   readonly fault: FaultInWords;
   readonly command: string;
+  /** The first wrong field, if the fault is one of a state. */
+  readonly field?: string | undefined;
+}
+
+/**
+ * The field with the role of the node whose event is wrong, if the node handled a message earlier in that tick which may have left it
+ * in a wrong role. Null otherwise.
+ */
+function roleBehind(scenario: Scenario, first: EventDifferenceDocument): string | null {
+  const { tick: step, cause, timer } = first;
+  const { state: column } = scenario.lab.scope;
+  const wrong = wrongEvent(first);
+  if (wrong["kind"] !== "sent" || timer !== null || !column) return null;
+  const node = Number(wrong["from"]);
+  const { causes } = finished(stateCauses(scenario, { step, node, column }));
+  const at = causes.findIndex((one) => one.cause.event?.["seq"] === cause.event?.["seq"]);
+  // What a node sends by itself depends on its role alone. For an answer, a right run must have changed the role just before.
+  const isBehind =
+    cause.by === "tick"
+      ? causes.some((one) => one.cause.by === "message")
+      : cause.by === "message" &&
+        causes.some(({ isChanging }) => isChanging) &&
+        causes.findLastIndex(({ isChanging }) => isChanging) < at;
+  return isBehind ? `nodes[${node}].${column}` : null;
 }
 
 /** What the node with the first wrong field did in the first wrong step, and the timer behind it. */
