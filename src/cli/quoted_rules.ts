@@ -1,9 +1,10 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Lab } from "../labs/lab.ts";
-import { hasWord, quoted, quoteOfRule } from "../report/diagnosis/sought_quote.ts";
+import { quoted, quoteOfRule } from "../report/diagnosis/sought_quote.ts";
 import type { RuleSought } from "../report/diagnosis/sought_rule.ts";
 import {
+  hasWord,
   type RuleText,
   readReference,
   ruleOfBugIn,

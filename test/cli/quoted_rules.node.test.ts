@@ -3,8 +3,13 @@ import { ruleOfCause, rulesOfPage, ruleWith } from "../../src/cli/quoted_rules.t
 import { hypothesesOf } from "../../src/diagnose/hypotheses.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import { ruleOfField } from "../../src/report/diagnosis/sought_rule.ts";
+import {
+  type RuleSought,
+  ruleOfField,
+  ruleOfTimer,
+} from "../../src/report/diagnosis/sought_rule.ts";
 import type { ExplainedChange } from "../../src/report/explain/explain_schema.ts";
+import { quotedRule } from "../../src/report/explain/quoted_rule.ts";
 
 const cause = (more: Partial<ExplainedChange>): ExplainedChange => ({
   bug: null,
@@ -33,6 +38,87 @@ test("a rule is found by its effect, even if another procedure has it", () => {
     lines: expect.arrayContaining(["- z > last_committed;"]),
   });
   expect(ruleWith({ sections: ["nothing.md"], words: [] })).toBeNull();
+});
+
+const APPEND = 'raft.md, "AppendEntries{term, prev_index, prev_term, entries, commit}"';
+const REPLY = 'raft.md, "AppendReply{term, ok, match, n}"';
+
+test.each<[string, RuleSought, string]>([
+  [
+    "a check that stops the rule, if a right run keeps the value",
+    { sections: [APPEND], words: ["commit_index ="], about: "kept" },
+    "3. If prev_index > length",
+  ],
+  [
+    "the condition of an else",
+    { sections: ['zab.md, "Heartbeat{e, z, done}"'], words: ["last_committed ="] },
+    "if z > last_zxid",
+  ],
+  [
+    "a procedure that runs with the handler and sets the same value",
+    { sections: ['raft.md, "RequestVote{term, last_index, l}"'], words: ["voted_for ="] },
+    "become_follower: voted_for = none.",
+  ],
+  [
+    "the procedure that a step without events calls",
+    { sections: ['kv.md, "Operations"'], words: ["formerly partitioned"], about: "untold" },
+    "Empty the state machine",
+  ],
+  [
+    "the rows of a table for the right message and for the program's",
+    { sections: ['zab.md, "on_tick"'], words: ["NewLeader{"], also: ["Heartbeat{"] },
+    "in leader_acks  `Heartbeat{",
+  ],
+])("a quote has %s", (_, sought, text) => {
+  expect(ruleWith(sought)?.lines.join("\n")).toContain(text);
+});
+
+describe("values that no dump has", () => {
+  test("come with the steps that set them, if the rule reads them", () => {
+    const rule = ruleWith({ sections: [REPLY], words: ["commit_index ="] });
+    expect(quotedRule(rule).slice(-3)).toEqual([
+      "or        match_index went wrong earlier, which no dump would show:",
+      "          | become_leader: For each peer p: next_index[p] = length, match_index[p] = 0",
+      "          | AppendReply: match_index[f] = max(match_index[f], match)",
+    ]);
+  });
+
+  test.each<[string, RuleSought, string[] | undefined]>([
+    ["a set", { sections: ['zab.md, "Ack{z}"'], words: ["Commit{"] }, ["acked"]],
+    [
+      "what a wrong message carries",
+      {
+        sections: ['zab.md, "LookForLeader{epoch, zxid, candidate}"'],
+        words: ["leader"],
+        about: "value",
+      },
+      ["leader"],
+    ],
+    [
+      "none that the rule only sets",
+      { sections: ['zab.md, "NewLeader{e, h}"'], words: ["history ="] },
+      undefined,
+    ],
+    [
+      "none for a deadline",
+      { sections: ['zab.md, "on_tick"'], words: ["heartbeat_due ="], about: "timer" },
+      undefined,
+    ],
+  ])("are found: %s", (_, sought, names) => {
+    expect(ruleWith(sought)?.unseen?.names).toEqual(names);
+  });
+});
+
+test("a wrong heartbeat timer doesn't lead to the rule of the election timer", () => {
+  const raft = LABS.find(({ id }) => id === "raft") as Lab;
+  const cause = {
+    by: "message",
+    section: 'raft.md, "RequestVoteReply{term, granted}"',
+    event: null,
+  } as const;
+  expect(ruleWith(ruleOfTimer(raft, { kind: "kept", cause }, "heartbeat"))?.place).toMatch(
+    /: become_leader$/,
+  );
 });
 
 describe.each(LABS)("of $id", (lab) => {

@@ -1,8 +1,12 @@
 import { expect, test } from "vitest";
+import { listedEvents } from "../../src/events/events_of_run.ts";
+import { judgeEvents } from "../../src/judge/judge_events.ts";
 import { afterStep, scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { reportOf } from "../../src/report/build.ts";
-import { stateFault } from "../../src/report/exam/fault_words.ts";
+import { ruleOfEvent } from "../../src/report/diagnosis/sought_rule.ts";
+import { eventFault, stateFault } from "../../src/report/exam/fault_words.ts";
+import { eventsReport } from "../../src/report/runs/events_report.ts";
 import { versionsOf } from "../../src/version.ts";
 import { expectedOf, judgedDump } from "../support/diagnoses.ts";
 
@@ -21,4 +25,57 @@ test("a replica that is wrong after heal() leads to the rule for healing", async
     sentence: expect.stringMatching(/^After operation 3 \(heal\(\)\) .* of replica 1 is /),
     rule: { sections: ['kv.md, "Operations"'], words: ["formerly partitioned"] },
   });
+});
+
+/** The fault of a program that prints the right events, edited. `edit` gets their lines. */
+async function faultOf(id: string, flags: string, edit: (lines: string[]) => void) {
+  const lab = findLab(id);
+  const scenario = scenarioOfFlags(lab, flags);
+  const range = { from: 0, until: scenario.steps };
+  const lines = [...listedEvents(scenario, range)].join("").split("\n");
+  edit(lines);
+  const bytes = new TextEncoder().encode(lines.join("\n"));
+  const found = await judgeEvents(scenario, range, async (push) => push(bytes));
+  const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
+  if (first === null) throw new Error("the edit changes nothing");
+  return eventFault(lab, first);
+}
+
+test("two messages to one node in the wrong order are told apart, and lead to the sender's rule", async () => {
+  const flags = "--seed 1 --nodes 2 --rounds 300 --proposals 4";
+  const { sentence, rule } = await faultOf("paxos", flags, (lines) => {
+    const [one = 0, other = 0] = lines.flatMap((line, i) =>
+      /"sent".*"Accept"/.test(line) ? [i] : [],
+    );
+    const [first = "", second = ""] = [lines[one], lines[other]];
+    lines[one] = first.replace('"slot":0,"value":"val-0"', '"slot":1,"value":"val-1"');
+    lines[other] = second.replace('"slot":1,"value":"val-1"', '"slot":0,"value":"val-0"');
+  });
+  expect(sentence).toMatch(/too late: .*slot 0.*; before it comes: .*slot 1/);
+  expect(rule.words).toEqual(["Accept{"]);
+});
+
+test("a no-op that isn't due leads to its own rule, not to that of the next message", async () => {
+  const flags = "--seed 1 --nodes 2 --rounds 400 --proposals 0";
+  const { rule } = await faultOf("raft", flags, (lines) => {
+    const at = lines.findIndex((line) => line.includes('"heartbeat"'));
+    const { tick, node } = JSON.parse(lines[at] as string);
+    const sent = lines[at + 1]?.replace('"entries":0', '"entries":1') ?? "";
+    lines.splice(at + 1, 1, JSON.stringify({ kind: "no_op", tick, node, term: 1, index: 1 }), sent);
+  });
+  expect(rule.words).toEqual(["a no-op"]);
+});
+
+test("a wrong epoch in a vote leads to the vote, though another field has that value", () => {
+  const vote = { kind: "sent", from: 0, type: "LookForLeader" };
+  const rule = ruleOfEvent(findLab("zab"), {
+    kind: "different",
+    expected: { ...vote, contents: { epoch: 0 } },
+    actual: { ...vote, contents: { epoch: 1 } },
+    members: [{ member: "contents.epoch", expected: 0, actual: 1 }],
+    cause: { by: "tick", section: 'zab.md, "on_tick"', event: null },
+    timer: null,
+    state: [{ current_epoch: 0, accepted_epoch: 1 }],
+  });
+  expect(rule.words).toEqual(["vote ="]);
 });

@@ -1,11 +1,20 @@
 import type { QuotedRule } from "../explain/explain_schema.ts";
 import { wrapped } from "../words/wrapped.ts";
 import type { RuleSought } from "./sought_rule.ts";
-import { type RuleText, readReference, withoutLinks } from "./specification_rules.ts";
+import {
+  hasWord,
+  type RuleText,
+  readReference,
+  stepsOf,
+  withoutLinks,
+} from "./specification_rules.ts";
+import { unseenValues } from "./unseen_values.ts";
 
 /** Lines that a quote may take of a terminal's screen. */
 const QUOTED_LINES = 6;
 const WIDTH = 84;
+/** Rows of a table: one for what is right, and one for what the program did. */
+const QUOTED_ROWS = 2;
 /** Procedures call each other: so many calls away from where it began, a rule explains nothing. */
 const MOST_CALLS = 4;
 
@@ -17,39 +26,95 @@ type ReadRules = (page: string) => readonly RuleText[];
  * one decides. Null if no reference names a section.
  */
 export function quoteOfRule(
-  { sections, words, sent, is_state }: RuleSought,
+  sought: RuleSought,
   read: ReadRules,
   most = QUOTED_LINES,
 ): QuotedRule | null {
-  const [sending = []] = sent === undefined ? [] : (chainTo(sent.section, sent.text, read) ?? []);
-  const before = sending.at(-1);
-  const steps = before === undefined ? [] : stepWith(before, sent?.text ?? "");
+  const { sections, words } = sought;
   for (const word of words) {
     const chains = sections.flatMap((reference) => chainTo(reference, word, read) ?? []);
     const [nearest] = chains.toSorted((a, b) => a.length - b.length);
-    if (nearest === undefined) continue;
-    const others = is_state ? settersOf(word, nearest.at(-1) as RuleText, read) : [];
-    const matters = (text: string): boolean => hasWord(text, [word]);
-    const rule = quoted(nearest, matters, most - steps.length - others.length);
-    if (others.length > 0) return { ...rule, lines: [...rule.lines, ...others] };
-    return {
-      ...rule,
-      lines: [...steps.filter((line) => !rule.lines.includes(line)), ...rule.lines],
-    };
+    if (nearest !== undefined) return quoteOfChain(nearest, word, sought, read, most);
   }
   const [own] = sections.flatMap((reference) => unitsOf(reference, read)[0] ?? []);
   return own === undefined ? null : quoted([own], () => false, most);
 }
 
-/** Other procedures on the page that set a value, each in a line. */
-function settersOf(word: string, own: RuleText, read: ReadRules): string[] {
-  return read(own.page)
+/** Quotes the rule at the end of a chain, and what else may have had the same effect. */
+function quoteOfChain(
+  chain: readonly RuleText[],
+  word: string,
+  { also = [], sent, about }: RuleSought,
+  read: ReadRules,
+  most: number,
+): QuotedRule {
+  const last = chain.at(-1) as RuleText;
+  const rules = read(last.page);
+  const matters = (text: string): boolean => hasWord(text, [word, ...also]);
+  const sender = sent && chainTo(sent.section, sent.text, read)?.[0]?.at(-1);
+  const sending = sent && sender ? stepWith(sender, sent.text) : [];
+  const isOfHandler = /[={]$/.test(word) && isHandler(last);
+  const near = about === "state" ? rules : isOfHandler ? calledBy(last, rules) : [];
+  const others = othersWith(word, last, near);
+  const rule = quoted(chain, matters, most - sending.length - (near === rules ? others.length : 0));
+  const checked = about === "kept" && chain.length === 1 ? withChecks(last, matters) : null;
+  const own = checked ?? rule.lines;
+  const step = about === "untold" ? (stepsOf(last).find(matters) ?? "") : "";
+  const called = rules
+    .filter(({ name }) => isCalledIn(step, name))
+    .flatMap((one) => quoted([one], matters).lines);
+  const lines = [...sending.filter((line) => !own.includes(line)), ...own, ...called, ...others];
+  const deciding = about === "timer" ? [] : decidingSteps(chain, matters, about === "value");
+  const unseen = unseenValues(rules, lines, deciding, about === "value" ? word : null);
+  return { ...rule, lines, ...(unseen === null ? {} : { unseen }) };
+}
+
+/** The steps that decide on an effect: those that have it and, unless only its value is wrong, those that lead to it. */
+function decidingSteps(
+  chain: readonly RuleText[],
+  matters: (text: string) => boolean,
+  isValue: boolean,
+): string[] {
+  const last = chain.at(-1) as RuleText;
+  const steps = stepsOf(last).map(withoutLinks);
+  const hit = steps.findLastIndex(matters);
+  // A heading stands for the steps below it.
+  if (steps[hit]?.endsWith(":")) return steps.slice(hit);
+  if (isValue) return steps.filter(matters);
+  const caller = chain.at(-2);
+  const calling =
+    caller === undefined ? [] : stepsOf(caller).filter((step) => isCalledIn(step, last.name));
+  return [...calling, ...steps.slice(0, hit + 1)];
+}
+
+/** The step that matters, behind the checks that may stop the rule before it; null if there are none. */
+function withChecks(rule: RuleText, matters: (text: string) => boolean): string[] | null {
+  const steps = stepsOf(rule).map(withoutLinks);
+  const hit = steps.findIndex(matters);
+  const checks = steps.slice(0, hit).filter((step) => /\band stop\b/.test(step));
+  if (hit < 0 || checks.length === 0) return null;
+  return [...checks, steps[hit] as string].flatMap((step) => wrapped(step, WIDTH));
+}
+
+/** The procedures that run with a rule: those that it or the rule before all handlers calls, and those that they call. */
+function calledBy(rule: RuleText, rules: readonly RuleText[]): RuleText[] {
+  const found = new Set([rule, ...rules.filter((one) => isBefore(one, rule))]);
+  for (const { lines } of found) {
+    const text = lines.join("\n");
+    for (const one of rules) if (isCalledIn(text, one.name)) found.add(one);
+  }
+  return [...found];
+}
+
+/** Other procedures that set the same value or send the same message, each in a line. */
+function othersWith(word: string, own: RuleText, rules: readonly RuleText[]): string[] {
+  return rules
     .flatMap((rule) => {
       const step =
         rule === own || rule.name === null ? "" : stepsOf(rule).find((one) => hasWord(one, [word]));
       if (!step) return [];
       const text = withoutLinks(step).replace(/^\s*(\d+\.|[-*])\s+/, "");
-      return wrapped(`${rule.name}: ${text}`, WIDTH).slice(0, 1);
+      return shortened(wrapped(`${rule.name}: ${text}`, WIDTH - 2), 1);
     })
     .slice(0, CALLING_LINES);
 }
@@ -90,25 +155,15 @@ function chainTo(reference: string, word: string, read: ReadRules): (readonly Ru
 
 /** The rules above all message handlers apply before each of them. */
 function isBefore({ section }: RuleText, handler: RuleText): boolean {
-  return section === "Handlers" && handler.section.endsWith("}");
+  return section === "Handlers" && isHandler(handler);
+}
+
+function isHandler({ section }: RuleText): boolean {
+  return section.endsWith("}");
 }
 
 function isCalledIn(text: string, name: string | null): boolean {
   return name !== null && new RegExp(`\`${name}\\b`).test(text);
-}
-
-/** Whether a text has one of the words, and not as a part of a longer name. `acked =` is also found in `acked[f] =`. */
-export function hasWord(line: string, words: readonly string[]): boolean {
-  return words.some((word) => {
-    const text = word.endsWith(" =") ? line.replace(/\[\w+\] =/g, " =") : line;
-    const at = text.indexOf(word);
-    if (at < 0) return false;
-    const isName = (around: string): boolean => /^\w\w$/.test(around);
-    const isWithin = (i: number): boolean =>
-      isName(text.slice(i - 1, i + 1)) ||
-      isName(text.slice(i + word.length - 1, i + word.length + 1));
-    return !isWithin(at) || hasWord(text.slice(at + 1), [word]);
-  });
 }
 
 /** Lines that may be quoted of a step that calls the rule. */
@@ -116,15 +171,27 @@ const CALLING_LINES = 2;
 
 /** The sentence of a rule that has a text, such as the call of a procedure. */
 function stepWith(rule: RuleText, text: string): string[] {
-  const step = stepsOf(rule).find((one) => one.includes(text)) ?? "";
+  const steps = stepsOf(rule);
+  const at = steps.findIndex((one) => one.includes(text));
+  const step = steps[at] ?? "";
   const number = /^\s*(\d+\.|[-*])\s+/.exec(step)?.[0] ?? "";
   const sentence = withoutLinks(step.slice(number.length))
     .replaceAll("**", "")
     .split(/(?<=[.;])\s+(?=[A-Z`])/)
     .find((one) => one.includes(text));
   if (sentence === undefined) return [];
-  const lines = wrapped(`${number.trimStart()}${sentence}`, WIDTH - 2);
-  const cut = lines.slice(0, CALLING_LINES);
+  // An `else` says nothing without its `if`.
+  const condition = /^else\b/i.test(sentence) ? withoutLinks(steps[at - 1] ?? "").trim() : "";
+  return [
+    ...(condition === "" || !step.startsWith(number + sentence.slice(0, 4))
+      ? []
+      : shortened(wrapped(condition, WIDTH - 2), 1)),
+    ...shortened(wrapped(`${number.trimStart()}${sentence}`, WIDTH - 2), CALLING_LINES),
+  ];
+}
+
+function shortened(lines: string[], most: number): string[] {
+  const cut = lines.slice(0, most);
   return cut.length < lines.length ? [...cut.slice(0, -1), `${cut.at(-1)} …`] : cut;
 }
 
@@ -148,18 +215,8 @@ export function quoted(
   };
 }
 
-/** The steps of a rule, each with its continuation lines. */
-function stepsOf({ lines }: RuleText): string[] {
-  const steps: string[] = [];
-  let isNew = true;
-  let isCode = false;
-  for (const line of lines) {
-    if (isNew) isCode = /^ {4}/.test(line);
-    if (isNew || isCode || /^\s*([-*]|\d+\.)\s|^\|/.test(line)) steps.push(line);
-    else steps.push(`${steps.pop()} ${line.trim()}`);
-    isNew = line === "";
-  }
-  return steps.filter((step) => step !== "");
+function isRow(step: string): boolean {
+  return /^\s*\|/.test(step);
 }
 
 function excerpt(
@@ -168,12 +225,14 @@ function excerpt(
   most: number,
 ): string[] {
   // A row of a table says all by itself.
-  const rows = steps.filter((step) => step.startsWith("|") && matters(step));
+  const rows = steps.filter((step) => isRow(step) && matters(step));
   if (rows.length > 0) {
-    const cells = (rows[0] as string).split("|").map((cell) => withoutLinks(cell).trim());
-    return wrapped(cells.filter((cell) => cell !== "").join("  "), WIDTH);
+    return rows.slice(0, QUOTED_ROWS).flatMap((row) => {
+      const cells = row.split("|").map((cell) => withoutLinks(cell).trim());
+      return wrapped(cells.filter((cell) => cell !== "").join("  "), WIDTH);
+    });
   }
-  const told = steps.filter((step) => !step.startsWith("|"));
+  const told = steps.filter((step) => !isRow(step));
   const texts = told.map((step) => wrapped(withoutLinks(step), WIDTH));
   if (texts.flat().length <= most) return texts.flat();
   const hit = Math.max(0, told.findIndex(matters));

@@ -9,10 +9,19 @@ export interface RuleSought {
   /** `raft.md, "RequestVote{…}"`: any of them may have begun it. */
   readonly sections: readonly string[];
   readonly words: readonly string[];
+  /** Words whose steps matter too, if the rule has them: a wrong member, or what the program sent instead. */
+  readonly also?: readonly string[];
   /** The text of a message that carries the value. The step that sends it is quoted too, since it may carry another value. */
   readonly sent?: { readonly section: string; readonly text: string };
-  /** Whether the value is part of a node's state: other rules that set it are quoted too, since one of them may have set it wrongly. */
-  readonly is_state?: true;
+  /**
+   * What is wrong, if that decides what else to quote:
+   * - `state`: a message carries a wrong part of a node's state. Any rule that sets it may be the broken one.
+   * - `value`: another value of an event is wrong. The event itself is due, so its conditions don't matter.
+   * - `kept`: a value that a right run leaves as it is. The checks before the step that sets it matter.
+   * - `timer`: a deadline. No other value matters.
+   * - `untold`: a step that has no events. The procedure that it calls may be the broken one.
+   */
+  readonly about?: "state" | "value" | "kept" | "timer" | "untold";
 }
 
 /** The rule of the first wrong event. */
@@ -24,8 +33,12 @@ export function ruleOfEvent(
   > &
     Partial<Pick<EventDifferenceDocument, "state">>,
 ): RuleSought {
-  const { kind, expected, actual, members, cause, timer, state = [] } = first;
-  const event = wrongEvent(first);
+  const { kind, expected, actual, cause, timer, state = [] } = first;
+  // The program does something of its own before a message that is due: the rule for the message isn't the broken one.
+  const isOwnAct = lab.events.some((one) => one.kind === actual?.["kind"]);
+  const isInserted = kind === "different" && expected?.["kind"] === "sent" && isOwnAct;
+  const event = isInserted ? (actual as EventRecord) : wrongEvent(first);
+  const members = isInserted ? [] : first.members;
   if (timer !== null) return ruleOfTimer(lab, timer, String(event["timer"]));
   if (kind === "reordered" && isOneBroadcast(expected, actual)) {
     return { sections: [lab.event_rules.arrival], words: ["ascending id order", "ascending"] };
@@ -34,23 +47,31 @@ export function ruleOfEvent(
   const [member] = members;
   if (event["kind"] === "sent") {
     const sending = `${event["type"]}{`;
-    if (member === undefined) return { sections, words: [sending] };
+    const row = state[Number(event["from"])];
+    if (member === undefined) {
+      const isOfTick = lab.messages?.some((one) => one.name === event["type"] && one.isOfTick);
+      // The node sends it in every tick of a role, so the timer has given it a wrong role.
+      const role = isOfTick && cause.by === "timer" ? row?.[lab.scope.state ?? ""] : undefined;
+      return { sections, words: [...(role === undefined ? [] : [`**${role}**`]), sending] };
+    }
+    if (member.member === "type")
+      return { sections, words: [sending], also: [`${actual?.["type"]}{`] };
     const name = member.member.split(".")[1] ?? "";
     if (name === "") return { sections, words: [sending] };
-    const kept = keptColumn(state[Number(event["from"])], name, actual);
-    if (kept !== null) {
-      const word = lab.event_rules.fields?.[kept]?.word ?? `${kept} =`;
-      return { sections, words: [word, sending] };
-    }
     const content = lab.event_rules.contents?.[`${event["type"]} ${name}`];
     // The message being answered decides what an answer says.
     if (content !== undefined) {
       const sought = { sections: [content.section], words: [content.word] };
       // What sets a value is quoted alone.
-      if (content.word.endsWith("=")) return { ...sought, is_state: true };
+      if (content.word.endsWith("=")) return { ...sought, about: "state" };
       return { ...sought, sent: { section: cause.section, text: sending } };
     }
-    return { sections, words: [lastOf(member.member), sending] };
+    const kept = keptColumn(row, name, actual);
+    if (kept !== null) {
+      const word = lab.event_rules.fields?.[kept]?.word ?? `${kept} =`;
+      return { sections, words: [word, sending], about: "value" };
+    }
+    return { sections, words: [lastOf(member.member), sending], about: "value" };
   }
   const own = lab.events.find((one) => one.kind === event["kind"]);
   const { procedure, isOfEveryCall } = own ?? {};
@@ -60,7 +81,9 @@ export function ruleOfEvent(
     const sought = word ? (word.word ?? word.name) : own?.word;
     return { sections, words: sought === undefined ? [] : [sought] };
   }
-  return { sections, words: [isCalled ? `\`${procedure}` : `**\`${procedure}`] };
+  const words = [isCalled ? `\`${procedure}` : `**\`${procedure}`];
+  if (word === undefined) return { sections, words };
+  return { sections, words, also: [word.word ?? word.name], about: "value" };
 }
 
 /** The node's value that a message carries, if the program sends it as it was before; null if it sends another value. */
@@ -100,7 +123,7 @@ export function isTooEarly({
 
 function isOneBroadcast(one: EventRecord | null, other: EventRecord | null): boolean {
   const isAlike = (name: string): boolean => one?.[name] === other?.[name];
-  return one?.["kind"] === "sent" && ["kind", "from", "type"].every(isAlike);
+  return one?.["kind"] === "sent" && ["kind", "from", "type"].every(isAlike) && !isAlike("to");
 }
 
 /** The rule by which a timer is set, or compared. */
@@ -111,11 +134,10 @@ export function ruleOfTimer(
 ): RuleSought {
   const column = lab.timers?.find((one) => one.name === name)?.deadline ?? name;
   const sections = [cause?.section ?? lab.event_rules.tick];
-  if (kind === "compared") return { sections, words: [`>= ${column}`] };
-  return {
-    sections,
-    words: kind === "reckoned" ? [`${column} =`] : ["reset_timer", `${column} =`],
-  };
+  if (kind === "compared") return { sections, words: [`>= ${column}`], about: "timer" };
+  // reset_timer only sets the first timer.
+  const isReset = kind !== "reckoned" && name === lab.timers?.[0]?.name;
+  return { sections, words: [...(isReset ? ["reset_timer"] : []), `${column} =`], about: "timer" };
 }
 
 /**
@@ -150,6 +172,7 @@ export function ruleOfField(
   return {
     sections: own?.section === undefined || likely.length === 0 ? sections : [own.section],
     words: own === undefined ? [`${name} =`, `${base} =`, base] : [own.word],
+    ...(causes.length > 0 && changing.length === 0 ? { about: "kept" } : {}),
   };
 }
 

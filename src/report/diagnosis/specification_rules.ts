@@ -50,3 +50,31 @@ export function withoutLinks(line: string): string {
     .replace(/\[([^\]]+)\]\([^)]*\)/g, "$1")
     .trimEnd();
 }
+
+/** Whether a text has one of the words, and not as a part of a longer name. `acked =` is also found in `acked[f] =`. */
+export function hasWord(line: string, words: readonly string[]): boolean {
+  return words.some((word) => {
+    const text = word.endsWith(" =") ? line.replace(/\[\w+\] =/g, " =") : line;
+    const at = text.indexOf(word);
+    if (at < 0) return false;
+    const isName = (around: string): boolean => /^\w\w$/.test(around);
+    const isWithin = (i: number): boolean =>
+      isName(text.slice(i - 1, i + 1)) ||
+      isName(text.slice(i + word.length - 1, i + word.length + 1));
+    return !isWithin(at) || hasWord(text.slice(at + 1), [word]);
+  });
+}
+
+/** The steps of a rule, each with its continuation lines. */
+export function stepsOf({ lines }: RuleText): string[] {
+  const steps: string[] = [];
+  let isNew = true;
+  let isCode = false;
+  for (const line of lines) {
+    if (isNew) isCode = /^ {4}/.test(line);
+    if (isNew || isCode || /^\s*([-*]|\d+\.)\s|^\|/.test(line)) steps.push(line);
+    else steps.push(`${steps.pop()} ${line.trim()}`);
+    isNew = line === "";
+  }
+  return steps.filter((step) => step !== "");
+}

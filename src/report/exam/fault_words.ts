@@ -18,7 +18,7 @@ import type { Report } from "../schema.ts";
 import { rowLine } from "../words/labelled.ts";
 import { shownValue } from "../words/shown_value.ts";
 import { FOUNDATIONS, foundationInWords } from "./foundation_words.ts";
-import type { RuleInputs } from "./rule_values.ts";
+import { inShort, type RuleInputs } from "./rule_values.ts";
 
 /** Something that a program does wrong by its own output, in words. */
 export interface FaultInWords {
@@ -100,10 +100,12 @@ function sentenceOf(lab: Lab, first: EventDifferenceDocument): string {
 function happening(lab: Lab, first: EventDifferenceDocument): string {
   const { kind, expected, actual, members, cause, timer } = first;
   const told = (one: EventRecord | null): string => (one === null ? "" : inAClause(lab, one));
-  // Two messages may only differ in their number.
-  const isAlike = told(expected) === told(actual);
+  // Two messages may only differ in their contents, or in their number.
+  const isAlike = told(expected) === told(actual) && expected?.["seq"] !== undefined;
+  const contentsOf = (one: EventRecord | null): string => inShort(one?.["contents"] ?? {});
+  const isSame = contentsOf(expected) === contentsOf(actual);
   const numbered = (one: EventRecord | null): string =>
-    isAlike && one?.["seq"] !== undefined ? `${told(one)} (seq ${one["seq"]})` : told(one);
+    isAlike ? `${told(one)} (${isSame ? `seq ${one?.["seq"]}` : contentsOf(one)})` : told(one);
   const wrong = wrongEvent(first);
   if (timer !== null) {
     return timerFault(lab, { event: wrong, isMissing: kind !== "additional", cause: timer });
@@ -180,9 +182,9 @@ export function stateFault(
   const actual = shownValue(type, first.actual_value, first.actual_bytes);
   const when = after === null ? "At the end of the run" : `After ${lab.step_name} ${after}`;
   const edits = alignment === null ? [] : toldOf(alignment).slice(0, LISTED_EDITS);
-  const rule =
+  const rule: RuleSought =
     untold !== null
-      ? { sections: [untold.section], words: [untold.word] }
+      ? { sections: [untold.section], words: [untold.word], about: "untold" }
       : timer === null
         ? ruleOfField(lab, field, causes, after === 0 || after === null, before?.state)
         : ruleOfTimer(lab, timer.cause, String(timer.event["timer"]));

@@ -1,6 +1,6 @@
 import type { EventRecord } from "../../events/event_lines.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { hasWord } from "../diagnosis/sought_quote.ts";
+import { hasWord } from "../diagnosis/specification_rules.ts";
 
 /** What a rule decides by: the node's state before the step, and the message that it handles. */
 export interface RuleInputs {
@@ -18,7 +18,7 @@ export function valuesOfRule(
   lines: readonly string[],
 ): string[] {
   const named = Object.entries(state).filter(
-    ([name]) => name !== scope.row_name && lines.some((line) => hasWord(line, [name])),
+    ([name]) => name !== scope.row_name && lines.some((line) => hasWord(line, wordsFor(name))),
   );
   const values = named.map(([name, value]) => `${name} ${value}`).join(", ");
   const contents = message?.["contents"];
@@ -30,8 +30,13 @@ export function valuesOfRule(
   ];
 }
 
+/** The rules call the column `log_len` the length. */
+function wordsFor(column: string): string[] {
+  return column.endsWith("_len") ? [column, "length"] : [column];
+}
+
 /** `ballot 2.0, slot 4`: contents without their punctuation. */
-function inShort(contents: unknown): string {
+export function inShort(contents: unknown): string {
   return Object.entries(contents as object)
     .map(([name, value]) => `${name} ${pair(value)}`)
     .join(", ");

@@ -186,6 +186,13 @@ const ruleSchema = z
     section: z.string().describe("The section of the specification that has it"),
     place: z.string().describe("The same, with the procedures that lead from it to the rule"),
     lines: z.array(z.string()).describe("What it says, as far as it matters here"),
+    unseen: z
+      .strictObject({
+        names: z.array(z.string()).describe("Their names in the specification"),
+        lines: z.array(z.string()).describe("The steps that set them, each behind its rules"),
+      })
+      .optional()
+      .describe("Values that the rule reads and no dump has. One may have gone wrong earlier"),
   })
   .meta({ id: "QuotedRule" });
 
