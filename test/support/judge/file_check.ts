@@ -10,7 +10,7 @@ import { isAtSite } from "./edit_check.ts";
 import { Doubts, examined, type Falsehood, type TwoFiles } from "./examined.ts";
 import { readFirstLine } from "./first_line.ts";
 import { type Layout, layoutText, type Values } from "./model.ts";
-import { countIn, countOf, elementsOf, leafNamed } from "./named_elements.ts";
+import { countIn, countOf, elementsOf, isOfOtherShape, leafNamed } from "./named_elements.ts";
 import { type Leaf, type Reading, readValues, withoutLeftovers } from "./read_values.ts";
 import { isIn, type RightAnswer, rightAnswer, type WrongField } from "./right_answer.ts";
 import { isShownAs, isUnclear } from "./shown_value.ts";
@@ -148,11 +148,10 @@ function checkFindings(
     });
     // Fields of different types are different fields.
     const [one, other] = [leafNamed(expected, path), leafNamed(read, path)];
-    const [has, lacks] = what === "added" ? [other, one] : [one, other];
+    const [has, lacks] = what === "added" ? [read, expected] : [expected, read];
     const isOther =
       (one !== null && other !== null && one.holder !== other.holder) ||
-      // The other type may have a list or a structure of that name.
-      (what !== "different" && has !== null && lacks === null) ||
+      (what !== "different" && isOfOtherShape(path, has, lacks)) ||
       isOtherAround(path, [expected, read]) ||
       keyed?.differences.some((one) => one.path === path && one.what !== what);
     doubts.check(`element: ${what}`, isThere || isOther === true, difference);

@@ -68,3 +68,14 @@ export function elementsOf({ leaves }: Reading, list: string, isShown = isCompar
   }
   return [...elements.values()];
 }
+
+/** Whether a name is that of a field, a structure or a list in one file, and of another of these in the other: a switch has both. */
+export function isOfOtherShape(path: string, has: Reading, lacks: Reading): boolean {
+  const [one, other] = [has, lacks].map((reading) => {
+    const [place] = placesIn(reading, path);
+    if (place === undefined) return null;
+    // Nothing, a dot or a bracket.
+    return reading.leaves.find((leaf) => isIn(leaf.path ?? "", place))?.path?.charAt(place.length);
+  });
+  return one !== null && other !== null && one !== other;
+}
