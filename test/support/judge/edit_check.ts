@@ -27,7 +27,10 @@ export function isAtSite(
     case "missing":
       return start === place.start && start + size === place.end;
     case "elements-missing":
-      return start === place.start && start + size === placeOf(reading, detail.last)?.end;
+      return (
+        start === place.start &&
+        start + size === reading.leaves.findLast(({ path }) => isIn(path ?? "", detail.last))?.end
+      );
     default:
       return place.start <= start && start <= place.end;
   }
