@@ -262,6 +262,10 @@ const OTHER_FILES: Readonly<Record<string, () => TwoFiles>> = {
     expected: `{${Array.from({ length: 100_000 }, (_, i) => `"k${i}": ${i}`).join()}}`,
     actual: `{${Array.from({ length: 100_000 }, (_, i) => `"k${99_999 - i}": ${i}`).join()}}`,
   }),
+  "JSON with many members that all differ": () => ({
+    expected: `{${Array.from({ length: 180_000 }, (_, i) => `"${i}":1`).join()}}`,
+    actual: `{${Array.from({ length: 180_000 }, (_, i) => `"${i}":2`).join()}}`,
+  }),
   "JSON with long numbers": () => ({
     expected: `[${"9".repeat(LARGEST - 10)}]`,
     actual: `[${"9".repeat(LARGEST - 11)}8]`,

@@ -1,3 +1,5 @@
+import { enlarged, releaseLarge } from "../kernel/memory.ts";
+
 /** Gives items numbers from 0 on, by their hashes of 64 bits: equal items get the same number. */
 export class Numbering {
   size = 0;
@@ -22,11 +24,18 @@ export class Numbering {
     return this.size - 1;
   }
 
+  /** Frees its memory when all items have their numbers. `size` stays. */
+  release(): void {
+    releaseLarge(this.slots, this.hashes);
+  }
+
   private grow(): void {
-    const hashes = new Int32Array(4 * this.slots.length);
-    hashes.set(this.hashes.subarray(0, 2 * this.size));
+    const size = 2 * this.slots.length;
+    releaseLarge(this.slots);
+    this.slots = new Int32Array(size);
+    // At most three of four slots are used.
+    const hashes = enlarged(this.hashes, (3 * size) >>> 1);
     this.hashes = hashes;
-    this.slots = new Int32Array(2 * this.slots.length);
     const mask = this.slots.length - 1;
     for (let number = 0; number < this.size; number++) {
       const [a, b] = [hashes[2 * number] as number, hashes[2 * number + 1] as number];
@@ -43,11 +52,7 @@ export class GrowingRow {
   private room = new Int32Array(16);
 
   push(value: number): void {
-    if (this.size === this.room.length) {
-      const larger = new Int32Array(2 * this.size);
-      larger.set(this.room);
-      this.room = larger;
-    }
+    if (this.size === this.room.length) this.room = enlarged(this.room, 2 * this.size);
     this.room[this.size++] = value;
   }
 
@@ -55,7 +60,7 @@ export class GrowingRow {
     return this.room[index] as number;
   }
 
-  /** All of them. The next `push` may move them. */
+  /** All of them. The next `push` may free them. */
   get values(): Int32Array {
     return this.room.subarray(0, this.size);
   }

@@ -1,5 +1,6 @@
 import { Numbering } from "../compare/numbering.ts";
 import { differingPairs, isRising } from "../compare/pairing.ts";
+import { releaseLarge } from "../kernel/memory.ts";
 import { Pieces, type Work } from "../kernel/work.ts";
 import { LIMITS } from "../limits.ts";
 import { countLines } from "../text/count_lines.ts";
@@ -16,15 +17,8 @@ import {
   readList,
   type TwoLists,
 } from "./json_list.ts";
-import {
-  isSameMember,
-  JsonPlace,
-  type Member,
-  memberStep,
-  membersOf,
-  PlaceKind,
-  sameNames,
-} from "./json_places.ts";
+import { JsonMembers } from "./json_members.ts";
+import { JsonPlace, memberStep, PlaceKind } from "./json_places.ts";
 
 export interface JsonDifferences {
   /**
@@ -71,6 +65,7 @@ export function* jsonDifferences(
     hashes.push(leftOut.map((path) => path.hash));
     for (const path of leftOut) path.hash = 0;
   }
+  numbering.release();
   isLines ||= lists.some(({ starts }) => starts.length > 1);
   const comparing = new Comparing(...texts, isLines, pieces);
   yield* comparing.compareTexts(lists as [JsonList, JsonList], choice, numbering.size);
@@ -185,6 +180,7 @@ class Comparing implements JsonDifferences {
         yield* readList(this.ours, one, choice, numbering, this.pieces),
         yield* readList(this.theirs, other, choice, numbering, this.pieces),
       ] as const;
+      numbering.release();
       yield* this.compareLists(two, lists, numbering.size);
     }
     this.level--;
@@ -192,45 +188,41 @@ class Comparing implements JsonDifferences {
 
   private *compareMembers(two: Two): Work<void> {
     const { one, other, place, choice } = two;
-    const [all, others] = [
-      yield* membersOf(this.ours, one, choice, this.pieces),
-      yield* membersOf(this.theirs, other, choice, this.pieces),
-    ];
-    if (this.pieces.isFull(all.length)) yield;
-    const partners = sameNames(all, others);
-    if (this.pieces.isFull(all.length)) yield;
+    const all = yield* JsonMembers.of(this.ours, one, choice, this.pieces);
+    const others = yield* JsonMembers.of(this.theirs, other, choice, this.pieces);
+    if (this.pieces.isFull(all.size)) yield;
+    const partners = all.partnersIn(others);
+    if (this.pieces.isFull(all.size)) yield;
     const isMoved = !isRising(partners);
     if (isMoved && !choice?.isOnly) {
       const isWhole =
-        all.length === others.length &&
-        all.every(({ high, low }, i) => {
-          const partner = others[partners[i] as number];
-          return partner?.high === high && partner.low === low;
-        });
-      this.add("members", two, { count: others.length, isWhole });
+        all.size === others.size && partners.every((j, i) => j >= 0 && all.isAlike(i, others, j));
+      this.add("members", two, { count: others.size, isWhole });
     }
-    const isSame = (i: number, j: number) => isSameMember(all[i], others[j]);
-    for (const [i, j] of differingPairs({ partners, isMoved }, others.length, isSame)) {
-      const [member, found] = [all[i], others[j]];
-      const { key, name, repeat } = (member ?? found) as Member;
-      const text = member === undefined ? this.theirs : this.ours;
+    const isSame = (i: number, j: number) =>
+      all.isSameName(i, others, j) && all.isSameValue(i, others, j);
+    for (const [i, j] of differingPairs({ partners, isMoved }, others.size, isSame)) {
+      if (this.pieces.isFull(1)) yield;
+      const [text, members, at] = i < 0 ? [this.theirs, others, j] : [this.ours, all, i];
+      const [key, name, repeat] = [members.key(at), members.name(at), members.repeat(at)];
       const step = () => memberStep(text.nameAt(name).name, repeat);
       const inner = {
-        one: member?.start ?? -1,
-        other: found?.start ?? -1,
+        one: all.start(i),
+        other: others.start(j),
         place: new JsonPlace(place.kind.member(key, repeat, step), place, step),
         choice: choice?.partOf(key, true) ?? null,
       };
-      if (member === undefined) this.add("value", inner);
-      else if (found === undefined) this.add("value", inner, { offset: other });
+      if (i < 0) this.add("value", inner);
+      else if (j < 0) this.add("value", inner, { offset: other });
       else {
-        if (member.written !== found.written) {
-          this.add("name", { ...inner, one: member.name, other: found.name });
+        if (!all.isSameName(i, others, j)) {
+          this.add("name", { ...inner, one: name, other: others.name(j) });
         }
-        if (!isSameMember(member, { ...found, written: member.written }))
-          yield* this.compare(inner);
+        if (!all.isSameValue(i, others, j)) yield* this.compare(inner);
       }
     }
+    all.release();
+    others.release();
   }
 
   private *compareLists(two: Two, lists: TwoLists, distinct: number): Work<void> {
@@ -268,6 +260,8 @@ class Comparing implements JsonDifferences {
           offset: j < 0 ? (theirs.starts[next] ?? theirs.end) : inner.other,
         });
     }
+    releaseLarge(pairing.partners);
+    for (const { starts, numbers, exact } of lists) releaseLarge(starts, numbers, exact);
   }
 
   /** Both values as they are written. */
@@ -293,7 +287,7 @@ class Comparing implements JsonDifferences {
     const hash =
       (what === "value" ? hashAt(this.ours, one) : 0) ^
       (what === "value" ? Math.imul(hashAt(this.theirs, other), 31) : 0);
-    const known = kind.found.get(key);
+    const known = kind.found[key];
     if (known === null) return;
     if (known !== undefined) {
       known.places++;
@@ -302,7 +296,7 @@ class Comparing implements JsonDifferences {
     }
     this.total++;
     if (this.differences.length === LIMITS.listed_elements) {
-      kind.found.set(key, null);
+      kind.found[key] = null;
       return;
     }
     const [expected, actual] = this.shown(what, one, other);
@@ -320,7 +314,7 @@ class Comparing implements JsonDifferences {
       count,
       isWhole,
     };
-    kind.found.set(key, difference);
+    kind.found[key] = difference;
     this.differences.push(difference);
   }
 }

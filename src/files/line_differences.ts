@@ -2,6 +2,7 @@ import type { Change } from "../align/edit_script.ts";
 import { ChangeList, equalEnds } from "../align/edit_script.ts";
 import { GrowingRow, Numbering } from "../compare/numbering.ts";
 import { differingPairs, pairItems } from "../compare/pairing.ts";
+import { releaseLarge } from "../kernel/memory.ts";
 import { Pieces, type Work } from "../kernel/work.ts";
 import { LIMITS } from "../limits.ts";
 import { countLines } from "../text/count_lines.ts";
@@ -93,6 +94,7 @@ export function* lineDifferences(
     const part = bytes.subarray(0, (ends[i] as number) + rest);
     lines.push(yield* readLines(part, start, before, ignored, numbering, pieces));
   }
+  numbering.release();
   const [ours, theirs] = lines as [Lines, Lines];
   const pairing = yield* pairItems(ours.numbers, theirs.numbers, numbering.size, true, pieces);
   const found = new Found(ours, theirs, pairing.isMoved);
@@ -108,6 +110,7 @@ export function* lineDifferences(
   // The files differ before an inserted line ends, if it begins like the one after it.
   if (one !== undefined && ignored.size === 0) differences[0] = { ...one, offset: prefix };
   const moved = { first: before + 1, count: theirs.numbers.length, start, offset: prefix };
+  releaseLarge(pairing.partners, ours.starts, ours.numbers, theirs.starts, theirs.numbers);
   return {
     differences,
     total,

@@ -304,7 +304,7 @@ export class JsonText extends JsonScalars {
   }
 }
 
-function keyOf(high: number, low: number): number {
+export function keyOf(high: number, low: number): number {
   return (high >>> 0) * 0x100000 + (low & 0xfffff);
 }
 
