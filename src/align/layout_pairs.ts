@@ -1,4 +1,5 @@
 import { type FieldPair, haveSameBytes, type SameValues } from "../compare/same_values.ts";
+import { releaseLarge } from "../kernel/memory.ts";
 import { Pieces, type Work } from "../kernel/work.ts";
 import { type FieldKind, IS_NOTHING } from "../layout_language/layout/field_kinds.ts";
 import { FieldHashes } from "../layout_language/naming/field_hashes.ts";
@@ -50,6 +51,8 @@ export class LayoutPairs {
   /** Compares the whole dumps. `first` is their first difference if it is known. */
   *compare(first?: FieldPair | null): Work<void> {
     yield* this.pair(0, 0, first, null, -1);
+    for (const { all } of this.hashes ?? []) releaseLarge(all);
+    this.hashes = null;
   }
 
   /** Compares two fields or structures at the same place. `key` names the element if the layout identifies it by a field. */
@@ -158,6 +161,7 @@ export class LayoutPairs {
     for (let i = this.hasIgnored ? last : 0; i > 0; i--) {
       yield* this.pair(at(ours, ours.length - i), at(theirs, theirs.length - i), null, null, -1);
     }
+    releaseLarge(ours, theirs);
   }
 
   /** Compares the elements between the equal ends of two lists. */
@@ -206,6 +210,7 @@ export class LayoutPairs {
     for (; j < theirs.length; j++) addLone(ours.length);
     const isSame = this.found.total === before && moved.length === movedBefore;
     if (areMoved) this.addMoved(one, other, { partners, key }, before, isSame);
+    releaseLarge(partners, isTaken);
   }
 
   private *paired(one: ListPart, other: ListPart, key: string | null): Work<ElementPairs> {

@@ -59,7 +59,7 @@ export function* comparingByLayout(
       : isFit
         ? yield* aligningByLayout(differences)
         : yield* aligningMisread(differences, limits);
-  return {
+  const found: Found = {
     read_as: "layout",
     base: 0,
     left_out: 0,
@@ -78,6 +78,10 @@ export function* comparingByLayout(
     ignored: [...differences.ignored, ...left].slice(0, LIMITS.listed_ignored),
     ignored_total: differences.ignoredTotal + left.length,
   };
+  for (const one of [ours, theirs, explained.widths?.corrected, explained.counted?.corrected]) {
+    one?.release();
+  }
+  return found;
 }
 
 /** Whether the layout names the fields of both dumps. Otherwise, bytes may have been inserted or lost. */
