@@ -65,7 +65,7 @@ export default defineConfig({
           include: [PAGES],
           testTimeout: 180_000,
           // What a page shows comes when it comes: later on a machine that has other work.
-          expect: { poll: { timeout: 10_000 } },
+          expect: { poll: { timeout: 30_000 } },
           globalSetup: "./test/web/browser_setup.ts",
           setupFiles: "./test/web/hooks.ts",
           isolate: false,
