@@ -27,10 +27,13 @@ const IN_WORKERD = [
 /** Node loads the sources itself: a module runner reads every import as a property, which the simulation feels threefold. */
 const NATIVE = { viteModuleRunner: false };
 
+/** Only a test that hangs should run out of time. A hook may be the first to load the Worker or to start a browser. */
+const PATIENCE = { testTimeout: 180_000, hookTimeout: 180_000 };
+
 /** The command line. */
 const SHELLS = {
   include: [COMMANDS],
-  testTimeout: 180_000,
+  ...PATIENCE,
   globalSetup: "./test/cli/global_setup.ts",
   experimental: NATIVE,
 };
@@ -50,7 +53,7 @@ export default defineConfig({
           name: "core",
           include: ["test/**/*.test.ts"],
           exclude: [COMMANDS, PAGES, "test/worker/**"],
-          testTimeout: 180_000,
+          ...PATIENCE,
           globalSetup: MUTANTS,
           setupFiles: SEED,
           isolate: false,
@@ -63,7 +66,7 @@ export default defineConfig({
         test: {
           name: "page",
           include: [PAGES],
-          testTimeout: 180_000,
+          ...PATIENCE,
           // What a page shows comes when it comes: later on a machine that has other work.
           expect: { poll: { timeout: 30_000 } },
           globalSetup: "./test/web/browser_setup.ts",
@@ -87,7 +90,7 @@ export default defineConfig({
           isolate: false,
           // What compiles code from text (ajv), which workerd forbids.
           exclude: ["test/**/*.node.test.ts"],
-          testTimeout: 180_000,
+          ...PATIENCE,
           globalSetup: "./test/worker/global_setup.ts",
           setupFiles: SEED,
         },
