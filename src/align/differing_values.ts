@@ -37,7 +37,7 @@ export function groupsOf(
 }
 
 function asDouble(single: ListedValue["actual_value"]): ListedValue["actual_value"] {
-  const value = Math.fround(Number(single));
+  const [value] = Float32Array.of(Number(single));
   return Number.isFinite(value) && value !== 0 ? String(value) : single;
 }
 
