@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import { chmodSync, copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
 import { load } from "js-yaml";
+import { describe, expect, test } from "vitest";
 import { examSchema, programsExamSchema } from "../../src/report/exam/exam.ts";
 import { testRows } from "../support/deep.ts";
 import { orchardFolder, orchardProgram } from "./orchard_program.ts";

@@ -1,7 +1,7 @@
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { describe, expect, test } from "vitest";
 import { load } from "js-yaml";
+import { describe, expect, test } from "vitest";
 import { testRows } from "../support/deep.ts";
 import { STRICT_NPM, served, writePackage } from "./stand_in_package.ts";
 import {

@@ -1,7 +1,7 @@
 import { chmodSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
 import { load } from "js-yaml";
+import { describe, expect, test } from "vitest";
 import { BIN_COMMAND, COMPILED, ROOT, run, temporaryFolder, write } from "./support.ts";
 
 /** Runs the commands in the documents, and compares their output with the shown one. */
