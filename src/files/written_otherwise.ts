@@ -12,6 +12,8 @@ import {
 import type { FilesCause } from "../layout_language/causes/files_cause.ts";
 import { type OtherWidths, readingByWidths } from "../layout_language/causes/other_widths.ts";
 import { findingByteOrder, findingWriting } from "../layout_language/causes/other_writing.ts";
+import type { FieldKind } from "../layout_language/layout/field_kinds.ts";
+import type { ReadFields } from "../layout_language/walk/read_fields.ts";
 
 export interface WrittenOtherwise {
   /** A single mistake that explains all compared bytes of the actual file. */
@@ -67,6 +69,17 @@ function isOfAll({ fields, expected, actual, corrected }: OtherWidths, size: num
   return corrected.dump.length + count * (bytesOf(actual) - bytesOf(expected)) === size;
 }
 
+/** Whether a padded struct is in a part with a size of its own. The guess leaves that size as it is, but a program would change it. */
+function isPaddingInPart({ kind, fields }: FilesCause, { kinds }: ReadFields): boolean {
+  const isInPart = (at: FieldKind | null): boolean =>
+    at !== null &&
+    ((at.field?.type.kind === "own" && at.field.type.extent !== null) || isInPart(at.outer));
+  return (
+    kind === "padding" &&
+    kinds.all.some((one) => "fields" in one.type && fields.includes(one.type.name) && isInPart(one))
+  );
+}
+
 /** Finds out how a program wrote a differing file. `ignored` has additional fields that may differ. */
 export function* explainingFiles(
   differences: LayoutDifferences,
@@ -83,7 +96,7 @@ export function* explainingFiles(
       ? yield* findingCharacters(ours, actual)
       : // Bytes that seem to be behind the end of a text may be anything if the fields are shifted.
         yield* findingWriting(ours, theirs.written, ignored);
-  if (cause !== null) return { ...NOTHING, cause };
+  if (cause !== null && !isPaddingInPart(cause, ours)) return { ...NOTHING, cause };
   const widths = yield* findingWidths(differences);
   if (widths !== null) return { ...NOTHING, widths };
   // A text that ends with a NUL may hide that the length before it is wrong: then the file can be read to its end all the same.

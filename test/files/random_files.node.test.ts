@@ -19,7 +19,9 @@ const RARE = [
   ["dumps", 12, [32008, 195442, 259862]],
   ["dumps", 2718, [176453, 176456]],
   ["dumps", 31415, [79677]],
+  ["dumps", 57721, [25685]],
   ["json", 5005, [42904, 53257]],
+  ["json", 57721, [13193]],
 ] as const;
 
 test.each(RARE)("and about rare %s of the seed %i", async (name, seed, samples) => {

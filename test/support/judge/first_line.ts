@@ -99,7 +99,7 @@ const FORMS: readonly Reader[] = [
     ({ path = "" }) => ({ what: "lost", path, until: path }),
   ],
   [
-    /^(?<path>\S*(\["[^"]*"\]\S*)*) is missing(: .*)?$/,
+    /^(?<path>\S*(\["[^"]*"[\]=]\S*)*) is missing(: .*)?$/,
     ({ path = "" }) => ({ what: "missing", path }),
   ],
   [
