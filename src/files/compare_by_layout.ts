@@ -14,6 +14,7 @@ import {
 import { SameValues } from "../compare/same_values.ts";
 import { areEqual, countDifferences } from "../dump/bytes.ts";
 import type { Work } from "../kernel/work.ts";
+import type { FilesCause } from "../layout_language/causes/files_cause.ts";
 import { FieldKinds } from "../layout_language/layout/field_kinds.ts";
 import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
 import { ReadFields } from "../layout_language/walk/read_fields.ts";
@@ -59,12 +60,14 @@ export function* comparingByLayout(
       : isFit
         ? yield* aligningByLayout(differences)
         : yield* aligningMisread(differences, limits);
+  const counted =
+    explained.widths?.differences ?? (yield* withoutMisread(differences, explained.cause));
   const found: Found = {
     read_as: "layout",
     base: 0,
     left_out: 0,
     comparison: {
-      ...comparisonOf(explained.widths?.differences ?? differences, first, explained.widths),
+      ...comparisonOf(counted, first, explained.widths),
       first: divergence,
     },
     alignment,
@@ -81,6 +84,23 @@ export function* comparingByLayout(
   for (const one of [ours, theirs, explained.widths?.corrected, explained.counted?.corrected]) {
     one?.release();
   }
+  return found;
+}
+
+/**
+ * The differences that are counted. If the cause leaves every field in its place, a wrong count or length only makes the layout misread
+ * right fields, so the actual dump is read with the fields of the expected one.
+ */
+function* withoutMisread(
+  differences: LayoutDifferences,
+  cause: FilesCause | null,
+): Work<LayoutDifferences> {
+  const { ours, theirs } = differences;
+  const isInPlace = cause?.kind === "byte-order" || cause?.kind === "length";
+  if (!isInPlace || ours.dump.length !== theirs.dump.length) return differences;
+  const placed = ours.in(fitsAlike(ours, theirs) ? theirs.dump : theirs.written);
+  const found = new LayoutDifferences(ours, placed);
+  yield* new LayoutPairs(new SameValues(ours, placed), found).compare();
   return found;
 }
 

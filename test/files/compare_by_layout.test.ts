@@ -190,3 +190,15 @@ types: {unit: {seq: [{id: id, type: u1}, {id: name, type: strz}]}}`;
     { numRuns: 200 },
   );
 });
+
+test.each([
+  ["in the other byte order", "0100 02c3a4 0700", "0001 02c3a4 0007", 2],
+  ["that counts characters", "0100 02c3a4 0700", "0100 01c3a4 0700", 1],
+])("right fields behind a count %s aren't counted as wrong", async (_, expected, actual, wrong) => {
+  const layout = `seq: [{id: n, type: u2}, {id: items, type: item, repeat: expr, repeat-expr: n}]
+types: {item: {seq: [{id: len, type: u1}, {id: name, type: str, size: len}, {id: hp, type: u2}]}}`;
+  const dumps = [expected, actual].map((one) => one.replaceAll(" ", "")) as [string, string];
+  const { cause, comparison } = await judged(layout, ...dumps);
+  expect(cause).not.toBeNull();
+  expect(comparison.differing_fields).toBe(wrong);
+});
