@@ -145,7 +145,7 @@ types:
     expect(await notesOf(found)).toEqual([
       "  elements  birds[id=2].hp is 7, expected 9",
       "            birds[id=4].hp is 6, expected 9",
-      "  note      2 of birds[].len count characters instead of bytes",
+      "  note      birds[].len counts characters instead of bytes in 2 elements",
     ]);
   });
 
@@ -158,7 +158,7 @@ types:
     ];
     expect(await notesOf(other, one, singing)).toEqual([
       "  elements  birds[id=2].hp is 5, expected 9",
-      "  note      1 of birds[].len counts characters instead of bytes",
+      "  note      birds[].len counts characters instead of bytes in 1 element",
     ]);
   });
 

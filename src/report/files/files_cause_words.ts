@@ -63,11 +63,11 @@ function subjectOf(cause: FilesCause, fields: string): string {
   }
 }
 
-/** `10 of units[].len_name count characters instead of bytes` */
+/** `units[].len_name counts characters instead of bytes in 10 elements` */
 export function countedInWords({ unit, counts }: CountedLengths): string[] {
   return [...counts].map(([field, count]) => {
-    const verb = count === 1 ? "counts" : "count";
-    return `${count} of ${field} ${verb} ${unit} instead of bytes`;
+    const often = field.includes("[]") ? ` in ${plural(count, "element")}` : "";
+    return `${field} counts ${unit} instead of bytes${often}`;
   });
 }
 
