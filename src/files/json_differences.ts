@@ -35,8 +35,8 @@ export interface JsonDifferences {
   readonly ignored: readonly string[];
 }
 
-/** Why two files aren't compared as JSON. */
-export type NoJson = "no-json" | "too-deep";
+/** Why two files aren't compared as JSON: neither is JSON, one is nested too deep, or only the named one is no JSON. */
+export type NoJson = "no-json" | "too-deep" | "expected" | "actual";
 
 /** Compares the values in two JSON files. Paths say what is compared. */
 export function* jsonDifferences(
@@ -55,20 +55,23 @@ export function* jsonDifferences(
   const whole = jsonChoice(paths, isLines);
   const choice = isLines ? (whole?.partOf(jsonNameKey("line"), true) ?? null) : whole;
   const numbering = new Numbering();
-  const lists: JsonList[] = [];
+  const lists: (JsonList | null)[] = [];
   const leftOut = [...paths.ignored, paths.rest];
   const hashes: number[][] = [];
   for (const text of texts) {
     const list = yield* readTexts(text, isLines, choice, numbering, pieces);
-    if (list === null) return text.isTooDeep ? "too-deep" : "no-json";
+    if (text.isTooDeep) return "too-deep";
     lists.push(list);
     hashes.push(leftOut.map((path) => path.hash));
     for (const path of leftOut) path.hash = 0;
   }
   numbering.release();
-  isLines ||= lists.some(({ starts }) => starts.length > 1);
+  const [ours = null, theirs = null] = lists;
+  if (ours === null) return theirs === null ? "no-json" : "expected";
+  if (theirs === null) return "actual";
+  isLines ||= ours.starts.length > 1 || theirs.starts.length > 1;
   const comparing = new Comparing(...texts, isLines, pieces);
-  yield* comparing.compareTexts(lists as [JsonList, JsonList], choice, numbering.size);
+  yield* comparing.compareTexts([ours, theirs], choice, numbering.size);
   const [one = [], other = []] = hashes;
   // Wrong and missing members come first, because additional ones rarely matter.
   comparing.differences.sort((a, b) => Number(isExtra(a)) - Number(isExtra(b)));

@@ -1,6 +1,7 @@
 import { equalEnds } from "../align/edit_script.ts";
 import { LIMITS } from "../limits.ts";
 import { type Pace, paced } from "../oracle/pace.ts";
+import { hasUtf8Mark } from "../text/given_text.ts";
 import { type JsonPath, jsonPaths, readJsonPath } from "../text/json_choice.ts";
 import { type JsonDifferences, jsonDifferences } from "./json_differences.ts";
 import { type LineDifferences, lineDifferences } from "./line_differences.ts";
@@ -14,6 +15,8 @@ export type TextNote =
   | { readonly why: "not-found"; readonly name: string }
   /** The JSON is nested too deep, so that it was compared line by line. */
   | { readonly why: "too-deep" }
+  /** Only the other file is JSON, so that they were compared line by line. */
+  | { readonly why: "broken-json"; readonly file: "expected" | "actual" }
   /** Not all inserted and missing lines or elements were searched for. */
   | { readonly why: "given-up" };
 
@@ -26,6 +29,8 @@ export interface TextDifferences {
   readonly isSame: boolean;
   /** The file that is UTF-16, if the other is UTF-8: its bytes differ even if the text is the same. Otherwise null. */
   readonly utf16: "expected" | "actual" | null;
+  /** The file that alone begins with a byte order mark, if both are UTF-8. Otherwise null. */
+  readonly marked: "expected" | "actual" | null;
   /** Names whose values differ, but may. */
   readonly ignored: readonly string[];
   readonly notes: readonly TextNote[];
@@ -83,15 +88,21 @@ export async function textDifferences(
       return path?.isFound ? [] : [{ why: "not-found", name }];
     }),
     ...(found === "too-deep" ? [{ why: found } as const] : []),
+    ...(found === "expected" || found === "actual"
+      ? [{ why: "broken-json", file: found } as const]
+      : []),
     ...((json ?? lines)?.isGivenUp ? [{ why: "given-up" } as const] : []),
   ];
   const isSame = json === null ? lines?.total === 0 && lines.moved === null : json.total === 0;
+  const [isOurs, isTheirs] = [hasUtf8Mark(expected), hasUtf8Mark(actual)];
+  const marked = isOurs === isTheirs || utf16 !== null ? null : isOurs ? "expected" : "actual";
   return {
     json,
     lines,
     // Without names, white space counts too.
-    isSame: isSame && names.length > 0 && utf16 === null,
+    isSame: isSame && names.length > 0 && utf16 === null && marked === null,
     utf16,
+    marked,
     ignored: json?.ignored ?? [...ignoredLines].map((number) => `line[${number}]`),
     notes,
     offset: start.offset,

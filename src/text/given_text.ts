@@ -87,3 +87,8 @@ export function charactersOf(utf8: Uint8Array): number {
   }
   return units;
 }
+
+/** Whether a text begins with the three bytes of a byte order mark, which editors on Windows may write. */
+export function hasUtf8Mark(bytes: Uint8Array): boolean {
+  return bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
+}

@@ -1,5 +1,6 @@
 import type { Pieces, Work } from "../kernel/work.ts";
 import { countLines } from "./count_lines.ts";
+import { hasUtf8Mark } from "./given_text.ts";
 import {
   CLOSE_ARRAY,
   CLOSE_OBJECT,
@@ -98,7 +99,7 @@ export class JsonText extends JsonScalars {
 
   /** Where the next text begins: the file may have one on each line. The end of the file if there is none. */
   next(from: number): number {
-    return this.skipSpace(from);
+    return this.skipSpace(from === 0 && hasUtf8Mark(this.bytes) ? 3 : from);
   }
 
   isContainer(at: number): boolean {

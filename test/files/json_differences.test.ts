@@ -180,3 +180,19 @@ test("two JSON texts differ exactly if their values or the order of members diff
     }),
   );
 });
+
+const MARK = "the text begins with a byte order mark (BOM); save it as UTF-8 without one";
+
+test.each([
+  ['\ufeff{"a":1,"b":3}', [], ["b is 3, expected 2", `besides   ${MARK}`]],
+  ['\ufeff{"a":1,"b":2}', [], [MARK]],
+  ['\ufeff{"a":7,"b":2}', ["a"], expect.arrayContaining([MARK])],
+])("JSON is read behind a byte order mark: %j", async (actual, fields, lines) => {
+  expect(await told('{"a":1,"b":2}', actual, { fields })).toEqual(lines);
+});
+
+test("a file that is no JSON, beside one that is, is called so", async () => {
+  const note = (file: string) => `note      compared as text: the ${file} file is no valid JSON`;
+  expect(await told('{"a":1}', '{"a":NaN}')).toContain(note("actual"));
+  expect(await told('{"a":1,}', '{"a":1}')).toContain(note("expected"));
+});

@@ -22,14 +22,16 @@ export function textDocument(
   if (text === null) return {};
   // The first line says it all.
   if (verdict === "truncated" || verdict === "trailing-bytes") return { besides: [] };
-  const { json, lines, isSame, utf16 } = text;
+  const { json, lines, isSame, utf16, marked } = text;
   if (isSame) return { finding: "everything that is compared agrees" };
-  if (json !== null && json.total === 0 && utf16 === null) {
+  if (json !== null && json.total === 0 && utf16 === null && marked === null) {
     const finding = "only white space between the values of the JSON differs";
     return { finding, besides: [], besides_total: 0, only_space: true };
   }
   const told = json === null ? linesInWords(lines) : json.differences.map(jsonInWords);
   if (utf16 !== null) told.unshift(UTF_16[utf16]);
+  // JSON is read behind the mark. In other texts it is a part of line 1, which the note explains.
+  if (marked !== null && json !== null) told.push(MARK[marked]);
   const [finding = "", ...besides] = told;
   const listed = (json ?? lines)?.differences.length ?? 0;
   const total = told.length + ((json ?? lines)?.total ?? 0) - listed;
@@ -39,6 +41,11 @@ export function textDocument(
 const UTF_16 = {
   actual: "the text is UTF-16, expected UTF-8; in PowerShell, > may write it so",
   expected: "the text is UTF-8, expected UTF-16",
+} as const;
+
+const MARK = {
+  actual: "the text begins with a byte order mark (BOM); save it as UTF-8 without one",
+  expected: "the text lacks the byte order mark (BOM) with which the expected one begins",
 } as const;
 
 function linesInWords(lines: LineDifferences | null): string[] {
@@ -105,7 +112,9 @@ const END: Readonly<Record<LineEnd, string>> = {
 
 /** What users must know to judge a comparison of texts. */
 export function textNotes(text: TextDifferences | null): string[] {
-  return (text?.notes ?? []).map(noteInWords);
+  if (text === null) return [];
+  const { notes, marked, json } = text;
+  return [...(marked !== null && json === null ? [MARK[marked]] : []), ...notes.map(noteInWords)];
 }
 
 function noteInWords(note: TextNote): string {
@@ -116,6 +125,8 @@ function noteInWords(note: TextNote): string {
       return `neither file has ${note.name}`;
     case "too-deep":
       return "compared as text: the JSON is nested too deep to compare its values";
+    case "broken-json":
+      return `compared as text: the ${note.file} file is no valid JSON`;
     case "given-up":
       return "too much differs to find everything that was inserted or lost: the rest is compared place by place";
   }
