@@ -15,7 +15,7 @@ export const simulation: SimulationSources = {
     // The hash table isn't a rule of the specification, and with a change in it a search may never end.
     ...["KeySlots", "SPREAD", "MOST_DIGITS", "DIGITS_BASE", "POWERS_OF_TEN", "FIRST_ROOM"],
     ...["SORTED_AT_ONCE", "SORTED_PARTS", "RANKS", "partOf"],
-    ...["grow", "release", "copy"],
+    ...["grow", "enlarged", "release", "releaseLarge", "LARGE_BYTES", "copy"],
     // Dividing long work into pieces isn't a rule either.
     ...["Pieces", "PIECE", "BYTES_OF_A_UNIT", "UNITS_OF_A_DUMP", "unitsOfDump", "finished"],
     ...["observe", "hasJustHealed", "isCutOff"],
