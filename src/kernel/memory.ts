@@ -36,7 +36,8 @@ export function grown<C extends Column>(column: C, room = 0): C {
   if (length > LIMITS.column_elements) {
     throw new WorkLimitError("elements in a column", LIMITS.column_elements, `${length}`);
   }
-  const larger = enlarged(column, length);
+  const larger = new (column.constructor as new (length: number) => C)(length);
+  larger.set(column);
   release(column);
   return larger;
 }
