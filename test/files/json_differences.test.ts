@@ -72,7 +72,7 @@ test.each([
   [
     "truncated JSON is compared as text",
     text.replace("9", "10").slice(0, -1),
-    [expect.stringMatching(/^line 1 is /)],
+    [expect.stringMatching(/^line 1 is /), expect.stringContaining("is no valid JSON")],
   ],
 ])("JSON is compared by its values: %s", async (_, actual, lines) => {
   expect(await told(text, actual)).toEqual(lines);
@@ -193,6 +193,6 @@ test.each([
 
 test("a file that is no JSON, beside one that is, is called so", async () => {
   const note = (file: string) => `note      compared as text: the ${file} file is no valid JSON`;
-  expect(await told('{"a":1}', '{"a":NaN}')).toContain(note("actual"));
+  expect(await told('{"a":1}', '{"a":1')).toContain(note("actual"));
   expect(await told('{"a":1,}', '{"a":1}')).toContain(note("expected"));
 });
