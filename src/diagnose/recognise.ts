@@ -2,12 +2,14 @@ import { areEqual, concatenated } from "../dump/bytes.ts";
 import { readingFault } from "../dump/fields.ts";
 import { sha256Hex } from "../dump/sha256.ts";
 import { utf8Bytes } from "../dump/utf8_bytes.ts";
+import { WorkLimitError } from "../errors.ts";
 import { listedScenarios, scenarioOfSuite } from "../labs/define.ts";
-import type { Lab } from "../labs/lab.ts";
+import type { Lab, Run } from "../labs/lab.ts";
 import { type LabEntry, labBegunIn, loadLabs, type Registry } from "../labs/lab_entry.ts";
-import type { SuiteScenario } from "../labs/parts/suite.ts";
+import { type BugVariant, bugsOf, variantsOf } from "../labs/parts/bug.ts";
+import { isKnownToPass, type SuiteScenario } from "../labs/parts/suite.ts";
 import { LIMITS } from "../limits.ts";
-import { simulating } from "../oracle/expected.ts";
+import { running, simulating } from "../oracle/expected.ts";
 import { type Pace, paced } from "../oracle/pace.ts";
 import { GivenText } from "../text/given_text.ts";
 import { waysOf } from "./arrivals.ts";
@@ -67,6 +69,8 @@ export interface Recognised {
   readonly is_right: boolean;
   /** Whether it may as well be the right dump of a run with other parameters. */
   readonly is_guess: boolean;
+  /** More scenarios in which a known bug gives exactly this dump. Only the user knows which one was run. */
+  readonly others?: readonly SuiteScenario[];
   /** What it shows of its run's parameters. */
   readonly shown: readonly ShownValue[];
 }
@@ -170,9 +174,48 @@ async function inLab(
   if (right !== undefined) return { ...found, scenario: right, is_right: true, is_guess: false };
   const possible = listed.filter((one) => isPossible(one, shown));
   const whole = await cutOffFrom(lab, possible, dump, pace);
-  const scenario = whole ?? (await likeliest(lab, possible, dump, shown, pace));
+  if (whole !== null) return { ...found, scenario: whole, is_right: false, is_guess: false };
+  const similar = await mostSimilar(lab, possible, dump, shown, pace);
+  const fitting: SuiteScenario[] = [];
+  if (is_certain && pace?.diagnosis_work === undefined && dump.length <= MOST_BYTES) {
+    // A bug may make a dump unlike its right one, so published scenarios are always tried. They come first, as more people run them.
+    for (const one of possible) {
+      if (!similar.includes(one) && !lab.scenarios.includes(one)) continue;
+      if (await isGivenByBug(lab, one, dump, pace)) fitting.push(one);
+    }
+  }
+  const [scenario = similar[0] ?? null, ...others] = fitting;
   // With a damaged magic it is wrong whatever the parameters.
-  return { ...found, scenario, is_right: false, is_guess: is_certain && whole === null };
+  const is_guess = is_certain && fitting.length === 0;
+  return { ...found, scenario, others, is_right: false, is_guess };
+}
+
+/** Whether a known bug gives exactly this dump in a scenario. */
+async function isGivenByBug(
+  lab: Lab,
+  listed: SuiteScenario,
+  dump: Uint8Array,
+  pace: Pace | undefined,
+): Promise<boolean> {
+  const failing = (kind: "protocol" | "encoding"): BugVariant[] =>
+    bugsOf(lab.bugs, kind)
+      .flatMap(variantsOf)
+      .filter((variant) => !isKnownToPass(lab.suites, listed.id, variant));
+  const gives = async (bugs: BugVariant[], encodings: readonly (BugVariant | undefined)[]) => {
+    let run: Run | undefined;
+    try {
+      run = await paced(running(scenarioOfSuite(lab, listed), { bugs }), pace);
+      return encodings.some((encoding) => areEqual((run as Run).dump(encoding), dump));
+    } catch (error) {
+      if (error instanceof WorkLimitError) return false;
+      throw error;
+    } finally {
+      run?.release?.();
+    }
+  };
+  if (await gives([], failing("encoding"))) return true;
+  for (const bug of failing("protocol")) if (await gives([bug], [undefined])) return true;
+  return false;
 }
 
 /** The scenario of whose right dump these bytes are the beginning; null if there is none. */
@@ -194,17 +237,20 @@ async function cutOffFrom(
 /** Most people run published scenarios, so another one must be more similar by this much, in thousandths. */
 const HEAD_START = 60;
 
+/** Known bugs are tried in so many similar scenarios. */
+const SIMILAR = 4;
+
 /**
- * The scenario whose right dump is most similar. Runs only those whose size allows it; with a small budget it runs none, and
- * takes the nearest size.
+ * The scenarios whose right dumps are most similar, the best first. Runs only those whose size allows it; with a small budget it runs
+ * none, and takes the nearest size.
  */
-async function likeliest(
+async function mostSimilar(
   lab: Lab,
   scenarios: readonly SuiteScenario[],
   dump: Uint8Array,
   shown: readonly ShownValue[],
   pace: Pace | undefined,
-): Promise<SuiteScenario | null> {
+): Promise<SuiteScenario[]> {
   const given = piecesOf(dump);
   const startOf = (one: SuiteScenario): number => (lab.scenarios.includes(one) ? HEAD_START : 0);
   const candidates = scenarios
@@ -213,14 +259,14 @@ async function likeliest(
       return { scenario, most };
     })
     .toSorted((a, b) => b.most - a.most);
-  if (pace?.diagnosis_work !== undefined) return candidates[0]?.scenario ?? null;
-  let best: { readonly scenario: SuiteScenario; readonly score: number } | null = null;
+  if (pace?.diagnosis_work !== undefined) return candidates.slice(0, 1).map((one) => one.scenario);
+  const best: { readonly scenario: SuiteScenario; readonly score: number }[] = [];
   for (const { scenario, most } of candidates) {
-    if (best !== null && most <= best.score) break;
+    if (most <= (best[SIMILAR - 1]?.score ?? -1)) break;
     const right = await paced(simulating(scenarioOfSuite(lab, scenario)), pace);
     if (lacksMost(shown, shownIn(lab, right))) continue;
-    const score = likeness(given, piecesOf(right)) + startOf(scenario);
-    if (best === null || score > best.score) best = { scenario, score };
+    best.push({ scenario, score: likeness(given, piecesOf(right)) + startOf(scenario) });
+    best.sort((a, b) => b.score - a.score);
   }
-  return best?.scenario ?? null;
+  return best.slice(0, SIMILAR).map((one) => one.scenario);
 }

@@ -4,6 +4,7 @@ import { sha256Hex } from "../../src/dump/sha256.ts";
 import { utf8Bytes } from "../../src/dump/utf8_bytes.ts";
 import { hex } from "../../src/dump/value.ts";
 import { recogniseWrongHash } from "../../src/judge/recognise_wrong_hash.ts";
+import { scenarioById } from "../../src/labs/define.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { paxos } from "../../src/labs/paxos/index.ts";
@@ -64,6 +65,21 @@ describe("a dump is recognised", () => {
     const wide = new Uint8Array(Uint16Array.from(text, (one) => one.charCodeAt(0)).buffer);
     expect(await told(wide)).toEqual(["raft", "B", true, false]);
   });
+});
+
+test("a scenario in which a known bug gives the dump wins over a more similar one, and the others are named", async () => {
+  const dump = dumpWith(scenarioById(raft, "K02"), { bug: "vote-ignores-log", variant: 0 });
+  expect(await recognise(dump, REGISTRY)).toMatchObject({
+    scenario: { id: "K02" },
+    others: [{ id: "T17" }],
+    is_guess: false,
+  });
+});
+
+test("a published scenario is named even if the bug loses all of its commands", async () => {
+  const dump = dumpWith(published(zab, "A"), { bug: "no-vote-reply", variant: 0 });
+  const found = await recognise(dump, REGISTRY);
+  expect([found?.scenario?.id, found?.others?.[0]?.id]).toEqual(["A", "C"]);
 });
 
 test("a truncated dump is recognised by its beginning", async () => {

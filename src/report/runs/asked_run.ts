@@ -1,6 +1,7 @@
 import { isReproducing } from "../../diagnose/findings.ts";
 import type { Recognised } from "../../diagnose/recognise.ts";
 import type { ShownValue } from "../../diagnose/shown_parameters.ts";
+import { listed } from "../../labs/parts/narration.ts";
 import type { Report } from "../schema.ts";
 
 /** `5 nodes and at least 30 proposals` */
@@ -11,6 +12,11 @@ export function shownInWords(shown: readonly ShownValue[]): string {
       return `${is_least ? "at least " : ""}${value} ${noun}`;
     })
     .join(" and ");
+}
+
+/** Says that the scenario of a dump is one of several. */
+export function alsoFitsInWords(others: readonly string[]): string {
+  return `A known bug gives the same dump in scenario${others.length === 1 ? "" : "s"} ${listed(others)} too.`;
 }
 
 /** The flags of a run: `--seed SEED --nodes 5`. Users must fill in the values that the dump doesn't show for certain. */
