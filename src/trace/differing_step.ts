@@ -9,7 +9,7 @@ const NAMED = 3;
 
 /** A step with the same events in two runs, but different states afterwards. */
 export interface DifferingStep {
-  /** For example `Node 2 keeps commit_index 0; right is 1.` */
+  /** For example `Node 2 keeps commit_index 0, but should have 1.` */
   readonly sentence: string;
   /** The message that a node handles wrongly; null if it is unknown or there is none. */
   readonly message: Pick<MessageArrival, "seq" | "type"> | null;
@@ -52,7 +52,7 @@ function valuesIn({ lab: { scope } }: Scenario, right: MadeStep, other: MadeStep
       const expected = right.after[node]?.[i];
       if (value === expected || expected === undefined) return [];
       const verb = other.before[node]?.[i] === value ? "keeps" : "has";
-      return `${scope.row_name} ${node} ${verb} ${scope.columns[i]?.name} ${value}; right is ${expected}`;
+      return `${scope.row_name} ${node} ${verb} ${scope.columns[i]?.name} ${value}, but should have ${expected}`;
     }),
   );
   return all.slice(0, NAMED);
@@ -63,6 +63,6 @@ function fieldIn({ lab }: Scenario, right: MadeStep, other: MadeStep): string {
   const [first] = changesBetween(lab.field_map, right.parts, other.parts, 1).listed;
   if (first === undefined) return "only the sizes of the dumps differ";
   const { field, before, after } = first;
-  if (after === null) return `${field} is missing; right is ${before}`;
-  return `${field} is ${after}; ${before === null ? "a right run has none" : `right is ${before}`}`;
+  if (after === null) return `${field} is missing, but should be ${before}`;
+  return `${field} is ${after}, but ${before === null ? "a right run has none" : `should be ${before}`}`;
 }

@@ -31,7 +31,8 @@ describe("a report as one HTML file", () => {
     async (_, make) => {
       const html = HTML.render(await make());
       const { names, attributes, links } = read(html);
-      expect(links.filter((link) => !/^https?:\/\/[\w.:-]+\/#verify\?lab=/.test(link))).toEqual([]);
+      const ours = /^https?:\/\/[\w.:-]+\/(#verify\?lab=|specification\/\w+#)/;
+      expect(links.filter((link) => !ours.test(link))).toEqual([]);
       expect([...names].filter((name) => ACTING.test(name))).toEqual([]);
       expect([...attributes].filter((name) => /^(on|src|href|style)/.test(name))).toEqual([]);
       expect(html).toContain(`content="default-src 'none'; style-src 'unsafe-inline'"`);

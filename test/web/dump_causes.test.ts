@@ -6,9 +6,9 @@ import { listedEvents } from "../../src/events/events_of_run.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { simulate } from "../../src/oracle/expected.ts";
+import { dumpCauses, leftInWords, severalInWords } from "../../src/report/diagnosis/dump_causes.ts";
 import type { FindingDocument } from "../../src/report/schema.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
-import { dumpCauses, leftInWords, severalInWords } from "../../src/web/model/dump_causes.ts";
 
 const scenario = scenarioById(findLab("raft"), "A");
 const subject = { lab: "raft", scenario: "A", parameters: {}, after: null };
@@ -80,22 +80,27 @@ async function shownBy(bug: string) {
 
 test("a listing rules out causes, and the page suggests a run that tells the others apart", async () => {
   const { digests, events } = await shownBy("heartbeat-no-commit");
-  expect(digests).toMatchObject({ of: 3, left: { length: 3 }, next: { id: "E" } });
+  expect(digests).toMatchObject({ out: [], left: { length: 3 }, next: { id: "E" } });
   expect(events).toMatchObject({
-    of: 3,
+    out: { length: 2 },
     left: [{ title: "An empty AppendEntries does not commit" }],
   });
   const quorum = await shownBy("quorum-minus-one");
-  expect(quorum.digests.left.length).toBeLessThan(quorum.digests.of);
+  expect(quorum.digests.out).not.toEqual([]);
   expect(quorum.digests.left[0]?.title).toBe("The quorum is one too small");
 });
 
 test.each([
-  [[], 1, "This listing rules out the one cause of your dump: something else is wrong."],
-  [["A"], 1, "This listing fits the cause of your dump: A."],
-  [["A"], 3, "This listing rules out 2 of the 3 causes of your dump. Left: A."],
-  [["A", "B"], 3, "This listing rules out 1 of the 3 causes of your dump. Left:"],
-  [["A", "B"], 2, "This listing rules out none of the 2 causes of your dump. Left:"],
-])("%j of %i causes left", (left, of, text) => {
-  expect(leftInWords(left, of)).toBe(text);
+  [0, 1, null, "This listing rules out the cause of your dump."],
+  [1, 0, null, "This listing fits the cause of your dump."],
+  [1, 2, null, "This listing rules out 2 of the 3 causes of your dump."],
+  [2, 0, null, "This listing rules out none of the 2 causes of your dump."],
+  [
+    0,
+    2,
+    "scenario A",
+    "If your program is unchanged, this dump rules out all of the 2 causes of your dump of scenario A.",
+  ],
+])("%i causes left and %i ruled out", (left, out, earlier, text) => {
+  expect(leftInWords(left, out, earlier)).toBe(text);
 });

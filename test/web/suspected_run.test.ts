@@ -34,7 +34,7 @@ describe("the first step that differs", () => {
       "heartbeat-no-commit",
     );
     expect([step, rule]).toEqual([290, null]);
-    expect(sentence).toBe("Node 0 keeps commit_index 0; right is 1.");
+    expect(sentence).toBe("Node 0 keeps commit_index 0, but should have 1.");
     expect(types).toEqual(["AppendEntries"]);
     const window = { from: 285, until: 295 };
     const { messages } = drawnWindowOf(scenarioById(findLab("raft"), "A"), window, {});

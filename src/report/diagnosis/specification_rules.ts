@@ -78,3 +78,23 @@ export function stepsOf({ lines }: RuleText): string[] {
   }
   return steps.filter((step) => step !== "");
 }
+
+/** `LAB.md, "Node state"` */
+export function titleOf({ page, section }: RuleText): string {
+  return `${page}, "${section}"`;
+}
+
+/** Joins the wrapped lines of paragraphs. Each list item and table row is a paragraph. */
+export function paragraphsOf(lines: readonly string[]): string[] {
+  const text = lines.join("\n").replace(/([^\n])\n *(?=[^\s|\d-])/g, "$1 ");
+  return text.split("\n").filter((line) => /\w/.test(line));
+}
+
+/** A paragraph without its Markdown, except for the backticks around code. */
+export function plainText(paragraph: string): string {
+  const text = withoutLinks(paragraph)
+    .replaceAll("**", "")
+    .replace(/^( *)- /, "$1• ");
+  const cells = text.startsWith("|") ? text.split("|").slice(1, -1) : [text];
+  return cells.map((cell) => cell.trim()).join(" · ");
+}

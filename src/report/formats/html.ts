@@ -1,6 +1,8 @@
 import { isReproducing } from "../../diagnose/findings.ts";
 import { hex } from "../../dump/value.ts";
-import { isOnlyCause, nameOf, nextStep, wrongRule } from "../diagnosis/diagnosis_text.ts";
+import { capital } from "../../labs/parts/narration.ts";
+import { nextStep } from "../diagnosis/diagnosis_text.ts";
+import { type AnswerRow, answerOf, type WholeAnswer } from "../diagnosis/dump_answer.ts";
 import { linkedParts, sectionAddresses } from "../diagnosis/specification_address.ts";
 import { concludingLines } from "../exam/conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
@@ -20,7 +22,7 @@ import {
 import { filesSentence, stepNameOf } from "../exam/verdict_text.ts";
 import { toldOf } from "../files/alignment_words.ts";
 import { toBase64 } from "../page_url.ts";
-import type { FindingDocument, Report } from "../schema.ts";
+import type { Report } from "../schema.ts";
 import { nextOfCause, sentenceOf } from "../sentence.ts";
 import { parametersInWords, unseenInWords, whyLines } from "../text.ts";
 import { plural } from "../words/plural.ts";
@@ -104,8 +106,8 @@ export interface SavedDumps {
       }
     | { readonly equal_bytes: number }
   )[];
-  /** Where the run of a program with this bug first differs, as a sentence; null if that is unknown. */
-  readonly run: string | null;
+  /** What the page says below the verdict; null if the report says it all. */
+  readonly answer: WholeAnswer | null;
   /** The first fields that differ, as the page shows them: values beside inserted or lost bytes are compared with their counterparts. */
   readonly fields: readonly {
     readonly field: string;
@@ -236,8 +238,7 @@ function reportParts(report: Report, isExamined = false, dumps?: SavedDumps): st
     verdictLine(verdict, sentence),
     linkTo(report.reproduce.page),
     unseen === "" ? "" : `<p>${escaped(unseen)}</p>`,
-    ...(isMatch ? [] : why(report, isExamined)),
-    dumps?.run == null ? "" : `<p><b>In the run:</b> ${escaped(dumps.run)}</p>`,
+    ...(isMatch ? [] : why(report, isExamined, dumps?.answer ?? null)),
     ...(dumps === undefined ? [] : [...differingFields(dumps), ...dumpParts(dumps)]),
     ...(first === null || dumps?.rows.length ? [] : place(first)),
     ...(isMatch ? [] : commands(report)),
@@ -283,51 +284,51 @@ function place(first: NonNullable<Report["first_divergence"]>): string[] {
   ];
 }
 
-/** The known bugs that fit, each to be opened; else what is likely. */
-function why(report: Report, isExamined: boolean): string[] {
+/** The causes, each to be opened, and what to do next. Without the page's answer and a known bug, the lines of the text report. */
+function why(report: Report, isExamined: boolean, given: WholeAnswer | null): string[] {
   const { page } = report.reproduce;
-  const fitting = (report.diagnosis?.findings ?? []).filter(isReproducing);
-  const known = fitting.filter(({ bug }) => bug !== null);
-  // A rule that a known bug breaks is the same cause.
-  const broken = new Set(known.map(({ breaks }) => breaks));
-  const others = fitting.filter(({ bug, breaks }) => bug === null && !broken.has(breaks));
-  const next =
-    known.length > 0 && report.diagnosis !== null
-      ? (nextStep(report.diagnosis)?.why ?? nextOfCause(known[0]?.confirm ?? []))
-      : null;
-  const isOneOfSeveral = known.length > 0 && (report.diagnosis?.shared.classes ?? 0) > 1;
-  const lines = known.length === 0 ? whyLines(report, isExamined) : [];
-  const isSure = report.diagnosis !== null && isOnlyCause(report.diagnosis);
+  const answer = given ?? knownBugs(report);
+  if (answer === null) return [toldLines(whyLines(report, isExamined), page)];
+  const { heading, causes, hint, way, rule, next } = answer;
+  const told = (text: string): string =>
+    text
+      .split("`")
+      .map((part, i) => (i % 2 === 0 ? ruled(part, page) : `<code>${escaped(part)}</code>`))
+      .join("");
+  const rowsOf = (rows: readonly AnswerRow[]): string =>
+    rows
+      .map(([label, text]) => `<p>${label && `<b>${escaped(label)}:</b> `}${told(text)}</p>`)
+      .join("");
+  const folded = (summary: string, body: string, isOpen: boolean): string =>
+    `<details${isOpen ? ' open=""' : ""}><summary>${summary}</summary>${body}</details>`;
   return [
-    // The lines have labels of their own.
-    isOneOfSeveral
-      ? "<h3>Several causes give exactly this dump</h3>"
-      : known.length === 0
-        ? ""
-        : `<h3>${isSure ? "Cause" : "Likely cause"}</h3>`,
-    known.length === 0 || isSure || isOneOfSeveral
+    `<h3>${escaped(heading ?? "Cause")}</h3>`,
+    ...causes.map(({ label, title, name, rows }, i) => {
+      const code = name === null ? "" : ` <code>${escaped(name)}</code>`;
+      const sure = label === null ? "" : `${escaped(capital(label))}: `;
+      return folded(`${sure}<b>${escaped(title)}</b>${code}`, rowsOf(rows), i === 0);
+    }),
+    hint === null ? "" : rowsOf([["", hint]]),
+    way === null ? "" : `<h3>${escaped(way.heading)}</h3>${rowsOf(way.rows)}`,
+    rule === null
       ? ""
-      : "<p>Other causes may give the same dump.</p>",
-    ...known.map((finding, i) => findingPart(finding, i === 0, isSure, page)),
-    ...(isOneOfSeveral
-      ? [...new Set(others.map(wrongRule))].map((rule) => `<p>Or: ${escaped(rule)}</p>`)
-      : []),
-    next === null ? "" : `<p><b>Next:</b> ${escaped(next)}</p>`,
-    toldLines(lines, page),
+      : folded(
+          `The rule: ${escaped(rule.title)}`,
+          rowsOf(rule.paragraphs.map((text) => ["", text])),
+          true,
+        ),
+    next === null ? "" : rowsOf([["Next", next.text]]),
+    next?.command == null ? "" : `<pre>${escaped(next.command)}</pre>`,
   ];
 }
 
-/** A bug, whose title alone is seen until it is opened. */
-function findingPart(
-  finding: FindingDocument,
-  isOpen: boolean,
-  isSure: boolean,
-  page: string | null,
-): string {
-  const { title, explanation, evidence, fix, confirm } = finding;
-  const others =
-    confirm.length === 0 ? "" : ` It fails these scenarios too: ${confirm.join(", ")}.`;
-  return `<details${isOpen ? ' open=""' : ""}><summary><b>${escaped(title)}</b> <code>${escaped(nameOf(finding))}</code></summary><p>${escaped(explanation)}<br>Evidence: ${escaped(evidence)}.${escaped(others)}<br>${isSure ? "Fix" : "Check"}: ${ruled(fix, page)}</p></details>`;
+/** The answer if a known bug gives the dump; else null. */
+function knownBugs(report: Report): WholeAnswer | null {
+  const { diagnosis } = report;
+  const known = diagnosis?.findings.find((one) => isReproducing(one) && one.bug !== null);
+  if (diagnosis === null || known === undefined) return null;
+  const text = nextStep(diagnosis)?.why ?? nextOfCause(known.confirm);
+  return { ...answerOf(report), way: null, rule: null, next: { text, command: null } };
 }
 
 function differences({ differences: found, alignment }: Report): string[] {

@@ -14,7 +14,7 @@ pre{white-space:pre-wrap;margin:4px 0}
 .told span{display:block;min-height:.8em;padding-left:10ch;text-indent:-10ch}
 table{border-collapse:collapse;font-size:.9em}
 th,td{text-align:left;vertical-align:top;padding:3px 14px 3px 0;border-bottom:1px solid light-dark(#d1d9e0,#30363d);overflow-wrap:anywhere}
-th[scope=row]{min-width:6em}
+th[scope=row]{min-width:7.5em}
 .verdict{font-weight:600;padding:10px 14px;border-left:6px solid light-dark(#b3151f,#ff8178);background:light-dark(#fdecec,#3a1618)}
 .match{border-color:light-dark(#14682d,#56d364);background:light-dark(#e6f6ea,#10291a)}
 .bytes{overflow-x:auto}.bytes td{font-family:ui-monospace,monospace;white-space:nowrap}

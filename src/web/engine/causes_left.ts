@@ -1,30 +1,33 @@
-import { bestScenario, type Cause, runsGiving } from "../../diagnose/causes_apart.ts";
+import { bestScenario, runsGiving } from "../../diagnose/causes_apart.ts";
+import type { ChangedScenario } from "../../diagnose/changed_scenario.ts";
 import { comparisonBy, type Feed } from "../../digests/feed.ts";
 import { ListingComparator, wholeRun } from "../../digests/listing_comparator.ts";
 import { EventComparator } from "../../events/event_comparator.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { Jobs, NamedScenario } from "./protocol.ts";
+import type { DumpCause } from "../../report/diagnosis/dump_causes.ts";
+import type { CausesLeft, Jobs, NamedScenario } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
 /** The files are on the user's own machine, so their size is the only limit. */
 const UNBOUNDED = Number.POSITIVE_INFINITY;
 
-/** Finds out which causes of a wrong dump also fit a listing of the same run, and what can tell these apart. */
-export async function causesLeft({
-  subject,
-  of,
-  listing,
-  causes,
-  sha256,
-}: Jobs["causes_left"]["given"]): Promise<Jobs["causes_left"]["result"]> {
-  const scenario = await scenarioOfSubject(subject);
-  const left: Cause[] = [];
-  for (const cause of causes) {
+/** Finds out which causes of a wrong dump also fit a listing or a later dump, and what can tell these apart. */
+export async function causesLeft(given: Jobs["causes_left"]["given"]): Promise<CausesLeft> {
+  const scenario = await scenarioOfSubject(given.subject);
+  const fits = async ({ name, scenario: changed }: ChangedScenario): Promise<boolean> => {
+    if (!("later" in given)) return gives(changed, given.of, (push) => push(given.listing));
+    const { subject, sha256 } = given.later;
+    const cause = { title: "", names: [name] };
+    return (await runsGiving(await scenarioOfSubject(subject), cause, sha256)).length > 0;
+  };
+  const [left, out]: [DumpCause[], string[]] = [[], []];
+  for (const cause of given.causes) {
     const names: string[] = [];
-    for (const { name, scenario: changed } of await runsGiving(scenario, cause, sha256)) {
-      if (await gives(changed, of, (push) => push(listing))) names.push(name);
+    for (const one of await runsGiving(scenario, cause, given.sha256)) {
+      if (await fits(one)) names.push(one.name);
     }
     if (names.length > 0) left.push({ ...cause, names });
+    else out.push(cause.title);
   }
   const next =
     left.length < 2
@@ -33,7 +36,8 @@ export async function causesLeft({
           scenario,
           left.map(({ names }) => names),
         );
-  return { left, of: causes.length, next: named(next) };
+  const run = scenario.listed === null ? "the earlier run" : `scenario ${scenario.listed.id}`;
+  return { left, out, earlier: "later" in given ? run : null, next: named(next) };
 }
 
 /** Whether a run gives every line of a listing. */

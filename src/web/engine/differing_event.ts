@@ -34,7 +34,7 @@ export function differingEvent(
 }
 
 /** Who does what: `node 1 sends node 3 entries 1 to 21`. */
-function deedOf(lab: Lab, event: EventRecord): string {
+export function deedOf(lab: Lab, event: EventRecord): string {
   const { row_name } = lab.scope;
   const { kind, from, to, type, tick } = event;
   if (kind === "delivered" || kind === "lost") {

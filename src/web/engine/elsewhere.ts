@@ -1,15 +1,10 @@
 import type { Finding } from "../../diagnose/findings.ts";
-import { isReproducing } from "../../diagnose/findings.ts";
 import { nameOfScenario } from "../../diagnose/other_scenario.ts";
 import { recognise } from "../../diagnose/recognise.ts";
-import { sha256Hex } from "../../dump/sha256.ts";
 import type { Findings } from "../../judge/judge.ts";
-import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { variantsOf } from "../../labs/parts/bug.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import { runOf } from "../../oracle/expected.ts";
 import { firstOf, type Subject, subjectOf } from "../../report/page_url.ts";
 
 /** Another scenario or step for which the submission is the right answer, with its title. */
@@ -72,28 +67,4 @@ function questionsOf(scenario: Scenario, { certainty, ground }: Finding): Elsewh
     default:
       return [];
   }
-}
-
-/** Other published scenarios, by id, in which the bug that was found gives the same dump. */
-export async function alsoIn({ expected, submission, diagnosis }: Findings): Promise<string[]> {
-  const { lab, listed } = expected.scenario;
-  const [first] = diagnosis?.findings ?? [];
-  const [bug] = first?.bugs ?? [];
-  if (first === undefined || !isReproducing(first) || bug === undefined) return [];
-  if (bug.kind === "transport" || first.bugs.length > 1) return [];
-  const found: string[] = [];
-  for (const one of lab.scenarios) {
-    if (one.id === listed?.id) continue;
-    const scenario = scenarioOfSuite(lab, one);
-    for (const variant of variantsOf(bug)) {
-      const dump =
-        bug.kind === "protocol"
-          ? runOf(scenario, { bugs: [variant] }).dump()
-          : runOf(scenario).dump(variant);
-      if ((await sha256Hex(dump)) !== submission.sha256) continue;
-      found.push(one.id);
-      break;
-    }
-  }
-  return found;
 }

@@ -7,6 +7,7 @@ import { submissionOf } from "../../judge/submission.ts";
 import { strongestScenario } from "../../judge/unseen.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
+import { bugsOf } from "../../labs/parts/bug.ts";
 import type { Recut } from "../../labs/parts/cut_plan.ts";
 import {
   failingOf,
@@ -105,9 +106,10 @@ export const HANDLERS: Handlers = {
   async recognise(given) {
     const found = await recognisedIn(given);
     if (found === null) return null;
-    const { lab, scenario, ...rest } = found;
+    const { lab, scenario, others = [], ...rest } = found;
     const fault = given.dump && readingFault(lab.field_map, given.dump);
-    return { ...rest, fault, subject: { ...firstOf(lab.id), scenario: scenario?.id ?? null } };
+    const subject = { ...firstOf(lab.id), scenario: scenario?.id ?? null };
+    return { ...rest, fault, subject, others: others.map(({ id }) => id) };
   },
 
   async verify(given) {
@@ -128,11 +130,10 @@ export const HANDLERS: Handlers = {
 
   async explain(given) {
     const findings = await findingsOf(given, "diagnosis");
-    const { alsoIn, elsewhereOf } = await import("./elsewhere.ts");
+    const { elsewhereOf } = await import("./elsewhere.ts");
     return {
       report: await documentOf(findings, given.origin),
       elsewhere: await elsewhereOf(findings, given.submission.dump),
-      also_in: await alsoIn(findings),
     };
   },
 
@@ -377,6 +378,7 @@ function labSummary(lab: Lab): LabSummary {
       scenariosOf(lab, id, scenarios),
     ),
     reasons: lab.reasons ?? {},
+    effects: Object.fromEntries(bugsOf(lab.bugs, "protocol").map(({ id, effect }) => [id, effect])),
   };
 }
 

@@ -5,12 +5,16 @@ import { type ComparedEvent, comparedEvents, departureOf } from "../../events/de
 import { listedEvents } from "../../events/events_of_run.ts";
 import { judgeEvents } from "../../judge/judge_events.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
+import type { MessageArrival } from "../../labs/parts/events.ts";
+import type { AskedEvent } from "../../labs/parts/reasons.ts";
 import { runOf } from "../../oracle/expected.ts";
 import { ruleOfEvent } from "../../report/diagnosis/sought_rule.ts";
 import { eventsReport, ruleOf } from "../../report/runs/events_report.ts";
 import { recordInWords } from "../../report/runs/events_words.ts";
+import { chainOf } from "../../trace/consequences.ts";
 import { differingStep } from "../../trace/differing_step.ts";
 import { versionsOf } from "../../version.ts";
+import { contentsInWords } from "../model/drawn_items.ts";
 import { differingEvent } from "./differing_event.ts";
 import type { ComparedLines, Departure, Jobs } from "./protocol.ts";
 import { scenarioOfRun, scenarioOfSubject } from "./subject.ts";
@@ -22,16 +26,23 @@ export async function departureOfBug({
   subject,
   bug,
   sha256,
+  field,
 }: Jobs["departure"]["given"]): Promise<Departure> {
   const scenario = await scenarioOfSubject(subject);
   const readings = await changedScenarios(scenario, bug);
   const [{ name, explanation, kind, simulated }, step] =
     (await givingDump(scenario, readings, sha256)) ?? firstShown(scenario, readings);
-  const first = step === null ? NOTHING : await firstDifference(scenario, simulated, step);
+  const { refusal, ...first } =
+    step === null ? NOTHING : await firstDifference(scenario, simulated, step);
   const planned = scenario.lab.cuts?.cutsIn(simulated) ?? [];
   const hasOwnLength = simulated.steps !== scenario.steps;
   const steps = hasOwnLength ? { right: scenario.steps, other: simulated.steps } : null;
-  return { bug: name, explanation, kind, step, steps, ...first, planned };
+  const called = kind === "scenario" ? "in that run" : "with the bug";
+  const chain =
+    field === undefined || step === null
+      ? []
+      : chainOf({ right: scenario, other: simulated, step, field, called }, { ...first, refusal });
+  return { bug: name, explanation, kind, step, steps, ...first, chain, planned };
 }
 
 type Shown = readonly [ChangedScenario, step: number | null];
@@ -68,7 +79,10 @@ function stepOf(scenario: Scenario, { kind, simulated }: ChangedScenario): numbe
 type FirstDifference = Pick<
   Departure,
   "rule" | "timer" | "sides" | "sentence" | "types" | "message"
->;
+> & {
+  /** The message with which only the right run refuses something; null if the runs differ in another way. */
+  readonly refusal: AskedEvent | null;
+};
 
 const NOTHING: FirstDifference = {
   rule: null,
@@ -77,6 +91,7 @@ const NOTHING: FirstDifference = {
   sentence: null,
   types: [],
   message: null,
+  refusal: null,
 };
 
 /** The first difference in the first step that differs: an event, or a value if all events are the same. */
@@ -110,7 +125,19 @@ async function firstDifference(
   const rule = timer === null ? ruleOfEvent(scenario.lab, first).sections[0] : ruleOf(first);
   const sides = differingEvent(scenario.lab, first);
   const sentence = sides.other ?? `Only in the right run: ${sides.right}`;
-  return { ...NOTHING, rule: rule ?? null, timer, sides, sentence, types: [...new Set(types)] };
+  const columns = first.members
+    .filter(({ expected }) => String(expected) === "false")
+    .map(({ member }) => member.replace("contents.", "not-"));
+  const refusal = { kind: String(first.expected?.["type"]), columns };
+  return {
+    ...NOTHING,
+    rule: rule ?? null,
+    timer,
+    sides,
+    sentence,
+    types: [...new Set(types)],
+    refusal,
+  };
 }
 
 export async function comparedStep({
@@ -128,7 +155,8 @@ export async function comparedStep({
 function lineOf(lab: Lab, record: ComparedEvent["record"]): string {
   const { kind, from, to, type, contents, seq } = record;
   if (seq === undefined) return recordInWords(lab, record);
-  return `${kind} ${from} -> ${to}  ${type} ${JSON.stringify(contents)}`;
+  const parts = contentsInWords({ contents } as MessageArrival).map((pair) => pair.join(" "));
+  return `${type} ${from} → ${to}, ${kind}: ${parts.join(", ")}`;
 }
 
 function linesOf(lab: Lab, events: readonly ComparedEvent[]): ComparedLines {

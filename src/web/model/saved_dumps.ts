@@ -21,10 +21,10 @@ const FIELDS = 12;
 export function savedDumps(
   files: readonly GivenFile[],
   sides: Sides | null,
-  run: string | null = null,
+  answer: SavedDumps["answer"] = null,
 ): SavedDumps {
   const small = files.filter(({ bytes }) => bytes.length <= LIMITS.shown_dump_bytes);
-  const given = { run, files: small };
+  const given = { answer, files: small };
   if (sides?.actual == null) return { ...given, fields: [], more_fields: 0, rows: [] };
   const places = differencesOf(sides.columns, sides.fields, sides.expected, sides.actual);
   const shown = hasNames(sides.fields) ? places.slice(0, FIELDS) : [];

@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
+import { causeInWords } from "../../../report/diagnosis/dump_causes.ts";
 import { EMPTY_STATE, firstOf, type Subject } from "../../../report/page_url.ts";
 import { ask } from "../../engine/client.ts";
 import { keepFiles } from "../../engine/early.ts";
 import type { GivenFile, LabSummary } from "../../engine/protocol.ts";
-import { causeInWords } from "../../model/dump_causes.ts";
 import type { ViewProps } from "../parts/props.ts";
 import { Causes } from "../verify/causes.tsx";
 import { NextStep } from "../verify/next_step.tsx";
@@ -31,7 +31,7 @@ export function KnownCause({
   return (
     <div class="why" aria-busy={isDiagnosing}>
       <Announcement verdict={null} cause={isDiagnosing ? null : causeInWords(report)} />
-      <Causes report={report} isWorking={isDiagnosing} />
+      <Causes report={report} effects={lab.effects} isWorking={isDiagnosing} />
       {!isDiagnosing && <NextStep {...{ report, subject, lab, elsewhere, onSubject }} />}
     </div>
   );

@@ -50,15 +50,12 @@ export function CopyButton({
 /** Whether no other computer can open this page's address. */
 export const IS_LOCAL = /^(localhost|.*\.localhost|127(\.\d+){3}|\[::1\])$/.test(location.hostname);
 
-/** Where a link to a local server opens. It holds all of its state, so any other Assay can show it. */
-export const LOCAL_LINK = "opens on this computer, or pasted into any Assay page";
-
 /** Copies the link to the page. Says first if other computers can't open it. */
 export function CopyLink({ link }: { link: string | (() => string) }) {
   return (
     <span class="copy-link">
       <CopyButton text={link}>Copy link</CopyButton>
-      {IS_LOCAL && <span class="hint">It {LOCAL_LINK}.</span>}
+      {IS_LOCAL && <span class="hint">The link opens only on this computer.</span>}
     </span>
   );
 }

@@ -1,11 +1,13 @@
 import { useState } from "preact/hooks";
 import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
 import {
+  paragraphsOf,
+  plainText,
   type RuleText,
   readReference,
   ruleOfBugIn,
   rulesIn,
-  withoutLinks,
+  titleOf,
 } from "../../../report/diagnosis/specification_rules.ts";
 import type { FindingDocument } from "../../../report/schema.ts";
 import { RuleText as SpecificationLinks } from "./rule_text.tsx";
@@ -27,22 +29,22 @@ export function ReadRule({ lab, finding }: { lab: string; finding: FindingDocume
       {rule === null && <p class="hint">…</p>}
       {rule === "unread" && <p class="hint">The specification could not be read.</p>}
       {rule !== null && rule !== "unread" && (
-        <>
-          {bug !== null && (
-            <p>
-              <SpecificationLinks>{`${rule.page}, "${rule.section}"`}</SpecificationLinks>
-            </p>
-          )}
-          <Scroll label={`The rule: ${finding.title}`}>
-            <pre>{paragraphsOf(rule.lines)}</pre>
-          </Scroll>
-        </>
+        <Scroll label={`The rule: ${finding.title}`}>
+          <blockquote>
+            {paragraphsOf(rule.lines).map((text) => (
+              <p key={text} class={text.includes(`#${lab}-${bug})`) ? "broken" : undefined}>
+                <SpecificationLinks>{plainText(text)}</SpecificationLinks>
+              </p>
+            ))}
+            <SpecificationLinks>{titleOf(rule)}</SpecificationLinks>
+          </blockquote>
+        </Scroll>
       )}
     </details>
   );
 }
 
-async function ruleOf(
+export async function ruleOf(
   lab: string,
   { bug, changes: [change] }: FindingDocument,
 ): Promise<RuleText | null> {
@@ -67,11 +69,4 @@ export async function ruleOfBug(lab: string, bug: string): Promise<RuleText | nu
 async function rulesOf(name: string): Promise<RuleText[]> {
   const response = await fetch(`${specificationOf(name)}.txt`).catch(() => null);
   return response?.ok ? rulesIn(`${name}.md`, await response.text()) : [];
-}
-
-/** Joins the wrapped lines of paragraphs, and removes the Markdown of links and bold text. */
-function paragraphsOf(lines: readonly string[]): string {
-  const text = lines.map((line) => withoutLinks(line).replaceAll("**", "")).join("\n");
-  // List items and table rows keep their own line.
-  return text.replace(/([^\n])\n *(?=[^\s|\d-])/g, "$1 ").trim();
 }

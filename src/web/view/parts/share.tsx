@@ -1,6 +1,9 @@
 import type { ComponentChildren } from "preact";
 import type { Report } from "../../../report/schema.ts";
-import { CopyButton, CopyLine, DownloadButton, IS_LOCAL, LOCAL_LINK } from "./copy.tsx";
+import { CopyButton, CopyLine, DownloadButton, IS_LOCAL } from "./copy.tsx";
+
+/** A link holds all of its state, so any other Assay can show it. */
+const LOCAL = "It opens only on this computer. Others can paste it into their Assay page.";
 
 /** The buttons below every result that save or copy its report, and copy its link. */
 export function Share({
@@ -37,10 +40,9 @@ export function Share({
       {link !== null && <CopyButton text={link}>Copy link</CopyButton>}
       {children}
       <span class="hint">
-        {report !== null && "The report is one file that opens anywhere. "}
         {link === null
           ? holds
-          : `The link holds ${holds}${IS_LOCAL ? `, and ${LOCAL_LINK}.` : ". No server gets it."}`}
+          : `The link holds ${holds}. ${IS_LOCAL ? LOCAL : "No server gets it."}`}
       </span>
     </section>
   );

@@ -1,48 +1,41 @@
-import { bugOf, sureness } from "../../../report/diagnosis/diagnosis_text.ts";
-import { isOnlyHint, NOTHING_FITS, USUALLY } from "../../../report/diagnosis/field_hint.ts";
+import {
+  answerOf,
+  type BesideReport,
+  type CauseInWords,
+  causeInRows,
+} from "../../../report/diagnosis/dump_answer.ts";
+import { type DumpCause, leftInWords } from "../../../report/diagnosis/dump_causes.ts";
 import type { Report } from "../../../report/schema.ts";
 import { plural } from "../../../report/words/plural.ts";
-import { type DumpCause, severalInWords, whyOf } from "../../model/dump_causes.ts";
+import type { CausesLeft, LabSummary } from "../../engine/protocol.ts";
+import { CopyLine } from "../parts/copy.tsx";
 import { ReadRule } from "../parts/read_rule.tsx";
 import { RuleText } from "../parts/rule_text.tsx";
+import { useAwaitedScenario } from "./submission.ts";
 
 /** Why the dump is wrong: one list of causes, each with how to check it. */
-export function Causes({ report, isWorking }: { report: Report; isWorking: boolean }) {
-  const { causes, isExplained, isOnly, hint } = whyOf(report);
-  const isCause = hint !== null && !isOnlyHint(hint);
-  const isFound = causes.length > 0 || isCause;
-  const isOneOfSeveral = isExplained && causes.length > 1;
-  const known = causes.filter(({ finding }) => finding.bug !== null);
+export function Causes({
+  report,
+  isWorking,
+  ...beside
+}: BesideReport & { report: Report; isWorking: boolean }) {
+  const { heading, causes, hint } = answerOf(report, beside);
+  const known = causes.filter(({ name }) => name !== null);
   // Known bugs are common mistakes, so other causes are folded behind them.
-  const shown = isOneOfSeveral && known.length > 0 ? known : causes;
+  const shown = heading !== null && known.length > 0 ? known : causes;
   const folded = causes.filter((cause) => !shown.includes(cause));
-  const itemOf = (cause: DumpCause) => (
-    <CauseToCheck
-      key={cause.title}
-      {...{ cause, isOnly, isOneOfSeveral }}
-      lab={report.lab}
-      program={report.reproduce.program}
-    />
+  const itemOf = (cause: CauseInWords) => (
+    <CauseToCheck key={cause.title} cause={cause} lab={report.lab} />
   );
   return (
     <section class="causes" aria-label="Why">
-      {isOneOfSeveral && (
+      {heading !== null && causes.length > 0 && (
         <p class="told">
-          <b>{severalInWords(causes)}.</b>{" "}
-          {folded.length > 0 ? "Check the common mistakes first:" : "Check each:"}
+          <b>{heading}</b> {folded.length > 0 ? "Check the common mistakes first:" : "Check each:"}
         </p>
       )}
-      {!isFound && !isWorking && <h3>{NOTHING_FITS}</h3>}
-      <ul>
-        {isCause && (
-          <li class="finding likely">
-            <h3>
-              <span class="certainty">likely</span> {hint.text}
-            </h3>
-          </li>
-        )}
-        {shown.map(itemOf)}
-      </ul>
+      {causes.length === 0 && !isWorking && <h3>{heading}</h3>}
+      <ul>{shown.map(itemOf)}</ul>
       {folded.length > 0 && (
         <details class="other-causes">
           <summary>{plural(folded.length, "other cause")}</summary>
@@ -50,80 +43,87 @@ export function Causes({ report, isWorking }: { report: Report; isWorking: boole
         </details>
       )}
       {isWorking && <p class="searching">Still searching for the exact cause…</p>}
-      {hint !== null && !isCause && (
-        <p class="hint">
-          {USUALLY} {hint.text}
-        </p>
-      )}
-    </section>
-  );
-}
-
-/** A number that contradicts the rest of its dump. No run gives that, whatever its parameters. */
-export function Impossible({
-  field,
-  expected_value,
-  actual_value,
-}: NonNullable<Report["first_divergence"]>) {
-  return (
-    <section class="causes finding reproduces" aria-label="Why">
-      <h3>
-        <b>This {field} is impossible.</b>
-      </h3>
-      <p>
-        With {actual_value}, the dump can't be read. With {expected_value}, it can.
-      </p>
-      <p>
-        <b>Check:</b> the line of your program that writes {field}, and whether the file was changed
-        afterwards.
-      </p>
+      {hint !== null && <p class="hint">{hint}</p>}
     </section>
   );
 }
 
 /** A cause, what it does, and how to check it. */
 export function CauseToCheck({
-  cause: { title, finding, example },
+  cause: { label, title, name, rows, finding },
   lab,
-  program = "",
-  isOnly,
-  isOneOfSeveral = false,
 }: {
-  cause: DumpCause;
+  cause: CauseInWords;
   lab: string;
-  /** The command that writes the dump, for causes that are in it. */
-  program?: string;
-  isOnly: boolean;
-  isOneOfSeveral?: boolean;
 }) {
-  const { certainty, bug, explanation, evidence, fix } = finding;
-  const name = bugOf(finding);
-  const label = isOneOfSeveral ? bug !== null && "known bug" : sureness(finding, isOnly);
+  const told = rows.map(([own, text]) => (
+    <p key={text}>
+      {own !== "" && <b>{own}: </b>}
+      <RuleText>{text}</RuleText>
+    </p>
+  ));
   return (
-    <li class={`finding ${certainty}`}>
+    <li class={`finding ${finding?.certainty ?? (label === null ? "reproduces" : "likely")}`}>
       <h3>
-        {label !== false && <span class="certainty">{label} </span>}
-        <b>{isOneOfSeveral ? title : `${title}.`}</b>
+        {label !== null && <span class="certainty">{label} </span>}
+        {rows.length === 0 ? title : <b>{title}</b>}
         {name !== null && <code> {name}</code>}
       </h3>
-      {(!isOneOfSeveral || bug !== null) && (
-        <p>
-          {explanation} {!isOneOfSeveral && <span class="hint">Evidence: {evidence}.</span>}
-        </p>
-      )}
-      {isOneOfSeveral && example !== null && (
-        <p>
-          For example, {/* Code stands between backticks. */}
-          {example.split("`").map((part, i) => (i % 2 === 0 ? part : <code key={i}>{part}</code>))}.
-        </p>
-      )}
+      {told.slice(0, -1)}
       <div class="check-by">
-        <p>
-          {bug !== null && <b>{isOnly ? "Fix" : "Check"}: </b>}
-          <RuleText>{fix.replace("PROGRAM --dump > dump.bin", program)}</RuleText>
-        </p>
-        <ReadRule {...{ lab, finding }} />
+        {told.at(-1)}
+        {finding !== null && <ReadRule {...{ lab, finding }} />}
       </div>
     </li>
+  );
+}
+
+/** Says which causes of an earlier dump a listing or another dump rules out, and which scenario tells the others apart. */
+export function Left({
+  left,
+  out,
+  next,
+  earlier,
+  lab,
+}: CausesLeft & {
+  /** Given if no other causes are shown: those that are left are then told in full. */
+  lab?: LabSummary | undefined;
+}) {
+  useAwaitedScenario(next?.id ?? null);
+  const inWords = (cause: DumpCause): CauseInWords => {
+    const told = causeInRows(cause, { isOnly: false, isOneOfSeveral: true, effects: lab?.effects });
+    return {
+      ...told,
+      label: "still possible",
+      ...(lab === undefined && { rows: [], finding: null }),
+    };
+  };
+  return (
+    <section class="causes causes-left" aria-label="The causes of your earlier dump">
+      <p>
+        <b>{leftInWords(left.length, out.length, earlier)}</b>
+      </p>
+      <ul>
+        {left.map((cause) => (
+          <CauseToCheck key={cause.title} cause={inWords(cause)} lab={lab?.id ?? ""} />
+        ))}
+        {out.map((title) => (
+          <li key={title} class="finding hint">
+            <b>Ruled out:</b> {title}
+          </li>
+        ))}
+      </ul>
+      {next !== null && (
+        <div class="next">
+          <p>
+            <b>Next:</b> Run scenario {next.id}, and drop its dump to narrow them down.
+          </p>
+          <CopyLine text={`${next.command} --dump > dump.bin`} label="the command" isPrimary />
+        </div>
+      )}
+      {next === null && left.length > 1 && earlier === null && (
+        <p>No scenario that was tried tells them apart.</p>
+      )}
+    </section>
   );
 }

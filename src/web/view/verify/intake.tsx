@@ -121,10 +121,12 @@ export function Guess({
       {report !== null && <Violations report={report} />}
       {run === "sought" && (
         <>
-          <p class="note">
-            If it was scenario {scenario}: {sentence}
-          </p>
-          <p class="hint working">Checking whether a known bug gives this {what} there…</p>
+          <p class="working">No verdict yet: looking for the run that wrote this {what}…</p>
+          {reason !== null && (
+            <p class="note hint">
+              If it was scenario {scenario}: {sentence}
+            </p>
+          )}
         </>
       )}
       {run === "asked" && !isOfNone(recognised) && reason !== null && (

@@ -1,11 +1,10 @@
+import { causeInRows } from "../../../report/diagnosis/dump_answer.ts";
+import { causeOf, runnableIn } from "../../../report/diagnosis/dump_causes.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
-import type { LabSummary, ToldListing } from "../../engine/protocol.ts";
-import { causeOf, leftInWords, runnableIn } from "../../model/dump_causes.ts";
-import { CopyLine } from "../parts/copy.tsx";
+import type { CausesLeft, LabSummary, ToldListing } from "../../engine/protocol.ts";
 import { RuleText } from "../parts/rule_text.tsx";
-import { CauseToCheck } from "./causes.tsx";
+import { CauseToCheck, Left } from "./causes.tsx";
 import { Verdict } from "./report.tsx";
-import type { CausesLeft } from "./verification.ts";
 
 /** The result for a listing: its first wrong line and the cause. */
 export function ListingResult({
@@ -42,7 +41,10 @@ export function ListingResult({
       {isDiagnosing && <p class="hint working">Looking for the cause…</p>}
       {finding !== null && (
         <ul class="causes">
-          <CauseToCheck cause={causeOf(finding)} {...{ isOnly }} lab={lab.id} />
+          <CauseToCheck
+            cause={causeInRows(causeOf(finding), { isOnly, effects: lab.effects })}
+            lab={lab.id}
+          />
           {!isOnly && <li class="hint">Other bugs may give the same listing.</li>}
         </ul>
       )}
@@ -64,32 +66,5 @@ export function ListingResult({
         </p>
       )}
     </>
-  );
-}
-
-/** Says which causes of the dump remain after the listing, and which scenario tells them apart. */
-function Left({ left: causes, of, next }: CausesLeft) {
-  const left = causes.map(({ title }) => title);
-  return (
-    <div class="finding causes-left">
-      <p>{leftInWords(left, of)}</p>
-      {left.length > 1 && (
-        <ul>
-          {left.map((title) => (
-            <li key={title}>{title}</li>
-          ))}
-        </ul>
-      )}
-      {next !== null && (
-        <>
-          <p>
-            Scenario {next.id} tells {left.length > 2 && "at least some of "}them apart. Run it and
-            drop its dump:
-          </p>
-          <CopyLine text={`${next.command} --dump > dump.bin`} label="the command" />
-        </>
-      )}
-      {next === null && left.length > 1 && <p>No scenario that was tried tells them apart.</p>}
-    </div>
   );
 }

@@ -1,24 +1,25 @@
 import { decodeValue, hex } from "../../../dump/value.ts";
 import { triedInWords } from "../../../report/diagnosis/diagnosis_text.ts";
+import { isDamagedOnly, whyOf } from "../../../report/diagnosis/dump_causes.ts";
 import {
   EMPTY_STATE,
   fragmentOf,
   type LinkedFinding,
   type Subject,
 } from "../../../report/page_url.ts";
+import { alsoFitsInWords } from "../../../report/runs/asked_run.ts";
 import type { Report } from "../../../report/schema.ts";
 import { sentenceOf, wrongFieldIn } from "../../../report/sentence.ts";
 import { unseenInWords } from "../../../report/text.ts";
 import { plural } from "../../../report/words/plural.ts";
 import { shownValue } from "../../../report/words/shown_value.ts";
 import type { Elsewhere } from "../../engine/elsewhere.ts";
-import type { LabSummary, Sides, Verified } from "../../engine/protocol.ts";
-import { isDamagedOnly, whyOf } from "../../model/dump_causes.ts";
+import type { CausesLeft, LabSummary, Sides, Verified } from "../../engine/protocol.ts";
 import { endOf, fieldAt, leafOf, pathOf, startOf } from "../../model/dump_fields.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import { CopyLine, DownloadButton } from "../parts/copy.tsx";
 import { Background } from "../parts/share.tsx";
-import { Causes, Impossible } from "./causes.tsx";
+import { Causes, Left } from "./causes.tsx";
 import { NextStep } from "./next_step.tsx";
 import { Alignment, Verdict, Violations } from "./report.tsx";
 
@@ -30,8 +31,8 @@ export function ResultHead({
   elsewhere,
   finding,
   isDiagnosing,
-  isLikely,
-  alsoIn,
+  others,
+  left,
   onSubject,
 }: {
   verified: Verified;
@@ -41,10 +42,10 @@ export function ResultHead({
   /** The first difference from a link that doesn't hold the dump. */
   finding: LinkedFinding | null;
   isDiagnosing: boolean;
-  /** Whether the scenario is only likely until the cause is found. */
-  isLikely: boolean;
-  /** Other scenarios that the dump fits, if this one is a guess. */
-  alsoIn: readonly string[];
+  /** Other scenarios that the dump fits, unless the user has named this one. */
+  others: readonly string[];
+  /** What this dump says of the causes of an earlier one. */
+  left: CausesLeft | null;
   onSubject(subject: Subject): void;
 }) {
   const unseen = unseenInWords(report);
@@ -54,6 +55,9 @@ export function ResultHead({
   const name = first?.node == null || wrong === null ? null : first.field.split(".")[1];
   // Values with names, such as roles, explain themselves.
   const column = lab.scope.columns.find((one) => one.name === name && one.values === undefined);
+  const isUnreadable = isImpossible && !whyOf(report).isExplained;
+  // After a match, the open causes of the earlier dump come before any other scenario.
+  const isOpen = left !== null && left.left.length > 0;
   return (
     <>
       {finding !== null && report.verdict === "mismatch" ? (
@@ -64,7 +68,7 @@ export function ResultHead({
           {wrong !== null && first !== null && (
             <span class="place">
               byte {first.offset} ({first.offset_hex})
-              {isLikely && `, if this is scenario ${subject.scenario}`}
+              {others.length > 0 && `, if this is scenario ${subject.scenario}`}
             </span>
           )}
         </Verdict>
@@ -75,6 +79,21 @@ export function ResultHead({
           {column.description.replace(/^./, (letter) => letter.toLowerCase())}.
         </p>
       )}
+      {others.length > 0 && (
+        <p class="next other-scenarios">
+          <span>
+            <b>Did you run scenario {subject.scenario}?</b> {alsoFitsInWords(others)}
+          </span>
+          {others.map((id) => (
+            <button key={id} type="button" onClick={() => onSubject({ ...subject, scenario: id })}>
+              I ran scenario {id}
+            </button>
+          ))}
+        </p>
+      )}
+      {left !== null && (
+        <Left {...left} {...(report.verdict === "match" ? { lab } : { next: null })} />
+      )}
       {report.verdict === "match" ? (
         <p class="note">
           {`This is the dump of ${subject.scenario === null ? "your run" : `scenario ${subject.scenario}`}: ${run}. `}
@@ -83,32 +102,19 @@ export function ResultHead({
             Enter your command
           </button>
         </p>
-      ) : isImpossible && first !== null && !whyOf(report).isExplained ? (
-        <div class="why" aria-busy={isDiagnosing}>
-          <Impossible {...first} />
-        </div>
       ) : (
         <div class="why" aria-busy={isDiagnosing}>
-          <Causes report={report} isWorking={isDiagnosing} />
-          {!isDiagnosing && <NextStep {...{ report, subject, lab, elsewhere, onSubject }} />}
+          <Causes
+            {...{ report, isImpossible }}
+            effects={lab.effects}
+            isWorking={isDiagnosing && !isUnreadable}
+          />
+          {!isDiagnosing && !isUnreadable && (
+            <NextStep {...{ report, subject, lab, elsewhere, onSubject }} />
+          )}
         </div>
       )}
-      {alsoIn.length > 0 && (
-        <p class="note">
-          The same bug gives the same dump in other scenarios. Check it as{" "}
-          {alsoIn.map((id) => (
-            <button
-              key={id}
-              type="button"
-              class="quiet"
-              onClick={() => onSubject({ ...subject, scenario: id, after: null })}
-            >
-              scenario {id}
-            </button>
-          ))}
-        </p>
-      )}
-      {unseen !== "" && (
+      {unseen !== "" && !isOpen && (
         <NextScenario lab={lab} scenario={report.unseen?.next?.scenario ?? null}>
           {unseen}
         </NextScenario>

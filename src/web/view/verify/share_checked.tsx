@@ -1,16 +1,28 @@
 import type { ComponentChildren } from "preact";
 import { LIMITS } from "../../../limits.ts";
+import {
+  answerLines,
+  answerOf,
+  type WholeAnswer,
+  wayOf,
+} from "../../../report/diagnosis/dump_answer.ts";
+import { whyOf } from "../../../report/diagnosis/dump_causes.ts";
 import { linkedFinding } from "../../../report/diagnosis/linked_finding.ts";
+import { paragraphsOf, plainText, titleOf } from "../../../report/diagnosis/specification_rules.ts";
+import { renderVerdict } from "../../../report/exam/verdict_text.ts";
 import { pageUrl } from "../../../report/page_link.ts";
 import { EMPTY_STATE, fragmentOf, type PageState, type Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
-import { parametersInWords, renderText } from "../../../report/text.ts";
+import { parametersInWords, renderDetails, renderText } from "../../../report/text.ts";
+import { blocksOf } from "../../../report/words/labelled.ts";
 import { ask } from "../../engine/client.ts";
 import type { HeldListing, ToldListing, Verified } from "../../engine/protocol.ts";
-import { dumpCauses, runnableIn } from "../../model/dump_causes.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
 import type { HeldDump } from "../parts/props.ts";
-import { Share } from "../parts/share.tsx";
+import { ruleOf } from "../parts/read_rule.tsx";
+import { Share, withLink } from "../parts/share.tsx";
+import { askedRun, type Diagnosed, nextOf } from "./next_step.tsx";
+import type { Explained } from "./verification.ts";
 
 /** How many characters of the parameters a file name may have. */
 const NAME_LENGTH = 60;
@@ -45,23 +57,39 @@ export function linkOfChecked(
 
 export function ShareDump({
   held,
-  verified: { report, sides, expected },
+  verified: { report, sides, expected, isImpossible },
+  lab: summary,
   link,
-  complete,
+  explained,
   children,
   ...checked
 }: Checked & {
+  lab: Diagnosed["lab"];
   held: HeldDump | null;
   verified: Verified;
   link: string;
   /** The report after the search for causes. */
-  complete(): Promise<Report>;
+  explained: Promise<Explained>;
   /** More buttons. */
   children?: ComponentChildren;
 }) {
   const holds = heldInWords(held, checked);
   const { lab, scenario } = report;
   const run = scenario ?? parametersInWords(report);
+  const complete = async () => withLink((await explained).report, link);
+  const answerTo = async (found: Report) => {
+    const [{ subject }, { elsewhere }] = [checked, await explained];
+    if (subject === null || found.verdict === "match") return null;
+    return wholeAnswer({ report: found, subject, lab: summary, elsewhere }, isImpossible);
+  };
+  const text = async () => {
+    const found = await complete();
+    const answer = await answerTo(found);
+    if (answer === null) return renderText(found);
+    // The counts of tried changes would look like another number of causes.
+    const details = renderDetails({ ...found, diagnosis: null }, true);
+    return renderVerdict(found) + blocksOf([answerLines(answer)]) + details;
+  };
   const html = async () => {
     const [found, { htmlOfReport }, { savedDumps }] = await Promise.all([
       complete(),
@@ -73,8 +101,7 @@ export function ShareDump({
       ...(held === null ? [] : [{ name: held.name, bytes: held.dump }]),
     ];
     const title = scenario === null ? `${lab}, ${run}` : `${lab}/${scenario}`;
-    const departure = await departureInWords(found, checked.subject);
-    return htmlOfReport(found, title, savedDumps(files, sides, departure));
+    return htmlOfReport(found, title, savedDumps(files, sides, await answerTo(found)));
   };
   return (
     <Share
@@ -83,23 +110,28 @@ export function ShareDump({
       name={`${lab}-${run.slice(0, NAME_LENGTH).replace(/[^\w=-]+/g, "-")}-report`}
       // Without a known run, the report may be for the wrong scenario.
       report={checked.subject === null ? null : html}
-      text={async () => renderText(await complete())}
+      text={text}
     >
       {children}
     </Share>
   );
 }
 
-/** Where the run with the likeliest cause first goes wrong: `Tick 360: Node 1 …`; null if that can't be shown. */
-async function departureInWords(
-  { diagnosis, actual, step_name = "step" }: Report,
-  subject: Subject | null,
-): Promise<string | null> {
-  const [cause] = diagnosis === null ? [] : dumpCauses(diagnosis);
-  const bug = cause === undefined ? null : runnableIn(cause.finding);
-  if (bug === null || subject === null) return null;
-  const { step, sentence } = await ask("departure", { subject, bug, sha256: actual.sha256 });
-  return step === null || sentence === null ? null : `${step_name} ${step}: ${sentence}`;
+/** All that the page says below the verdict. */
+async function wholeAnswer(all: Diagnosed, isImpossible: boolean): Promise<WholeAnswer> {
+  const answer = answerOf(all.report, { effects: all.lab.effects, isImpossible });
+  const finding = answer.causes[0]?.finding ?? null;
+  const asked = askedRun(all);
+  const rule = finding && (await ruleOf(all.lab.id, finding));
+  const isUnreadable = isImpossible && !whyOf(all.report).isExplained;
+  return {
+    ...answer,
+    way: isUnreadable
+      ? null
+      : wayOf(all.report, all.elsewhere.length > 0, asked && (await ask("departure", asked))),
+    rule: rule && { title: titleOf(rule), paragraphs: paragraphsOf(rule.lines).map(plainText) },
+    next: isUnreadable ? null : nextOf(all),
+  };
 }
 
 /** What the link holds; null until that is known. */

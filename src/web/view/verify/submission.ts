@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useRef, useState } from "preact/hooks";
+import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { areEqual } from "../../../dump/bytes.ts";
 import { HASH_EXPECTED, hashInText } from "../../../dump/hash_text.ts";
 import { LIMITS } from "../../../limits.ts";
@@ -131,7 +131,7 @@ export function useSubmission(
         );
       }
       const begun = labs.find(({ magic }) => begins(dump, magic));
-      const isElsewhere = begun !== undefined && begun.id !== own?.lab;
+      const isElsewhere = begun !== undefined && (begun.id !== own?.lab || (await isAwaited(dump)));
       const address = { subject: isElsewhere ? null : own, dump: linked(dump) };
       put({ name, dump, sha256: null }, null, address);
     },
@@ -226,6 +226,27 @@ export function useSubmission(
       });
     },
   };
+}
+
+/** The scenario whose dump the page asks for; null if there is none. */
+let awaited: string | null = null;
+
+/** While the page asks for the dump of a scenario, that dump isn't checked against the chosen one. */
+export function useAwaitedScenario(id: string | null): void {
+  useLayoutEffect(() => {
+    if (id === null) return;
+    awaited = id;
+    return () => {
+      awaited = null;
+    };
+  }, [id]);
+}
+
+async function isAwaited(dump: Uint8Array): Promise<boolean> {
+  const id = awaited;
+  if (id === null) return false;
+  const given = { dump, sha256: null, listing: null, likely: null };
+  return (await ask("recognise", given).catch(() => null))?.subject.scenario === id;
 }
 
 /** Checks an example: the dump of a program with a known bug. */

@@ -1,9 +1,11 @@
 import { useEffect, useState } from "preact/hooks";
+import { dumpCauses, whyOf } from "../../../report/diagnosis/dump_causes.ts";
 import type { Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import { abandon, ask, type EngineError } from "../../engine/client.ts";
 import type { Elsewhere } from "../../engine/elsewhere.ts";
 import type {
+  CausesLeft,
   EarlierCauses,
   HeldListing,
   JobFault,
@@ -13,22 +15,23 @@ import type {
 } from "../../engine/protocol.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
 import type { HeldDump } from "../parts/props.ts";
+import { isSame } from "./entry.ts";
+
+export type Explained = Jobs["explain"]["result"];
 
 interface Verification {
   readonly verified: Verified | null;
   readonly elsewhere: readonly Elsewhere[];
-  readonly also_in: readonly string[];
   readonly fault: JobFault | null;
   /** Whether the search for causes still goes on. */
   readonly isDiagnosing: boolean;
   /** The report after the search for causes. Rejected if the submission changes before. */
-  readonly complete: Promise<Report>;
+  readonly complete: Promise<Explained>;
 }
 
 const NOTHING: Verification = {
   verified: null,
   elsewhere: [],
-  also_in: [],
   fault: null,
   isDiagnosing: false,
   complete: new Promise(() => undefined),
@@ -46,8 +49,8 @@ export function useVerification(
     setProgress(NOTHING);
     if (dump === null && sha256 === null) return;
     let isWanted = true;
-    let [resolve, reject] = [(_: Report): void => {}, (_: Error): void => {}];
-    const complete = new Promise<Report>((...settle) => {
+    let [resolve, reject] = [(_: Explained): void => {}, (_: Error): void => {}];
+    const complete = new Promise<Explained>((...settle) => {
       [resolve, reject] = settle;
     });
     // Usually nobody waits for the promise, and an unhandled rejection would be logged as an error.
@@ -64,10 +67,10 @@ export function useVerification(
       const verified = await ask("verify", given);
       const isDiagnosing = verified.report.verdict !== "match";
       show({ verified, isDiagnosing });
-      if (!isWanted || !isDiagnosing) return resolve(verified.report);
+      if (!isWanted || !isDiagnosing) return resolve({ report: verified.report, elsewhere: [] });
       const { report, ...found } = await ask("explain", given);
       show({ verified: { ...verified, report }, ...found });
-      resolve(report);
+      resolve({ report, ...found });
     };
     verify().catch((error: EngineError) => {
       show({ fault: error.fault });
@@ -82,8 +85,48 @@ export function useVerification(
   return progress;
 }
 
-/** The causes that also fit the listing. */
-export type CausesLeft = Jobs["causes_left"]["result"];
+/** The causes of the last wrong dump. Kept outside the view, which is created again while a file is recognised. */
+let last: EarlierCauses | null = null;
+
+/** The causes of the last wrong dump if it has this subject. A listing may rule some of them out. */
+export function earlierCauses(subject: Subject): EarlierCauses | null {
+  return last !== null && isSame(last.subject, subject) ? last : null;
+}
+
+/** Remembers the causes of a dump. If a dump of another run had several before, says which of those are left. */
+export function useCausesLeft(
+  subject: Subject,
+  { verified, isDiagnosing }: Verification,
+): CausesLeft | null {
+  const report = isDiagnosing ? undefined : verified?.report;
+  const [found, setFound] = useState<{ of: Report; left: CausesLeft } | null>(null);
+  useEffect(() => {
+    if (report === undefined) return;
+    const [earlier, { sha256 }] = [last, report.actual];
+    const causes = dumpCauses(report.diagnosis ?? { findings: [] }).filter(
+      ({ names }) => names.length > 0,
+    );
+    // A dump that is right for another scenario says nothing yet: the user is asked to check it there.
+    if (causes.length === 0 && report.verdict !== "match" && whyOf(report).isExplained) return;
+    const isLater =
+      earlier?.subject.lab === subject.lab &&
+      earlier.causes.length > 1 &&
+      earlier.sha256 !== sha256 &&
+      !isSame(earlier.subject, subject);
+    last = causes.length === 0 ? null : { subject, causes, sha256 };
+    if (!isLater) return;
+    ask("causes_left", { ...earlier, later: { subject, sha256 } }).then(
+      (left) => {
+        if (left.left.length > 0 && report.verdict === "match")
+          last ??= { ...earlier, causes: left.left };
+        setFound({ of: report, left });
+      },
+      // Another dump is checked now.
+      () => undefined,
+    );
+  }, [report]);
+  return found !== null && found.of === report ? found.left : null;
+}
 
 interface ToldOfListing {
   readonly told: ToldListing | null;

@@ -2,11 +2,9 @@ import type { ComponentProps } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { capital } from "../../../labs/parts/narration.ts";
 import { LIMITS } from "../../../limits.ts";
+import { causeInWords } from "../../../report/diagnosis/dump_causes.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
-import { fragmentOf, type LinkedFinding, type Subject } from "../../../report/page_url.ts";
-import { reasonOfGuess } from "../../../report/runs/asked_run.ts";
-import type { EarlierCauses } from "../../engine/protocol.ts";
-import { causeInWords, dumpCauses } from "../../model/dump_causes.ts";
+import { fragmentOf, type LinkedFinding } from "../../../report/page_url.ts";
 import { askedIn, hintsIn, runOfDump, runOfListing } from "../../model/unknown_run.ts";
 import { CopyLine } from "../parts/copy.tsx";
 import { FileButton } from "../parts/drop.tsx";
@@ -15,13 +13,13 @@ import type { ViewProps } from "../parts/props.ts";
 import { withLink } from "../parts/share.tsx";
 import { SubjectForm } from "../parts/subject_form.tsx";
 import { CommandField } from "./command_field.tsx";
-import { isSame, useEntry } from "./entry.ts";
+import { useEntry } from "./entry.ts";
 import { Guess, QUESTION, Question, SubjectLine } from "./intake.tsx";
 import { Announcement, Verdict } from "./report.tsx";
 import { ResultBody, ResultHead, verdictInWords } from "./result.tsx";
 import { linkOfChecked, ShareDump, ShareListing } from "./share_checked.tsx";
 import { type HandedOverProps, useExample } from "./submission.ts";
-import { useListing, useVerification } from "./verification.ts";
+import { earlierCauses, useCausesLeft, useListing, useVerification } from "./verification.ts";
 import { FileDoor } from "./welcome.tsx";
 
 const loadListing = () => import("./listing_result.tsx");
@@ -41,8 +39,8 @@ export function VerifyView({
   const sha256 = held === null && listing === null ? state.sha256 : null;
   const verification = useVerification(subject, held, sha256);
   const { verified, elsewhere, isDiagnosing } = verification;
-  const earlier = earlierCauses(subject, verification);
-  const told = useListing(subject, listing, earlier);
+  const left = useCausesLeft(subject, verification);
+  const told = useListing(subject, listing, listing === null ? null : earlierCauses(subject));
   const claim = held === null && sha256 !== null ? state.finding : null;
   const Told = useLoaded(listing !== null, loadListing, setOwnFault);
   const isTold = told.told !== null && Told !== null;
@@ -106,9 +104,8 @@ export function VerifyView({
       )}
     </SubjectForm>
   );
-  // The bytes and the first difference don't wait for the search, which tells whether the scenario was guessed right.
-  const isLikely = run === "sought" && verified !== null && reasonOfGuess(verified.report) !== null;
-  const isShown = !isTyping && (run === "known" || isLikely);
+  // While the scenario is a guess, nothing looks like a verdict: the dump may be right for other parameters.
+  const isShown = !isTyping && run === "known";
   const isFolded =
     verified?.report.verdict === "match" && state.at === null && bytesShownOf !== given;
   // The address leaves out a guessed scenario, so that whoever opens the link is asked too.
@@ -119,7 +116,7 @@ export function VerifyView({
   const { isTooLarge } = submission;
   const shared = { subject: isAsking ? null : subject, state, isTooLarge };
   const link = verified === null ? "" : linkOfChecked(shared, held, verified.report);
-  const complete = async () => withLink(await verification.complete, link);
+  const complete = async () => withLink((await verification.complete).report, link);
   if (!isThere) {
     const command = lab.scenarios.find(({ id }) => id === subject.scenario)?.command ?? null;
     return (
@@ -178,7 +175,7 @@ export function VerifyView({
           </p>
         )}
       </div>
-      <Announcement {...(isShown && !isLikely ? saidOf(verification, told) : NOTHING)} />
+      <Announcement {...(isShown ? saidOf(verification, told) : NOTHING)} />
       <div class="result">
         {isTyping && !isAsking && !isChecking && jobFault === null && (
           <p class="hint">Enter the parameters of your run, then press "Check".</p>
@@ -189,7 +186,7 @@ export function VerifyView({
         {claim !== null && isShown && verified?.report.verdict !== "match" && (
           <Claim finding={claim} />
         )}
-        {(run === "sought" ? !isTyping && !isLikely : isAsking && !isChecking) && (
+        {(run === "sought" ? !isTyping : isAsking && !isChecking) && (
           <Guess
             {...{ run, what, recognised, subject }}
             report={verified?.report ?? null}
@@ -199,8 +196,8 @@ export function VerifyView({
         )}
         {verified !== null && isShown && (
           <ResultHead
-            {...{ verified, elsewhere, subject, lab, isDiagnosing, isLikely }}
-            alsoIn={recognised === null ? [] : verification.also_in}
+            {...{ verified, elsewhere, subject, lab, isDiagnosing, left }}
+            others={recognised === "unknown" ? [] : (recognised?.others ?? [])}
             finding={claim}
             onSubject={choose}
           />
@@ -213,7 +210,7 @@ export function VerifyView({
         <ShareListing {...{ ...shared, listing }} told={told.told} />
       )}
       {verified !== null && isShown && (
-        <ShareDump {...{ ...shared, held, verified, link, complete }}>
+        <ShareDump {...{ ...shared, held, verified, lab, link }} explained={verification.complete}>
           {isFolded && verified.sides !== null && (
             <button type="button" onClick={() => showBytesOf(given)}>
               Show the bytes
@@ -257,25 +254,6 @@ function saidOf(
     verdict: `${labelOf(report.verdict)} ${verdictInWords(report)}`,
     cause: isDone ? causeInWords(report, isImpossible) : null,
   };
-}
-
-/** The causes of the last verified dump. Kept outside the view, which is created again while a listing is recognised. */
-let last: EarlierCauses | null = null;
-
-/** The causes of the last dump if it has the same subject. A listing may rule some of them out. */
-function earlierCauses(
-  subject: Subject,
-  { verified, isDiagnosing }: ReturnType<typeof useVerification>,
-): EarlierCauses | null {
-  const { diagnosis = null, actual } = verified?.report ?? {};
-  const isKnown = last?.sha256 === actual?.sha256 && isSame(last?.subject ?? subject, subject);
-  if (diagnosis !== null && actual !== undefined && !isDiagnosing && !isKnown) {
-    const causes = dumpCauses(diagnosis)
-      .filter(({ names }) => names.length > 0)
-      .map(({ title, names }) => ({ title, names }));
-    last = causes.length === 0 ? null : { subject, causes, sha256: actual.sha256 };
-  }
-  return last !== null && isSame(last.subject, subject) ? last : null;
 }
 
 /** Quotes the first difference from a link that doesn't hold the dump. */

@@ -2,9 +2,9 @@ import type { Cause } from "../../diagnose/causes_apart.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
 import { capital } from "../../labs/parts/narration.ts";
 import { LIMITS } from "../../limits.ts";
-import { isOnlyCause, likelyIn, sureness } from "../../report/diagnosis/diagnosis_text.ts";
-import { isOnlyHint, NOTHING_FITS } from "../../report/diagnosis/field_hint.ts";
-import type { DiagnosisDocument, FindingDocument, Report } from "../../report/schema.ts";
+import type { DiagnosisDocument, FindingDocument, Report } from "../schema.ts";
+import { isOnlyCause, likelyIn, sureness } from "./diagnosis_text.ts";
+import { isOnlyHint, NOTHING_FITS } from "./field_hint.ts";
 
 /** A cause that explains the whole dump by itself: a known bug, or a broken rule, which several changes may break. */
 export interface DumpCause extends Cause {
@@ -106,16 +106,16 @@ function nameIn({ kind, bug, with: other, changes: [first] }: FindingDocument): 
 }
 
 /**
- * Says how many causes of a dump a listing of the same run rules out. If several are left, the page lists them after this
- * sentence.
+ * Says how many causes of an earlier dump are ruled out. `earlier` names the run of that dump if another dump rules them out; null
+ * if a listing of the same run does.
  */
-export function leftInWords(left: readonly string[], of: number): string {
-  const out = of - left.length;
-  const causes = of === 1 ? "the one cause" : `the ${of} causes`;
-  if (left.length === 0)
-    return `This listing rules out ${causes} of your dump: something else is wrong.`;
-  if (of === 1) return `This listing fits the cause of your dump: ${left[0]}.`;
-  if (out === 0) return `This listing rules out none of ${causes} of your dump. Left:`;
-  const rest = left.length === 1 ? ` ${left[0]}.` : "";
-  return `This listing rules out ${out} of ${causes} of your dump. Left:${rest}`;
+export function leftInWords(left: number, out: number, earlier: string | null): string {
+  const of = left + out;
+  const [by, dump] =
+    earlier === null
+      ? ["This listing", "your dump"]
+      : ["If your program is unchanged, this dump", `your dump of ${earlier}`];
+  if (of === 1) return `${by} ${left === 1 ? "fits" : "rules out"} the cause of ${dump}.`;
+  const some = left === 0 ? "all" : out === 0 ? "none" : out;
+  return `${by} rules out ${some} of the ${of} causes of ${dump}.`;
 }

@@ -1,0 +1,204 @@
+import { capital } from "../../labs/parts/narration.ts";
+import type { Report } from "../schema.ts";
+import { nextOfCause } from "../sentence.ts";
+import { labelled } from "../words/labelled.ts";
+import { plural } from "../words/plural.ts";
+import { bugOf, nextStep, sureness } from "./diagnosis_text.ts";
+import { type DumpCause, isDamagedOnly, severalInWords, type Why, whyOf } from "./dump_causes.ts";
+import { askedCommand, isOnlyHint, NOTHING_FITS, USUALLY } from "./field_hint.ts";
+
+/** Why a dump is wrong, in words. The page, its saved report and its copied text all show this, so they agree. */
+
+/** A text with its label, which may be empty. */
+export type AnswerRow = readonly [label: string, text: string];
+
+export interface CauseInWords {
+  /** How sure it is, or that it is a known bug; null if there is nothing to say. */
+  readonly label: string | null;
+  readonly title: string;
+  /** The id of a known bug. */
+  readonly name: string | null;
+  /** What it is, what harm it does, and last how to check it. Code stands between backticks. */
+  readonly rows: readonly AnswerRow[];
+  /** null if it is no finding of the diagnosis. */
+  readonly finding: DumpCause["finding"] | null;
+}
+
+export interface Answer {
+  /** Says that there are several causes, or none. */
+  readonly heading: string | null;
+  readonly causes: readonly CauseInWords[];
+  /** What usually causes such a difference. */
+  readonly hint: string | null;
+}
+
+/** What a report doesn't hold. */
+export interface BesideReport {
+  /** The effects of known protocol bugs, by id. */
+  readonly effects?: Readonly<Record<string, string>>;
+  /** Whether the first wrong number contradicts the rest of the dump. No run gives that, whatever its parameters. */
+  readonly isImpossible?: boolean;
+}
+
+export function answerOf(report: Report, { effects, isImpossible }: BesideReport = {}): Answer {
+  const { causes, isExplained, isOnly, hint } = whyOf(report);
+  const first = report.first_divergence;
+  const plain = { label: null, name: null, finding: null };
+  if (isImpossible && !isExplained && first !== null) {
+    const { field, actual_value, expected_value } = first;
+    const rows: AnswerRow[] = [
+      ["", `With ${actual_value}, the dump can't be read. With ${expected_value}, it can.`],
+      ["Check", `The line that writes ${field}, and whether the file was changed afterwards.`],
+    ];
+    const title = `This ${field} is impossible.`;
+    return { heading: null, causes: [{ ...plain, title, rows }], hint: null };
+  }
+  const isOneOfSeveral = isExplained && causes.length > 1;
+  const { program } = report.reproduce;
+  const isCause = hint !== null && !isOnlyHint(hint);
+  const all = [
+    ...(isCause ? [{ ...plain, label: "likely", title: hint.text, rows: [] }] : []),
+    ...causes.map((cause) => causeInRows(cause, { isOnly, isOneOfSeveral, effects, program })),
+  ];
+  const none = all.length === 0 ? NOTHING_FITS : null;
+  return {
+    heading: isOneOfSeveral ? `${severalInWords(causes)}.` : none,
+    causes: all,
+    hint: hint === null || isCause ? null : `${USUALLY} ${hint.text}`,
+  };
+}
+
+/** `program` is the command that writes the dump, for causes that are in it. */
+export function causeInRows(
+  { title, finding, example }: DumpCause,
+  told: {
+    readonly isOnly: boolean;
+    readonly isOneOfSeveral?: boolean;
+    readonly effects?: BesideReport["effects"] | undefined;
+    readonly program?: string;
+  },
+): CauseInWords {
+  const { isOnly, isOneOfSeveral = false, effects = {}, program = "" } = told;
+  const { bug, explanation, evidence, fix } = finding;
+  const effect = bug === null ? undefined : effects[bug];
+  const what = isOneOfSeveral
+    ? bug !== null
+      ? explanation
+      : example && `For example, ${example.replace(/^(An?|The) /, (word) => word.toLowerCase())}.`
+    : `${explanation} ${finding.gives === null ? "Evidence:" : "This"} ${evidence}.`;
+  const check = fix.replace("PROGRAM --dump > dump.bin", program);
+  return {
+    label: isOneOfSeveral ? bug && "known bug" : sureness(finding, isOnly),
+    title: isOneOfSeveral ? title : `${title}.`,
+    name: bugOf(finding),
+    rows: [
+      ...(what === null ? [] : [["", what] as const]),
+      ...(effect === undefined ? [] : [harmOf(effect)]),
+      [bug === null ? "" : isOnly ? "Fix" : "Check", check],
+    ],
+    finding,
+  };
+}
+
+function harmOf(effect: string): AnswerRow {
+  const harm = effect.replace(/^Unsafe: /, "");
+  return harm === effect ? ["Why it matters", effect] : ["Why it is unsafe", capital(harm)];
+}
+
+/** What to do after a wrong dump. `scenario` is the id of another one to run. */
+export interface NextAction {
+  readonly text: string;
+  readonly command: string | null;
+  readonly scenario?: string;
+}
+
+export function nextAction(
+  report: Report,
+  { causes, isExplained }: Why,
+  scenarios: readonly { readonly id: string; readonly command: string }[],
+): NextAction {
+  const { diagnosis, first_divergence: first, step_name = "step" } = report;
+  const [cause] = causes;
+  if (isExplained && cause !== undefined && causes.length === 1) {
+    return { text: nextOfCause(cause.finding.confirm), command: null };
+  }
+  const next = diagnosis && nextStep(diagnosis);
+  const scenario = scenarios.find(({ id }) => next?.ask === "scenario" && id === next.id);
+  if (isExplained && scenario !== undefined) {
+    const text = `Run scenario ${scenario.id}, and drop its dump on the page to narrow down the causes.`;
+    return { text, command: `${scenario.command} --dump > dump.bin`, scenario: scenario.id };
+  }
+  // A dump that is wrong from its first field on isn't from this run, whatever the step.
+  if (report.after !== null || (first?.field_offset ?? 0) === 0) {
+    return { text: "Is this the command that you ran?", command: askedCommand(report) };
+  }
+  const left = isExplained ? ", and which causes are left" : "";
+  return {
+    text: `Run this, and drop digests.txt on the page. You see the first wrong ${step_name}${left}.`,
+    command: report.reproduce.program.replace(/ --dump .*/, " --digests > digests.txt"),
+  };
+}
+
+/** What the first cause does to the run: a heading, and the steps that lead to the dump. */
+interface WayToDump {
+  readonly heading: string;
+  readonly rows: readonly AnswerRow[];
+}
+
+/** What the first cause does to the run. Unless it is the only possible one, that is said with an "if". */
+export function wayOf(
+  report: Report,
+  isOtherRun: boolean,
+  departure: {
+    /** The first step that differs, and the lengths of both runs if they differ. */
+    readonly step: number | null;
+    readonly steps: { readonly right: number; readonly other: number } | null;
+    readonly chain: readonly AnswerRow[];
+  } | null,
+): WayToDump | null {
+  const { step_name = "step" } = report;
+  const { causes, isOnly } = whyOf(report);
+  const finding = causes[0]?.finding;
+  if (finding === undefined) return null;
+  const which = causes.length > 1 ? (bugOf(finding) ?? "the first of these") : "this one";
+  const given = isOnly ? "Your run" : `If your bug is ${which}, the run`;
+  if (!isOtherRun && (finding.kind === "encoding" || isDamagedOnly(finding))) {
+    const fault = finding.kind === "encoding" ? "written wrongly" : "damaged";
+    return { heading: `${given} is right; only its dump was ${fault}.`, rows: [] };
+  }
+  if (departure === null) return null;
+  const { step, steps, chain } = departure;
+  const run = isOtherRun ? "That run" : given;
+  if (step !== null) {
+    const verb = isOtherRun ? "first differs" : "goes wrong";
+    return { heading: `${run} ${verb} in ${step_name} ${step}.`, rows: chain };
+  }
+  const length = steps && `${plural(steps.other, step_name)} instead of ${steps.right}`;
+  return length === null ? null : { heading: `${run} is right, but has ${length}.`, rows: [] };
+}
+
+/** All that the page says below a verdict. */
+export interface WholeAnswer extends Answer {
+  readonly way: WayToDump | null;
+  /** The rule that the first cause breaks, and its paragraphs. */
+  readonly rule: { readonly title: string; readonly paragraphs: readonly string[] } | null;
+  readonly next: NextAction | null;
+}
+
+export function rowInWords([label, text]: AnswerRow): string {
+  return label === "" ? text : `${label}: ${text}`;
+}
+
+/** The answer as lines of a text report. */
+export function answerLines({ heading, causes, hint, way, next }: WholeAnswer): string[] {
+  const lines = causes.flatMap(({ label, title, name, rows }) => [
+    `${label === null ? "" : `${label}: `}${title}${name === null ? "" : ` (${name})`}`,
+    ...rows.map((row) => `  ${rowInWords(row)}`),
+  ]);
+  return [
+    ...labelled("cause", ...(heading === null ? [] : [heading]), ...lines),
+    ...(hint === null ? [] : labelled("hint", hint)),
+    ...(way === null ? [] : labelled("run", way.heading, ...way.rows.map(rowInWords))),
+    ...(next === null ? [] : labelled("next", next.text, ...(next.command ? [next.command] : []))),
+  ];
+}

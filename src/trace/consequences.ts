@@ -1,0 +1,138 @@
+import type { Scenario } from "../labs/lab.ts";
+import { capital } from "../labs/parts/narration.ts";
+import { type AskedEvent, reasonOf } from "../labs/parts/reasons.ts";
+import { askedOf, toldEvents } from "./told_events.ts";
+
+/** Two runs that part in a step. */
+interface PartingRuns {
+  readonly right: Scenario;
+  readonly other: Scenario;
+  readonly step: number;
+  /** The first wrong field of the dump, such as `nodes[0].commit_index`; null if it is unknown. */
+  readonly field: string | null;
+  /** Names the other run: `with the bug`. */
+  readonly called: string;
+}
+
+/** The first difference in that step. */
+interface Parting {
+  readonly sentence: string | null;
+  /** What each run does; null if only values differ. */
+  readonly sides: { readonly right: string | null; readonly other: string | null } | null;
+  /** The number of the message that is handled wrongly. */
+  readonly message: number | null;
+  /** The message with which only the right run refuses something. */
+  readonly refusal: AskedEvent | null;
+}
+
+/** How the first wrong step leads to the dump, as rows with a label: the step, its rule in words, and what follows. */
+export function chainOf(runs: PartingRuns, first: Parting): [label: string, text: string][] {
+  const { right, step, called } = runs;
+  const { sentence, sides, message, refusal } = first;
+  const { reasons = {}, step_name } = right.lab;
+  const handled =
+    message === null
+      ? undefined
+      : toldEvents(right, step).events.find((one) =>
+          one.messages.some(({ seq }) => seq === message),
+        );
+  const asked = handled === undefined ? refusal : askedOf(handled);
+  const reason = asked && reasonOf(reasons, asked);
+  // The reason for any message of a type may have nothing to do with the bug.
+  const isSpecial = reason !== null && reason !== reasons[asked?.kind ?? ""];
+  const instead = isSpecial && handled ? handled.sentence : sides?.other && sides.right;
+  const only = sides?.right === null ? `Only ${called}: ` : "";
+  const when = (at: number) => `${capital(step_name)} ${at}`;
+  const rows: [string, string][] = [
+    [when(step), `${only}${sentence}${instead ? ` In the right run: ${instead}` : ""}`],
+  ];
+  if (isSpecial) rows.push(["The rule", handled ? reason.toReversed().join(" ") : reason[1]]);
+  for (const one of consequences(runs)) rows.push([when(one.step), one.sentence]);
+  return rows;
+}
+
+/** A later difference between two runs. */
+interface Consequence {
+  readonly step: number;
+  readonly sentence: string;
+}
+
+/** How many deeds are told. Later ones mostly follow from these. */
+const DEEDS = 3;
+
+/** A sentence without its reason and its outcome. */
+const deedIn = (sentence: string) => sentence.split(/[.:](?: |$)/)[0];
+
+/** The first deeds that only one run has, and how the wrong field gets its last value. */
+function consequences({ right, other, step, field, called }: PartingRuns): Consequence[] {
+  const last =
+    field === null || right.after !== null ? null : lastValue(right, other, field, called);
+  const [ours, theirs] = [deedsOf(right, step), deedsOf(other, step)];
+  const until = Math.min(ours.until, theirs.until, (last?.step ?? right.after ?? right.steps) + 1);
+  // A deed that merely comes later is no news, nor is a second one of its kind.
+  const own = (one: typeof ours, twin: typeof ours, run: string): Consequence[] =>
+    one.deeds
+      .filter(
+        ({ sentence }) => !twin.deeds.some((deed) => deedIn(deed.sentence) === deedIn(sentence)),
+      )
+      .filter((deed) => deed.step > step && deed.step < until)
+      .filter(({ kind }, i, all) => all.findIndex((deed) => deed.kind === kind) === i)
+      .map((deed) => ({ step: deed.step, sentence: `Only ${run}: ${deed.sentence}` }));
+  const deeds = [...own(theirs, ours, called), ...own(ours, theirs, "in the right run")]
+    .sort((a, b) => a.step - b.step)
+    .slice(0, DEEDS);
+  return last === null || last.step <= step ? deeds : [...deeds, last];
+}
+
+/** What nodes do from a step on, without messages and timers: they win an election, append an entry, or drop one. */
+function deedsOf(scenario: Scenario, from: number) {
+  const { events, until } = toldEvents(scenario, from);
+  const row = capital(scenario.lab.scope.row_name);
+  const deeds = events.flatMap(({ step, kind, sentence, messages, effects }) => [
+    ...(messages.length > 0 || ["timer", "Follower"].includes(kind)
+      ? []
+      : [{ step, kind, sentence }]),
+    ...effects.flatMap(({ step: at, node, replaces }) =>
+      replaces === null
+        ? []
+        : [{ step: at, kind: "replaces", sentence: `${row} ${node} ${replaces}.` }],
+    ),
+  ]);
+  return { deeds, until };
+}
+
+/** The last change of a node's field in either run; null if the field is no column of the scope, or ends equal in both. */
+function lastValue(
+  right: Scenario,
+  other: Scenario,
+  field: string,
+  called: string,
+): Consequence | null {
+  const { columns, row_name } = right.lab.scope;
+  const [, id, name] = /^\w+\[(\d+)\]\.(\w+)/.exec(field) ?? [];
+  const column = columns.findIndex((one) => one.name === name);
+  if (column < 0) return null;
+  const [ours, theirs] = [right, other].map((one) => lastChange(one, Number(id), column));
+  if (ours === undefined || theirs === undefined || ours.value === theirs.value) return null;
+  const step = Math.max(ours.step, theirs.step);
+  const sides = [
+    { ...ours, run: "in the right run" },
+    { ...theirs, run: called },
+  ];
+  const [one, twin] = ours.step === step ? sides : sides.toReversed();
+  const end = twin?.step === step ? `becomes ${twin.value}` : `stays ${twin?.value} to the end`;
+  const sentence = `${capital(row_name)} ${id}'s ${name} becomes ${one?.value} ${one?.run}. ${capital(twin?.run ?? "")} it ${end}.`;
+  return { step, sentence };
+}
+
+function lastChange(scenario: Scenario, node: number, column: number) {
+  const run = scenario.start();
+  let last = { step: -1, value: run.scope()[node]?.[column] };
+  while (run.step_index < run.steps) {
+    run.step();
+    const value = run.scope()[node]?.[column];
+    if (value !== last.value) last = { step: run.step_index - 1, value };
+  }
+  run.release?.();
+  return last;
+}

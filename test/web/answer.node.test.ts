@@ -1,0 +1,95 @@
+import { readFileSync } from "node:fs";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { scenarioById } from "../../src/labs/define.ts";
+import { raft } from "../../src/labs/raft/index.ts";
+import { dumpWith } from "../support/bugs.ts";
+import { violations } from "./axe.ts";
+import { copiedBy, recorded } from "./page_clock.ts";
+import { open } from "./pages.ts";
+import { dropFile } from "./support.ts";
+
+/** What the page says about a dump is no surer than its evidence, and the same in every form. */
+
+const dumpOf = (id: string, bug: string) => dumpWith(scenarioById(raft, id), { bug, variant: 0 });
+
+/** The copied text, and the text of the saved report. */
+async function sharedBy(page: Page): Promise<string[]> {
+  const text = await copiedBy(page.getByRole("button", { name: "Copy as text" }));
+  const saved = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Save report" }).click();
+  const folder = await mkdtemp(join(tmpdir(), "assay-report-"));
+  await (await saved).saveAs(join(folder, "report.html"));
+  const html = readFileSync(join(folder, "report.html"), "utf8");
+  await rm(folder, { recursive: true });
+  return [text, html.replace(/<[^>]*>/g, "").replaceAll("&#39;", "'")];
+}
+
+test("a dump that fits two scenarios offers both, and no candidate cause is a fact", {
+  tags: "deep",
+}, async () => {
+  const page = await open();
+  await dropFile(page, "dump.bin", dumpOf("K02", "vote-ignores-log"));
+  await page.getByText("Did you run scenario K02?").waitFor();
+  await page.getByText("a candidate without the committed entries can win").waitFor();
+  await page.getByText("Only with the bug: Node 0 is elected in term 4").waitFor();
+  await page.getByText("Read the rule").click();
+  await page.locator(".broken", { hasText: "compared lexicographically" }).waitFor();
+  expect(await page.locator(".read-rule").textContent()).not.toContain("`");
+  expect(await violations(page)).toEqual([]);
+  await page.getByRole("button", { name: "I ran scenario T17" }).click();
+  await page.getByText("If your bug is vote-none-zero, the run is right; only its dump").waitFor();
+});
+
+test("the page, its text and its report agree, and the next dump rules out causes", {
+  tags: "deep",
+}, async () => {
+  const page = await open("#verify?lab=raft&scenario=K02");
+  await dropFile(page, "dump.bin", dumpOf("K02", "commit-any-term"));
+  await page.locator("a.way").waitFor();
+  const parts = ".told b, .finding h3 b, .next > p > b, .chain dd, [aria-label='What next'] > p";
+  const said = await page.locator(".why").locator(parts).allTextContents();
+  expect(said).toContain("If your bug is commit-any-term, the run goes wrong in tick 1462.");
+  expect(said.join(" ")).toMatch(
+    /Only in the right run: Node 2 appends a no-op.*stays 1 to the end/,
+  );
+  const shared = await sharedBy(page);
+  for (const text of shared) {
+    expect(said.filter((one) => !text.includes(one.replace(/^Next: ?/, "")))).toEqual([]);
+    expect(text).not.toContain("changes");
+  }
+  expect(shared[1]).toContain("the own entry N has term == current_term");
+
+  const [, id = ""] = /Run scenario (\w+)/.exec(said.join(" ")) ?? [];
+  await dropFile(page, "next.bin", dumpOf(id, "commit-any-term"));
+  const left = page.getByRole("region", { name: "The causes of your earlier dump" });
+  await left
+    .getByText(/this dump rules out \d of the \d causes of your dump of scenario K02/)
+    .waitFor();
+  await left.getByRole("heading", { name: "still possible Entries of earlier terms" }).waitFor();
+  expect(await violations(page)).toEqual([]);
+});
+
+test("an impossible count is called so in the text and the report too", async () => {
+  const page = await open("#verify?lab=raft&scenario=D");
+  await dropFile(page, "dump.bin", dumpWith(scenarioById(raft, "D")).with(8, 200));
+  await page.getByRole("heading", { name: "This node_count is impossible." }).waitFor();
+  for (const text of await sharedBy(page)) {
+    expect(text).toContain("This node_count is impossible.");
+    expect(text).not.toMatch(/another (number|scenario)/);
+  }
+});
+
+test("a right dump of other parameters never looks like a mismatch", { tags: "deep" }, async () => {
+  const own = { seed: "777", nodes: "3", rounds: "1000", proposals: "5" };
+  const page = await open();
+  const results = await recorded(page, ".result");
+  await dropFile(page, "dump.bin", dumpWith(raft.scenario(new Map(Object.entries(own)))));
+  await page.getByText("Which parameters did you run?").waitFor();
+  const all = (await results()).join("\n");
+  expect(all).toContain("No verdict yet");
+  expect(all).not.toContain("MISMATCH");
+});
