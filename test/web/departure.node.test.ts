@@ -31,8 +31,8 @@ test("each cause quotes its rule, and a listing rules out some causes", {
   await page.getByText("3 other causes").click();
   expect(await page.locator(".finding:visible .check-by").count()).toBe(5);
   await page.locator(".causes").getByText("Read the rule").first().click();
-  await expect.poll(() => page.locator(".causes pre").textContent()).toContain("quorum");
-  await page.getByText("Run scenario B and drop its dump here: it tells them apart").waitFor();
+  await expect.poll(() => page.locator(".causes blockquote").textContent()).toContain("quorum");
+  await page.getByText("Run scenario B, and drop its dump on the page").waitFor();
   expect(await violations(page)).toEqual([]);
   let listing = "";
   for await (const { step, sha256 } of digestsOf(changed, wholeRun(scenario))) {
@@ -41,12 +41,26 @@ test("each cause quotes its rule, and a listing rules out some causes", {
   await dropFile(page, "digests.txt", new TextEncoder().encode(listing));
   await expect
     .poll(() => page.locator(".causes-left").textContent())
-    .toMatch(/^This listing rules out \d of the \d causes of your dump\. Left:/);
+    .toMatch(/^This listing rules out \d of the \d causes of your dump\./);
   await page.locator(".finding", { hasText: "gives everything your program printed" }).waitFor();
   await page.close();
 });
 
 describe("from the verdict to the run", () => {
+  test("the arrow that differs says what it is, and only the run with the bug is red", async () => {
+    const page = await open("#explore?lab=raft&scenario=K02&tick=779&bug=vote-ignores-log");
+    const [right, wrong] = [side(page, "The right run"), side(page, "With the bug")];
+    await right.locator(".deed", { hasText: "Node 0 refuses node 4 its vote" }).waitFor();
+    await wrong.locator(".deed", { hasText: "Node 0 votes for node 4 in term 2" }).waitFor();
+    const name =
+      "Node 0 votes for node 4 in term 2: RequestVoteReply, sent in tick 779, is lost in 781";
+    await wrong.getByRole("img", { name }).waitFor();
+    const colourOf = (run: Locator) =>
+      run.locator("td.departs").evaluate((cell) => getComputedStyle(cell).color);
+    expect(await colourOf(right)).not.toBe(await colourOf(wrong));
+    await page.getByText("The network is cut 6 times").waitFor();
+  });
+
   test("one click shows both runs side by side, in the first step that differs", async () => {
     const page = await open("#verify?lab=zab&scenario=D");
     await page.getByRole("button", { name: "Example" }).click();
@@ -55,8 +69,8 @@ describe("from the verdict to the run", () => {
     await way.waitFor();
     const tick = Number((await way.textContent())?.match(/\d+/)?.[0]);
     // The verdict says what happens there.
-    expect(await page.locator(".next", { has: way }).locator("p").textContent()).toMatch(
-      new RegExp(`, tick ${tick} is the first that differs\\. .*[Nn]ode 0`),
+    expect(await page.locator(".next", { has: way }).textContent()).toMatch(
+      new RegExp(`run goes wrong in tick ${tick}\\..*Tick ${tick}.*[Nn]ode 0`),
     );
     await way.click();
     await page
@@ -90,6 +104,7 @@ describe("from the verdict to the run", () => {
     await page.getByRole("textbox", { name: "Number of the tick" }).fill("100");
     await page.keyboard.press("Enter");
     await wrong.getByRole("heading", { name: "In tick 100" }).waitFor();
+    expect(await wrong.locator(".does").textContent()).toMatch(/^Tick 100: /);
     expect([await markOf(right), await markOf(wrong)]).toEqual(["100", "100"]);
     await page.waitForFunction(() => location.hash.includes("tick=100&"));
     const other = await open(new URL(page.url()).hash);

@@ -588,3 +588,28 @@ describe("a run", () => {
     expect(await violations(page)).toEqual([]);
   });
 });
+
+test("the picture changes with its sentence, and an old leader is explained, all within a phone's window", async () => {
+  const outage = ["1,0", "1,2", "0,1", "2,1"].map((link) => `393,800,${link}`).join();
+  const run = `#explore?lab=raft&seed=42&nodes=3&rounds=1000&proposals=5&outage=${outage}`;
+  const page = await open(`${run}&tick=579`);
+  await page.setViewportSize({ width: 390, height: 844 });
+  const next = page.getByRole("button", { name: "Next event" });
+  await page.locator(".caption", { hasText: "Node 0 votes for node 2" }).waitFor();
+  await page.getByRole("button", { name: "node 2, Candidate" }).waitFor();
+  await next.click();
+  await page.getByRole("button", { name: "node 2, Leader" }).waitFor();
+  await page.getByText("Node 1 doesn't know that node 2 replaced it. That is safe").waitFor();
+  for (const part of [".logs", ".because p"]) {
+    const bottom = await page
+      .locator(part)
+      .evaluate((one) => one.getBoundingClientRect().bottom + scrollY);
+    expect(bottom).toBeLessThan(844);
+  }
+  await page.getByRole("textbox", { name: "Number of the tick" }).fill("832");
+  await page.keyboard.press("Enter");
+  await page.locator(".caption", { hasText: "Node 2 sends node 1 cmd-3" }).waitFor();
+  expect(await page.locator(".logs .dropped").count()).toBe(0);
+  await next.click();
+  await page.locator(".said", { hasText: /is a follower now.*drops cmd-2/ }).waitFor();
+});

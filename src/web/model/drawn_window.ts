@@ -1,12 +1,16 @@
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { isTimer, kindOf, type LocalEvent, type MessageArrival } from "../../labs/parts/events.ts";
+import { capital } from "../../labs/parts/narration.ts";
 import { LIMITS } from "../../limits.ts";
 import { eventInWords } from "../../report/runs/trace_words.ts";
 import { windowOf } from "../../trace/window.ts";
+import { deedOf } from "../engine/differing_event.ts";
 import { type Span, shapeOfMark } from "./timeline.ts";
 
 /** A message, ready to draw. */
 export interface DrawnMessage extends MessageArrival {
+  /** What the sender does with it: `Node 1 refuses node 0 its vote`. */
+  readonly deed: string;
   readonly words: string;
   /** The proposals that the message is about, as defined by its lab. */
   readonly about: readonly string[];
@@ -96,11 +100,13 @@ export function drawnWindowOf(
   return {
     from: span.from,
     until: span.until,
-    messages: messages.map((message) => ({
-      ...message,
-      words: eventInWords(lab, message),
-      about: aboutOf(message),
-    })),
+    messages: messages.map((message) => {
+      const { kind, type, sent, tick } = message;
+      const deed = capital(deedOf(lab, { ...message, kind: "sent" }));
+      const end = `${kind === "lost" ? "is lost" : "arrives"} in ${tick}`;
+      const words = `${deed}: ${type}, sent in ${lab.step_name} ${sent}, ${end}`;
+      return { ...message, deed, words, about: aboutOf(message) };
+    }),
     events: events.map((event) => drawnEventOf(lab, event, proposals.get(event))),
     types: lab.scope.message_types.map((type) => {
       const count = counts.get(type) ?? 0;

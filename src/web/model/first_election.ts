@@ -1,7 +1,7 @@
 import type { Scenario, Scope } from "../../labs/lab.ts";
 import type { MessageArrival } from "../../labs/parts/events.ts";
 import { type ToldEvent, toldEvents } from "../../trace/told_events.ts";
-import { drawnAt } from "./story.ts";
+import { drawnAt, withStatesWhenTold } from "./story.ts";
 import { type Timeline, type Track, timelineOf } from "./timeline.ts";
 
 /** A picture of the election, and its sentence. */
@@ -35,7 +35,7 @@ export function firstElection(scenario: Scenario): FirstElection {
       row.flatMap(({ steps, values }) => steps.filter((_, i) => values[i] === leading)),
     ),
   );
-  const { events } = toldEvents(scenario, 0);
+  const { events } = withStatesWhenTold(toldEvents(scenario, 0), scope.state);
   const told = events.filter(({ step }) => step <= elected);
   const until = ({ steps, values }: Track): Track => {
     const kept = steps.filter((step) => step <= elected).length;

@@ -40,15 +40,20 @@ function textOf(item: Item): string {
   return JSON.stringify([kind, type, from, to, sent, tick, contents]);
 }
 
-/** What each run does where they part: `Node 0's commit_index becomes 1.` and `Node 0's commit_index stays 0.` */
+/**
+ * What each run does in a step: where they part, the event that differs; else the first value that does, such as `Node 0's
+ * commit_index becomes 1.` and `Node 0's commit_index stays 0.`
+ */
 export function partingInWords(
-  { sides, sentence }: Pick<Departure, "sides" | "sentence">,
+  { sides, sentence, step: first }: Pick<Departure, "sides" | "sentence" | "step">,
   right: Timeline,
   other: Timeline,
   lab: Pick<LabSummary, "scope">,
   step: number,
 ): readonly [right: string, other: string] {
   const [ours, theirs] = differingValues(right, other, lab, step) ?? [];
+  const same = "All values are the same in both runs.";
+  if (step !== first) return [ours ?? same, theirs ?? same];
   if (sides === null) return [ours ?? "", theirs ?? sentence ?? ""];
   const nothing = "Nothing of that happens.";
   return [sides.right ?? ours ?? nothing, sides.other ?? theirs ?? nothing];

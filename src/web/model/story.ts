@@ -60,6 +60,28 @@ export function withDifference(
   return { ...story, events: story.events.toSpliced(at, 0, difference) };
 }
 
+/** A message may change a node's state, which a later event tells. The picture then changes with that event, and not before. */
+export function withStatesWhenTold(story: ToldEvents, state: string): ToldEvents {
+  const events = story.events.map((event) => ({ ...event, effects: [...event.effects] }));
+  for (const [i, event] of events.entries()) {
+    if (event.messages.length === 0) continue;
+    event.effects = event.effects.filter((effect) => {
+      if (!effect.changes.some(({ name }) => name === state)) return true;
+      const telling = events.find(
+        ({ step, kind, nodes, messages }, j) =>
+          j > i &&
+          step === effect.step &&
+          kind !== "timer" &&
+          messages.length === 0 &&
+          nodes.includes(effect.node),
+      );
+      telling?.effects.unshift(effect);
+      return telling === undefined;
+    });
+  }
+  return { ...story, events };
+}
+
 /** The position of an event in its step. */
 export function placeOf(events: readonly ToldEvent[], index: number): StoryPlace {
   const { step } = events[index] as ToldEvent;
@@ -133,7 +155,10 @@ export function newWordsIn(
   }
   if (isElected || isCommitted) words.push(["quorum", "more than half of the nodes."]);
   if (isCommitted)
-    words.push(["committed", "a quorum has it, so it stays. A node fills the box once it knows."]);
+    words.push([
+      "committed",
+      "no later leader can replace it. A node fills the box once it knows.",
+    ]);
   return words;
 }
 

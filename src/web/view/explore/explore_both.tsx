@@ -53,8 +53,8 @@ export function BothRuns({
   const { message } = departure;
   const pair = useMemo(() => pairOf(right, wrong, message), [right, wrong, message]);
   const parting = useMemo(
-    () => partingInWords(departure, timeline, other, lab, departs),
-    [departure, timeline, other, lab, departs],
+    () => partingInWords(departure, timeline, other, lab, tick),
+    [departure, timeline, other, lab, tick],
   );
   const lines = (side: 0 | 1) => linesIn(step, tick, side);
   const isSame = step?.sides.every((side) => side.lines.every(({ isOwn }) => !isOwn)) === true;
@@ -180,7 +180,7 @@ function Side({
 }: Pick<RunProps, "lab" | "timeline" | "tick"> & {
   readonly name: string;
   readonly title: string;
-  /** What it does where the runs part. */
+  /** What it does in this step that the other run does not. */
   readonly does: string;
   readonly other: Timeline;
   readonly moment: Moment;
@@ -199,8 +199,7 @@ function Side({
     <section class={`side-of-run ${name}`} aria-labelledby={`${name}-run`}>
       <h2 id={`${name}-run`}>{title}</h2>
       <p class="does">
-        {tick !== departure && `${capital(step_name)} ${departure}: `}
-        {does}
+        {capital(step_name)} {tick}: {does}
       </p>
       <SpaceTime
         {...{

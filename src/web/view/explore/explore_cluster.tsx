@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { CutSwitch } from "../../../labs/parts/cut_plan.ts";
-import { named } from "../../../labs/parts/narration.ts";
+import { capital, named } from "../../../labs/parts/narration.ts";
 import type { ToldEvent } from "../../../trace/told_events.ts";
 import type { Jobs } from "../../engine/protocol.ts";
 import { cutLinks, cutStep, drawnAt, isOff, pressedOf, unpluggedIn } from "../../model/story.ts";
@@ -62,20 +62,28 @@ export function Cluster({
     if (isBack) stage.current?.querySelector<SVGElement>("[aria-expanded=true]")?.focus();
     setChosen(null);
   };
-  const leads = (node: number): boolean => {
-    if (scope.leader !== undefined) return scope.leader === node;
-    const column = scope.columns.findIndex(({ name }) => name === scope.state);
-    const track = tracks[node]?.[column];
-    return (
-      track !== undefined && String(valueAt(track, tick)) === scope.columns[column]?.values?.at(-1)
-    );
+  const shownIn = (node: number, name: string | undefined): string => {
+    const track = tracks[node]?.[scope.columns.findIndex((column) => column.name === name)];
+    return track === undefined ? "" : String(valueAt(track, drawn.step));
   };
+  const leading = scope.columns.find(({ name }) => name === scope.state)?.values?.at(-1);
+  const leads = (node: number): boolean =>
+    scope.leader === undefined
+      ? (drawn.moved?.get(node) ?? shownIn(node, scope.state)) === leading
+      : scope.leader === node;
+  const reignOf = (node: number) => shownIn(node, scope.reign?.column);
   /** What is worth trying at this moment of the run. */
   const hint = (): string => {
     const { row_name } = scope;
     const all = tracks.map((_, node) => node);
     const [off, leaders] = [all.find((node) => pressed(node, null) === true), all.filter(leads)];
     if (cuts?.of !== "links") return `Click a ${row_name} to change the run.`;
+    const [old, current] = leaders.toSorted((a, b) =>
+      reignOf(a).localeCompare(reignOf(b), "en", { numeric: true }),
+    );
+    if (old !== undefined && current !== undefined) {
+      return `${capital(row_name)} ${old} doesn't know that ${row_name} ${current} replaced it. That is safe: no quorum accepts its new commands.`;
+    }
     if (off !== undefined) {
       return `Play on, and see what the others do. Click ${row_name} ${off} to plug it in again.`;
     }

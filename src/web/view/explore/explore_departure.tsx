@@ -128,7 +128,8 @@ export function DepartureHead({
         <CopyLink link={() => location.href} />
       </div>
       <p>
-        {explanation} {timer !== null && setTimerInWords(timer, timeline, lab)}{" "}
+        {explanation} {lab.effects[departure.bug.replace(/:\d+$/, "")]}{" "}
+        {timer !== null && setTimerInWords(timer, timeline, lab)}{" "}
         {shownRule !== null && (
           <>
             Rule: <RuleText>{shownRule}</RuleText>.

@@ -7,6 +7,8 @@ import { focusPlayer } from "./explore_player.tsx";
 
 /** Up to this many episodes all show their text. If there are more, only the current one does. */
 const MOST_IN_FULL = 6;
+/** More cuts than this are folded, because they would crowd out the elections. */
+const MOST_CUTS = 2;
 /** How many episodes are listed until the user asks for all. */
 const MOST_LISTED = 24;
 
@@ -27,29 +29,36 @@ export function EpisodeList({
   if (fault !== null) return <p class="hint">{fault}</p>;
   // Keeps the place, so that nothing moves when the list appears.
   if (result === null) return <section class="episodes" aria-busy="true" />;
-  const current = result.listed.findLast(({ from, until }) => from <= tick && tick < until);
+  const cuts = result.listed.filter(({ kind }) => kind === "cut");
+  const folded = cuts.length > MOST_CUTS ? cuts : [];
+  const listed = result.listed.filter((episode) => !folded.includes(episode));
+  const current = listed.findLast(({ from, until }) => from <= tick && tick < until);
   const more = result.total - result.listed.length;
-  const isInFull = bug === null && result.listed.length <= MOST_IN_FULL;
-  const isOpen = (episode: Episode, i: number) => isWhole || i < MOST_LISTED || episode === current;
-  const shown = result.listed.filter(isOpen);
+  const isInFull = bug === null && listed.length <= MOST_IN_FULL;
+  const shown = listed.filter((episode, i) => isWhole || i < MOST_LISTED || episode === current);
+  const itemOf = (episode: Episode) => (
+    <li key={`${episode.from} ${episode.title}`} class={`episode of-${episode.kind}`}>
+      <EpisodeEntry
+        {...{ episode, lab, onEpisode }}
+        isCurrent={episode === current}
+        isInFull={!folded.includes(episode) && (isInFull || (bug === null && episode === current))}
+      />
+    </li>
+  );
   return (
     <section class={bug === null ? "episodes" : "episodes brief"} aria-labelledby="episodes">
       <h2 id="episodes">What happens {bug === null ? "in this run" : "with the bug"}</h2>
-      <ol>
-        {shown.map((episode) => (
-          <li key={`${episode.from} ${episode.title}`} class={`episode of-${episode.kind}`}>
-            <EpisodeEntry
-              {...{ episode, lab, onEpisode }}
-              isCurrent={episode === current}
-              isInFull={isInFull || (bug === null && episode === current)}
-            />
-          </li>
-        ))}
-      </ol>
-      {shown.length < result.listed.length && (
+      <ol>{shown.map(itemOf)}</ol>
+      {shown.length < listed.length && (
         <button type="button" class="quiet" onClick={() => setWhole(true)}>
-          Show all {result.listed.length}
+          Show all {listed.length}
         </button>
+      )}
+      {folded.length > 0 && (
+        <details>
+          <summary>The network is cut {folded.length} times</summary>
+          <ol>{folded.map(itemOf)}</ol>
+        </details>
       )}
       {more > 0 && <p class="hint">and {more} more, which are not listed</p>}
     </section>

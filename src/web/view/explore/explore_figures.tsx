@@ -2,7 +2,7 @@ import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import { colourOfState, DASHES, MESSAGE_COLOURS, STAR } from "../../../report/runs/palette.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import type { Item } from "../../model/drawn_items.ts";
-import type { DrawnWindow } from "../../model/drawn_window.ts";
+import type { DrawnMessage, DrawnWindow } from "../../model/drawn_window.ts";
 import { arrowOf, type Frame, numberedSteps, xOf, yOf } from "../../model/space_time.ts";
 import { changesAt, type Timeline } from "../../model/timeline.ts";
 
@@ -168,6 +168,10 @@ export function Arrows({
   own: ReadonlySet<string> | null;
 }) {
   const before = new Map<string, number>();
+  // Of two runs, the first arrow that differs says what it is.
+  const [first] = drawn.messages
+    .filter(({ seq }) => own?.has(`m${seq}`))
+    .toSorted((a, b) => a.sent - b.sent);
   return (
     <g>
       {drawn.messages.map((message) => {
@@ -199,7 +203,20 @@ export function Arrows({
           </g>
         );
       })}
+      {first !== undefined && <Deed {...{ frame }} message={first} />}
     </g>
+  );
+}
+
+/** Labels an arrow, beside it if there is room. */
+function Deed({ frame, message }: { frame: DrawnFrame; message: DrawnMessage }) {
+  const { x1, x2, y1, y2 } = arrowOf(frame, message, 0);
+  const last = frame.width - message.deed.length * CHARACTER;
+  const x = Math.max(frame.left, Math.min(Math.max(x1, x2) + 6, last));
+  return (
+    <text class="deed" x={x} y={y1 + Math.sign(y2 - y1) * 18 + 4}>
+      {message.deed}
+    </text>
   );
 }
 

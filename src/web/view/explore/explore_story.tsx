@@ -12,6 +12,7 @@ import {
   type StoryPlace,
   withDifference,
   withMissing,
+  withStatesWhenTold,
 } from "../../model/story.ts";
 import "../../style/story.css";
 import { reasonOf } from "../../../labs/parts/reasons.ts";
@@ -64,7 +65,8 @@ export function Story({
   const { story: right } = useStory(run, null, bug !== null);
   // With two runs, events that both share are marked. So nothing is shown until the events of both are loaded.
   const story = useMemo(() => {
-    if (bug === null || told === null || departure === null) return told;
+    if (told === null) return null;
+    if (bug === null || departure === null) return withStatesWhenTold(told, lab.scope.state);
     return right && withMissing(withDifference(told, right.events, departure), right.events);
   }, [bug, told, right, departure]);
   const [gone, setGone] = useState<StoryPlace | null>(null);
@@ -214,7 +216,11 @@ function useStory(
 
 /** Says why an event happens, and quotes the rule behind it. The user may fold it, for all events. */
 function Why({ event, lab }: { event: ToldEvent | null; lab: LabSummary }) {
-  const [why, rule] = (event && reasonOf(lab.reasons, askedOf(event))) ?? [];
+  const asked = event && askedOf(event);
+  // A node may drop entries as it becomes a follower. That needs explaining more.
+  const key = Object.keys(lab.reasons).find((one) => one.endsWith(" replaces"));
+  const dropping = asked?.columns.includes("replaces") ? lab.reasons[key ?? ""] : undefined;
+  const [why, rule] = dropping ?? (asked && reasonOf(lab.reasons, asked)) ?? [];
   return (
     <details class="because" hidden={why === undefined} open>
       <summary>Why?</summary>

@@ -419,7 +419,8 @@ function OverviewLegend({
         {hasOther ? <li>thin bars: the other run</li> : <StateKey scope={lab.scope} />}
         {hasCuts && (
           <li>
-            <span class="block planned" aria-hidden="true" /> cut off (a line: one link)
+            <span class="block planned" aria-hidden="true" /> cut off; a thin line if only one link
+            is cut
           </li>
         )}
         {timeline.lost > 0 && (
