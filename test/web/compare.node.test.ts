@@ -57,6 +57,7 @@ describe("two files", () => {
     await page.waitForFunction(() => location.hash.includes("files="));
     const other = await open(new URL(page.url()).hash);
     await said(other, "MISMATCH b.bin, byte 7: trees[1].height is 251, expected 250");
+    await other.locator(".pair summary").click();
     await other.getByRole("button", { name: "Swap A and B" }).click();
     await said(other, "MISMATCH a.bin, byte 7: trees[1].height is 250, expected 251");
     await other.setViewportSize({ width: 390, height: 844 });

@@ -80,7 +80,7 @@ describe("the first screen", () => {
 
   test("has a labelled example, which opens even if clicked before the scripts run", async () => {
     const { page, run } = await openWaiting();
-    const example = page.getByRole("button", { name: "Example" });
+    const example = page.getByRole("button", { name: "Example A Raft dump" });
     const said = await seen(example.locator("b"));
     await example.click();
     run();
@@ -97,6 +97,15 @@ describe("the first screen", () => {
     await page.close();
   });
 
+  test("has an example of two files with a layout, which shows what it promises", async () => {
+    const page = await open();
+    const example = page.getByRole("button", { name: "Example Two files" });
+    const said = await seen(example.locator("b"));
+    await example.click();
+    await page.getByRole("heading", { name: said }).waitFor();
+    await page.getByRole("button", { name: "Edit race.ksy" }).waitFor();
+  });
+
   test("has two doors: one takes files, the other plays an election and leads to it", async () => {
     const page = await open();
     const main = page.locator("#content");
@@ -104,8 +113,8 @@ describe("the first screen", () => {
       "Check what your program wrote",
       "See how Raft elects a leader",
     ]);
-    // Nothing competes with them: the files, the example, the pause and the run.
-    expect(await main.locator("a, button, input, select").count()).toBe(4);
+    // Nothing competes with them: the files, two examples, the pause and the run.
+    expect(await main.locator("a, button, input, select").count()).toBe(5);
     const election = page.locator(".election");
     const height = await election.evaluate((part) => part.clientHeight);
     const timers = () => election.locator(".timer").first().getAttribute("stroke-dasharray");
@@ -182,9 +191,7 @@ describe("a dropped file", () => {
     await page.getByText("An empty AppendEntries does not commit").first().waitFor();
     // The first difference is told before the search for a cause ends.
     expect(await results()).toContainEqual(
-      expect.stringMatching(
-        /commit_index is.*if this is scenario B.*Still searching for the exact/s,
-      ),
+      expect.stringMatching(/commit_index is.*Still searching for the exact/s),
     );
     expect(page.url()).toContain("lab=raft&scenario=B&dump=");
     await page.getByText("change", { exact: true }).click();

@@ -75,10 +75,11 @@ export function CompareView({ labs, state, change }: ViewProps) {
         />
       )}
       {a !== null && b !== null ? (
-        <div class="pair">
-          <p>
-            A <b>{a.name}</b> and B <b>{b.name}</b>, {sizesInWords(a, b)}
-          </p>
+        <details class="pair asked">
+          <summary>
+            A <b>{a.name}</b> and B <b>{b.name}</b>, {sizesInWords(a, b)}{" "}
+            <span class="link">change</span>
+          </summary>
           <span class="actions">
             <FileButton onFile={(file) => take([file], 0)}>Replace A…</FileButton>
             <FileButton onFile={(file) => take([file], 1)}>Replace B…</FileButton>
@@ -92,7 +93,7 @@ export function CompareView({ labs, state, change }: ViewProps) {
               Clear all
             </button>
           </span>
-        </div>
+        </details>
       ) : (
         folders === null && (
           <div class="slots">

@@ -51,15 +51,17 @@ export function LayoutBar({
             >
               {one === edited ? "Close" : "Edit"} {one.name}
             </button>{" "}
-            <button
-              type="button"
-              onClick={() => onChange(layouts.filter((other) => other !== one))}
-            >
-              Remove<span class="unseen"> {one.name}</span>
-            </button>
+            {one === edited && (
+              <button
+                type="button"
+                onClick={() => onChange(layouts.filter((other) => other !== one))}
+              >
+                Remove<span class="unseen"> {one.name}</span>
+              </button>
+            )}
           </span>
         ))}
-        {choose}
+        {(layouts.length === 0 || edited !== undefined || fault !== null) && choose}
       </div>
       {fault !== null && (
         <p id="layout-fault" class="fault" role="alert">

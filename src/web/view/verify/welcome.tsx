@@ -35,6 +35,12 @@ export function Welcome({
               A {name} dump with a bug: <b>{EXAMPLE}</b>
             </span>
           </button>
+          <button type="button" class="example" onClick={() => exampleOfFiles().then(onFiles)}>
+            <span class="certainty">Example</span>{" "}
+            <span>
+              Two files of a game, with a layout: <b>cars[1].fuel is 386, expected 387</b>
+            </span>
+          </button>
         </FileDoor>
         <section class="door" aria-labelledby="election">
           <h2 id="election">See how {name} elects a leader</h2>
@@ -86,19 +92,28 @@ export function FileDoor({
         <p>
           <b>Two files of any program</b>
           <br />
-          See where they first differ.
+          See where they first differ. A layout names their fields.
         </p>
         <p>
           <b>One dump of {listOf(labs.map(nameInSentence))}</b>
           <br />A dump is the state that your program saved. See what is wrong, and why.
         </p>
-        <p class="hint">
-          Folders, layouts and pasted links work too. Your files stay in your browser.
-        </p>
+        <p class="hint">Folders and pasted links work too. Your files stay in your browser.</p>
       </div>
       {children}
     </section>
   );
+}
+
+/** The example of Compare, as if the user had dropped its files. */
+async function exampleOfFiles(): Promise<File[]> {
+  const { files, layouts } = (await import("../../model/example_files.ts")).exampleFiles();
+  return [
+    ...files.flatMap((file) =>
+      file === null ? [] : new File([file.bytes as BlobPart], file.name),
+    ),
+    ...layouts.map(({ name, text }) => new File([text], name)),
+  ];
 }
 
 /** The first difference in the example. A test compares it with the verdict. */
