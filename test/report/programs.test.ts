@@ -27,7 +27,7 @@ test.each(Object.entries(PROGRAMS_FORMATS))(
       );
     }
     // Links may only lead to our own page.
-    const acting = /<script|<a (?!href="https?:\/\/[\w.:-]+\/#verify)|<img/;
+    const acting = /<script|<a (?!href="https?:\/\/[\w.:-]+\/(#verify|specification\/))|<img/;
     if (format === "html") expect(rendered).not.toMatch(acting);
     if (format === "junit") new SaxesParser().write(rendered).close();
   },
