@@ -87,7 +87,7 @@ export function patternsOf(edits: readonly Edit[]): EditPattern[] {
 const COMPARED_BYTES = 8;
 
 /** A key that similar edits share; null if the edit is never similar to others. */
-function likeness({ root, site, detail, expected, actual }: Edit): string | null {
+export function likeness({ root, site, detail, expected, actual }: Edit): string | null {
   const same = () => {
     switch (detail.what) {
       case "inserted-beside":

@@ -149,10 +149,12 @@ function comparisonOf(
   };
 }
 
-function readingOf({ shortness, fault, breaches }: ReadFields): LayoutReading {
+function readingOf(fields: ReadFields): LayoutReading {
+  const { shortness, fault, unread, breaches } = fields;
   return {
     shortness,
     fault,
+    unread: unread < 0 ? null : fields.path(unread),
     breaches: breaches.map(({ path, offset, rule }) => `${path} at byte ${offset} ${rule}`),
   };
 }

@@ -37,6 +37,8 @@ export interface LayoutReading {
   /** A message if the layout ends before the dump; otherwise null. */
   readonly shortness: string | null;
   readonly fault: string | null;
+  /** The path of the field at which the reading stopped; null if it didn't. */
+  readonly unread: string | null;
   readonly breaches: readonly string[];
 }
 

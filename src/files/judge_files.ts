@@ -6,6 +6,7 @@ import { sha256Hex } from "../dump/sha256.ts";
 import { hex } from "../dump/value.ts";
 import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
 import { type Pace, paced } from "../oracle/pace.ts";
+import { THE_REST } from "../text/json_choice.ts";
 import { comparingByLayout } from "./compare_by_layout.ts";
 import { compareRaw } from "./compare_raw.ts";
 import type { ByteSpan, FilesFindings, Ignoring, TwoFiles } from "./files_findings.ts";
@@ -30,7 +31,7 @@ export async function judgeFiles(
     const comparison = inGivenBytes(found.comparison, found.base, actual);
     const named = (found.text?.ignored ?? []).map((path) => ({
       path,
-      reason: path === "the rest" ? "--only" : "--ignore",
+      reason: path === THE_REST ? "--only" : "--ignore",
     }));
     const ignored = [...spans.differing, ...named];
     return { ...given, ...found, comparison, ignored, ignored_total: ignored.length };

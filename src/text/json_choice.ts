@@ -123,7 +123,7 @@ export function jsonPaths(
   ignored: readonly JsonPath[] = [],
   only: readonly JsonPath[] = [],
 ): JsonPaths {
-  return { ignored, only, rest: new JsonPath("the rest", []) };
+  return { ignored, only, rest: new JsonPath(THE_REST, []) };
 }
 
 /** The choice for a whole file; null if all of it is compared. `isLines` tells whether it has a text on each line. */
@@ -140,3 +140,6 @@ export function jsonChoice(
     });
   return new JsonChoice(reached(ignored), reached(only), rest);
 }
+
+/** The name of all that `only` leaves out. No path has a space outside of quotes. */
+export const THE_REST = "the rest";

@@ -252,6 +252,7 @@ describe("describes in terms of fields:", () => {
       size_expected: 1,
       size_actual: 4,
       field: "nodes[1].role",
+      is_in_pattern: true,
       node: 1,
       expected_bytes: "01",
       actual_bytes: "01000000",

@@ -1,5 +1,5 @@
 import type { Alignment, NoAlignment } from "../../align/align.ts";
-import type { Edit, EditPattern } from "../../align/edits.ts";
+import { type Edit, type EditPattern, likeness } from "../../align/edits.ts";
 import type { ElementNames, FieldSample, Reordering, Swap } from "../../align/order_findings.ts";
 import { firstDifference } from "../../dump/bytes.ts";
 import type { Leaf } from "../../dump/field_map.ts";
@@ -22,11 +22,15 @@ export function alignmentDocument(
 ): AlignmentDocument | null {
   if (alignment === null || "skipped" in alignment) return null;
   const { edits, patterns, reordered, swapped } = alignment;
+  const listed = patterns.slice(0, LIMITS.listed_patterns);
+  const recurring = new Set(listed.map(({ edit }) => likeness(edit)));
   return {
-    edits: edits.slice(0, LIMITS.listed_edits).map(editDocument),
+    edits: edits
+      .slice(0, LIMITS.listed_edits)
+      .map((edit) => editDocument(edit, recurring.has(likeness(edit)))),
     edits_total: edits.length,
     edits_cap: LIMITS.listed_edits,
-    patterns: patterns.slice(0, LIMITS.listed_patterns).map(patternDocument),
+    patterns: listed.map(patternDocument),
     patterns_total: patterns.length,
     reordered: reordered.slice(0, LIMITS.listed_patterns).map(reorderingDocument),
     swapped: swapped.slice(0, LIMITS.listed_patterns).map(swapDocument),
@@ -74,15 +78,8 @@ export function toldOf({
   reordered,
   swapped,
 }: AlignmentDocument): string[] {
-  const recurs = ({ kind, field, description }: AlignmentDocument["edits"][number]): boolean =>
-    patterns.some(
-      (pattern) =>
-        pattern.edit === kind &&
-        (pattern.kind === kindOf(field) || kindOf(description).startsWith(`${pattern.kind} `)) &&
-        (kind !== "replaced" || valuesIn(pattern.description) === valuesIn(description)),
-    );
   const inPatterns = patterns.reduce((sum, pattern) => sum + pattern.count, 0);
-  const alone = inPatterns >= edits_total ? [] : edits.filter((edit) => !recurs(edit));
+  const alone = inPatterns >= edits_total ? [] : edits.filter((edit) => !edit.is_in_pattern);
   const [first, second] = alone;
   const isMove = second?.kind === "inserted" || second?.kind === "removed";
   // The count before a list follows from the element that was inserted or lost.
@@ -101,29 +98,19 @@ export function toldOf({
 
 /** `node 0's log begins with "cmd-25", expected "cmd-0"`; null if no node's list begins with another text. */
 function beginningIn(edits: AlignmentDocument["edits"]): string | null {
-  for (const { node, field, description } of edits) {
+  for (const { node, field, expected_text, actual_text } of edits) {
     const [, list] = /\.(\w+)\[0\]\.\w+$/.exec(field) ?? [];
-    const [, actual, expected] =
-      / is (".*")(?: \(\d+ bytes?\))? instead of (".*")/.exec(description) ?? [];
-    if (node === null || list === undefined || expected === undefined) continue;
+    if (node === null || list === undefined || expected_text === undefined) continue;
     const begins = list.endsWith("s") ? "begin" : "begins";
-    return `node ${node}'s ${list} ${begins} with ${actual}, expected ${expected}`;
+    return `node ${node}'s ${list} ${begins} with "${actual_text}", expected "${expected_text}"`;
   }
   return null;
 }
 
-/** A path, or a sentence that begins with one, without indexes. */
-function kindOf(path: string): string {
-  return path.replaceAll(/\[[0-9]+\]/g, "[]");
-}
-
-/** `3 instead of 4`, in the description of an edit or a pattern. */
-function valuesIn(description: string): string {
-  return description.replace(/^.*? (is|are) /, "");
-}
-
-function editDocument(edit: Edit): AlignmentDocument["edits"][number] {
-  const { root, site, expected, actual } = edit;
+function editDocument(edit: Edit, isInPattern: boolean): AlignmentDocument["edits"][number] {
+  const { root, site, detail, expected, actual } = edit;
+  const leaf =
+    detail.what === "value-replaced" && isTextType(detail.leaf.type) ? detail.leaf : null;
   return {
     kind: root.kind,
     offset: root.expected_offset,
@@ -135,6 +122,11 @@ function editDocument(edit: Edit): AlignmentDocument["edits"][number] {
     expected_bytes: hex(expected.subarray(0, LIMITS.edit_bytes)),
     actual_bytes: hex(actual.subarray(0, LIMITS.edit_bytes)),
     description: sentence(edit, site.path, "one"),
+    ...(isInPattern && { is_in_pattern: true }),
+    ...(leaf && {
+      expected_text: shortValue({ leaf, bytes: expected }),
+      actual_text: shortValue({ leaf, bytes: actual }),
+    }),
   };
 }
 
@@ -259,8 +251,8 @@ function nameOf(names: ElementNames | null, index: number): string {
   const bytes = names?.values[index];
   if (names === null || bytes === undefined) return `[${index}]`;
   const { leaf, label } = names;
-  const value = valueText({ leaf, bytes });
-  return isTextType(leaf.type) ? value.slice(1, -1) : `${label} ${value}`;
+  const value = shortValue({ leaf, bytes });
+  return isTextType(leaf.type) ? value : `${label} ${value}`;
 }
 
 function swapDocument(swap: Swap): AlignmentDocument["swapped"][number] {
@@ -284,13 +276,17 @@ function valuesText(samples: readonly FieldSample[]): string {
   return samples.length === 1 ? values : `(${values})`;
 }
 
-/** A field's value, with text in quotes. Long values are cut. */
-function valueText({ leaf, bytes }: FieldSample): string {
+/** A field's value, with text in quotes. */
+function valueText(sample: FieldSample): string {
+  return isTextType(sample.leaf.type) ? `"${shortValue(sample)}"` : shortValue(sample);
+}
+
+/** A field's value. Long ones are cut. */
+function shortValue({ leaf, bytes }: FieldSample): string {
   if (isNumberType(leaf.type)) return String(decodeValue(leaf, bytes, bytes.length));
   const isText = isTextType(leaf.type);
   const end = endOfPart(leaf, bytes, isText ? SHOWN_CHARACTERS : SHOWN_BYTES);
-  const text = `${decodeValue(leaf, bytes.subarray(0, end), end)}${end < bytes.length ? "…" : ""}`;
-  return isText ? `"${text}"` : text;
+  return `${decodeValue(leaf, bytes.subarray(0, end), end)}${end < bytes.length ? "…" : ""}`;
 }
 
 /** Where to cut a field, at most `most` bytes from its start and never inside a UTF-8 character. */

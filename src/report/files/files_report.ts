@@ -97,7 +97,7 @@ export function reportOfFiles(
       ...widthsDocument(findings),
       ignored: ignored.map(({ path, reason }) => ({ field: path, reason })),
       ignored_total: findings.ignored_total,
-      is_misfit: isMisread(readings?.[0].fault ?? null, first),
+      is_misfit: isMisread(readings?.[0].unread ?? null, first),
       notes: [
         ...textNotes(text),
         ...(findings.by_index ?? []).map(
@@ -120,15 +120,14 @@ export function reportOfFiles(
 }
 
 /**
- * Whether the first difference has a wrong name, because the layout doesn't fit the expected file. Fields before the `fault` are mostly
+ * Whether the first difference has a wrong name, because the layout doesn't fit the expected file. Fields before the `unread` one are mostly
  * right: not those of the same element, and no text with control characters.
  */
-function isMisread(fault: string | null, first: Report["first_divergence"]): boolean {
-  if (fault === null || first === null) return false;
+function isMisread(unread: string | null, first: Report["first_divergence"]): boolean {
+  if (unread === null || first === null) return false;
   const { field, expected_value } = first;
   const elementOf = (path: string): string => path.slice(0, path.lastIndexOf("]") + 1);
-  const [place = ""] = fault.split(" ");
-  const isSame = elementOf(field) !== "" && elementOf(field) === elementOf(place);
+  const isSame = elementOf(field) !== "" && elementOf(field) === elementOf(unread);
   const text = typeof expected_value === "string" ? expected_value : "";
   const isNoText = text.includes("\\x00") || [...text].some((character) => character < "\t");
   return field.startsWith("@") || isSame || isNoText;

@@ -10,12 +10,13 @@ export function jsonInWords(difference: JsonDifference): string {
   const { what, path, places, expected, actual } = difference;
   if (what === "members" || what === "elements") return orderInWords(difference);
   if (what === "name") return `the name of ${path} ${pairInWords(actual ?? "", expected ?? "")}`;
-  const [member, where] = whereInWords(difference);
+  const [member, among] = whereInWords(difference);
+  const where = `in ${among}`;
   if (expected !== null && actual !== null) {
     const pair = pairInWords(actual, expected);
     if (places === 1) return `${path} ${pair}`;
     // An element itself.
-    if (member === "") return `${path} ${pair}; ${where.replace(/^in /, "")} differ`;
+    if (member === "") return `${path} ${pair}; ${among} differ`;
     return difference.isSame
       ? `${member} ${pair}, ${where}`
       : `${path} ${pair}; ${member} differs ${where}`;
@@ -49,7 +50,7 @@ function orderInWords({
   const isMembers = what === "members";
   const parts = isMembers ? "members" : "elements";
   if (places > 1) {
-    const [, where] = whereInWords({
+    const [, among] = whereInWords({
       ...rest,
       what,
       path,
@@ -58,7 +59,7 @@ function orderInWords({
       count,
       isWhole,
     });
-    return `${parts} are in another order ${where}${FROM_A_MAP}`;
+    return `${parts} are in another order in ${among}${FROM_A_MAP}`;
   }
   if (path === "line") {
     const lines = isWhole ? `the file has the same ${plural(count, "line")}` : "the lines are";
@@ -69,13 +70,13 @@ function orderInWords({
   return `${isWhole ? same : `the ${parts} of ${of} are`} in another order${FROM_A_MAP}`;
 }
 
-/** The member within its element, and in how many elements it is: `hp`, `in all 62 lines`. */
-function whereInWords({ kind, places, elements }: JsonDifference): [member: string, where: string] {
+/** The member within its element, and in how many elements it is: `hp`, `all 62 lines`. */
+function whereInWords({ kind, places, elements }: JsonDifference): [member: string, among: string] {
   const end = kind.lastIndexOf("[]") + 2;
   const member = end === 1 ? kind : kind.slice(end).replace(/^\./, "");
-  if (elements === null || end === 1) return [member && kind, `in ${plural(places, "place")}`];
+  if (elements === null || end === 1) return [member && kind, plural(places, "place")];
   const all = elementsOf(kind.slice(0, end), elements);
-  return [member, places === elements ? `in all ${all}` : `in ${places} of ${all}`];
+  return [member, places === elements ? `all ${all}` : `${places} of ${all}`];
 }
 
 /** `62 lines`, or `3 elements of units`. */
