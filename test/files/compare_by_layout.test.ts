@@ -89,6 +89,13 @@ describe("the first line has values as each file has them", () => {
       "02610c4005200b80",
       "byte 0: scores[player=11].points is -128, expected 127, which changes the order of scores",
     ],
+    [
+      "a dump that ends after a part with unnamed bytes",
+      "seq: [{id: part, type: part, size: 3}, {id: hp, type: u2}]\ntypes: {part: {seq: [{id: a, type: u1}]}}",
+      "01aabb0700",
+      "01aabb07",
+      "byte 4: hp: the dump ends here, 1 of 5 bytes are missing",
+    ],
     ["an empty text", NAME, "616e0001", "0001", 'byte 0: name is "", expected "an"'],
     [
       "a text that runs into the next one",

@@ -15,7 +15,7 @@ test.each(SUBJECTS.map((subject) => [subject.name, subject] as const))(
 /** Rare samples: switches whose cases share a path, names with an index, keys that look like something else. */
 const RARE = [
   ["dumps", 5005, [6110, 14938, 44677, 117334, 156780]],
-  ["dumps", 11, [2312, 19853, 54169, 112156, 122437, 237754]],
+  ["dumps", 11, [2312, 19853, 54169, 112156, 122437, 144496, 237754]],
   ["dumps", 12, [32008, 195442, 259862]],
   ["dumps", 2718, [176453, 176456]],
   ["dumps", 31415, [79677]],

@@ -260,6 +260,7 @@ export class ReadFields {
 
   /** Adds all that can't be read as one field: the one at which the reading stopped. */
   private addUnread(place: DumpFault["place"]): void {
+    if (place !== null) this.endParts(place.holder);
     const { kinds, endBit } = this;
     if (place === null) {
       while (this.open.length > 1) this.leave();
@@ -269,6 +270,18 @@ export class ReadFields {
       const start = place.field.type.kind === "bits" ? endBit : 8 * this.end;
       this.unread = this.add(kinds.unreadable(kind, place.field), place.index, start);
     }
+  }
+
+  /** Adds the last bytes of parts with a size of their own that `holder` isn't in. They don't belong to what can't be read. */
+  private endParts(holder: ReadStruct): void {
+    const around = new Set<ReadStruct | null>([null]);
+    for (let at: ReadStruct | null = holder; at !== null; at = at.holder) around.add(at);
+    const { struct: part = null } =
+      this.open.find(({ struct }) => !around.has(struct) && struct?.io !== struct?.holder?.io) ??
+      {};
+    if (part === null || part.io.end <= this.end) return;
+    this.skipTo(part.io.end);
+    this.endBit = 8 * this.end;
   }
 
   private add(kind: FieldKind, index: number, place: number): number {
