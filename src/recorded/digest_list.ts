@@ -17,10 +17,13 @@ export class StepCount {
   lines = 0;
   private numbered = 0;
 
-  take(line: string): void {
-    const number = Number(/\d+/.exec(line)?.[0] ?? Number.NaN);
-    if (number === this.lines || number === this.lines + 1) this.numbered++;
-    this.lines++;
+  take(text: string): void {
+    // Lines that end with CR alone come as one.
+    for (const line of text.trim().split(/\r+/)) {
+      const number = Number(/\d+/.exec(line)?.[0] ?? Number.NaN);
+      if (number === this.lines || number === this.lines + 1) this.numbered++;
+      this.lines++;
+    }
   }
 
   /** Whether the lines are meant as a listing, though none can be read: they count the steps, or there is one for each of `steps`. */
@@ -34,7 +37,7 @@ export function readDigests(text: string, steps: number | null = null): DigestLi
   const words: string[] = [];
   const count = new StepCount();
   let [first, read, fault] = [0, 0, null as string | null];
-  for (const [index, whole] of text.split("\n").entries()) {
+  for (const [index, whole] of text.split(/\r*\n|\r/).entries()) {
     if (whole.trim() === "") continue;
     count.take(whole);
     const line = digestLine(whole);

@@ -56,6 +56,7 @@ describe("a program with the right hash", () => {
       (text: string) => `${text}\n`.replaceAll("\n", "\r\n"),
       "passed",
     ],
+    ["whose lines end with CR", (text: string) => text.replaceAll("\n", "\r"), "trouble"],
     ["with a heading", (text: string) => `step hash\n${text}`, "trouble"],
     [
       "of which no line can be read",

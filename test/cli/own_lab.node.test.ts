@@ -162,6 +162,12 @@ describe("exam", () => {
     expect(ended.stdout).toContain("the first wrong step is 11, and step 12 is right again\n");
   });
 
+  test("compares digests whose lines end with CR alone", async () => {
+    const body = `case $* in *--digests) ${detour} "$@" | tr '\\n' '\\r' ;; *) ${detour} "$@" ;; esac`;
+    const { stdout } = await exam("--program", script(folder, "mac.sh", body));
+    expect(stdout).toContain("the first wrong step is 11, and step 12 is right again\n");
+  });
+
   test("reads digests in any usual form", async () => {
     const cells = script(folder, "cells.sh", `${detour} "$@" | sed 's/ h\\(.*\\)/;"h\\1"/'`);
     expect((await exam("--program", cells)).stdout).toContain("the first wrong step is 11, and");
