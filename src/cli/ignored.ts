@@ -2,7 +2,7 @@ import { readSpan } from "../files/byte_span.ts";
 import { isText } from "../files/compare_raw.ts";
 import type { ByteSpan, Ignoring } from "../files/files_findings.ts";
 import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
-import { unknownField } from "../layout_language/naming/named_field.ts";
+import { unfitForOnly, unknownField } from "../layout_language/naming/named_field.ts";
 import { readJsonPath } from "../text/json_choice.ts";
 import type { CommandLine } from "./options.ts";
 import { UsageError } from "./usage.ts";
@@ -29,17 +29,19 @@ export function ignoredOf(
     if (wrong !== undefined) {
       throw new UsageError(`${wrong} is no name of a member; expected one such as line[].gas`);
     }
-  } else if (only.length > 0) {
-    throw new UsageError("--only is given beside --layout; it names members of JSON");
   }
   return { fields, only, spans };
 }
 
 /** Refuses names that the layout doesn't have. */
-export function checkFields({ fields }: Ignoring, layout: LayoutFile | null): void {
+export function checkFields({ fields, only = [] }: Ignoring, layout: LayoutFile | null): void {
   for (const name of fields) {
     const fault = layout && unknownField(layout, name);
     if (fault !== null) throw new UsageError(`--ignore ${name} ${fault}`);
+  }
+  for (const name of only) {
+    const fault = layout && unfitForOnly(layout, name);
+    if (fault !== null) throw new UsageError(`--only ${name} ${fault}`);
   }
 }
 

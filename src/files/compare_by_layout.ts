@@ -17,6 +17,7 @@ import type { Work } from "../kernel/work.ts";
 import type { FilesCause } from "../layout_language/causes/files_cause.ts";
 import { FieldKinds } from "../layout_language/layout/field_kinds.ts";
 import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
+import { fieldsBeside } from "../layout_language/naming/named_field.ts";
 import { ReadFields } from "../layout_language/walk/read_fields.ts";
 import { LIMITS } from "../limits.ts";
 import type { FilesFindings, Ignoring, LayoutReading, TwoFiles } from "./files_findings.ts";
@@ -35,7 +36,9 @@ export function* comparingByLayout(
   ignoring: Ignoring,
   limits: AlignmentLimits,
 ): Work<Found> {
-  const kinds = new FieldKinds(layout, ignoring.fields);
+  const beside = fieldsBeside(layout, ignoring.only ?? []);
+  const free = [...ignoring.fields, ...beside];
+  const kinds = new FieldKinds(layout, free);
   const ours = (yield* ReadFields.of(kinds, expected)).withoutLeftovers();
   const theirs = (yield* ReadFields.of(kinds, actual)).withoutLeftovers();
   const values = new SameValues(ours, theirs);
@@ -53,7 +56,7 @@ export function* comparingByLayout(
       ? yield* wrongInstance(layout, [expected, given], described.first)
       : null;
   const { first: divergence = null, wrong = null } = placed ?? described ?? {};
-  const explained = yield* explainingFiles(differences, isFit, ignoring.fields);
+  const explained = yield* explainingFiles(differences, isFit, free);
   const alignment: Alignment | NoAlignment =
     explained.widths !== null
       ? { skipped: "by-offset-is-as-good" }
@@ -78,7 +81,10 @@ export function* comparingByLayout(
     by_index: [...differences.byIndex],
     text: null,
     readings: [readingOf(ours), readingOf(theirs)],
-    ignored: [...differences.ignored, ...left].slice(0, LIMITS.listed_ignored),
+    ignored: [...differences.ignored.map((one) => withReason(one, beside)), ...left].slice(
+      0,
+      LIMITS.listed_ignored,
+    ),
     ignored_total: differences.ignoredTotal + left.length,
   };
   for (const one of [ours, theirs, explained.widths?.corrected, explained.counted?.corrected]) {
@@ -102,6 +108,14 @@ function* withoutMisread(
   const found = new LayoutDifferences(ours, placed);
   yield* new LayoutPairs(new SameValues(ours, placed), found).compare();
   return found;
+}
+
+/** A field that is `beside` the chosen ones may differ because of --only. */
+function withReason(field: IgnoredField, beside: readonly string[]): IgnoredField {
+  const kind = field.path.replaceAll(/\[\d+\]/g, "[]").replace(/\[\]$/, "");
+  return field.reason === "--ignore" && beside.includes(kind)
+    ? { ...field, reason: "--only" }
+    : field;
 }
 
 /** Whether the layout names the fields of both dumps. Otherwise, bytes may have been inserted or lost. */

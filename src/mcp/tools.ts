@@ -119,7 +119,8 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
           only: {
             type: "array",
             items: { type: "string" },
-            description: "Compares only these members of JSON, such as units[].x",
+            description:
+              "Compares only these fields of the layout or members of JSON, such as units[].x",
           },
           format: FORMAT,
         },

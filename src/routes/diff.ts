@@ -21,7 +21,7 @@ const formSchema = z
     only: z
       .array(z.string())
       .optional()
-      .describe("Compares only these members of JSON, such as line[].gas"),
+      .describe("Compares only these fields of the layout or members of JSON, such as line[].gas"),
     lab: z
       .string()
       .optional()

@@ -18,7 +18,7 @@ import { findLabIn, type Registry } from "../labs/lab_entry.ts";
 import { LayoutError } from "../layout_language/layout/layout_error.ts";
 import type { LayoutText } from "../layout_language/layout/main_layout.ts";
 import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
-import { unknownField } from "../layout_language/naming/named_field.ts";
+import { unfitForOnly, unknownField } from "../layout_language/naming/named_field.ts";
 import { LIMITS } from "../limits.ts";
 import { LabFileError } from "../recorded/lab_files.ts";
 import { layoutAmong } from "../recorded/load_layout.ts";
@@ -126,15 +126,12 @@ function choiceOf({ ignored, only }: Chosen, layout: LayoutFile | null, dumps: T
     if (span === null) fields.push(text);
     else spans.push(span);
   }
-  if (layout !== null && only.length > 0) {
-    refuse("only", "only is given beside a layout; it names members of JSON");
-  }
   const named = [
     ...fields.map((text) => ["ignore", text] as const),
     ...only.map((text) => ["only", text] as const),
   ];
   for (const [parameter, text] of named) {
-    const fault = layout && unknownField(layout, text);
+    const fault = layout && (parameter === "only" ? unfitForOnly : unknownField)(layout, text);
     if (fault !== null) refuseName(parameter, text, `which ${fault}`);
     if (layout !== null) continue;
     if (!dumps.every((dump) => isText(dump))) {

@@ -227,11 +227,24 @@ test("assay diff compares members of JSON by their names", async () => {
   });
 });
 
+test("assay diff compares only the chosen fields of a layout", async () => {
+  // The second unit has another hp and a longer name.
+  const other = Buffer.concat([GAME.subarray(0, -5), Buffer.from("\x08\0bob\0")]);
+  const only = (...names: string[]) =>
+    diff(GAME, other, "--layout", layout, ...names.flatMap((name) => ["--only", name]));
+  const ids = await only("units[].id");
+  expect(ids.code).toBe(0);
+  expect(ids.all).toContain("units[1].hp differs (--only)");
+  expect((await only("units[].id", "units[].name")).first).toContain("name is ");
+  expect((await only("units")).first).toContain("hp is 8, expected 7");
+});
+
 test.each([
   [["--ignore", "x"], "--ignore x needs --layout"],
   [["--ignore", "9..3"], "--ignore 9..3 ends before it begins"],
   [["--layout", layout, "--lab", "kv"], "--lab is given beside --layout, --ignore or --only"],
-  [["--layout", layout, "--only", "x"], "--only is given beside --layout"],
+  [["--layout", layout, "--only", "x"], "--only x is no field of the layout"],
+  [["--layout", layout, "--only", "units[1].hp"], "--only units[1].hp has an index"],
   [["--only", "a..b"], "a..b is no name of a member"],
 ])("assay diff refuses %j", async (options, message) => {
   const { code, stderr } = await diff(GAME, GAME, ...options);

@@ -15,6 +15,34 @@ export function unknownField(layout: LayoutFile, name: string): string | null {
   return `is no field of the layout; ${remedy}`;
 }
 
+/** What is wrong with the name of a field that alone is compared; null if nothing is. */
+export function unfitForOnly(layout: LayoutFile, name: string): string | null {
+  const remedy = "has an index; expected [] for all elements";
+  return /\[\d/.test(name) ? remedy : unknownField(layout, name);
+}
+
+/** The fields and structures that neither hold one of the `chosen` fields nor are inside one. */
+export function fieldsBeside(layout: LayoutFile, chosen: readonly string[]): string[] {
+  const names = new LayoutNames(layout.files);
+  const beside: string[] = [];
+  const add = (types: Iterable<LayoutType>, prefix: string): void => {
+    const fields = [...types].flatMap((type) => type.fields.map((field) => ({ field, type })));
+    // The cases of a switch may share a name.
+    for (const [id, all] of Map.groupBy(fields, ({ field }) => field.id)) {
+      const forms = [`${prefix}${id}`, `${prefix}${id}[]`];
+      if (forms.some((form) => chosen.includes(form))) continue;
+      const ways = forms.filter((form) => chosen.some((name) => name.startsWith(`${form}.`)));
+      if (ways.length === 0) beside.push(`${prefix}${id}`);
+      for (const way of ways) {
+        const inner = all.flatMap(({ field, type }) => typesOf(field.type, field, type, names));
+        add(new Set(inner), `${way}.`);
+      }
+    }
+  };
+  if (chosen.length > 0) add([layout.main], "");
+  return beside;
+}
+
 function isKnown(layout: LayoutFile, name: string, names: LayoutNames): boolean {
   return typesAlong(layout, name, names) !== null;
 }
