@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { startProgram } from "../../src/cli/program/launcher.ts";
-import { temporaryFolder } from "./support.ts";
+import { ROOT, run, temporaryFolder } from "./support.ts";
 
 /** program.node.test.ts tests how Assay reads and ends a program under exam. */
 
@@ -20,4 +20,11 @@ test("programs that run at once get their own output, environment and folder", a
 
 test("a program in a folder that doesn't exist gets an error", async () => {
   await expect(startProgram("true", process.env, "/nowhere/here")).rejects.toThrow("ENOENT");
+});
+
+test("a line that can't be started gets an error, and leaves nothing to wait for", async () => {
+  const script = `const { startProgram } = await import("${ROOT}/src/cli/program/launcher.ts");
+    await startProgram("echo \\0", process.env).catch(() => console.log("refused"));`;
+  const ended = await run(process.execPath, ["--input-type=module", "-e", script]);
+  expect(ended).toMatchObject({ code: 0, stdout: "refused\n" });
 });

@@ -50,22 +50,26 @@ function launcher(folder: string, address: string, headerBytes: number): void {
   const start = async ({ id, line, cwd, env }: Start): Promise<void> => {
     const stdout = await connection(`${id} 1`);
     const stderr = await connection(`${id} 2`);
-    // Its own process group, so that all its children can be ended with it.
-    const child = spawn(line, {
-      shell: true,
-      detached: true,
-      stdio: ["ignore", stdout, stderr],
-      cwd,
-      env,
-    });
-    child.on("error", ({ message }) => tell({ id, error: message }));
-    child.on("exit", (code, signal) => tell({ id, code, signal }));
-    if (child.pid !== undefined) {
-      groups.set(id, child.pid);
-      tell({ id, pid: child.pid });
+    try {
+      // Its own process group, so that all its children can be ended with it.
+      const child = spawn(line, {
+        shell: true,
+        detached: true,
+        stdio: ["ignore", stdout, stderr],
+        cwd,
+        env,
+      });
+      child.on("error", ({ message }) => tell({ id, error: message }));
+      child.on("exit", (code, signal) => tell({ id, code, signal }));
+      if (child.pid !== undefined) {
+        groups.set(id, child.pid);
+        tell({ id, pid: child.pid });
+      }
+    } finally {
+      // If they stayed open after a refused start, our process would never end.
+      stdout.destroy();
+      stderr.destroy();
     }
-    stdout.destroy();
-    stderr.destroy();
   };
   process.on("message", (message: Start | { readonly ended: number }) => {
     if ("ended" in message) groups.delete(message.ended);
