@@ -24,6 +24,9 @@ export function withNewScenarios(
   const madeOf = (key: string): Made[] => examined.map((one) => one.mutant(numberOf(key)));
   const isStillSame = (key: string): boolean =>
     madeOf(key).every(({ outcome }) => outcome === "same");
+  // Another crash is no news. Such a change would be tried again in hundreds of random scenarios, each time until its fuel is spent.
+  const isStillBroken = (key: string): boolean =>
+    examined.every((one) => !["dump", "listing"].includes(one.sight(numberOf(key))));
   const ofBugs = protocolReadings(lab).map(({ bug, variant }) => ({
     name: `${bug}:${variant}`,
     signature: signatureOf(examined.map((one) => one.bug({ bug, variant }))),
@@ -61,7 +64,7 @@ export function withNewScenarios(
     ...table,
     scenarios,
     unseen: table.unseen.filter(isStillSame),
-    broken: table.broken.filter(isStillSame),
+    broken: table.broken.filter(isStillBroken),
     classes: table.classes
       .filter((row) => isTold(row) || row.members.every(isStillSame))
       .flatMap(split),
