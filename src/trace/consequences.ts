@@ -40,12 +40,13 @@ export function chainOf(runs: PartingRuns, first: Parting): [label: string, text
   const reason = asked && reasonOf(reasons, asked);
   // The reason for any message of a type may have nothing to do with the bug.
   const isSpecial = reason !== null && reason !== reasons[asked?.kind ?? ""];
-  const instead = isSpecial && handled ? handled.sentence : sides?.other && sides.right;
+  // Both runs get the message, but only the right one has its outcome.
+  const [arrival, ...outcome] = isSpecial && handled ? handled.sentence.split(/(?<=\.) /) : [];
+  const instead = outcome.length > 0 ? outcome.join(" ") : sides?.other && sides.right;
   const only = sides?.right === null ? `Only ${called}: ` : "";
   const when = (at: number) => `${capital(step_name)} ${at}`;
-  const rows: [string, string][] = [
-    [when(step), `${only}${sentence}${instead ? ` In the right run: ${instead}` : ""}`],
-  ];
+  const rows: [string, string][] = [[when(step), `${arrival ? `${arrival} ` : only}${sentence}`]];
+  if (instead) rows.push(["Right run", instead]);
   if (isSpecial) rows.push(["The rule", handled ? reason.toReversed().join(" ") : reason[1]]);
   for (const one of consequences(runs)) rows.push([when(one.step), one.sentence]);
   return rows;

@@ -9,13 +9,13 @@ import type { MessageArrival } from "../../labs/parts/events.ts";
 import type { AskedEvent } from "../../labs/parts/reasons.ts";
 import { runOf } from "../../oracle/expected.ts";
 import { ruleOfEvent } from "../../report/diagnosis/sought_rule.ts";
+import { differingEvent } from "../../report/runs/differing_event.ts";
 import { eventsReport, ruleOf } from "../../report/runs/events_report.ts";
 import { recordInWords } from "../../report/runs/events_words.ts";
 import { chainOf } from "../../trace/consequences.ts";
 import { differingStep } from "../../trace/differing_step.ts";
 import { versionsOf } from "../../version.ts";
 import { contentsInWords } from "../model/drawn_items.ts";
-import { differingEvent } from "./differing_event.ts";
 import type { ComparedLines, Departure, Jobs } from "./protocol.ts";
 import { scenarioOfRun, scenarioOfSubject } from "./subject.ts";
 

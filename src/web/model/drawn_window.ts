@@ -2,9 +2,9 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { isTimer, kindOf, type LocalEvent, type MessageArrival } from "../../labs/parts/events.ts";
 import { capital } from "../../labs/parts/narration.ts";
 import { LIMITS } from "../../limits.ts";
+import { deedOf } from "../../report/runs/differing_event.ts";
 import { eventInWords } from "../../report/runs/trace_words.ts";
 import { windowOf } from "../../trace/window.ts";
-import { deedOf } from "../engine/differing_event.ts";
 import { type Span, shapeOfMark } from "./timeline.ts";
 
 /** A message, ready to draw. */

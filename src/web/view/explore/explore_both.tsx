@@ -107,6 +107,11 @@ export function BothRuns({
         <li>
           <span aria-hidden="true">○</span> a value changes
         </li>
+        {planned.length > 0 && (
+          <li>
+            <span class="block planned" aria-hidden="true" /> cut off
+          </li>
+        )}
         <MarkKey marks={[...timeline.marks, ...other.marks]} />
         <li>Faint arrows are in both runs. Click an arrow to read it.</li>
       </ul>

@@ -47,7 +47,7 @@ export function NextStep({ onSubject, ...all }: Diagnosed & { onSubject(subject:
             <dl class="chain">
               {way.rows.flatMap(([when, what]) => [
                 <dt key={`${when} ${what}`}>{when}</dt>,
-                <dd key={what}>{what}</dd>,
+                <dd key={`${what} ${when}`}>{what}</dd>,
               ])}
             </dl>
           )}

@@ -2,8 +2,8 @@ import type { EventRecord } from "../../events/event_lines.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { MessageArrival } from "../../labs/parts/events.ts";
 import { capital } from "../../labs/parts/narration.ts";
-import type { EventDifferenceDocument } from "../../report/runs/events_report.ts";
-import { recordInWords } from "../../report/runs/events_words.ts";
+import type { EventDifferenceDocument } from "./events_report.ts";
+import { recordInWords } from "./events_words.ts";
 
 /** What each run does at the first event that differs; null if it does nothing there. */
 export interface DifferingSides {
