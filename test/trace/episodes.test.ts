@@ -105,10 +105,11 @@ function checkElection(lab: Cluster, { title, from, until, sentences }: Episode,
   }
   for (const sentence of sentences) {
     const major = sentence.match(
-      /^(?:Nodes? (.+?)|\d+ nodes) (?:votes?|promises?) .*: with its own (\w+) it has (\d+) of (\d+), a majority, and leads .*from tick (\d+) on\.$/,
+      /^(?:Nodes? (.+?)|\d+ nodes) (?:votes?|promises?) .*\. Node \d+ now has (\d+) of (\d+) (\w+)s, including its own, so it leads .*from tick (\d+) on\.$/,
     );
+    expect(major !== null, sentence).toBe(sentence.includes("including its own"));
     if (major !== null) {
-      const [, others = "", what, has, all, tick] = major;
+      const [, others = "", has, all, what, tick] = major;
       expect(what).toBe(support);
       expect(Number(all)).toBe(seen.nodes.length);
       // If there are many, the sentence has their number.
@@ -219,14 +220,23 @@ function checkLeadership(
       expect(tick).toBeLessThan(until);
     }
   }
-  const last = sentences.findIndex((one) => /^(In tick \d+ it |It leads until)/.test(one));
+  const last = sentences.findIndex((one) =>
+    /^(In tick \d+ it |It leads until|It still acts)/.test(one),
+  );
   const end = sentences[last]?.match(/^In tick (\d+) it (?:learns|has heard|looks)/);
   for (const sentence of sentences.slice(last + 1)) checkFate(sentence, commands, seen);
   if (end) {
     expect(Number(end[1])).toBe(until);
     expect(seen.role(node, until)).not.toBe(leading);
   } else {
-    expect(sentences[last]).toBe("It leads until the run ends.");
+    const [, other, tick] =
+      /though node (\d+) leads .* from tick (\d+) on\.$/.exec(sentences[last] ?? "") ?? [];
+    if (other === undefined) expect(sentences[last]).toBe("It leads until the run ends.");
+    else
+      expect([seen.role(Number(other), Number(tick)), Number(tick) > from]).toEqual([
+        leading,
+        true,
+      ]);
     expect(until).toBe(seen.lines.length);
   }
   expect(title).toMatch(/^Node \d+ leads /);
@@ -364,7 +374,7 @@ test("an episode says that an election began because the leader was cut off", ()
     "Node 2 has heard from no leader since tick 697: 4 messages from node 4 were lost, because the link is cut in ticks 700 to 1499.",
     "In tick 859 its election timer runs out, and it looks for a leader.",
     "Node 3 in tick 910 and node 0 in tick 927 do the same.",
-    "Nodes 0 and 2 vote for node 3: with its own vote it has 3 of 5, a majority, and leads epoch 2 from tick 931 on.",
+    "Nodes 0 and 2 vote for node 3. Node 3 now has 3 of 5 votes, including its own, so it leads epoch 2 from tick 931 on.",
   ]);
   expect(episodes.listed[5]?.sentences).toEqual([
     "In tick 1181 node 4, which led, has heard from too few others, and looks for a leader.",

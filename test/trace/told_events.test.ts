@@ -105,7 +105,7 @@ test("a leader says why it can't commit an older leader's entry yet, and with wh
   ]);
   const { events } = toldEvents(scenarioById(findLab("raft"), "K02"), 1500);
   expect(events[0]?.sentence).toBe(
-    "Node 2 appends a no-op at index 2, in term 5: once that is committed, so is what older leaders left before it.",
+    "Node 2 appends a no-op at index 2, in term 5: older entries are still uncommitted, and can only commit together with it.",
   );
 });
 

@@ -384,7 +384,7 @@ describe("a run", () => {
       "Node 2 has heard from no leader since tick 697: 4 messages from node 4 were lost, because the link is cut in ticks 700 to 1499.",
     );
     expect(told).toContain(
-      "Nodes 0 and 2 vote for node 3: with its own vote it has 3 of 5, a majority, and leads epoch 2 from tick 931 on.",
+      "Nodes 0 and 2 vote for node 3. Node 3 now has 3 of 5 votes, including its own, so it leads epoch 2 from tick 931 on.",
     );
     await list.getByRole("button", { name: /Epoch 2:/ }).click();
     const moment = await momentShown(page);

@@ -49,6 +49,8 @@ export interface ElectionListener {
 /** Rows of commands that a sentence names. */
 const ROWS = 3;
 
+const TO_THE_END = "It leads until the run ends.";
+
 interface Leadership {
   readonly node: number;
   readonly from: number;
@@ -162,6 +164,10 @@ class ClusterNarrator implements Narrator {
       const left = proposed.filter((_, i) => own[i] === null);
       const does = proposed.length === 0 ? "It commits" : "It also commits";
       const taken = this.fates.takenBy(node, from, until).map((words) => `${does} ${words}`);
+      const later = this.told.find((one) => isLater(one.leadership, leadership))?.leadership;
+      if (later !== undefined && sentences[0] === TO_THE_END) {
+        sentences[0] = `It still acts as leader when the run ends, though node ${later.node} leads ${later.reign} from tick ${later.from} on.`;
+      }
       sentences.unshift(proposalsInWords(proposed, own), ...taken);
       sentences.push(...this.fates.sentencesOf(left));
     }
@@ -185,7 +191,7 @@ class ClusterNarrator implements Narrator {
     this.leaders.delete(node);
     const sentences = [
       role === null
-        ? "It leads until the run ends."
+        ? TO_THE_END
         : `In tick ${until} it ${this.elections.whyLeadsNoMore(node) ?? `becomes ${role}`}.`,
     ];
     this.told.push({ leadership, until, sentences });
@@ -214,6 +220,11 @@ class ClusterNarrator implements Narrator {
       ],
     };
   }
+}
+
+/** Whether a leadership begins after another one, and in a higher term. */
+function isLater(one: Leadership, other: Leadership): boolean {
+  return one.from > other.from && one.reign.localeCompare(other.reign, "en", { numeric: true }) > 0;
 }
 
 /** What a leader proposes, and how much of it is committed while it leads: `committed` has the ticks of that, or null. */

@@ -158,9 +158,8 @@ export function cutInWords(links: readonly Link[], nodes: number): string {
   if (count === nodes * (nodes - 1)) return "every link is cut";
   const sides = sidesOf(links);
   if (sides !== null) return sidesInWords(sides, nodes);
-  const shown = links.slice(0, NAMED_LINKS).map(({ src, dst }) => `${src} -> ${dst}`);
-  const more = links.length - shown.length;
-  return `the links ${listed(more > 0 ? [...shown, `${more} more`] : shown)} are cut`;
+  if (count > NAMED_LINKS) return `${count} of the ${nodes * (nodes - 1)} one-way links are cut`;
+  return `the links ${listed(links.map(({ src, dst }) => `${src} -> ${dst}`))} are cut`;
 }
 
 function sidesInWords({ side, others, isBothWays }: Sides, nodes: number): string {

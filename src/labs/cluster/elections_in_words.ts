@@ -241,8 +241,10 @@ class ElectionTeller {
     if (end === "won") {
       const leads = `leads from tick ${until} on`;
       if (nodes === 1) return [`Its own ${support} is a majority, and it ${leads}.`];
-      const has = `with its own ${support} it has ${1 + supporters.length} of ${nodes}`;
-      return [`${does(supporters, supports)}: ${has}, a majority, and ${leads}.`];
+      const has = `${1 + supporters.length} of ${nodes} ${support}s`;
+      return [
+        `${does(supporters, supports)}. Node ${node} now has ${has}, including its own, so it ${leads}.`,
+      ];
     }
     // If a refusal ends the candidacy, the sentence about the end mentions it.
     const refusals = candidacy.refusals.filter(

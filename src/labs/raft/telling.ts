@@ -124,7 +124,7 @@ export const telling: Telling = {
     const committed = Number(row(node)[COMMIT_INDEX]);
     const why =
       committed < Number(index) - 1
-        ? "once that is committed, so is what older leaders left before it"
+        ? "older entries are still uncommitted, and can only commit together with it"
         : "a follower has entries that the leader lacks, and drops them for it";
     return `node ${node} appends a no-op at index ${index}, in term ${term}: ${why}`;
   },

@@ -179,7 +179,7 @@ export class LeaderSearches implements ElectionListener {
       ...reasonsOf(searches, nodes),
       nodes === 1
         ? `Its own vote is a majority: it ${leads}.`
-        : `${capital(counted("node", voters))} ${votes} for node ${node}: with its own vote it has ${1 + voters.length} of ${nodes}, a majority, and ${leads}.`,
+        : `${capital(counted("node", voters))} ${votes} for node ${node}. Node ${node} now has ${1 + voters.length} of ${nodes} votes, including its own, so it ${leads}.`,
     ];
     if (!isAccepted) sentences.push(`No majority accepts epoch ${epoch}.`);
     return {
