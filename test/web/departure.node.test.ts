@@ -147,7 +147,8 @@ describe("from the verdict to the run", () => {
     };
     await dropRunOf("leader-not-self-accepting+role-u32");
     await dropRunOf("parameters:proposals:plus-one");
-    const { simulated, explanation } = await dropRunOf("scenario:A");
+    // The page asks for scenario A now, and would take that dump as the answer.
+    const { simulated, explanation } = await dropRunOf("scenario:B");
     await page.getByRole("link", { name: /^See both runs in tick \d+$/ }).click();
     const other = side(page, "The other scenario");
     await other.locator("td.departs, li.departs").first().waitFor();

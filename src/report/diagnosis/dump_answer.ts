@@ -94,7 +94,7 @@ export function causeInRows(
     rows: [
       ...(what === null ? [] : [["", what] as const]),
       ...(effect === undefined ? [] : [harmOf(effect)]),
-      [bug === null ? "" : isOnly ? "Fix" : "Check", check],
+      [bug === null ? "" : isOnly && !isOneOfSeveral ? "Fix" : "Check", check],
     ],
     finding,
   };
@@ -161,7 +161,7 @@ export function wayOf(
   const finding = causes[0]?.finding;
   if (finding === undefined) return null;
   const which = causes.length > 1 ? (bugOf(finding) ?? "the first of these") : "this one";
-  const given = isOnly ? "Your run" : `If your bug is ${which}, the run`;
+  const given = isOnly && causes.length === 1 ? "Your run" : `If your bug is ${which}, the run`;
   if (!isOtherRun && (finding.kind === "encoding" || isDamagedOnly(finding))) {
     const fault = finding.kind === "encoding" ? "written wrongly" : "damaged";
     return { heading: `${given} is right; only its dump was ${fault}.`, rows: [] };
