@@ -96,6 +96,12 @@ async function claimsOfAnswer({ scenario, dump, listing }: WrongAnswer): Promise
   return claims;
 }
 
+/**
+ * How often a program is given more scenarios. An exam ends that by the clock. Without a limit, a bug that hardly ever shows gets a few
+ * new scenarios out of each thousand that are simulated, until none are left.
+ */
+const MOST_ROUNDS = 8;
+
 /** Explains everything that a program printed for the suites. An explanation must also be right in new scenarios. */
 async function claimsOfProgram(
   lab: Lab,
@@ -105,6 +111,7 @@ async function claimsOfProgram(
   // As in an exam, a scenario without an answer doesn't count.
   const seen = (actual: string | null, expected: string | null) =>
     actual === null || actual === TROUBLE ? null : { sha256: actual, agrees: actual === expected };
+  let rounds = 0;
   const answered = cases.filter(({ printed }) => printed.hash !== TROUBLE);
   return claimsOf(
     await foretelling(
@@ -117,7 +124,13 @@ async function claimsOfProgram(
           states: [],
         })),
       },
-      { isOver: () => false, observe: (scenarios) => observed(built, scenarios) },
+      {
+        isOver: () => rounds >= MOST_ROUNDS,
+        observe(scenarios) {
+          rounds++;
+          return observed(built, scenarios);
+        },
+      },
       LOCAL_BUDGET,
     ),
   );
