@@ -179,7 +179,7 @@ describe("the drawing of a window", () => {
   }, async () => {
     const page = await open("#explore?lab=zab&scenario=A&tick=168&from=160&until=180&open=fields");
     const arrow = page.locator(".space-time .arrow", { hasNot: page.locator(".cross") });
-    const propose = arrow.and(page.locator("[aria-label*='Propose {']")).first();
+    const propose = arrow.and(page.locator("[aria-label*=': Propose, sent']")).first();
     await propose.locator(".hit").hover();
     await details(page).getByText("Propose from node 2 to node").waitFor();
     const text = await textOf(details(page));
