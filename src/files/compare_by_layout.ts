@@ -64,7 +64,8 @@ export function* comparingByLayout(
         ? yield* aligningByLayout(differences)
         : yield* aligningMisread(differences, limits);
   const counted =
-    explained.widths?.differences ?? (yield* withoutMisread(differences, explained.cause));
+    explained.widths?.differences ??
+    (isFit ? differences : yield* withoutMisread(differences, explained.cause));
   const found: Found = {
     read_as: "layout",
     base: 0,
@@ -94,8 +95,8 @@ export function* comparingByLayout(
 }
 
 /**
- * The differences that are counted. If the cause leaves every field in its place, a wrong count or length only makes the layout misread
- * right fields, so the actual dump is read with the fields of the expected one.
+ * The differences of a dump that the layout doesn't fit. If the cause leaves every field in its place, a wrong count or length only makes
+ * the layout misread right fields, so the dump is read with the fields of the expected one.
  */
 function* withoutMisread(
   differences: LayoutDifferences,
@@ -104,7 +105,7 @@ function* withoutMisread(
   const { ours, theirs } = differences;
   const isInPlace = cause?.kind === "byte-order" || cause?.kind === "length";
   if (!isInPlace || ours.dump.length !== theirs.dump.length) return differences;
-  const placed = ours.in(fitsAlike(ours, theirs) ? theirs.dump : theirs.written);
+  const placed = ours.in(theirs.written);
   const found = new LayoutDifferences(ours, placed);
   yield* new LayoutPairs(new SameValues(ours, placed), found).compare();
   return found;
