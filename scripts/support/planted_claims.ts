@@ -97,7 +97,7 @@ async function claimsOfAnswer({ scenario, dump, listing }: WrongAnswer): Promise
 }
 
 /**
- * How often a program is given more scenarios. An exam ends that by the clock. Without a limit, a bug that hardly ever shows gets a few
+ * The most rounds of extra scenarios for a program. An exam has a time limit instead. Without a limit, a bug that hardly ever shows gets a few
  * new scenarios out of each thousand that are simulated, until none are left.
  */
 const MOST_ROUNDS = 8;

@@ -62,7 +62,7 @@ export interface EndpointDoc<
   readonly responses: Readonly<Record<number, ResponseDoc>>;
 }
 
-/** A parsed request. If the endpoint is for `Any` lab, its handler sees only what every lab offers. */
+/** A parsed request. If `Any` is true, the handler sees only what every lab offers. */
 export interface Call<T extends Takes, Q extends QueryDeclaration, Any = false> {
   readonly c: Context;
   readonly registry: Registry;

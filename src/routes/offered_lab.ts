@@ -17,7 +17,7 @@ type Tagging = (facts: readonly unknown[], make: () => Promise<Response>) => Pro
  */
 export interface OfferedLab {
   readonly id: string;
-  /** What endpoints need that aren't for any lab; null if the lab has no simulation. */
+  /** For endpoints that need a simulation; null if the lab has none. */
   readonly simulation: Lab | null;
   readonly tagged: Tagging;
   document(): Promise<LabDocument>;

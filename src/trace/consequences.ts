@@ -70,7 +70,7 @@ function consequences({ right, other, step, field, called }: PartingRuns): Conse
     field === null || right.after !== null ? null : lastValue(right, other, field, called);
   const [ours, theirs] = [deedsOf(right, step), deedsOf(other, step)];
   const until = Math.min(ours.until, theirs.until, (last?.step ?? right.after ?? right.steps) + 1);
-  // A deed that merely comes later is no news, nor is a second one of its kind.
+  // Skips what is only delayed, and repeats of the same kind.
   const own = (one: typeof ours, twin: typeof ours, run: string): Consequence[] =>
     one.deeds
       .filter(

@@ -179,7 +179,7 @@ describe("the error for an invalid layout has the line and a remedy", () => {
     ],
     [
       "seq:\n  - {id: a type: u1}",
-      "t.ksy:2: this is not YAML: a comma is missing, or quotes around a text that has a colon",
+      "t.ksy:2: this is not YAML: add the missing comma, or quote the text that has a colon",
     ],
     [
       "seq:\n  - id: a\n    type:\u00a0u1",

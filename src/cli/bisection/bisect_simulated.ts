@@ -20,7 +20,7 @@ import { runProgram } from "../program/program.ts";
 import { badOutput, faultWith, fedBy, ProgramFault } from "../program/program_feed.ts";
 import { type StepFinding, type SteppedCase, searchDumps } from "./bisection.ts";
 
-/** A program under exam, and who knows the right bytes. */
+/** The program under exam, and the oracle that judges it. */
 interface Examined {
   readonly program: string;
   readonly timeoutMilliseconds: number;
@@ -47,7 +47,7 @@ interface Compared {
   readonly isComplete: boolean;
 }
 
-/** A scenario of a simulated lab. Takes all digests from one run of the program, and dumps only if it refuses --digests. */
+/** A scenario of a simulated lab. Gets all digests from one run of the program. Falls back to dumps if the program refuses --digests. */
 export class SimulatedSteps implements SteppedCase {
   readonly name: string;
   readonly step_name: string;

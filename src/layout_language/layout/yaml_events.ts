@@ -70,12 +70,12 @@ function faultOf(reason: string, text: string, found: number): { at: number; wor
     return said("expected a colon and a space after the key");
   }
   if (reason.startsWith("missed comma")) {
-    return said("a comma is missing, or quotes around a text that has a colon");
+    return said("add the missing comma, or quote the text that has a colon");
   }
   if (!/^(bad indentation|end of the stream)/.test(reason)) return said(reason);
   const sign = text.charAt(at);
   if (sign === ":" && /:\s/.test(before)) {
-    return said("there is a second colon; expected { } around, or quotes around a text");
+    return said("there is a second colon; put a nested map in { }, or quote the text");
   }
   return sign === ":" || (before.trim() === "" && /[\w-]/.test(sign))
     ? said("this line doesn't fit below the one above it; check its indentation and its dash")

@@ -17,7 +17,7 @@ const TABLE = "The rest is not dumped:";
 const MOST_LINES = 5;
 const WIDTH = 84;
 
-/** What a clause has if it reads values, and doesn't only mention them. */
+/** Matches a clause that reads values rather than only mentioning them. */
 const READING = /\b(if|when|unless|where|each)\b|[=<>|]/i;
 
 /**

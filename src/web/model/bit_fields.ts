@@ -4,7 +4,7 @@ import { besides } from "./columns.ts";
 import { endOf, fieldAt } from "./dump_fields.ts";
 import type { BitField, Both } from "./field_values.ts";
 
-/** A dump may have millions of bit fields. So many get their values, and as many again in bytes that differ. */
+/** A dump may have millions of bit fields. At most this many get their values, and as many again in bytes that differ. */
 const MOST = 50_000;
 
 /** The bit fields that share bytes, by the field of those bytes. `differing` has the fields that differ. */
