@@ -52,6 +52,7 @@ describe("from the verdict to the run", () => {
     const [right, wrong] = [side(page, "The right run"), side(page, "With the bug")];
     await right.locator(".deed", { hasText: "Node 0 refuses node 4 its vote" }).waitFor();
     await wrong.locator(".deed", { hasText: "Node 0 votes for node 4 in term 2" }).waitFor();
+    await page.locator(".departure-head code", { hasText: "vote-ignores-log" }).waitFor();
     const name =
       "Node 0 votes for node 4 in term 2: RequestVoteReply, sent in tick 779, is lost in 781";
     await wrong.getByRole("img", { name }).waitFor();

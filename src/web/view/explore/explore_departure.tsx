@@ -100,7 +100,7 @@ export function DepartureHead({
   /** Shows the right run alone. */
   onEnd(): void;
 }) {
-  const { explanation, step, timer } = departure;
+  const { bug, explanation, step, timer } = departure;
   const { step_name } = lab;
   const shownRule = useRuleOf(lab.id, departure);
   const heading = useRef<HTMLHeadingElement>(null);
@@ -128,13 +128,14 @@ export function DepartureHead({
         <CopyLink link={() => location.href} />
       </div>
       <p>
-        {explanation} {lab.effects[departure.bug.replace(/:\d+$/, "")]}{" "}
+        {explanation} {lab.effects[bug.replace(/:\d+$/, "")]}{" "}
         {timer !== null && setTimerInWords(timer, timeline, lab)}{" "}
         {shownRule !== null && (
           <>
-            Rule: <RuleText>{shownRule}</RuleText>.
+            Rule: <RuleText>{shownRule}</RuleText>.{" "}
           </>
         )}
+        <code>{bug.replace(/:0(?=$|\+)/g, "")}</code>
       </p>
     </section>
   );
