@@ -78,11 +78,33 @@ export function compareKeys(type: string, a: Uint8Array, b: Uint8Array): number 
   return 0;
 }
 
+/** A text that is made with `+=` takes 32 bytes for each part until it is read, so only short ones are made so. */
+const PIECE_BYTES = 1024;
+
+/** The ASCII texts that a table has for the bytes, one after the other. */
+function spelled(bytes: Uint8Array, table: readonly string[]): string {
+  if (bytes.length <= PIECE_BYTES) {
+    let text = "";
+    for (const byte of bytes) text += table[byte];
+    return text;
+  }
+  // The byte 0 has the longest text.
+  const codes = new Uint8Array(bytes.length * (table[0] as string).length);
+  let size = 0;
+  for (const byte of bytes) {
+    const part = table[byte] as string;
+    for (let i = 0; i < part.length; i++) codes[size++] = part.charCodeAt(i);
+  }
+  return DECODER.decode(codes.subarray(0, size));
+}
+
+const ASCII = Array.from({ length: 256 }, (_, byte) =>
+  isPlain(byte) ? String.fromCharCode(byte) : escaped(byte),
+);
+
 /** Bytes as printable ASCII. Every other byte, and the backslash, becomes `\xNN`. */
 export function ascii(bytes: Uint8Array): string {
-  let text = "";
-  for (const byte of bytes) text += isPlain(byte) ? String.fromCharCode(byte) : escaped(byte);
-  return text;
+  return spelled(bytes, ASCII);
 }
 
 function isPlain(byte: number): boolean {
@@ -99,19 +121,18 @@ const UNCLEAR = /[\p{Cc}\p{Cf}\p{Co}\p{Z}\p{Noncharacter_Code_Point}\uFFFD]/u;
  * only if their bytes are.
  */
 export function utf8Text(bytes: Uint8Array): string {
-  let text = "";
-  let i = 0;
-  // Most texts have nothing else.
-  for (; i < bytes.length && isPlain(bytes[i] as number); i++) {
-    text += String.fromCharCode(bytes[i] as number);
+  const pieces: string[] = [];
+  for (let i = 0; i < bytes.length; ) {
+    const parts: string[] = [];
+    for (const end = Math.min(bytes.length, i + PIECE_BYTES); i < end; ) {
+      const byte = bytes[i] as number;
+      const size = byte < 0x80 ? 1 : Math.max(1, sequenceBytes(bytes, i));
+      parts.push(size === 1 ? (ASCII[byte] as string) : clear(bytes.subarray(i, i + size)));
+      i += size;
+    }
+    pieces.push(parts.join(""));
   }
-  while (i < bytes.length) {
-    const size = Math.max(1, sequenceBytes(bytes, i));
-    const sequence = bytes.subarray(i, i + size);
-    text += size === 1 ? ascii(sequence) : clear(sequence);
-    i += size;
-  }
-  return text;
+  return pieces.join("");
 }
 
 /** A character beyond ASCII; its bytes if it would be invisible. */
@@ -128,9 +149,7 @@ const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(
 
 /** Bytes as lower-case hex digits without separators. */
 export function hex(bytes: Uint8Array): string {
-  let text = "";
-  for (const byte of bytes) text += HEX[byte];
-  return text;
+  return spelled(bytes, HEX);
 }
 
 /** An offset in bytes the way the runbook writes it: `0x2d`. */
