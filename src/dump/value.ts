@@ -91,8 +91,8 @@ function spelled(bytes: Uint8Array, table: readonly string[]): string {
   // The byte 0 has the longest text.
   const codes = new Uint8Array(bytes.length * (table[0] as string).length);
   let size = 0;
-  for (const byte of bytes) {
-    const part = table[byte] as string;
+  for (let at = 0; at < bytes.length; at++) {
+    const part = table[bytes[at] as number] as string;
     for (let i = 0; i < part.length; i++) codes[size++] = part.charCodeAt(i);
   }
   return DECODER.decode(codes.subarray(0, size));
