@@ -145,6 +145,7 @@ describe.concurrent("runProgram reports", () => {
     const command = script(temporaryFolder(), "p.sh", body);
     expect(await runProgram(command, "", PATIENCE)).toEqual({
       kind: "trouble",
+      ending: expect.any(Object),
       trouble: { kind, message, stderr },
     });
   });
@@ -158,6 +159,7 @@ describe.concurrent("runProgram reports", () => {
     const command = given === "FILE" ? write(temporaryFolder(), "plain", "text") : given;
     expect(await runProgram(command, "--seed 1", PATIENCE)).toEqual({
       kind: "trouble",
+      ending: expect.any(Object),
       trouble: {
         kind: "not-started",
         message: expect.stringContaining(`could not start the program (exit code ${code})`),
