@@ -54,6 +54,8 @@ export async function reportOnTwo(
   const chosen = { ignored: form.ignored.map(textOf), only: form.only.map(textOf) };
   await pace.beginReading(texts.map(({ text }) => text).join(""));
   const layout = layoutOf(texts);
+  // Nothing pauses while a layout is read.
+  if (layout !== null) await pace.pause();
   const choice = choiceOf(chosen, layout?.read ?? null, dumps);
   const program = diffCommand(names, layout?.file ?? null, chosen.ignored, chosen.only);
   const reproduce = {
