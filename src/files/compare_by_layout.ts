@@ -71,7 +71,7 @@ export function* comparingByLayout(
     base: 0,
     left_out: 0,
     comparison: {
-      ...comparisonOf(counted, first, explained.widths),
+      ...comparisonOf(counted, first, explained.widths, actual.length),
       first: divergence,
     },
     alignment,
@@ -132,10 +132,12 @@ function fitsAlike(ours: ReadFields, theirs: ReadFields): boolean {
   return areEqual(end, other);
 }
 
+/** With other `widths`, the `differences` are those of a corrected dump. `first` is a place in the real one, of `actualSize` bytes. */
 function comparisonOf(
   differences: LayoutDifferences,
   first: FirstDifference | null,
   widths: DifferentWidths | null,
+  actualSize: number,
 ): Omit<Comparison, "first"> {
   const { ours, theirs, kinds, fields, bytes } = differences;
   const [size, otherSize] = [ours.dump.length, theirs.dump.length];
@@ -155,7 +157,7 @@ function comparisonOf(
         : Math.max(0, size - otherSize),
     extra_bytes:
       verdict === "trailing-bytes"
-        ? otherSize - (first?.actual_offset ?? 0)
+        ? actualSize - (first?.actual_offset ?? 0)
         : Math.max(0, otherSize - size),
     groups: isCut
       ? []
