@@ -1,7 +1,7 @@
 import { areEqual } from "../dump/bytes.ts";
 import type { ReadFields } from "../layout_language/walk/read_fields.ts";
 import type { Change } from "./edit_script.ts";
-import { ChangeList, endOf } from "./edit_script.ts";
+import { ChangeList } from "./edit_script.ts";
 import type { FieldRange } from "./field_paths.ts";
 import type { LayoutDifferences } from "./layout_differences.ts";
 
@@ -37,26 +37,17 @@ export function byteChanges(differences: LayoutDifferences): Change[] | null {
     const isLone = span.ours[0] === span.ours[1] || span.theirs[0] === span.theirs[1];
     const [from, until] = rangeOf(ours, span.ours, isLone);
     const [otherFrom, otherUntil] = rangeOf(theirs, span.theirs, isLone);
-    // Two bit fields may differ in one byte.
-    const isShared = from < between.at;
+    // Bit fields share bytes, so an earlier change may have covered some of these, in either dump.
+    const isShared = from < between.at || otherFrom < between.other;
     const [start, other] = isShared ? [between.at, between.other] : [from, otherFrom];
     if (!between.skipTo(start, other)) return null;
-    if (until <= start && otherUntil <= other) continue;
-    for (const change of changesBetween(differences, [start, until], [other, otherUntil])) {
+    const [end, otherEnd] = [Math.max(until, start), Math.max(otherUntil, other)];
+    for (const change of changesBetween(differences, [start, end], [other, otherEnd])) {
       changes.push(change);
     }
-    [between.at, between.other] = [until, otherUntil];
+    [between.at, between.other] = [end, otherEnd];
   }
-  const isWhole = between.skipTo(ours.dump.length, theirs.dump.length) && areInOrder(changes);
-  return isWhole ? changes : null;
-}
-
-/** Bit fields that share a byte, and that only one dump has, may overlap. */
-function areInOrder(changes: readonly Change[]): boolean {
-  return changes.every((change, i) => {
-    const before = changes[i - 1];
-    return before === undefined || endOf(before) <= change.expected_offset;
-  });
+  return between.skipTo(ours.dump.length, theirs.dump.length) ? changes : null;
 }
 
 /** Goes through two dumps from change to change, and checks that they are equal in between. */
