@@ -96,7 +96,7 @@ export class LayoutPairs {
     const [end, otherEnd] = [ours.next(one), theirs.next(other)];
     let [i, j, before, known] = [one + 1, other + 1, -1, first];
     while (i < end || j < otherEnd) {
-      const order = i === end ? 1 : j === otherEnd ? -1 : ours.kind(i).place - theirs.kind(j).place;
+      const order = i === end ? 1 : j === otherEnd ? -1 : orderByName(ours.kind(i), theirs.kind(j));
       const last = order > 0 ? before : lastElement(ours, i, end);
       const until = order > 0 ? i : ours.next(last);
       const otherUntil = order < 0 ? j : theirs.next(lastElement(theirs, j, otherEnd));
@@ -289,6 +289,25 @@ export class LayoutPairs {
     yield* theirs.prepare(...other);
     return { ours: ours.all, theirs: theirs.all };
   }
+}
+
+/**
+ * Which of two fields comes first: negative if `one` does, 0 if they are a pair. The cases of a switch may have one name at different
+ * places, so a field waits for its namesake.
+ */
+function orderByName(one: FieldKind, other: FieldKind): number {
+  if (one.field !== null && other.field !== null && one.outer?.type !== other.outer?.type) {
+    if (one.field.id === other.field.id) return 0;
+    if (isFollowedBy(other, one.field.id)) return 1;
+    if (isFollowedBy(one, other.field.id)) return -1;
+  }
+  return one.place - other.place;
+}
+
+/** Whether the type around a field has a later field of this name. */
+function isFollowedBy({ outer, place }: FieldKind, name: string): boolean {
+  const fields = outer !== null && "fields" in outer.type ? outer.type.fields : [];
+  return fields.findIndex(({ id }) => id === name) > place;
 }
 
 /** Whether there is only a field without bytes: no case of its switch matches. */
