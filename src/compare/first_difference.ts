@@ -1,5 +1,6 @@
 import { firstDifference } from "../dump/bytes.ts";
 import type { Work } from "../kernel/work.ts";
+import type { FieldKind } from "../layout_language/layout/field_kinds.ts";
 import type { ReadFields } from "../layout_language/walk/read_fields.ts";
 import type { Verdict } from "./comparator.ts";
 import type { FieldPair, SameValues } from "./same_values.ts";
@@ -50,10 +51,39 @@ export function firstWrong(values: SameValues, found: FieldPair): FirstDifferenc
   const first = {
     ours: one,
     theirs: other,
-    expected_offset: (ours.start(one ?? i) >>> 3) + equal,
-    actual_offset: (theirs.start(other ?? j) >>> 3) + equal,
+    expected_offset: (ours.start(one ?? placeOfLacking(ours, i, theirs, other ?? j)) >>> 3) + equal,
+    actual_offset: (theirs.start(other ?? placeOfLacking(theirs, j, ours, one ?? i)) >>> 3) + equal,
   };
   return { ...first, verdict: verdictOf(ours, theirs, first) };
+}
+
+/**
+ * The field in front of which a dump would have the field `lacking` of the other dump. `next` is its next compared field; ignored ones
+ * before that may come later in the layout too.
+ */
+function placeOfLacking(
+  fields: ReadFields,
+  next: number,
+  others: ReadFields,
+  lacking: number,
+): number {
+  if (!hasPlace(others, lacking)) return next;
+  let at = 1;
+  for (const one of [...others.structuresAround(lacking), lacking].slice(1)) {
+    const order = () => orderInStructure(fields, at, others, one);
+    const end = Math.min(next, fields.next(at - 1));
+    while (at < end && order() < 0) at = fields.next(at);
+    if (at >= end || order() > 0 || one === lacking || fields.kind(at).leaf !== null) break;
+    at++;
+  }
+  // Never go back over a field that is compared and equal.
+  let place = next;
+  while (place > at && !isComparedLeaf(fields.kind(place - 1))) place--;
+  return place;
+}
+
+function isComparedLeaf({ leaf, ignored }: FieldKind): boolean {
+  return leaf !== null && ignored === null;
 }
 
 /** Whether the layout has a place for a field. Bytes without a name have none. */
@@ -115,10 +145,15 @@ function orderOf(ours: ReadFields, i: number, theirs: ReadFields, j: number): nu
   for (let depth = 1; ; depth++) {
     const [one, two] = [way[depth], other[depth]];
     if (one === undefined || two === undefined) return 0;
-    const places = ours.kind(one).place - theirs.kind(two).place;
-    const order = places === 0 ? ours.index(one) - theirs.index(two) : places;
+    const order = orderInStructure(ours, one, theirs, two);
     if (order !== 0) return order;
   }
+}
+
+/** The same for two parts of structures that are at the same place. */
+function orderInStructure(ours: ReadFields, i: number, theirs: ReadFields, j: number): number {
+  const places = ours.kind(i).place - theirs.kind(j).place;
+  return places === 0 ? ours.index(i) - theirs.index(j) : places;
 }
 
 /** The first field in a structure that is compared, or the field itself. */

@@ -209,3 +209,21 @@ types: {item: {seq: [{id: len, type: u1}, {id: name, type: str, size: len}, {id:
   expect(cause).not.toBeNull();
   expect(comparison.differing_fields).toBe(wrong);
 });
+
+test("a missing field has its place in front of the ignored fields that follow it", async () => {
+  const layout = `seq:
+  - {id: has, type: u1, -assay-ignore: x}
+  - {id: hp, type: u1, if: has == 1}
+  - {id: time, type: u2, -assay-ignore: x}
+  - {id: gold, type: u1}`;
+  expect(await told(layout, "0107aaaa09", "00aaaa09")).toBe("byte 1: hp (1 byte) is missing");
+});
+
+test("fields of one name are a pair, wherever the cases of a switch have them", async () => {
+  const layout = `seq: [{id: kind, type: u1}, {id: body, type: {switch-on: kind, cases: {1: long, 2: short}}}]
+types: {long: {seq: [{id: rank, type: u1}, {id: time, type: u1}]}, short: {seq: [{id: time, type: u1}]}}`;
+  const ignored = async (actual: string) =>
+    (await judged(layout, "010507", actual, ["body.time"])).ignored.map(({ path }) => path);
+  expect(await ignored("0207")).toEqual([]);
+  expect(await ignored("0208")).toEqual(["body.time"]);
+});
