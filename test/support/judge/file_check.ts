@@ -1,4 +1,5 @@
 import type { Alignment } from "../../../src/align/align.ts";
+import type { KeyedDifference } from "../../../src/align/keyed_differences.ts";
 import type { FilesFindings } from "../../../src/files/files_findings.ts";
 import type { LayoutFile } from "../../../src/layout_language/layout/read_layout.ts";
 import { readLayout } from "../../../src/layout_language/layout/read_layout.ts";
@@ -10,7 +11,14 @@ import { isAtSite } from "./edit_check.ts";
 import { Doubts, examined, type Falsehood, type TwoFiles } from "./examined.ts";
 import { readFirstLine } from "./first_line.ts";
 import { type Layout, layoutText, type Values } from "./model.ts";
-import { countIn, countOf, elementsOf, isOfOtherShape, leafNamed } from "./named_elements.ts";
+import {
+  countIn,
+  countOf,
+  elementsOf,
+  isOfOtherShape,
+  leafNamed,
+  unnamedIn,
+} from "./named_elements.ts";
 import { type Leaf, type Reading, readValues, withoutLeftovers } from "./read_values.ts";
 import { isIn, type RightAnswer, rightAnswer, type WrongField } from "./right_answer.ts";
 import { isShownAs, isUnclear } from "./shown_value.ts";
@@ -142,6 +150,11 @@ function checkFindings(
   doubts.check("counted lengths", counted === null || read.fault === null, counted?.unit);
   for (const difference of keyed?.differences ?? []) {
     const { what, path } = difference;
+    if (/\.@0x[0-9a-f]+$/.test(path)) {
+      const isRight = isTrueOfUnnamed(difference, expected, read);
+      doubts.check(`unnamed bytes of an element: ${what}`, isRight, difference);
+      continue;
+    }
     const isThere = [countOf, countIn].some((count) => {
       const [one, other] = [count(expected, path), count(read, path)];
       return what === "missing" ? one > other : what === "added" ? one < other : one > 0;
@@ -156,6 +169,21 @@ function checkFindings(
       keyed?.differences.some((one) => one.path === path && one.what !== what);
     doubts.check(`element: ${what}`, isThere || isOther === true, difference);
   }
+}
+
+/** `ships[id=7].body.@0x0c` are the bytes behind the last field of `body`. The offset is that of the first file that has them. */
+function isTrueOfUnnamed(told: KeyedDifference, expected: Reading, actual: Reading): boolean {
+  const [structure = "", offset] = told.path.split(".@");
+  const [one, other] = [unnamedIn(expected, structure), unnamedIn(actual, structure)];
+  const isShown = (leaf: Leaf | null, value: string | null) =>
+    leaf === null || value === null ? leaf === value : isShownAs(leaf, value);
+  return (
+    (one ?? other)?.start === Number(offset) &&
+    told.what === (one === null ? "added" : other === null ? "missing" : "different") &&
+    one?.raw !== other?.raw &&
+    isShown(one, told.expected) &&
+    isShown(other, told.actual)
+  );
 }
 
 /** Whether the element around a path such as `fleets[1].ships[id=7]` is another one: it may have been inserted. */

@@ -52,6 +52,12 @@ export function leafNamed(reading: Reading, path: string): Leaf | null {
   return place === undefined ? null : leafAt(reading, place);
 }
 
+/** The bytes without a name at the end of a structure. */
+export function unnamedIn(reading: Reading, structure: string): Leaf | null {
+  const [place] = placesIn(reading, structure);
+  return reading.leaves.find(({ around }) => place !== undefined && around === place) ?? null;
+}
+
 export function isCompared({ ignored }: Leaf): boolean {
   return ignored === null;
 }
