@@ -1,6 +1,6 @@
 import type { Report } from "../../../src/report/schema.ts";
 import { kindPath } from "./applied_cause.ts";
-import type { Doubts } from "./examined.ts";
+import type { Doubts, TwoFiles } from "./examined.ts";
 import type { Leaf, Reading } from "./read_values.ts";
 import type { RightAnswer } from "./right_answer.ts";
 import { isShownAs } from "./shown_value.ts";
@@ -10,8 +10,9 @@ import { isShownAs } from "./shown_value.ts";
  * equally many fields of each kind. Fields that differ may not be left out.
  */
 export function checkDifferences(
-  { differences, verdict }: Report,
+  { differences, verdict, files: about }: Report,
   { expected, actual }: RightAnswer,
+  files: TwoFiles,
   doubts: Doubts,
 ): void {
   // Bytes without a name are listed in parts.
@@ -23,6 +24,15 @@ export function checkDifferences(
   const total = groups.reduce((sum, { count }) => sum + count, 0);
   doubts.check("number of differing fields", total === fields, { fields, total });
   if (listed_fields < fields) return;
+  // A wrong constant behind a wrong length shows that the fields were misread. The cause is checked on its own.
+  const isInPlace =
+    /^(length|byte-order)$/.test(about?.cause?.kind ?? "") && files[0].length === files[1].length;
+  if (isInPlace && wrongConstants(actual) > wrongConstants(expected)) {
+    const paths = groups.flatMap((group) => group.fields.map(({ field }) => field)).sort();
+    const right = differingInPlace(expected, files).sort();
+    doubts.check("differing fields of a misread file", String(paths) === String(right), paths);
+    return;
+  }
   const [ours, theirs] = [expected, actual].map(fieldsByKind) as [Kinds, Kinds];
   const listed = new Map(groups.map((group) => [group.kind, group.fields]));
   for (const kind of new Set([...ours.keys(), ...theirs.keys(), ...listed.keys()])) {
@@ -39,6 +49,22 @@ export function checkDifferences(
     doubts.check("values of differing fields", areThere, told);
     doubts.check("differences left out", countOther(one, other) <= found.length, told);
   }
+}
+
+function wrongConstants({ leaves }: Reading): number {
+  return leaves.filter(
+    ({ kind, raw }) => kind?.is === "constant" && raw !== Buffer.from(kind.bytes).toString("hex"),
+  ).length;
+}
+
+/** The paths of the expected fields at whose places the files have different bytes. */
+function differingInPlace({ leaves }: Reading, [expected, actual]: TwoFiles): (string | null)[] {
+  const differs = ({ start, end }: Leaf) =>
+    expected.subarray(start, end).some((byte, i) => byte !== actual[start + i]);
+  // Neither cause changes a bit field, but an ignored one may differ in the same byte.
+  return leaves
+    .filter((leaf) => leaf.ignored === null && leaf.kind?.is !== "bits" && differs(leaf))
+    .map(({ path }) => path);
 }
 
 type Kinds = ReadonlyMap<string, readonly Leaf[]>;

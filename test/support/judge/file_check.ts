@@ -56,7 +56,7 @@ export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
   checkFindings(findings, right, pair, doubts);
   // If a name has an index, one file may let an element differ, and the other not.
   const areNamed = !ignored.some((name) => /\[\d/.test(name));
-  if (areNamed && findings.widths === null) checkDifferences(report, right, doubts);
+  if (areNamed && findings.widths === null) checkDifferences(report, right, files, doubts);
   const told = report.first_divergence;
   if (first === null || told === null) return doubts.wrong;
   const isAt = (offset: number | null | undefined) => isPlace(offset ?? -1, right, files[1]);
