@@ -189,7 +189,9 @@ const ruleSchema = z
     unseen: z
       .strictObject({
         names: z.array(z.string()).describe("Their names in the specification"),
-        lines: z.array(z.string()).describe("The steps that set them, each after the names of its rules"),
+        lines: z
+          .array(z.string())
+          .describe("The steps that set them, each after the names of its rules"),
       })
       .optional()
       .describe("Values that the rule reads and no dump has. One may have gone wrong earlier"),

@@ -81,7 +81,10 @@ export function NextStep({ onSubject, ...all }: Diagnosed & { onSubject(subject:
 
 export function nextOf({ report, lab, elsewhere }: Diagnosed): NextAction {
   if (elsewhere.length === 0) return nextAction(report, whyOf(report), lab.scenarios);
-  return { text: "This dump may be from another run. Check your scenario and parameters.", command: null };
+  return {
+    text: "This dump may be from another run. Check your scenario and parameters.",
+    command: null,
+  };
 }
 
 /** The run to compare with the right one: that of the first cause, or of another scenario; null if there is none. */
