@@ -2,6 +2,7 @@ import { useCallback, useEffect, useState } from "preact/hooks";
 import { firstDifference } from "../../../dump/bytes.ts";
 import { hexOffset } from "../../../dump/value.ts";
 import { LIMITS } from "../../../limits.ts";
+import { GivenText } from "../../../text/given_text.ts";
 import { abandon, ask, EngineError } from "../../engine/client.ts";
 import type { ComparedFiles, GivenFile, GivenLayout, JobFault } from "../../engine/protocol.ts";
 import { exampleFiles } from "../../model/example_files.ts";
@@ -294,7 +295,7 @@ async function readGiven(file: File): Promise<GivenFile> {
 
 async function readLayout(file: File): Promise<GivenLayout> {
   const { name, bytes } = await readGiven(file);
-  return { name, text: new TextDecoder().decode(bytes) };
+  return { name, text: new GivenText(bytes).text };
 }
 
 /** Adds layouts to the set. One replaces another with the same name. */

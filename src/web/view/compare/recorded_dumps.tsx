@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import { GivenText } from "../../../text/given_text.ts";
 import type { FileSet } from "../../model/packed_files.ts";
 
 /** A lab of `GET /v1/labs`. */
@@ -60,7 +61,8 @@ async function recorded(lab: string, scenario: string) {
   const { layout_files = [] } = await (await answerTo(`/v1/labs/${lab}`)).json();
   const layouts = (layout_files as string[]).map(async (path) => {
     const file = await answerTo(`/v1/lab-files?${new URLSearchParams({ lab, path })}`);
-    return { name: path.replace(/^.*\//, ""), text: await file.text() };
+    const { text } = new GivenText(new Uint8Array(await file.arrayBuffer()));
+    return { name: path.replace(/^.*\//, ""), text };
   });
   return { bytes: new Uint8Array(await dump.arrayBuffer()), layouts: await Promise.all(layouts) };
 }

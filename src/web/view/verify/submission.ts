@@ -292,7 +292,10 @@ const COMMAND_BYTES = 4_096;
 
 /** The text of a short file; empty for a longer one, and for a folder, which can't be read. */
 async function shortText(file: File): Promise<string> {
-  return file.size > COMMAND_BYTES ? "" : file.text().catch(() => "");
+  const bytes = file.size > COMMAND_BYTES ? null : await file.arrayBuffer().catch(() => null);
+  if (bytes === null) return "";
+  const { GivenText } = await import("../../../text/given_text.ts");
+  return new GivenText(new Uint8Array(bytes)).text;
 }
 
 /** The file that the address holds packed: a listing, or a dump that is too large for it otherwise. */
