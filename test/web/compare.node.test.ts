@@ -14,6 +14,8 @@ import { dropFile, dropFiles } from "./support.ts";
 const textOf = (part: Locator): Promise<string> => part.innerText();
 const verdict = (page: Page) => page.locator(".verdict");
 const bytes = (content: string) => new TextEncoder().encode(content);
+const coloursOf = (page: Page, parts: string) =>
+  page.locator(parts).evaluateAll((all) => all.map((one) => getComputedStyle(one).backgroundColor));
 const said = (page: Page, sentence: string) =>
   expect.poll(() => textOf(verdict(page))).toBe(sentence);
 
@@ -44,7 +46,9 @@ describe("two files", () => {
     const page = await openCompare();
     const requests: string[] = [];
     page.on("request", (request) => requests.push(request.url()));
-    const files = { "tree.ksy": bytes(TREE), "a.bin": RIGHT, "b.bin": WRONG };
+    // As PowerShell writes it.
+    const wide = Buffer.from(`\ufeff${TREE}`, "utf16le");
+    const files = { "tree.ksy": wide, "a.bin": RIGHT, "b.bin": WRONG };
     await dropFiles(page, { ...files, "orchard.ksy": bytes(LAYOUT) });
     await said(page, "MISMATCH b.bin, byte 7: trees[1].height is 251, expected 250");
     await page.getByRole("heading", { name: "Growth is rounded in another place." }).waitFor();
@@ -239,12 +243,18 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     const page = await open("#compare?lab=zab&dump=AAEC&dump_b=AAED");
     await said(page, "MISMATCH b.bin, byte 2 (0x02) is 0x03, expected 0x02");
     await settled(page);
+    const inBytes = [
+      ...(await coloursOf(page, ".panes .expected .bytes .differs")).slice(0, 1),
+      ...(await coloursOf(page, ".panes .actual .bytes .differs")).slice(0, 1),
+    ];
     const log = ["tick 1", "tick 2", "hp 40", "tick 3"];
     await dropFiles(page, {
       "a.log": bytes(log.join("\n")),
       "b.log": bytes(log.with(2, "hp 39").join("\n")),
     });
     await expect.poll(() => page.locator(".lines mark").allInnerTexts()).toEqual(["40", "39"]);
+    expect(await textOf(page.locator(".lines .legend"))).toBe("− a.log (expected) + b.log");
+    expect(await coloursOf(page, ".lines mark")).toEqual(inBytes);
     // Noise can't be compressed.
     let state = 1;
     const noise = Uint8Array.from({ length: 60_000 }, () => {

@@ -3,11 +3,30 @@ import { visible } from "../../../report/words/visible.ts";
 import type { LineDiff, LineRow } from "../../model/line_diff.ts";
 import { Scroll } from "../parts/scroll.tsx";
 
+/** The names of the expected file and of the other one. */
+export type Names = readonly [expected: string, actual: string];
+
+/** Says which sign and colour belongs to which file. */
+export function Legend({ names: [expected, actual] }: { names: Names }) {
+  return (
+    <p class="legend">
+      <span class="removed">− {expected} (expected)</span> <span class="added">+ {actual}</span>
+    </p>
+  );
+}
+
 /** Shows differing lines below each other, so that both fit on a phone's screen. */
-export function LineDiffView({ diff: { stretches, more } }: { diff: LineDiff }) {
+export function LineDiffView({
+  diff: { stretches, more },
+  names,
+}: {
+  diff: LineDiff;
+  names: Names;
+}) {
   if (stretches.length === 0) return null;
   return (
     <Scroll label="Differing lines" kind="lines">
+      <Legend {...{ names }} />
       {stretches.map((rows) => (
         <ol key={rows[0]?.expected?.number ?? rows[0]?.actual?.number}>
           {rows.map((row) => (

@@ -18,7 +18,7 @@ import type { ViewProps } from "../parts/props.ts";
 import { Scroll } from "../parts/scroll.tsx";
 import { Background, Share, withLink } from "../parts/share.tsx";
 import { Alignment, Announcement, Verdict } from "../verify/report.tsx";
-import { LineDiffView } from "./compare_lines.tsx";
+import { Legend, LineDiffView, type Names } from "./compare_lines.tsx";
 import { CheckEach, KnownCause } from "./known_cause.tsx";
 
 /** Shows where the files differ, and the bytes or lines. */
@@ -150,9 +150,9 @@ export function ComparedResult({
       )}
       <div class="work">
         {children}
-        {compared?.lines != null && <LineDiffView diff={compared.lines} />}
+        {compared?.lines != null && <LineDiffView diff={compared.lines} names={[first, second]} />}
         {compared?.sides === null && compared.read_as !== "text" && (
-          <BytesAround rows={report?.first_divergence?.context ?? []} />
+          <BytesAround rows={report?.first_divergence?.context ?? []} names={[first, second]} />
         )}
         {compared?.sides != null && (
           <div>
@@ -185,7 +185,13 @@ async function explained(
 }
 
 /** The bytes at the first difference, for files that are too large to show. */
-function BytesAround({ rows }: { rows: NonNullable<Report["first_divergence"]>["context"] }) {
+function BytesAround({
+  rows,
+  names,
+}: {
+  rows: NonNullable<Report["first_divergence"]>["context"];
+  names: Names;
+}) {
   if (rows.length === 0) return null;
   const side = (own: string, other: string) =>
     (own.match(/../g) ?? []).map((byte, i) => {
@@ -194,6 +200,7 @@ function BytesAround({ rows }: { rows: NonNullable<Report["first_divergence"]>["
     });
   return (
     <Scroll label="Bytes at the first difference" kind="lines context">
+      <Legend {...{ names }} />
       {rows.map(({ offset, expected, actual }) => (
         <div key={offset}>
           <span class="line-number">{offset.toString(16).padStart(8, "0")}</span>
