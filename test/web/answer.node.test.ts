@@ -10,7 +10,7 @@ import { dumpWith } from "../support/bugs.ts";
 import { violations } from "./axe.ts";
 import { copiedBy, recorded } from "./page_clock.ts";
 import { open } from "./pages.ts";
-import { dropFile } from "./support.ts";
+import { dropFile, dropFiles } from "./support.ts";
 
 /** What the page says about a dump is no surer than its evidence, and the same in every form. */
 
@@ -40,8 +40,13 @@ test("a dump that fits two scenarios offers both, and no candidate cause is a fa
   await page.locator(".broken", { hasText: "compared lexicographically" }).waitFor();
   expect(await page.locator(".read-rule").textContent()).not.toContain("`");
   expect(await violations(page)).toEqual([]);
+  for (const text of await sharedBy(page)) {
+    expect(text).toContain("scenario K02 (guessed)");
+    expect(text).toMatch(/Scenario K02 is a guess\..* in scenario T17 too\./);
+  }
   await page.getByRole("button", { name: "I ran scenario T17" }).click();
   await page.getByText("If your bug is vote-none-zero, the run is right; only its dump").waitFor();
+  for (const text of await sharedBy(page)) expect(text).not.toContain("guess");
 });
 
 test("the page, its text and its report agree, and the next dump rules out causes", {
@@ -71,6 +76,31 @@ test("the page, its text and its report agree, and the next dump rules out cause
     .waitFor();
   await left.getByRole("heading", { name: "still possible Entries of earlier terms" }).waitFor();
   expect(await violations(page)).toEqual([]);
+  const earlier = await left.locator("> p > b, h3 b").allTextContents();
+  for (const text of await sharedBy(page)) {
+    expect(earlier.filter((one) => !text.includes(one))).toEqual([]);
+    expect(text).toMatch(/still possible: Entries of earlier terms/i);
+  }
+});
+
+test("a command in UTF-16 names the run; on a phone, the link to a rule stands clear of the text", async () => {
+  const page = await open();
+  await page.setViewportSize({ width: 390, height: 844 });
+  const command = Buffer.from(
+    "\ufeffraftctl --seed 1 --nodes 1 --rounds 200 --proposals 5 --dump\r\n",
+    "utf16le",
+  );
+  await dropFiles(page, { "dump.bin": dumpOf("D", "vote-none-zero"), "command.txt": command });
+  await page.getByText("Checked as Raft").waitFor();
+  await page.locator(".why[aria-busy=false] .read-rule").first().waitFor();
+  const gap = await page
+    .locator(".check-by:has(.read-rule)")
+    .first()
+    .evaluate(({ children }) => {
+      const [text, rule] = [...children].map((one) => one.getBoundingClientRect());
+      return (rule?.top ?? 0) - (text?.bottom ?? 0);
+    });
+  expect(gap).toBeGreaterThanOrEqual(4);
 });
 
 test("an impossible count is called so in the text and the report too", async () => {

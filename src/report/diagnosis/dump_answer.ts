@@ -1,10 +1,18 @@
 import { capital } from "../../labs/parts/narration.ts";
+import { alsoFitsInWords } from "../runs/asked_run.ts";
 import type { Report } from "../schema.ts";
 import { nextOfCause } from "../sentence.ts";
 import { labelled } from "../words/labelled.ts";
 import { plural } from "../words/plural.ts";
 import { bugOf, nextStep, sureness } from "./diagnosis_text.ts";
-import { type DumpCause, isDamagedOnly, severalInWords, type Why, whyOf } from "./dump_causes.ts";
+import {
+  type DumpCause,
+  isDamagedOnly,
+  leftInWords,
+  severalInWords,
+  type Why,
+  whyOf,
+} from "./dump_causes.ts";
 import { askedCommand, isOnlyHint, NOTHING_FITS, USUALLY } from "./field_hint.ts";
 
 /** Why a dump is wrong, in words. The page, its saved report and its copied text all show this, so they agree. */
@@ -191,14 +199,103 @@ export function rowInWords([label, text]: AnswerRow): string {
 
 /** The answer as lines of a text report. */
 export function answerLines({ heading, causes, hint, way, next }: WholeAnswer): string[] {
-  const lines = causes.flatMap(({ label, title, name, rows }) => [
-    `${label === null ? "" : `${label}: `}${title}${name === null ? "" : ` (${name})`}`,
-    ...rows.map((row) => `  ${rowInWords(row)}`),
-  ]);
   return [
-    ...labelled("cause", ...(heading === null ? [] : [heading]), ...lines),
+    ...labelled("cause", ...(heading === null ? [] : [heading]), ...causes.flatMap(causeLines)),
     ...(hint === null ? [] : labelled("hint", hint)),
     ...(way === null ? [] : labelled("run", way.heading, ...way.rows.map(rowInWords))),
-    ...(next === null ? [] : labelled("next", next.text, ...(next.command ? [next.command] : []))),
+    ...nextLines(next),
+  ];
+}
+
+function causeLines({ label, title, name, rows }: CauseInWords): string[] {
+  return [
+    `${label === null ? "" : `${label}: `}${title}${name === null ? "" : ` (${name})`}`,
+    ...rows.map((row) => `  ${rowInWords(row)}`),
+  ];
+}
+
+function nextLines(next: NextAction | null): string[] {
+  return next === null ? [] : labelled("next", next.text, ...(next.command ? [next.command] : []));
+}
+
+/** What a listing or a later dump says about the causes of an earlier dump. */
+export interface EarlierAnswer {
+  readonly heading: string;
+  /** Those that are still possible. */
+  readonly causes: readonly CauseInWords[];
+  /** The titles of those that are ruled out. */
+  readonly out: readonly string[];
+  readonly hint: string | null;
+  readonly next: NextAction | null;
+}
+
+/** `verdict` is that on a later dump; null for a listing. `effects` is as in {@link BesideReport}. */
+export function earlierAnswer(
+  found: {
+    readonly left: readonly DumpCause[];
+    readonly out: readonly string[];
+    readonly earlier: string | null;
+    readonly next: { readonly id: string; readonly command: string } | null;
+  },
+  verdict: Report["verdict"] | null,
+  effects?: BesideReport["effects"],
+): EarlierAnswer {
+  const { left, out, earlier } = found;
+  // A wrong dump has its own causes and its own next step.
+  const isAlone = verdict === "match";
+  const next = isAlone || verdict === null ? found.next : null;
+  const isUndecided = next === null && left.length > 1 && earlier === null;
+  return {
+    heading: leftInWords(left.length, out.length, earlier),
+    causes: left.map((cause) => ({
+      ...causeInRows(cause, { isOnly: false, isOneOfSeveral: true, effects }),
+      label: "still possible",
+      ...(!isAlone && { rows: [], finding: null }),
+    })),
+    out,
+    hint: isUndecided ? "No scenario that was tried tells them apart." : null,
+    next: next && {
+      text: `Run scenario ${next.id}, and drop its dump to narrow them down.`,
+      command: `${next.command} --dump > dump.bin`,
+      scenario: next.id,
+    },
+  };
+}
+
+/** A scenario that the user hasn't named, and the others that fit too. */
+export interface GuessedScenario {
+  readonly id: string;
+  readonly others: readonly string[];
+}
+
+/** What the page knows beside the submission itself. */
+export interface Circumstances {
+  readonly guess: GuessedScenario | null;
+  readonly earlier: EarlierAnswer | null;
+}
+
+export function guessInWords({ id, others }: GuessedScenario): string {
+  const guess = `Scenario ${id} is a guess. This result holds only if you ran it.`;
+  return others.length === 0 ? guess : `${guess} ${alsoFitsInWords(others)}`;
+}
+
+/** The scenario as headings name it: `K02 (guessed)`. */
+export function scenarioAsKnown(
+  scenario: string | null,
+  guess: GuessedScenario | null,
+): string | null {
+  return guess === null ? scenario : `${guess.id} (guessed)`;
+}
+
+/** The same as lines of a text report, for right below its verdict. */
+export function circumstanceLines({ guess, earlier }: Circumstances): string[] {
+  const guessed = guess === null ? [] : labelled("scenario", guessInWords(guess));
+  if (earlier === null) return guessed;
+  const { heading, causes, out, hint, next } = earlier;
+  const lines = [...causes.flatMap(causeLines), ...out.map((title) => `ruled out: ${title}`)];
+  return [
+    ...guessed,
+    ...labelled("earlier", heading, ...lines, ...(hint === null ? [] : [hint])),
+    ...nextLines(next),
   ];
 }

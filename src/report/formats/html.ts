@@ -2,7 +2,16 @@ import { isReproducing } from "../../diagnose/findings.ts";
 import { hex } from "../../dump/value.ts";
 import { capital } from "../../labs/parts/narration.ts";
 import { nextStep } from "../diagnosis/diagnosis_text.ts";
-import { type AnswerRow, answerOf, type WholeAnswer } from "../diagnosis/dump_answer.ts";
+import {
+  type AnswerRow,
+  answerOf,
+  type Circumstances,
+  type EarlierAnswer,
+  type GuessedScenario,
+  guessInWords,
+  scenarioAsKnown,
+  type WholeAnswer,
+} from "../diagnosis/dump_answer.ts";
 import { linkedParts, sectionAddresses } from "../diagnosis/specification_address.ts";
 import { concludingLines } from "../exam/conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
@@ -90,8 +99,16 @@ function isAlone(exam: Exam): boolean {
 }
 
 /** One report as a file of its own; `name` is the scenario's, for its title. */
-export function htmlOfReport(report: Report, name: string, dumps?: SavedDumps): string {
-  return htmlDocument(`${TOOL}: ${shownName(name)}`, reportParts(report, false, dumps));
+export function htmlOfReport(
+  report: Report,
+  name: string,
+  dumps?: SavedDumps,
+  circumstances?: Circumstances,
+): string {
+  return htmlDocument(
+    `${TOOL}: ${shownName(name)}`,
+    reportParts(report, false, dumps, circumstances),
+  );
 }
 
 /** Both dumps, to be read and saved by people who have only the report. */
@@ -226,7 +243,12 @@ function caseParts(one: Case): string[] {
 }
 
 /** All that a report has for a person, in the order of the text: the answer, the cause, the evidence, what was compared. */
-function reportParts(report: Report, isExamined = false, dumps?: SavedDumps): string[] {
+function reportParts(
+  report: Report,
+  isExamined = false,
+  dumps?: SavedDumps,
+  { guess, earlier }: Circumstances = { guess: null, earlier: null },
+): string[] {
   const { verdict, alignment, first_divergence: first } = report;
   const sentence =
     report.files === undefined
@@ -236,7 +258,9 @@ function reportParts(report: Report, isExamined = false, dumps?: SavedDumps): st
   const unseen = unseenInWords(report);
   return [
     verdictLine(verdict, sentence),
+    ...(guess === null ? [] : [`<p><b>${escaped(guessInWords(guess))}</b></p>`]),
     linkTo(report.reproduce.page),
+    ...(earlier === null ? [] : earlierParts(earlier, report.reproduce.page)),
     unseen === "" ? "" : `<p>${escaped(unseen)}</p>`,
     ...(isMatch ? [] : why(report, isExamined, dumps?.answer ?? null)),
     ...(dumps === undefined ? [] : [...differingFields(dumps), ...dumpParts(dumps)]),
@@ -245,15 +269,15 @@ function reportParts(report: Report, isExamined = false, dumps?: SavedDumps): st
     ...list("Bytes", alignment === null ? [] : toldOf(alignment)),
     ...list("Impossible in a correct run", violationsInWords(report)),
     ...(dumps?.rows.length ? [] : differences(report)),
-    facts(report),
+    facts(report, guess),
   ];
 }
 
-function facts(report: Report): string {
+function facts(report: Report, guess: GuessedScenario | null): string {
   const { lab, scenario, after, expected, actual, provenance, versions } = report;
   const size = actual.size_bytes === null ? "" : ` (${plural(actual.size_bytes, "byte")})`;
   const rows: [string, string][] = [
-    ["lab", scenario === null ? lab : `${lab}, scenario ${scenario}`],
+    ["lab", scenario === null ? lab : `${lab}, scenario ${scenarioAsKnown(scenario, guess)}`],
     ["parameters", parametersInWords(report)],
     [`after ${stepNameOf(report)}`, after === null ? "" : String(after)],
     ["expected", `${expected.sha256} (${plural(expected.size_bytes, "byte")}, ${provenance})`],
@@ -289,6 +313,22 @@ function why(report: Report, isExamined: boolean, given: WholeAnswer | null): st
   const { page } = report.reproduce;
   const answer = given ?? knownBugs(report);
   if (answer === null) return [toldLines(whyLines(report, isExamined), page)];
+  return answerParts(answer, page);
+}
+
+function earlierParts({ out, ...answer }: EarlierAnswer, page: string | null): string[] {
+  const ruledOut = out.map((title) => ({
+    label: "ruled out",
+    title,
+    name: null,
+    rows: [],
+    finding: null,
+  }));
+  const causes = [...answer.causes, ...ruledOut];
+  return answerParts({ ...answer, causes, way: null, rule: null }, page);
+}
+
+function answerParts(answer: WholeAnswer, page: string | null): string[] {
   const { heading, causes, hint, way, rule, next } = answer;
   const told = (text: string): string =>
     text
@@ -306,7 +346,8 @@ function why(report: Report, isExamined: boolean, given: WholeAnswer | null): st
     ...causes.map(({ label, title, name, rows }, i) => {
       const code = name === null ? "" : ` <code>${escaped(name)}</code>`;
       const sure = label === null ? "" : `${escaped(capital(label))}: `;
-      return folded(`${sure}<b>${escaped(title)}</b>${code}`, rowsOf(rows), i === 0);
+      const summary = `${sure}<b>${escaped(title)}</b>${code}`;
+      return rows.length === 0 ? `<p>${summary}</p>` : folded(summary, rowsOf(rows), i === 0);
     }),
     hint === null ? "" : rowsOf([["", hint]]),
     way === null ? "" : `<h3>${escaped(way.heading)}</h3>${rowsOf(way.rows)}`,

@@ -2,12 +2,10 @@ import {
   answerOf,
   type BesideReport,
   type CauseInWords,
-  causeInRows,
+  type EarlierAnswer,
 } from "../../../report/diagnosis/dump_answer.ts";
-import { type DumpCause, leftInWords } from "../../../report/diagnosis/dump_causes.ts";
 import type { Report } from "../../../report/schema.ts";
 import { plural } from "../../../report/words/plural.ts";
-import type { CausesLeft, LabSummary } from "../../engine/protocol.ts";
 import { CopyLine } from "../parts/copy.tsx";
 import { ReadRule } from "../parts/read_rule.tsx";
 import { RuleText } from "../parts/rule_text.tsx";
@@ -80,32 +78,21 @@ export function CauseToCheck({
 
 /** Says which causes of an earlier dump a listing or another dump rules out, and which scenario tells the others apart. */
 export function Left({
-  left,
-  out,
-  next,
-  earlier,
+  answer: { heading, causes, out, hint, next },
   lab,
-}: CausesLeft & {
-  /** Given if no other causes are shown: those that are left are then told in full. */
-  lab?: LabSummary | undefined;
+}: {
+  answer: EarlierAnswer;
+  lab: string;
 }) {
-  useAwaitedScenario(next?.id ?? null);
-  const inWords = (cause: DumpCause): CauseInWords => {
-    const told = causeInRows(cause, { isOnly: false, isOneOfSeveral: true, effects: lab?.effects });
-    return {
-      ...told,
-      label: "still possible",
-      ...(lab === undefined && { rows: [], finding: null }),
-    };
-  };
+  useAwaitedScenario(next?.scenario ?? null);
   return (
     <section class="causes causes-left" aria-label="The causes of your earlier dump">
       <p>
-        <b>{leftInWords(left.length, out.length, earlier)}</b>
+        <b>{heading}</b>
       </p>
       <ul>
-        {left.map((cause) => (
-          <CauseToCheck key={cause.title} cause={inWords(cause)} lab={lab?.id ?? ""} />
+        {causes.map((cause) => (
+          <CauseToCheck key={cause.title} {...{ cause, lab }} />
         ))}
         {out.map((title) => (
           <li key={title} class="finding hint">
@@ -113,17 +100,15 @@ export function Left({
           </li>
         ))}
       </ul>
-      {next !== null && (
+      {next?.command != null && (
         <div class="next">
           <p>
-            <b>Next:</b> Run scenario {next.id}, and drop its dump to narrow them down.
+            <b>Next:</b> {next.text}
           </p>
-          <CopyLine text={`${next.command} --dump > dump.bin`} label="the command" isPrimary />
+          <CopyLine text={next.command} label="the command" isPrimary />
         </div>
       )}
-      {next === null && left.length > 1 && earlier === null && (
-        <p>No scenario that was tried tells them apart.</p>
-      )}
+      {hint !== null && <p>{hint}</p>}
     </section>
   );
 }

@@ -1,4 +1,4 @@
-import { causeInRows } from "../../../report/diagnosis/dump_answer.ts";
+import { causeInRows, earlierAnswer } from "../../../report/diagnosis/dump_answer.ts";
 import { causeOf, runnableIn } from "../../../report/diagnosis/dump_causes.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import type { CausesLeft, LabSummary, ToldListing } from "../../engine/protocol.ts";
@@ -26,7 +26,7 @@ export function ListingResult({
   return (
     <>
       <Verdict verdict={verdict}>{sentence}</Verdict>
-      {left !== null && <Left {...left} />}
+      {left !== null && <Left answer={earlierAnswer(left, null)} lab={lab.id} />}
       {rows.length > 0 && (
         <dl class="events">
           {rows.map(({ label, text }, i) => (

@@ -1,5 +1,6 @@
 import { decodeValue, hex } from "../../../dump/value.ts";
 import { triedInWords } from "../../../report/diagnosis/diagnosis_text.ts";
+import { earlierAnswer } from "../../../report/diagnosis/dump_answer.ts";
 import { isDamagedOnly, whyOf } from "../../../report/diagnosis/dump_causes.ts";
 import {
   EMPTY_STATE,
@@ -92,7 +93,7 @@ export function ResultHead({
         </p>
       )}
       {left !== null && (
-        <Left {...left} {...(report.verdict === "match" ? { lab } : { next: null })} />
+        <Left answer={earlierAnswer(left, report.verdict, lab.effects)} lab={lab.id} />
       )}
       {report.verdict === "match" ? (
         <p class="note">

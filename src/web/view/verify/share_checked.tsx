@@ -3,6 +3,10 @@ import { LIMITS } from "../../../limits.ts";
 import {
   answerLines,
   answerOf,
+  circumstanceLines,
+  earlierAnswer,
+  type GuessedScenario,
+  scenarioAsKnown,
   type WholeAnswer,
   wayOf,
 } from "../../../report/diagnosis/dump_answer.ts";
@@ -13,10 +17,10 @@ import { renderVerdict } from "../../../report/exam/verdict_text.ts";
 import { pageUrl } from "../../../report/page_link.ts";
 import { EMPTY_STATE, fragmentOf, type PageState, type Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
-import { parametersInWords, renderDetails, renderText } from "../../../report/text.ts";
+import { parametersInWords, renderDetails } from "../../../report/text.ts";
 import { blocksOf } from "../../../report/words/labelled.ts";
 import { ask } from "../../engine/client.ts";
-import type { HeldListing, ToldListing, Verified } from "../../engine/protocol.ts";
+import type { CausesLeft, HeldListing, ToldListing, Verified } from "../../engine/protocol.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
 import type { HeldDump } from "../parts/props.ts";
 import { ruleOf } from "../parts/read_rule.tsx";
@@ -34,6 +38,9 @@ interface Checked {
   readonly state: PageState;
   /** Whether the submission doesn't fit into a link. */
   readonly isTooLarge: boolean;
+  readonly guess: GuessedScenario | null;
+  /** What it says about the causes of an earlier dump. */
+  readonly left: CausesLeft | null;
 }
 
 /** The link to a verdict on a dump or a hash. */
@@ -76,7 +83,14 @@ export function ShareDump({
   const holds = heldInWords(held, checked);
   const { lab, scenario } = report;
   const run = scenario ?? parametersInWords(report);
-  const complete = async () => withLink((await explained).report, link);
+  const { guess, left } = checked;
+  const earlier = left && earlierAnswer(left, report.verdict, summary.effects);
+  const named = scenarioAsKnown(scenario, guess);
+  const complete = async () => {
+    const found = withLink((await explained).report, link);
+    // As on the page, the open causes of the earlier dump come before any other scenario.
+    return earlier !== null && earlier.causes.length > 0 ? { ...found, unseen: null } : found;
+  };
   const answerTo = async (found: Report) => {
     const [{ subject }, { elsewhere }] = [checked, await explained];
     if (subject === null || found.verdict === "match") return null;
@@ -85,10 +99,13 @@ export function ShareDump({
   const text = async () => {
     const found = await complete();
     const answer = await answerTo(found);
-    if (answer === null) return renderText(found);
+    const head =
+      renderVerdict({ ...found, scenario: named }) +
+      blocksOf([circumstanceLines({ guess, earlier })]);
+    if (answer === null) return head + renderDetails(found);
     // The counts of tried changes would look like another number of causes.
     const details = renderDetails({ ...found, diagnosis: null }, true);
-    return renderVerdict(found) + blocksOf([answerLines(answer)]) + details;
+    return head + blocksOf([answerLines(answer)]) + details;
   };
   const html = async () => {
     const [found, { htmlOfReport }, { savedDumps }] = await Promise.all([
@@ -100,8 +117,9 @@ export function ShareDump({
       { name: "expected.bin", bytes: expected },
       ...(held === null ? [] : [{ name: held.name, bytes: held.dump }]),
     ];
-    const title = scenario === null ? `${lab}, ${run}` : `${lab}/${scenario}`;
-    return htmlOfReport(found, title, savedDumps(files, sides, await answerTo(found)));
+    const title = named === null ? `${lab}, ${run}` : `${lab}/${named}`;
+    const dumps = savedDumps(files, sides, await answerTo(found));
+    return htmlOfReport(found, title, dumps, { guess, earlier });
   };
   return (
     <Share
@@ -146,13 +164,18 @@ export function ShareListing({
   told: { verdict, sentence, report },
   ...checked
 }: Checked & { listing: HeldListing; told: ToldListing }) {
-  const { subject, state, isTooLarge } = checked;
+  const { subject, state, isTooLarge, guess, left } = checked;
+  const beside = blocksOf([
+    circumstanceLines({ guess, earlier: left && earlierAnswer(left, null) }),
+  ]);
+  const below = report.indexOf("\n") + 1;
+  const text = report.slice(0, below) + beside + report.slice(below);
   const { files } = state;
   const link = files === null ? null : addressOf({ ...EMPTY_STATE, subject, files });
   const html = async () => {
     const { htmlOfListing } = await import("../../../report/formats/html.ts");
     const page = IS_LOCAL ? null : link;
-    return htmlOfListing({ verdict, sentence, text: report, page }, listing.name);
+    return htmlOfListing({ verdict, sentence, text, page }, listing.name);
   };
   return (
     <Share
@@ -160,7 +183,7 @@ export function ShareListing({
       holds={isTooLarge ? "Your listing is too large for a link." : "your listing"}
       name={`${subject?.lab}-listing-report`}
       report={html}
-      text={async () => report}
+      text={async () => text}
     />
   );
 }

@@ -5,7 +5,13 @@ import { LIMITS } from "../../../limits.ts";
 import { causeInWords } from "../../../report/diagnosis/dump_causes.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
 import { fragmentOf, type LinkedFinding } from "../../../report/page_url.ts";
-import { askedIn, hintsIn, runOfDump, runOfListing } from "../../model/unknown_run.ts";
+import {
+  askedIn,
+  guessedScenario,
+  hintsIn,
+  runOfDump,
+  runOfListing,
+} from "../../model/unknown_run.ts";
 import { CopyLine } from "../parts/copy.tsx";
 import { FileButton } from "../parts/drop.tsx";
 import { useLoaded } from "../parts/lazy.ts";
@@ -114,7 +120,12 @@ export function VerifyView({
   }, [isAsking, state]);
   const wrong = ownFault ?? fault;
   const { isTooLarge } = submission;
-  const shared = { subject: isAsking ? null : subject, state, isTooLarge };
+  const shared = {
+    subject: isAsking ? null : subject,
+    state,
+    isTooLarge,
+    guess: guessedScenario(recognised),
+  };
   const link = verified === null ? "" : linkOfChecked(shared, held, verified.report);
   const complete = async () => withLink((await verification.complete).report, link);
   if (!isThere) {
@@ -207,10 +218,13 @@ export function VerifyView({
         )}
       </div>
       {isTold && isShown && listing !== null && (
-        <ShareListing {...{ ...shared, listing }} told={told.told} />
+        <ShareListing {...{ ...shared, listing }} told={told.told} left={told.left} />
       )}
       {verified !== null && isShown && (
-        <ShareDump {...{ ...shared, held, verified, lab, link }} explained={verification.complete}>
+        <ShareDump
+          {...{ ...shared, held, verified, lab, link, left }}
+          explained={verification.complete}
+        >
           {isFolded && verified.sides !== null && (
             <button type="button" onClick={() => showBytesOf(given)}>
               Show the bytes
