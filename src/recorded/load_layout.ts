@@ -1,3 +1,4 @@
+import type { Work } from "../kernel/work.ts";
 import { LayoutError } from "../layout_language/layout/layout_error.ts";
 import {
   importsIn,
@@ -5,7 +6,11 @@ import {
   mainLayout,
   importedFile as nameOfImport,
 } from "../layout_language/layout/main_layout.ts";
-import { type LayoutFile, readLayout } from "../layout_language/layout/read_layout.ts";
+import {
+  type LayoutFile,
+  readingLayout,
+  readLayout,
+} from "../layout_language/layout/read_layout.ts";
 import { readYaml, textOf } from "../layout_language/layout/yaml_node.ts";
 import { LIMITS } from "../limits.ts";
 import { LAYOUT_FILE, LabFileError, type LabFiles, readLabText } from "./lab_files.ts";
@@ -66,9 +71,9 @@ function importedFile(path: string, from: string): string {
  * The layout that somebody gave with its imports, all as texts; null if there is none. Throws a LabFileError if two have the same name,
  * or if one is no import of another: nobody knows then which one is meant.
  */
-export function layoutAmong(
+export function* layoutAmong(
   texts: readonly LayoutText[],
-): { readonly file: string; readonly read: LayoutFile } | null {
+): Work<{ readonly file: string; readonly read: LayoutFile } | null> {
   const byName = new Map(texts.map((one) => [one.file, one]));
   if (byName.size < texts.length) {
     throw new LabFileError(
@@ -78,7 +83,7 @@ export function layoutAmong(
   const main = mainLayout(texts);
   if (main === undefined) return null;
   const unused = new Set(texts.filter((one) => one !== main));
-  const read = readLayout(main.file, main.text, (path) => {
+  const read = yield* readingLayout(main.file, main.text, (path) => {
     const found = byName.get(nameOfImport(path)) ?? null;
     if (found !== null) unused.delete(found);
     return found;

@@ -13,6 +13,7 @@ import type { FormPart } from "../http/multipart.ts";
 import type { RequestPace } from "../http/turns.ts";
 import { judgeDumps } from "../judge/judge_dumps.ts";
 import { labOfDumps } from "../judge/lab_of_dumps.ts";
+import type { Work } from "../kernel/work.ts";
 import type { Lab } from "../labs/lab.ts";
 import { findLabIn, type Registry } from "../labs/lab_entry.ts";
 import { LayoutError } from "../layout_language/layout/layout_error.ts";
@@ -20,6 +21,7 @@ import type { LayoutText } from "../layout_language/layout/main_layout.ts";
 import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
 import { unfitForOnly, unknownField } from "../layout_language/naming/named_field.ts";
 import { LIMITS } from "../limits.ts";
+import { paced } from "../oracle/pace.ts";
 import { LabFileError } from "../recorded/lab_files.ts";
 import { layoutAmong } from "../recorded/load_layout.ts";
 import { reportOfGiven } from "../report/build.ts";
@@ -53,9 +55,7 @@ export async function reportOnTwo(
   }));
   const chosen = { ignored: form.ignored.map(textOf), only: form.only.map(textOf) };
   await pace.beginReading(texts.map(({ text }) => text).join(""));
-  const layout = layoutOf(texts);
-  // Nothing pauses while a layout is read.
-  if (layout !== null) await pace.pause();
+  const layout = await paced(layoutOf(texts), pace);
   const choice = choiceOf(chosen, layout?.read ?? null, dumps);
   const program = diffCommand(names, layout?.file ?? null, chosen.ignored, chosen.only);
   const reproduce = {
@@ -163,9 +163,9 @@ async function labOf(
 }
 
 /** Reads the main layout with its imports, which are parts too. */
-function layoutOf(texts: readonly LayoutText[]): { file: string; read: LayoutFile } | null {
+function* layoutOf(texts: readonly LayoutText[]): Work<{ file: string; read: LayoutFile } | null> {
   try {
-    const found = layoutAmong(texts);
+    const found = yield* layoutAmong(texts);
     if (found === null) return null;
     return { ...found, read: { ...found.read, most_steps: LIMITS.served_layout_steps } };
   } catch (error) {

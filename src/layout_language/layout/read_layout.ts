@@ -1,3 +1,4 @@
+import { finished, Pieces, type Work } from "../../kernel/work.ts";
 import { LIMITS } from "../../limits.ts";
 import { mentionedNames } from "../expressions/mentioned_names.ts";
 import { exact, parseExpression } from "../expressions/parse_expression.ts";
@@ -56,10 +57,20 @@ export interface LayoutFile {
 
 /** Reads a layout. Throws a LayoutError that names the wrong line. */
 export function readLayout(file: string, text: string, readImport: ReadImport): LayoutFile {
+  return finished(readingLayout(file, text, readImport));
+}
+
+/** The same, with a pause after each stage of a long file. */
+export function* readingLayout(
+  file: string,
+  text: string,
+  readImport: ReadImport,
+): Work<LayoutFile> {
+  const pieces = new Pieces();
   const files = new Map<string, LayoutType>();
   const seen = new Set([file]);
   const mentioned = new Set<string>();
-  const read = (name: string, source: string): LayoutType => {
+  function* reading(name: string, source: string): Work<LayoutType> {
     if (source.length > LIMITS.layout_characters) {
       refuse(
         { file: name, line: 1 },
@@ -68,8 +79,10 @@ export function readLayout(file: string, text: string, readImport: ReadImport): 
     }
     const root = readYaml(name, source);
     if (root.kind !== "map") refuse(root, "this isn't a layout; expected meta: and seq:");
+    if (pieces.isFull(source.length >>> 2)) yield;
     mentionedNames(root, mentioned);
     const type = readType(root, fileId(name), null, FREE);
+    if (pieces.isFull(source.length >>> 2)) yield;
     files.set(type.name, type);
     files.set(fileId(name), type);
     for (const item of importsIn(root)) {
@@ -85,11 +98,11 @@ export function readLayout(file: string, text: string, readImport: ReadImport): 
       seen.add(found.file);
       if (seen.size > LIMITS.layout_files)
         refuse(item, `more than ${LIMITS.layout_files} files; expected fewer imports`);
-      read(found.file, found.text);
+      yield* reading(found.file, found.text);
     }
     return type;
-  };
-  const main = read(file, text);
+  }
+  const main = yield* reading(file, text);
   checkNames(files);
   const all = [...files.values()].flatMap(typesIn);
   return {
