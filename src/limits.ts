@@ -170,7 +170,7 @@ export const LIMITS = {
   layout_steps: 100_000,
   /** Operators, names and characters that one expression uses, with the instances that it needs: about 20 milliseconds, in which no other request is answered. */
   layout_expression_steps: 1_000_000,
-  /** The same over HTTP, for the whole dump: up to three seconds of CPU and 140 MB were measured. */
+  /** Fields that may be read from a dump over HTTP. `node scripts/worst.ts diff` measured up to three seconds of CPU and 60 MB for a request. */
   served_layout_steps: 1_000_000,
   /** The largest recorded dump whose fields are also written as text, for reviewers. The text is some ten times as long. */
   reviewed_dump_bytes: 64 * 1024,
