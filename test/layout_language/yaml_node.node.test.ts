@@ -1,4 +1,6 @@
+import { globSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { parse } from "yaml";
 import { readYaml, type YamlNode } from "../../src/layout_language/layout/yaml_node.ts";
 
 function plain(node: YamlNode): unknown {
@@ -33,3 +35,16 @@ test("aliases of aliases count as copies", () => {
   expect(read(lines(30, (one) => `${one}, ${one}`))).toThrow("more than 200000 values");
   expect(read(lines(70, (one) => one))).toThrow("more than 64 levels");
 });
+
+// Stored layouts were written for the parser `yaml`, which is slower, and less strict than ours.
+test.each(globSync("conformance/**/*.ksy"))(
+  "%s reads as with the parser yaml, however it is spaced",
+  (file) => {
+    const text = readFileSync(file, "utf8");
+    const tabbed = text.replaceAll(", ", ",\t");
+    const broken = text.replace(/^(meta: \{)(.*)\}$/m, "$1\n  $2\n}");
+    for (const one of [text, tabbed, broken, text.replaceAll("\n", "\r\n")]) {
+      expect(plain(readYaml(file, one))).toEqual(parse(one, { schema: "failsafe" }));
+    }
+  },
+);
