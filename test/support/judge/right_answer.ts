@@ -97,7 +97,9 @@ function wrongField(
   const following = readings[1].leaves.find((leaf) =>
     isBefore((isFirst ? one : other) as Leaf, leaf),
   );
-  const start = isUnnamed ? other?.start : actual === null ? following?.start : right;
+  const isBeforeIgnored = path !== null && actual === null && following?.ignored != null;
+  const place = isUnnamed && !isBeforeIgnored ? other : following;
+  const start = isUnnamed || actual === null ? place?.start : right;
   const from = Math.min(right, start ?? right);
   return { path, expected, actual, from, offset: right, isUnnamed };
 }
