@@ -145,9 +145,7 @@ describe("a link", () => {
     await expect.poll(() => page.locator(".tree .item").count()).toBeLessThan(80);
     await page.waitForFunction(() => location.hash.includes("sha256="));
     await page.locator(".tree .item .name").first().click();
-    await page
-      .getByText("The link holds only the hash and the first difference, and opens")
-      .waitFor();
+    await page.getByText("The link holds only the hash and the first difference").waitFor();
     await settled(page);
     const copied = await copiedBy(page.getByRole("button", { name: "Copy link" }));
     await page.getByRole("button", { name: "copied" }).waitFor();
