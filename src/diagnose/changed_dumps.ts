@@ -1,6 +1,6 @@
-import { releaseSeen } from "../dump/bytes.ts";
 import { sha256Hex } from "../dump/sha256.ts";
 import { WorkLimitError } from "../errors.ts";
+import { releaseLarge } from "../kernel/memory.ts";
 import { unitsOfDump } from "../kernel/work.ts";
 import type { Run } from "../labs/lab.ts";
 import { LIMITS } from "../limits.ts";
@@ -123,7 +123,7 @@ export class ChangedDumps {
     const bytes = dump.length;
     if (pace?.pieces.isFull(unitsOfDump(bytes))) await pace.pause();
     const sha256 = await sha256Hex(dump);
-    releaseSeen(dump);
+    releaseLarge(dump);
     return { sha256: sha256 === this.expected.sha256 ? null : sha256, work, bytes };
   }
 }

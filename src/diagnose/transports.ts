@@ -1,5 +1,6 @@
-import { areEqual, concatenated, releaseSeen } from "../dump/bytes.ts";
+import { areEqual, concatenated } from "../dump/bytes.ts";
 import { utf8Bytes } from "../dump/utf8_bytes.ts";
+import { releaseLarge } from "../kernel/memory.ts";
 import { type Bug, type BugWith, catalogued } from "../labs/parts/bug.ts";
 import { ARRIVAL_BUGS, POWERSHELL } from "./arrival_bugs.ts";
 import { replacedByByte, replacedBySequence } from "./utf8.ts";
@@ -270,7 +271,7 @@ export function* carriedDumps(dump: Uint8Array): Generator<Carried> {
       const bytes = reading(dump);
       // For example, a dump without newlines stays the same.
       if (!areEqual(bytes, dump)) yield { bug, bytes };
-      if (bytes !== dump) releaseSeen(bytes);
+      if (bytes !== dump) releaseLarge(bytes);
     }
   }
 }

@@ -1,6 +1,6 @@
-import { releaseSeen } from "../dump/bytes.ts";
 import { sha256Hex } from "../dump/sha256.ts";
 import { type Remedy, WorkLimitError } from "../errors.ts";
+import { releaseLarge } from "../kernel/memory.ts";
 import { unitsOfDump } from "../kernel/work.ts";
 import type { Run } from "../labs/lab.ts";
 import { advance, workOf } from "../oracle/expected.ts";
@@ -64,7 +64,7 @@ export class StateHashes {
     if (bytes !== this.last) {
       spend?.(bytes.length);
       units += unitsOfDump(bytes.length);
-      if (this.last !== null) releaseSeen(this.last);
+      if (this.last !== null) releaseLarge(this.last);
     }
     this.last = bytes;
     if (pace?.pieces.isFull(units)) await pace.pause();

@@ -1,5 +1,3 @@
-import { release } from "../kernel/memory.ts";
-
 /** The first index at which two byte sequences differ. If one is a prefix of the other, the length of the shorter. */
 export function firstDifference(a: Uint8Array, b: Uint8Array): number {
   const common = Math.min(a.length, b.length);
@@ -36,15 +34,4 @@ export function concatenated(parts: readonly Uint8Array[]): Uint8Array<ArrayBuff
     offset += part.length;
   }
   return result;
-}
-
-/** From this size on, a state or dump is freed as soon as it has been hashed or compared. */
-const LARGE = 64 * 1024;
-
-/**
- * Frees bytes after they were hashed or compared, if they are large. Nobody else may use them. One answer may take hundreds
- * of such dumps, more than the engine collects in time; it collects small ones soon enough.
- */
-export function releaseSeen(bytes: Uint8Array): void {
-  if (bytes.length >= LARGE) release(bytes);
 }

@@ -9,7 +9,7 @@ export function release({ buffer }: { readonly buffer: ArrayBufferLike }): void 
   buffer.transfer(0);
 }
 
-/** The engine collects smaller arrays soon enough. */
+/** One answer may take hundreds of arrays of this size, more than the engine collects in time. It collects smaller ones soon enough. */
 const LARGE_BYTES = 64 * 1024;
 
 /** Frees those arrays that are large. Nobody else may use them, or other parts of their buffers. */
