@@ -2,7 +2,7 @@ import { concatenated } from "../dump/bytes.ts";
 import { utf8Bytes } from "../dump/utf8_bytes.ts";
 import { Problem } from "../errors.ts";
 import { LIMITS } from "../limits.ts";
-import { charactersOf, ENCODING_BYTES, encodingOf } from "./given_text.ts";
+import { charactersOf, ENCODING_BYTES, encodingOf, hasUtf8Mark } from "./given_text.ts";
 import { isSilent } from "./line_cells.ts";
 
 const LINE_FEED = 0x0a;
@@ -130,7 +130,7 @@ function saysNothing(words: Uint8Array): boolean {
 
 /** A line without surrounding white space and byte-order mark. */
 function trimmed(line: Uint8Array): Uint8Array {
-  const hasMark = line[0] === 0xef && line[1] === 0xbb && line[2] === 0xbf;
+  const hasMark = hasUtf8Mark(line);
   let [start, end] = [hasMark ? 3 : 0, line.length];
   while (start < end && SPACES.includes(line[start])) start++;
   while (start < end && SPACES.includes(line[end - 1])) end--;
