@@ -78,7 +78,7 @@ export function compareKeys(type: string, a: Uint8Array, b: Uint8Array): number 
   return 0;
 }
 
-/** A text that is made with `+=` takes 32 bytes for each part until it is read, so only short ones are made so. */
+/** Only texts up to this size are built with `+=`, because that keeps an object for each part until the text is read. */
 const PIECE_BYTES = 1024;
 
 /** The ASCII texts that a table has for the bytes, one after the other. */

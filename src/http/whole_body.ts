@@ -12,8 +12,8 @@ import type { RequestPace } from "./turns.ts";
 const FIRST_BYTES = 16 * 1024;
 
 /**
- * Reads a whole body into memory, when there is room for it. It is freed when the request has been answered. `remedy` tells what to do if it is too large. Throws like
- * {@link readBody}.
+ * Reads a whole body into memory, when there is room for it. It is freed when the request has been answered. `remedy` tells what to
+ * do if it is too large. Throws like {@link readBody}.
  */
 export async function readWhole(
   request: Request,

@@ -57,7 +57,7 @@ export function checkArgument(schema: ArgumentSchema, value: unknown, path = "")
   if (missing !== undefined) throw new ArgumentError(`${within}${missing} is missing`);
 }
 
-/** What a schema asks of the value itself and doesn't get; null if it fits. */
+/** The schema's demand that the value itself fails; null if it fits. */
 function missedBy(schema: ArgumentSchema, value: unknown): string | null {
   const { type, anyOf, enum: choices, pattern, minimum } = schema;
   if (type !== undefined && !TYPES[type](value)) return `the type ${type}`;

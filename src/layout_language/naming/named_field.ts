@@ -15,7 +15,7 @@ export function unknownField(layout: LayoutFile, name: string): string | null {
   return `is no field of the layout; ${remedy}`;
 }
 
-/** What is wrong with the name of a field that alone is compared; null if nothing is. */
+/** Says why `only` can't take this name; null if it can. */
 export function unfitForOnly(layout: LayoutFile, name: string): string | null {
   const remedy = "has an index; expected [] for all elements";
   return /\[\d/.test(name) ? remedy : unknownField(layout, name);
