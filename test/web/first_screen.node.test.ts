@@ -63,7 +63,10 @@ describe("the first screen", () => {
     page.on("request", (request) => {
       if (request.url().includes("/assets/")) assets.push(request.url());
     });
-    await page.goto(ORACLE, { waitUntil: "networkidle" });
+    await page.goto(ORACLE);
+    // Chromium sends this now and then, although the pointer rests.
+    await page.dispatchEvent("main", "pointermove");
+    await page.waitForLoadState("networkidle");
     const html = await (await fetch(ORACLE, { headers: { Accept: "text/html" } })).text();
     // The HTML names all assets, so the browser can request them at once.
     expect(assets.filter((url) => !html.includes(new URL(url).pathname))).toEqual([]);
@@ -260,10 +263,16 @@ describe("a dropped file", () => {
     // Verify must not lead back here.
     await page.getByRole("link", { name: "Verify" }).click();
     await page.locator(".dropzone").waitFor();
+    // As on a machine that is slow to draw: the dump is recognised as A before the next frame is over.
+    await page.evaluate(() => {
+      const start = setTimeout;
+      Object.assign(window, { setTimeout: (run: () => void, time = 900) => start(run, time) });
+    });
     const dump = dumpWith(published(raft, "A"));
     const command = Buffer.from("assay verify --lab raft --scenario B dump.bin\n");
     await dropFiles(page, { "dump.bin": dump, "run.sh": command });
     await page.getByText("Checked as Raft, scenario B").waitFor();
+    await page.locator(".verdict.mismatch").waitFor();
   });
 
   test("whose count contradicts its own bytes is called impossible, not another run", async () => {
@@ -310,6 +319,18 @@ describe("a dropped file", () => {
     await page.getByRole("heading", { name: said }).waitFor();
     await page.getByText('cmd /c "raftctl --seed 42').waitFor();
   });
+});
+
+test("a link is followed at once, so that no late answer can undo it", async () => {
+  const page = await open();
+  await settled(page);
+  const title = await page.getByRole("link", { name: "Suites" }).evaluate(async (link) => {
+    (link as HTMLElement).click();
+    // Lets the page render, but no other event come between.
+    await Promise.resolve();
+    return document.title;
+  });
+  expect(title).toBe("Suites · Assay");
 });
 
 test("a pasted hash is recognised", async () => {

@@ -255,8 +255,9 @@ describe("a file that a newer deployment no longer has", () => {
     // The platform's answer for a missing file.
     await page.route(`**/assets/${file}-*.js`, (route) => route.fulfill({ status: 404, body: "" }));
     let loads = 0;
-    page.on("load", () => loads++);
-    await page.goto(`${ORACLE}/#explore?lab=zab&scenario=A`);
+    // The page may be reloaded before it has loaded, so requests are counted.
+    page.on("request", (request) => request.isNavigationRequest() && loads++);
+    await page.goto(`${ORACLE}/#explore?lab=zab&scenario=A`, { waitUntil: "commit" });
     await page.getByText(said).first().waitFor();
     await expect.poll(() => loads).toBe(2);
     await page.close();
