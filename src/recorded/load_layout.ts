@@ -82,6 +82,8 @@ export function* layoutAmong(
   }
   const main = mainLayout(texts);
   if (main === undefined) return null;
+  // Finding the main one of several has parsed them all.
+  if (texts.length > 1) yield;
   const unused = new Set(texts.filter((one) => one !== main));
   const read = yield* readingLayout(main.file, main.text, (path) => {
     const found = byName.get(nameOfImport(path)) ?? null;

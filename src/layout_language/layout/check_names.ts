@@ -1,11 +1,15 @@
+import type { Pieces, Work } from "../../kernel/work.ts";
 import type { Expression } from "../expressions/expression.ts";
 import type { FieldType, LayoutField, LayoutType } from "./field_type.ts";
 import { findEnum, mainOf } from "./find_name.ts";
 import { refuse, type SourcePlace } from "./layout_error.ts";
 import { LayoutNames } from "./layout_names.ts";
 
+/** The cost of reading or checking one type or field of a layout, in units of work. */
+export const UNITS_OF_A_PART = 20;
+
 /** Refuses a layout that uses undefined names, so that the error comes before any dump is read. */
-export function checkNames(files: ReadonlyMap<string, LayoutType>): void {
+export function* checkingNames(files: ReadonlyMap<string, LayoutType>, pieces: Pieces): Work<void> {
   const names = new LayoutNames(files);
   const checkType = (type: FieldType, field: LayoutField, from: LayoutType): void => {
     if (type.kind === "own") {
@@ -19,7 +23,7 @@ export function checkNames(files: ReadonlyMap<string, LayoutType>): void {
     for (const [, one] of type.cases) checkType(one, field, from);
     if (type.other !== null) checkType(type.other, field, from);
   };
-  const check = (type: LayoutType): void => {
+  function* checking(type: LayoutType): Work<void> {
     checkOnce(type);
     for (const field of type.fields) {
       checkType(field.type, field, type);
@@ -28,10 +32,11 @@ export function checkNames(files: ReadonlyMap<string, LayoutType>): void {
       for (const expression of expressionsOf(field)) {
         checkExpression(expression, type, field, files);
       }
+      if (pieces.isFull(UNITS_OF_A_PART)) yield;
     }
-    for (const inner of type.types.values()) check(inner);
-  };
-  for (const type of new Set(files.values())) check(type);
+    for (const inner of type.types.values()) yield* checking(inner);
+  }
+  for (const type of new Set(files.values())) yield* checking(type);
 }
 
 /** An -assay-key must name a number or a text in the list's elements. */

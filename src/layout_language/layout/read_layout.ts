@@ -10,7 +10,7 @@ import {
   readEncoding,
   readField,
 } from "../walk/read_field.ts";
-import { checkNames } from "./check_names.ts";
+import { checkingNames, UNITS_OF_A_PART } from "./check_names.ts";
 import type {
   ComputedEndian,
   LayoutEnum,
@@ -60,7 +60,7 @@ export function readLayout(file: string, text: string, readImport: ReadImport): 
   return finished(readingLayout(file, text, readImport));
 }
 
-/** The same, with a pause after each stage of a long file. */
+/** The same, with pauses. */
 export function* readingLayout(
   file: string,
   text: string,
@@ -81,8 +81,7 @@ export function* readingLayout(
     if (root.kind !== "map") refuse(root, "this isn't a layout; expected meta: and seq:");
     if (pieces.isFull(source.length >>> 2)) yield;
     mentionedNames(root, mentioned);
-    const type = readType(root, fileId(name), null, FREE);
-    if (pieces.isFull(source.length >>> 2)) yield;
+    const type = yield* readingType(root, fileId(name), null, FREE, pieces);
     files.set(type.name, type);
     files.set(fileId(name), type);
     for (const item of importsIn(root)) {
@@ -103,7 +102,7 @@ export function* readingLayout(
     return type;
   }
   const main = yield* reading(file, text);
-  checkNames(files);
+  yield* checkingNames(files, pieces);
   const all = [...files.values()].flatMap(typesIn);
   return {
     main,
@@ -127,21 +126,25 @@ function fileId(file: string): string {
   return file.replace(/^.*[\\/]/, "").replace(/\.ksy$/, "");
 }
 
-function readType(
+function* readingType(
   { entries, file, line }: YamlMap,
   fallback: string,
   outer: LayoutType | null,
   outside: FieldDefaults,
-): LayoutType {
+  pieces: Pieces,
+): Work<LayoutType> {
+  if (pieces.isFull(UNITS_OF_A_PART)) yield;
   checkKeys(outer === null ? "the layout" : fallback, entries, KEYS.type);
   const meta = membersOf(entries.get("meta"), "meta");
   checkKeys("meta", meta, KEYS.meta);
   const defaults = defaultsOf(meta, outside);
   const id = meta.get("id");
   const types = new Map<string, LayoutType>();
-  const fields = itemsOf(entries.get("seq"), "seq").map((item, i) =>
-    sequenceField(item, i, defaults),
-  );
+  const fields: LayoutField[] = [];
+  for (const item of itemsOf(entries.get("seq"), "seq")) {
+    fields.push(sequenceField(item, fields.length, defaults));
+    if (pieces.isFull(UNITS_OF_A_PART)) yield;
+  }
   const instances = membersOf(entries.get("instances"), "instances");
   const withKey = (key: string) =>
     [...instances].filter(([name, node]) => membersOf(node, name).has(key)).map(([name]) => name);
@@ -162,7 +165,7 @@ function readType(
   };
   for (const [name, node] of membersOf(entries.get("types"), "types")) {
     if (node.kind !== "map") refuse(node, `the type ${name} is empty; expected seq:`);
-    types.set(nameOf(name, node), readType(node, name, type, defaults));
+    types.set(nameOf(name, node), yield* readingType(node, name, type, defaults, pieces));
   }
   return type;
 }
