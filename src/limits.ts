@@ -192,6 +192,8 @@ export const LIMITS = {
   listed_elements: 20,
   /** Ignored fields that differ, in files of your own program. All are counted. */
   listed_ignored: 1000,
+  /** Characters of a field's value, and bytes of the field. A field may be as long as its dump, and stands in a report several times. */
+  listed_value: 8192,
   /** Bytes shown of an edit. */
   edit_bytes: 32,
   /** Breaches of one invariant. */

@@ -1,4 +1,10 @@
-import { areBlocks, differingRuns, pathOfRun, shownRun } from "../compare/block_parts.ts";
+import {
+  areBlocks,
+  differingRuns,
+  listedValues,
+  pathOfRun,
+  shownRun,
+} from "../compare/block_parts.ts";
 import type { DifferenceGroup, Difference as ListedValue } from "../compare/comparator.ts";
 import type { FieldKind } from "../layout_language/layout/field_kinds.ts";
 import type { ReadFields } from "../layout_language/walk/read_fields.ts";
@@ -51,14 +57,14 @@ function* valuesIn(
   if (what === "missing") {
     const around = way.map((step) => step.ours);
     for (const field of fieldsIn(ours, one, around)) {
-      yield { ...field, expected_value: ours.shown(field.at), actual_value: null };
+      yield { ...field, ...listedValues(ours.shown(field.at), null) };
     }
     return;
   }
   if (what === "added") {
     const around = way.map((step) => step.theirs);
     for (const field of fieldsIn(theirs, other, around)) {
-      yield { ...field, expected_value: null, actual_value: theirs.shown(field.at) };
+      yield { ...field, ...listedValues(null, theirs.shown(field.at)) };
     }
     return;
   }
@@ -72,7 +78,7 @@ function* valuesIn(
   const offset = ours.start(i) >>> 3;
   const leaf = ours.leaf(i);
   if (!areBlocks(leaf, expected, actual)) {
-    yield { kind, offset, path, expected_value: ours.shown(i), actual_value: theirs.shown(j) };
+    yield { kind, offset, path, ...listedValues(ours.shown(i), theirs.shown(j)) };
     return;
   }
   for (const run of differingRuns(expected, actual)) {

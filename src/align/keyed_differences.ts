@@ -1,3 +1,4 @@
+import { listedValues } from "../compare/block_parts.ts";
 import { firstDifference } from "../dump/bytes.ts";
 import { hex } from "../dump/value.ts";
 import type { ReadFields } from "../layout_language/walk/read_fields.ts";
@@ -66,7 +67,8 @@ function* neighboursIn(
     const place = fields.path(at, around);
     if (!isInElement) yield { ...element(what, fields, at), path, place };
     else {
-      const value = fields.kind(at).leaf === null ? null : fields.shown(at);
+      const whole = what === "different" || fields.kind(at).leaf === null ? null : fields.shown(at);
+      const value = listedValues(whole, null).expected_value;
       const [expected, actual] =
         what === "different"
           ? shownValues(differences, at, spans.theirs[0])

@@ -1,6 +1,7 @@
 import { isUnnamed, rowEnd, unnamedPath } from "../dump/unnamed_bytes.ts";
 import { hex, hexOffset } from "../dump/value.ts";
 import type { Leaf } from "../dump/walk.ts";
+import { LIMITS } from "../limits.ts";
 
 /** Blocks of up to this many bytes are compared as one value: hashes and keys are. */
 export const WHOLE_BYTES = 32;
@@ -38,4 +39,29 @@ export function pathOfRun(leaf: Leaf, path: string, start: number, { from }: Dif
 export function shownRun(leaf: Leaf, bytes: Uint8Array): string {
   if (isUnnamed(leaf.kind)) return hex(bytes);
   return (bytes.length === 1 ? "0x" : "") + (hex(bytes).match(/../g) ?? []).join(" ");
+}
+
+/** How much of long values is listed before their first difference. */
+const LISTED_BEFORE = 64;
+
+/** Two values as a report lists them: long ones from just before their first difference, with "..." for the rest. */
+export function listedValues(expected: string | null, actual: string | null) {
+  const [one, other] = [expected ?? "", actual ?? ""];
+  let same = 0;
+  if (Math.max(one.length, other.length) > LIMITS.listed_value) {
+    while (same < one.length && one[same] === other[same]) same++;
+  }
+  const from = Math.max(0, same - LISTED_BEFORE);
+  const until = from + LIMITS.listed_value;
+  const part = (value: string | null) => {
+    if (value === null || (from === 0 && value.length <= until)) return value;
+    const kept = value.slice(wholeAt(value, from), wholeAt(value, until));
+    return `${from > 0 ? "..." : ""}${kept}${value.length > until ? "..." : ""}`;
+  };
+  return { expected_value: part(expected), actual_value: part(actual) };
+}
+
+/** The place, or the one before it if it is in the middle of a character. */
+function wholeAt(text: string, at: number): number {
+  return (text.codePointAt(at - 1) ?? 0) > 0xffff ? at - 1 : at;
 }

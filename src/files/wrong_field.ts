@@ -2,6 +2,7 @@ import {
   areBlocks,
   type DifferingRun,
   differingRuns,
+  listedValues,
   pathOfRun,
   shownRun,
 } from "../compare/block_parts.ts";
@@ -75,19 +76,17 @@ export function wrongField(
   const [run] = areBlocks(leaf, expected, actual) ? differingRuns(expected, actual) : [];
   if (run !== undefined) return blockOf(place, run, [expected, actual], about);
   const first = { ...place, expected, actual };
+  const [right, given] = [one.value(), other.value()];
   // Only bytes that are no part of the value differ, such as those after a terminator.
-  return one.value !== null && one.value === other.value
-    ? { first, wrong: { ...about, type: "hex", expected: hex(expected), actual: hex(actual) } }
-    : {
-        first,
-        wrong: {
-          ...about,
-          type: leaf.label ?? leaf.type,
-          expected: one.value,
-          // A field that isn't expected is there, even if it can't be read.
-          actual: one.leaf === null ? (other.value ?? hex(actual)) : other.value,
-        },
-      };
+  const isHidden = right !== null && right === given;
+  // A field that isn't expected is there, even if it can't be read.
+  const shown = one.leaf === null ? (given ?? hex(actual)) : given;
+  const listed = isHidden ? listedValues(hex(expected), hex(actual)) : listedValues(right, shown);
+  const type = isHidden ? "hex" : (leaf.label ?? leaf.type);
+  return {
+    first,
+    wrong: { ...about, type, expected: listed.expected_value, actual: listed.actual_value },
+  };
 }
 
 /** The part of a block of bytes that differs first. */
@@ -116,7 +115,7 @@ function blockOf(
 /** A field in one of the dumps. */
 function sideOf(fields: ReadFields, at: number | null) {
   if (at === null) {
-    const nothing = { leaf: null, value: null, bytes: new Uint8Array(0), isUnread: false };
+    const nothing = { leaf: null, value: () => null, bytes: new Uint8Array(0), isUnread: false };
     return { ...nothing, fields, at: 0, start: 0 };
   }
   const isUnread = fields.isUnread(at);
@@ -125,9 +124,7 @@ function sideOf(fields: ReadFields, at: number | null) {
   return {
     ...{ fields, at, start, leaf: fields.leaf(at), bytes, isUnread },
     /** Calculated when it is needed: a block of bytes may be long. */
-    get value() {
-      return isUnread ? null : fields.shown(at);
-    },
+    value: () => (isUnread ? null : fields.shown(at)),
   };
 }
 

@@ -1,7 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { judgeFiles } from "../../src/files/judge_files.ts";
-import { readLayout } from "../../src/layout_language/layout/read_layout.ts";
+import { readingLayout, readLayout } from "../../src/layout_language/layout/read_layout.ts";
+import { LIMITS } from "../../src/limits.ts";
 import { filesSentence } from "../../src/report/exam/verdict_text.ts";
 import { reportOfFiles } from "../../src/report/files/files_report.ts";
 import { fromHex } from "../support/hex.ts";
@@ -226,4 +227,29 @@ types: {long: {seq: [{id: rank, type: u1}, {id: time, type: u1}]}, short: {seq: 
     (await judged(layout, "010507", actual, ["body.time"])).ignored.map(({ path }) => path);
   expect(await ignored("0207")).toEqual([]);
   expect(await ignored("0208")).toEqual(["body.time"]);
+});
+
+describe("a field that is longer than a report lists", () => {
+  const TEXT = "seq: [{id: name, type: str, size-eos: true}]";
+  const textOf = (middle: string) =>
+    Buffer.from(`${"😀".repeat(20_000)}a${middle}${"😀".repeat(20_000)}`).toString("hex");
+
+  test("is cut around its first difference, and no character is cut in two", async () => {
+    const report = reportOfFiles(await judged(TEXT, textOf("right"), textOf("wrong!")), NAMES, "");
+    const { expected_value, actual_value, expected_bytes } = report.first_divergence ?? {};
+    expect(expected_value).toMatch(/^\.{3}😀+aright😀+\.{3}$/u);
+    expect(actual_value).toMatch(/^\.{3}😀+awrong!😀+\.{3}$/u);
+    expect(expected_bytes).toHaveLength(2 * LIMITS.listed_value);
+    expect(report.differences?.groups[0]?.fields).toMatchObject([{ expected_value, actual_value }]);
+    expect(filesSentence(report)).toMatch(/name is \.{3}😀+awrong!.*, expected \.{3}😀+aright/u);
+    expect(JSON.stringify(report).length).toBeLessThan(10 * LIMITS.listed_value);
+  });
+});
+
+test("reading a layout of many types, or of many fields, pauses in between", () => {
+  const many = (line: (i: number) => string) => Array.from({ length: 3000 }, (_, i) => line(i));
+  const types = `seq: []\ntypes: {${many((i) => `t${i}: {seq: [{id: a, type: u1}]}`)}}`;
+  for (const text of [types, `seq: [${many((i) => `{id: a${i}, type: u1}`)}]`]) {
+    expect([...readingLayout("t.ksy", text, () => null)].length).toBeGreaterThan(5);
+  }
 });

@@ -170,7 +170,8 @@ function firstOf({ comparison, base, wrong, text }: FilesFindings): Report["firs
   const { kind = "", culprit = null } = wrong ?? {};
   const row =
     culprit === null ? null : { id: kind, where: kind, culprit, source: "published" as const };
-  const first = divergence(comparison, row);
+  const values = wrong && { expected_value: wrong.expected, actual_value: wrong.actual };
+  const first = divergence(comparison, row, values ?? undefined);
   if (first === null) return null;
   const offset = first.offset + base;
   const moved = {
@@ -180,10 +181,7 @@ function firstOf({ comparison, base, wrong, text }: FilesFindings): Report["firs
     field_offset: first.field_offset + base,
     context: first.context.map((one) => ({ ...one, offset: one.offset + base })),
   };
-  if (wrong !== null) {
-    const { type, expected: expected_value, actual: actual_value } = wrong;
-    return { ...moved, type, expected_value, actual_value };
-  }
+  if (wrong !== null) return { ...moved, type: wrong.type };
   const place = comparison.verdict === "mismatch" && text !== null ? textPlace(text) : null;
   if (place !== null) return { ...moved, ...place };
   const isSame = first.type !== null && first.expected_value === first.actual_value;
