@@ -35,6 +35,8 @@ export type Reason =
   | "large-run"
   /** This oracle has a smaller budget than the usual limits. */
   | "small-budget"
+  /** Sets grow one change at a time, and only while they come closer to the program. */
+  | "not-closer"
   /** The user ended the search. */
   | "ended";
 

@@ -162,6 +162,9 @@ class SetSearch {
     const all = [...this.found.values()].filter(({ members }) => members.length === this.size);
     const sets: FoundSet[] = [];
     for (const { members } of all) sets.push(await this.foundSet(members, all.length === 1));
+    if (sets.length === 0 && this.leftOut.length === 0) {
+      this.leftOut.push({ what: "more-sets", why: "not-closer" });
+    }
     return {
       sets,
       closest: all.length > 0 ? null : this.closest(),

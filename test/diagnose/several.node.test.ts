@@ -107,6 +107,14 @@ test("the smallest set that explains everything is found, without bugs that have
   expect(namesIn(found)).toEqual(["leader-cut-still-sends"]);
 });
 
+test("a search that finds no set says that it hasn't tried all of them", async () => {
+  const lab = findLab("kv");
+  const [first] = (await evidenceOf(lab, ["commit-late"], "states")).cases;
+  const states = first?.states.map((one) => ({ ...one, sha256: "0".repeat(64), agrees: false }));
+  const found = await severalGiving({ lab, cases: [{ ...first, states, final: null }] });
+  expect(found).toMatchObject({ sets: [], left_out: [{ what: "more-sets", why: "not-closer" }] });
+});
+
 test("if no set explains everything, the closest one is reported", { tags: "deep" }, async () => {
   const lab = findLab("kv");
   const { cases } = await evidenceOf(lab, ["commit-late"], "states");
