@@ -1,12 +1,15 @@
-import { areEqual } from "../dump/bytes.ts";
 import { sha256Hex } from "../dump/sha256.ts";
 import { WorkLimitError } from "../errors.ts";
 import { listedScenarios, scenarioOfSuite } from "../labs/define.ts";
-import type { Scenario } from "../labs/lab.ts";
+import type { Lab, Scenario } from "../labs/lab.ts";
+import { letterOf } from "../labs/parts/mutant_table.ts";
+import { isKnownToPass, SURVIVES, type SuiteScenario } from "../labs/parts/suite.ts";
 import { LIMITS } from "../limits.ts";
 import { MutantEnded } from "../mutants/run.ts";
 import { simulate } from "../oracle/expected.ts";
+import type { Pace } from "../oracle/pace.ts";
 import { type ChangedScenario, changedScenarios } from "./changed_scenario.ts";
+import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 
 /** A possible bug, with the names of the wrong runs that it may lead to (changed_scenario.ts). */
 export interface Cause {
@@ -30,42 +33,111 @@ export async function runsGiving(
   return found;
 }
 
-/** The scenario of the suites in which these runs give the most different dumps; null if they are always the same. */
-export async function bestScenario(
-  { lab, listed }: Scenario,
-  names: readonly (readonly string[])[],
-): Promise<Scenario | null> {
-  let best: { scenario: Scenario; parts: number } | null = null;
-  for (const one of listedScenarios(lab)) {
-    const scenario = scenarioOfSuite(lab, one);
-    if (one.id === listed?.id || scenario.steps > LIMITS.naming_steps) continue;
-    const dumps: (Uint8Array | null)[][] = [];
-    for (const own of names) {
-      const changed = await Promise.all(own.map((name) => changedScenarios(scenario, name)));
-      dumps.push(changed.map(([first]) => finalDump(first.scenario)));
-    }
-    const parts = partsOf(dumps, areEqual);
-    if (parts > (best?.parts ?? 1)) best = { scenario, parts };
-    if (parts === names.length) break;
+/** A cause as the variants that a program with it may have. A cause outside the program has none, and changes no other dump. */
+export type Rival = readonly Hypothesis[];
+
+/** The rivals that causes stand for: one for each known bug, and one for each change. */
+export async function rivalsOf(lab: Lab, causes: readonly Cause[]): Promise<Rival[]> {
+  const { bugs, changes } = await hypothesesOf(lab);
+  const byName = new Map<string, Hypothesis>();
+  for (const one of changes) {
+    for (const { id } of one.members?.each ?? [one]) byName.set(id, one);
   }
-  return best?.scenario ?? null;
+  for (const one of bugs) {
+    if ("reading" in one.part)
+      byName.set(`${one.part.reading.bug}:${one.part.reading.variant}`, one);
+  }
+  const found = causes.flatMap(({ names }) => names.flatMap((name) => byName.get(name) ?? []));
+  return [...Map.groupBy(found, (one) => one.bugs[0] ?? one).values()];
 }
 
-/** The number of groups of causes that give different results. Null means an unknown result. */
-function partsOf<T>(
-  given: readonly (readonly (T | null)[])[],
-  isSame: (a: T, b: T) => boolean,
-): number {
-  const groups: (readonly (T | null)[])[] = [];
-  for (const own of given) {
-    const isAlike = (group: readonly (T | null)[]): boolean =>
-      own.length === 0 ||
-      own.some((a) => group.some((b) => a === null || b === null || isSame(a, b)));
-    const alike = groups.filter(isAlike);
-    const rest = groups.filter((group) => !alike.includes(group));
-    groups.splice(0, groups.length, ...rest, [...alike.flat(), ...own]);
+/** The share of a diagnosis's work that may go into steps of runs whose dumps no table has. */
+const SHARE = 1 / 100;
+
+/**
+ * The id of the listed scenario whose dump tells the most causes apart, known bugs before all others; null if none tells any apart.
+ * The page and every command ask this. `rivals` has the likeliest first, and `seen` the scenarios that were run.
+ */
+export async function bestScenario(
+  lab: Lab,
+  all: readonly Rival[],
+  seen: ReadonlySet<string>,
+  pace?: Pace,
+): Promise<string | null> {
+  const known = all.filter(isKnownBug);
+  const rivals = [
+    ...known,
+    ...all.filter((one) => !isKnownBug(one)).slice(0, LIMITS.listed_classes),
+  ];
+  // If every unknown dump differs from all others, a scenario is as good as it can be.
+  const hopeful = listedScenarios(lab)
+    .filter(({ id }) => !seen.has(id))
+    .map((listed) => {
+      const letters = lettersOf(rivals, (one) => recorded(lab, one, listed) ?? one.id);
+      return { listed, most: pairsApart(letters, known.length) };
+    })
+    .toSorted((a, b) => b.most - a.most);
+  let steps = SHARE * (pace?.diagnosis_work ?? LIMITS.diagnosis_work);
+  let best = { id: null as string | null, pairs: 0 };
+  for (const { listed, most } of hopeful) {
+    if (most <= best.pairs) break;
+    const scenario = scenarioOfSuite(lab, listed);
+    const ran = new Map<Hypothesis, string>();
+    for (const one of rivals.flat()) {
+      const isTooLong = scenario.steps > Math.min(steps, LIMITS.naming_steps);
+      if (isTooLong || recorded(lab, one, listed) !== null) continue;
+      steps -= scenario.steps;
+      ran.set(one, await letterOfRun(one, scenario, listed));
+      await pace?.pause();
+    }
+    const letters = lettersOf(
+      rivals,
+      (one) => recorded(lab, one, listed) ?? ran.get(one) ?? UNKNOWN,
+    );
+    const pairs = pairsApart(letters, known.length);
+    if (pairs > best.pairs) best = { id: listed.id, pairs };
   }
-  return groups.length;
+  return best.id;
+}
+
+const isKnownBug = ([first]: Rival): boolean => first === undefined || first.bugs.length > 0;
+
+/** Stands for a dump that may equal any other. */
+const UNKNOWN = "?";
+
+function lettersOf(rivals: readonly Rival[], letter: (one: Hypothesis) => string): string[][] {
+  return rivals.map((rival) => (rival.length === 0 ? [SURVIVES] : rival.map(letter)));
+}
+
+/** Counts the pairs of causes that can't give the same dump. A pair with one of the first `known` outweighs all without. */
+function pairsApart(letters: readonly (readonly string[])[], known: number): number {
+  let pairs = 0;
+  for (const [i, own] of letters.entries()) {
+    for (const other of letters.slice(i + 1)) {
+      const isAlike =
+        [...own, ...other].includes(UNKNOWN) || own.some((one) => other.includes(one));
+      if (!isAlike) pairs += i < known ? letters.length ** 2 : 1;
+    }
+  }
+  return pairs;
+}
+
+/** The letter of its dump in the tables (mutant_table.ts); null if they lack it. */
+function recorded({ suites }: Lab, one: Hypothesis, { id }: SuiteScenario): string | null {
+  if ("reading" in one.part && isKnownToPass(suites, id, one.part.reading)) return SURVIVES;
+  return one.dumpIn?.(id) ?? null;
+}
+
+async function letterOfRun(
+  one: Hypothesis,
+  scenario: Scenario,
+  listed: SuiteScenario,
+): Promise<string> {
+  const start = (options = {}) => one.start(scenario, options) ?? scenario.start(options);
+  const dump = finalDump({ ...scenario, start });
+  if (dump === null) return UNKNOWN;
+  const sha256 = await sha256Hex(dump);
+  return sha256 === listed.sha256 ? SURVIVES : letterOf(sha256);
 }
 
 /** Returns null if the run doesn't end or exceeds a limit. */

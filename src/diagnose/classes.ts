@@ -2,7 +2,7 @@ import type { Lab } from "../labs/lab.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { bySmallSuites, failingOf } from "../labs/parts/suite.ts";
 import { LIMITS } from "../limits.ts";
-import type { Finding, NextObservation, Shared } from "./findings.ts";
+import type { Finding, Shared } from "./findings.ts";
 import type { Hypothesis, SingleChange } from "./hypotheses.ts";
 
 /** Hypotheses that are equivalent in all scenarios of the suites: a known bug with its changes, or unnamed changes. */
@@ -66,32 +66,4 @@ export async function inWords({
 /** The scenarios of the suites that detect all variants of a bug. */
 export function failedBy({ suites }: Lab, { id }: Bug): readonly string[] {
   return bySmallSuites(suites, (suite) => failingOf(suite, id).always);
-}
-
-/** The best scenario to tell classes apart, according to the tables, among those that haven't been run. */
-export function bestScenario(
-  lab: Lab,
-  classes: readonly ChangeClass[],
-  seen: ReadonlySet<string>,
-): Extract<NextObservation, { kind: "scenario" }> | null {
-  let best: { id: string; parts: number; left: number } | null = null;
-  for (const { id } of new Set(lab.suites.flatMap(({ scenarios }) => scenarios))) {
-    if (seen.has(id)) continue;
-    const groups = Map.groupBy(classes, (one) => outcomeOf(lab, one, id));
-    // Proportional to the average number of classes that remain after running the scenario.
-    const left = [...groups.values()].reduce((sum, { length }) => sum + length * length, 0);
-    if (groups.size > 1 && left < (best?.left ?? Number.POSITIVE_INFINITY)) {
-      best = { id, parts: groups.size, left };
-    }
-  }
-  return best && { kind: "scenario", id: best.id, parts: best.parts };
-}
-
-/** The effect of a class on a listed scenario; "?" if unknown. */
-function outcomeOf(lab: Lab, { bugs, hypotheses }: ChangeClass, scenario: string): string {
-  const tabled = hypotheses.map((one) => one.tabled(scenario)).find((known) => known !== null);
-  if (tabled !== undefined) return tabled;
-  const [bug] = bugs;
-  if (bug === undefined) return "?";
-  return failedBy(lab, bug).includes(scenario) ? "d" : ".";
 }

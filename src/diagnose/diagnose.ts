@@ -11,17 +11,11 @@ import { type Pace, paced } from "../oracle/pace.ts";
 import { POWERSHELL } from "./arrival_bugs.ts";
 import { type Arrival, printedByPowerShell, waysOf } from "./arrivals.ts";
 import { Budget, type LeftOut } from "./budget.ts";
-import {
-  bestScenario,
-  type ChangeClass,
-  classesOf,
-  failedBy,
-  inWords,
-  sharedOf,
-} from "./classes.ts";
+import { bestScenario } from "./causes_apart.ts";
+import { type ChangeClass, classesOf, failedBy, inWords, sharedOf } from "./classes.ts";
 import type { DifferenceShape } from "./difference_shape.ts";
 import type { Diagnosis, Finding, Ground, NextObservation } from "./findings.ts";
-import type { Hypothesis } from "./hypotheses.ts";
+import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { recognise } from "./recognise.ts";
 import {
   giveBackSuspects,
@@ -156,19 +150,32 @@ class Diagnosing {
     return this.concluded(findings, classes);
   }
 
-  private concluded(findings: readonly Finding[], classes: readonly ChangeClass[]): Diagnosis {
-    const { listed } = this.expected.scenario;
-    const best = bestScenario(this.lab, classes, new Set(listed === null ? [] : [listed.id]));
+  private async concluded(
+    findings: readonly Finding[],
+    classes: readonly ChangeClass[],
+  ): Promise<Diagnosis> {
+    const best = await this.deciding(classes);
     return {
       findings,
       shared: sharedOf(classes),
       told_apart_by: this.tellingApart(),
-      decided_by: best?.id,
+      decided_by: best ?? undefined,
       foretold: null,
       next: this.next(best),
       tried: this.tried,
       left_out: [...this.leftOut, ...this.budget.leftOut],
     };
+  }
+
+  /** The scenario that tells the classes apart. Without single changes, the known bugs' table says that. */
+  private async deciding(classes: readonly ChangeClass[]): Promise<string | null> {
+    if (classes.length < 2 || this.tried.changes === 0) return this.tellingApart()[0] ?? null;
+    const { listed } = this.expected.scenario;
+    const { bugs: readings } = await hypothesesOf(this.lab);
+    const rivals = classes.map(({ bugs, hypotheses }) =>
+      hypotheses.length > 0 ? hypotheses : readings.filter((one) => one.bugs[0] === bugs[0]),
+    );
+    return bestScenario(this.lab, rivals, new Set(listed === null ? [] : [listed.id]), this.pace);
   }
 
   /** If the dump begins like those of another lab, no bug of this lab explains it. */
@@ -470,12 +477,13 @@ class Diagnosing {
   }
 
   /** The next step: usually the listing, which has every state and not only the last. */
-  private next(best: NextObservation | null): NextObservation | null {
+  private next(best: string | null): NextObservation | null {
     if (this.isUnexplained || this.isOnItsWay) return null;
     // If the program belongs to another lab, more states don't help.
     if (this.reproducing.some(({ bugs: [bug] }) => bug === WRONG_LAB)) return null;
     const { steps, after } = this.expected.scenario;
-    return steps > 0 && after === null ? { kind: "listing" } : best;
+    if (steps > 0 && after === null) return { kind: "listing" };
+    return best === null ? null : { kind: "scenario", id: best };
   }
 }
 

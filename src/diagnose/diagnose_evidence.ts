@@ -1,14 +1,8 @@
 import type { Bug } from "../labs/parts/bug.ts";
 import { tellingApart } from "../labs/parts/suite.ts";
 import { LIMITS } from "../limits.ts";
-import {
-  bestScenario,
-  type ChangeClass,
-  classesOf,
-  failedBy,
-  inWords,
-  sharedOf,
-} from "./classes.ts";
+import { bestScenario } from "./causes_apart.ts";
+import { type ChangeClass, classesOf, failedBy, inWords, sharedOf } from "./classes.ts";
 import { type Evidence, extentOf, isDecisive, isSuiteSeen, isWhole, isWrong } from "./evidence.ts";
 import type { Certainty, Diagnosis, Finding, Foretold, NextObservation } from "./findings.ts";
 import { foretoldBy } from "./fresh.ts";
@@ -50,12 +44,14 @@ export async function diagnoseEvidence(
     candidate === undefined ? null : await foretoldBy(evidence, candidate, options?.pace);
   const is_alone = classes.length === 1;
   const certainty = suretyOf({ evidence, messages, is_alone, left_out, foretold });
+  const best = await bestScenario(evidence.lab, candidates, seenScenarios(evidence), options?.pace);
   return {
     findings: await findingsOf(evidence, classes, certainty, all.cases.length),
     shared: sharedOf(classes),
     told_apart_by: toldApartBy(evidence, classes),
+    decided_by: best ?? undefined,
     foretold,
-    next: certainty === "proven" ? null : nextOf(evidence, classes, foretold),
+    next: certainty === "proven" ? null : nextOf(evidence, classes, best, foretold),
     tried: { ...tried, pairs: 0, scenarios: 0, steps: 0 },
     left_out,
     candidates,
@@ -126,14 +122,14 @@ function toldApartBy(evidence: Evidence, classes: readonly ChangeClass[]): strin
 function nextOf(
   evidence: Evidence,
   classes: readonly ChangeClass[],
+  best: string | null,
   foretold: Foretold | null,
 ): NextObservation | null {
   if (classes.length === 0) return null;
   if (!evidence.cases.some((one) => isWrong(one) && isWhole(one))) return { kind: "listing" };
-  const best =
-    classes.length > 1 ? bestScenario(evidence.lab, classes, seenScenarios(evidence)) : null;
+  if (best !== null) return { kind: "scenario", id: best };
   const all = evidence.lab.suites.at(-1);
-  if (best !== null || all === undefined) return best;
+  if (all === undefined) return null;
   if (isDecisive(evidence)) return { kind: "fresh", runs: 0, wrong: 0, ...foretold };
   const isWithoutEvents = evidence.cases.every(({ events = null }) => events === null);
   const areStatesSeen = isSuiteSeen(evidence) && evidence.cases.every(isWhole);

@@ -78,8 +78,8 @@ export interface Shared {
 export type NextObservation =
   /** All states of this scenario. */
   | { readonly kind: "listing" }
-  /** A scenario of the suites in which the remaining candidates have at least `parts` different results. */
-  | { readonly kind: "scenario"; readonly id: string; readonly parts: number }
+  /** A scenario of the suites in which the remaining candidates give different dumps. */
+  | { readonly kind: "scenario"; readonly id: string }
   /** All scenarios of a suite with their listings. */
   | { readonly kind: "suite"; readonly id: string }
   /** The events of all scenarios: the program prints none, and other bugs may give the same states with other messages. */
@@ -93,7 +93,7 @@ export interface Diagnosis {
   readonly shared: Shared;
   /** The ids of scenarios in which all bugs that reproduce the submission give different bytes. */
   readonly told_apart_by: readonly string[];
-  /** The scenario that tells most causes apart, by the tables; absent if none does. */
+  /** The scenario that tells most causes apart; absent if none does. */
   readonly decided_by?: string | undefined;
   /** The tested predictions of the first finding; null if there are none. */
   readonly foretold: Foretold | null;

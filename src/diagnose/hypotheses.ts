@@ -48,6 +48,8 @@ export interface Hypothesis {
    * `.` no difference; null if none is recorded. This only saves runs whose result is known.
    */
   tabled(scenario: string): string | null;
+  /** The recorded letter of its final dump there: `.` for the right one; null if none is recorded. */
+  dumpIn?(scenario: string): string | null;
   /** Whether its recorded result allows this wrong dump in a scenario of the suites. Absent if no results are recorded. */
   mayGive?(scenario: string, sha256: string): boolean;
   /** Does a run's preparation in pieces. Without it, `start` does that in one go. */
@@ -247,6 +249,11 @@ class SimulationChange implements Hypothesis {
   tabled(scenario: string): string | null {
     const letter = this.of.outcomeIn(scenario);
     return letter !== null && isOtherDump(letter) ? "d" : letter;
+  }
+
+  dumpIn(scenario: string): string | null {
+    const letter = this.of.outcomeIn(scenario);
+    return letter === "l" ? "." : letter;
   }
 
   mayGive(scenario: string, sha256: string): boolean {

@@ -1,14 +1,18 @@
 import { expect, test } from "vitest";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
 import { digestsOf } from "../../src/digests/digests.ts";
+import { sha256Hex } from "../../src/dump/sha256.ts";
 import { utf8Bytes } from "../../src/dump/utf8_bytes.ts";
 import { listedEvents } from "../../src/events/events_of_run.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { simulate } from "../../src/oracle/expected.ts";
+import { nextStep } from "../../src/report/diagnosis/diagnosis_text.ts";
 import { dumpCauses, leftInWords, severalInWords } from "../../src/report/diagnosis/dump_causes.ts";
 import type { FindingDocument } from "../../src/report/schema.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
+import { dumpWith } from "../support/bugs.ts";
+import { testRows } from "../support/deep.ts";
 
 const scenario = scenarioById(findLab("raft"), "A");
 const subject = { lab: "raft", scenario: "A", parameters: {}, after: null };
@@ -75,11 +79,14 @@ async function shownBy(bug: string) {
   const given = { subject, causes, sha256: report.actual.sha256 };
   const left = (of: "digests" | "events", text: string) =>
     HANDLERS.causes_left({ ...given, of, listing: utf8Bytes(text) });
-  return { digests: await left("digests", digests), events: await left("events", events) };
+  // What the command line prints for the same listing.
+  const printed = await HANDLERS.digests({ subject, listing: utf8Bytes(digests), diagnoses: true });
+  return { digests: await left("digests", digests), events: await left("events", events), printed };
 }
 
 test("a listing rules out causes, and the page suggests a run that tells the others apart", async () => {
-  const { digests, events } = await shownBy("heartbeat-no-commit");
+  const { digests, events, printed } = await shownBy("heartbeat-no-commit");
+  expect(printed.report).toContain(`Run scenario ${digests.next?.id}:`);
   expect(digests).toMatchObject({ out: [], left: { length: 3 }, next: { id: "E" } });
   expect(events).toMatchObject({
     out: { length: 2 },
@@ -89,6 +96,34 @@ test("a listing rules out causes, and the page suggests a run that tells the oth
   expect(quorum.digests.out).not.toEqual([]);
   expect(quorum.digests.left[0]?.title).toBe("The quorum is one too small");
 });
+
+testRows(1, [
+  ["kv", "A", "commit-late"],
+  // Two of its causes misread a parameter, and no table has their dumps.
+  ["raft", "K02", "commit-any-term"],
+  ["zab", "A", "no-vote-reply"],
+  ["paxos", "K05", "no-retransmit"],
+])(
+  "the scenario that a report names leaves only the true cause: %s %s %s",
+  async (lab, id, bug) => {
+    const of = (scenario: string) => ({ ...subject, lab, scenario });
+    const dumpIn = (one: string) => dumpWith(scenarioById(findLab(lab), one), { bug, variant: 0 });
+    const submission = { dump: dumpIn(id), sha256: null };
+    const { diagnosis, actual } = (
+      await HANDLERS.explain({ subject: of(id), submission, origin: null })
+    ).report;
+    if (diagnosis === null) throw new Error("there is no diagnosis");
+    const next = nextStep(diagnosis)?.id ?? "";
+    const { left, out } = await HANDLERS.causes_left({
+      subject: of(id),
+      causes: dumpCauses(diagnosis).filter(({ names }) => names.length > 0),
+      sha256: actual.sha256,
+      later: { subject: of(next), sha256: await sha256Hex(dumpIn(next)) },
+    });
+    expect(out).not.toEqual([]);
+    expect(left.map(({ finding }) => finding.bug)).toEqual([bug]);
+  },
+);
 
 test.each([
   [0, 1, null, "This listing rules out the cause of your dump."],

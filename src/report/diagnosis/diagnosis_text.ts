@@ -171,15 +171,11 @@ export function nextStep({
   next,
 }: DiagnosisDocument): DiagnosisDocument["next"] {
   const known = findings.filter((one) => isReproducing(one) && one.bug !== null);
-  const [scenario] = told_apart_by;
-  if (known.length > 1 && scenario !== undefined) {
-    const why = `Run scenario ${scenario}: it tells them apart.`;
-    return { ask: "scenario", id: scenario, why };
-  }
   const isDone = known.length === 1 && shared.classes === 1 && next?.ask !== "events";
   if (isDone) return null;
-  if (next?.ask !== "listing" || decided_by === null) return next;
-  return { ask: "scenario", id: decided_by, why: runToTellApart(decided_by) };
+  // Older saved reports have only the second.
+  const id = decided_by ?? told_apart_by[0];
+  return id === undefined ? next : { ask: "scenario", id, why: runToTellApart(id) };
 }
 
 /** The id of a finding's bug, or both ids of a pair; null if it isn't a known bug. */

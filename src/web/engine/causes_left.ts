@@ -1,11 +1,12 @@
-import { bestScenario, runsGiving } from "../../diagnose/causes_apart.ts";
+import { bestScenario, rivalsOf, runsGiving } from "../../diagnose/causes_apart.ts";
 import type { ChangedScenario } from "../../diagnose/changed_scenario.ts";
 import { comparisonBy, type Feed } from "../../digests/feed.ts";
 import { ListingComparator, wholeRun } from "../../digests/listing_comparator.ts";
 import { EventComparator } from "../../events/event_comparator.ts";
+import { scenarioById } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { DumpCause } from "../../report/diagnosis/dump_causes.ts";
-import type { CausesLeft, Jobs, NamedScenario } from "./protocol.ts";
+import type { CausesLeft, Jobs } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
 /** The files are on the user's own machine, so their size is the only limit. */
@@ -29,15 +30,13 @@ export async function causesLeft(given: Jobs["causes_left"]["given"]): Promise<C
     if (names.length > 0) left.push({ ...cause, names });
     else out.push(cause.title);
   }
-  const next =
-    left.length < 2
-      ? null
-      : await bestScenario(
-          scenario,
-          left.map(({ names }) => names),
-        );
+  const seen = [given.subject, ...("later" in given ? [given.later.subject] : [])];
+  const ids = new Set(seen.flatMap(({ scenario: id }) => id ?? []));
+  const { lab } = scenario;
+  const id = left.length < 2 ? null : await bestScenario(lab, await rivalsOf(lab, left), ids);
+  const next = id === null ? null : { id, command: scenarioById(lab, id).command };
   const run = scenario.listed === null ? "the earlier run" : `scenario ${scenario.listed.id}`;
-  return { left, out, earlier: "later" in given ? run : null, next: named(next) };
+  return { left, out, earlier: "later" in given ? run : null, next };
 }
 
 /** Whether a run gives every line of a listing. */
@@ -50,9 +49,4 @@ async function gives(scenario: Scenario, of: "digests" | "events", feed: Feed): 
   const limits = { lines: UNBOUNDED, hashed_bytes: UNBOUNDED };
   const comparator = new ListingComparator(scenario, part, limits);
   return (await comparisonBy(comparator, feed)).divergence === null;
-}
-
-function named(scenario: Scenario | null): NamedScenario | null {
-  const id = scenario?.listed?.id;
-  return scenario === null || id === undefined ? null : { id, command: scenario.command };
 }
