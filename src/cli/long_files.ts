@@ -38,23 +38,29 @@ export async function reportOnLong(
     for (;;) {
       const [one, other] = [ours.next(), theirs.next()];
       if (one === null && other === null) break;
+      let passed = [other];
       if (one === null || other === null || !choice.areEqual(one, other, number + 1)) {
-        const parts = [
-          [shared, one, ...ours.some(LINES_AFTER)],
-          [shared, other, ...theirs.some(LINES_AFTER)],
-        ].map((lines) => Buffer.concat(lines.filter((line) => line !== null)));
-        const [expected, actual] = parts as [Buffer, Buffer];
+        passed = [other, ...theirs.some(LINES_AFTER)];
+        const [expected, actual] = [[one, ...ours.some(LINES_AFTER)], passed].map((lines) =>
+          Buffer.concat([shared, ...lines.filter((line) => line !== null)]),
+        ) as [Buffer, Buffer];
         const start = { line: Math.max(0, number - 1), offset: offset - shared.length };
-        return await reportOnParts(command, files, [expected, actual], { ...ignoring, start }, [
+        const parts = [expected, actual] as const;
+        const report = await reportOnParts(command, files, parts, { ...ignoring, start }, [
           number === 0
             ? "the first lines differ"
             : `both have line ${number}: ${shownLine(shared)}`,
           `nothing was compared after line ${number + 1 + LINES_AFTER}; the hashes are those of the bytes read until there`,
         ]);
+        // If these lines only differ in what doesn't count, the rest may still be wrong.
+        if (report.verdict !== "match") return report;
       }
-      number++;
-      offset += other.length;
-      shared = Uint8Array.from(other);
+      for (const line of passed) {
+        if (line === null) continue;
+        number++;
+        offset += line.length;
+        shared = Uint8Array.from(line);
+      }
     }
     choice.check();
     return await reportOnParts(command, files, [shared, shared], ignoring, []);

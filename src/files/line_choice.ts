@@ -24,7 +24,7 @@ export class LineChoice {
     const part = this.choice.partOf(number, false);
     if (part?.isLeftOut) return true;
     const [ours, theirs] = [one, other].map((line) => hashOf(line, part));
-    return ours !== null && ours === theirs;
+    return ours === null ? areEqual(one, other) : ours === theirs;
   }
 
   /** Throws {@link NothingCompared} if no line had any of the chosen members. */

@@ -12,8 +12,12 @@ afterAll(() => rmSync(folder, { recursive: true }));
 // Longer than the pieces in which files are read.
 const STEPS = Array.from({ length: 60_000 }, (_, i) => `{"pc":${i},"gas":${i * 3},"refund":0}\n`);
 
-async function compared(actual: readonly string[], fields: readonly string[] = []) {
-  const paths = [STEPS, actual].map((lines, i) => {
+async function compared(
+  actual: readonly string[],
+  fields: readonly string[] = [],
+  expected = STEPS,
+) {
+  const paths = [expected, actual].map((lines, i) => {
     const path = join(folder, ["a", "b"][i] as string);
     writeFileSync(path, lines.join(""));
     return path;
@@ -49,4 +53,14 @@ test("two long traces that agree have the hashes of the whole files", async () =
   const bytes = new TextEncoder().encode(STEPS.join(""));
   expect(lines[0]).toBe(`MATCH  ${join(folder, "b")}: all ${bytes.length} bytes agree`);
   expect(report.actual).toEqual({ sha256: await sha256Hex(bytes), size_bytes: bytes.length });
+});
+
+test.each([
+  ["a heading", "# run 1\n", "# run 1\n"],
+  ["an empty line with another end", "\n", "\r\n"],
+])("%s doesn't end the comparison", async (_, ours, theirs) => {
+  const steps = STEPS.slice(0, 100);
+  const wrong = steps.with(80, '{"pc":80,"gas":7,"refund":0}\n').toSpliced(3, 0, theirs);
+  const { lines } = await compared(wrong, ["line[].refund"], steps.toSpliced(3, 0, ours));
+  expect(lines[0]).toMatch(/^MISMATCH .* line\[82\]\.gas is 7, expected 240$/);
 });
