@@ -1,4 +1,5 @@
 import { equalEnds } from "../align/edit_script.ts";
+import { areEqual } from "../dump/bytes.ts";
 import { LIMITS } from "../limits.ts";
 import { type Pace, paced } from "../oracle/pace.ts";
 import { hasUtf8Mark } from "../text/given_text.ts";
@@ -11,6 +12,8 @@ import { NothingCompared } from "./nothing_compared.ts";
 export type TextNote =
   /** A name could not be applied, because not both files are JSON. */
   | { readonly why: "no-json"; readonly name: string }
+  /** Everything was compared, because only parts of JSON can be chosen. */
+  | { readonly why: "only-json"; readonly name: string }
   /** Neither file has a value of this name. */
   | { readonly why: "not-found"; readonly name: string }
   /** The JSON is nested too deep, so that it was compared line by line. */
@@ -67,7 +70,7 @@ export async function textDifferences(
   );
   const json = typeof found === "string" ? null : found;
   const names = [...fields, ...only];
-  const lineNumbers = json === null ? names.map(lineNumber) : [];
+  const lineNumbers = json === null ? fields.map(lineNumber) : [];
   const ignoredLines = new Set(lineNumbers.filter((number) => number !== null));
   if (json !== null && chosen.length > 0 && !chosen.some((path) => path?.isFound)) {
     throw new NothingCompared(only);
@@ -83,6 +86,7 @@ export async function textDifferences(
         );
   const notes: TextNote[] = [
     ...names.flatMap((name, i): TextNote[] => {
+      if (json === null && i >= fields.length) return [{ why: "only-json", name }];
       if (json === null) return lineNumbers[i] === null ? [{ why: "no-json", name }] : [];
       const path = [...left, ...chosen][i];
       return path?.isFound ? [] : [{ why: "not-found", name }];
@@ -103,10 +107,33 @@ export async function textDifferences(
     isSame: isSame && names.length > 0 && utf16 === null && marked === null,
     utf16,
     marked,
-    ignored: json?.ignored ?? [...ignoredLines].map((number) => `line[${number}]`),
+    ignored: json?.ignored ?? differingLines([expected, actual], ignoredLines, start.line),
     notes,
     offset: start.offset,
   };
+}
+
+/** The names of those of the given lines that differ. `before` lines come before the texts. */
+function differingLines(
+  texts: readonly [Uint8Array, Uint8Array],
+  numbers: ReadonlySet<number>,
+  before: number,
+): string[] {
+  const [expected, actual] = texts;
+  const endOf = (text: Uint8Array, at: number) => text.indexOf(0x0a, at) + 1 || text.length;
+  const names: string[] = [];
+  const last = Math.max(0, ...numbers);
+  let [ours, theirs] = [0, 0];
+  for (let number = before + 1; number <= last; number++) {
+    if (ours === expected.length && theirs === actual.length) break;
+    const [ourEnd, theirEnd] = [endOf(expected, ours), endOf(actual, theirs)];
+    const isDifferent =
+      numbers.has(number) &&
+      !areEqual(expected.subarray(ours, ourEnd), actual.subarray(theirs, theirEnd));
+    if (isDifferent) names.push(`line[${number}]`);
+    [ours, theirs] = [ourEnd, theirEnd];
+  }
+  return names;
 }
 
 /** The number of the line that a name such as `line[3]` stands for; null for other names. */

@@ -1,7 +1,8 @@
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { firstDifference } from "../../src/dump/bytes.ts";
 import { judgeFiles } from "../../src/files/judge_files.ts";
+import { LineChoice } from "../../src/files/line_choice.ts";
 import { readLayout } from "../../src/layout_language/layout/read_layout.ts";
 import { reportOfFiles } from "../../src/report/files/files_report.ts";
 
@@ -76,4 +77,28 @@ test.each([
     expect(report.files?.finding).toBe(finding);
     expect(report.first_divergence?.offset).toBe(offset);
   }
+});
+
+describe("names of lines in plain text", () => {
+  const texts = [Buffer.from("a\nb\nc\n"), Buffer.from("a\nB\nc\n")] as const;
+
+  test("--only doesn't hide the line that it names", async () => {
+    const found = await judgeFiles(texts, null, { fields: [], only: ["line[2]"], spans: [] });
+    expect(found.comparison.verdict).toBe("mismatch");
+    expect(found.text?.notes).toEqual([{ why: "only-json", name: "line[2]" }]);
+  });
+
+  test("an ignored line is said to differ only if it does", async () => {
+    const fields = ["line[1]", "line[2]", "line[3]", "line[999999999999]"];
+    const found = await judgeFiles(texts, null, { fields, spans: [] });
+    expect(found.comparison.verdict).toBe("match");
+    expect(found.ignored.map(({ path }) => path)).toEqual(["line[2]"]);
+  });
+
+  test("in a long trace, equal lines that aren't JSON are equal", () => {
+    const choice = new LineChoice({ fields: ["line[].gas"] });
+    const [heading, other] = [Buffer.from("# run 1\n"), Buffer.from("# run 2\n")];
+    expect(choice.areEqual(heading, heading, 1)).toBe(true);
+    expect(choice.areEqual(heading, other, 1)).toBe(false);
+  });
 });

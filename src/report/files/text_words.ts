@@ -120,7 +120,9 @@ export function textNotes(text: TextDifferences | null): string[] {
 function noteInWords(note: TextNote): string {
   switch (note.why) {
     case "no-json":
-      return `${note.name} was not applied: it names a member of JSON, and not both files are JSON`;
+      return `${note.name} was not applied: not both files are JSON. To ignore a line of text, name it like line[3]`;
+    case "only-json":
+      return `all lines were compared: --only ${note.name} needs two files of JSON`;
     case "not-found":
       return `neither file has ${note.name}`;
     case "too-deep":
