@@ -44,6 +44,8 @@ import { escaped, escapedLines, htmlDocument, table } from "./html_document.ts";
 /** Cases that are shown in full; the table has all of them. */
 const FULL_REPORTS = 50;
 const LISTED_GROUPS = 50;
+/** Differing fields that are in view; the others are folded. */
+const OPEN_FIELDS = 12;
 
 /** Lines that begin with a label or the room of one: what is too long goes on beside it. `page` is as in {@link ruled}. */
 function toldLines(lines: readonly string[], page: string | null): string {
@@ -175,10 +177,15 @@ function differingFields({ fields, more_fields, files }: SavedDumps): string[] {
       `<tr><th scope="row">${escaped(field)}</th><td>${escaped(expected)}</td><td>${escaped(actual)}</td></tr>`,
   );
   const names = files.slice(0, 2).map(({ name }) => escaped(name));
+  const tableOf = (some: readonly string[]) => table(["field", ...names], some);
+  const rest = rows.slice(OPEN_FIELDS);
   return [
     "<h3>Differing fields</h3>",
-    table(["field", ...names], rows),
-    more_fields > 0 ? `<p>and ${plural(more_fields, "more difference")}</p>` : "",
+    tableOf(rows.slice(0, OPEN_FIELDS)),
+    rest.length > 0 ? folded(plural(rest.length, "more difference"), tableOf(rest)) : "",
+    more_fields > 0
+      ? `<p>${plural(more_fields, "later difference")} didn't fit. To see all, compare the files below in Assay.</p>`
+      : "",
   ];
 }
 
@@ -328,6 +335,10 @@ function earlierParts({ out, ...answer }: EarlierAnswer, page: string | null): s
   return answerParts({ ...answer, causes, way: null, rule: null }, page);
 }
 
+function folded(summary: string, body: string, isOpen = false): string {
+  return `<details${isOpen ? ' open=""' : ""}><summary>${summary}</summary>${body}</details>`;
+}
+
 function answerParts(answer: WholeAnswer, page: string | null): string[] {
   const { heading, causes, hint, way, rule, next } = answer;
   const told = (text: string): string =>
@@ -339,8 +350,8 @@ function answerParts(answer: WholeAnswer, page: string | null): string[] {
     rows
       .map(([label, text]) => `<p>${label && `<b>${escaped(label)}:</b> `}${told(text)}</p>`)
       .join("");
-  const folded = (summary: string, body: string, isOpen: boolean): string =>
-    `<details${isOpen ? ' open=""' : ""}><summary>${summary}</summary>${body}</details>`;
+  const stepRow = ([when, what]: AnswerRow): string =>
+    `<tr><th scope="row">${escaped(when)}</th><td>${told(what)}</td></tr>`;
   return [
     `<h3>${escaped(heading ?? "Cause")}</h3>`,
     ...causes.map(({ label, title, name, rows }, i) => {
@@ -350,13 +361,12 @@ function answerParts(answer: WholeAnswer, page: string | null): string[] {
       return rows.length === 0 ? `<p>${summary}</p>` : folded(summary, rowsOf(rows), i === 0);
     }),
     hint === null ? "" : rowsOf([["", hint]]),
-    way === null ? "" : `<h3>${escaped(way.heading)}</h3>${rowsOf(way.rows)}`,
+    way === null ? "" : `<h3>${escaped(way.heading)}</h3>${table(null, way.rows.map(stepRow))}`,
     rule === null
       ? ""
       : folded(
           `The rule: ${escaped(rule.title)}`,
           rowsOf(rule.paragraphs.map((text) => ["", text])),
-          true,
         ),
     next === null ? "" : rowsOf([["Next", next.text]]),
     next?.command == null ? "" : `<pre>${escaped(next.command)}</pre>`,

@@ -10,9 +10,8 @@ import { lineAt, rowsAround } from "./hex_rows.ts";
 
 /** Bytes in a row. */
 const WIDTH = 8;
-/** Nobody reads more rows; the files themselves are in the report too. */
+/** Nobody reads more rows of bytes or fields; the files themselves are in the report too. */
 const ROWS = 1_000;
-const FIELDS = 12;
 
 /**
  * Both files for a saved report, and the rows around their differences as on the page; no rows if the page shows none. Very large
@@ -27,7 +26,7 @@ export function savedDumps(
   const given = { answer, files: small };
   if (sides?.actual == null) return { ...given, fields: [], more_fields: 0, rows: [] };
   const places = differencesOf(sides.columns, sides.fields, sides.expected, sides.actual);
-  const shown = hasNames(sides.fields) ? places.slice(0, FIELDS) : [];
+  const shown = hasNames(sides.fields) ? places.slice(0, ROWS) : [];
   return {
     ...given,
     fields: shown.map((place) => valuesOf(place, sides, sides.actual as Uint8Array)),
