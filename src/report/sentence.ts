@@ -1,5 +1,4 @@
 import { hexOffset } from "../dump/value.ts";
-import { listed } from "../labs/parts/narration.ts";
 import type { Report } from "./schema.ts";
 import { plural } from "./words/plural.ts";
 import { shownValue } from "./words/shown_value.ts";
@@ -48,10 +47,10 @@ export function wrongFieldIn(report: Report): string | null {
   return isValue ? wrongValue(report, first) : null;
 }
 
-/** What to do once the cause is known. `confirm` has more scenarios that fail with it. */
-export function nextOfCause(confirm: readonly string[]): string {
-  if (confirm.length === 0) return "Fix it, and check the new dump.";
-  return `Fix it, then run scenario ${listed(confirm)} too: this bug fails there as well.`;
+/** What to do once the cause is known. It names the first of the other scenarios that fail with it. */
+export function nextOfCause([other]: readonly string[]): string {
+  if (other === undefined) return "Fix it, and check the new dump.";
+  return `Fix it, then run scenario ${other} too: this bug fails there as well.`;
 }
 
 /** `node 0, last_zxid.counter is 4, expected 5` */

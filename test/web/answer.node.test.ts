@@ -45,7 +45,7 @@ test("a dump that fits two scenarios offers both, and no candidate cause is a fa
     expect(text).toMatch(/Scenario K02 is a guess\..* in scenario T17 too\./);
   }
   await page.getByRole("button", { name: "I ran scenario T17" }).click();
-  await page.getByText("If your bug is vote-none-zero, the run is right; only its dump").waitFor();
+  await page.getByText("With the first cause, the run is right; only its dump").waitFor();
   for (const text of await sharedBy(page)) expect(text).not.toContain("guess");
 });
 
@@ -55,9 +55,19 @@ test("the page, its text and its report agree, and the next dump rules out cause
   const page = await open("#verify?lab=raft&scenario=K02");
   await dropFile(page, "dump.bin", dumpOf("K02", "commit-any-term"));
   await page.locator("a.way").waitFor();
-  const parts = ".told b, .finding h3 b, .next > p > b, .chain dd, [aria-label='What next'] > p";
+  const parts = ".finding h3 b, .next > p > b, .chain dd, [aria-label='What next'] > p";
   const said = await page.locator(".why").locator(parts).allTextContents();
-  expect(said).toContain("If your bug is commit-any-term, the run goes wrong in tick 1462.");
+  expect(said).toContain("How the first cause gives your dump");
+  // Without unfolding anything: one cause, its way to the wrong value, one step, and what the words mean.
+  expect(await page.locator(".finding:visible h3").allTextContents()).toEqual([
+    "likely Entries of earlier terms commit by counting",
+  ]);
+  expect(await page.locator(".why dfn:visible").allTextContents()).toEqual([
+    "Tick",
+    "Term",
+    "Quorum",
+    "Committed",
+  ]);
   expect(said.join(" ")).toMatch(
     /Only in the right run: Node 2 appends a no-op.*stays 1 to the end/,
   );
@@ -66,13 +76,15 @@ test("the page, its text and its report agree, and the next dump rules out cause
     expect(said.filter((one) => !text.includes(one.replace(/^Next: ?/, "")))).toEqual([]);
     expect(text).not.toContain("changes");
   }
+  // The last of its 20 differences.
+  expect(shared[1]).toMatch(/8 more differences.*nodes\[4\]\.log\[1\]\.payload_len0missing/s);
   expect(shared[1]).toContain("the own entry N has term == current_term");
 
   const [, id = ""] = /Run scenario (\w+)/.exec(said.join(" ")) ?? [];
   await dropFile(page, "next.bin", dumpOf(id, "commit-any-term"));
   const left = page.getByRole("region", { name: "The causes of your earlier dump" });
   await left
-    .getByText(/this dump rules out \d of the \d causes of your dump of scenario K02/)
+    .getByText(/this dump rules out 4 of the 5 causes of your dump of scenario K02/)
     .waitFor();
   await left.getByRole("heading", { name: "still possible Entries of earlier terms" }).waitFor();
   expect(await violations(page)).toEqual([]);
@@ -94,10 +106,10 @@ test("a command in UTF-16 names the run; on a phone, the link to a rule stands c
   await page.getByText("Checked as Raft").waitFor();
   await page.locator(".why[aria-busy=false] .read-rule").first().waitFor();
   const gap = await page
-    .locator(".check-by:has(.read-rule)")
+    .locator(".finding:has(.read-rule)")
     .first()
     .evaluate(({ children }) => {
-      const [text, rule] = [...children].map((one) => one.getBoundingClientRect());
+      const [text, rule] = [...children].slice(-2).map((one) => one.getBoundingClientRect());
       return (rule?.top ?? 0) - (text?.bottom ?? 0);
     });
   expect(gap).toBeGreaterThanOrEqual(4);

@@ -27,12 +27,14 @@ test("each cause quotes its rule, and a listing rules out some causes", {
   const page = await open("#verify?lab=raft&scenario=A");
   await dropFile(page, "dump.bin", runOf(changed).dump());
   await page.locator(".causes").getByText("causes give exactly this dump").waitFor();
-  expect(await page.locator(".finding:visible h3 code").allInnerTexts()).toHaveLength(2);
-  await page.getByText("3 other causes").click();
-  expect(await page.locator(".finding:visible .check-by").count()).toBe(5);
+  expect(await page.locator(".finding:visible h3 b").allInnerTexts()).toEqual([
+    "The quorum is one too small",
+  ]);
+  await page.getByText("See the others").click();
+  expect(await page.locator(".finding:visible", { hasText: "Check" }).count()).toBe(5);
   await page.locator(".causes").getByText("Read the rule").first().click();
   await expect.poll(() => page.locator(".causes blockquote").textContent()).toContain("quorum");
-  await page.getByText("Run scenario B, and drop its dump on the page").waitFor();
+  await page.getByText("Run scenario K04, and drop its dump on the page").waitFor();
   expect(await violations(page)).toEqual([]);
   let listing = "";
   for await (const { step, sha256 } of digestsOf(changed, wholeRun(scenario))) {
@@ -71,7 +73,7 @@ describe("from the verdict to the run", () => {
     const tick = Number((await way.textContent())?.match(/\d+/)?.[0]);
     // The verdict says what happens there.
     expect(await page.locator(".next", { has: way }).textContent()).toMatch(
-      new RegExp(`run goes wrong in tick ${tick}\\..*Tick ${tick}.*[Nn]ode 0`),
+      new RegExp(`cause gives your dump.*Tick ${tick}.*[Nn]ode 0`),
     );
     await way.click();
     await page
@@ -148,8 +150,8 @@ describe("from the verdict to the run", () => {
     };
     await dropRunOf("leader-not-self-accepting+role-u32");
     await dropRunOf("parameters:proposals:plus-one");
-    // The page asks for scenario A now, and would take that dump as the answer.
-    const { simulated, explanation } = await dropRunOf("scenario:B");
+    // The page asks for scenario B now, and would take that dump as the answer.
+    const { simulated, explanation } = await dropRunOf("scenario:A");
     await page.getByRole("link", { name: /^See both runs in tick \d+$/ }).click();
     const other = side(page, "The other scenario");
     await other.locator("td.departs, li.departs").first().waitFor();

@@ -66,7 +66,10 @@ export function answerOf(report: Report, { effects, isImpossible }: BesideReport
   const isCause = hint !== null && !isOnlyHint(hint);
   const all = [
     ...(isCause ? [{ ...plain, label: "likely", title: hint.text, rows: [] }] : []),
-    ...causes.map((cause) => causeInRows(cause, { isOnly, isOneOfSeveral, effects, program })),
+    ...causes.map((cause, i) => ({
+      ...causeInRows(cause, { isOnly, isOneOfSeveral, effects, program }),
+      ...(isOneOfSeveral && i === 0 && { label: "likely" }),
+    })),
   ];
   const none = all.length === 0 ? NOTHING_FITS : null;
   return {
@@ -153,7 +156,7 @@ interface WayToDump {
   readonly rows: readonly AnswerRow[];
 }
 
-/** What the first cause does to the run. Unless it is the only possible one, that is said with an "if". */
+/** What the first cause does to the run. Unless it is the only possible one, the run isn't called the user's. */
 export function wayOf(
   report: Report,
   isOtherRun: boolean,
@@ -165,11 +168,11 @@ export function wayOf(
   } | null,
 ): WayToDump | null {
   const { step_name = "step" } = report;
-  const { causes, isOnly } = whyOf(report);
+  const { causes, isExplained, isOnly } = whyOf(report);
   const finding = causes[0]?.finding;
   if (finding === undefined) return null;
-  const which = causes.length > 1 ? (bugOf(finding) ?? "the first of these") : "this one";
-  const given = isOnly && causes.length === 1 ? "Your run" : `If your bug is ${which}, the run`;
+  const which = causes.length > 1 ? "the first cause" : "this cause";
+  const given = isOnly && causes.length === 1 ? "Your run" : `With ${which}, the run`;
   if (!isOtherRun && (finding.kind === "encoding" || isDamagedOnly(finding))) {
     const fault = finding.kind === "encoding" ? "written wrongly" : "damaged";
     return { heading: `${given} is right; only its dump was ${fault}.`, rows: [] };
@@ -178,8 +181,11 @@ export function wayOf(
   const { step, steps, chain } = departure;
   const run = isOtherRun ? "That run" : given;
   if (step !== null) {
-    const verb = isOtherRun ? "first differs" : "goes wrong";
-    return { heading: `${run} ${verb} in ${step_name} ${step}.`, rows: chain };
+    const own = isExplained ? `How ${which} gives your dump` : `What ${which} does to the run`;
+    return {
+      heading: isOtherRun ? `${run} first differs in ${step_name} ${step}.` : own,
+      rows: chain,
+    };
   }
   const length = steps && `${plural(steps.other, step_name)} instead of ${steps.right}`;
   return length === null ? null : { heading: `${run} is right, but has ${length}.`, rows: [] };

@@ -5,7 +5,6 @@ import {
   type EarlierAnswer,
 } from "../../../report/diagnosis/dump_answer.ts";
 import type { Report } from "../../../report/schema.ts";
-import { plural } from "../../../report/words/plural.ts";
 import { CopyLine } from "../parts/copy.tsx";
 import { ReadRule } from "../parts/read_rule.tsx";
 import { RuleText } from "../parts/rule_text.tsx";
@@ -18,25 +17,21 @@ export function Causes({
   ...beside
 }: BesideReport & { report: Report; isWorking: boolean }) {
   const { heading, causes, hint } = answerOf(report, beside);
-  const known = causes.filter(({ name }) => name !== null);
-  // Known bugs are common mistakes, so other causes are folded behind them.
-  const shown = heading !== null && known.length > 0 ? known : causes;
-  const folded = causes.filter((cause) => !shown.includes(cause));
+  // Several causes that each give the dump are folded behind the likeliest.
+  const shown = heading === null ? causes : causes.slice(0, 1);
+  const folded = causes.slice(shown.length);
   const itemOf = (cause: CauseInWords) => (
     <CauseToCheck key={cause.title} cause={cause} lab={report.lab} />
   );
   return (
     <section class="causes" aria-label="Why">
-      {heading !== null && causes.length > 0 && (
-        <p class="told">
-          <b>{heading}</b> {folded.length > 0 ? "Check the common mistakes first:" : "Check each:"}
-        </p>
-      )}
       {causes.length === 0 && !isWorking && <h3>{heading}</h3>}
       <ul>{shown.map(itemOf)}</ul>
       {folded.length > 0 && (
         <details class="other-causes">
-          <summary>{plural(folded.length, "other cause")}</summary>
+          <summary>
+            {heading} <span class="link">See the other{folded.length > 1 && "s"}</span>
+          </summary>
           <ul>{folded.map(itemOf)}</ul>
         </details>
       )}
@@ -48,30 +43,25 @@ export function Causes({
 
 /** A cause, what it does, and how to check it. */
 export function CauseToCheck({
-  cause: { label, title, name, rows, finding },
+  cause: { label, title, rows, finding },
   lab,
 }: {
   cause: CauseInWords;
   lab: string;
 }) {
-  const told = rows.map(([own, text]) => (
-    <p key={text}>
-      {own !== "" && <b>{own}: </b>}
-      <RuleText>{text}</RuleText>
-    </p>
-  ));
   return (
     <li class={`finding ${finding?.certainty ?? (label === null ? "reproduces" : "likely")}`}>
       <h3>
         {label !== null && <span class="certainty">{label} </span>}
         {rows.length === 0 ? title : <b>{title}</b>}
-        {name !== null && <code> {name}</code>}
       </h3>
-      {told.slice(0, -1)}
-      <div class="check-by">
-        {told.at(-1)}
-        {finding !== null && <ReadRule {...{ lab, finding }} />}
-      </div>
+      {rows.map(([own, text]) => (
+        <p key={text}>
+          {own !== "" && <b>{own}: </b>}
+          <RuleText>{text}</RuleText>
+        </p>
+      ))}
+      {finding !== null && <ReadRule {...{ lab, finding }} />}
     </li>
   );
 }

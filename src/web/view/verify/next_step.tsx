@@ -1,3 +1,4 @@
+import { capital } from "../../../labs/parts/narration.ts";
 import { type NextAction, nextAction, wayOf } from "../../../report/diagnosis/dump_answer.ts";
 import { runnableIn, whyOf } from "../../../report/diagnosis/dump_causes.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
@@ -29,9 +30,9 @@ export function NextStep({ onSubject, ...all }: Diagnosed & { onSubject(subject:
   const state = { ...EMPTY_STATE, tab: "explore" as const, subject: { ...subject, after: null } };
   return (
     <>
-      {asked !== null && result === null && <p class="next hint">Comparing both runs…</p>}
+      {asked !== null && result === null && <p class="steps hint">Comparing both runs…</p>}
       {way !== null && (
-        <div class="next">
+        <div class="next steps">
           <p>
             <b>{way.heading}</b>
           </p>
@@ -75,6 +76,14 @@ export function NextStep({ onSubject, ...all }: Diagnosed & { onSubject(subject:
           <CopyLine text={command} label="the command" isPrimary={tick === null} />
         )}
       </section>
+      {tick !== null && lab.scope.reign !== undefined && (
+        <p class="hint words">
+          <dfn>{capital(lab.step_name)}</dfn>: one step of the run.{" "}
+          <dfn>{capital(lab.scope.reign.word)}</dfn>: each election begins a new one.{" "}
+          <dfn>Quorum</dfn>: more than half of the nodes. <dfn>Committed</dfn>: no later leader can
+          replace it.
+        </p>
+      )}
     </>
   );
 }
