@@ -21,7 +21,12 @@ import type { Lab } from "../src/labs/lab.ts";
 import type { MutantTable } from "../src/labs/parts/mutant_table.ts";
 import { type Mutants, mutantsOf } from "../src/mutants/index.ts";
 import { MutantEnded } from "../src/mutants/run.ts";
-import { buildMutants, GENERATED, readTable } from "../src/mutate/build_mutants.ts";
+import {
+  buildMutants,
+  GENERATED,
+  publishKernelNames,
+  readTable,
+} from "../src/mutate/build_mutants.ts";
 import { runOf } from "../src/oracle/expected.ts";
 import { classify, scoresOf } from "./support/classify.ts";
 import { writeTable } from "./support/mutant_file.ts";
@@ -53,6 +58,7 @@ if (!isUsage) {
   process.exit(2);
 }
 
+if (command === "classify" || command === "update") publishKernelNames();
 await buildMutants();
 if (command === "measure") for (const lab of LABS) await measure(lab);
 if (command === "classify") await classifyAll();

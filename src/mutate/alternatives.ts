@@ -1,4 +1,5 @@
 import { bare, type Node, nameOf, ownField } from "./ast.ts";
+import { asPublished } from "./published_names.ts";
 import { isShort, quoted, shareWord } from "./wording.ts";
 
 /** Another text for an expression. */
@@ -294,7 +295,7 @@ function isSameType(callee: Node, i: number, { signatures }: MutationSite): bool
 
 /** Whether it is a named constant, for example `message.ACK` or `HI`: nobody would exchange such arguments. */
 function isNamedConstant(node: Node): boolean {
-  return /^[A-Z][A-Z0-9_]+$/.test(nameOf(node) ?? "");
+  return /^[A-Z][A-Z0-9_]+$/.test(asPublished(nameOf(node) ?? ""));
 }
 
 function ofLiteral(node: Node, place: MutationSite): Alternative[] {

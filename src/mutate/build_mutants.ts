@@ -8,6 +8,7 @@ import { differencesOf } from "../mutants/mutant_columns.ts";
 import { importsOf, parse, type Source } from "./ast.ts";
 import { BuildStamp, filesIn } from "./build_stamp.ts";
 import { type Found, Instrumenter, type MutantSite, rulesOf, signaturesOf } from "./instrument.ts";
+import { asCurrent, declaredNames, renamingsOf, withBothNames } from "./published_names.ts";
 import { Specification } from "./specification.ts";
 import { classesModule, columnModules, idRow, textRow } from "./write_columns.ts";
 
@@ -15,6 +16,7 @@ const ROOT = join(import.meta.dirname, "../..");
 const SRC = join(ROOT, "src");
 const COLUMNS = "src/mutants/mutant_columns.ts";
 const SPECIFICATION = "docs/specification";
+const KERNEL_NAMES = "data/kernel_names.json";
 
 /** The folder of the instrumented simulations. They are generated and not committed. */
 export const GENERATED = join(SRC, "mutants/generated");
@@ -33,7 +35,7 @@ export interface InstrumentedSources {
 export async function buildMutants(): Promise<void> {
   const index = join(GENERATED, "index.js");
   const tables = filesIn("data").filter((path) => path.endsWith("/changes.json"));
-  const folders = ["src/kernel", "src/labs", "src/mutate", SPECIFICATION];
+  const folders = ["src/kernel", "src/labs", "src/mutate", SPECIFICATION, KERNEL_NAMES];
   const stamp = new BuildStamp(index, ["package-lock.json", COLUMNS, ...folders, ...tables]);
   if (stamp.isCurrent) return;
   const labs = filesIn("src/labs").flatMap((path) => {
@@ -90,9 +92,16 @@ function replace(file: string, text: string): void {
 }
 
 /** Generates the instrumented modules of a lab. Throws an Error if one of its files is missing. */
-export async function instrumentLab(lab: string): Promise<InstrumentedSources> {
-  const simulation = await declarationOf(lab);
-  const sources = modulesOf(simulation, lab);
+export async function instrumentLab(lab: string, read = readSource): Promise<InstrumentedSources> {
+  const renamings = new Map(kernelModules(read).flatMap(({ renamed }) => [...renamed]));
+  // Its lists may have either name.
+  const simulation: SimulationSources = JSON.parse(
+    JSON.stringify(await declarationOf(lab)).replace(
+      /(?<=")\w+(?=")(?!":)/g,
+      (name) => renamings.get(name) ?? name,
+    ),
+  );
+  const sources = modulesOf(simulation, lab, (path) => withBothNames(read(path), renamings));
   const found: Found = {
     specification: new Specification(
       [`${lab}.md`, "kernel.md"].map((name) => ({
@@ -120,7 +129,7 @@ export async function instrumentLab(lab: string): Promise<InstrumentedSources> {
     const source = sources.get(path);
     const file = { path, only: simulation.only[path] };
     const body = source === undefined ? read(path) : new Instrumenter(file, source, found).run();
-    const text = redirected(`import { $ } from "SWITCH";\n${body}`, lab, path, copied);
+    const text = redirected(`import { $ } from "SWITCH";\n${asCurrent(body)}`, lab, path, copied);
     const { code } = transformSync(path, text, { lang: "ts", target: "esnext" });
     modules.set(outputOf(path), code);
   }
@@ -129,12 +138,34 @@ export async function instrumentLab(lab: string): Promise<InstrumentedSources> {
   return { mutants: found.mutants, regions: found.regions + 1, modules };
 }
 
-function read(path: string): string {
+function readSource(path: string): string {
   return readFileSync(join(SRC, path), "utf8");
 }
 
+/** The names that each module of the kernel declares, and those of them that were published under another name. */
+function kernelModules(read = readSource) {
+  const listed = JSON.parse(readFileSync(join(ROOT, KERNEL_NAMES), "utf8"));
+  return filesIn("src/kernel").map((path) => {
+    const declared = declaredNames(parse(path, read(relative("src", path))).program);
+    return { path, declared, renamed: renamingsOf(listed[path]?.split(" ") ?? [], declared) };
+  });
+}
+
+/** Adds new names of the kernel to the list of published ones. Renamed ones stay as they are. */
+export function publishKernelNames(): void {
+  const lists = kernelModules().map(({ path, declared, renamed }) => [
+    path,
+    declared.map((name) => renamed.get(name) ?? name).join(" "),
+  ]);
+  writeIfNew(join(ROOT, KERNEL_NAMES), `${JSON.stringify(Object.fromEntries(lists), null, 2)}\n`);
+}
+
 /** The modules of a lab's simulation by path. A module comes after those that it imports. */
-export function modulesOf({ cluster, apart }: SimulationSources, lab: string): Map<string, Source> {
+export function modulesOf(
+  { cluster, apart }: SimulationSources,
+  lab: string,
+  read = readSource,
+): Map<string, Source> {
   const modules = new Map<string, Source>();
   const visited = new Set(apart);
   const visit = (path: string): void => {

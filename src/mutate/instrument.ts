@@ -13,6 +13,7 @@ import {
   some,
 } from "./ast.ts";
 import { plausibilityRank } from "./plausibility.ts";
+import { asPublished } from "./published_names.ts";
 import { commentBefore, type Specification } from "./specification.ts";
 import { clean, isShort, isSpoken, quoted, shortHash } from "./wording.ts";
 
@@ -134,7 +135,7 @@ function typeOf(node: Node, text: string): string | null {
   const first: Node | undefined = node["value"] ?? node["right"];
   const value = first && bare(first)["value"];
   if (typeof value === "number" || typeof value === "boolean") return typeof value;
-  return first !== undefined && /^-?[A-Z_]+$/.test(text.slice(first.start, first.end))
+  return first !== undefined && /^-?[A-Z_]+$/.test(asPublished(text.slice(first.start, first.end)))
     ? "number"
     : null;
 }
@@ -202,7 +203,7 @@ export class Instrumenter {
   /** Writes code inside a function, class or constant with the name `own`. */
   private named<T>(own: string, node: Node, write: () => T, change: Partial<Scope> = {}): T {
     const { names, scope } = this;
-    const name = nameInLab(own);
+    const name = nameInLab(asPublished(own));
     this.names = [...names, name];
     this.scope = {
       ...scope,
@@ -272,7 +273,7 @@ export class Instrumenter {
           fields: this.typesOfFields(node),
         });
       case "PropertyDefinition":
-        return this.found.beside.has(nameOf(node["key"]) ?? "")
+        return this.found.beside.has(asPublished(nameOf(node["key"]) ?? ""))
           ? this.untouched(node)
           : this.named(nameOf(node["key"]) ?? "", node, () => this.inner(node));
       case "MethodDefinition":
@@ -363,7 +364,8 @@ export class Instrumenter {
     for (const member of body.body as Node[]) {
       const name = member.type === "PropertyDefinition" ? nameOf(member["key"]) : null;
       const type = typeOf(member, this.source.text);
-      if (name !== null && type !== null && !this.found.beside.has(name)) types.set(name, type);
+      if (name === null || type === null || this.found.beside.has(asPublished(name))) continue;
+      types.set(name, type);
     }
     return types;
   }
@@ -519,7 +521,7 @@ export class Instrumenter {
   private isBeside(statement: Node): boolean {
     const { beside } = this.found;
     const mentions = (node: Node): boolean =>
-      some(node, ({ type, name }) => type === "Identifier" && beside.has(name));
+      some(node, ({ type, name }) => type === "Identifier" && beside.has(asPublished(name)));
     switch (statement.type) {
       case "ThrowStatement":
         return true;
@@ -741,7 +743,7 @@ export class Instrumenter {
     const around = this.ancestors.at(-1);
     const shown = around?.type.endsWith("Expression") ? [node, around] : [node];
     return shown.some((one) =>
-      some(one, ({ type, name }) => type === "Identifier" && names.includes(name)),
+      some(one, ({ type, name }) => type === "Identifier" && names.includes(asPublished(name))),
     );
   }
 
@@ -755,13 +757,16 @@ export class Instrumenter {
     const { places, specification, rulesIn } = this.found;
     const module = this.file.path.replace(/^.*\//, "");
     const property = this.ancestors.findLast(({ type }) => type === "Property");
-    const rule = where === rulesIn && property !== undefined ? nameOf(property["key"]) : null;
+    const rule =
+      where === rulesIn && property !== undefined
+        ? asPublished(nameOf(property["key"]) ?? "")
+        : null;
     // Names in src/kernel are our own, and only its modules have a place.
     const names = this.file.path.startsWith("kernel/") ? [module] : [rule, where, module];
     const place = names.find((name) => name !== null && Object.hasOwn(places, name)) ?? null;
     // If a call is left out, the rule of the called function is broken.
     const called = isCallStatement(node) ? nameOf(node["expression"]["callee"]) : null;
-    const missing = called === null ? null : specification.nameOf(called);
+    const missing = called === null ? null : specification.nameOf(asPublished(called));
     const isOfCalled = missing !== null && places[missing]?.isCalledByAll === undefined;
     return {
       breaks: isOfCalled && Object.hasOwn(places, missing) ? missing : (place ?? where),
@@ -806,7 +811,7 @@ function headOf(node: Node, source: string): string {
     node["consequent"] ?? (isStatement(node) ? node["body"] : undefined);
   const head = source.slice(node.start, inner?.start ?? node.end);
   const text = inner === undefined ? head : head.replace(/^for \((const|let) (.*)\)\s*$/s, "$2");
-  return isShort(text) ? text : text.slice(0, 200);
+  return isShort(text) ? text : asPublished(text).slice(0, 200);
 }
 
 function markOf({ id }: Region): string {

@@ -1,6 +1,8 @@
+import { asPublished } from "./published_names.ts";
+
 /** Prepares code for a sentence: on one line, without types and `this`. */
 export function clean(code: string): string {
-  let text = code
+  let text = asPublished(code)
     .replace(/\s+/g, " ")
     .replace(/ as [A-Za-z]\w*(\[\])?/g, "")
     .replace(/\bthis\./g, "")
@@ -34,7 +36,7 @@ export function snake(name: string): string {
 
 /** The words of a name in lower case. `acceptedEpoch` and `accepted_epoch` have the same. */
 export function wordsOf(name: string): readonly string[] {
-  return snake(name).split("_");
+  return snake(asPublished(name)).split("_");
 }
 
 export function shareWord(a: string, b: string): boolean {

@@ -1,0 +1,45 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { instrumentLab } from "../../src/mutate/build_mutants.ts";
+import { renamingsOf } from "../../src/mutate/published_names.ts";
+
+test.each([
+  ["nothing changed", "a b c", "a b c", {}],
+  ["a renamed name", "a b c", "a x c", { x: "b" }],
+  ["the first name, and its neighbour", "a b c", "x y c", { x: "a", y: "b" }],
+  ["one of two that are named alike", "a i b i", "a i b x", { x: "i" }],
+  ["names behind the same one", "a b a c", "a x a y", { x: "b", y: "c" }],
+  ["a new declaration", "a b c", "a x b c", {}],
+  ["a new declaration and a renamed one", "a b c d", "x a b y d", { y: "c" }],
+  ["a declaration that is gone", "a b c", "a c", {}],
+  ["declarations in another order", "a b c", "c a b", {}],
+])("renamings are told from other edits: %s", (_, listed, declared, renamings) => {
+  const found = renamingsOf(listed.split(" "), declared.split(" "));
+  expect(Object.fromEntries(found)).toEqual(renamings);
+});
+
+const PUBLISHED: Record<string, string> = JSON.parse(
+  readFileSync("data/kernel_names.json", "utf8"),
+);
+const KEYWORDS = ["constructor", "from", "any", "type"];
+const NAMES = new Set(Object.values(PUBLISHED).join(" ").split(" ")).difference(new Set(KEYWORDS));
+
+/** A source in which every name of the kernel is another one. Comments and strings stay. */
+function renamed(path: string): string {
+  const tokens = /\/\*[\s\S]*?\*\/|\/\/.*|"[^"\n]*"|`[^`]*`|Math\.\w+|\w+/g;
+  const text = readFileSync(`src/${path}`, "utf8");
+  return text.replace(tokens, (word) => (NAMES.has(word) ? `${word}_Renamed` : word));
+}
+
+async function expectSameChanges(lab: string): Promise<void> {
+  const [before, after] = [await instrumentLab(lab), await instrumentLab(lab, renamed)];
+  expect(after.mutants).toEqual(before.mutants);
+  const code = [...after.modules.values()].join();
+  expect(code).toContain("moduloU32_Renamed(");
+  expect(code).not.toContain("$was$");
+}
+
+test("other names in the kernel change no id, sentence or rank of a single change", () =>
+  expectSameChanges("kv"));
+
+test.each(["zab", "raft", "paxos"])("nor do they in %s", { tags: "deep" }, expectSameChanges);
