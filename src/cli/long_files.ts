@@ -5,7 +5,8 @@ import type { Ignoring } from "../files/files_findings.ts";
 import { judgeFiles } from "../files/judge_files.ts";
 import { LineChoice } from "../files/line_choice.ts";
 import { LIMITS } from "../limits.ts";
-import { diffCommand, reportOfFiles } from "../report/files/files_report.ts";
+import { diffCommand } from "../report/files/diff_of_two.ts";
+import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
 import { shorten } from "../report/words/shorten.ts";
 import { UsageError } from "./usage.ts";
@@ -28,7 +29,7 @@ export async function reportOnLong(
   ignoring: Ignoring,
   assay: string,
 ): Promise<Report> {
-  const command = diffCommand(names, null, ignoring.fields, ignoring.only, assay);
+  const command = diffCommand(names, { ignore: ignoring.fields, only: ignoring.only ?? [] }, assay);
   const files = names.map((name) => new LinesOfFile(name)) as [LinesOfFile, LinesOfFile];
   const [ours, theirs] = files;
   try {

@@ -25,12 +25,6 @@ export interface GivenFindings {
 /** The first dump can't be read with the lab's layout, or only the second one is the right dump of a listed scenario. */
 export type SwappedBecause = { readonly fault: string } | { readonly right_in: string };
 
-export interface GivenOptions {
-  readonly pace?: Pace;
-  /** Whether the first dump was called the expected one. */
-  readonly isOrdered?: boolean;
-}
-
 /** Neither of two dumps is a valid dump of the lab. `faults` has the reasons. */
 export class UnreadableDumps extends Error {
   readonly faults: readonly [string, string];
@@ -48,13 +42,14 @@ export function isDumpOf({ field_map }: Lab, bytes: Uint8Array): boolean {
 }
 
 /**
- * Compares two dumps. The first is the expected side, unless only the second is a valid or a known right dump of the lab. Throws
- * {@link UnreadableDumps} if neither is valid.
+ * Compares two dumps. The first is the expected side, unless only the second is a valid or a known right dump of the lab. If they
+ * are `isOrdered`, a known one is no reason. Throws {@link UnreadableDumps} if neither is valid.
  */
 export async function judgeDumps(
   lab: Lab,
   [a, b]: readonly [Uint8Array, Uint8Array],
-  { pace, isOrdered = false }: GivenOptions = {},
+  isOrdered = false,
+  pace?: Pace,
 ): Promise<GivenFindings> {
   const [first, second] = [await given(a), await given(b)];
   const faults = [readingFault(lab.field_map, a), readingFault(lab.field_map, b)] as const;

@@ -71,9 +71,7 @@ function importedFile(path: string, from: string): string {
  * The layout that somebody gave with its imports, all as texts; null if there is none. Throws a LabFileError if two have the same name,
  * or if one is no import of another: nobody knows then which one is meant.
  */
-export function* layoutAmong(
-  texts: readonly LayoutText[],
-): Work<{ readonly file: string; readonly read: LayoutFile } | null> {
+export function* layoutAmong(texts: readonly LayoutText[]): Work<LayoutFile | null> {
   const byName = new Map(texts.map((one) => [one.file, one]));
   if (byName.size < texts.length) {
     throw new LabFileError(
@@ -91,7 +89,7 @@ export function* layoutAmong(
     return found;
   });
   const [other] = unused;
-  if (other === undefined) return { file: main.file, read };
+  if (other === undefined) return read;
   throw new LabFileError(
     `${other.file} isn't imported; expected one layout and the files that it imports`,
   );

@@ -1,17 +1,13 @@
 import { areEqual } from "../dump/bytes.ts";
 import { readingFault } from "../dump/fields.ts";
-import { textSha256 } from "../dump/sha256.ts";
 import { Problem } from "../errors.ts";
-import { readSpan } from "../files/byte_span.ts";
-import { isText } from "../files/compare_raw.ts";
-import type { ByteSpan, Ignoring, TwoFiles } from "../files/files_findings.ts";
-import { judgeFiles } from "../files/judge_files.ts";
+import type { TwoFiles } from "../files/files_findings.ts";
 import { NothingCompared } from "../files/nothing_compared.ts";
 import { type DiffForm, readDiffForm } from "../http/diff_form.ts";
 import { diffUrl } from "../http/diff_url.ts";
 import type { FormPart } from "../http/multipart.ts";
 import type { RequestPace } from "../http/turns.ts";
-import { judgeDumps } from "../judge/judge_dumps.ts";
+import { type Chosen, ignoringOf } from "../judge/chosen_names.ts";
 import { labOfDumps } from "../judge/lab_of_dumps.ts";
 import type { Work } from "../kernel/work.ts";
 import type { Lab } from "../labs/lab.ts";
@@ -19,18 +15,14 @@ import { findLabIn, type Registry } from "../labs/lab_entry.ts";
 import { LayoutError } from "../layout_language/layout/layout_error.ts";
 import type { LayoutText } from "../layout_language/layout/main_layout.ts";
 import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
-import { unfitForOnly, unknownField } from "../layout_language/naming/named_field.ts";
 import { LIMITS } from "../limits.ts";
 import { paced } from "../oracle/pace.ts";
 import { LabFileError } from "../recorded/lab_files.ts";
 import { layoutAmong } from "../recorded/load_layout.ts";
-import { reportOfGiven } from "../report/build.ts";
-import { diffCommand, reportOfFiles } from "../report/files/files_report.ts";
+import { diffInLab, diffOfFiles } from "../report/files/diff_of_two.ts";
 import type { Report } from "../report/schema.ts";
 import { shellWord } from "../report/words/shell_word.ts";
 import { GivenText } from "../text/given_text.ts";
-import { readJsonPath } from "../text/json_choice.ts";
-import { versionsOf } from "../version.ts";
 
 /** How much memory a comparison takes for a byte of a dump, at most. */
 const HELD_BY_A_BYTE = 16;
@@ -53,43 +45,27 @@ export async function reportOnTwo(
     file: fileOf(part) ?? "layout.ksy",
     text: textOf(part),
   }));
-  const chosen = { ignored: form.ignored.map(textOf), only: form.only.map(textOf) };
+  const chosen = { ignore: form.ignored.map(textOf), only: form.only.map(textOf) };
   await pace.beginReading(texts.map(({ text }) => text).join(""));
   const layout = await paced(layoutOf(texts), pace);
-  const choice = choiceOf(chosen, layout?.read ?? null, dumps);
-  const program = diffCommand(names, layout?.file ?? null, chosen.ignored, chosen.only);
-  const reproduce = {
-    program,
-    curl: curlOf(form, texts, chosen, origin),
-    expected_dump: null,
-    page: null,
-  };
-  const isOwn = layout !== null || chosen.ignored.length + chosen.only.length > 0;
+  const ignoring = ignoringOf(chosen, layout, refuseName, dumps);
+  const isOwn = layout !== null || chosen.ignore.length + chosen.only.length > 0;
   const lab = await labOf(registry, form.lab && textOf(form.lab), isOwn, dumps);
-  if (lab !== null) {
-    const findings = await judgeDumps(lab, dumps, { pace, isOrdered: true });
-    const report = reportOfGiven(findings, await versionsOf(lab), "");
-    return { ...report, reproduce: { ...reproduce, program: `${program} --lab ${lab.id}` } };
-  }
-  const findings = await judgeFiles(dumps, layout?.read ?? null, choice, pace).catch((error) => {
+  const files = { names, dumps, pace };
+  const { report } = await (lab === null
+    ? diffOfFiles(files, layout, chosen, ignoring)
+    : diffInLab(files, lab, true)
+  ).catch((error) => {
     if (!(error instanceof NothingCompared)) throw error;
     return refuse(
       "only",
       `only compares nothing: ${error.message}; expected a member of ${names[0]}`,
     );
   });
-  const known = layout && {
-    name: layout.read.main.name,
-    sha256: await textSha256(layout.read.text),
+  return {
+    ...report,
+    reproduce: { ...report.reproduce, curl: curlOf(form, texts, chosen, origin) },
   };
-  const files = { expected: names[0], actual: names[1], layout: known };
-  return { ...reportOfFiles(findings, files, program), reproduce };
-}
-
-/** The names in the form of what may differ, and of what alone is compared. */
-interface Chosen {
-  readonly ignored: readonly string[];
-  readonly only: readonly string[];
 }
 
 function textOf({ bytes }: FormPart): string {
@@ -112,39 +88,10 @@ function refuse(parameter: string, detail: string): never {
   throw new Problem("invalid-body", [{ parameter, detail }]);
 }
 
-function refuseName(parameter: string, text: string, what: string): never {
+function refuseName(parameter: string, text: string, fault: string | null): never {
+  const unnamed = "but there is no layout; expected a layout, or bytes such as 16..23";
+  const what = fault === null ? unnamed : `which ${fault}`;
   refuse(parameter, `${parameter} is ${JSON.stringify(text.slice(0, 80))}, ${what}`);
-}
-
-/** What to compare. Names are fields of the layout or, without one, members of JSON. */
-function choiceOf({ ignored, only }: Chosen, layout: LayoutFile | null, dumps: TwoFiles): Ignoring {
-  const fields: string[] = [];
-  const spans: ByteSpan[] = [];
-  for (const text of ignored) {
-    const span = readSpan(text);
-    if (span !== null && span.from > span.until) {
-      refuseName("ignore", text, "which ends before it begins; expected FROM..TO");
-    }
-    if (span === null) fields.push(text);
-    else spans.push(span);
-  }
-  const named = [
-    ...fields.map((text) => ["ignore", text] as const),
-    ...only.map((text) => ["only", text] as const),
-  ];
-  for (const [parameter, text] of named) {
-    const fault = layout && (parameter === "only" ? unfitForOnly : unknownField)(layout, text);
-    if (fault !== null) refuseName(parameter, text, `which ${fault}`);
-    if (layout !== null) continue;
-    if (!dumps.every((dump) => isText(dump))) {
-      const remedy = "expected a layout, or bytes such as 16..23";
-      refuseName(parameter, text, `but there is no layout; ${remedy}`);
-    }
-    if (readJsonPath(text) === null) {
-      refuseName(parameter, text, "which is no name of a member; expected one such as line[].gas");
-    }
-  }
-  return { fields, only, spans };
 }
 
 /** The lab of the dumps: the given one, or else the one whose dumps begin like the expected dump. Null for other programs. */
@@ -163,11 +110,10 @@ async function labOf(
 }
 
 /** Reads the main layout with its imports, which are parts too. */
-function* layoutOf(texts: readonly LayoutText[]): Work<{ file: string; read: LayoutFile } | null> {
+function* layoutOf(texts: readonly LayoutText[]): Work<LayoutFile | null> {
   try {
-    const found = yield* layoutAmong(texts);
-    if (found === null) return null;
-    return { ...found, read: { ...found.read, most_steps: LIMITS.served_layout_steps } };
+    const layout = yield* layoutAmong(texts);
+    return layout && { ...layout, most_steps: LIMITS.served_layout_steps };
   } catch (error) {
     if (error instanceof LayoutError || error instanceof LabFileError) {
       refuse("layout", error.message);
@@ -180,7 +126,7 @@ function* layoutOf(texts: readonly LayoutText[]): Work<{ file: string; read: Lay
 function curlOf(
   { expected, actual, lab }: DiffForm,
   layouts: readonly LayoutText[],
-  { ignored, only }: Chosen,
+  { ignore, only }: Chosen,
   origin: string,
 ): string {
   // These characters have a meaning in curl's -F name=@FILE.
@@ -193,7 +139,7 @@ function curlOf(
   const options = [
     ...parts.map((part) => `-F ${shellWord(part)}`),
     ...(lab === null ? [] : [`-F lab=${shellWord(textOf(lab))}`]),
-    ...ignored.map((text) => `--form-string ${shellWord(`ignore=${text}`)}`),
+    ...ignore.map((text) => `--form-string ${shellWord(`ignore=${text}`)}`),
     ...only.map((text) => `--form-string ${shellWord(`only=${text}`)}`),
   ];
   return `curl ${options.join(" ")} ${diffUrl(origin)}`;

@@ -21,8 +21,7 @@ test("the right dump of a listed scenario is the expected side", async () => {
 });
 
 test("the order stays if the first dump was called the expected one", async () => {
-  const options = { isOrdered: true };
-  const { expected, right_in } = await judgeDumps(raft, [wrong, right], options);
+  const { expected, right_in } = await judgeDumps(raft, [wrong, right], true);
   expect([expected.bytes, right_in]).toEqual([wrong, null]);
 });
 

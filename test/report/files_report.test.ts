@@ -2,7 +2,8 @@ import { expect, test } from "vitest";
 import { judgeFiles } from "../../src/files/judge_files.ts";
 import { readLayout } from "../../src/layout_language/layout/read_layout.ts";
 import { filesSentence } from "../../src/report/exam/verdict_text.ts";
-import { diffCommand, reportOfFiles } from "../../src/report/files/files_report.ts";
+import { diffCommand } from "../../src/report/files/diff_of_two.ts";
+import { reportOfFiles } from "../../src/report/files/files_report.ts";
 
 /** Three ships, each with a u16 and a name of four letters. */
 const RIGHT = Uint8Array.from(
@@ -69,6 +70,6 @@ test("a line of text is quoted to its end, also where the other is longer", asyn
 });
 
 test("the command for a comparison works with any names of files", () => {
-  const command = diffCommand(["-x", "it's"], "-l.ksy", ["-y"]);
+  const command = diffCommand(["-x", "it's"], { layout: ["-l.ksy"], ignore: ["-y"] });
   expect(command).toMatch(/ diff \.\/-x 'it'\\''s' --layout -l\.ksy --ignore -y$/);
 });

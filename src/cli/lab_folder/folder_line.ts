@@ -6,7 +6,7 @@ import { recordedCase } from "../../recorded/recorded_lab.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { shellWord } from "../../report/words/shell_word.ts";
 import { readText } from "../files.ts";
-import { checkFields, ignoredOf } from "../ignored.ts";
+import { ignoredOf } from "../ignored.ts";
 import {
   type CommandLine,
   type OptionName,
@@ -62,8 +62,7 @@ export async function readFolderLine(
   const lab = await openLabFolder(folder, isGiven ? [given] : suiteOfLine(line));
   const program = reference === undefined ? null : programWord(reference);
   const right = new RightDumps(folder, lab, program, timeoutOf(line));
-  const ignoring = ignoredOf(line, lab.layout !== null);
-  checkFields(ignoring, lab.layout);
+  const ignoring = ignoredOf(line, lab.layout);
   return { folder, isGiven, line, lab, right, ignoring };
 }
 

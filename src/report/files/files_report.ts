@@ -5,7 +5,6 @@ import { LIMITS } from "../../limits.ts";
 import { ENGINE_VERSION, SCHEMA_VERSION } from "../../version.ts";
 import { differences, divergence } from "../build.ts";
 import type { Report } from "../schema.ts";
-import { fileWord, shellWord } from "../words/shell_word.ts";
 import { alignmentDocument, skippedDocument } from "./alignment_words.ts";
 import {
   causeInWords,
@@ -22,22 +21,6 @@ export interface FileNames {
   readonly actual: string;
   /** What the layout calls its dumps, and the SHA-256 of its text; null without a layout. */
   readonly layout: { readonly name: string; readonly sha256: string } | null;
-}
-
-/** The command line that compares two files. */
-export function diffCommand(
-  names: readonly [expected: string, actual: string],
-  layout: string | null,
-  ignored: readonly string[],
-  only: readonly string[] = [],
-  assay = "assay",
-): string {
-  const options = [
-    ...(layout === null ? [] : ["--layout", layout]),
-    ...ignored.flatMap((text) => ["--ignore", text]),
-    ...only.flatMap((text) => ["--only", text]),
-  ];
-  return [assay, "diff", ...names.map(fileWord), ...options.map(shellWord)].join(" ");
 }
 
 const NO_LAYOUT = { name: "files", sha256: "0".repeat(64) };
