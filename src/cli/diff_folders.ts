@@ -4,6 +4,7 @@ import { examOf, examOfReport } from "../report/exam/exam_of.ts";
 import { findingOf, type WrongFile, wrongFilesTable } from "../report/files/folder_words.ts";
 import type { Report } from "../report/schema.ts";
 import { renderText } from "../report/text.ts";
+import type { Paint } from "../report/words/labelled.ts";
 import { plural } from "../report/words/plural.ts";
 import { visible } from "../report/words/visible.ts";
 import { artifactOf } from "./artifact.ts";
@@ -54,19 +55,22 @@ export async function diffFolders(
   // The table has more than one, the report above the only one that differs.
   const alone = isMatch && first !== undefined ? `; ${first.name} ${first.finding}` : "";
   const total = others.length > 0 ? `, ${wrong.length} don't` : alone;
-  const verdict = `${first === undefined ? "MATCH" : "MISMATCH"}  ${b}: ${agree}${total}`;
+  const [tone, verdict] =
+    first === undefined ? (["good", "MATCH"] as const) : (["bad", "MISMATCH"] as const);
   const end = [...(isMatch ? [] : [agree + total]), ...notes].map((text) => `  ${visible(text)}\n`);
-  const told = [
-    isMatch ? `${visible(verdict)}\n` : renderText(shown),
+  const told = (paint: Paint) => [
+    isMatch
+      ? `${paint(tone, verdict)}  ${visible(`${b}: ${agree}${total}`)}\n`
+      : renderText(shown, paint),
     others.length > 0 ? wrongFilesTable(wrong) : "",
     end.join(""),
   ];
   const facts = { program: "", lab: shown.lab, suite: "two folders", versions: shown.versions };
   const artifact = isMatch ? null : artifactOf("", [shown.files?.actual ?? b]);
-  writeOutputs(
-    line,
-    examOf(facts, cases, [], { artifact }),
-    told.filter((text) => text !== "").join("\n"),
+  writeOutputs(line, examOf(facts, cases, [], { artifact }), (paint) =>
+    told(paint)
+      .filter((text) => text !== "")
+      .join("\n"),
   );
   if (faults.length > 0) return EXIT.trouble;
   return wrong.length === 0 ? EXIT.match : EXIT.divergence;

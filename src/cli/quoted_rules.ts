@@ -3,10 +3,10 @@ import { join } from "node:path";
 import type { Lab } from "../labs/lab.ts";
 import { quoted, quoteOfRule } from "../report/diagnosis/sought_quote.ts";
 import type { RuleSought } from "../report/diagnosis/sought_rule.ts";
+import { readReference } from "../report/diagnosis/specification_address.ts";
 import {
   hasWord,
   type RuleText,
-  readReference,
   ruleOfBugIn,
   rulesIn,
   withoutLinks,

@@ -1,23 +1,25 @@
-import { type Bug, catalogued } from "../labs/parts/bug.ts";
+import { ANY_PROGRAM, type Bug, type BugText, catalogued } from "../labs/parts/bug.ts";
 
 /** Transport bugs that are recognised by the received bytes alone (arrivals.ts). */
 
-const bug = (text: Omit<Parameters<typeof catalogued<null>>[1], "readings">): Bug =>
-  catalogued("transport", { ...text, readings: [null] });
+/** A bug that isn't recognised by changing the right dump. */
+export function recognised(text: BugText): Bug {
+  return catalogued("transport", { ...text, readings: [null] });
+}
 
-export const POWERSHELL = bug({
+export const POWERSHELL = recognised({
   id: "powershell-text",
   title: "The dump was written by PowerShell's >, which writes text",
   description:
     "The dump became text: UTF-16 with CR LF at the end of each line, or from version 6 on UTF-8 with other line ends.",
   effect:
     "0D 0A at the end, and other line ends. Before version 6 also FF FE before the dump, and twice as many bytes.",
-  cause: "PROGRAM --dump > dump.bin in the PowerShell of Windows.",
+  cause: `${ANY_PROGRAM} in the PowerShell of Windows.`,
   runbook: null,
-  fix: 'Write it with cmd: cmd /c "PROGRAM --dump > dump.bin".',
+  fix: `Write it with cmd: cmd /c "${ANY_PROGRAM}".`,
 });
 
-export const REENCODED = bug({
+export const REENCODED = recognised({
   id: "utf8-encoded",
   title: "The dump was read as text and written as UTF-8",
   description: "Every byte from 0x80 on became two or three.",
@@ -27,7 +29,7 @@ export const REENCODED = bug({
   fix: "Keep the dump in a byte array from the writer to the output.",
 });
 
-export const BASE64 = bug({
+export const BASE64 = recognised({
   id: "base64-text",
   title: "The dump is base64 text",
   description: "The dump was written as base64.",
@@ -37,7 +39,7 @@ export const BASE64 = bug({
   fix: "Decode it first: base64 -d FILE > dump.bin.",
 });
 
-export const HEX_LISTING = bug({
+export const HEX_LISTING = recognised({
   id: "hex-listing",
   title: "The dump is a hex listing",
   description: "The dump was written as hex digits for a person, as xxd and hexdump -C do.",
@@ -47,7 +49,7 @@ export const HEX_LISTING = bug({
   fix: "Send the file itself, or turn the text back: xxd -r -p FILE > dump.bin, without -p if it has offsets.",
 });
 
-export const GZIP = bug({
+export const GZIP = recognised({
   id: "gzip",
   title: "The dump is compressed by gzip",
   description: "The dump was compressed, and nothing says so.",
@@ -57,7 +59,7 @@ export const GZIP = bug({
   fix: "Unpack it first: gunzip. Over HTTP the header Content-Encoding: gzip will do.",
 });
 
-export const FORM = bug({
+export const FORM = recognised({
   id: "form-data",
   title: "The dump was sent with curl -d, which strips bytes",
   description: "Every 00, 0A and 0D is gone; before version 8 of curl also what follows them.",
@@ -67,7 +69,7 @@ export const FORM = bug({
   fix: "Send it with --data-binary, not -d.",
 });
 
-export const TEXT_MODE = bug({
+export const TEXT_MODE = recognised({
   id: "text-mode",
   title: "The dump was copied in text mode",
   description:

@@ -1,6 +1,7 @@
 import { Problem } from "../errors.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { type Bug, type BugVariant, variantsOf } from "../labs/parts/bug.ts";
+import { withoutStop } from "../labs/parts/narration.ts";
 import { parameterChangesOf } from "../labs/parts/parameter_changes.ts";
 import { type ChangedPart, ChangedRuns, isWriting, layoutChangesOf } from "./changed_runs.ts";
 import { scenarioOfName } from "./other_scenario.ts";
@@ -122,7 +123,7 @@ async function withChange(
 ): Promise<NamedChange | null> {
   const layout = layoutChangesOf(lab).find(({ id }) => name === `layout:${id}`);
   if (layout !== undefined) {
-    const { title, sentence } = { title: layout.sentence.replace(/\.$/, ""), ...layout };
+    const { title, sentence } = { title: withoutStop(layout.sentence), ...layout };
     return { name, title, explanation: sentence, parts: [{ of: "layout", change: layout }] };
   }
   const change = parameterChangesOf(lab.parameters).find(({ id }) => name === `parameters:${id}`);

@@ -2,7 +2,7 @@ import { areEqual, concatenated } from "../dump/bytes.ts";
 import { utf8Bytes } from "../dump/utf8_bytes.ts";
 import { releaseLarge } from "../kernel/memory.ts";
 import { type Bug, type BugWith, catalogued } from "../labs/parts/bug.ts";
-import { ARRIVAL_BUGS, POWERSHELL } from "./arrival_bugs.ts";
+import { ARRIVAL_BUGS, POWERSHELL, recognised } from "./arrival_bugs.ts";
 import { replacedByByte, replacedBySequence } from "./utf8.ts";
 
 /** Changes a right dump as a transport bug does. Every lab has these bugs. */
@@ -148,11 +148,6 @@ const HASHED: readonly BugWith<HashInput>[] = [
     ],
   },
 ];
-
-/** A bug that isn't recognised by changing the right dump. */
-function recognised(bug: Omit<BugWith<null>, "readings">): Bug {
-  return catalogued("transport", { ...bug, readings: [null] });
-}
 
 export const TRUNCATED = recognised({
   id: "truncated",

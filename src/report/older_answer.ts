@@ -73,10 +73,11 @@ function diagnosisOfToday({ tried, ...rest }: Members): Members {
 export function asVersion02(answer: Members): Members {
   const later = ["schema_version", "step_name", "violations", "alignment_skipped", "unseen"];
   const { diagnosis, ...rest } = without(answer, ...later);
-  const { part } = rest;
+  const { part, reproduce } = rest;
   return {
     ...rest,
     ...(isObject(part) && { part: without(part, "stride") }),
+    ...(isObject(reproduce) && { reproduce: without(reproduce, "command") }),
     // Only reports on dumps had one.
     ...("alignment" in rest && {
       diagnosis: isObject(diagnosis) ? diagnosisOf02(diagnosis) : null,

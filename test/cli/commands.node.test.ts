@@ -701,6 +701,14 @@ describe("colour and progress", () => {
     }
   });
 
+  test("the verdict, the cause and the marks below wrong bytes have colours of their own", async () => {
+    const lines = (await verify("--color always")).stdout.split("\n");
+    const coloured = lines.filter((line) => line.includes(ESCAPE));
+    expect(coloured[0]).toMatch(/^.\[1m.\[31mMISMATCH.\[/);
+    expect(coloured[1]).toMatch(/^ {2}.\[33mcause /);
+    expect(coloured[2]).toMatch(/^ {2}.\[31m +\^\^/);
+  });
+
   test("a file gets no colour, even with --color always", async () => {
     const file = join(folder, "plain.txt");
     await verify(`--color always --output ${file}`);

@@ -5,7 +5,7 @@ import type { Case } from "../../report/exam/exam.ts";
 import { folderCommand } from "../../report/exam/folder_command.ts";
 import { isListingFailure } from "../../report/exam/summary.ts";
 import { renderText } from "../../report/text.ts";
-import { blocksOf, labelled } from "../../report/words/labelled.ts";
+import { blocksOf, labelled, type Paint } from "../../report/words/labelled.ts";
 import { shellWord } from "../../report/words/shell_word.ts";
 import { visible } from "../../report/words/visible.ts";
 import { agree } from "../lab_folder/changing_dumps.ts";
@@ -44,7 +44,7 @@ export async function bisectInFolder(asked: FolderLine, program: string): Promis
   const steps = wholeNumber(line, "steps", null, 1, 2 ** 40);
   if (right.reference !== null) return bisect(new StepsOfReference(asked, program, one, steps));
   const result = await byRecordedDigests(asked, program, one);
-  return { result, text: textByDigests(asked, program, one, result) };
+  return { result, text: (paint) => textByDigests(asked, program, one, result, paint) };
 }
 
 /** Finds the first wrong step by the recorded digests. Dumps of single steps aren't recorded. */
@@ -83,10 +83,11 @@ function textByDigests(
   program: string,
   one: RecordedCase,
   result: Case,
+  paint: Paint,
 ): string | null {
   const { report, listing } = result;
   const step = listing?.first_step ?? null;
-  if (result.outcome === "passed") return `MATCH  ${result.note}\n`;
+  if (result.outcome === "passed") return `${paint("good", "MATCH")}  ${result.note}\n`;
   if (report === null || step === null) return null;
   const again = listing?.agrees_again ?? null;
   const reference = asked.lab.manifest?.program || "REFERENCE";
@@ -105,7 +106,7 @@ function textByDigests(
   ];
   const blocks = [
     sentence.join("; "),
-    ...(isRightAtTheEnd ? [] : [renderText(report).trimEnd()]),
+    ...(isRightAtTheEnd ? [] : [renderText(report, paint).trimEnd()]),
     labelled("next", "See what is wrong there, if both programs have --dump-after:", next).join(
       "\n",
     ),

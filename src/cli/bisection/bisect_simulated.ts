@@ -194,7 +194,7 @@ export class SimulatedSteps implements SteppedCase {
     const dumped = await runProgram(program, flags, timeoutMilliseconds);
     if (dumped.kind === "trouble") throw new ProgramFault(dumped.trouble);
     const report = await judge.onDump(afterStep(scenario, String(step)), dumped.stdout, "bugs");
-    return ofProgram(report, `${program} ${flags} > dump.bin`);
+    return ofProgram(report, `${program} ${scenario.flags}`);
   }
 
   /**

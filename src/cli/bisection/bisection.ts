@@ -2,6 +2,7 @@ import { nextFinding } from "../../digests/search.ts";
 import type { Case, ListingCheck, Trouble } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
 import { renderText } from "../../report/text.ts";
+import type { Paint } from "../../report/words/labelled.ts";
 import { ProgramFault } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
 
@@ -72,7 +73,7 @@ export async function searchDumps(
 /** The result of a bisection as a case, and as text; that is null if the text of an exam says it all. */
 export interface BisectedCase {
   readonly result: Case;
-  readonly text: string | null;
+  readonly text: ((paint: Paint) => string | null) | null;
 }
 
 export async function bisect(stepped: SteppedCase): Promise<BisectedCase> {
@@ -94,7 +95,7 @@ export async function bisect(stepped: SteppedCase): Promise<BisectedCase> {
   } as const;
   const told = (note: string, more = ""): BisectedCase => ({
     result: { ...failed, note },
-    text: `${note}\n\n${renderText(report)}${more === "" ? "" : `\n${more}`}`,
+    text: (paint) => `${note}\n\n${renderText(report, paint)}${more === "" ? "" : `\n${more}`}`,
   });
   if (found.kind === "divergence") return told(found.note, found.more);
   const note = found.isComplete
@@ -102,7 +103,10 @@ export async function bisect(stepped: SteppedCase): Promise<BisectedCase> {
     : `the state after the last ${step_name} is right; without --digests no other was compared${found.remark}`;
   if (report.verdict !== "match") return told(`${note}, but the final output is wrong`);
   return found.wrong_digests === undefined
-    ? { result: { ...failed, outcome: "passed", note }, text: `MATCH  ${note}\n` }
+    ? {
+        result: { ...failed, outcome: "passed", note },
+        text: (paint) => `${paint("good", "MATCH")}  ${note}\n`,
+      }
     : { result: { ...failed, command: found.wrong_digests, note }, text: null };
 }
 

@@ -72,6 +72,6 @@ function write(line: CommandLine, lab: string, versions: Versions, found: Bisect
   const program = programOf(line);
   const facts = { assay: line.assay, program, lab, suite: "bisection", versions };
   const exam = examOf(facts, [found.result], [], { artifact: artifactOf(program) });
-  writeOutputs(line, exam, found.text ?? renderExamText(exam));
+  writeOutputs(line, exam, (paint) => found.text?.(paint) ?? renderExamText(exam, paint));
   return exitCodeOf(exam);
 }

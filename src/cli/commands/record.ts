@@ -3,7 +3,7 @@ import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, ListingCheck } from "../../report/exam/exam.ts";
 import { examOf } from "../../report/exam/exam_of.ts";
 import { caseLines } from "../../report/exam/summary.ts";
-import { paragraphs } from "../../report/words/labelled.ts";
+import { type Paint, paragraphs } from "../../report/words/labelled.ts";
 import { plural } from "../../report/words/plural.ts";
 import { artifactOf } from "../artifact.ts";
 import { matchingCases, select } from "../exam/cases.ts";
@@ -97,7 +97,7 @@ async function recordIn(folder: string, line: CommandLine, program: string): Pro
     artifact: artifactOf(program),
   });
   tellOrphans("record", folder, lab);
-  writeOutputs(line, exam, textOf(recorded, listings, folder));
+  writeOutputs(line, exam, (paint) => textOf(recorded, listings, folder, paint));
   return exitCodeOf(exam);
 }
 
@@ -142,7 +142,12 @@ function digestWords({ first_step, extra_lines, agrees_again }: ListingCheck): s
   return `The dump is the same, but the digest of step ${first_step} changed.${again}`;
 }
 
-function textOf(recorded: readonly Recorded[], listings: number, folder: string): string {
+function textOf(
+  recorded: readonly Recorded[],
+  listings: number,
+  folder: string,
+  paint: Paint,
+): string {
   const width = Math.max(...recorded.map(({ name }) => name.length));
   const rows = recorded.map(({ name, recording }) => {
     const notes = "notes" in recording ? recording.notes.join(", ") : "";
@@ -152,8 +157,10 @@ function textOf(recorded: readonly Recorded[], listings: number, folder: string)
   const blocks = bad
     .slice(0, FULL_REPORTS)
     .map(({ name, recording, result }) => [
-      `${recording.kind.toUpperCase()}  ${name}`,
-      ...(result.listing === undefined ? caseLines(result) : [digestWords(result.listing)]),
+      `${paint("bad", recording.kind.toUpperCase())}  ${name}`,
+      ...(result.listing === undefined
+        ? caseLines(result, false, paint)
+        : [digestWords(result.listing)]),
     ]);
   if (bad.length > FULL_REPORTS) {
     blocks.push([`and ${bad.length - FULL_REPORTS} more: --format json has all of them`]);

@@ -3,6 +3,7 @@ import type { Case, Exam } from "../../report/exam/exam.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";
 import { isBad } from "../../report/exam/summary.ts";
 import { PROGRAMS_FORMATS } from "../../report/formats/programs_formats.ts";
+import { renderProgramsText } from "../../report/formats/programs_text.ts";
 import { artifactOf } from "../artifact.ts";
 import type { Interruption } from "../interruption.ts";
 import type { CommandLine } from "../options.ts";
@@ -67,8 +68,13 @@ function write(line: CommandLine, programs: readonly NamedProgram[], exams: read
   const value = { programs: programs.map(({ name }, i) => ({ name, exam: exams[i] as Exam })) };
   // The page is for whoever sits at this terminal; a log is read elsewhere.
   const page = process.stdout.isTTY ? runningPage() : null;
-  if (others.length === 0) writeOutputs(line, first, renderExamText(first, page));
-  else writeRendered(line, (format) => PROGRAMS_FORMATS[format](value));
+  if (others.length === 0) writeOutputs(line, first, (paint) => renderExamText(first, paint, page));
+  else
+    writeRendered(
+      line,
+      (format) => PROGRAMS_FORMATS[format](value),
+      (paint) => renderProgramsText(value, paint),
+    );
 }
 
 /**

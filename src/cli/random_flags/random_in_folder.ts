@@ -20,7 +20,7 @@ import {
   timeoutOf,
   wholeNumber,
 } from "../options.ts";
-import { checkOutputs, writeOutputs, writeRendered } from "../output.ts";
+import { checkOutputs, type Painted, writeOutputs, writeRendered } from "../output.ts";
 import { programWord } from "../program/program_word.ts";
 import { EXIT, type Invocation } from "../usage.ts";
 import { drawFlags, flagText } from "./drawn_flags.ts";
@@ -67,14 +67,10 @@ export async function randomInFolder(
   }
   const kept = line.has("keep") ? await keepFindings(asked, exams) : null;
   const named = programs.map(({ name }, i) => ({ name, exam: exams[i] as Exam }));
-  const text = renderRandomText(named, kept);
+  const text: Painted = (paint) => renderRandomText(named, kept, paint);
   const [only, ...others] = exams as [Exam];
   if (others.length === 0) writeOutputs(line, only, text);
-  else {
-    writeRendered(line, (format) =>
-      format === "text" ? text : PROGRAMS_FORMATS[format]({ programs: named }),
-    );
-  }
+  else writeRendered(line, (format) => PROGRAMS_FORMATS[format]({ programs: named }), text);
   return exitCodeOf(exams, interruption.isOver);
 }
 

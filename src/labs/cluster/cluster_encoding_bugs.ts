@@ -1,6 +1,7 @@
 import type { IntegerField, Layout, RepeatField } from "../../dump/layout.ts";
 import { bigEndian, changesOf, constantText, remapped, retyped } from "../../dump/layout_bugs.ts";
 import type { BugWith } from "../parts/bug.ts";
+import { listed } from "../parts/narration.ts";
 
 const MAGIC = "magic";
 const ROLE = "nodes[].role";
@@ -101,7 +102,7 @@ export function clusterEncodingBugs<C>(
     wideLengths: (...names: readonly string[]): EncodingBug => ({
       id: "lengths-u64",
       title: "Counts and lengths are u64",
-      description: `${names.slice(0, -1).join(", ")} and ${names.at(-1)} are written as u64.`,
+      description: `${listed(names)} are written as u64.`,
       effect: "Each of them is followed by four additional zero bytes, from byte 12 on.",
       cause: "size_t, usize or Rust's bincode, which writes every length as a u64.",
       runbook: "node_count",

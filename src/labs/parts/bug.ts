@@ -1,5 +1,9 @@
 import type { ByteChange } from "../../dump/byte_change.ts";
 import type { Layout } from "../../dump/layout.ts";
+import { capital } from "./narration.ts";
+
+/** In the text of a bug, it stands for the user's own command line, where that is known. */
+export const ANY_PROGRAM = "PROGRAM --dump > dump.bin";
 
 /** The description of a bug. */
 export interface BugText {
@@ -10,6 +14,8 @@ export interface BugText {
   readonly description: string;
   /** The effect that a developer would notice in a run or a dump. */
   readonly effect: string;
+  /** How it breaks what the protocol promises, if it always does. The effect then says the same. */
+  readonly unsafe?: string;
   /** Why programmers make this mistake: a language, an idiom or an oversight. */
   readonly cause: string;
   /** The id of the runbook row that leads to this bug; null if there is none. */
@@ -50,18 +56,20 @@ export function variantsOf({ id, variants }: Bug): BugVariant[] {
 }
 
 /** A bug with a wrong set of rules or a wrong layout for each variant. */
-export interface BugWith<R> extends BugText {
-  readonly readings: readonly [R, ...R[]];
-  /** Default: true. */
-  readonly is_observable?: boolean;
-}
+export type BugWith<R> = Omit<BugText, "effect"> &
+  ({ readonly effect: string } | { readonly unsafe: string }) & {
+    readonly readings: readonly [R, ...R[]];
+    /** Default: true. */
+    readonly is_observable?: boolean;
+  };
 
 /** Turns a declared bug into a row of the catalogue. */
 export function catalogued<R>(
   kind: BugKind,
   { readings, is_observable = true, ...text }: BugWith<R>,
 ): Bug {
-  return { ...text, kind, variants: readings.length, is_observable };
+  const effect = "effect" in text ? text.effect : `Unsafe: ${text.unsafe}`;
+  return { ...text, effect, kind, variants: readings.length, is_observable };
 }
 
 /** The catalogue of a lab's own bugs. */
@@ -141,4 +149,9 @@ export function misreadingOf<T extends Misreading>(all: readonly T[], id: string
   const found = all.find((one) => one.id === id);
   if (found === undefined) throw new Error(`there is no misreading ${id}`);
   return found;
+}
+
+/** What harm a bug does, with a label for it. */
+export function harmOf({ effect, unsafe }: Bug): readonly [label: string, text: string] {
+  return unsafe === undefined ? ["Why it matters", effect] : ["Why it is unsafe", capital(unsafe)];
 }

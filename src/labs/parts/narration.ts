@@ -46,9 +46,9 @@ export type Narration = (
 ) => Narrator;
 
 /** `0`, `0 and 2`, `0, 1 and 2`. */
-export function listed(items: readonly (number | string)[]): string {
+export function listed(items: readonly (number | string)[], word = "and"): string {
   if (items.length < 2) return items.join("");
-  return `${items.slice(0, -1).join(", ")} and ${items.at(-1)}`;
+  return `${items.slice(0, -1).join(", ")} ${word} ${items.at(-1)}`;
 }
 
 /** `node 3`, `nodes 0 and 2`. */
@@ -72,4 +72,9 @@ export function spanned(noun: string, from: number, until: number): string {
 /** The text with a capital at its beginning: a sentence. */
 export function capital(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+/** A sentence as a title or a clause: without its full stop. */
+export function withoutStop(sentence: string): string {
+  return sentence.replace(/\.$/, "");
 }

@@ -53,8 +53,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     title: "The quorum is one too small",
     description:
       "The quorum is max(1, nodes/2) instead of nodes/2 + 1, for promises and for acceptors.",
-    effect:
-      "Unsafe: two quorums may have no common node, so two leaders can decide different values.",
+    unsafe: "two quorums may have no common node, so two leaders can decide different values.",
     cause: "An off-by-one: half of the nodes was treated as a majority.",
     runbook: "learned-value",
     fix: "quorum = nodes/2 + 1, by integer division.",
@@ -65,7 +64,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     title: "Ballots compare by round only",
     description:
       "Prepare, Accept and Heartbeat check b >= promised, but only compare the rounds. promised is still set to b, which can lower it.",
-    effect: "Unsafe: a node can promise two candidates of the same round.",
+    unsafe: "a node can promise two candidates of the same round.",
     cause: "The proposer was treated as a label, not as a part of the ballot.",
     runbook: "promised",
     fix: "Compare (round, proposer) lexicographically.",
@@ -87,7 +86,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     title: "A candidate does not promise its own ballot",
     description:
       "start_election doesn't set promised, but the candidate still counts its own promise.",
-    effect: "Unsafe: a candidate can still grant a lower ballot. A leader's promised is too low.",
+    unsafe: "a candidate can still grant a lower ballot. A leader's promised is too low.",
     cause: "The node's proposer and acceptor have separate states.",
     runbook: "promised",
     fix: "Set promised = my_ballot in start_election.",
@@ -108,7 +107,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "promise-not-recorded",
     title: "A promise is not recorded",
     description: "A granted Prepare doesn't set promised. Role and timer are right.",
-    effect: "Unsafe: an acceptor that has promised still accepts values with a lower ballot.",
+    unsafe: "an acceptor that has promised still accepts values with a lower ballot.",
     cause: "The answer was implemented, but not the change of the state.",
     runbook: "promised",
     fix: "Set promised = b when a Prepare is granted.",
@@ -119,7 +118,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     title: "An Accept below promised is accepted",
     description:
       "An Accept with b < promised sets accepts[slot] = (b, v) and is answered with Accepted instead of Nack. promised, role and timer don't change.",
-    effect: "Unsafe: a deposed leader can still decide values.",
+    unsafe: "a deposed leader can still decide values.",
     cause: "Only Prepare compares with promised.",
     runbook: "accept-ballot",
     fix: "Refuse an Accept with b < promised.",
@@ -141,7 +140,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "recovery-own-accepts",
     title: "A new leader only uses its own accepts",
     description: "A Promise counts, but its accepts aren't added to merged.",
-    effect: "Unsafe: slots that were decided without the new leader get another value.",
+    unsafe: "slots that were decided without the new leader get another value.",
     cause: "The accepts in a Promise are ignored.",
     runbook: "accept-value",
     fix: "For each slot, take the value with the highest ballot in the promises.",
@@ -151,7 +150,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "recovery-first-promise",
     title: "A new leader takes the first value that it receives",
     description: "A Promise only adds missing slots to merged and never replaces one.",
-    effect: "Unsafe: a value with a lower ballot can replace a decided one.",
+    unsafe: "a value with a lower ballot can replace a decided one.",
     cause: "putIfAbsent, setdefault or or_insert: ballots are not compared.",
     runbook: "accept-value",
     fix: "Replace a slot of merged if the promise has a higher ballot for it.",
@@ -161,7 +160,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "recovery-last-promise",
     title: "A new leader takes the last value that it receives",
     description: "A Promise puts all its accepts into merged, whatever their ballots.",
-    effect: "Unsafe: a value with a lower ballot can replace a decided one.",
+    unsafe: "a value with a lower ballot can replace a decided one.",
     cause: "A map's insert or update: ballots are not compared.",
     runbook: "accept-value",
     fix: "Only replace a slot of merged if the promise has a higher ballot for it.",
@@ -172,7 +171,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     title: "A new leader takes the longest log",
     description:
       "If a Promise has a higher slot than merged, its accepts replace merged as a whole. Otherwise it changes nothing.",
-    effect: "Unsafe: a long log with a lower ballot can replace decided values.",
+    unsafe: "a long log with a lower ballot can replace decided values.",
     cause: "Raft and ZAB compare logs by their ends.",
     runbook: "accept-value",
     fix: "Compare slot by slot, by ballot.",
@@ -204,8 +203,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     title: "New values go directly after the learned slots",
     description:
       "win sets next_slot = 1 + the highest slot in learned (0 if there is none). It still proposes all slots up to the highest in merged.",
-    effect:
-      "Unsafe: a new value is proposed for a slot with a recovered value, with the same ballot.",
+    unsafe: "a new value is proposed for a slot with a recovered value, with the same ballot.",
     cause: "The learned log was confused with the accepted log.",
     runbook: "accepts-more",
     fix: "next_slot = 1 + the highest slot in merged.",
@@ -215,7 +213,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "leader-not-accepting",
     title: "The leader does not accept its own proposals",
     description: "propose_at doesn't set accepts, but the leader still counts itself.",
-    effect: "Unsafe: a quorum of acceptors is one node short. The leader's accepts are empty.",
+    unsafe: "a quorum of acceptors is one node short. The leader's accepts are empty.",
     cause: "The proposer counts itself, but its own acceptor doesn't get the proposal.",
     runbook: "len-fewer",
     fix: "Set accepts[slot] = (my_ballot, v) in propose_at.",
@@ -237,7 +235,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     title: "Accepted is counted twice",
     description:
       "Acceptors are only counted: propose_at sets a slot's count to 1, and each Accepted that isn't ignored adds 1.",
-    effect: "Unsafe: a single node's answers to a repeated Accept can make a quorum.",
+    unsafe: "a single node's answers to a repeated Accept can make a quorum.",
     cause: "An integer instead of a set.",
     runbook: "learned-value",
     fix: "Store the acceptors' ids in a set.",
@@ -260,7 +258,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     title: "An acceptor learns what it accepts",
     description:
       "An Accept with b >= promised also makes the node learn the value, after accepts[slot] is set. The leader doesn't learn its own proposals this way.",
-    effect: "Unsafe: a follower learns values too early, even some that are never decided.",
+    unsafe: "a follower learns values too early, even some that are never decided.",
     cause: "Accepted and decided were treated as the same.",
     runbook: "learned-value",
     fix: "A follower must only learn values from Decided.",
@@ -281,7 +279,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     title: "Decided is appended",
     description:
       "Decided calls learn(k, v) with the number of learned slots as k, instead of its own slot.",
-    effect: "Unsafe: if decisions arrive in another order, their values get the wrong slots.",
+    unsafe: "if decisions arrive in another order, their values get the wrong slots.",
     cause: "The learned log is a list to which values are appended.",
     runbook: "learned-value",
     fix: "Set learned[slot] = v for the slot in the message.",

@@ -54,7 +54,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "quorum-minus-one",
     title: "The quorum is one too small",
     description: "The quorum is max(1, nodes/2) instead of nodes/2 + 1, in elections and commits.",
-    effect: "Unsafe: two leaders can be elected in a term, and a minority can commit.",
+    unsafe: "two leaders can be elected in a term, and a minority can commit.",
     cause: "An off-by-one: half of the nodes was treated as a majority.",
     runbook: "commit_index",
     fix: "quorum = nodes/2 + 1, by integer division.",
@@ -64,7 +64,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "vote-ignores-log",
     title: "Votes ignore the candidate's log",
     description: "RequestVote doesn't check whether the candidate's log is up to date.",
-    effect: "Unsafe: a candidate without the committed entries can win and erase them.",
+    unsafe: "a candidate without the committed entries can win and erase them.",
     cause: "The election was written before the log.",
     runbook: "entry-term",
     fix: "Grant a vote only if the candidate's (last_term, last_index) >= the node's (last_term, length).",
@@ -74,7 +74,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "vote-ignores-voted-for",
     title: "A node votes twice in a term",
     description: "RequestVote doesn't check whether the node has already voted in this term.",
-    effect: "Unsafe: two leaders can be elected in a term.",
+    unsafe: "two leaders can be elected in a term.",
     cause: "voted_for is set but never read.",
     runbook: "voted_for",
     fix: "Grant a vote only if voted_for is none or the candidate.",
@@ -95,8 +95,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     title: "An AppendEntries clears the vote",
     description:
       "AppendEntries of the node's own term also sets voted_for = none, whatever its role.",
-    effect:
-      "Unsafe: a node may vote twice in a term. Dumps show voted_for -1 although there is a leader.",
+    unsafe: "a node may vote twice in a term. Dumps show voted_for -1 although there is a leader.",
     cause: "Every AppendEntries goes through become_follower, which clears the vote.",
     runbook: "voted_for",
     fix: "On an AppendEntries of the node's own term, set the role and the timer, but not voted_for.",
@@ -137,7 +136,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "step-down-keeps-role",
     title: "A higher term doesn't change the role",
     description: "become_follower doesn't set the role.",
-    effect: "Unsafe: a leader that learns of a higher term continues to lead, in that term.",
+    unsafe: "a leader that learns of a higher term continues to lead, in that term.",
     cause: "Every handler begins by adopting the term, but forgets the role.",
     runbook: "role",
     fix: "On a higher term, set role = Follower, also if it comes in a reply.",
@@ -159,7 +158,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     title: "prev_term is not checked",
     description:
       "AppendEntries is only refused if prev_index > length. The term of the entry prev_index isn't compared.",
-    effect: "Unsafe: entries are appended to a log whose earlier entries differ from the leader's.",
+    unsafe: "entries are appended to a log whose earlier entries differ from the leader's.",
     cause: "The consistency check only compares lengths.",
     runbook: "entry-term",
     fix: "Also refuse if the term of the node's entry prev_index isn't prev_term.",
@@ -170,8 +169,8 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     title: "An empty AppendEntries is not checked",
     description:
       "An AppendEntries without entries is never refused, and commits up to min(commit, prev_index, length). The reply is as usual.",
-    effect:
-      "Unsafe: a follower commits entries that the leader doesn't have, and the leader counts them as stored.",
+    unsafe:
+      "a follower commits entries that the leader doesn't have, and the leader counts them as stored.",
     cause: "Heartbeats have a separate handler, which returns before the check.",
     runbook: "commit_index",
     fix: "Treat an AppendEntries without entries like any other.",
@@ -182,7 +181,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     title: "The log is always cut off at prev_index",
     description:
       "AppendEntries first removes all of the node's entries after prev_index, even if it carries none.",
-    effect: "Unsafe: a delayed AppendEntries removes the entries that a later one had brought.",
+    unsafe: "a delayed AppendEntries removes the entries that a later one had brought.",
     cause: "The handler always truncates and appends, without looking for a conflict.",
     runbook: "log_len",
     fix: "Only remove entries from the first one with a different term on. If there is none, remove nothing.",
@@ -193,7 +192,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     title: "Conflicting entries are kept",
     description:
       "AppendEntries keeps the node's entries even if their terms conflict, and only appends entries beyond them.",
-    effect: "Unsafe: logs differ forever, and nodes commit different entries.",
+    unsafe: "logs differ forever, and nodes commit different entries.",
     cause: "Only the entries beyond the node's own length are appended.",
     runbook: "log_len",
     fix: "Remove the first entry with a different term and all after it, then append.",
@@ -203,7 +202,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "commit-any-term",
     title: "Entries of earlier terms commit by counting",
     description: "advance_commit doesn't check whether the entry is of the current term.",
-    effect: "Unsafe: a committed entry can be overwritten (figure 8 of the Raft paper).",
+    unsafe: "a committed entry can be overwritten (figure 8 of the Raft paper).",
     cause: "Section 5.4.2 of the paper was overlooked.",
     runbook: "commit_index",
     fix: "Only count entries whose term is current_term. Earlier entries commit with them.",
@@ -268,7 +267,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     title: "A reply acknowledges later entries too",
     description:
       "AppendReply, ok: match_index[f] = max(match_index[f], the leader's length), whatever the reply acknowledges.",
-    effect: "Unsafe: entries that are still under way or lost count as stored.",
+    unsafe: "entries that are still under way or lost count as stored.",
     cause: "The reply was assumed to be for the last AppendEntries.",
     runbook: "commit_index",
     fix: "match_index[f] = max(match_index[f], match), with match from the reply.",

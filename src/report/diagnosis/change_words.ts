@@ -1,5 +1,6 @@
 import type { SingleChange } from "../../diagnose/hypotheses.ts";
 import type { Lab } from "../../labs/lab.ts";
+import { withoutStop } from "../../labs/parts/narration.ts";
 import type { BrokenRule } from "../../labs/parts/places.ts";
 
 /** A change that is no known bug, in the specification's words. */
@@ -46,10 +47,6 @@ function wrongIn({ places, broken_rules }: Lab, { breaks }: BrokenRule): string 
 export function brokenBy(lab: Lab, changes: readonly SingleChange[]): string | null {
   const broken = changes.map(({ rule, where }) => (rule === null ? where : wrongIn(lab, rule)));
   return broken.find((one) => one !== null) ?? null;
-}
-
-function withoutStop(sentence: string): string {
-  return sentence.replace(/\.$/, "");
 }
 
 /** Names the changed thing if its name can't be taken for a plain word. */

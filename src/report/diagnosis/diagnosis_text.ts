@@ -1,8 +1,10 @@
 import { isReproducing } from "../../diagnose/findings.ts";
+import { listed, withoutStop } from "../../labs/parts/narration.ts";
 import type { DiagnosisDocument, FindingDocument, ForetoldDocument, Report } from "../schema.ts";
 import { labelled } from "../words/labelled.ts";
 import { plural } from "../words/plural.ts";
 import { runToTellApart } from "./diagnosis_words.ts";
+import { readReference } from "./specification_address.ts";
 
 /** The cause in the fewest words that its evidence allows. */
 
@@ -33,8 +35,16 @@ export function sureness(
   { certainty, bug }: Pick<FindingDocument, "certainty" | "bug">,
   isOnly: boolean,
 ): string {
-  if (certainty === "proven") return "proven";
-  return certainty === "reproduces" && isOnly && bug !== null ? "found" : "likely";
+  if (!isSure({ certainty, bug }, isOnly)) return "likely";
+  return certainty === "proven" ? "proven" : "found";
+}
+
+/** Whether a cause is more than likely. */
+export function isSure(
+  { certainty, bug }: Pick<FindingDocument, "certainty" | "bug">,
+  isOnly: boolean,
+): boolean {
+  return certainty === "proven" || (certainty === "reproduces" && isOnly && bug !== null);
 }
 
 /**
@@ -75,16 +85,21 @@ export function causeLines(diagnosis: DiagnosisDocument): string[] {
   if (first !== undefined) {
     const isOnly = isOnlyCause(diagnosis);
     const cause = `${sureness(first, isOnly)}: ${whatGives(known)}${othersOf(diagnosis, known)}`;
-    return labelled("cause", cause, ...bugLines(known, isOnly), ...otherRules(findings, known));
+    return labelled(
+      "cause",
+      cause,
+      ...bugLines(known, isOnly),
+      ...otherRules(findings, known).map(orLine),
+    );
   }
-  const change = findings.find((one) => isReproducing(one) && hasSection(one)) ?? findings[0];
+  const change = foremostChange(findings);
   if (change !== undefined && isReproducing(change)) {
     const isProven = change.certainty === "proven";
     const cause = `${isProven ? "proven" : "likely"}: ${wrongRule(change)}`;
     const [first] = change.changes;
     const evidence = `${change.evidence}${othersOf(diagnosis, [change])}`;
     if (first?.of === "simulation") {
-      const others = otherRules(findings, [change]);
+      const others = otherRules(findings, [change]).map(orLine);
       return labelled("cause", cause, `one change to this rule ${evidence}`, ...others);
     }
     const rule = first?.section ? [`rule: ${first.section}`] : [];
@@ -122,16 +137,38 @@ function othersOf({ shared }: DiagnosisDocument, known: readonly FindingDocument
   return others === 1 ? ", and so does another change" : `, and so do ${others} other changes`;
 }
 
-/** A line for each other rule whose violation would explain everything too. Those that the told findings break are left out. */
+/** A finding for each other rule whose violation would explain everything too. Those that the told findings break are left out. */
 function otherRules(
   findings: readonly FindingDocument[],
   told: readonly FindingDocument[],
-): string[] {
+): FindingDocument[] {
   const isTold = (one: FindingDocument): boolean =>
     told.some((other) => other === one || (one.breaks !== null && one.breaks === other.breaks));
   const unnamed = findings.filter((one) => isReproducing(one) && one.bug === null && !isTold(one));
-  const rules = new Set(unnamed.map((one) => wrongRule(one).replace(/\.$/, "")));
-  return [...rules].slice(0, LISTED_RULES).map((rule) => `or: ${rule}`);
+  const rules = [...Map.groupBy(unnamed, orLine).values()];
+  return rules.slice(0, LISTED_RULES).map(([first]) => first as FindingDocument);
+}
+
+function orLine(finding: FindingDocument): string {
+  return `or: ${withoutStop(wrongRule(finding))}`;
+}
+
+/** The change to tell if no known bug fits: one that names a section, if there is any. */
+function foremostChange(findings: readonly FindingDocument[]): FindingDocument | undefined {
+  return findings.find((one) => isReproducing(one) && hasSection(one)) ?? findings[0];
+}
+
+/** The sections of the specification that the changes in {@link causeLines} break. */
+export function sectionsOfCause(diagnosis: DiagnosisDocument | null): (string | null)[] {
+  if (diagnosis === null || !isReproduced(diagnosis)) return [];
+  const { findings } = diagnosis;
+  const known = findings.filter((one) => isReproducing(one) && one.bug !== null);
+  if (known.length === 1 && isOnItsWay(known[0] as FindingDocument)) return [];
+  const own = known.length > 0 ? [] : [foremostChange(findings) as FindingDocument];
+  const isAlone = own.some(({ changes: [first] }) => first?.of !== "simulation");
+  const others = isAlone ? [] : otherRules(findings, [...known, ...own]);
+  const named = others.filter(({ changes: [first] }) => first?.of === "simulation");
+  return [...own, ...named].map(({ changes: [first] }) => first?.section ?? null);
 }
 
 /** Names bugs, each with its fix, or with what to check if it may be another bug. */
@@ -151,7 +188,7 @@ function bugLines(bugs: readonly FindingDocument[], isOnly: boolean): string[] {
 }
 
 function hasSection({ changes: [first] }: FindingDocument): boolean {
-  return first?.section?.includes('"') === true;
+  return readReference(first?.section ?? "") !== null;
 }
 
 /** Describes a single change, or only its effect if the change itself means nothing outside our sources. */
@@ -207,16 +244,10 @@ export function triedInWords(diagnosis: DiagnosisDocument, isCounted = true): st
       return `${plural(of, one, many)}${fits}`;
     });
   return [
-    ...(isFound ? counts : [`${inAList(counts)}: none fits`]),
+    ...(isFound ? counts : [`${listed(counts) || "nothing"}: none fits`]),
     ...(foretold === undefined ? [] : [foretoldInWords(foretold)]),
     ...(left_out.length === 0 ? [] : [`not tried: ${leftOutInWords(diagnosis)}`]),
   ].join("; ");
-}
-
-/** `a, b and c` */
-export function inAList(parts: readonly string[]): string {
-  const last = parts.at(-1) ?? "nothing";
-  return parts.length < 2 ? last : `${parts.slice(0, -1).join(", ")} and ${last}`;
 }
 
 /** `it predicted your program's output in 200 new scenarios, 141 of them failing`. A wrong prediction would exclude the cause. */

@@ -1,4 +1,4 @@
-import { capital } from "../../labs/parts/narration.ts";
+import { ANY_PROGRAM } from "../../labs/parts/bug.ts";
 import { alsoFitsInWords } from "../runs/asked_run.ts";
 import type { Report } from "../schema.ts";
 import { nextOfCause } from "../sentence.ts";
@@ -43,7 +43,7 @@ export interface Answer {
 /** What a report doesn't hold. */
 export interface BesideReport {
   /** The effects of known protocol bugs, by id. */
-  readonly effects?: Readonly<Record<string, string>>;
+  readonly effects?: Readonly<Record<string, AnswerRow>>;
   /** Whether the first wrong number contradicts the rest of the dump. No run gives that, whatever its parameters. */
   readonly isImpossible?: boolean;
 }
@@ -95,25 +95,20 @@ export function causeInRows(
   const what = isOneOfSeveral
     ? bug !== null
       ? explanation
-      : example && `For example, ${example.replace(/^(An?|The) /, (word) => word.toLowerCase())}.`
+      : example && `For example: ${example}.`
     : `${explanation} ${finding.gives === null ? "Evidence:" : "This"} ${evidence}.`;
-  const check = fix.replace("PROGRAM --dump > dump.bin", program);
+  const check = fix.replace(ANY_PROGRAM, () => program);
   return {
     label: isOneOfSeveral ? bug && "known bug" : sureness(finding, isOnly),
     title: isOneOfSeveral ? title : `${title}.`,
     name: bugOf(finding),
     rows: [
       ...(what === null ? [] : [["", what] as const]),
-      ...(effect === undefined ? [] : [harmOf(effect)]),
+      ...(effect === undefined ? [] : [effect]),
       [bug === null ? "" : isOnly && !isOneOfSeveral ? "Fix" : "Check", check],
     ],
     finding,
   };
-}
-
-function harmOf(effect: string): AnswerRow {
-  const harm = effect.replace(/^Unsafe: /, "");
-  return harm === effect ? ["Why it matters", effect] : ["Why it is unsafe", capital(harm)];
 }
 
 /** What to do after a wrong dump. `scenario` is the id of another one to run. */
@@ -140,13 +135,14 @@ export function nextAction(
     return { text, command: `${scenario.command} --dump > dump.bin`, scenario: scenario.id };
   }
   // A dump that is wrong from its first field on isn't from this run, whatever the step.
-  if (report.after !== null || (first?.field_offset ?? 0) === 0) {
+  const { command } = report.reproduce;
+  if (command === undefined || report.after !== null || (first?.field_offset ?? 0) === 0) {
     return { text: "Is this the command that you ran?", command: askedCommand(report) };
   }
   const left = isExplained ? ", and which causes are left" : "";
   return {
     text: `Run this, and drop digests.txt on the page. You see the first wrong ${step_name}${left}.`,
-    command: report.reproduce.program.replace(/ --dump .*/, " --digests > digests.txt"),
+    command: `${command} --digests > digests.txt`,
   };
 }
 

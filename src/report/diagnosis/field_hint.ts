@@ -1,5 +1,6 @@
 import { sharedRows } from "../../labs/parts/runbook.ts";
 import type { Report } from "../schema.ts";
+import { dumpingLine } from "../words/local_commands.ts";
 
 type Culprit = NonNullable<Report["first_divergence"]>["culprit"];
 
@@ -17,6 +18,8 @@ export function isOnlyHint(culprit: Culprit): boolean {
 }
 
 /** The command that would give the expected dump. If the user ran another one, the program may be right. */
-export function askedCommand({ reproduce }: Pick<Report, "reproduce">): string {
-  return reproduce.program.replace(/ > dump\.bin$/, "");
+export function askedCommand({ reproduce, after }: Pick<Report, "reproduce" | "after">): string {
+  return reproduce.command === undefined
+    ? reproduce.program
+    : dumpingLine(reproduce.command, after);
 }

@@ -1,13 +1,8 @@
 import type { QuotedRule } from "../explain/explain_schema.ts";
 import { wrapped } from "../words/wrapped.ts";
 import type { RuleSought } from "./sought_rule.ts";
-import {
-  hasWord,
-  type RuleText,
-  readReference,
-  stepsOf,
-  withoutLinks,
-} from "./specification_rules.ts";
+import { readReference } from "./specification_address.ts";
+import { hasWord, type RuleText, stepsOf, withoutLinks } from "./specification_rules.ts";
 import { unseenValues } from "./unseen_values.ts";
 
 /** Lines that a quote may take of a terminal's screen. */

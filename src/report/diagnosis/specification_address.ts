@@ -20,6 +20,14 @@ export function specificationOf(name: string, section: string | null = null): st
   return `${SPECIFICATION}/${name}${anchor}`;
 }
 
+/** Splits `LAB.md, "Node state"` into its page and title; null for anything else. */
+export function readReference(
+  reference: string,
+): { readonly page: string; readonly section: string } | null {
+  const [, page, section] = /^(\w+\.md), "(.+)"$/.exec(reference) ?? [];
+  return page === undefined || section === undefined ? null : { page, section };
+}
+
 /** A part of a sentence; `address` is null where it names no rule. */
 export interface LinkedPart {
   readonly text: string;
@@ -40,11 +48,17 @@ export function linkedParts(sentence: string): LinkedPart[] {
   return parts.filter(({ text }) => text !== "");
 }
 
-/** The addresses of the sections that lines of a report name. `link` is any address of the oracle; without one there are none. */
-export function sectionAddresses(lines: readonly string[], link: string | null): string[] {
+/** The addresses of sections such as `LAB.md, "Node state"`. `link` is any address of the oracle; without one there are none. */
+export function sectionAddresses(
+  sections: readonly (string | null)[],
+  link: string | null,
+): string[] {
   const origin = /https?:\/\/[^/']+/.exec(link ?? "")?.[0];
   if (origin === undefined) return [];
-  const named = linkedParts(lines.join("\n")).flatMap(({ address }) => address ?? []);
-  const sections = named.filter((address) => address.includes("#"));
-  return [...new Set(sections)].map((address) => origin + address);
+  return [...new Set(sections)].flatMap((one) => {
+    const named = readReference(one ?? "");
+    return named === null
+      ? []
+      : [origin + specificationOf(named.page.slice(0, -".md".length), named.section)];
+  });
 }

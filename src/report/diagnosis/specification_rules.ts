@@ -23,14 +23,6 @@ export function rulesIn(page: string, text: string): RuleText[] {
   return rules;
 }
 
-/** Splits `LAB.md, "Node state"` into its page and title; null for anything else. */
-export function readReference(
-  reference: string,
-): { readonly page: string; readonly section: string } | null {
-  const [, page, section] = /^(\w+\.md), "(.+)"$/.exec(reference) ?? [];
-  return page === undefined || section === undefined ? null : { page, section };
-}
-
 /** The rule that a known bug breaks: the specification is marked with it there. */
 export function ruleOfBugIn(
   rules: readonly RuleText[],

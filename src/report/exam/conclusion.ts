@@ -7,7 +7,7 @@ import type { Fault } from "../explain/explain_schema.ts";
 import { faultAndRule } from "../explain/quoted_rule.ts";
 import type { DiagnosisDocument, FindingDocument, Report } from "../schema.ts";
 import { unseenInWords } from "../text.ts";
-import { labelled } from "../words/labelled.ts";
+import { labelled, type Paint, paintedCause, UNPAINTED } from "../words/labelled.ts";
 import type { Case, Conclusion, Exam, Outcome } from "./exam.ts";
 import { scoreLine } from "./score.ts";
 import { reproducingFindings } from "./summary.ts";
@@ -108,13 +108,13 @@ const ALIKE = "This bug gives the same states, but other messages. Yours is simi
 const EXCLUDED = "what explains this case alone doesn't explain the others";
 
 /** What goes wrong first, the cause of all failures, and what to do next. */
-function conclusionLines(conclusion: Conclusion): string[] {
+function conclusionLines(conclusion: Conclusion, paint: Paint): string[] {
   const { first_fault: fault } = conclusion;
   const wrong = fault === undefined ? [] : faultAndRule(fault);
   if (fault?.is_foundation) {
     return [...wrong, ...labelled("next", "Mend this first: all other rules build on it.")];
   }
-  return [...wrong, ...causeOfAll(conclusion)];
+  return [...wrong, ...paintedCause(causeOfAll(conclusion), paint)];
 }
 
 function causeOfAll({ failures, diagnosis, in_common }: Conclusion): string[] {
@@ -136,21 +136,27 @@ function causeOfAll({ failures, diagnosis, in_common }: Conclusion): string[] {
 }
 
 /** The conclusion from all cases of an exam: the cause of the failures, or if none is known, the bugs that the passes rule out. */
-export function concludingLines({
-  score,
-  conclusion,
-  cases = [],
-  differing_runs: random,
-}: Pick<Exam, "score" | "conclusion" | "differing_runs"> & Partial<Pick<Exam, "cases">>): string[] {
+export function concludingLines(
+  {
+    score,
+    conclusion,
+    cases = [],
+    differing_runs: random,
+  }: Pick<Exam, "score" | "conclusion" | "differing_runs"> & Partial<Pick<Exam, "cases">>,
+  paint = UNPAINTED,
+): string[] {
   // The passes of a random program prove nothing.
   if (random !== undefined) {
-    return [...labelled("cause", random.message), ...labelled("run twice", random.command)];
+    return paintedCause(
+      [...labelled("cause", random.message), ...labelled("run twice", random.command)],
+      paint,
+    );
   }
   const [one, ...others] = cases;
   const unseen = others.length === 0 && one?.report ? unseenInWords(one.report) : "";
   return [
     ...(unseen === "" ? [] : labelled("next", unseen)),
-    ...(conclusion === null ? [] : conclusionLines(conclusion)),
+    ...(conclusion === null ? [] : conclusionLines(conclusion, paint)),
     ...(score === null || unseen !== "" || hasOneCause(conclusion) ? [] : scoreLine(score)),
   ];
 }

@@ -1,7 +1,7 @@
 import { linkedFinding } from "../diagnosis/linked_finding.ts";
 import { pageUrl } from "../page_link.ts";
 import { columnLines } from "../words/column_lines.ts";
-import { labelled, paragraphs } from "../words/labelled.ts";
+import { labelled, type Paint, paragraphs, UNPAINTED } from "../words/labelled.ts";
 import { givenParameters, parameterOptions } from "../words/local_commands.ts";
 import { plural } from "../words/plural.ts";
 import { shellWord } from "../words/shell_word.ts";
@@ -28,21 +28,21 @@ const FULL_REPORTS = 3;
 const LISTED_CASES = 50;
 
 /**
- * The exam for a person who reads a CI log: which cases failed, the cause, the first failures in full, how to go on. No
- * colour; the last line has the totals. `page` is the address of the page if one runs on this machine.
+ * The exam for a person who reads a CI log: which cases failed, the cause, the first failures in full, how to go on. The
+ * last line has the totals. `page` is the address of the page if one runs on this machine.
  */
-export function renderExamText(exam: Exam, page: string | null = null): string {
+export function renderExamText(exam: Exam, paint = UNPAINTED, page: string | null = null): string {
   const known = hasOneCause(exam.conclusion);
   const isTold = known || exam.conclusion?.first_fault !== undefined;
   const short = exam.cases.filter(({ outcome }) => outcome === "unexpectedly-passed");
   return paragraphs([
     table(exam.cases),
-    concludingLines(exam),
-    ...full(exam.cases, "failed", known, isTold),
-    ...full(exam.cases, "trouble", false, false),
+    concludingLines(exam, paint),
+    ...full(exam.cases, "failed", known, isTold, paint),
+    ...full(exam.cases, "trouble", false, false, paint),
     [
-      ...short.map((one) => `FAILED  ${shownName(one.name)}: ${caseSummary(one)}`),
-      ...faultsOf(exam).map(({ message }) => `FAILED  ${message}`),
+      ...short.map((one) => failedLine(`${shownName(one.name)}: ${caseSummary(one)}`, paint)),
+      ...faultsOf(exam).map(({ message }) => failedLine(message, paint)),
     ],
     lackingLines(exam),
     nextLines(exam),
@@ -50,6 +50,10 @@ export function renderExamText(exam: Exam, page: string | null = null): string {
     machineLines([exam]),
     [totalsLine(exam)],
   ]);
+}
+
+export function failedLine(text: string, paint: Paint): string {
+  return `${paint("bad", "FAILED")}  ${text}`;
 }
 
 /** Optional flags that the program lacks, and passes that say less than others. */
@@ -176,6 +180,7 @@ function full(
   outcome: "failed" | "trouble",
   hasOneCause: boolean,
   isTold: boolean,
+  paint: Paint,
 ): string[][] {
   const all = cases.filter((one) => one.outcome === outcome);
   // One that shows the place says more than one whose listing alone is wrong.
@@ -186,8 +191,8 @@ function full(
   const shown = hasOneCause && best !== undefined ? [best] : distinct.slice(0, FULL_REPORTS);
   const alike = (one: Case): number => all.filter((other) => isSameTrouble(one, other)).length - 1;
   const blocks = shown.map((one) => [
-    `${outcome.toUpperCase()}  ${shownName(one.name)}`,
-    ...caseLines(one, isTold),
+    `${paint("bad", outcome.toUpperCase())}  ${shownName(one.name)}`,
+    ...caseLines(one, isTold, paint),
     ...(alike(one) > 0 ? [`  the same in ${plural(alike(one), "more case")}`] : []),
   ]);
   const rest = all.length - shown.reduce((sum, one) => sum + 1 + alike(one), 0);

@@ -1,7 +1,8 @@
-import { indented, labelled, paragraphs } from "../words/labelled.ts";
+import { indented, labelled, type Paint, paragraphs, UNPAINTED } from "../words/labelled.ts";
 import { plural } from "../words/plural.ts";
 import { visible } from "../words/visible.ts";
 import type { Case, Exam } from "./exam.ts";
+import { failedLine } from "./exam_text.ts";
 import { folderCommand } from "./folder_command.ts";
 import { stderrLines } from "./summary.ts";
 import { wrongInFiles } from "./verdict_text.ts";
@@ -20,6 +21,7 @@ interface ExaminedProgram {
 export function renderRandomText(
   programs: readonly ExaminedProgram[],
   kept: ReadonlyMap<string, string> | null,
+  paint = UNPAINTED,
 ): string {
   const who = programs.length > 1 ? ({ name }: ExaminedProgram) => `${name}: ` : () => "";
   const blocks = programs.flatMap((program) => {
@@ -28,7 +30,7 @@ export function renderRandomText(
     if (differing !== undefined) {
       return [
         [
-          `FAILED  ${who(program)}${visible(differing.message)}`,
+          failedLine(who(program) + visible(differing.message), paint),
           ...indented(labelled("rerun", "twice:", visible(differing.command))),
         ],
       ];
@@ -43,12 +45,12 @@ export function renderRandomText(
         ...labelled("rerun", commandOf(exam, flags)),
         ...(name === undefined ? [] : labelled("kept", `as the case ${name}`)),
       ];
-      return [`FAILED  ${who(program)}${wrongIn(one)}`, ...indented(rows)];
+      return [failedLine(who(program) + wrongIn(one), paint), ...indented(rows)];
     });
   });
   const totals = programs.map((program) => {
     const { random } = program.exam;
-    return random === undefined ? "" : `${who(program)}${totalsOf(random)}`;
+    return random === undefined ? "" : `${who(program)}${totalsOf(random, paint)}`;
   });
   const isKeepable = kept === null && programs.some(({ exam }) => exam.cases.length > 0);
   const next = isKeepable
@@ -81,20 +83,16 @@ function commandOf(exam: Exam, flags: string): string {
   return folderCommand("exam", exam, { ...folder, flags }, "", folder);
 }
 
-function totalsOf({
-  seed,
-  runs,
-  is_whole,
-  agreed,
-  both_failed,
-  failure,
-  differed,
-  ways,
-  found,
-}: RandomExam): string {
+function totalsOf(
+  { seed, runs, is_whole, agreed, both_failed, failure, differed, ways, found }: RandomExam,
+  paint: Paint,
+): string {
   if (agreed + differed === 0) {
     const said = failure === null ? "" : `, the first with: ${visible(failure)}`;
-    return `FAILED  Nothing was compared: both programs refused or crashed in all ${plural(runs, "run")}${said}`;
+    return failedLine(
+      `Nothing was compared: both programs refused or crashed in all ${plural(runs, "run")}${said}`,
+      paint,
+    );
   }
   const shown = found.length > 0 && found.length < ways ? `, ${found.length} of them above` : "";
   const parts = [

@@ -2,7 +2,7 @@ import { isReproducing } from "../../diagnose/findings.ts";
 import { bugOf, isOnlyCause, wrongRule } from "../diagnosis/diagnosis_text.ts";
 import type { FindingDocument, Report } from "../schema.ts";
 import { renderDetails } from "../text.ts";
-import { indented, labelled } from "../words/labelled.ts";
+import { indented, labelled, UNPAINTED } from "../words/labelled.ts";
 import { plural } from "../words/plural.ts";
 import { shorten } from "../words/shorten.ts";
 import { shownValue } from "../words/shown_value.ts";
@@ -144,7 +144,7 @@ export function caseSummary(one: Case): string {
 }
 
 /** A case in full, for a person: the text report, or the trouble with the end of standard error. */
-export function caseLines(one: Case, isExplained = false): string[] {
+export function caseLines(one: Case, isExplained = false, paint = UNPAINTED): string[] {
   const { report, trouble, note } = one;
   const lines: string[] = [];
   if (trouble !== null) {
@@ -153,8 +153,8 @@ export function caseLines(one: Case, isExplained = false): string[] {
   }
   if (isListingFailure(one)) lines.push(...listingLines(one));
   else if (report !== null) {
-    const text = `${renderVerdict(report)}${renderDetails(report, isExplained, true)}`;
-    lines.push(...text.trimEnd().split("\n").map(visible));
+    const text = `${renderVerdict(report, paint)}${renderDetails(report, isExplained, true, paint)}`;
+    lines.push(...text.trimEnd().split("\n"));
   }
   if (note !== null) lines.push(...indented(labelled("note", noteLine(one))));
   return lines;

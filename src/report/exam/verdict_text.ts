@@ -2,6 +2,7 @@ import { MOST_TOLD, toldOf } from "../files/alignment_words.ts";
 import { lostBitsInWords, stepsApart } from "../files/numbers_apart.ts";
 import { pairInWords } from "../files/shown_pair.ts";
 import type { Report } from "../schema.ts";
+import { UNPAINTED } from "../words/labelled.ts";
 import { plural } from "../words/plural.ts";
 import { shownValue } from "../words/shown_value.ts";
 import { visible } from "../words/visible.ts";
@@ -33,9 +34,10 @@ export function stepNameOf(report: Pick<Report, "step_name"> | null): string {
 }
 
 /** The first line: the verdict, and what is wrong where. Scripts look for its words up to the field's name. */
-export function renderVerdict(report: Located): string {
+export function renderVerdict(report: Located, paint = UNPAINTED): string {
   const { verdict, lab, scenario, after, provenance, files, first_divergence: first } = report;
-  if (files !== undefined) return `${verdict.toUpperCase()}  ${visible(filesVerdict(report))}\n`;
+  const word = paint(verdict === "match" ? "good" : "bad", verdict.toUpperCase());
+  if (files !== undefined) return `${word}  ${visible(filesVerdict(report))}\n`;
   const unpublished = provenance === "given" ? "(two given dumps)" : "(unpublished scenario)";
   const subject = `${lab} ${scenario === null ? unpublished : `scenario ${scenario}`}`;
   const place =
@@ -43,7 +45,7 @@ export function renderVerdict(report: Located): string {
       ? ""
       : `first divergence at ${first.offset_hex} (byte ${first.offset}), ${first.field}`;
   const state = after === null ? "" : `, after ${stepNameOf(report)} ${after}`;
-  return `${verdict.toUpperCase()}  ${subject}: ${place}${wrongInWords(report)}${state}\n`;
+  return `${word}  ${visible(`${subject}: ${place}${wrongInWords(report)}${state}`)}\n`;
 }
 
 /** The first line without the verdict itself, of dumps of the user's own program. */

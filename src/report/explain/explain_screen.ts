@@ -1,4 +1,6 @@
 import type { Lab } from "../../labs/lab.ts";
+import { withoutStop } from "../../labs/parts/narration.ts";
+import { isSure } from "../diagnosis/diagnosis_text.ts";
 import { labelled } from "../words/labelled.ts";
 import { parameterOptions } from "../words/local_commands.ts";
 import { plural } from "../words/plural.ts";
@@ -6,6 +8,7 @@ import { shellWord } from "../words/shell_word.ts";
 import { wrapped } from "../words/wrapped.ts";
 import type { ExplainAnswer, ExplainedChange, ExplainReport } from "./explain_schema.ts";
 import {
+  asFinding,
   crashInWords,
   effortInWords,
   explainSections,
@@ -67,8 +70,8 @@ function causeInTitle(answer: ExplainAnswer): string {
   const names = first.changes.map(({ bug, title, explanation }) =>
     bug === null ? explanation : title,
   );
-  const how = surenessOf(answer) === "likely" ? ", likely" : "";
-  return `${how}: ${names.join("; and ").replace(/\.$/, "")}`;
+  const how = isSure(asFinding(first), true) ? "" : `, ${surenessOf(answer)}`;
+  return `${how}: ${withoutStop(names.join("; and "))}`;
 }
 
 /** The first fault, which is known before a cause is looked for. */

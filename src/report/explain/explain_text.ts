@@ -1,8 +1,8 @@
 import type { Lab } from "../../labs/lab.ts";
+import { listed } from "../../labs/parts/narration.ts";
 import type { Account } from "../../trace/account.ts";
-import { foretoldInWords, inAList, sureness } from "../diagnosis/diagnosis_text.ts";
-import { sectionAddresses } from "../diagnosis/specification_address.ts";
-import { readReference } from "../diagnosis/specification_rules.ts";
+import { foretoldInWords, sureness } from "../diagnosis/diagnosis_text.ts";
+import { readReference, sectionAddresses } from "../diagnosis/specification_address.ts";
 import { stderrLines } from "../exam/summary.ts";
 import { accountLines } from "../runs/trace_words.ts";
 import { labelled } from "../words/labelled.ts";
@@ -67,9 +67,10 @@ export function explainSections(lab: Lab, report: ExplainReport, isWhole = true)
 
 export function answerSections(lab: Lab, answer: ExplainAnswer): Section[] {
   const { next } = answer;
+  const rules = new Quotes({});
   const sections: Section[] = [
     headOf(answer, null),
-    ...causeSections(answer, new Quotes({})),
+    ...causeSections(answer, rules),
     ...placeSections(lab, answer, null),
     ...(next === null
       ? []
@@ -80,17 +81,15 @@ export function answerSections(lab: Lab, answer: ExplainAnswer): Section[] {
           },
         ]),
   ];
-  const lines = sectionAddresses(
-    sections.flatMap((section) => section.lines),
-    answer.page,
-  );
+  const applied = answer.status === "right" ? [] : appliedSections(answer.first_wrong?.rules ?? []);
+  const lines = sectionAddresses([...rules.quoted, ...applied], answer.page);
   return lines.length === 0 ? sections : [...sections, { title: "the rules in full", lines }];
 }
 
 /** The sections of the specification: each is quoted where it is named first. */
 class Quotes {
   private readonly rules: ExplainReport["rules"];
-  private readonly quoted = new Set<string>();
+  readonly quoted = new Set<string>();
 
   constructor(rules: ExplainReport["rules"]) {
     this.rules = rules;
@@ -267,10 +266,10 @@ function causeSections(answer: ExplainAnswer, rules: Quotes, assay = "assay"): S
       ? [{ title: "cause", lines: ["not found", ...effort] }, ...partial]
       : partial;
   }
-  const listed = explanations.slice(0, LISTED_EXPLANATIONS);
-  const more = explanations_total - listed.length;
+  const shown = explanations.slice(0, LISTED_EXPLANATIONS);
+  const more = explanations_total - shown.length;
   const lines = [
-    ...listed.flatMap(({ changes }, i) =>
+    ...shown.flatMap(({ changes }, i) =>
       changesLines(changes, i > 0 ? "or" : surenessOf(answer), rules, assay),
     ),
     ...(more > 0 ? [`and ${more} more: the JSON report has them`] : []),
@@ -280,10 +279,17 @@ function causeSections(answer: ExplainAnswer, rules: Quotes, assay = "assay"): S
 }
 
 /** How sure the first cause is, in the word that an exam uses for it. */
-export function surenessOf({ explanations: [first], explanations_total }: ExplainAnswer): string {
-  if (first === undefined) return "";
-  const bug = first.changes.every((one) => one.bug !== null) ? first.changes[0]?.bug : null;
-  return sureness({ certainty: first.certainty, bug: bug ?? null }, explanations_total === 1);
+export function surenessOf(answer: ExplainAnswer): string {
+  const [first] = answer.explanations;
+  return first === undefined ? "" : sureness(asFinding(first), answer.explanations_total === 1);
+}
+
+/** An explanation counts as a known bug if all its changes are. */
+export function asFinding({ certainty, changes }: ExplainAnswer["explanations"][number]) {
+  return {
+    certainty,
+    bug: changes.every((one) => one.bug !== null) ? (changes[0]?.bug ?? null) : null,
+  };
 }
 
 function foretold({ explanations: [first] }: ExplainAnswer): string {
@@ -313,7 +319,7 @@ function changesLines(
 
 export function effortInWords({ bugs, changes, sets }: ExplainAnswer["tried"]): string {
   const all = [plural(bugs, "known bug"), plural(changes, "single change")];
-  return inAList(sets === 0 ? all : [...all, `${plural(sets, "combination")} of them`]);
+  return listed(sets === 0 ? all : [...all, `${plural(sets, "combination")} of them`]);
 }
 
 /** What goes wrong first by the program's own output; only the first fault is told with its surroundings. */
@@ -408,9 +414,7 @@ function nextSection(
 /** The first wrong state, and the rules that a right run applies in its step. */
 function stateSection(lab: Lab, { sentence, account, rules }: First): Section {
   const told = account as Account | null;
-  const named = rules.filter(({ section }) => readReference(section ?? "") !== null);
-  const fresh = named.filter(({ is_new }) => is_new);
-  const sections = [...new Set((fresh.length > 0 ? fresh : named).map(({ section }) => section))];
+  const sections = appliedSections(rules);
   return {
     title: "the first wrong state",
     lines: [
@@ -427,12 +431,17 @@ function stateSection(lab: Lab, { sentence, account, rules }: First): Section {
           ]),
       ...(sections.length === 0
         ? []
-        : [
-            "",
-            `Rules that apply in that ${lab.step_name}: ${sections.slice(0, LISTED_RULES).join("; ")}`,
-          ]),
+        : ["", `Rules that apply in that ${lab.step_name}: ${sections.join("; ")}`]),
     ],
   };
+}
+
+/** The sections of the rules that apply in a step: those that apply for the first time, if there are any. */
+function appliedSections(rules: First["rules"]): (string | null)[] {
+  const named = rules.filter(({ section }) => readReference(section ?? "") !== null);
+  const fresh = named.filter(({ is_new }) => is_new);
+  const sections = (fresh.length > 0 ? fresh : named).map(({ section }) => section);
+  return [...new Set(sections)].slice(0, LISTED_RULES);
 }
 
 /** A program that passes every suite may still have rare bugs. */

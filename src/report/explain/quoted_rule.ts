@@ -1,3 +1,4 @@
+import { listed } from "../../labs/parts/narration.ts";
 import { labelled } from "../words/labelled.ts";
 import type { Fault, QuotedRule } from "./explain_schema.ts";
 
@@ -9,8 +10,7 @@ export function quotedRule(rule: QuotedRule | null): string[] {
 
 function unseenLines({ unseen }: QuotedRule): string[] {
   if (unseen === undefined) return [];
-  const names = unseen.names.join(", ").replace(/, (\w+)$/, " or $1");
-  const lead = `${names} went wrong earlier, which no dump would show:`;
+  const lead = `${listed(unseen.names, "or")} went wrong earlier, which no dump would show:`;
   return labelled("or", lead, ...unseen.lines.map(asQuote));
 }
 

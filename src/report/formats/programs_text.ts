@@ -1,5 +1,5 @@
 import type { Case, ProgramsExam } from "../exam/exam.ts";
-import { lackingLines, machineLines } from "../exam/exam_text.ts";
+import { failedLine, lackingLines, machineLines } from "../exam/exam_text.ts";
 import {
   agreements,
   firstFailures,
@@ -9,13 +9,13 @@ import {
 } from "../exam/programs_exam.ts";
 import { faultsOf, outcomeWords, shownName, totalsLine } from "../exam/summary.ts";
 import { columnLines } from "../words/column_lines.ts";
-import { labelled, paragraphs } from "../words/labelled.ts";
+import { labelled, paragraphs, UNPAINTED } from "../words/labelled.ts";
 
 /** Cases up to which the table lists those that every program passed as well. */
 const LISTED_CASES = 50;
 
 /** Several programs side by side, for a CI log: a table, the first failure of each, and the totals of each at the end. */
-export function renderProgramsText(value: ProgramsExam): string {
+export function renderProgramsText(value: ProgramsExam, paint = UNPAINTED): string {
   const { programs } = value;
   const width = Math.max(...programs.map(({ name }) => name.length)) + 2;
   return paragraphs([
@@ -28,7 +28,7 @@ export function renderProgramsText(value: ProgramsExam): string {
     labelledExams(value).flatMap((exam, i) =>
       exam.folder === undefined ? [] : lackingLines(exam, programs[i]?.name),
     ),
-    faultsOf(mergedExam(value)).map(({ message }) => `FAILED  ${message}`),
+    faultsOf(mergedExam(value)).map(({ message }) => failedLine(message, paint)),
     machineLines(programs.map(({ exam }) => exam)),
     programs.map(({ name, exam }) => `${name.padEnd(width)}${totalsLine(exam)}`),
   ]);

@@ -254,29 +254,23 @@ function answerOf(
 
 const RULE = "rule";
 
-/** The rows on the first wrong event, and those on what stands around it; the row of the rule is left out. */
-export function toldRows(
-  lab: Lab,
-  first: EventDifferenceDocument,
-): { readonly wrong: readonly ToldRow[]; readonly around: readonly ToldRow[] } {
-  const rows = rowsOf(lab, first);
-  const end = rows.findIndex(({ label }) => label === RULE);
-  return { wrong: rows.slice(0, end), around: rows.slice(end + 1) };
-}
-
 /** The verdict on a listing as a sentence, with rows of details: for the page. */
 export function eventsTold(
   { lab }: Scenario,
   report: EventsReport,
 ): { readonly sentence: string; readonly rows: readonly ToldRow[] } {
   const { first_difference: first } = report;
-  return {
-    sentence: `Your listing: ${answerOf(lab, report)}.`,
-    rows: first === null ? [] : rowsOf(lab, first),
-  };
+  const sentence = `Your listing: ${answerOf(lab, report)}.`;
+  if (first === null) return { sentence, rows: [] };
+  const { wrong, around } = toldRows(lab, first);
+  return { sentence, rows: [...wrong, { label: RULE, text: ruleOf(first) }, ...around] };
 }
 
-function rowsOf(lab: Lab, first: EventDifferenceDocument): ToldRow[] {
+/** The rows on the first wrong event, and those on what stands around it. The row of the rule belongs between them. */
+export function toldRows(
+  lab: Lab,
+  first: EventDifferenceDocument,
+): Record<"wrong" | "around", ToldRow[]> {
   const { expected, actual, members, cause, put_off, agreeing, state, kind, foundation } = first;
   // Wrong random numbers also make timers run out in wrong ticks.
   const timer = foundation === null ? first.timer : null;
@@ -293,7 +287,7 @@ function rowsOf(lab: Lab, first: EventDifferenceDocument): ToldRow[] {
   const wrong = (kind === "additional" ? actual : (expected ?? actual)) as EventRecord;
   const node = nodeOf(wrong);
   const row = typeof node === "number" ? state[node] : undefined;
-  return [
+  const rows = [
     { label: "expected", text: shown(expected, "(the run has ended)") },
     { label: "actual", text: shown(actual, "(the listing has ended)") },
     ...members.map(({ member, ...values }) => ({
@@ -305,13 +299,15 @@ function rowsOf(lab: Lab, first: EventDifferenceDocument): ToldRow[] {
       : [{ label: "why", text: foundationInWords(lab, foundation) }]),
     ...(put_off === null ? [] : [{ label: "timer", text: settingInWords(lab, put_off, wrong) }]),
     ...(timer === null ? [] : [{ label: "why", text: timerInWords(lab, timer) }]),
-    { label: RULE, text: ruleOf(first) },
+  ];
+  const around = [
     ...(row === undefined ? [] : stateRows(lab, first.tick, row)),
     ...agreeing.map((one, i) => ({
       label: i === 0 ? "before" : "",
       text: `${step_name} ${one["tick"]}: ${recordInWords(lab, one)}`,
     })),
   ];
+  return { wrong: rows, around };
 }
 
 /** The section with the broken rule; for a timer, the rule that should have set it, or should not have. */

@@ -6,7 +6,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { Account } from "../../trace/account.ts";
 import { SCHEMA_VERSION, type Versions } from "../../version.ts";
 import { queryOf } from "../build.ts";
-import { diagnosisLines, triedInWords } from "../diagnosis/diagnosis_text.ts";
+import { diagnosisLines, sectionsOfCause, triedInWords } from "../diagnosis/diagnosis_text.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
 import { sectionAddresses } from "../diagnosis/specification_address.ts";
 import {
@@ -171,7 +171,7 @@ export function renderListingReport(scenario: Scenario, report: ListingReport): 
       ...(first === null ? [] : rowsOfPlace(lab, listing, first).map(rowLine)),
       ...(diagnosis === null ? [] : labelled("tried", triedInWords(diagnosis))),
       ...labelled("versions", versionsInWords(report.versions)),
-      ...labelled("rules", ...sectionAddresses(why, reproduce.curl)),
+      ...labelled("rules", ...sectionAddresses(sectionsOfCause(diagnosis), reproduce.curl)),
     ],
   ];
   const rest = verdict === "match" ? "" : blocksOf(blocks);

@@ -29,3 +29,13 @@ export function paragraphs(blocks: readonly (readonly string[])[]): string {
 export function blocksOf(blocks: readonly (readonly string[])[]): string {
   return paragraphs(blocks.map(indented));
 }
+
+/** Gives a part of a text the look of its meaning. A terminal has colours for them. */
+export type Paint = (tone: "good" | "bad" | "cause" | "mark", text: string) => string;
+
+export const UNPAINTED: Paint = (_, text) => text;
+
+/** The lines on a cause, with the first one painted. */
+export function paintedCause(lines: readonly string[], paint: Paint): string[] {
+  return lines.map((line, i) => (i === 0 ? paint("cause", line) : line));
+}

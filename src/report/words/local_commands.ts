@@ -29,18 +29,25 @@ function optionsOf({ lab, listed, query, after }: Scenario): string {
   return parameterOptions(all);
 }
 
-/**
- * The commands that reproduce a report made without an oracle over HTTP. There is no link to a page. `program` is the command that
- * writes dump.bin.
- */
+/** The command line of a program that prints its dump: the last one, or that `after` a step. */
+export function dumpingLine(command: string, after: number | null): string {
+  return `${command} ${after === null ? "--dump" : `--dump-after ${after}`}`;
+}
+
+/** What a report says of the program's command line. */
+export function programLines(command: string, after: number | null) {
+  return { program: `${dumpingLine(command, after)} > dump.bin`, command };
+}
+
+/** The commands that reproduce a report made without an oracle over HTTP. There is no link to a page. */
 export function reproducedHere(
   assay: string,
   scenario: Scenario,
-  program: string,
+  own: ReturnType<typeof programLines>,
 ): Report["reproduce"] {
   const options = optionsOf(scenario);
   return {
-    program,
+    ...own,
     curl: null,
     assay: `${assay} verify ${options} dump.bin`,
     expected_dump: `${assay} expected ${options} --format dump --output expected.bin`,

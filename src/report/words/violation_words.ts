@@ -5,7 +5,7 @@ import { visible } from "./visible.ts";
 export function violationsInWords({ violations }: Pick<Report, "violations">): string[] {
   return violations.map(({ statement, details, total }) => {
     const more = total > 1 ? `, and ${total - 1} more` : "";
-    return visible(`${details[0] ?? ""}${more}. Rule: ${statement.replace(/\.$/, "")}.`);
+    return visible(`${details[0] ?? ""}${more}. Rule: ${statement}`);
   });
 }
 

@@ -7,7 +7,7 @@ import { submissionOf } from "../../judge/submission.ts";
 import { strongestScenario } from "../../judge/unseen.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
-import { bugsOf } from "../../labs/parts/bug.ts";
+import { bugsOf, harmOf } from "../../labs/parts/bug.ts";
 import type { Recut } from "../../labs/parts/cut_plan.ts";
 import {
   failingOf,
@@ -378,7 +378,7 @@ function labSummary(lab: Lab): LabSummary {
       scenariosOf(lab, id, scenarios),
     ),
     reasons: lab.reasons ?? {},
-    effects: Object.fromEntries(bugsOf(lab.bugs, "protocol").map(({ id, effect }) => [id, effect])),
+    effects: Object.fromEntries(bugsOf(lab.bugs, "protocol").map((bug) => [bug.id, harmOf(bug)])),
   };
 }
 

@@ -1,10 +1,9 @@
 import { useState } from "preact/hooks";
-import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
+import { readReference, specificationOf } from "../../../report/diagnosis/specification_address.ts";
 import {
   paragraphsOf,
   plainText,
   type RuleText,
-  readReference,
   ruleOfBugIn,
   rulesIn,
   titleOf,
