@@ -3,9 +3,9 @@ import { differingPairs, isRising } from "../compare/pairing.ts";
 import { releaseLarge } from "../kernel/memory.ts";
 import { Pieces, type Work } from "../kernel/work.ts";
 import { LIMITS } from "../limits.ts";
-import { countLines } from "../text/count_lines.ts";
 import { excerpt, excerpts } from "../text/excerpt.ts";
 import { jsonChoice, jsonPaths } from "../text/json_choice.ts";
+import { OPEN_ARRAY } from "../text/json_scalars.ts";
 import { JsonText, jsonNameKey, type PartChoice } from "../text/json_text.ts";
 import type { JsonDifference, JsonWhat } from "./json_difference.ts";
 import {
@@ -48,12 +48,13 @@ export function* jsonDifferences(
 ): Work<JsonDifferences | NoJson> {
   const texts = [new JsonText(expected, linesBefore), new JsonText(actual, linesBefore)] as const;
   // Names depend on whether the files have a text on each line.
-  let isLines = false;
+  const shapes: JsonShape[] = [];
   if (paths.ignored.length + paths.only.length > 0) {
-    for (const text of texts) isLines ||= yield* hasSeveralTexts(text, pieces);
+    for (const text of texts) shapes.push(yield* shapeOf(text, pieces));
   }
-  const whole = jsonChoice(paths, isLines);
-  const choice = isLines ? (whole?.partOf(jsonNameKey("line"), true) ?? null) : whole;
+  let isLines = shapes.includes("lines");
+  const whole = jsonChoice(paths, !isLines && !shapes.includes("list-named-line"));
+  const choice = isLines ? (whole?.partOf(LINE, true) ?? null) : whole;
   const numbering = new Numbering();
   const lists: (JsonList | null)[] = [];
   const leftOut = [...paths.ignored, paths.rest];
@@ -93,12 +94,21 @@ function isExtra({ what, kind, expected }: JsonDifference): boolean {
   return what === "value" && expected === null && !kind.endsWith("[]");
 }
 
-/** Whether a file may have a text on each line. */
-function* hasSeveralTexts({ bytes }: JsonText, pieces: Pieces): Work<boolean> {
+const LINE = jsonNameKey("line");
+
+/** What `line[]` means in a file: each of its texts, the elements of a member, or the whole file. */
+type JsonShape = "lines" | "list-named-line" | "one-text";
+
+function* shapeOf({ bytes }: JsonText, pieces: Pieces): Work<JsonShape> {
   const text = new JsonText(bytes);
   const start = text.next(0);
-  const end = text.isContainer(start) ? yield* text.reading(start, null, pieces) : -1;
-  return end >= 0 && text.next(end) < bytes.length;
+  let hasList = false;
+  const look = (at: number): void => {
+    hasList ||= text.nameKey === LINE && bytes[at] === OPEN_ARRAY;
+  };
+  const end = text.isContainer(start) ? yield* text.readingParts(start, null, look, pieces) : -1;
+  if (end >= 0 && text.next(end) < bytes.length) return "lines";
+  return hasList ? "list-named-line" : "one-text";
 }
 
 /** Reads the texts of a file; null if it is no JSON. */
@@ -111,15 +121,12 @@ function* readTexts(
 ): Work<JsonList | null> {
   const { bytes } = text;
   const reader = new ListReader(text, numbering);
-  let line = text.lineAt(0);
-  let counted = 0;
   for (let at = text.next(0); at < bytes.length; ) {
     if (!text.isContainer(at)) return null;
-    if (isLines && choice !== null) line += countLines(bytes, counted, at);
-    counted = at;
-    const part = isLines ? (choice?.partOf(line, false) ?? null) : choice;
+    const part = isLines ? (choice?.partOf(text.lineAt(at), false) ?? null) : choice;
     const end = yield* text.reading(at, part, pieces);
     if (end < 0) return null;
+    if (part?.isLeftOut) text.leaveOut(part);
     reader.add(at);
     if (pieces.isFull(1 + ((end - at) >>> 4))) yield;
     at = text.next(end);
@@ -244,6 +251,8 @@ class Comparing implements JsonDifferences {
     const kind = place.kind.element(both);
     if (this.pieces.isFull(count >>> 3)) yield;
     const isSame = (i: number, j: number) => isSameElement(lists, i, j);
+    const nameOf = (j: number) =>
+      place.isLines ? theirs.text.lineAt(theirs.starts[j] as number) : j;
     for (const [i, j, next] of differingPairs(pairing, count, isSame)) {
       const [list, index] = j < 0 ? [ours, i] : [theirs, j];
       const start = list.starts[index] as number;
@@ -255,7 +264,7 @@ class Comparing implements JsonDifferences {
         one: ours.starts[i] ?? -1,
         other: theirs.starts[j] ?? -1,
         place: new JsonPlace(kind, place, step),
-        choice: choice?.partOf(index, false) ?? null,
+        choice: j < 0 ? null : (choice?.partOf(nameOf(j), false) ?? null),
       };
       if (i >= 0 && j >= 0) yield* this.compare(inner);
       else

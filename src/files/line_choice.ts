@@ -16,7 +16,7 @@ export class LineChoice {
     );
     this.only = only;
     this.paths = jsonPaths(ignored, chosen);
-    this.choice = jsonChoice(this.paths, true)?.partOf(jsonNameKey("line"), true) ?? null;
+    this.choice = jsonChoice(this.paths)?.partOf(jsonNameKey("line"), true) ?? null;
   }
 
   areEqual(one: Uint8Array, other: Uint8Array, number: number): boolean {

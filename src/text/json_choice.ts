@@ -49,7 +49,7 @@ export class JsonChoice implements PartChoice {
   private readonly by: JsonPath | null;
   /** Takes the hash of everything that isn't chosen. */
   private readonly rest: JsonPath;
-  private readonly parts = new Map<string | number, JsonChoice | null>();
+  private readonly parts = new Map<string | number | undefined, JsonChoice | null>();
   /** Steps that name a member, by the hash of the name. */
   private readonly names = new Map<number, string>();
   private readonly indexes = new Set<number>();
@@ -77,7 +77,7 @@ export class JsonChoice implements PartChoice {
 
   /** The choice within a member, by the hash of its name, or within an element, by its index. null if it is compared whole. */
   partOf(place: number, isMember: boolean): JsonChoice | null {
-    const key = isMember ? (this.names.get(place) ?? "") : this.indexes.has(place) ? place : -1;
+    const key = isMember ? this.names.get(place) : this.indexes.has(place) ? place : -1;
     const known = this.parts.get(key);
     if (known !== undefined) return known;
     const part = this.follow((step) =>
@@ -126,16 +126,15 @@ export function jsonPaths(
   return { ignored, only, rest: new JsonPath(THE_REST, []) };
 }
 
-/** The choice for a whole file; null if all of it is compared. `isLines` tells whether it has a text on each line. */
+/** The choice for a whole file; null if all of it is compared. If it is a trace of one step, `line[].x` means its `x`. */
 export function jsonChoice(
   { ignored, only, rest }: JsonPaths,
-  isLines: boolean,
+  isOneStep = false,
 ): JsonChoice | null {
   if (ignored.length + only.length === 0) return null;
   const reached = (paths: readonly JsonPath[]): Reached[] =>
     paths.map((path) => {
-      // A trace of a single step is no list of lines.
-      const isOfLine = !isLines && /^line\[\d*\]./.test(path.text);
+      const isOfLine = isOneStep && /^line\[1?\]./.test(path.text);
       return { path, step: isOfLine ? 2 : 0 };
     });
   return new JsonChoice(reached(ignored), reached(only), rest);

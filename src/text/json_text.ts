@@ -78,6 +78,8 @@ export class JsonText extends JsonScalars {
   /** Whether it isn't read because it is nested too deep. */
   isTooDeep = false;
   private readonly linesBefore: number;
+  /** The lines before the byte that was asked for last. */
+  private counted = { offset: 0, lines: 0 };
   private readonly kept = new Map<number, KeptValue>();
   private readonly open: OpenValue[] = [];
   /** Where to go on. */
@@ -257,10 +259,9 @@ export class JsonText extends JsonScalars {
   private endPart(): void {
     const value = this.open.at(-1) as OpenValue;
     if (value.leftOut !== null) {
-      value.leftOut.leaveOut(this.exact);
-      if (value.isObject) return;
+      this.leaveOut(value.leftOut);
       // An element that is left out still has its place.
-      this.leave(1, 1, 1);
+      if (value.isObject) return;
     }
     this.nameHigh = value.nameHigh;
     this.nameLow = value.nameLow;
@@ -294,6 +295,12 @@ export class JsonText extends JsonScalars {
     return end;
   }
 
+  /** Makes the value that was read last equal to all others that are left out. */
+  leaveOut(by: PartChoice): void {
+    by.leaveOut(this.exact);
+    this.leave(1, 1, 1);
+  }
+
   /** The bytes of a value as it is written. */
   valueAt(start: number): Uint8Array {
     return this.bytes.subarray(start, this.read(start, null));
@@ -301,7 +308,10 @@ export class JsonText extends JsonScalars {
 
   /** The number of the line on which a byte stands, from 1. */
   lineAt(offset: number): number {
-    return this.linesBefore + 1 + countLines(this.bytes, 0, offset);
+    if (offset < this.counted.offset) this.counted = { offset: 0, lines: 0 };
+    const lines = this.counted.lines + countLines(this.bytes, this.counted.offset, offset);
+    this.counted = { offset, lines };
+    return this.linesBefore + 1 + lines;
   }
 }
 

@@ -146,6 +146,24 @@ describe("names choose what is compared", () => {
     await expect(told(STEPS, actual, { only: ["line[].pcc"] })).rejects.toThrow(NothingCompared);
   });
 
+  const LINES = '{"g":1}\n\n{"g":2}\n{"g":3}\n';
+  const LISTED = '{"line":[{"x":1}],"x":3}';
+  test.each([
+    [{ fields: ["line[1].g"] }, LINES, "2", "line[3].g is 9, expected 2"],
+    [{ fields: ["line[3].g"] }, LINES, "2", SAME],
+    [{ fields: ["line[3]"] }, LINES, "2", SAME],
+    [{ only: ["line[3].g"] }, LINES, "1", SAME],
+    [{ only: ["line[3].g"] }, LINES, "2", "line[3].g is 9, expected 2"],
+    [{ fields: ["line[5].g"] }, '{"g":1}', "1", "g is 9, expected 1"],
+    [{ fields: ["line[1].g"] }, '{"g":1}', "1", SAME],
+    [{ fields: ["line[].g"] }, '{"line":4,"g":1}', "1", SAME],
+    [{ only: ["line[].x"] }, LISTED, "1", "line[0].x is 9, expected 1"],
+    [{ fields: ["line[].x"] }, LISTED, "3", "x is 9, expected 3"],
+    [{ fields: ['[""]'] }, '{"":2,"g":1}', "1", "g is 9, expected 1"],
+  ])("%j means no other part of %j, if %s is wrong", async (names, text, value, first) => {
+    expect((await told(text, text.replace(value, "9"), names))[0]).toBe(first);
+  });
+
   test("a file with a single line is no exception", async () => {
     const [first = ""] = STEPS.split("\n");
     const names = { fields: ["line[].refund"] };
