@@ -73,6 +73,7 @@ describe("assay", () => {
     ["exams", /^assay: "exams" is no command; did you mean exam\?\n$/],
     ["constructor", /^assay: "constructor" is no command/],
     ["score --lab ./orchard", /^assay: "score" is no command; assay exam runs your program on all/],
+    ["exam --lab . --program x -- -h 3", /^assay exam: flags after -- need --reference/],
     ["labs zab", /^assay labs: unexpected word "zab"; expected only options\n$/],
   ])("refuses %j", async (line, stderr) => {
     expect(await within(words(line))).toEqual({
