@@ -1,9 +1,8 @@
 import { firstDifference } from "../dump/bytes.ts";
 import type { Work } from "../kernel/work.ts";
-import type { FieldKind } from "../layout_language/layout/field_kinds.ts";
 import type { ReadFields } from "../layout_language/walk/read_fields.ts";
 import type { Verdict } from "./comparator.ts";
-import type { FieldPair, SameValues } from "./same_values.ts";
+import { type FieldPair, isComparedLeaf, type SameValues } from "./same_values.ts";
 
 /** The first place where two dumps differ, in the order of their layout. */
 export interface FirstDifference {
@@ -80,10 +79,6 @@ function placeOfLacking(
   let place = next;
   while (place > at && !isComparedLeaf(fields.kind(place - 1))) place--;
   return place;
-}
-
-function isComparedLeaf({ leaf, ignored }: FieldKind): boolean {
-  return leaf !== null && ignored === null;
 }
 
 /** Whether the layout has a place for a field. Bytes without a name have none. */

@@ -1,5 +1,6 @@
+import { areEqual } from "../dump/bytes.ts";
 import { finished, type Work } from "../kernel/work.ts";
-import { FieldKinds } from "../layout_language/layout/field_kinds.ts";
+import { type FieldKind, FieldKinds } from "../layout_language/layout/field_kinds.ts";
 import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
 import { ReadFields } from "../layout_language/walk/read_fields.ts";
 
@@ -97,5 +98,25 @@ export function haveSameValues(layout: LayoutFile, one: Uint8Array, other: Uint8
   const [ours, theirs] = [one, other].map((dump) =>
     finished(ReadFields.of(kinds, dump)).withoutLeftovers(),
   ) as [ReadFields, ReadFields];
-  return new SameValues(ours, theirs).firstDifference({ ours: 0, theirs: 0 }) === null;
+  const isSame = new SameValues(ours, theirs).firstDifference({ ours: 0, theirs: 0 }) === null;
+  return isSame && haveSameUnread(ours, theirs);
+}
+
+/**
+ * Whether two dumps agree in what the layout can't read. Ignored fields right before that count too: they may have taken the bytes of
+ * later ones.
+ */
+export function haveSameUnread(ours: ReadFields, theirs: ReadFields): boolean {
+  const [one, other] = [ours, theirs].map((fields) => {
+    let at = fields.unread;
+    // Bytes without a name may be inside an ignored structure.
+    const isSure = (kind: FieldKind) => kind.field !== null && isComparedLeaf(kind);
+    while (at > 1 && !isSure(fields.kind(at - 1))) at--;
+    return at < 0 ? null : fields.written.subarray(fields.start(at) >>> 3);
+  });
+  return one == null || other == null ? one === other : areEqual(one, other);
+}
+
+export function isComparedLeaf({ leaf, ignored }: FieldKind): boolean {
+  return leaf !== null && ignored === null;
 }

@@ -11,7 +11,7 @@ import {
   findingDifference,
   firstWrong,
 } from "../compare/first_difference.ts";
-import { SameValues } from "../compare/same_values.ts";
+import { haveSameUnread, SameValues } from "../compare/same_values.ts";
 import { areEqual, countDifferences } from "../dump/bytes.ts";
 import type { Work } from "../kernel/work.ts";
 import type { FilesCause } from "../layout_language/causes/files_cause.ts";
@@ -43,6 +43,15 @@ export function* comparingByLayout(
   const theirs = (yield* ReadFields.of(kinds, actual)).withoutLeftovers();
   const values = new SameValues(ours, theirs);
   const difference = yield* findingDifference(values);
+  if (difference === null && kinds.hasIgnored && !haveSameUnread(ours, theirs)) {
+    for (const one of [ours, theirs]) one.release();
+    const [whole, nothing] = [
+      { ...layout, hasIgnored: false },
+      { fields: [], spans: [] },
+    ];
+    const found = yield* comparingByLayout([expected, actual], given, whole, nothing, limits);
+    return { ...found, ignores_nothing: true };
+  }
   const differences = new LayoutDifferences(ours, theirs);
   yield* new LayoutPairs(values, differences).compare(difference);
   const first = difference && firstWrong(values, difference);

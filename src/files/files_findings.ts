@@ -65,6 +65,8 @@ export interface FilesFindings extends Omit<WrittenOtherwise, "moved"> {
   /** The first ignored fields that differ. */
   readonly ignored: readonly IgnoredField[];
   readonly ignored_total: number;
+  /** Whether fields were compared although they may differ, because the layout doesn't fit where they end. */
+  readonly ignores_nothing?: boolean;
   /** Lists whose elements were only compared by index, because they are too long for a server. */
   readonly by_index?: readonly string[];
   /** How two texts differ; null if they are equal or no texts, or with a layout. */

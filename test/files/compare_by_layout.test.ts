@@ -1,5 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { haveSameValues } from "../../src/compare/same_values.ts";
 import { judgeFiles } from "../../src/files/judge_files.ts";
 import { readingLayout, readLayout } from "../../src/layout_language/layout/read_layout.ts";
 import { LIMITS } from "../../src/limits.ts";
@@ -252,4 +253,29 @@ test("reading a layout of many types, or of many fields, pauses in between", () 
   for (const text of [types, `seq: [${many((i) => `{id: a${i}, type: u1}`)}]`]) {
     expect([...readingLayout("t.ksy", text, () => null)].length).toBeGreaterThan(5);
   }
+});
+
+describe("an ignored field hides nothing where the layout doesn't fit", () => {
+  const types = "types: {pair: {seq: [{id: a, type: u1}, {id: b, type: u1}]}}";
+  const listOf = (type: string) => `seq:
+  - {id: n, type: u1}
+  - {id: list, type: ${type}, repeat: expr, repeat-expr: n, -assay-ignore: x}
+  - {id: hp, type: u1}\n${types}`;
+  test.each([
+    ["in one of its structures", "pair", "09010203", "09010204"],
+    ["in one of its elements", "u2", "090102", "090103"],
+    ["right behind it", "u1", "020102", "020103"],
+  ])("%s", async (_, type, expected, actual) => {
+    const found = await judged(listOf(type), expected, actual);
+    const { verdict, files } = reportOfFiles(found, NAMES, "");
+    expect(verdict).toBe("mismatch");
+    expect(files?.notes[0]).toMatch(/^all fields were compared/);
+    const layout = readLayout("t.ksy", `meta: {id: t, endian: le}\n${listOf(type)}`, () => null);
+    expect(haveSameValues(layout, fromHex(expected), fromHex(actual))).toBe(false);
+  });
+
+  test("but it may differ if other fields follow it", async () => {
+    const fields = "seq: [{id: at, type: u1}, {id: n, type: u1}, {id: hp, type: u4}]";
+    expect(await told(fields, "010203", "090203", ["at"])).toBe("match");
+  });
 });

@@ -180,7 +180,7 @@ export class FieldKinds {
   ): FieldKind {
     const ignored =
       outer.ignored ??
-      field.ignored ??
+      (this.layout.hasIgnored ? field.ignored : null) ??
       this.givenReason(outer, field, holder, index) ??
       ("label" in type && type.label === "nothing" ? IS_NOTHING : null);
     const isSame = (kind: FieldKind) => kind.type === type && kind.ignored === ignored;

@@ -83,6 +83,9 @@ export function reportOfFiles(
       is_misfit: isMisread(readings?.[0].unread ?? null, first),
       notes: [
         ...textNotes(text),
+        ...(findings.ignores_nothing
+          ? ["all fields were compared: the layout doesn't fit, so ignored ones may hide others"]
+          : []),
         ...(findings.by_index ?? []).map(
           (list) =>
             `${list} is compared by index only, because more than ${LIMITS.waiting_elements} elements may differ; assay diff also finds missing and moved ones`,
