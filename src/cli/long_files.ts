@@ -9,6 +9,7 @@ import { diffCommand } from "../report/files/diff_of_two.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
 import { shorten } from "../report/words/shorten.ts";
+import { faultOf } from "./files.ts";
 import { UsageError } from "./usage.ts";
 
 const PIECE_BYTES = 1024 * 1024;
@@ -16,6 +17,8 @@ const PIECE_BYTES = 1024 * 1024;
 const LINE_BYTES = 16 * PIECE_BYTES;
 /** How many lines after the first difference are compared, to see whether one was inserted or lost. */
 const LINES_AFTER = 20;
+/** The same with empty ones. */
+const MOST_LINES = 1000;
 const SHOWN_CHARACTERS = 200;
 
 /** Whether a file is too long to be held in memory. */
@@ -29,39 +32,45 @@ export async function reportOnLong(
   ignoring: Ignoring,
   assay: string,
 ): Promise<Report> {
-  const command = diffCommand(names, { ignore: ignoring.fields, only: ignoring.only ?? [] }, assay);
+  const ranges = ignoring.spans.map(({ from, until }) => `${from}..${until}`);
+  const ignore = [...ignoring.fields, ...ranges];
+  const command = diffCommand(names, { ignore, only: ignoring.only ?? [] }, assay);
   const files = names.map((name) => new LinesOfFile(name)) as [LinesOfFile, LinesOfFile];
   const [ours, theirs] = files;
   try {
     const choice = new LineChoice(ignoring);
     let [number, offset] = [0, 0];
     let shared = new Uint8Array(0);
+    let isInBoth = true;
     for (;;) {
       const [one, other] = [ours.next(), theirs.next()];
       if (one === null && other === null) break;
-      let passed = [other];
+      let passed = other === null ? [] : [other];
       if (one === null || other === null || !choice.areEqual(one, other, number + 1)) {
-        passed = [other, ...theirs.some(LINES_AFTER)];
-        const [expected, actual] = [[one, ...ours.some(LINES_AFTER)], passed].map((lines) =>
-          Buffer.concat([shared, ...lines.filter((line) => line !== null)]),
+        const wanted = ours.from(one);
+        passed = theirs.from(other);
+        const [expected, actual] = [wanted, passed].map((lines) =>
+          Buffer.concat([shared, ...lines]),
         ) as [Buffer, Buffer];
         const start = { line: Math.max(0, number - 1), offset: offset - shared.length };
         const parts = [expected, actual] as const;
-        const report = await reportOnParts(command, files, parts, { ...ignoring, start }, [
-          number === 0
-            ? "the first lines differ"
-            : `both have line ${number}: ${shownLine(shared)}`,
-          `nothing was compared after line ${number + 1 + LINES_AFTER}; the hashes are those of the bytes read until there`,
+        // After ignored members of another length, the same bytes have other offsets.
+        const isInStep = ours.taken - expected.length === start.offset;
+        const named = { ...ignoring, start, spans: isInStep ? ignoring.spans : [] };
+        const before = isInBoth ? `both have line ${number}` : `line ${number} still agrees`;
+        const report = await reportOnParts(command, files, parts, named, [
+          number === 0 ? "the first lines differ" : `${before}: ${shownLine(shared)}`,
+          `nothing was compared after line ${number + Math.max(wanted.length, passed.length)}; the hashes are those of the bytes read until there`,
         ]);
         // If these lines only differ in what doesn't count, the rest may still be wrong.
         if (report.verdict !== "match") return report;
       }
       for (const line of passed) {
-        if (line === null) continue;
         number++;
         offset += line.length;
         shared = Uint8Array.from(line);
       }
+      isInBoth = passed.length === 1 && one !== null && one.equals(shared);
     }
     choice.check();
     return await reportOnParts(command, files, [shared, shared], ignoring, []);
@@ -89,8 +98,14 @@ async function reportOnParts(
     { expected: names[0], actual: names[1], layout: null },
     command,
   );
+  const { verdict, differences } = report;
   return {
     ...report,
+    differences: differences && {
+      ...differences,
+      ...(verdict === "truncated" && { missing_bytes: differences.missing_bytes + ours.left }),
+      ...(verdict === "trailing-bytes" && { extra_bytes: differences.extra_bytes + theirs.left }),
+    },
     expected: ours.summary,
     actual: theirs.summary,
     files: report.files && {
@@ -106,6 +121,8 @@ async function reportOnParts(
 /** The lines of a file, which is read in pieces. */
 class LinesOfFile {
   readonly name: string;
+  /** The bytes of the lines that were passed on. */
+  taken = 0;
   private readonly descriptor: number;
   private readonly hash: Hash = createHash("sha256");
   /** What was read and not passed on yet. */
@@ -114,12 +131,18 @@ class LinesOfFile {
 
   constructor(name: string) {
     this.name = name;
-    this.descriptor = openSync(name, "r");
+    try {
+      this.descriptor = openSync(name, "r");
+    } catch (error) {
+      throw new UsageError(`${name}: ${faultOf(error as NodeJS.ErrnoException)}`);
+    }
     this.read();
     if (!isText(this.rest)) {
       this.close();
       throw new UsageError(
-        `${name} has more than ${LIMITS.file_bytes} bytes; expected at most that, or text`,
+        isLong(name)
+          ? `${name} has more than ${LIMITS.file_bytes} bytes; expected at most that, or text`
+          : `${name} is no text, and the other file has more than ${LIMITS.file_bytes} bytes; expected two texts`,
       );
     }
   }
@@ -137,21 +160,29 @@ class LinesOfFile {
     }
     const line = this.rest.subarray(0, end < 0 ? this.rest.length : end + 1);
     this.rest = this.rest.subarray(line.length);
+    this.taken += line.length;
     return line.length === 0 ? null : line;
   }
 
-  /** Copies of the next lines. */
-  some(most: number): Buffer[] {
+  /** The line that was read last, and some after it. Empty ones don't count, because they don't in JSON. */
+  from(first: Buffer | null): Buffer[] {
     const lines: Buffer[] = [];
-    for (let line = this.next(); line !== null; line = this.next()) {
-      if (lines.push(Buffer.from(line)) === most) break;
+    let full = 0;
+    for (let line = first; line !== null; line = this.next()) {
+      if (line.some((byte) => byte > 0x20)) full++;
+      if (lines.push(Buffer.from(line)) === MOST_LINES || full > LINES_AFTER) break;
     }
     return lines;
   }
 
   /** The hash of what was read, and the size of the whole file. */
   get summary(): { readonly sha256: string; readonly size_bytes: number } {
-    return { sha256: this.hash.copy().digest("hex"), size_bytes: statSync(this.name).size };
+    return { sha256: this.hash.copy().digest("hex"), size_bytes: this.taken + this.left };
+  }
+
+  /** The bytes after the lines that were passed on. */
+  get left(): number {
+    return Math.max(0, statSync(this.name).size - this.taken);
   }
 
   close(): void {

@@ -42,8 +42,9 @@ export async function compareRaw(
   const cut = Math.max(0, suffix - SHOWN_BYTES);
   const parts = [expected, actual].map((bytes) => bytes.subarray(base, bytes.length - cut));
   const [ours, theirs] = parts as [Uint8Array, Uint8Array];
-  const linesBefore = areTexts ? countLines(expected.subarray(0, base)) : null;
-  const fields = new RawFields(ours, theirs, base, linesBefore);
+  const { start = { line: 0, offset: 0 } } = ignoring;
+  const linesBefore = areTexts ? start.line + countLines(expected.subarray(0, base)) : null;
+  const fields = new RawFields(ours, theirs, start.offset + base, linesBefore);
   const comparison = await compared(fields, ours, theirs, pace);
   const { first } = comparison;
   const changes = (recoded === null ? text?.lines?.changes : null)?.map((change) => ({
@@ -53,8 +54,8 @@ export async function compareRaw(
   }));
   return {
     read_as: areTexts ? "text" : "bytes",
-    base,
-    left_out: base + cut,
+    base: start.offset + base,
+    left_out: start.offset + base + cut,
     // The other line may be longer or shorter.
     comparison:
       areTexts && first !== null

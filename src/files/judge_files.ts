@@ -23,12 +23,13 @@ export async function judgeFiles(
     expected: { bytes: expected, sha256: await sha256Hex(expected) },
     actual: { bytes: actual, sha256: await sha256Hex(actual) },
   };
-  const spans = withoutSpans(files, ignoring.spans);
+  const before = ignoring.start?.offset ?? 0;
+  const spans = withoutSpans(files, ignoring.spans, before);
   const compared = [expected, spans.actual] as const;
   // Equal files need no names of fields, and have no ignored differences.
   if (layout === null || areEqual(...compared)) {
     const found = await compareRaw(compared, ignoring, pace);
-    const comparison = inGivenBytes(found.comparison, found.base, actual);
+    const comparison = inGivenBytes(found.comparison, found.base - before, actual);
     const named = (found.text?.ignored ?? []).map((path) => ({
       path,
       reason: path === THE_REST ? "--only" : "--ignore",
@@ -57,14 +58,16 @@ function inGivenBytes(comparison: Comparison, base: number, actual: Uint8Array):
   return { ...comparison, first: { ...first, context } };
 }
 
-function withoutSpans([expected, actual]: TwoFiles, spans: readonly ByteSpan[]) {
+/** `before` bytes of the files come before the given parts. */
+function withoutSpans([expected, actual]: TwoFiles, spans: readonly ByteSpan[], before: number) {
   const differing: IgnoredField[] = [];
   if (spans.length === 0) return { actual, differing };
   const changed = new Uint8Array(actual);
   for (const { from, until } of spans) {
-    const ours = expected.subarray(from, Math.min(until + 1, actual.length));
-    if (ours.every((byte, i) => byte === actual[from + i])) continue;
-    changed.set(ours, from);
+    const [start, end] = [Math.max(0, from - before), Math.max(0, until + 1 - before)];
+    const ours = expected.subarray(start, Math.min(end, actual.length));
+    if (ours.every((byte, i) => byte === actual[start + i])) continue;
+    changed.set(ours, start);
     differing.push({ path: `bytes ${from} to ${until}`, reason: "--ignore" });
   }
   return { actual: changed, differing };

@@ -1,4 +1,5 @@
 import { areEqual } from "../dump/bytes.ts";
+import { hasUtf8Mark } from "../text/given_text.ts";
 import { jsonChoice, jsonPaths, readJsonPath } from "../text/json_choice.ts";
 import { JsonText, jsonNameKey, type PartChoice } from "../text/json_text.ts";
 import { NothingCompared } from "./nothing_compared.ts";
@@ -23,6 +24,7 @@ export class LineChoice {
     if (this.choice === null || this.choice.isLeftOut) return areEqual(one, other);
     const part = this.choice.partOf(number, false);
     if (part?.isLeftOut) return true;
+    if (hasUtf8Mark(one) !== hasUtf8Mark(other)) return false;
     const [ours, theirs] = [one, other].map((line) => hashOf(line, part));
     return ours === null ? areEqual(one, other) : ours === theirs;
   }

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { reportOnLong } from "../../src/cli/long_files.ts";
 import { sha256Hex } from "../../src/dump/sha256.ts";
+import type { ByteSpan } from "../../src/files/files_findings.ts";
 import { renderText } from "../../src/report/text.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "assay-long-"));
@@ -16,13 +17,14 @@ async function compared(
   actual: readonly string[],
   fields: readonly string[] = [],
   expected = STEPS,
+  spans: readonly ByteSpan[] = [],
 ) {
   const paths = [expected, actual].map((lines, i) => {
     const path = join(folder, ["a", "b"][i] as string);
     writeFileSync(path, lines.join(""));
     return path;
   }) as [string, string];
-  const report = await reportOnLong(paths, { fields, spans: [] }, "assay");
+  const report = await reportOnLong(paths, { fields, spans }, "assay");
   return { report, lines: renderText(report).split("\n") };
 }
 
@@ -58,9 +60,48 @@ test("two long traces that agree have the hashes of the whole files", async () =
 test.each([
   ["a heading", "# run 1\n", "# run 1\n"],
   ["an empty line with another end", "\n", "\r\n"],
+  ["an empty line in one file", "", "\n"],
 ])("%s doesn't end the comparison", async (_, ours, theirs) => {
   const steps = STEPS.slice(0, 100);
   const wrong = steps.with(80, '{"pc":80,"gas":7,"refund":0}\n').toSpliced(3, 0, theirs);
   const { lines } = await compared(wrong, ["line[].refund"], steps.toSpliced(3, 0, ours));
   expect(lines[0]).toMatch(/^MISMATCH .* line\[82\]\.gas is 7, expected 240$/);
+});
+
+const TEXT = Array.from({ length: 200 }, (_, i) => `step ${i}\n`);
+
+test("ignored bytes count from the beginning of the files", async () => {
+  const actual = TEXT.with(100, "step 10X\n");
+  const { report } = await compared(actual, [], TEXT, [{ from: 0, until: 30 }]);
+  expect(report).toMatchObject({ verdict: "mismatch", first_divergence: { offset: 797 } });
+  expect(report.reproduce.program).toMatch(/ --ignore 0\.\.30$/);
+  const { lines } = await compared(actual, [], TEXT, [{ from: 797, until: 797 }]);
+  expect(lines[0]).toMatch(/^MATCH .*: everything that is compared agrees$/);
+});
+
+test.each([
+  [100, 200, "byte 790: line 101: the dump ends here, 900 of 1690 bytes are missing"],
+  [200, 100, "byte 790: 900 bytes too many"],
+])("%d lines instead of %d are told with places and sizes of the files", async (has, of, words) => {
+  const { lines } = await compared(TEXT.slice(0, has), [], TEXT.slice(0, of));
+  expect(lines[0]).toContain(words);
+});
+
+test("a line that only agrees isn't said to be in both files", async () => {
+  const actual = ['{"pc":0,"gas":0,"refund":1}\n', '{"pc":9,"gas":3,"refund":0}\n'];
+  const { report } = await compared(actual, ["line[].refund"], STEPS.slice(0, 2));
+  expect(report.files?.notes[0]).toMatch(/^line 1 still agrees: /);
+});
+
+test("a byte order mark counts, as in short files", async () => {
+  const steps = STEPS.slice(0, 2);
+  const { report } = await compared([`\ufeff${steps.join("")}`], ["line[].refund"], steps);
+  expect(report.verdict).toBe("mismatch");
+});
+
+test("a missing file is named", async () => {
+  const names = [join(folder, "none"), join(folder, "other")] as const;
+  await expect(reportOnLong(names, { fields: [], spans: [] }, "assay")).rejects.toThrow(
+    /none: no such file$/,
+  );
 });

@@ -69,9 +69,9 @@ function filesVerdict(report: Located): string {
   const subject = subjectOfFiles(report);
   if (first !== null) return `${subject}, byte ${first.offset}: ${wrongInFiles(report, first)}`;
   if (files?.finding !== undefined) return `${subject}: ${files.finding}`;
-  return files?.ignored.length === 0
-    ? `${subject}: ${wrongInWords(report)}`
-    : `${subject}: all bytes agree, except in ignored fields`;
+  if (files?.ignored.length !== 0) return `${subject}: all bytes agree, except in ignored fields`;
+  const isPartly = report.verdict === "match" && report.expected.sha256 !== report.actual.sha256;
+  return `${subject}: ${isPartly ? "everything that is compared agrees" : wrongInWords(report)}`;
 }
 
 /** What is wrong at the first difference of dumps of the user's own program. */
