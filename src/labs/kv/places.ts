@@ -1,23 +1,9 @@
 import type { BrokenRules, Places, RulePlace } from "../parts/places.ts";
+import { placesIn } from "../parts/places.ts";
 
-const operations = (word: string, about: string, wrong: string): RulePlace => ({
-  about,
-  wrong,
-  section: 'kv.md, "Operations"',
-  word,
-});
-const workload = (word: string, about: string, wrong: string): RulePlace => ({
-  about,
-  wrong,
-  section: 'kv.md, "Workload"',
-  word,
-});
-const state = (word: string, about: string, wrong: string): RulePlace => ({
-  about,
-  wrong,
-  section: 'kv.md, "State"',
-  word,
-});
+const operations = placesIn('kv.md, "Operations"');
+const workload = placesIn('kv.md, "Workload"');
+const state = placesIn('kv.md, "State"');
 const cut: RulePlace = {
   about: "when replicas are cut off",
   wrong: "The wrong replicas are cut off, or for the wrong operations",

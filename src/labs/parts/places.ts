@@ -31,3 +31,13 @@ export interface BrokenRule {
   /** The wrong and the right first value of a constant or a field; null for other changes. */
   readonly values: readonly [own: string, right: string] | null;
 }
+
+/** Makes places in one section. */
+export function placesIn(section: string) {
+  return (word: string, about: string, wrong: string): RulePlace => ({
+    about,
+    wrong,
+    section,
+    word,
+  });
+}

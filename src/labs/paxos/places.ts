@@ -1,12 +1,8 @@
 import { clusterPlaces, clusterRules } from "../cluster/cluster_places.ts";
 import type { BrokenRules, Places, RulePlace } from "../parts/places.ts";
+import { placesIn } from "../parts/places.ts";
 
-const state = (word: string, about: string, wrong: string): RulePlace => ({
-  about,
-  wrong,
-  section: 'paxos.md, "Node state"',
-  word,
-});
+const state = placesIn('paxos.md, "Node state"');
 const PROMISE = 'paxos.md, "Promise{b, a}"';
 
 export const brokenRules: BrokenRules = clusterRules({

@@ -2,7 +2,12 @@ import type { Draws } from "../../kernel/draws.ts";
 import type { Outage } from "../../kernel/links.ts";
 import { LONGEST_DELAY } from "../../kernel/message_queue.ts";
 import { parseU64 } from "../../kernel/u64.ts";
-import { randomOutages, randomPartition } from "../cluster/fault_plans.ts";
+import {
+  outagesText,
+  randomOutages,
+  randomPartition,
+  withoutFaults,
+} from "../cluster/fault_plans.ts";
 import { Cluster } from "./cluster.ts";
 import { CANDIDATE, FOLLOWER, LEADER } from "./node.ts";
 import type { PaxosParameters } from "./parameters.ts";
@@ -21,28 +26,19 @@ export function randomScenario(draws: Draws): Map<string, string> {
   const isDirected = nodes > 1 && rounds > ELECTION && kind > 1;
   const proposals = draws.below(draws.pick(isDirected ? [20, 100, 300, 300] : [1, 2, 20, 200]));
   const seed = draws.u64();
-  const given = new Map([
-    ["seed", seed],
-    ["nodes", String(nodes)],
-    ["rounds", String(rounds)],
-    ["proposals", String(proposals)],
-  ]);
+  const given = withoutFaults(seed, nodes, rounds, proposals);
   if (nodes === 1) return given;
   if (draws.below(6) === 0) given.set("partition", randomPartition(draws, nodes).join(","));
   if (!isDirected && kind !== 1) given.set("outage", randomOutages(draws, nodes, rounds).join(","));
   if (isDirected) {
     const u64 = parseU64(seed) ?? { hi: 0, lo: 0 };
     const plan = directedPlan(draws, { seed: u64, nodes, rounds, proposals, partition: [] });
-    if (plan.length > 0) given.set("outage", textOf(plan));
+    if (plan.length > 0) given.set("outage", outagesText(plan));
   }
   return given;
 }
 
 type Size = Omit<PaxosParameters, "outage">;
-
-function textOf(plan: readonly Outage[]): string {
-  return plan.flatMap(({ from, until, src, dst }) => [from, until, src, dst]).join(",");
-}
 
 /** Consecutive faults. Each hits an active node at an interesting moment. */
 function directedPlan(draws: Draws, size: Size): Outage[] {

@@ -1,6 +1,6 @@
 import { ClusterFoundation } from "../cluster/cluster_foundation.ts";
-import { electionDue, heartbeatDue } from "../cluster/cluster_timers.ts";
-import type { EventKind, EventRules, TimerForm } from "../parts/events.ts";
+import { clusterTimers } from "../cluster/cluster_timers.ts";
+import type { EventKind, EventRules } from "../parts/events.ts";
 import { RIGHT } from "./rules.ts";
 
 /** Events besides messages and timers. */
@@ -55,23 +55,11 @@ export const events: readonly EventKind[] = [
   },
 ];
 
-export const timers: readonly TimerForm[] = [
-  {
-    name: "election",
-    deadline: "election_deadline",
-    due: electionDue,
-    section: "on_tick",
-    when: "by a Follower or Candidate, when t >= election_deadline, before start_election",
-  },
-  {
-    name: "heartbeat",
-    deadline: "heartbeat_due",
-    due: heartbeatDue,
-    section: "on_tick",
-    role: "Leader",
-    when: "by a Leader, when t >= heartbeat_due, before step 1",
-  },
-];
+export const timers = clusterTimers(
+  "election_deadline",
+  "by a Follower or Candidate, when t >= election_deadline, before start_election",
+  "by a Leader, when t >= heartbeat_due, before step 1",
+);
 
 export const eventRules: EventRules = {
   foundation: (values) => new ClusterFoundation(values, RIGHT),

@@ -1,12 +1,8 @@
 import { clusterPlaces, clusterRules, HEARTBEATS } from "../cluster/cluster_places.ts";
 import type { BrokenRules, Places, RulePlace } from "../parts/places.ts";
+import { placesIn } from "../parts/places.ts";
 
-const state = (word: string, about: string, wrong: string): RulePlace => ({
-  about,
-  wrong,
-  section: 'raft.md, "Node state"',
-  word,
-});
+const state = placesIn('raft.md, "Node state"');
 const APPEND = 'raft.md, "AppendEntries{term, prev_index, prev_term, entries, commit}"';
 
 export const brokenRules: BrokenRules = clusterRules({

@@ -1,7 +1,12 @@
 import type { Draws } from "../../kernel/draws.ts";
 import type { Outage } from "../../kernel/links.ts";
 import { parseU64, type U64 } from "../../kernel/u64.ts";
-import { randomOutages, randomPartition } from "../cluster/fault_plans.ts";
+import {
+  outagesText,
+  randomOutages,
+  randomPartition,
+  withoutFaults,
+} from "../cluster/fault_plans.ts";
 import { Cluster } from "./cluster.ts";
 
 /** Without faults, there is a leader after about this many ticks. */
@@ -24,12 +29,7 @@ export function randomScenario(draws: Draws): Map<string, string> {
   const rounds = draws.between(0, draws.pick([800, 2000, 3000]));
   const proposals = draws.pick([0, 1, draws.below(20), draws.below(200)]);
   const seed = draws.u64();
-  const given = new Map([
-    ["seed", seed],
-    ["nodes", String(nodes)],
-    ["rounds", String(rounds)],
-    ["proposals", String(proposals)],
-  ]);
+  const given = withoutFaults(seed, nodes, rounds, proposals);
   if (nodes === 1) return given;
   if (draws.below(5) === 0) given.set("partition", randomPartition(draws, nodes).join(","));
   const kind = draws.below(6);
@@ -37,11 +37,7 @@ export function randomScenario(draws: Draws): Map<string, string> {
     given.set("outage", randomOutages(draws, nodes, rounds).join(","));
   } else if (kind < 5) {
     const size = { seed: parseU64(seed) as U64, nodes, rounds, proposals };
-    const outage = directedOutages(draws, size);
-    given.set(
-      "outage",
-      outage.flatMap(({ from, until, src, dst }) => [from, until, src, dst]).join(","),
-    );
+    given.set("outage", outagesText(directedOutages(draws, size)));
   }
   return given;
 }

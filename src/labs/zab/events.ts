@@ -1,6 +1,6 @@
 import { ClusterFoundation } from "../cluster/cluster_foundation.ts";
-import { electionDue, heartbeatDue } from "../cluster/cluster_timers.ts";
-import type { EventKind, EventRules, TimerForm } from "../parts/events.ts";
+import { clusterTimers } from "../cluster/cluster_timers.ts";
+import type { EventKind, EventRules } from "../parts/events.ts";
 import { RIGHT } from "./rules.ts";
 
 /** The only event besides messages and timers. */
@@ -17,23 +17,11 @@ export const events: readonly EventKind[] = [
   },
 ];
 
-export const timers: readonly TimerForm[] = [
-  {
-    name: "election",
-    deadline: "election_deadline",
-    due: electionDue,
-    section: "on_tick",
-    when: "when t >= election_deadline, whatever the role, before anything is done",
-  },
-  {
-    name: "heartbeat",
-    deadline: "heartbeat_due",
-    due: heartbeatDue,
-    section: "on_tick",
-    role: "Leader",
-    when: "by a Leader, in step 2, when t >= heartbeat_due, before anything is sent",
-  },
-];
+export const timers = clusterTimers(
+  "election_deadline",
+  "when t >= election_deadline, whatever the role, before anything is done",
+  "by a Leader, in step 2, when t >= heartbeat_due, before anything is sent",
+);
 
 const vote = { word: "vote =", section: 'zab.md, "LookForLeader{epoch, zxid, candidate}"' };
 const state = (word: string) => ({ word, section: 'zab.md, "Node state"' });

@@ -1,12 +1,8 @@
 import { COMMANDS, clusterPlaces, clusterRules } from "../cluster/cluster_places.ts";
 import type { BrokenRules, Places, RulePlace } from "../parts/places.ts";
+import { placesIn } from "../parts/places.ts";
 
-const state = (word: string, about: string, wrong: string): RulePlace => ({
-  about,
-  wrong,
-  section: 'zab.md, "Node state"',
-  word,
-});
+const state = placesIn('zab.md, "Node state"');
 const VOTE = 'zab.md, "LookForLeader{epoch, zxid, candidate}"';
 
 const FIELDS = ["current_epoch", "accepted_epoch", "max_seen"];

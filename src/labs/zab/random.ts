@@ -1,5 +1,5 @@
 import type { Draws } from "../../kernel/draws.ts";
-import { randomOutages, randomPartition } from "../cluster/fault_plans.ts";
+import { randomOutages, randomPartition, withoutFaults } from "../cluster/fault_plans.ts";
 
 /** Larger clusters run for fewer ticks, because the number of messages grows with the square of the nodes. */
 const SMALL = 9;
@@ -8,12 +8,12 @@ const SMALL = 9;
 export function randomScenario(draws: Draws): Map<string, string> {
   const nodes = draws.pick([1, 2, 3, 3, 3, 4, 5, 5, 7, 9, 11, 15]);
   const rounds = draws.between(0, nodes > SMALL ? 800 : 3000);
-  const given = new Map([
-    ["seed", draws.u64()],
-    ["nodes", String(nodes)],
-    ["rounds", String(rounds)],
-    ["proposals", String(draws.pick([0, 1, draws.below(20), draws.below(200)]))],
-  ]);
+  const given = withoutFaults(
+    draws.u64(),
+    nodes,
+    rounds,
+    draws.pick([0, 1, draws.below(20), draws.below(200)]),
+  );
   if (nodes === 1) return given;
   if (draws.below(4) === 0) given.set("partition", randomPartition(draws, nodes).join(","));
   if (draws.below(3) > 0) given.set("outage", randomOutages(draws, nodes, rounds).join(","));
@@ -34,12 +34,7 @@ export function directedScenario(draws: Draws): Map<string, string> {
     draws.below(40),
     draws.below(nodes > 5 ? 60 : 400),
   ]);
-  const given = new Map([
-    ["seed", draws.u64()],
-    ["nodes", String(nodes)],
-    ["rounds", String(rounds)],
-    ["proposals", String(proposals)],
-  ]);
+  const given = withoutFaults(draws.u64(), nodes, rounds, proposals);
   if (kind === 0) return given;
   const outages: number[] = [];
   for (let i = draws.between(1, 3); i > 0; i--) {
