@@ -1,5 +1,6 @@
 import type { StateKind } from "../digests/search.ts";
 import { StateHashes, stateSha256 } from "../digests/state_hashes.ts";
+import { mixed } from "../dump/bytes.ts";
 import { sha256Hex, textSha256 } from "../dump/sha256.ts";
 import { WorkLimitError } from "../errors.ts";
 import { unitsOfDump } from "../kernel/work.ts";
@@ -257,10 +258,7 @@ const fingerprints = new WeakMap<Uint8Array, number>();
 function fingerprint(state: Uint8Array): number {
   const known = fingerprints.get(state);
   if (known !== undefined) return known;
-  let hash = 0x811c9dc5 ^ state.length;
-  for (let i = 0; i < state.length; i++) {
-    hash = Math.imul(hash ^ (state[i] as number), 0x01000193);
-  }
+  const hash = mixed(0x811c9dc5 ^ state.length, state);
   fingerprints.set(state, hash);
   return hash;
 }

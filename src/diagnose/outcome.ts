@@ -1,3 +1,4 @@
+import { mixed } from "../dump/bytes.ts";
 import { WorkLimitError } from "../errors.ts";
 import { Pieces, unitsOfDump, type Work } from "../kernel/work.ts";
 import type { Run } from "../labs/lab.ts";
@@ -54,12 +55,4 @@ export function* outcomeOf(
   } finally {
     run?.release?.();
   }
-}
-
-function mixed(hash: number, state: Uint8Array): number {
-  let result = hash;
-  for (let i = 0; i < state.length; i++) {
-    result = Math.imul(result ^ (state[i] as number), 0x01000193);
-  }
-  return result;
 }

@@ -1,3 +1,5 @@
+import { bytesOfHex } from "../dump/value.ts";
+
 /** Bytes that were written as text. */
 
 /** Shorter texts may be words. */
@@ -60,10 +62,5 @@ function rowOf(row: string, from: number): number[] {
 }
 
 function bytesIn(digits: string): Uint8Array | null {
-  if (digits.length % 2 === 1 || !/^[0-9a-f]*$/i.test(digits)) return null;
-  const bytes = new Uint8Array(digits.length / 2);
-  for (let i = 0; i < bytes.length; i++) {
-    bytes[i] = Number.parseInt(digits.slice(2 * i, 2 * i + 2), 16);
-  }
-  return bytes;
+  return digits.length % 2 === 0 && /^[0-9a-f]*$/i.test(digits) ? bytesOfHex(digits) : null;
 }

@@ -35,3 +35,11 @@ export function concatenated(parts: readonly Uint8Array[]): Uint8Array<ArrayBuff
   }
   return result;
 }
+
+/** Mixes bytes into a fast 32-bit hash (FNV-1a). It may collide. */
+export function mixed(hash: number, bytes: Uint8Array): number {
+  let result = hash;
+  for (let i = 0; i < bytes.length; i++)
+    result = Math.imul(result ^ (bytes[i] as number), 0x01000193);
+  return result;
+}

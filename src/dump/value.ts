@@ -152,6 +152,12 @@ export function hex(bytes: Uint8Array): string {
   return spelled(bytes, HEX);
 }
 
+/** The bytes of hex digits without separators. */
+export function bytesOfHex(digits: string): Uint8Array<ArrayBuffer> {
+  const pair = (i: number): string => digits.slice(2 * i, 2 * i + 2);
+  return new Uint8Array(digits.length >> 1).map((_, i) => Number.parseInt(pair(i), 16));
+}
+
 /** An offset in bytes the way the runbook writes it: `0x2d`. */
 export function hexOffset(offset: number): string {
   return `0x${offset.toString(16).padStart(2, "0")}`;

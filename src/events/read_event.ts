@@ -1,6 +1,7 @@
 import type { Lab } from "../labs/lab.ts";
 import type { EventMember } from "../labs/parts/events.ts";
 import type { ValueForm } from "../labs/parts/message_shapes.ts";
+import { isObject } from "../text/given_text.ts";
 import { type EventRecord, LISTED_MESSAGES } from "./event_lines.ts";
 
 /** What is wrong with a line of a listing. The message completes a sentence that begins with the line's number. */
@@ -125,10 +126,6 @@ function words(form: Members[string]): string {
     default:
       return `an object of ${Object.keys(form).join(", ")}`;
   }
-}
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 function valueShown(value: unknown): string {

@@ -1,6 +1,6 @@
 import { parseDictionary, serializeDictionary } from "structured-headers";
 import { concatenated } from "../dump/bytes.ts";
-import { hex } from "../dump/value.ts";
+import { bytesOfHex, hex } from "../dump/value.ts";
 import { Problem } from "../errors.ts";
 
 /** The digest algorithms that we support, by their names in RFC 9530, with WebCrypto's name and the digest's bytes. */
@@ -16,8 +16,7 @@ export type DigestAlgorithm = keyof typeof ALGORITHMS;
 
 /** The value of a Repr-Digest header (RFC 9530) for this SHA-256. */
 export function reprDigest(sha256: string): string {
-  const bytes = Uint8Array.from(sha256.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
-  return serializeDictionary({ "sha-256": bytes });
+  return serializeDictionary({ "sha-256": bytesOfHex(sha256) });
 }
 
 /** A digest from a Content-Digest header (RFC 9530), which covers the bytes as sent. */

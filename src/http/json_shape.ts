@@ -1,3 +1,5 @@
+import { isObject } from "../text/given_text.ts";
+
 /**
  * Checks the shape of JSON bodies. The few shapes of the API are declared in code, since a schema library would be a third of
  * the Worker. The schemas in the documentation stand beside the endpoints; a test compares the two.
@@ -90,8 +92,4 @@ export function membersOf<T extends Record<string, unknown>>(
     if (unknown.length > 0) flaws.push({ path, what: { unknown } });
     return Object.fromEntries(read) as T;
   };
-}
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

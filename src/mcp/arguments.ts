@@ -1,4 +1,5 @@
 import { shorten } from "../report/words/shorten.ts";
+import { isObject } from "../text/given_text.ts";
 
 /** The part of JSON Schema in which tools declare their arguments. */
 export interface ArgumentSchema {
@@ -18,10 +19,6 @@ export type Arguments = Readonly<Record<string, unknown>>;
 
 /** Arguments that don't fit their schema, or contradict each other. The message is a sentence. */
 export class ArgumentError extends Error {}
-
-export function isObject(value: unknown): value is Arguments {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
 
 const TYPES = {
   string: (value: unknown) => typeof value === "string",

@@ -1,6 +1,7 @@
 import { LIMITS } from "../limits.ts";
+import { isObject } from "../text/given_text.ts";
 import { ENGINE_VERSION } from "../version.ts";
-import { ArgumentError, type Arguments, checkArgument, isObject } from "./arguments.ts";
+import { ArgumentError, type Arguments, checkArgument } from "./arguments.ts";
 import { type Ask, type Tool, toolsOf } from "./tools.ts";
 import { answerMessage, LEGACY, META, MODERN, RpcError, type RpcRequest } from "./transport.ts";
 

@@ -1,3 +1,4 @@
+import { bytesOfHex } from "../dump/value.ts";
 import { ArgumentError, type ArgumentSchema, type Arguments } from "./arguments.ts";
 
 /** The tools for coding agents. Each calls an endpoint of the API and so has the API's limits and errors. */
@@ -250,16 +251,8 @@ function verifying(given: Arguments): Ask {
   if (name === "sha256") {
     return { path, type: "application/json", body: JSON.stringify({ sha256: submission }) };
   }
-  const body = name === "dump_hex" ? fromHexText(submission) : fromBase64(submission, name);
+  const body = name === "dump_hex" ? bytesOfHex(submission) : fromBase64(submission, name);
   return { path, type: "application/octet-stream", body };
-}
-
-function fromHexText(digits: string): Uint8Array<ArrayBuffer> {
-  const bytes = new Uint8Array(digits.length / 2);
-  for (let i = 0; i < bytes.length; i++) {
-    bytes[i] = Number.parseInt(digits.slice(2 * i, 2 * i + 2), 16);
-  }
-  return bytes;
 }
 
 function comparing(given: Arguments): Ask {

@@ -1,4 +1,5 @@
-import { type Arguments, isObject } from "./arguments.ts";
+import { isObject } from "../text/given_text.ts";
+import type { Arguments } from "./arguments.ts";
 
 /**
  * How the Model Context Protocol travels over HTTP without sessions: https://modelcontextprotocol.io/specification/2026-07-28, and

@@ -1,3 +1,4 @@
+import { textHash } from "../labs/parts/mutant_table.ts";
 import { asPublished } from "./published_names.ts";
 
 /** Prepares code for a sentence: on one line, without types and `this`. */
@@ -45,9 +46,7 @@ export function shareWord(a: string, b: string): boolean {
 
 /** A hash of seven base-36 digits (32-bit FNV-1a), enough to tell the changes of one function apart. */
 export function shortHash(text: string): string {
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-  return (hash >>> 0).toString(36).padStart(7, "0");
+  return textHash(text).toString(36).padStart(7, "0");
 }
 
 /** Names in code that need no specification. */

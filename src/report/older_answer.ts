@@ -1,3 +1,4 @@
+import { isObject } from "../text/given_text.ts";
 import { SCHEMA_VERSION } from "../version.ts";
 
 /**
@@ -107,8 +108,4 @@ function findingsOf({ findings }: Members): Members[] {
 
 function without(of: Members, ...names: readonly string[]): Members {
   return Object.fromEntries(Object.entries(of).filter(([name]) => !names.includes(name)));
-}
-
-function isObject(value: unknown): value is Members {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

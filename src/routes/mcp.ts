@@ -5,7 +5,7 @@ import { apiOf } from "../http/own_api.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
 import { readText } from "../http/whole_body.ts";
 import { LIMITS } from "../limits.ts";
-import { isObject } from "../mcp/arguments.ts";
+import { isObject } from "../text/given_text.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 const EXPECTED =

@@ -90,11 +90,17 @@ export function isOtherDump(letter: string): boolean {
 const KEY_LENGTH = 5;
 const DIGITS = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ-_";
 
-/** The short key of a change: a hash of its id (FNV-1a). `classify` checks that a lab's keys are unique. */
+/** The short key of a change: a hash of its id. `classify` checks that a lab's keys are unique. */
 export function keyOf(id: string): string {
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < id.length; i++) hash = Math.imul(hash ^ id.charCodeAt(i), 0x01000193);
+  const hash = textHash(id);
   let key = "";
   for (let i = 0; i < KEY_LENGTH; i++) key += DIGITS[(hash >>> (6 * i)) & 63];
   return key;
+}
+
+/** The 32-bit FNV-1a hash of a text's UTF-16 units. Ids and keys are made of it, so it must stay as it is. */
+export function textHash(text: string): number {
+  let hash = 0x811c9dc5;
+  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
+  return hash >>> 0;
 }

@@ -1,4 +1,5 @@
 import type { Lab } from "../../labs/lab.ts";
+import { fenced } from "../formats/markdown.ts";
 import { visible } from "../words/visible.ts";
 import type { ExplainAnswer, ExplainReport } from "./explain_schema.ts";
 import { screenSections } from "./explain_screen.ts";
@@ -18,10 +19,8 @@ export function renderAnswerMarkdown(lab: Lab, answer: ExplainAnswer): string {
 function markdown(sections: readonly Section[]): string {
   const blocks = sections.map(({ title, lines }, i) => {
     const text = lines.map(visible).join("\n");
-    const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([run]) => run.length));
-    const fence = "`".repeat(longest + 1);
     const heading = `${i === 0 ? "##" : "###"} ${escaped(visible(title))}`;
-    return text === "" ? heading : `${heading}\n\n${fence}\n${text}\n${fence}`;
+    return text === "" ? heading : `${heading}\n\n${fenced(text, "")}`;
   });
   return `${blocks.join("\n\n")}\n`;
 }

@@ -150,10 +150,10 @@ function details(cases: readonly Case[], bytes: number): string[] {
 }
 
 /** A block of text. Its fence is longer than any run of backticks inside, so nothing inside can close it (CommonMark 4.5). */
-function fenced(text: string): string {
+export function fenced(text: string, language = "text"): string {
   const longest = (text.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length), 0);
   const fence = "`".repeat(Math.max(3, longest + 1));
-  return `${fence}text\n${text}\n${fence}`;
+  return `${fence}${language}\n${text}\n${fence}`;
 }
 
 /**

@@ -2,6 +2,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { type EventMark, isTimer, kindOf, type LocalEvent } from "../../labs/parts/events.ts";
 import type { TraceWindow } from "../../trace/window.ts";
 import { queryOf } from "../build.ts";
+import { escaped } from "../formats/html_document.ts";
 import { visible } from "../words/visible.ts";
 import {
   type Colour,
@@ -369,14 +370,6 @@ function placed(items: readonly LegendItem[], width: number): { rows: number; ma
     return line;
   });
   return { rows: row + 1, markup: lines.join("\n") };
-}
-
-function escaped(text: string): string {
-  return visible(text)
-    .replaceAll("&", "&amp;")
-    .replaceAll("<", "&lt;")
-    .replaceAll(">", "&gt;")
-    .replaceAll('"', "&quot;");
 }
 
 const MARKERS = MESSAGE_COLOURS.map(

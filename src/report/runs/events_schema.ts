@@ -1,7 +1,7 @@
 import * as z from "zod";
 import type { Lab } from "../../labs/lab.ts";
 import type { MessageForm, ValueForm } from "../../labs/parts/message_shapes.ts";
-import { memberSchema } from "./trace_schema.ts";
+import { ownEventSchemas } from "./trace_schema.ts";
 
 const u32 = z.int().min(0).max(0xffff_ffff);
 const tick = u32.describe("The tick (operation), from 0");
@@ -13,16 +13,7 @@ const schemas = new WeakMap<Lab, z.ZodType>();
 export function eventLineSchema(lab: Lab): z.ZodType {
   const known = schemas.get(lab);
   if (known !== undefined) return known;
-  const own = lab.events.map(({ kind, description, members }) =>
-    z
-      .strictObject({
-        kind: z.literal(kind),
-        tick,
-        node,
-        ...Object.fromEntries(members.map((member) => [member.name, memberSchema(member)])),
-      })
-      .describe(description),
-  );
+  const own = ownEventSchemas(lab, tick, node);
   const timer = z.strictObject({ kind: z.literal("timer"), tick, node, timer: z.string() });
   const schema = z
     .union([...(lab.messages ?? []).map(messageSchema), timer, ...own])

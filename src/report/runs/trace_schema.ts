@@ -33,24 +33,21 @@ const labEventSchema = z
 const eventSchema = z.union([messageSchema, timerSchema, labEventSchema]).meta({ id: "RunEvent" });
 
 /** The events of one lab: each of its kinds with the members that it declares. */
-function eventSchemaOf({ id, events }: Lab): z.ZodType {
-  const own = events.map(({ kind, description, members }) =>
-    z
-      .strictObject({
-        kind: z.literal(kind),
-        tick: step,
-        node,
-        ...Object.fromEntries(members.map((member) => [member.name, memberSchema(member)])),
-      })
-      .describe(description),
-  );
+function eventSchemaOf(lab: Lab): z.ZodType {
   return z
-    .discriminatedUnion("kind", [messageSchema, timerSchema, ...own])
-    .meta({ id: `RunEvent_${id}` });
+    .discriminatedUnion("kind", [messageSchema, timerSchema, ...ownEventSchemas(lab, step, node)])
+    .meta({ id: `RunEvent_${lab.id}` });
 }
 
-/** The schema of a member that a lab declares of an event. */
-export function memberSchema({ type, isNullable = false, description }: EventMember): z.ZodType {
+/** The schemas of the events that a lab declares. */
+export function ownEventSchemas({ events }: Lab, tick: z.ZodType, node: z.ZodType) {
+  return events.map(({ kind, description, members }) => {
+    const own = Object.fromEntries(members.map((member) => [member.name, memberSchema(member)]));
+    return z.strictObject({ kind: z.literal(kind), tick, node, ...own }).describe(description);
+  });
+}
+
+function memberSchema({ type, isNullable = false, description }: EventMember): z.ZodType {
   const schema = { text: z.string(), integer: z.int(), flag: z.boolean() }[type];
   return (isNullable ? schema.nullable() : schema).describe(description);
 }
