@@ -21,7 +21,7 @@ import {
 } from "../report/runs/bisect_answer.ts";
 import type { GivenText } from "../text/given_text.ts";
 import { versionsOf } from "../version.ts";
-import { BODY_HEADERS, formatOf } from "./declarations.ts";
+import { BODY_HEADERS, formatOf, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 /** Locates a member of the i-th state in the body, for a Problem about it. */
@@ -124,8 +124,7 @@ export const bisect = defineEndpoint({
       "If you know none, send an empty body.",
     content: {
       [JSON_TYPE]: { schema: bisectRequestSchema },
-      [FORM_TYPE]: { example: null },
-      "application/octet-stream": { example: null },
+      ...plain(FORM_TYPE, "application/octet-stream"),
       "text/plain": {
         example: "999 16af5aa6dbd5ce09b259755f3339d6cf23966ce115b0e30d9c2990487783047d\n",
       },
@@ -135,10 +134,7 @@ export const bisect = defineEndpoint({
   responses: {
     200: {
       description: "The next ticks to send, or the first wrong tick",
-      content: {
-        "application/json": { schema: bisectAnswerSchema },
-        "text/plain": { example: null },
-      },
+      content: json(bisectAnswerSchema, "text/plain"),
     },
   },
   async handle({ c, lab, scenario, query, bodyType, pace }) {

@@ -5,6 +5,7 @@ import type { Lab } from "../labs/lab.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { withOlderIds } from "../labs/parts/suite.ts";
 import { bugDocument, bugDocumentSchema } from "../report/diagnosis/bug_document.ts";
+import { json } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import { find } from "./find.ts";
 
@@ -29,9 +30,7 @@ export const listBugs = defineEndpoint({
   description: "Mistakes that people make, each with the scenarios that show it.",
   query: {},
   takes: "lab",
-  responses: {
-    200: { description: "The bugs", content: { "application/json": { schema: bugsSchema } } },
-  },
+  responses: { 200: { description: "The bugs", content: json(bugsSchema) } },
   async handle({ lab }) {
     const { catalogueOf } = await import("../diagnose/catalogue.ts");
     const bugs = catalogueOf(lab).map((bug) => linked(lab, bug));
@@ -47,9 +46,7 @@ export const getBug = defineEndpoint({
   description: "With its effect, cause and fix, and the scenarios that show it.",
   query: {},
   takes: "lab",
-  responses: {
-    200: { description: "The bug", content: { "application/json": { schema: bugSchema } } },
-  },
+  responses: { 200: { description: "The bug", content: json(bugSchema) } },
   async handle({ c, lab }) {
     const { catalogueOf } = await import("../diagnose/catalogue.ts");
     const id = c.req.param("bug") ?? "";

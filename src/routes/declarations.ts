@@ -1,5 +1,7 @@
+import type * as z from "zod";
 import type { Offer } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
+import type { Lab } from "../labs/lab.ts";
 import { choice } from "../labs/parts/parameter_types.ts";
 
 /** Parts of declarations that several endpoints have. */
@@ -47,4 +49,24 @@ export function verdictResponses<Content extends object>(content: Content, verdi
       headers,
     },
   };
+}
+
+/** A representation in an answer: JSON has a schema, which may depend on the lab; others have an example. */
+export type Content =
+  | { readonly schema: z.ZodType | ((lab: Lab) => z.ZodType) }
+  | { readonly example: string | null };
+
+/** Representations without a schema or an example. */
+export function plain(...mediaTypes: readonly string[]): Record<string, Content> {
+  return Object.fromEntries(mediaTypes.map((type) => [type, { example: null }]));
+}
+
+/** JSON of this schema, and other representations. */
+export function json(schema: z.ZodType, ...others: readonly string[]): Record<string, Content> {
+  return { "application/json": { schema }, ...plain(...others) };
+}
+
+/** The responses of an endpoint whose answer a client may keep. */
+export function revalidated(description: string, content: Record<string, Content>) {
+  return { 200: { description, content, headers: ETAG }, 304: NOT_MODIFIED };
 }

@@ -7,11 +7,12 @@ import { LIMITS } from "../limits.ts";
 import { listingReportSchema } from "../report/runs/listing_report.ts";
 import {
   BODY_HEADERS,
-  ETAG,
   FAIL,
   formatOf,
-  NOT_MODIFIED,
+  json,
+  plain,
   REVALIDATION,
+  revalidated,
   verdictResponses,
 } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
@@ -44,19 +45,12 @@ export const getDigests = defineEndpoint({
   takes: "run",
   isForAnyLab: true,
   headers: REVALIDATION,
-  responses: {
-    200: {
-      description: "The digests",
-      content: {
-        "text/plain": {
-          example: "0 9f92230dd14d4df4d93c508b64a078ebe277d8df3f033d3b6f4f665d1ac61044\n",
-        },
-        "application/x-ndjson": { example: null },
-      },
-      headers: ETAG,
+  responses: revalidated("The digests", {
+    "text/plain": {
+      example: "0 9f92230dd14d4df4d93c508b64a078ebe277d8df3f033d3b6f4f665d1ac61044\n",
     },
-    304: NOT_MODIFIED,
-  },
+    "application/x-ndjson": { example: null },
+  }),
   async handle({ c, scenario, query }) {
     const format = query.format ?? negotiate(c.req.header("Accept"), TEXT_OR_NDJSON);
     return scenario.tagged(
@@ -77,10 +71,7 @@ export const getDigests = defineEndpoint({
   },
 });
 
-const CONTENT = {
-  "application/json": { schema: listingReportSchema },
-  "text/plain": { example: null },
-};
+const CONTENT = json(listingReportSchema, "text/plain");
 
 export const verifyDigests = defineEndpoint({
   method: "POST",
@@ -112,9 +103,7 @@ export const verifyDigests = defineEndpoint({
       "text/plain": {
         example: "0 9f92230dd14d4df4d93c508b64a078ebe277d8df3f033d3b6f4f665d1ac61044\n",
       },
-      "application/x-ndjson": { example: null },
-      "application/octet-stream": { example: null },
-      [FORM_TYPE]: { example: null },
+      ...plain("application/x-ndjson", "application/octet-stream", FORM_TYPE),
     },
   },
   headers: BODY_HEADERS,

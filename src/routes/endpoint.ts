@@ -1,5 +1,4 @@
 import type { Context } from "hono";
-import type * as z from "zod";
 import { Problem } from "../errors.ts";
 import { diagnosisWorkOf } from "../http/bindings.ts";
 import { type InWords, requireMediaType } from "../http/media_type.ts";
@@ -9,13 +8,9 @@ import { PIECES } from "../http/request_log.ts";
 import { RequestPace } from "../http/turns.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
 import { findLabIn, type Registry } from "../labs/lab_entry.ts";
+import type { Content } from "./declarations.ts";
 import { offerSimulated } from "./offer_simulated.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
-
-/** A representation in an answer: JSON has a schema, which may depend on the lab; others have an example. */
-export type Content =
-  | { readonly schema: z.ZodType | ((lab: Lab) => z.ZodType) }
-  | { readonly example: string | null };
 
 /** A representation in a request. `is` describes it in the error for a wrong media type. */
 export type RequestContent = Content & { readonly is?: InWords };

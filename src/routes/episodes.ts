@@ -5,7 +5,7 @@ import { LIMITS } from "../limits.ts";
 import { paced } from "../oracle/pace.ts";
 import { episodesAnswer, episodesAsText, episodesSchema } from "../report/runs/episodes_answer.ts";
 import { narrating } from "../trace/episodes.ts";
-import { ETAG, formatOf, NOT_MODIFIED, REVALIDATION } from "./declarations.ts";
+import { formatOf, json, REVALIDATION, revalidated } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 export const getEpisodes = defineEndpoint({
@@ -19,14 +19,7 @@ export const getEpisodes = defineEndpoint({
   },
   takes: "run",
   headers: REVALIDATION,
-  responses: {
-    200: {
-      description: "The episodes",
-      content: { "application/json": { schema: episodesSchema }, "text/plain": { example: null } },
-      headers: ETAG,
-    },
-    304: NOT_MODIFIED,
-  },
+  responses: revalidated("The episodes", json(episodesSchema, "text/plain")),
   async handle({ c, lab, scenario, query, pace }) {
     const format = query.format ?? negotiate(c.req.header("Accept"), JSON_OR_TEXT);
     return conditional(c, lab, ["episodes", format, scenario.query], async (versions) => {

@@ -15,11 +15,12 @@ import { eventLineSchema } from "../report/runs/events_schema.ts";
 import { versionsOf } from "../version.ts";
 import {
   BODY_HEADERS,
-  ETAG,
   FAIL,
   formatOf,
-  NOT_MODIFIED,
+  json,
+  plain,
   REVALIDATION,
+  revalidated,
   verdictResponses,
 } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
@@ -34,14 +35,9 @@ export const getEvents = defineEndpoint({
   query: { from: FROM, until: UNTIL },
   takes: "run",
   headers: REVALIDATION,
-  responses: {
-    200: {
-      description: "The events. The schema describes one line",
-      content: { "application/x-ndjson": { schema: eventLineSchema } },
-      headers: ETAG,
-    },
-    304: NOT_MODIFIED,
-  },
+  responses: revalidated("The events. The schema describes one line", {
+    "application/x-ndjson": { schema: eventLineSchema },
+  }),
   async handle({ c, lab, scenario, query, pace }) {
     const range = rangeOf(scenario, query);
     return conditional(c, lab, ["events", scenario.query, range], async () => {
@@ -55,10 +51,7 @@ export const getEvents = defineEndpoint({
   },
 });
 
-const CONTENT = {
-  "application/json": { schema: eventsReportSchema },
-  "text/plain": { example: null },
-};
+const CONTENT = json(eventsReportSchema, "text/plain");
 
 export const verifyEvents = defineEndpoint({
   method: "POST",
@@ -78,12 +71,7 @@ export const verifyEvents = defineEndpoint({
   takes: "run",
   requestBody: {
     description: `The program's output with --events: at most ${LIMITS.verified_events} lines. Content-Encoding may be gzip.`,
-    content: {
-      "application/x-ndjson": { example: null },
-      "text/plain": { example: null },
-      "application/octet-stream": { example: null },
-      [FORM_TYPE]: { example: null },
-    },
+    content: plain("application/x-ndjson", "text/plain", "application/octet-stream", FORM_TYPE),
   },
   headers: BODY_HEADERS,
   responses: verdictResponses(CONTENT, "match, mismatch, truncated or trailing-lines"),

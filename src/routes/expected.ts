@@ -9,7 +9,7 @@ import type { Registry } from "../labs/lab_entry.ts";
 import { choice } from "../labs/parts/parameter_types.ts";
 import { LIMITS } from "../limits.ts";
 import type { RightDump } from "../oracle/any_lab.ts";
-import { ETAG, NOT_MODIFIED, REVALIDATION } from "./declarations.ts";
+import { ETAG, json, NOT_MODIFIED, REVALIDATION } from "./declarations.ts";
 import { type AboutCase, expectedSchema } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import type { OfferedRun } from "./offered_lab.ts";
@@ -26,11 +26,7 @@ const FORMAT = {
     "The answer's format; overrides Accept. hash is the same as text, and binary the same as dump",
 };
 
-const REPRESENTATIONS = {
-  "application/json": { schema: expectedSchema },
-  "text/plain": { example: null },
-  "application/octet-stream": { example: null },
-};
+const REPRESENTATIONS = json(expectedSchema, "text/plain", "application/octet-stream");
 
 export const getExpected = defineEndpoint({
   method: "GET",

@@ -20,7 +20,7 @@ import type { Lab, Scenario } from "../labs/lab.ts";
 import { LIMITS } from "../limits.ts";
 import { explainAnswerSchema, explainRequestSchema } from "../report/explain/explain_schema.ts";
 import { versionsOf } from "../version.ts";
-import { BODY_HEADERS, formatOf } from "./declarations.ts";
+import { BODY_HEADERS, formatOf, json } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 const EXPECTED =
@@ -80,21 +80,13 @@ export const explainProgram = defineEndpoint({
   takes: "lab",
   requestBody: {
     description: `All observations as JSON: at most ${LIMITS.explain_body_bytes} bytes and ${LIMITS.evidence_cases} scenarios.`,
-    content: {
-      [JSON_TYPE]: { schema: explainRequestSchema },
-      [FORM_TYPE]: { example: null },
-      "text/plain": { example: null },
-    },
+    content: json(explainRequestSchema, FORM_TYPE, "text/plain"),
   },
   headers: BODY_HEADERS,
   responses: {
     200: {
       description: "The findings and the scenarios to run next",
-      content: {
-        [JSON_TYPE]: { schema: explainAnswerSchema },
-        "text/plain": { example: null },
-        "text/markdown": { example: null },
-      },
+      content: json(explainAnswerSchema, "text/plain", "text/markdown"),
     },
   },
   async handle({ c, lab, query, pace }) {

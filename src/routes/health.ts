@@ -5,6 +5,7 @@ import type { Lab } from "../labs/lab.ts";
 import type { Registry } from "../labs/lab_entry.ts";
 import { seal, simulate } from "../oracle/expected.ts";
 import { ENGINE_VERSION } from "../version.ts";
+import { json } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 const healthSchema = z
@@ -34,12 +35,7 @@ export const healthz = defineEndpoint({
     "all labs. If a hash differs, the answer is 500 with the code oracle-inconsistent.",
   query: {},
   takes: "nothing",
-  responses: {
-    200: {
-      description: "The oracle works",
-      content: { "application/json": { schema: healthSchema } },
-    },
-  },
+  responses: { 200: { description: "The oracle works", content: json(healthSchema) } },
   async handle({ registry }) {
     const derived = known.get(registry) ?? [];
     known.set(registry, derived);

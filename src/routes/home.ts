@@ -7,6 +7,7 @@ import { listedScenarios } from "../labs/define.ts";
 import { type Labs, loadLabs } from "../labs/lab_entry.ts";
 import type { ServedLab } from "../recorded/lab_files.ts";
 import { ENGINE_VERSION } from "../version.ts";
+import { plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 const OFFERS = [
@@ -22,12 +23,7 @@ export const home = defineEndpoint({
   description: "Browsers get the page, which shows reports, dumps and runs. Others get text.",
   query: {},
   takes: "nothing",
-  responses: {
-    200: {
-      description: "The page",
-      content: { "text/plain": { example: null }, "text/html": { example: null } },
-    },
-  },
+  responses: { 200: { description: "The page", content: plain("text/plain", "text/html") } },
   async handle({ c, registry }) {
     const headers = { Vary: "Accept" };
     if (hasPage(c) && negotiate(c.req.header("Accept"), OFFERS) === "html") {

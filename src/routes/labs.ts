@@ -5,6 +5,7 @@ import { servedLabs } from "../http/recorded_labs.ts";
 import { jsonResponse } from "../http/respond.ts";
 import { loadLabs } from "../labs/lab_entry.ts";
 import type { ParameterType } from "../labs/parts/parameter_types.ts";
+import { json, plain } from "./declarations.ts";
 import { labSchema, labSummary, labSummarySchema, scenarioSchema } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
@@ -21,9 +22,7 @@ export const listLabs = defineEndpoint({
   description: "The labs that the oracle simulates, and your own labs with recorded dumps.",
   query: {},
   takes: "nothing",
-  responses: {
-    200: { description: "The labs", content: { "application/json": { schema: labsSchema } } },
-  },
+  responses: { 200: { description: "The labs", content: json(labsSchema) } },
   async handle({ c, registry }) {
     const labs = (await loadLabs(registry)).map(labSummary);
     const served = await servedLabs(c);
@@ -45,9 +44,7 @@ export const getLab = defineEndpoint({
   query: {},
   takes: "lab",
   isForAnyLab: true,
-  responses: {
-    200: { description: "The lab", content: { "application/json": { schema: labSchema } } },
-  },
+  responses: { 200: { description: "The lab", content: json(labSchema) } },
   handle: ({ lab }) => lab.tagged(["lab"], async () => jsonResponse(await lab.document())),
 });
 
@@ -60,12 +57,7 @@ export const listScenarios = defineEndpoint({
   query: {},
   takes: "lab",
   isForAnyLab: true,
-  responses: {
-    200: {
-      description: "The scenarios",
-      content: { "application/json": { schema: scenariosSchema } },
-    },
-  },
+  responses: { 200: { description: "The scenarios", content: json(scenariosSchema) } },
   handle: ({ lab }) =>
     lab.tagged(["scenarios"], async () => jsonResponse({ scenarios: lab.scenarios() })),
 });
@@ -79,12 +71,7 @@ export const getScenario = defineEndpoint({
   query: {},
   takes: "lab",
   isForAnyLab: true,
-  responses: {
-    200: {
-      description: "The scenario",
-      content: { "application/json": { schema: scenarioSchema } },
-    },
-  },
+  responses: { 200: { description: "The scenario", content: json(scenarioSchema) } },
   handle({ c, lab }) {
     const id = c.req.param("id") ?? "";
     return lab.tagged(["scenario", id], async () => jsonResponse(lab.scenario(id)));
@@ -112,9 +99,7 @@ export const getLabFile = defineEndpoint({
     path: { type: WORD, description: "The path in the lab's folder, such as golden/spring.bin" },
   },
   takes: "nothing",
-  responses: {
-    200: { description: "The file", content: { "application/octet-stream": { example: null } } },
-  },
+  responses: { 200: { description: "The file", content: plain("application/octet-stream") } },
   async handle({ c, query: { lab = "", path = "" } }) {
     const labs = await servedLabs(c);
     const served = labs.find(({ id }) => id === lab);

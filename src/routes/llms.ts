@@ -3,6 +3,7 @@ import { servedLabs } from "../http/recorded_labs.ts";
 import { textResponse } from "../http/respond.ts";
 import { type Labs, loadLabs } from "../labs/lab_entry.ts";
 import type { ServedLab } from "../recorded/lab_files.ts";
+import { plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 export const llms = defineEndpoint({
@@ -13,9 +14,7 @@ export const llms = defineEndpoint({
   description: "Markdown in the form of https://llmstxt.org.",
   query: {},
   takes: "nothing",
-  responses: {
-    200: { description: "The document", content: { "text/markdown": { example: null } } },
-  },
+  responses: { 200: { description: "The document", content: plain("text/markdown") } },
   async handle({ c, registry }) {
     // The text contains the request's host name. A cache in front of the Worker would return it for all hosts.
     return textResponse(

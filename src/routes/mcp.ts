@@ -6,6 +6,7 @@ import { servedLabs } from "../http/recorded_labs.ts";
 import { readText } from "../http/whole_body.ts";
 import { LIMITS } from "../limits.ts";
 import { isObject } from "../text/given_text.ts";
+import { plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 const EXPECTED =
@@ -32,7 +33,7 @@ export const mcp = defineEndpoint({
   responses: {
     200: {
       description: "The answer, as JSON or as one event of a stream",
-      content: { "application/json": { example: null }, "text/event-stream": { example: null } },
+      content: plain("application/json", "text/event-stream"),
     },
     202: { description: "The notification was accepted", content: {} },
   },

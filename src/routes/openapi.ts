@@ -1,4 +1,5 @@
 import { builtDocument } from "../http/page.ts";
+import { plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 /** The path of the OpenAPI document, for the endpoint and the built file. */
@@ -12,9 +13,7 @@ export const openApi = defineEndpoint({
   description: "OpenAPI 3.1.",
   query: {},
   takes: "nothing",
-  responses: {
-    200: { description: "The document", content: { "application/json": { example: null } } },
-  },
+  responses: { 200: { description: "The document", content: plain("application/json") } },
   handle({ c }) {
     return builtDocument(c, OPENAPI, "application/json");
   },

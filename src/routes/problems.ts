@@ -4,6 +4,7 @@ import { diagnosisWorkOf } from "../http/bindings.ts";
 import { DOCUMENT_CACHE } from "../http/conditional.ts";
 import { jsonResponse } from "../http/respond.ts";
 import { LIMITS } from "../limits.ts";
+import { json } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 const codes = Object.keys(PROBLEMS) as [ProblemCode, ...ProblemCode[]];
@@ -45,9 +46,7 @@ export const listProblems = defineEndpoint({
   description: "Every error code with its HTTP status, and every limit in force.",
   query: {},
   takes: "nothing",
-  responses: {
-    200: { description: "The tables", content: { "application/json": { schema: tableSchema } } },
-  },
+  responses: { 200: { description: "The tables", content: json(tableSchema) } },
   handle({ c }) {
     const problems = codes.map((code) => ({ code, ...PROBLEMS[code] }));
     const diagnosis_work = diagnosisWorkOf(c) ?? LIMITS.diagnosis_work;

@@ -25,7 +25,7 @@ import { labelled } from "../report/words/labelled.ts";
 import type { GivenText } from "../text/given_text.ts";
 import { CASE_HEADING, cellsOf } from "../text/line_cells.ts";
 import { suiteSha256, versionsOf } from "../version.ts";
-import { BODY_HEADERS, formatOf } from "./declarations.ts";
+import { BODY_HEADERS, formatOf, json } from "./declarations.ts";
 import { findSuite } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
@@ -74,10 +74,7 @@ const answerSchema = z
   })
   .meta({ id: "ScoredSuite" });
 
-const CONTENT = {
-  [JSON_TYPE]: { schema: answerSchema },
-  "text/plain": { example: null },
-};
+const CONTENT = json(answerSchema, "text/plain");
 
 export const scoreSuite = defineEndpoint({
   method: "POST",
@@ -98,11 +95,7 @@ export const scoreSuite = defineEndpoint({
   takes: "lab",
   requestBody: {
     description: `The hashes by scenario, as JSON or as lines \`ID sha256\`. A line may end with the hash of the output of --digests. Send \`ID\` alone if the program failed. At most ${LIMITS.score_body_bytes} bytes.`,
-    content: {
-      [JSON_TYPE]: { schema: hashesSchema },
-      "text/plain": { example: null },
-      [FORM_TYPE]: { example: null },
-    },
+    content: json(hashesSchema, "text/plain", FORM_TYPE),
   },
   headers: BODY_HEADERS,
   responses: {

@@ -3,7 +3,7 @@ import { variesBy } from "../http/conditional.ts";
 import { JSON_OR_TEXT, negotiate } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
 import { jsonResponse, textResponse } from "../http/respond.ts";
-import { formatOf } from "./declarations.ts";
+import { formatOf, json } from "./declarations.ts";
 import { scenarioSchema, suiteSummarySchema } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
@@ -30,9 +30,7 @@ export const listSuites = defineEndpoint({
   query: {},
   takes: "lab",
   isForAnyLab: true,
-  responses: {
-    200: { description: "The suites", content: { "application/json": { schema: suitesSchema } } },
-  },
+  responses: { 200: { description: "The suites", content: json(suitesSchema) } },
   handle: ({ lab }) =>
     lab.tagged(["suites"], async () => jsonResponse({ lab: lab.id, suites: await lab.suites() })),
 });
@@ -54,15 +52,7 @@ export const getSuite = defineEndpoint({
   },
   takes: "lab",
   isForAnyLab: true,
-  responses: {
-    200: {
-      description: "The suite",
-      content: {
-        "application/json": { schema: suiteSchema },
-        "text/plain": { example: null },
-      },
-    },
-  },
+  responses: { 200: { description: "The suite", content: json(suiteSchema, "text/plain") } },
   async handle({ c, lab, query }) {
     const { summary, scenarios } = await lab.suite(c.req.param("suite") ?? "");
     const format = query.format ?? negotiate(c.req.header("Accept"), JSON_OR_TEXT);

@@ -11,7 +11,7 @@ import { traceLineSchema } from "../report/runs/trace_schema.ts";
 import { traceAsNdjson, traceInPieces } from "../report/runs/trace_text.ts";
 import { tracing } from "../trace/lines.ts";
 import { defaultWindow, windowing } from "../trace/window.ts";
-import { ETAG, formatOf, NOT_MODIFIED, REVALIDATION } from "./declarations.ts";
+import { formatOf, plain, REVALIDATION, revalidated } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import { FROM, rangeOf, refused, STRIDE, UNTIL } from "./range.ts";
 
@@ -44,17 +44,10 @@ export const getTrace = defineEndpoint({
   },
   takes: "run",
   headers: REVALIDATION,
-  responses: {
-    200: {
-      description: "The trace. The schema describes one line of NDJSON",
-      content: {
-        "text/plain": { example: null },
-        "application/x-ndjson": { schema: traceLineSchema },
-      },
-      headers: ETAG,
-    },
-    304: NOT_MODIFIED,
-  },
+  responses: revalidated("The trace. The schema describes one line of NDJSON", {
+    "text/plain": { example: null },
+    "application/x-ndjson": { schema: traceLineSchema },
+  }),
   async handle({ c, lab, scenario, query, pace }) {
     const range = rangeOf(scenario, query);
     const { changes = false, events = false, fields = "scope" } = query;
@@ -86,9 +79,7 @@ export const getTraceSchema = defineEndpoint({
   description: "JSON Schema, draft 2020-12. The OpenAPI document contains it too.",
   query: {},
   takes: "lab",
-  responses: {
-    200: { description: "The schema", content: { [SCHEMA_TYPE]: { example: null } } },
-  },
+  responses: { 200: { description: "The schema", content: plain(SCHEMA_TYPE) } },
   handle({ c, lab }) {
     return builtDocument(c, traceSchemaFile(lab), SCHEMA_TYPE);
   },
@@ -112,14 +103,7 @@ export const getDiagram = defineEndpoint({
   },
   takes: "run",
   headers: REVALIDATION,
-  responses: {
-    200: {
-      description: "The diagram",
-      content: { "image/svg+xml": { example: null } },
-      headers: ETAG,
-    },
-    304: NOT_MODIFIED,
-  },
+  responses: revalidated("The diagram", plain("image/svg+xml")),
   async handle({ c, lab, scenario, query, pace }) {
     const { mark = null, from = null, until = null } = query;
     if (mark !== null && mark >= scenario.steps) {
