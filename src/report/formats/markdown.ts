@@ -23,7 +23,7 @@ import { escaped } from "./html_document.ts";
  * table leaves room for reports.
  */
 const SUMMARY_BYTES = 1024 * 1024;
-export const TABLE_BYTES = SUMMARY_BYTES / 2;
+const TABLE_BYTES = SUMMARY_BYTES / 2;
 /** Room for what is written after the reports, and for the blank lines between blocks. */
 const RESERVED_BYTES = 4096;
 const FULL_REPORTS = 10;
@@ -32,7 +32,7 @@ const LISTED_FAULTS = 10;
 /** The exam as GitHub-flavoured Markdown: fits a step summary, or a comment. */
 export function renderMarkdown(exam: Exam): string {
   const heading = `## ${TOOL}: ${verdict(exam)}\n\n${totalsLine(exam)}`;
-  return summary([heading, conclusion(exam), table(exam.cases)], exam, exam.cases);
+  return summary([heading, conclusion(exam), casesTable(exam.cases)], exam, exam.cases);
 }
 
 /** The blocks, then the exam's faults, the reports of `cases` as far as they fit, and what was examined. */
@@ -69,27 +69,29 @@ function verdict(exam: Exam): string {
   return cases.length === 1 ? "the case passed" : `all ${cases.length} cases passed`;
 }
 
-function table(cases: readonly Case[]): string {
-  if (cases.length === 0) return "";
-  const rows = cases.map(row);
-  const shown = new Set<number>();
+function casesTable(cases: readonly Case[]): string {
+  const head = ["case", "outcome", "offset", "field", "expected", "actual", "cause"];
+  return table(head, cases.map(row), (index) => cases[index]?.outcome !== "passed");
+}
+
+/** A table with a row for each case. Where not all rows fit, those that are `isFirst` are kept. */
+export function table(
+  head: readonly string[],
+  cells: readonly (readonly string[])[],
+  isFirst = (_index: number) => true,
+): string {
+  if (cells.length === 0) return "";
+  const line = (one: readonly string[]): string => `| ${one.join(" | ")} |`;
+  const rows = cells.map(line);
+  const order = [...rows.keys()].sort((a, b) => Number(isFirst(b)) - Number(isFirst(a)));
   let left = TABLE_BYTES;
-  const take = (isTaken: (one: Case) => boolean): void => {
-    for (const [index, one] of cases.entries()) {
-      if (!isTaken(one)) continue;
+  const shown = new Set(
+    order.filter((index) => {
       left -= utf8Length(rows[index] ?? "") + 1;
-      if (left < 0) return;
-      shown.add(index);
-    }
-  };
-  // Where not all cases fit, those that did not pass go first.
-  take(({ outcome }) => outcome !== "passed");
-  take(({ outcome }) => outcome === "passed");
-  const lines = [
-    "| case | outcome | offset | field | expected | actual | cause |",
-    "| --- | --- | --- | --- | --- | --- | --- |",
-    ...rows.filter((_, index) => shown.has(index)),
-  ];
+      return left >= 0;
+    }),
+  );
+  const lines = [line(head), line(head.map(() => "---")), ...rows.filter((_, i) => shown.has(i))];
   const hidden = rows.length - shown.size;
   if (hidden > 0) {
     lines.push("", `${plural(hidden, "more case")} left out of the table: a summary has 1 MiB.`);
@@ -97,14 +99,14 @@ function table(cases: readonly Case[]): string {
   return lines.join("\n");
 }
 
-function row(one: Case): string {
+function row(one: Case): string[] {
   const place = shownDivergence(one.report);
   const cells = [code(shownName(one.name)), outcomeWords(one), place?.offset ?? ""];
   for (const text of [place?.field, place?.expected, place?.actual]) {
     cells.push(text === undefined ? "" : code(text));
   }
   cells.push(code(reproducedBy(one.report)));
-  return `| ${cells.join(" | ")} |`;
+  return cells;
 }
 
 /** The cause of the failures, or what the passes rule out. */

@@ -1,19 +1,18 @@
-import { utf8Length } from "../../dump/utf8_bytes.ts";
 import { listed } from "../../labs/parts/narration.ts";
 import type { ProgramsExam } from "../exam/exam.ts";
 import { agreements, firstBadCases, firstFailures, mergedExam } from "../exam/programs_exam.ts";
 import { isBad, TOOL, totalsLine } from "../exam/summary.ts";
 import { plural } from "../words/plural.ts";
-import { code, summary, TABLE_BYTES } from "./markdown.ts";
+import { code, summary, table } from "./markdown.ts";
 import { programsTable } from "./programs_text.ts";
 
 /** Several programs side by side as GitHub-flavoured Markdown: the table, and the first failure of each program, in a line and in full. */
 export function renderProgramsMarkdown(value: ProgramsExam): string {
   const { programs } = value;
   const blocks = [
-    `## ${TOOL}: ${verdict(value)}`,
+    `## ${TOOL}: ${programsVerdict(value)}`,
     programs.map(({ name, exam }) => `- ${code(name)}: ${totalsLine(exam)}`).join("\n"),
-    table(value),
+    programsRows(value),
     firstFailures(value)
       .map((one) => `- ${code(one.name)}: ${code(one.summary)}<br>${code(one.command)}`)
       .join("\n"),
@@ -23,7 +22,7 @@ export function renderProgramsMarkdown(value: ProgramsExam): string {
   return summary(blocks, mergedExam(value), firstBadCases(value));
 }
 
-function verdict({ programs }: ProgramsExam): string {
+function programsVerdict({ programs }: ProgramsExam): string {
   const bad = programs.filter(({ exam }) => exam.cases.some(({ outcome }) => isBad(outcome)));
   if (bad.length > 0) return `${listed(bad.map(({ name }) => name))} did not pass`;
   if (programs.some(({ exam }) => exam.stale_entries.length > 0)) {
@@ -36,24 +35,11 @@ function verdict({ programs }: ProgramsExam): string {
     : `all ${programs.length} programs passed`;
 }
 
-function table(value: ProgramsExam): string {
+function programsRows(value: ProgramsExam): string {
   const [head = [], ...cells] = programsTable(value);
-  if (cells.length === 0) return "";
-  const rows = cells.map(
-    ([name = "", ...results]) => `| ${[code(name), ...results].join(" | ")} |`,
+  const rows = cells.map(([name = "", ...results]) => [code(name), ...results]);
+  return table(
+    head.map((title, i) => (i === 0 ? title : code(title))),
+    rows,
   );
-  let left = TABLE_BYTES;
-  const shown = rows.filter((row) => {
-    left -= utf8Length(row) + 1;
-    return left >= 0;
-  });
-  const hidden = rows.length - shown.length;
-  return [
-    `| ${head.map((title, i) => (i === 0 ? title : code(title))).join(" | ")} |`,
-    `| ${head.map(() => "---").join(" | ")} |`,
-    ...shown,
-    ...(hidden > 0
-      ? ["", `${plural(hidden, "more case")} left out of the table: a summary has 1 MiB.`]
-      : []),
-  ].join("\n");
 }
