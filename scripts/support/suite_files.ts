@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
-import { listingSha256 } from "../../src/digests/listing_hash.ts";
+import { listingSha256 } from "../../src/digests/digests.ts";
 import { scenarioOfSuite } from "../../src/labs/define.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import {

@@ -8,7 +8,7 @@ import type { Paint } from "../report/words/labelled.ts";
 import { plural } from "../report/words/plural.ts";
 import { visible } from "../report/words/visible.ts";
 import { artifactOf } from "./artifact.ts";
-import { pairsOf } from "./folder_pairs.ts";
+import { pairsOf } from "./files.ts";
 import type { CommandLine } from "./options.ts";
 import { writeOutputs } from "./output.ts";
 import { EXIT, UsageError } from "./usage.ts";

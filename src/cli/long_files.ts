@@ -8,7 +8,7 @@ import { LIMITS } from "../limits.ts";
 import { diffCommand } from "../report/files/diff_of_two.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
-import { shorten } from "../report/words/shorten.ts";
+import { shorten } from "../report/words/visible.ts";
 import { faultOf } from "./files.ts";
 import { UsageError } from "./usage.ts";
 

@@ -1,7 +1,7 @@
 import type { FieldSource, FieldSteps } from "../dump/field_source.ts";
 import { plainLeaf, rowEnd, unnamedLeaf } from "../dump/unnamed_bytes.ts";
 import type { Leaf } from "../dump/walk.ts";
-import { countLines } from "../text/count_lines.ts";
+import { countLines } from "../text/given_text.ts";
 
 const LINE_FEED = 0x0a;
 /** A longer line is compared in parts of this many bytes. */

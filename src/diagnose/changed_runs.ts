@@ -1,6 +1,5 @@
-import type { ByteChange } from "../dump/byte_change.ts";
 import { byteChangesOf } from "../dump/byte_changes.ts";
-import type { Layout } from "../dump/layout.ts";
+import type { ByteChange, Layout } from "../dump/layout.ts";
 import { WorkLimitError } from "../errors.ts";
 import type { DigestPart, Lab, Run, RunOptions, Scenario, ScopeValue } from "../labs/lab.ts";
 import type { Bug, BugVariant, Encoding } from "../labs/parts/bug.ts";

@@ -1,4 +1,4 @@
-import type { ByteChange } from "../dump/byte_change.ts";
+import type { ByteChange } from "../dump/layout.ts";
 import type { Lab, Run, Scenario } from "../labs/lab.ts";
 import type { Misreading } from "../labs/parts/bug.ts";
 import { type Bug, variantsOf } from "../labs/parts/bug.ts";

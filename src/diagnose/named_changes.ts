@@ -1,5 +1,5 @@
-import type { ByteChange } from "../dump/byte_change.ts";
 import { areEqual } from "../dump/bytes.ts";
+import type { ByteChange } from "../dump/layout.ts";
 import { listedScenarios, scenarioOfSuite } from "../labs/define.ts";
 import type { Lab, Run, Scenario } from "../labs/lab.ts";
 import { type Bug, type BugVariant, bugsOf, variantsOf } from "../labs/parts/bug.ts";

@@ -1,5 +1,5 @@
 import { WorkLimitError } from "../errors.ts";
-import { eventsSha256 } from "../events/events_hash.ts";
+import { eventsSha256 } from "../events/events_of_run.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
 import { MutantEnded } from "../mutants/run.ts";
 import type { Pace } from "../oracle/pace.ts";

@@ -1,9 +1,9 @@
 import { areEqual, concatenated } from "../dump/bytes.ts";
-import { utf8Bytes } from "../dump/utf8_bytes.ts";
+import { replacedByByte, replacedBySequence, utf8Bytes } from "../dump/utf8_bytes.ts";
 import { releaseLarge } from "../kernel/memory.ts";
+import type { Lab } from "../labs/lab.ts";
 import { type Bug, type BugWith, catalogued } from "../labs/parts/bug.ts";
 import { ARRIVAL_BUGS, POWERSHELL, recognised } from "./arrival_bugs.ts";
-import { replacedByByte, replacedBySequence } from "./utf8.ts";
 
 /** Changes a right dump as a transport bug does. Every lab has these bugs. */
 type Carry = (dump: Uint8Array) => Uint8Array;
@@ -276,4 +276,9 @@ export function* hashedInstead(dump: Uint8Array, sha256: Uint8Array): Generator<
   for (const { bug, readings } of hashed) {
     for (const reading of readings) yield { bug, bytes: reading(dump, sha256) };
   }
+}
+
+/** All known bugs of a lab, including transport bugs, in the order in which they are shown. */
+export function catalogueOf({ bugs }: Lab): readonly Bug[] {
+  return [...bugs, ...TRANSPORT_BUGS];
 }

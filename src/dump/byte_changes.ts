@@ -1,4 +1,4 @@
-import type { ByteChange } from "./byte_change.ts";
+import type { ByteChange } from "./layout.ts";
 import {
   type AnyField,
   edited,
@@ -10,10 +10,20 @@ import {
   u32le,
   u64le,
 } from "./layout.ts";
-import { bigEndian, constantText, retyped } from "./layout_bugs.ts";
+import {
+  bigEndian,
+  byText,
+  constantText,
+  indexesOf,
+  innerOf,
+  prefixWithin,
+  reordered,
+  retyped,
+  type SiblingFields,
+  siblingsOf,
+  sortedIndexes,
+} from "./layout_bugs.ts";
 import { type IntegerType, sizeOfNumber } from "./numbers.ts";
-import { byText, indexesOf, reordered, sortedIndexes } from "./reordered.ts";
-import { innerOf, prefixWithin, type SiblingFields, siblingsOf } from "./siblings.ts";
 import { valueChangesOf } from "./value_changes.ts";
 
 const known = new WeakMap<Layout<never>, readonly ByteChange[]>();

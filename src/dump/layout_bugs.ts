@@ -1,3 +1,4 @@
+import type { RepeatField, Sequence } from "./layout.ts";
 import {
   type AnyField,
   edited,
@@ -8,7 +9,7 @@ import {
 } from "./layout.ts";
 import type { IntegerType } from "./numbers.ts";
 
-/** Changes of layouts that known bugs of several labs share. */
+/** Changes of layouts that known bugs of several labs and single changes share. */
 
 /** Helpers to declare the known bugs of one layout. Each returns a list with one changed layout. */
 export function changesOf<T>(layout: Layout<T>) {
@@ -51,4 +52,67 @@ export function swapped(fields: readonly AnyField[], a: string, b: string): read
     if (field.name === a) return named(b);
     return field.name === b ? named(a) : field;
   });
+}
+
+/** The repeat with its elements in another order. `order` returns their indexes. Elements can be read only one at a time. */
+export function reordered(
+  field: RepeatField<unknown>,
+  order: (items: Sequence<unknown>) => readonly number[],
+): AnyField {
+  const { items } = field;
+  return {
+    ...field,
+    items: (from: unknown) => {
+      const own = items(from);
+      const indexes = order(own);
+      return { length: own.length, at: (i: number) => own.at(indexes[i] as number) };
+    },
+  };
+}
+
+export function indexesOf({ length }: Sequence<unknown>): number[] {
+  return Array.from({ length }, (_, i) => i);
+}
+
+/** The indexes of the elements, sorted by a text of each. Equal ones keep their order. */
+export function sortedIndexes(
+  items: Sequence<unknown>,
+  textOf: (element: unknown) => string,
+  by: (a: string, b: string) => number = byText,
+): number[] {
+  const texts = indexesOf(items).map((i) => textOf(items.at(i)));
+  return indexesOf(items).sort((a, b) => by(texts[a] as string, texts[b] as string) || a - b);
+}
+
+export function byText(a: string, b: string): number {
+  if (a === b) return 0;
+  return a < b ? -1 : 1;
+}
+
+/** Fields side by side, in the whole layout, a group or a repeat, and the prefix of their kinds. */
+export interface SiblingFields {
+  readonly prefix: string;
+  readonly fields: readonly AnyField[];
+}
+
+/** The fields inside a field; null if it can't have any. */
+export function innerOf(field: AnyField): readonly AnyField[] | null {
+  return "fields" in field ? (field.fields as readonly AnyField[]) : null;
+}
+
+/** The prefix that a field adds to the kinds of the fields inside it. */
+export function prefixWithin({ kind, name }: AnyField): string {
+  return `${name}${kind === "repeat" ? "[]" : ""}.`;
+}
+
+/** All siblings of a layout, outer ones first. */
+export function siblingsOf(fields: readonly AnyField[], prefix = ""): SiblingFields[] {
+  const inner = fields.flatMap((field) =>
+    siblingsWithin(innerOf(field), prefix + prefixWithin(field)),
+  );
+  return [{ prefix, fields }, ...inner];
+}
+
+function siblingsWithin(fields: readonly AnyField[] | null, prefix: string): SiblingFields[] {
+  return fields === null ? [] : siblingsOf(fields, prefix);
 }

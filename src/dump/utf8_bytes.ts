@@ -1,4 +1,4 @@
-/** UTF-8 as bytes (RFC 3629, section 4). */
+/** UTF-8 as bytes (RFC 3629, section 4), and what happens to a dump that is decoded as such text. */
 
 const ENCODER = new TextEncoder();
 
@@ -40,4 +40,28 @@ export function utf8Bytes(text: string): Uint8Array {
 /** The size of a text in UTF-8, for the length field before it. */
 export function utf8Length(text: string): number {
   return ENCODER.encode(text).length;
+}
+
+/** U+FFFD, the replacement character. */
+const REPLACEMENT = [0xef, 0xbf, 0xbd] as const;
+
+/** Replaces every byte outside valid sequences by U+FFFD, as Go does. */
+export function replacedByByte(bytes: Uint8Array): Uint8Array {
+  const result = new Uint8Array(REPLACEMENT.length * bytes.length);
+  let length = 0;
+  for (let i = 0; i < bytes.length; ) {
+    const size = sequenceBytes(bytes, i);
+    if (size === 0) {
+      for (const byte of REPLACEMENT) result[length++] = byte;
+    }
+    for (let k = 0; k < size; k++) result[length++] = bytes[i + k] as number;
+    i += Math.max(1, size);
+  }
+  return result.slice(0, length);
+}
+
+/** Replaces every incomplete sequence by a single U+FFFD, as Rust, Python and the WHATWG decoder do. */
+export function replacedBySequence(bytes: Uint8Array): Uint8Array {
+  const text = new TextDecoder("utf-8", { fatal: false, ignoreBOM: true }).decode(bytes);
+  return utf8Bytes(text);
 }

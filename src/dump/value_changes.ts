@@ -1,5 +1,5 @@
-import type { ByteChange } from "./byte_change.ts";
 import { encode } from "./encode.ts";
+import type { ByteChange } from "./layout.ts";
 import {
   type AnyField,
   edited,
@@ -9,9 +9,8 @@ import {
   type RepeatField,
   type TextField,
 } from "./layout.ts";
+import { reordered, type SiblingFields, siblingsOf, sortedIndexes } from "./layout_bugs.ts";
 import { sizeOfNumber } from "./numbers.ts";
-import { reordered, sortedIndexes } from "./reordered.ts";
-import { type SiblingFields, siblingsOf } from "./siblings.ts";
 
 /**
  * Mistakes in the values that a program writes: a neighbour's value, a number as a digit or a fraction, a wrong count, a

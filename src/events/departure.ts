@@ -2,8 +2,7 @@ import { areEqual } from "../dump/bytes.ts";
 import { finished, Pieces, unitsOfDump, type Work } from "../kernel/work.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
 import { LIMITS } from "../limits.ts";
-import { type EventRecord, eventRecord } from "./event_lines.ts";
-import { withoutNumber } from "./event_members.ts";
+import { type EventRecord, eventRecord, withoutNumber } from "./event_lines.ts";
 import { listedEvents, observeAll, UNITS_OF_AN_EVENT } from "./events_of_run.ts";
 
 /**

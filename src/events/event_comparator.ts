@@ -6,7 +6,7 @@ import type { Pace } from "../oracle/pace.ts";
 import { SubmittedLines } from "../text/submitted_lines.ts";
 import { CauseFollower, type EventCause, isArrival } from "./event_cause.ts";
 import type { EventRecord } from "./event_lines.ts";
-import { type DifferingMember, differingMembers, withoutNumber } from "./event_members.ts";
+import { type DifferingMember, differingMembers, withoutNumber } from "./event_lines.ts";
 import type { EventRange } from "./events_of_run.ts";
 import { LineFault, readEvent } from "./read_event.ts";
 import { type EventsAfter, RemainingEvents } from "./remaining_events.ts";

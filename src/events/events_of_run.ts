@@ -1,7 +1,10 @@
+import { textSha256 } from "../dump/sha256.ts";
 import { Problem, WorkLimitError } from "../errors.ts";
-import { Pieces } from "../kernel/work.ts";
-import type { Run, RunOptions, Scenario } from "../labs/lab.ts";
+import { Pieces, type Work } from "../kernel/work.ts";
+import type { Lab, Run, RunOptions, Scenario } from "../labs/lab.ts";
+import { LIMITS } from "../limits.ts";
 import { advance } from "../oracle/expected.ts";
+import { type Pace, paced } from "../oracle/pace.ts";
 import { eventLine, type ListedEvent } from "./event_lines.ts";
 
 /** The steps `from` .. `until` - 1. */
@@ -81,4 +84,27 @@ function tooMany(most: number, step: number): Problem {
       detail: `the range has more than ${most} events (the limit was reached at step ${step}); expected until at most ${step}; ask for the rest separately`,
     },
   ]);
+}
+
+/** The SHA-256 of everything that a new run prints with --events; null if that is more than LIMITS.verified_events lines. */
+export async function eventsSha256(
+  lab: Lab,
+  run: Run,
+  pace: Pace | undefined,
+): Promise<string | null> {
+  const text = await paced(listing(lab, run), pace);
+  return text === null ? null : textSha256(text);
+}
+
+function* listing(lab: Lab, run: Run): Work<string | null> {
+  const lines: string[] = [];
+  observeAll(run, (event) => void lines.push(eventLine(lab, event)));
+  const pieces = new Pieces();
+  while (run.step_index < run.steps) {
+    const before = lines.length;
+    run.step();
+    if (lines.length > LIMITS.verified_events) return null;
+    if (pieces.isFull((lines.length - before) * UNITS_OF_AN_EVENT + 1)) yield;
+  }
+  return lines.join("");
 }

@@ -5,8 +5,8 @@ import { differingPairs, pairItems } from "../compare/pairing.ts";
 import { releaseLarge } from "../kernel/memory.ts";
 import { Pieces, type Work } from "../kernel/work.ts";
 import { LIMITS } from "../limits.ts";
-import { countLines } from "../text/count_lines.ts";
 import { excerpts } from "../text/excerpt.ts";
+import { countLines } from "../text/given_text.ts";
 
 const LINE_FEED = 0x0a;
 const RETURN = 0x0d;

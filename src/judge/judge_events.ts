@@ -15,7 +15,7 @@ import {
   type WrongTimer,
 } from "../events/timer_cause.ts";
 import type { Run, Scenario, ScopeValue } from "../labs/lab.ts";
-import type { FoundationFault } from "../labs/parts/foundation.ts";
+import type { FoundationFault } from "../labs/parts/events.ts";
 import { advance } from "../oracle/expected.ts";
 import { paced } from "../oracle/pace.ts";
 import { tracedRows } from "../trace/lines.ts";

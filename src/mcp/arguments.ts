@@ -1,4 +1,4 @@
-import { shorten } from "../report/words/shorten.ts";
+import { shorten } from "../report/words/visible.ts";
 import { isObject } from "../text/given_text.ts";
 
 /** The part of JSON Schema in which tools declare their arguments. */

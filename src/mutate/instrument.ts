@@ -1,7 +1,13 @@
 import type { BrokenRule, Places } from "../labs/parts/places.ts";
 import type { SimulationSources } from "../labs/parts/simulation_sources.ts";
 import type { Mutant } from "../mutants/index.ts";
-import { type Alternative, alternatives, type MutationSite, ofCondition } from "./alternatives.ts";
+import {
+  type Alternative,
+  alternatives,
+  type MutationSite,
+  ofCondition,
+  plausibilityRank,
+} from "./alternatives.ts";
 import {
   bare,
   children,
@@ -12,7 +18,6 @@ import {
   type Source,
   some,
 } from "./ast.ts";
-import { plausibilityRank } from "./plausibility.ts";
 import { asPublished } from "./published_names.ts";
 import { commentBefore, type Specification } from "./specification.ts";
 import { clean, isShort, isSpoken, quoted, shortHash } from "./wording.ts";

@@ -1,5 +1,7 @@
 import { LIMITS } from "../limits.ts";
 import { EMPTY_STATE, fragmentOf, type LinkedFinding, type Subject } from "./page_url.ts";
+import type { Report } from "./schema.ts";
+import { shownValue } from "./words/shown_value.ts";
 
 /** The most of a value that a link holds, in UTF-16 units. */
 const LINKED_VALUE = 80;
@@ -34,4 +36,16 @@ export function pageUrl(
     at,
   };
   return `${origin}/${fragmentOf(state)}`;
+}
+
+/** What a report found first, as a link to the page has it; null where it names no place. */
+export function linkedFinding(first: Report["first_divergence"]): LinkedFinding | null {
+  if (first === null) return null;
+  const { offset, field, type, expected_value, expected_bytes, actual_value, actual_bytes } = first;
+  return {
+    offset,
+    field,
+    expected: shownValue(type, expected_value, expected_bytes),
+    actual: shownValue(type, actual_value, actual_bytes),
+  };
 }

@@ -1,5 +1,5 @@
 import type { Scenario } from "../labs/lab.ts";
-import { idInLab } from "../labs/parts/scenario_name.ts";
+import { idInLab } from "../labs/parts/suite.ts";
 
 /**
  * The page's whole state is in the fragment of its address, `#verify?lab=…&scenario=…`, so that a link shows

@@ -2,6 +2,7 @@ import { hexOffset } from "../dump/value.ts";
 import type { Report } from "./schema.ts";
 import { plural } from "./words/plural.ts";
 import { shownValue } from "./words/shown_value.ts";
+import { visible } from "./words/visible.ts";
 
 /** Names for the dump in the sentence. */
 export interface Naming {
@@ -77,4 +78,17 @@ function fieldInWords({ first_divergence: first }: Report): string {
   if (first === null) return "";
   const { field, node } = first;
   return node === null ? field : `node ${node}, ${field.replace(/^[^.]*\]\./, "")}`;
+}
+
+/** Each rule that the dump breaks in one visible line: where, and what the rule says. */
+export function violationsInWords({ violations }: Pick<Report, "violations">): string[] {
+  return violations.map(({ statement, details, total }) => {
+    const more = total > 1 ? `, and ${total - 1} more` : "";
+    return visible(`${details[0] ?? ""}${more}. Rule: ${statement}`);
+  });
+}
+
+/** The headline above the broken rules. */
+export function impossibleInWords(rules: number): string {
+  return `This state is impossible in a correct run: ${rules === 1 ? "1 rule is" : `${rules} rules are`} broken`;
 }

@@ -5,9 +5,8 @@ import type { Lab } from "../labs/lab.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { withOlderIds } from "../labs/parts/suite.ts";
 import { bugDocument, bugDocumentSchema } from "../report/diagnosis/bug_document.ts";
-import { json } from "./declarations.ts";
+import { find, json } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import { find } from "./find.ts";
 
 const bugSchema = bugDocumentSchema.extend({ href: z.string() }).meta({ id: "Bug" });
 
@@ -32,7 +31,7 @@ export const listBugs = defineEndpoint({
   takes: "lab",
   responses: { 200: { description: "The bugs", content: json(bugsSchema) } },
   async handle({ lab }) {
-    const { catalogueOf } = await import("../diagnose/catalogue.ts");
+    const { catalogueOf } = await import("../diagnose/transports.ts");
     const bugs = catalogueOf(lab).map((bug) => linked(lab, bug));
     return jsonResponse({ lab: lab.id, bugs }, 200, DOCUMENT_CACHE);
   },
@@ -48,7 +47,7 @@ export const getBug = defineEndpoint({
   takes: "lab",
   responses: { 200: { description: "The bug", content: json(bugSchema) } },
   async handle({ c, lab }) {
-    const { catalogueOf } = await import("../diagnose/catalogue.ts");
+    const { catalogueOf } = await import("../diagnose/transports.ts");
     const id = c.req.param("bug") ?? "";
     const known = `one of those in /v1/labs/${lab.id}/bugs`;
     const bug = find(catalogueOf(lab), id, "bug", `${lab.id} has no known bug`, known);

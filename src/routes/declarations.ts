@@ -1,10 +1,11 @@
 import type * as z from "zod";
+import { Problem } from "../errors.ts";
 import type { Offer } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
 import type { Lab } from "../labs/lab.ts";
 import { choice } from "../labs/parts/parameter_types.ts";
 
-/** Parts of declarations that several endpoints have. */
+/** What several endpoints share: parts of their declarations, and the search for what a path names. */
 
 /** The headers of requests with a body. */
 export const BODY_HEADERS = {
@@ -69,4 +70,21 @@ export function json(schema: z.ZodType, ...others: readonly string[]): Record<st
 /** The responses of an endpoint whose answer a client may keep. */
 export function revalidated(description: string, content: Record<string, Content>) {
   return { 200: { description, content, headers: ETAG }, 304: NOT_MODIFIED };
+}
+
+/**
+ * Finds the element with the id that the path's `parameter` gives. Throws `not-found` if there is none: `lacking` begins the
+ * message, for example `zab has no suite`, and `known` ends it with the valid ids or where to find them.
+ */
+export function find<T extends { readonly id: string }>(
+  all: readonly T[],
+  id: string,
+  parameter: string,
+  lacking: string,
+  known = `one of ${all.map((one) => one.id).join(", ")}`,
+): T {
+  const found = all.find((one) => one.id === id);
+  if (found !== undefined) return found;
+  const shown = JSON.stringify(id.slice(0, 80));
+  throw new Problem("not-found", [{ parameter, detail: `${lacking} ${shown}; expected ${known}` }]);
 }

@@ -8,7 +8,7 @@ import { diffUrl } from "../http/diff_url.ts";
 import type { FormPart } from "../http/multipart.ts";
 import type { RequestPace } from "../http/turns.ts";
 import { type Chosen, ignoringOf } from "../judge/chosen_names.ts";
-import { labOfDumps } from "../judge/lab_of_dumps.ts";
+import { labOfDumps } from "../judge/judge_dumps.ts";
 import type { Work } from "../kernel/work.ts";
 import type { Lab } from "../labs/lab.ts";
 import { findLabIn, type Registry } from "../labs/lab_entry.ts";

@@ -6,7 +6,7 @@ import { ALIAS_OF } from "../report/diagnosis/bug_document.ts";
 import { mutationScoreSchema } from "../report/exam/exam.ts";
 import { parametersSchema, sha256Schema, subjectFields, versionsSchema } from "../report/schema.ts";
 import { suiteSha256, type Versions } from "../version.ts";
-import { find } from "./find.ts";
+import { find } from "./declarations.ts";
 
 /** The JSON documents that describe labs, suites and scenarios, with their schemas. */
 

@@ -24,7 +24,7 @@ import {
 } from "../recorded/recorded_lab.ts";
 import { recordedListingText } from "../report/runs/listing_report.ts";
 import type { Report } from "../report/schema.ts";
-import { find } from "./find.ts";
+import { find } from "./declarations.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
 import {
   recordedLabDocument,

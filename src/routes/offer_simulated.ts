@@ -24,8 +24,8 @@ import type { Expected } from "../oracle/expected.ts";
 import { reportOf } from "../report/build.ts";
 import { listingReport, renderListingReport } from "../report/runs/listing_report.ts";
 import { versionsOf } from "../version.ts";
+import { find } from "./declarations.ts";
 import { findSuite, labDocument, scenarioDocument, suiteSummary } from "./documents.ts";
-import { find } from "./find.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
 import { type RangeQuery, rangeOf, refused } from "./range.ts";
 

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { catalogueOf } from "../diagnose/catalogue.ts";
+import { catalogueOf } from "../diagnose/transports.ts";
 import { jsonText } from "../http/respond.ts";
 import { AFTER } from "../http/scenario_query.ts";
 import { listedScenarios } from "../labs/define.ts";

@@ -97,3 +97,13 @@ export function hasUtf8Mark(bytes: Uint8Array): boolean {
 export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
+
+const LINE_FEED = 0x0a;
+
+/** The number of line ends between two bytes. */
+export function countLines(bytes: Uint8Array, from = 0, until = bytes.length): number {
+  let lines = 0;
+  // `indexOf` would take longer for short lines.
+  for (let at = from; at < until; at++) if (bytes[at] === LINE_FEED) lines++;
+  return lines;
+}

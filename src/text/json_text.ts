@@ -1,6 +1,5 @@
 import type { Pieces, Work } from "../kernel/work.ts";
-import { countLines } from "./count_lines.ts";
-import { hasUtf8Mark } from "./given_text.ts";
+import { countLines, hasUtf8Mark } from "./given_text.ts";
 import {
   CLOSE_ARRAY,
   CLOSE_OBJECT,

@@ -2,10 +2,9 @@ import { Problem } from "../errors.ts";
 import { LONGEST_DELAY } from "../kernel/message_queue.ts";
 import { finished, type Work } from "../kernel/work.ts";
 import type { Lab, Run, Scenario, ScopeValue } from "../labs/lab.ts";
-import { isMessage, type LocalEvent, type MessageArrival } from "../labs/parts/events.ts";
+import { isMessage, isTimer, type LocalEvent, type MessageArrival } from "../labs/parts/events.ts";
 import { LIMITS } from "../limits.ts";
 import { advance } from "../oracle/expected.ts";
-import { proposalOf } from "./proposals.ts";
 
 /** All data of some steps of a run, for a diagram. */
 export interface TraceWindow {
@@ -147,4 +146,16 @@ export function defaultWindow(
   const before = given.until === null ? (mark ?? 0) - BEFORE_MARK : given.until - USUAL_STEPS;
   const from = given.from ?? Math.max(0, before);
   return { from, until: given.until ?? Math.min(steps, from + USUAL_STEPS) };
+}
+
+/** The id of the proposal that a node has just made, from the state after the step; null for other events. */
+export function proposalOf({ tracking }: Lab, run: Run, event: LocalEvent): string | null {
+  if (tracking === undefined || isTimer(event)) return null;
+  const [named] = tracking.ofEvent(event);
+  const command = tracking.commandIn?.(event) ?? null;
+  if (named !== undefined || command === null) return named ?? null;
+  for (const entry of run.log?.(event.node, null) ?? []) {
+    if (entry.command === command) return entry.id;
+  }
+  return null;
 }

@@ -104,7 +104,7 @@ describe("invalid UTF-8 is replaced", () => {
     ["f4908080", "efbfbd".repeat(4), "efbfbd".repeat(4)],
     ["ff00fe", "efbfbd00efbfbd", "efbfbd00efbfbd"],
   ])("%s becomes %s in Go and %s in other decoders", async (bytes, byByte, bySequence) => {
-    const { replacedByByte, replacedBySequence } = await import("../../src/diagnose/utf8.ts");
+    const { replacedByByte, replacedBySequence } = await import("../../src/dump/utf8_bytes.ts");
     expect(hex(replacedByByte(fromHex(bytes)))).toBe(byByte);
     expect(hex(replacedBySequence(fromHex(bytes)))).toBe(bySequence);
   });

@@ -3,7 +3,7 @@ import type { EventRecord } from "../../src/events/event_lines.ts";
 import { listedEvents } from "../../src/events/events_of_run.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import type { RunOptions, Scenario } from "../../src/labs/lab.ts";
-import type { FoundationFault } from "../../src/labs/parts/foundation.ts";
+import type { FoundationFault } from "../../src/labs/parts/events.ts";
 import { published } from "../support/scenarios.ts";
 
 function faultOf(scenario: Scenario, options: RunOptions = {}): FoundationFault | null {

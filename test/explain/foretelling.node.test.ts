@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { diagnoseEvidence, type EvidenceDiagnosis } from "../../src/diagnose/diagnose_evidence.ts";
 import type { CaseEvidence, Evidence } from "../../src/diagnose/evidence.ts";
 import { TO_FORETELL } from "../../src/diagnose/findings.ts";
-import { eventsSha256 } from "../../src/events/events_hash.ts";
+import { eventsSha256 } from "../../src/events/events_of_run.ts";
 import { foretelling } from "../../src/explain/foretelling.ts";
 import { listedScenarios } from "../../src/labs/define.ts";
 import { kv } from "../../src/labs/kv/index.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { columnOf, killsOf, readingsOf } from "../../scripts/support/mutation.ts";
-import { listingSha256 } from "../../src/digests/listing_hash.ts";
+import { listingSha256 } from "../../src/digests/digests.ts";
 import { areEqual } from "../../src/dump/bytes.ts";
 import { magic } from "../../src/dump/layout.ts";
 import { Draws } from "../../src/kernel/draws.ts";

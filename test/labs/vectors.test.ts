@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { listingSha256 } from "../../src/digests/listing_hash.ts";
+import { listingSha256 } from "../../src/digests/digests.ts";
 import { sha256Hex } from "../../src/dump/sha256.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { kv } from "../../src/labs/kv/index.ts";

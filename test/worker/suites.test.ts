@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { catalogueOf } from "../../src/diagnose/catalogue.ts";
+import { catalogueOf } from "../../src/diagnose/transports.ts";
 import { sha256Hex } from "../../src/dump/sha256.ts";
 import { scenarioOfFlags, scenarioOfSuite } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";

@@ -15,8 +15,8 @@ import type { Account } from "../../trace/account.ts";
 import { commandOf, ofProgram } from "../exam/examine.ts";
 import type { Judge, StateOracle } from "../oracles/oracles.ts";
 import { COMPARED_RUNS, differingListings } from "../program/differing_runs.ts";
-import { dumpsOfDigest } from "../program/digest_dumps.ts";
 import { runProgram } from "../program/program.ts";
+import { dumpsOfDigest } from "../program/program_dump.ts";
 import { badOutput, faultWith, fedBy, ProgramFault } from "../program/program_feed.ts";
 import { type StepFinding, type SteppedCase, searchDumps } from "./bisection.ts";
 

@@ -1,4 +1,4 @@
-import { eventsSha256 } from "../../events/events_hash.ts";
+import { eventsSha256 } from "../../events/events_of_run.ts";
 import type { Observation } from "../../explain/observations.ts";
 import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
@@ -15,9 +15,8 @@ import { ProgramObserver } from "../program/program_observer.ts";
 import { brokenRuleOf, firstEventOf, quotedSections } from "../quoted_rules.ts";
 import { notice, UsageError } from "../usage.ts";
 import { isWrong, lookBeyondSuites } from "./beyond_suites.ts";
-import { crashOf, isCrash } from "./crashes.ts";
 import { commandOf, type Examination, examine } from "./examine.ts";
-import { Faults, wrongRunOf } from "./faults.ts";
+import { crashOf, Faults, isCrash, wrongRunOf } from "./faults.ts";
 import { firstLook, isWrongBySuite } from "./first_look.ts";
 import { shrunkScenario } from "./shrink.ts";
 

@@ -14,16 +14,19 @@ import {
   stateFault,
 } from "../../report/exam/fault_words.ts";
 import { valuesOfRule } from "../../report/exam/rule_values.ts";
-import type { Fault } from "../../report/explain/explain_schema.ts";
+import type { ExplainReport, Fault } from "../../report/explain/explain_schema.ts";
 import type { EventDifferenceDocument } from "../../report/runs/events_report.ts";
 import type { Report } from "../../report/schema.ts";
 import { tracedColumns } from "../../trace/lines.ts";
-import { dumpsOfDigest } from "../program/digest_dumps.ts";
 import { runProgram } from "../program/program.ts";
+import { dumpsOfDigest } from "../program/program_dump.ts";
+import { lastWords } from "../program/program_failure.ts";
+import type { NoAnswer, ProgramObserver } from "../program/program_observer.ts";
 import { ruleWith } from "../quoted_rules.ts";
 import { OracleError } from "../usage.ts";
 import { commandOf, type Examination, inParallel } from "./examine.ts";
 import { firstEventIn } from "./first_event.ts";
+import { shrink } from "./shrink.ts";
 
 /** How to look for faults, and for how long. */
 interface Looking {
@@ -243,4 +246,43 @@ function behindState(scenario: Scenario, { first_divergence: first, after }: Rep
   const row = finished(stateBefore(scenario, after))[row_number] ?? [];
   const state = Object.fromEntries(columns.map(({ name }, i) => [name, row[i] as string]));
   return { causes, timer, untold, before: { step: after, node: row_number, state } };
+}
+
+/**
+ * Describes the crashes of a program; null if there were none. Looks for the smallest command that crashes as long as `mayTry`
+ * allows.
+ */
+export async function crashOf(
+  { program, timeoutMilliseconds }: Examination,
+  { trouble, run }: Pick<ProgramObserver, "trouble" | "run">,
+  mayTry: () => boolean,
+): Promise<ExplainReport["crash"]> {
+  const crashes = trouble.filter(isCrash);
+  const [first] = crashes.toSorted((a, b) => a.scenario.steps - b.scenario.steps);
+  if (first === undefined) return null;
+  // The output flag, if the program only crashed with one.
+  const output = first.flags.slice(first.scenario.flags.length);
+  let smallest = first;
+  await shrink(first.scenario, async (scenario: Scenario) => {
+    if (!mayTry()) return false;
+    const flags = `${scenario.flags}${output}`;
+    const result = await runProgram(program, flags, timeoutMilliseconds);
+    // A different end may come from a different bug.
+    if (result.kind === "output" || result.trouble.message !== first.trouble.message) return false;
+    smallest = { scenario, flags, trouble: result.trouble };
+    return true;
+  });
+  const { message, stderr } = smallest.trouble;
+  return {
+    scenarios: new Set(crashes.map(({ scenario }) => scenario.flags)).size,
+    of: run.size,
+    message,
+    last_words: lastWords(stderr),
+    stderr,
+    command: `${commandOf(program, smallest.scenario)}${output}`,
+  };
+}
+
+export function isCrash({ trouble }: NoAnswer): boolean {
+  return trouble.kind === "crashed";
 }

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { REGISTRY } from "../../labs/registry.ts";
 import { LAYOUT_FILE } from "../../recorded/lab_files.ts";
-import { isFolder } from "../folder_pairs.ts";
+import { isFolder } from "../files.ts";
 import { readEndpoint, withoutSlash } from "../oracles/http_oracle.ts";
 import { type Invocation, UsageError } from "../usage.ts";
 

@@ -1,3 +1,4 @@
+import type { Run, Scenario } from "../../labs/lab.ts";
 import { LIMITS } from "../../limits.ts";
 import type { Trouble } from "../../report/exam/exam.ts";
 import { DumpFile, writesFile } from "./dump_file.ts";
@@ -74,4 +75,27 @@ async function writtenDump(
   } finally {
     file.remove();
   }
+}
+
+/**
+ * The scenarios whose dumps after `step` make up the digest of that step, in order, beginning with the scenario itself. In most
+ * labs, a digest covers only that dump.
+ */
+export function dumpsOfDigest(scenario: Scenario, step: number): readonly Scenario[] {
+  const runTo = (one: Scenario): Run => {
+    const run = one.start();
+    while (run.step_index <= step) run.step();
+    return run;
+  };
+  const run = runTo(scenario);
+  if (run.digestParts().length === 1) return [scenario];
+  const input = run.digestInput();
+  const dumps = new Map([[JSON.stringify(scenario.parameters), scenario]]);
+  for (const { scenario: relative } of scenario.relatives()) {
+    if (relative.steps !== scenario.steps) continue;
+    if (Buffer.compare(runTo(relative).digestInput(), input) !== 0) continue;
+    const key = JSON.stringify(relative.parameters);
+    if (!dumps.has(key)) dumps.set(key, relative);
+  }
+  return [...dumps.values()];
 }

@@ -1,6 +1,6 @@
 import type { NetworkRules } from "../../kernel/message_queue.ts";
 import type { U64 } from "../../kernel/u64.ts";
-import type { Arrived, FoundationFault, FoundationWatch } from "../parts/foundation.ts";
+import type { Arrived, FoundationFault, FoundationWatch } from "../parts/events.ts";
 import { bigOf, type Drawing, generatorFault, SURE } from "../parts/generator.ts";
 
 /** More random numbers say nothing new. */

@@ -1,5 +1,4 @@
-import type { EventKind, EventRules } from "../parts/events.ts";
-import type { FoundationFault, FoundationWatch } from "../parts/foundation.ts";
+import type { EventKind, EventRules, FoundationFault, FoundationWatch } from "../parts/events.ts";
 import { bigOf, type Drawing, GAMMA, generatorFault, randomOf, SURE } from "../parts/generator.ts";
 import { VALUES } from "./cluster.ts";
 import type { KvParameters } from "./parameters.ts";

@@ -1,5 +1,4 @@
-import type { ByteChange } from "../../dump/byte_change.ts";
-import type { Layout, RepeatField } from "../../dump/layout.ts";
+import type { ByteChange, Layout, RepeatField } from "../../dump/layout.ts";
 import { changesOf } from "../../dump/layout_bugs.ts";
 import { allEntries, type Entry, layout, type Snapshot } from "./layout.ts";
 

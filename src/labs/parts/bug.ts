@@ -1,5 +1,4 @@
-import type { ByteChange } from "../../dump/byte_change.ts";
-import type { Layout } from "../../dump/layout.ts";
+import type { ByteChange, Layout } from "../../dump/layout.ts";
 import { capital } from "./narration.ts";
 
 /** In the text of a bug, it stands for the user's own command line, where that is known. */

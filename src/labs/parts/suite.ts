@@ -218,3 +218,8 @@ export function detectionInWords(suites: readonly Suite[], bug: Bug): string {
   if (always.length === 0) return `${suite.id} ${some}`;
   return `${suite.id} ${always.join(" ")}${some === "" ? "" : ` (${some})`}`;
 }
+
+/** A scenario's id without the lab. Users copy ids such as `zab/A` from reports. */
+export function idInLab({ id: lab }: { readonly id: string }, name: string): string {
+  return name.startsWith(`${lab}/`) ? name.slice(lab.length + 1) : name;
+}

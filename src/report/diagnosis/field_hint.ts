@@ -1,6 +1,7 @@
 import { sharedRows } from "../../labs/parts/runbook.ts";
 import type { Report } from "../schema.ts";
 import { dumpingLine } from "../words/local_commands.ts";
+import { visible } from "../words/visible.ts";
 
 type Culprit = NonNullable<Report["first_divergence"]>["culprit"];
 
@@ -22,4 +23,18 @@ export function askedCommand({ reproduce, after }: Pick<Report, "reproduce" | "a
   return reproduce.command === undefined
     ? reproduce.program
     : dumpingLine(reproduce.command, after);
+}
+
+/**
+ * The hint that was written for the first wrong field: the user's own layout says what to look at, or the lab's runbook says
+ * what it usually means. Empty if neither says anything.
+ */
+export function culpritInWords({
+  first_divergence: first,
+  files,
+}: Pick<Report, "first_divergence" | "files">): string {
+  const text = visible(first?.culprit?.text ?? "");
+  if (text === "") return "";
+  const isHint = files !== undefined || isOnlyHint(first?.culprit ?? null);
+  return `${isHint ? "hint" : "likely"}: ${text}`;
 }

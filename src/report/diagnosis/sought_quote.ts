@@ -1,5 +1,5 @@
 import type { QuotedRule } from "../explain/explain_schema.ts";
-import { wrapped } from "../words/wrapped.ts";
+import { wrapped } from "../words/labelled.ts";
 import type { RuleSought } from "./sought_rule.ts";
 import { readReference } from "./specification_address.ts";
 import { hasWord, type RuleText, stepsOf, withoutLinks } from "./specification_rules.ts";

@@ -1,4 +1,4 @@
-import { wrapped } from "../words/wrapped.ts";
+import { wrapped } from "../words/labelled.ts";
 import { hasWord, type RuleText, stepsOf, withoutLinks } from "./specification_rules.ts";
 
 /**

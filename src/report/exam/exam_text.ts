@@ -1,14 +1,11 @@
-import { linkedFinding } from "../diagnosis/linked_finding.ts";
-import { pageUrl } from "../page_link.ts";
-import { columnLines } from "../words/column_lines.ts";
-import { labelled, type Paint, paragraphs, UNPAINTED } from "../words/labelled.ts";
-import { givenParameters, parameterOptions } from "../words/local_commands.ts";
+import { linkedFinding, pageUrl } from "../page_link.ts";
+import { columnLines, labelled, type Paint, paragraphs, UNPAINTED } from "../words/labelled.ts";
+import { folderCommand, givenParameters, parameterOptions } from "../words/local_commands.ts";
 import { plural } from "../words/plural.ts";
 import { shellWord } from "../words/shell_word.ts";
 import { visible } from "../words/visible.ts";
 import { concludingLines, hasOneCause } from "./conclusion.ts";
 import type { Case, Exam } from "./exam.ts";
-import { folderCommand } from "./folder_command.ts";
 import {
   caseLines,
   caseSummary,

@@ -13,11 +13,16 @@ import {
 } from "../diagnosis/sought_rule.ts";
 import { toldOf } from "../files/alignment_words.ts";
 import { type EventDifferenceDocument, ruleOf, toldRows } from "../runs/events_report.ts";
-import { eventCauseInWords, recordInWords, timerInWords } from "../runs/events_words.ts";
+import {
+  eventCauseInWords,
+  FOUNDATIONS,
+  foundationInWords,
+  recordInWords,
+  timerInWords,
+} from "../runs/events_words.ts";
 import type { Report } from "../schema.ts";
 import { rowLine } from "../words/labelled.ts";
 import { shownValue } from "../words/shown_value.ts";
-import { FOUNDATIONS, foundationInWords } from "./foundation_words.ts";
 import { inShort, type RuleInputs } from "./rule_values.ts";
 
 /** Something that a program does wrong by its own output, in words. */

@@ -1,11 +1,11 @@
 import { listed } from "../../labs/parts/narration.ts";
-import { culpritInWords } from "../diagnosis/culprit_words.ts";
+import { culpritInWords } from "../diagnosis/field_hint.ts";
+import { folderCommand } from "../words/local_commands.ts";
 import { plural } from "../words/plural.ts";
 import { shellWord } from "../words/shell_word.ts";
 import { visible } from "../words/visible.ts";
 import type { Case, Exam, ProgramsExam } from "./exam.ts";
 import { examOf } from "./exam_of.ts";
-import { folderCommand } from "./folder_command.ts";
 import { caseSummary, isBad, isListingFailure, reproducedBy, shownName } from "./summary.ts";
 
 /** A case with the result of each program, in the order of the programs; null if it didn't run. */

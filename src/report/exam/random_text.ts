@@ -1,9 +1,9 @@
 import { indented, labelled, type Paint, paragraphs, UNPAINTED } from "../words/labelled.ts";
+import { folderCommand } from "../words/local_commands.ts";
 import { plural } from "../words/plural.ts";
 import { visible } from "../words/visible.ts";
 import type { Case, Exam } from "./exam.ts";
 import { failedLine } from "./exam_text.ts";
-import { folderCommand } from "./folder_command.ts";
 import { stderrLines } from "./summary.ts";
 import { wrongInFiles } from "./verdict_text.ts";
 

@@ -4,9 +4,8 @@ import type { FindingDocument, Report } from "../schema.ts";
 import { renderDetails } from "../text.ts";
 import { indented, labelled, UNPAINTED } from "../words/labelled.ts";
 import { plural } from "../words/plural.ts";
-import { shorten } from "../words/shorten.ts";
 import { shownValue } from "../words/shown_value.ts";
-import { visible } from "../words/visible.ts";
+import { shorten, visible } from "../words/visible.ts";
 import type { Case, Exam, Outcome } from "./exam.ts";
 import { renderVerdict, stepNameOf, wrongInFiles, wrongInWords } from "./verdict_text.ts";
 

@@ -1,10 +1,9 @@
 import { MOST_TOLD, toldOf } from "../files/alignment_words.ts";
 import { lostBitsInWords, stepsApart } from "../files/numbers_apart.ts";
-import { pairInWords } from "../files/shown_pair.ts";
 import type { Report } from "../schema.ts";
 import { UNPAINTED } from "../words/labelled.ts";
 import { plural } from "../words/plural.ts";
-import { shownValue } from "../words/shown_value.ts";
+import { pairInWords, shownValue } from "../words/shown_value.ts";
 import { visible } from "../words/visible.ts";
 
 /** Steps between floats (units in the last place) that may come from rounding. */

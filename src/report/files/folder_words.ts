@@ -1,7 +1,6 @@
 import { filesSentence, renderVerdict, wrongInFiles } from "../exam/verdict_text.ts";
 import type { Report } from "../schema.ts";
-import { columnLines } from "../words/column_lines.ts";
-import { indented } from "../words/labelled.ts";
+import { columnLines, indented } from "../words/labelled.ts";
 import { plural } from "../words/plural.ts";
 import { visible } from "../words/visible.ts";
 

@@ -1,7 +1,7 @@
 import type { JsonDifference } from "../../files/json_difference.ts";
 import { plural } from "../words/plural.ts";
-import { shorten } from "../words/shorten.ts";
-import { pairInWords } from "./shown_pair.ts";
+import { pairInWords } from "../words/shown_value.ts";
+import { shorten } from "../words/visible.ts";
 
 const SHOWN_CHARACTERS = 60;
 

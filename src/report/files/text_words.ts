@@ -8,9 +8,9 @@ import type {
 import type { TextDifferences, TextNote } from "../../files/text_differences.ts";
 import type { Report } from "../schema.ts";
 import { plural } from "../words/plural.ts";
-import { shorten } from "../words/shorten.ts";
+import { pairInWords } from "../words/shown_value.ts";
+import { shorten } from "../words/visible.ts";
 import { FROM_A_MAP, jsonInWords } from "./json_words.ts";
-import { pairInWords } from "./shown_pair.ts";
 
 type Files = NonNullable<Report["files"]>;
 

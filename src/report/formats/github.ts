@@ -1,4 +1,4 @@
-import { culpritInWords } from "../diagnosis/culprit_words.ts";
+import { culpritInWords } from "../diagnosis/field_hint.ts";
 import { concludingLines } from "../exam/conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import {
@@ -15,8 +15,7 @@ import {
 } from "../exam/summary.ts";
 import { toldOf } from "../files/alignment_words.ts";
 import { plural } from "../words/plural.ts";
-import { shorten } from "../words/shorten.ts";
-import { visible } from "../words/visible.ts";
+import { shorten, visible } from "../words/visible.ts";
 
 /** GitHub shows ten error annotations of a step, and says nothing of the others. */
 const ANNOTATIONS = 10;

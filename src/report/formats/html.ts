@@ -32,10 +32,9 @@ import { filesSentence, stepNameOf } from "../exam/verdict_text.ts";
 import { toldOf } from "../files/alignment_words.ts";
 import { toBase64 } from "../page_url.ts";
 import type { Report } from "../schema.ts";
-import { nextOfCause, sentenceOf } from "../sentence.ts";
+import { nextOfCause, sentenceOf, violationsInWords } from "../sentence.ts";
 import { parametersInWords, unseenInWords, whyLines } from "../text.ts";
 import { plural } from "../words/plural.ts";
-import { violationsInWords } from "../words/violation_words.ts";
 import type { Format } from "./formats.ts";
 import { escaped, escapedLines, htmlDocument, table } from "./html_document.ts";
 

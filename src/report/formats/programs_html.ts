@@ -1,5 +1,5 @@
 import { listed } from "../../labs/parts/narration.ts";
-import { culpritInWords } from "../diagnosis/culprit_words.ts";
+import { culpritInWords } from "../diagnosis/field_hint.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
 import { agreements, commandOfCase, type SharedCase, sharedCases } from "../exam/programs_exam.ts";
 import {

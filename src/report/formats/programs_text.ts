@@ -8,8 +8,7 @@ import {
   sharedCases,
 } from "../exam/programs_exam.ts";
 import { faultsOf, outcomeWords, shownName, totalsLine } from "../exam/summary.ts";
-import { columnLines } from "../words/column_lines.ts";
-import { labelled, paragraphs, UNPAINTED } from "../words/labelled.ts";
+import { columnLines, labelled, paragraphs, UNPAINTED } from "../words/labelled.ts";
 
 /** Cases up to which the table lists those that every program passed as well. */
 const LISTED_CASES = 50;

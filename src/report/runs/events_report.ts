@@ -10,12 +10,17 @@ import { tracedColumns } from "../../trace/lines.ts";
 import { SCHEMA_VERSION, type Versions } from "../../version.ts";
 import { queryOf } from "../build.ts";
 import { sectionAddresses } from "../diagnosis/specification_address.ts";
-import { FOUNDATIONS, foundationInWords } from "../exam/foundation_words.ts";
 import { schemaVersion, subjectFields, versionsSchema } from "../schema.ts";
 import { blocksOf, labelled, rowLine, type ToldRow } from "../words/labelled.ts";
 import { plural } from "../words/plural.ts";
 import { versionsInWords } from "../words/versions_words.ts";
-import { eventCauseInWords, recordInWords, timerInWords } from "./events_words.ts";
+import {
+  eventCauseInWords,
+  FOUNDATIONS,
+  foundationInWords,
+  recordInWords,
+  timerInWords,
+} from "./events_words.ts";
 import { subjectInWords } from "./trace_words.ts";
 
 const step = z.int().min(0).describe("A tick (operation) of the run, from 0");

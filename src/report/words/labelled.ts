@@ -39,3 +39,32 @@ export const UNPAINTED: Paint = (_, text) => text;
 export function paintedCause(lines: readonly string[], paint: Paint): string[] {
   return lines.map((line, i) => (i === 0 ? paint("cause", line) : line));
 }
+
+/** Wraps a line between words. In a list item, the next lines are indented like its text. */
+export function wrapped(line: string, width: number): string[] {
+  const indent = " ".repeat(/^\s*([-*]\s+|\d+\.\s+)?/.exec(line)?.[0].length ?? 0);
+  const lines: string[] = [];
+  let text = line;
+  while (text.length > width) {
+    const before = text.lastIndexOf(" ", width);
+    const at = before > indent.length ? before : text.indexOf(" ", width);
+    if (at < 0) break;
+    lines.push(text.slice(0, at));
+    text = indent + text.slice(at + 1);
+  }
+  return [...lines, text];
+}
+
+/** Rows of cells as lines whose columns are aligned. */
+export function columnLines(rows: readonly (readonly string[])[]): string[] {
+  const widths: number[] = [];
+  for (const row of rows) {
+    for (const [i, cell] of row.entries()) widths[i] = Math.max(widths[i] ?? 0, cell.length);
+  }
+  return rows.map((row) =>
+    row
+      .map((cell, i) => cell.padEnd(widths[i] ?? 0))
+      .join("  ")
+      .trimEnd(),
+  );
+}

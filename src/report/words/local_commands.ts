@@ -1,5 +1,8 @@
 import type { Scenario } from "../../labs/lab.ts";
+import type { Exam } from "../exam/exam.ts";
 import type { Report } from "../schema.ts";
+import { shellWord } from "./shell_word.ts";
+import { visible } from "./visible.ts";
 
 /** The default port of `assay serve`. */
 export const DEFAULT_PORT = 8787;
@@ -53,4 +56,24 @@ export function reproducedHere(
     expected_dump: `${assay} expected ${options} --format dump --output expected.bin`,
     page: null,
   };
+}
+
+/** `assay NAME` about one case of a lab in a folder. `reference` is the program that gives the right dump; null for the recorded one. */
+export function folderCommand(
+  name: string,
+  { assay = "assay", program }: Pick<Exam, "assay" | "program">,
+  { path, flags, ignored = [] }: NonNullable<Exam["folder"]>,
+  scenario: string,
+  { reference, steps = null }: { reference: string | null; steps?: string | null },
+): string {
+  const options = [
+    ["lab", path],
+    ...(flags === null ? [["scenario", scenario]] : []),
+    ...(reference === null ? [] : [["reference", reference]]),
+    ["program", program],
+    ...(steps === null ? [] : [["steps", steps]]),
+    ...ignored.map((one) => ["ignore", one]),
+  ].map(([option, value = ""]) => `--${option} ${shellWord(visible(value))}`);
+  const end = flags === null ? "" : ` -- ${visible(flags)}`.trimEnd();
+  return `${assay} ${name} ${options.join(" ")}${end}`;
 }

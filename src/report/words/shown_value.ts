@@ -12,3 +12,22 @@ export function shownValue(
   const isText = type === null || isTextType(type);
   return isText ? `"${visible(String(value))}"` : String(value);
 }
+
+/** Characters of a value that stand in a sentence, and those before the first difference. */
+const SHOWN = 60;
+const BEFORE = 8;
+
+/** `is 0, expected 1`. Of long values the part that differs is shown. */
+export function pairInWords(actual: string, expected: string): string {
+  const [theirs, ours] = [[...actual], [...expected]];
+  const differing = theirs.findIndex((character, i) => character !== ours[i]);
+  const isLong = theirs.length > SHOWN || ours.length > SHOWN;
+  // Of a beginning, the rest is missing.
+  const at = differing < 0 ? theirs.length : differing;
+  const from = isLong ? Math.max(0, at - BEFORE) : 0;
+  const part = (characters: readonly string[]): string => {
+    const end = from + SHOWN < characters.length ? "..." : "";
+    return `${from > 0 ? "..." : ""}${characters.slice(from, from + SHOWN).join("")}${end}`;
+  };
+  return `is ${part(theirs)}, expected ${part(ours)}`;
+}

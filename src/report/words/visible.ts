@@ -29,3 +29,10 @@ export function visibleJson(json: string): string {
     return units.map((digits) => `\\u${digits.padStart(4, "0")}`).join("");
   });
 }
+
+/** The first `length` UTF-16 units of a text, followed by `...` if it is longer. */
+export function shorten(text: string, length: number): string {
+  if (text.length <= length) return text;
+  // Don't cut a surrogate pair.
+  return `${text.slice(0, length).replace(/[\ud800-\udbff]$/, "")}...`;
+}

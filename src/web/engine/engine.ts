@@ -19,7 +19,7 @@ import {
 import { REGISTRY } from "../../labs/registry.ts";
 import { type Expected, runOf, seal, simulate } from "../../oracle/expected.ts";
 import { firstOf, type Subject } from "../../report/page_url.ts";
-import { runInWords } from "../../report/runs/run_in_words.ts";
+import { runInWords } from "../../report/runs/asked_run.ts";
 import type { Report } from "../../report/schema.ts";
 import { suiteSha256, versionsOf } from "../../version.ts";
 import type {

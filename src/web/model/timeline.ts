@@ -7,7 +7,7 @@ import {
   type LocalEvent,
 } from "../../labs/parts/events.ts";
 import { LIMITS } from "../../limits.ts";
-import { proposalOf } from "../../trace/proposals.ts";
+import { proposalOf } from "../../trace/window.ts";
 
 /** A value over a run, with the steps that change it. */
 export interface Track {

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { skippedInWords, toldOf } from "../../../report/files/alignment_words.ts";
 import type { Report } from "../../../report/schema.ts";
-import { impossibleInWords, violationsInWords } from "../../../report/words/violation_words.ts";
+import { impossibleInWords, violationsInWords } from "../../../report/sentence.ts";
 
 /** The heading of a result: the verdict and its sentence. */
 export function Verdict({ verdict, children }: { verdict: string; children: ComponentChildren }) {

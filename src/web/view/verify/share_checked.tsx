@@ -11,10 +11,9 @@ import {
   wayOf,
 } from "../../../report/diagnosis/dump_answer.ts";
 import { whyOf } from "../../../report/diagnosis/dump_causes.ts";
-import { linkedFinding } from "../../../report/diagnosis/linked_finding.ts";
 import { paragraphsOf, plainText, titleOf } from "../../../report/diagnosis/specification_rules.ts";
 import { renderVerdict } from "../../../report/exam/verdict_text.ts";
-import { pageUrl } from "../../../report/page_link.ts";
+import { linkedFinding, pageUrl } from "../../../report/page_link.ts";
 import { EMPTY_STATE, fragmentOf, type PageState, type Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import { parametersInWords, renderDetails } from "../../../report/text.ts";
