@@ -278,7 +278,7 @@ describe("assay explain", () => {
     test("exits with 2 for an unreadable answer", async () => {
       const { code, stderr } = await ask({ schema_version: 1 });
       expect(code).toBe(2);
-      expect(stderr).toContain("gave an answer to explain that this version can't read");
+      expect(stderr).toContain("gave an answer that this version can't read");
     });
   });
 

@@ -1,4 +1,3 @@
-import type * as z from "zod";
 import type { Feed } from "../../digests/feed.ts";
 import { LISTING_LINE, wholeRun } from "../../digests/listing_comparator.ts";
 import type { KnownState } from "../../digests/search.ts";
@@ -7,7 +6,6 @@ import { judgeListing } from "../../judge/judge_listing.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { LIMITS } from "../../limits.ts";
 import { queryOf } from "../../report/build.ts";
-import { readAnswer } from "../../report/read_answer.ts";
 import {
   type BisectAnswer,
   bisectAnswer,
@@ -20,9 +18,8 @@ import {
 } from "../../report/runs/listing_report.ts";
 import { SubmittedLines } from "../../text/submitted_lines.ts";
 import { versionsOf } from "../../version.ts";
-import { OracleError } from "../usage.ts";
-import { asJson, DIAGNOSIS, postTo, withoutSlash } from "./http_oracle.ts";
-import { isOnScenario } from "./remote_judge.ts";
+import { DIAGNOSIS, withoutSlash } from "./http_oracle.ts";
+import { askOnScenario } from "./remote_judge.ts";
 
 /** A server's limits don't apply: this is the user's own machine. */
 const UNLIMITED = Number.POSITIVE_INFINITY;
@@ -59,16 +56,9 @@ export class RemoteStateOracle {
       const body = lines.join("");
       [lines, from] = [[], until];
       if (reports.some(({ first_divergence }) => first_divergence !== null)) return;
-      reports.push(
-        await this.ask(
-          scenario,
-          "digests/verify",
-          options,
-          body,
-          "text/plain",
-          listingReportSchema,
-        ),
-      );
+      const path = `digests/verify?${queryOf(scenario)}${options}`;
+      const posted = { path, body, type: "text/plain" };
+      reports.push(await askOnScenario(this.endpoint, scenario, posted, listingReportSchema));
     };
     const take = async (line: Uint8Array): Promise<void> => {
       lines.push(`${Buffer.from(line).toString("latin1")}\n`);
@@ -84,26 +74,8 @@ export class RemoteStateOracle {
 
   onDumps(scenario: Scenario, known: readonly KnownState[]): Promise<BisectAnswer> {
     const body = JSON.stringify({ digests: known, of: "dump" });
-    return this.ask(scenario, "bisect", "", body, "application/json", bisectAnswerSchema);
-  }
-
-  private async ask<T extends BisectAnswer | ListingReport>(
-    scenario: Scenario,
-    path: string,
-    options: string,
-    body: string | Uint8Array<ArrayBuffer>,
-    type: string,
-    schema: z.ZodType<T>,
-  ): Promise<T> {
-    const { endpoint } = this;
-    const url = `${endpoint}/v1/labs/${scenario.lab.id}/${path}?${queryOf(scenario)}${options}`;
-    const headers = { "Content-Type": type, Accept: "application/json" };
-    const answer = readAnswer(schema, asJson(await postTo(endpoint, url, { body, headers })));
-    if (answer.isRead && isOnScenario(answer.value, scenario)) return answer.value;
-    const fault = answer.isRead ? "it is on another scenario" : answer.fault;
-    throw new OracleError(
-      `${endpoint} gave an answer to ${path} that this version can't read (${fault})`,
-    );
+    const posted = { path: `bisect?${queryOf(scenario)}`, body, type: "application/json" };
+    return askOnScenario(this.endpoint, scenario, posted, bisectAnswerSchema);
   }
 }
 

@@ -6,10 +6,10 @@ import type { Lab } from "../../labs/lab.ts";
 import { LIMITS } from "../../limits.ts";
 import { explainAnswer } from "../../report/explain/explain_document.ts";
 import { type ExplainAnswer, explainAnswerSchema } from "../../report/explain/explain_schema.ts";
-import { readAnswer } from "../../report/read_answer.ts";
 import { versionsOf } from "../../version.ts";
 import { OracleError, RefusedError } from "../usage.ts";
-import { asJson, postTo, readEndpoint, withoutSlash } from "./http_oracle.ts";
+import { readEndpoint, withoutSlash } from "./http_oracle.ts";
+import { askOnLab } from "./remote_judge.ts";
 
 /** Explains what was seen of a program: the engine in this process, or an oracle over HTTP. */
 export interface ExplainOracle {
@@ -78,27 +78,21 @@ class RemoteExplainOracle implements ExplainOracle {
   }
 
   async ask(lab: Lab, observations: readonly Observation[]): Promise<ExplainAnswer> {
-    const { endpoint } = this;
-    const text = await this.post(lab, observations).catch((error) => {
+    const answer = await this.post(lab, observations).catch((error) => {
       const hasEvents = this.takesEvents && observations.some((one) => one.events_sha256);
       if (!hasEvents || !(error instanceof RefusedError)) throw error;
       this.takesEvents = false;
       return this.post(lab, observations);
     });
-    const answer = readAnswer(explainAnswerSchema, asJson(text));
-    if (answer.isRead && answer.value.lab === lab.id) return answer.value;
-    const fault = answer.isRead ? "it is on another lab" : answer.fault;
-    throw new OracleError(
-      `${endpoint} gave an answer to explain that this version can't read (${fault})`,
-    );
+    if (answer.lab === lab.id) return answer;
+    throw new OracleError(`${this.endpoint} answered for another lab`);
   }
 
-  private post(lab: Lab, observations: readonly Observation[]): Promise<string> {
+  private post(lab: Lab, observations: readonly Observation[]): Promise<ExplainAnswer> {
     const sent = observations.map((one) => asSent(one, this.takesEvents));
     const body = JSON.stringify({ observations: sent });
-    const headers = { "Content-Type": "application/json", Accept: "application/json" };
-    const url = `${this.endpoint}/v1/labs/${lab.id}/explain`;
-    return postTo(this.endpoint, url, { body, headers });
+    const posted = { path: "explain", body, type: "application/json" };
+    return askOnLab(this.endpoint, lab, posted, explainAnswerSchema);
   }
 }
 

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
+import type * as z from "zod";
 import type { Stage } from "../../judge/judge.ts";
-import type { Scenario } from "../../labs/lab.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
 import { queryOf } from "../../report/build.ts";
 import { readAnswer } from "../../report/read_answer.ts";
 import { type Report, reportSchema } from "../../report/schema.ts";
@@ -31,38 +32,58 @@ export class RemoteJudge {
 
   private async ask(
     scenario: Scenario,
-    body: string | Uint8Array<ArrayBuffer>,
+    body: Posted["body"],
     type: string,
     until: Depth,
   ): Promise<Report> {
     const query = `${queryOf(scenario)}${DIAGNOSIS}${ASKED[until]}`;
-    const url = `${this.endpoint}/v1/labs/${scenario.lab.id}/verify?${query}`;
-    const headers = { "Content-Type": type, Accept: "application/json" };
-    const text = await postTo(this.endpoint, url, { body, headers });
-    return readReport(text, this.endpoint, scenario);
+    const sent = { path: `verify?${query}`, body, type };
+    const report = await askOnScenario(this.endpoint, scenario, sent, reportSchema);
+    // Older oracles leave out `step_name`.
+    return { ...report, step_name: scenario.lab.step_name };
   }
 }
 
-/** Reads the report in an oracle's answer, and checks that it is on this scenario. */
-function readReport(text: string, endpoint: string, scenario: Scenario): Report {
-  const reading = readAnswer(reportSchema, asJson(text));
-  if (!reading.isRead) {
-    const shown = JSON.stringify(text.slice(0, 80));
-    throw new OracleError(
-      `${endpoint} gave an answer that this version can't read, beginning with ${shown} (${reading.fault})`,
-    );
-  }
-  // Older oracles leave out `step_name`.
-  const { step_name } = scenario.lab;
-  if (isOnScenario(reading.value, scenario)) return { ...reading.value, step_name };
+/** A POST. `path` is what follows the lab's own. */
+interface Posted {
+  readonly path: string;
+  readonly body: string | Uint8Array<ArrayBuffer>;
+  readonly type: string;
+}
+
+/** Asks an oracle about a lab, and reads its answer. Throws an OracleError if there is none that fits the schema. */
+export async function askOnLab<T>(
+  endpoint: string,
+  lab: Lab,
+  { path, body, type }: Posted,
+  schema: z.ZodType<T>,
+): Promise<T> {
+  const headers = { "Content-Type": type, Accept: "application/json" };
+  const text = await postTo(endpoint, `${endpoint}/v1/labs/${lab.id}/${path}`, { body, headers });
+  const reading = readAnswer(schema, asJson(text));
+  if (reading.isRead) return reading.value;
+  const shown = JSON.stringify(text.slice(0, 80));
+  throw new OracleError(
+    `${endpoint} gave an answer that this version can't read, beginning with ${shown} (${reading.fault})`,
+  );
+}
+
+type Subject = Pick<Report, "lab" | "scenario" | "parameters">;
+
+/** The same, and checks that the answer is on this scenario. */
+export async function askOnScenario<T extends Subject>(
+  endpoint: string,
+  scenario: Scenario,
+  posted: Posted,
+  schema: z.ZodType<T>,
+): Promise<T> {
+  const answer = await askOnLab(endpoint, scenario.lab, posted, schema);
+  if (isOnScenario(answer, scenario)) return answer;
   throw new OracleError(`${endpoint} answered for another scenario`);
 }
 
 /** Whether an answer is on a scenario. Listed scenarios are compared by id, as their parameters may come in another order. */
-export function isOnScenario(
-  answer: Pick<Report, "lab" | "scenario" | "parameters">,
-  { lab, listed, parameters }: Scenario,
-): boolean {
+function isOnScenario(answer: Subject, { lab, listed, parameters }: Scenario): boolean {
   if (answer.lab !== lab.id) return false;
   if (listed !== null) return answer.scenario === listed.id;
   return isDeepStrictEqual(answer.parameters, { ...parameters });
