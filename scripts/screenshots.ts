@@ -117,16 +117,12 @@ const STATES: Readonly<Record<string, State>> = {
     reach: shown(".episodes li"),
   },
   "explore-departure": {
-    address: "#explore?lab=zab&scenario=A&tick=4&bug=leader-not-self-accepting",
-    async reach(page) {
-      await shown("td.departs")(page);
-      // The events of the step appear a little later.
-      await page.getByText("…", { exact: true }).first().waitFor({ state: "detached" });
-    },
+    address: "#explore?lab=raft&scenario=K03&bug=commit-any-term",
+    reach: shown(".departure-head a"),
   },
   "explore-other-scenario": {
     address: "#explore?lab=zab&scenario=E&bug=scenario:A",
-    reach: shown("td.departs"),
+    reach: shown(".side-of-run"),
   },
   "explore-unplugged": {
     address: "#explore?lab=raft&scenario=A&tick=300",

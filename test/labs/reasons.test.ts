@@ -1,7 +1,10 @@
 import { expect, test } from "vitest";
-import { LABS } from "../../src/labs/index.ts";
+import { Draws } from "../../src/kernel/draws.ts";
+import { scenarioById } from "../../src/labs/define.ts";
+import { findLab, LABS } from "../../src/labs/index.ts";
 import { reasonOf } from "../../src/labs/parts/reasons.ts";
 import { askedOf, toldEvents } from "../../src/trace/told_events.ts";
+import { explainedStory } from "../../src/web/engine/explained_story.ts";
 import { published } from "../support/scenarios.ts";
 
 test.each(LABS)("every event that is told of a run of $id has a reason", (lab) => {
@@ -11,18 +14,95 @@ test.each(LABS)("every event that is told of a run of $id has a reason", (lab) =
   expect(new Set(without.map(({ kind, sentence }) => `${kind}: ${sentence}`))).toEqual(new Set());
 });
 
-test("the first effect in the table decides", () => {
-  const [raft] = LABS.filter(({ id }) => id === "raft");
-  const { events } = toldEvents(published(raft, "A"), 0);
-  const reasons = events.slice(0, 8).map((event) => reasonOf(raft?.reasons ?? {}, askedOf(event)));
-  expect(reasons.map((reason) => reason?.[0])).toEqual([
-    "Its timer ran out before it heard from a leader.",
-    "It can only lead with the votes of more than half of the nodes.",
-    "A node has one vote in each term.",
-    "More than half of the nodes voted for it, so nobody else can win this term.",
-    expect.any(String),
-    expect.any(String),
-    expect.any(String),
-    expect.any(String),
-  ]);
+/** The reasons for the events of a step whose sentence has these words. */
+function whysIn(lab: string, scenario: string, step: number, words: string) {
+  const { events, reasons } = explainedStory(scenarioById(findLab(lab), scenario), step);
+  return events.flatMap((one, i) =>
+    one.step === step && one.sentence.includes(words) ? reasons[i]?.why : [],
+  );
+}
+
+test.each([
+  [
+    "raft",
+    "K02",
+    796,
+    "refuses",
+    "Node 2 has one vote in term 2, and has already given it to node 4.",
+  ],
+  [
+    "raft",
+    "K02",
+    781,
+    "refuses",
+    "Node 4's log is empty, but node 0's ends with entry 1 of term 1, which node 4 could erase as the leader.",
+  ],
+  [
+    "raft",
+    "K02",
+    1462,
+    "refuses",
+    "Node 2's message continues after entry 1 of term 3, but node 0's entry 1 is of another term.",
+  ],
+  ["raft", "K02", 779, "follower", "Node 4's message is of term 2, so node 0's term 1 is over."],
+  [
+    "raft",
+    "E",
+    510,
+    "stands",
+    "Node 0 needed the votes of 2 of the 3 nodes in term 1, but had only 1 when its timer ran out.",
+  ],
+  [
+    "paxos",
+    "K04",
+    206,
+    "Node 2 refuses",
+    "Node 2 has promised to obey no ballot below 1.4, and 1.3 is lower.",
+  ],
+  [
+    "zab",
+    "K04",
+    1999,
+    "Node 0 refuses",
+    "Node 0 has already given epoch 4 to node 2, so node 1 can't have it.",
+  ],
+  [
+    "zab",
+    "K04",
+    958,
+    "Node 3 refuses",
+    "Node 4's message is of epoch 1, but node 3 has accepted epoch 2 already.",
+  ],
+])(
+  "the reason is the one that holds, with its values: %s %s, tick %i",
+  (lab, id, step, words, why) => {
+    expect(whysIn(lab, id, step, words)).toEqual([why]);
+  },
+);
+
+test("each of several commands in a tick has its own reason", () => {
+  const whys = whysIn("raft", "K03", 177, "proposes");
+  expect(whys.length).toBeGreaterThan(1);
+  expect(whys).toEqual(
+    whys.map((_, i) => `A client sent cmd-${i}, and only the leader takes commands.`),
+  );
 });
+
+test.each(LABS)(
+  "in random runs of $id, every reason has its values, and none offers a choice",
+  { tags: "deep" },
+  (lab) => {
+    const draws = new Draws({ hi: 0, lo: 46 });
+    for (let i = 0; i < 40; i++) {
+      const scenario = lab.scenario(lab.random(draws));
+      const { events, reasons } = explainedStory(scenario, 0);
+      // A single node has no act of its own in which it takes the lead.
+      const isAlone = scenario.start().scope().length === 1;
+      const wrong = events.flatMap(({ step, sentence }, at) => {
+        const why = reasons[at]?.why ?? (isAlone ? "" : "null");
+        return /undefined|NaN|null|node none|\bor\b/.test(why) ? `${step} ${sentence} ${why}` : [];
+      });
+      expect(wrong, scenario.flags).toEqual([]);
+    }
+  },
+);

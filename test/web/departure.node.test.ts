@@ -16,8 +16,14 @@ import { dropFile } from "./support.ts";
 /** The way from a verdict to the run with the suspected bug, in a real browser. */
 
 const side = (page: Page, name: string) => page.getByRole("region", { name, exact: true });
-/** The marked tick in the drawing of a run. */
-const markOf = (run: Locator) => run.locator(".marked").textContent();
+/** The tick that both pictures show. */
+const tickIn = async (page: Page) =>
+  (await page.locator("#moment").textContent())?.match(/\d+/)?.[0];
+const isInView = (part: Locator) =>
+  part.evaluate((element) => {
+    const { top, bottom } = element.getBoundingClientRect();
+    return top >= 0 && Math.floor(bottom) <= innerHeight;
+  });
 
 test("each cause quotes its rule, and a listing rules out some causes", {
   tags: "deep",
@@ -49,19 +55,56 @@ test("each cause quotes its rule, and a listing rules out some causes", {
 });
 
 describe("from the verdict to the run", () => {
-  test("the arrow that differs says what it is, and only the run with the bug is red", async () => {
-    const page = await open("#explore?lab=raft&scenario=K02&tick=779&bug=vote-ignores-log");
+  test("one screen shows the event, two pictures that differ in it, the reason and the harm", async () => {
+    // Links from before the pictures have a window.
+    const page = await open(
+      "#explore?lab=raft&scenario=K03&tick=715&from=707&until=723&bug=commit-any-term",
+    );
     const [right, wrong] = [side(page, "The right run"), side(page, "With the bug")];
-    await right.locator(".deed", { hasText: "Node 0 refuses node 4 its vote" }).waitFor();
-    await wrong.locator(".deed", { hasText: "Node 0 votes for node 4 in term 2" }).waitFor();
-    await page.locator(".departure-head code", { hasText: "vote-ignores-log" }).waitFor();
-    const name =
-      "Node 0 votes for node 4 in term 2: RequestVoteReply, sent in tick 779, is lost in 781";
-    await wrong.getByRole("img", { name }).waitFor();
+    await page
+      .getByRole("heading", {
+        name: "Tick 715, in both runs: Node 0 tells node 1 that it has cmd-24.",
+      })
+      .waitFor();
+    await right.locator(".does", { hasText: "node 1 can't commit it yet" }).waitFor();
+    await wrong.locator(".does", { hasText: "cmd-24 is committed" }).waitFor();
+    expect(await page.locator(".stage .differs").allTextContents()).toEqual([
+      "commit_index 24",
+      "commit_index 25",
+    ]);
+    await page.getByText("Why it is unsafe: A committed entry can be overwritten").waitFor();
+    const entry = ".entry[data-change=differs]";
+    expect(await page.locator(entry).allTextContents()).toEqual(["cmd-24", "cmd-24"]);
+    expect(await right.locator(`${entry}.committed`).count()).toBe(0);
+    expect(await wrong.locator(`${entry}.committed`).count()).toBe(1);
     const colourOf = (run: Locator) =>
-      run.locator("td.departs").evaluate((cell) => getComputedStyle(cell).color);
+      run.locator(".halo").evaluate((halo) => getComputedStyle(halo).stroke);
     expect(await colourOf(right)).not.toBe(await colourOf(wrong));
-    await page.getByText("The network is cut 6 times").waitFor();
+    const cut = (all: Element[]) => all.filter((one) => one.scrollWidth > one.clientWidth).length;
+    expect(await page.locator(".logs .entry").evaluateAll(cut)).toBe(0);
+    await page
+      .getByText("No invariant breaks. At the end, node 3's commit_index is 25 instead of 24.")
+      .waitFor();
+    for (const part of [wrong, page.locator(".because"), page.locator(".harm")]) {
+      expect(await isInView(part)).toBe(true);
+    }
+    await page.getByRole("button", { name: "Show the end" }).click();
+    await wrong.getByText("node 3: commit_index 25").waitFor();
+    expect(await tickIn(page)).toBe("722");
+  });
+
+  test("a broken invariant leads to its tick", { tags: "deep" }, async () => {
+    const page = await open("#explore?lab=paxos&scenario=K05&bug=recovery-first-promise");
+    await page.getByText("In tick 651 it breaks an invariant").waitFor();
+    await page.getByRole("button", { name: "Show tick 651" }).click();
+    await side(page, "With the bug").getByText("Node 2 decides val-1 for slot 1").waitFor();
+    await page.getByText("Both runs from start to end").click();
+    await expect.poll(() => page.locator(".overview").count()).toBe(2);
+    await page.getByRole("button", { name: "Back to tick 647" }).click();
+    await expect.poll(() => tickIn(page)).toBe("647");
+    await page.getByRole("button", { name: "Previous event" }).click();
+    await expect.poll(async () => Number(await tickIn(page))).toBeLessThan(647);
+    expect(await page.locator(".halo").count()).toBe(0);
   });
 
   test("one click shows both runs side by side, in the first step that differs", async () => {
@@ -83,53 +126,21 @@ describe("from the verdict to the run", () => {
     const [right, wrong] = [side(page, "The right run"), side(page, "With the bug")];
     await settled(page);
     // Each says what it does there.
-    const said = [right, wrong].map((one) => one.locator(".does").textContent());
+    const said = [right, wrong].map((one) => one.locator(".does p").textContent());
     expect(new Set(await Promise.all(said)).size).toBe(2);
-    const own = (of: Locator) => of.locator("td.departs, li.departs").count();
-    await right.locator("td.departs").first().waitFor();
-    expect(await own(wrong)).toBeGreaterThan(0);
-    for (const one of [right, wrong]) {
-      await expect.poll(() => markOf(one)).toBe(String(tick));
-      const drawing = await one.locator(".space-time").boundingBox();
-      expect((drawing?.y ?? 0) + (drawing?.height ?? 0)).toBeLessThanOrEqual(900);
-    }
-    // With forced colours, marks have an outline and the legend keeps its colours.
-    await page.emulateMedia({ forcedColors: "active" });
-    const styleOf = (part: Locator, name: "outlineStyle" | "backgroundColor") =>
-      part.first().evaluate((element, of) => getComputedStyle(element)[of], name);
-    expect(await styleOf(wrong.locator("td.departs"), "outlineStyle")).toBe("solid");
-    const colours = [0, 1, 2].map((i) =>
-      styleOf(page.locator(`.key .block.state${i}`), "backgroundColor"),
-    );
-    expect(new Set(await Promise.all(colours)).size).toBe(3);
-    await page.emulateMedia({ forcedColors: "none" });
+    expect(await tickIn(page)).toBe(String(tick));
+    for (const one of [right, wrong]) expect(await isInView(one.locator(".halo"))).toBe(true);
     // Both runs show the same step, which the address holds.
-    await page.getByRole("textbox", { name: "Number of the tick" }).fill("100");
+    await page.getByRole("textbox", { name: "Number of the tick" }).fill("99");
     await page.keyboard.press("Enter");
-    await wrong.getByRole("heading", { name: "In tick 100" }).waitFor();
-    expect(await wrong.locator(".does").textContent()).toMatch(/^Tick 100: /);
-    expect([await markOf(right), await markOf(wrong)]).toEqual(["100", "100"]);
-    await page.waitForFunction(() => location.hash.includes("tick=100&"));
+    await expect.poll(() => tickIn(page)).toBe("99");
+    await page.waitForFunction(() => location.hash.includes("tick=99&"));
     const other = await open(new URL(page.url()).hash);
     // The link to both runs doesn't hold the dump, but Verify still has it.
     expect(other.url()).not.toContain("dump=");
     await page.getByRole("link", { name: "Verify" }).click();
     await page.locator(".finding.reproduces").first().waitFor();
-    await side(other, "With the bug").locator(".marked").waitFor();
-    await expect.poll(() => markOf(side(other, "With the bug"))).toBe("100");
-    // On a phone, the run with the bug is in view while it plays.
-    await other.setViewportSize({ width: 390, height: 844 });
-    await settled(other);
-    await other.getByRole("button", { name: "Play" }).click();
-    const isInView = (part: Locator) =>
-      part.evaluate((element) => {
-        const { top, bottom } = element.getBoundingClientRect();
-        return top >= 0 && Math.floor(bottom) <= innerHeight;
-      });
-    await expect
-      .poll(() => isInView(side(other, "With the bug").locator(".space-time")))
-      .toBe(true);
-    expect(await isInView(other.getByRole("button", { name: "Pause" }))).toBe(true);
+    await expect.poll(() => tickIn(other)).toBe("99");
     await other.getByRole("button", { name: "Show the right run alone" }).click();
     await other.getByRole("region", { name: "What happens in this run" }).waitFor();
     expect(other.url()).not.toContain("bug=");
@@ -153,10 +164,9 @@ describe("from the verdict to the run", () => {
     // The page asks for scenario B now, and would take that dump as the answer.
     const { simulated, explanation } = await dropRunOf("scenario:A");
     await page.getByRole("link", { name: /^See both runs in tick \d+$/ }).click();
-    const other = side(page, "The other scenario");
-    await other.locator("td.departs, li.departs").first().waitFor();
+    await side(page, "The other scenario").waitFor();
     await page.getByText(explanation).waitFor();
-    await expect.poll(() => markOf(other)).toBe(String(departureOf(scenario, simulated)));
+    await expect.poll(() => tickIn(page)).toBe(String(departureOf(scenario, simulated)));
   });
 
   test("a listing of digests shows its first wrong line and its cause, and links to both runs", {
@@ -178,8 +188,8 @@ describe("from the verdict to the run", () => {
     await page.getByRole("heading", { name: cause }).waitFor();
     expect(await violations(page)).toEqual([]);
     await page.getByRole("link", { name: `See both runs in tick ${tick}` }).click();
-    await side(page, "With the bug").locator("td.departs").first().waitFor();
-    await expect.poll(() => markOf(side(page, "With the bug"))).toBe(String(tick));
+    await side(page, "With the bug").locator(".halo").first().waitFor();
+    await expect.poll(() => tickIn(page)).toBe(String(tick));
   });
 
   test("the page says that the run is right if only its dump is wrong", {
@@ -215,10 +225,7 @@ describe("from the verdict to the run", () => {
       const page = await open(`#explore?lab=${lab}&scenario=${scenario}&bug=${bug}`);
       await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
       await page.setViewportSize({ width, height: 844 });
-      await side(page, "With the bug")
-        .locator(".events-of-step :is(li, summary)")
-        .first()
-        .waitFor();
+      await side(page, "With the bug").locator(".stage").waitFor();
       expect(await violations(page)).toEqual([]);
       expect(await isWide(page)).toBe(false);
     },

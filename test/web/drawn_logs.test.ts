@@ -13,7 +13,7 @@ test("the logs show which entries an event appends, commits and drops", () => {
   const story = toldEvents(findLab("raft").scenario(new Map(new URLSearchParams(QUERY))), 0);
   const wordsAt = (step: number, part: string) => {
     const at = story.events.findIndex((one) => one.step === step && one.sentence.includes(part));
-    const logs = drawnLogs(story, step, at, { most: 6, hasMessages: true });
+    const logs = drawnLogs(story, step, at, true);
     const changed = logs.map((log) => [...log.entries, ...log.dropped]);
     return [
       logs.map(logInWords),
@@ -44,7 +44,7 @@ test("an event does not frame what another node has committed since the event be
   const story = toldEvents(scenarioById(findLab("raft"), "A"), 0);
   const at = story.events.findIndex(({ sentence }) => sentence.includes("proposes cmd-1"));
   const step = story.events[at]?.step ?? 0;
-  const logs = drawnLogs(story, step, at, { most: 6, hasMessages: true });
+  const logs = drawnLogs(story, step, at, true);
   const changes = logs.map(({ entries }) => entries.map(({ change }) => change));
   expect(changes).toEqual([[null], [null, "appended"], [null]]);
 });
@@ -65,7 +65,7 @@ testRows(IDS.length - 1, IDS)("the drawn logs of %s equal the logs of the nodes"
       // Long runs are checked in 60 places.
       if (at % Math.ceil(story.events.length / 60) !== 0) continue;
       while (run.step_index <= step) run.step();
-      for (const log of drawnLogs(story, step, at, { most: 6, hasMessages })) {
+      for (const log of drawnLogs(story, step, at, hasMessages)) {
         const own = [...(run.log?.(log.node, null) ?? [])].reverse();
         const last = own.slice(own.length - log.entries.length);
         expect(log.entries.map(({ change: _, ...entry }) => entry)).toEqual(last);

@@ -41,7 +41,6 @@ async function momentShown(page: Page) {
     drawing: drawn?.match(/\d+/g)?.map(Number),
     mark: Number(await page.locator(".space-time .marked").textContent()),
     number: Number(await page.getByRole("textbox", { name: "Number of the tick" }).inputValue()),
-    account: Number((await textOf(page.locator("#account"))).match(/\d+/)?.[0]),
     table: Number(
       (await page.getByRole("region", { name: /^Values after/ }).getAttribute("aria-label"))?.match(
         /\d+/,
@@ -52,7 +51,7 @@ async function momentShown(page: Page) {
 
 function at(tick: number, from: number, until: number) {
   const window = [from, until - 1];
-  return { heading: window, drawing: window, mark: tick, number: tick, account: tick, table: tick };
+  return { heading: window, drawing: window, mark: tick, number: tick, table: tick };
 }
 
 describe("the drawing of a window", () => {
@@ -72,7 +71,7 @@ describe("the drawing of a window", () => {
     await page.locator(".space-time .state2").first().waitFor();
   });
 
-  test("always shows the same ticks as the mark, the table and the text", {
+  test("always shows the same ticks as the mark and the table", {
     tags: "deep",
   }, async () => {
     // A window in the address opens the messages.
@@ -86,7 +85,7 @@ describe("the drawing of a window", () => {
     await expect.poll(() => momentShown(page)).toEqual(at(890, 890, 910));
     await page.getByRole("slider").fill("2000");
     await expect.poll(() => momentShown(page)).toEqual(at(2000, 1994, 2014));
-    await page.getByRole("button", { name: "Previous change" }).click();
+    await page.getByRole("button", { name: "Previous event" }).click();
     const { heading: shown, ...before } = await momentShown(page);
     expect(before.mark).toBeLessThan(2000);
     expect(before).toEqual({ ...at(before.mark, 0, 1), heading: undefined, drawing: shown });
@@ -277,7 +276,6 @@ describe("every lab", () => {
     "is drawn without scrollbars of its own, and axe finds nothing: %s",
     async (lab, scenario, row) => {
       const page = await open(`#explore?lab=${lab}&scenario=${scenario}${UNFOLDED},dump,scenario`);
-      await page.locator(".account pre:not(:empty)").waitFor();
       await page.locator(".space-time .name", { hasText: `${row} 2` }).waitFor();
       for (const [colorScheme, width] of [
         ["light", 1280],
@@ -366,8 +364,7 @@ describe("a run", () => {
       Promise.all(parts.map(async (part) => (await part.boundingBox())?.y ?? Number.NaN));
     const story = page.locator(".stage");
     await told.waitFor();
-    await page.locator(".account pre:not(:empty)").waitFor();
-    const inOrder = await tops(story, told, page.locator("#account"), drawing(page));
+    const inOrder = await tops(story, told, drawing(page));
     expect(inOrder).toEqual(inOrder.toSorted((a, b) => a - b));
     await told.getByRole("button").click();
     await heading(page, /In detail: ticks 85\d/).waitFor();
@@ -491,7 +488,7 @@ describe("a run", () => {
     const page = await open("#explore?lab=raft&scenario=A");
     await page.getByText("Node 1 hears from no leader and stands for election.").waitFor();
     await page.getByText("Term: each election begins a new one.").waitFor();
-    await page.getByText("Its timer ran out before it heard from a leader.").waitFor();
+    await page.getByText("No leader reached node 1 while its timer ran;").waitFor();
     await page.getByRole("button", { name: "node 1, Candidate, term 1" }).waitFor();
     const rule = page.locator(".because blockquote");
     expect(await textOf(rule)).toMatch(/^A node that hears from no leader until [^`]*\./);
@@ -538,7 +535,7 @@ describe("a run", () => {
     }
   });
 
-  test("is changed in its picture: a node is unplugged, its timer ends, a link is cut, a request is sent", async () => {
+  test("is changed in its picture: a node is unplugged, its timer ends, a link is cut", async () => {
     const page = await open("#explore?lab=raft&scenario=A&tick=300");
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.getByText("Try it: click the leader, node 1, and unplug it.").waitFor();
@@ -612,4 +609,19 @@ test("the picture changes with its sentence, and an old leader is explained, all
   expect(await page.locator(".logs .dropped").count()).toBe(0);
   await next.click();
   await page.locator(".said", { hasText: /is a follower now.*drops cmd-2/ }).waitFor();
+});
+
+test("the player stops in a long wait for a timer, and explains it", async () => {
+  const outage = ["1,0", "1,2", "0,1", "2,1"].map((link) => `300,1000,${link}`).join();
+  const page = await open(
+    `#explore?lab=raft&seed=42&nodes=3&rounds=1000&proposals=5&outage=${outage}&tick=502`,
+  );
+  await page.locator(".caption", { hasText: "the messages are lost" }).waitFor();
+  await page.getByRole("button", { name: "Next event" }).click();
+  await page
+    .getByText("node 0 waits until its timer, the ring around it, runs out in tick 550.")
+    .waitFor();
+  await page.getByText("so it waits a random time: 260 ticks from tick 290 on.").waitFor();
+  await page.getByRole("button", { name: "Next event" }).click();
+  await page.locator(".caption", { hasText: "stands for election" }).waitFor();
 });

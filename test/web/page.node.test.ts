@@ -55,7 +55,7 @@ describe("a dropped listing of events", () => {
     expect(requests.filter((url) => !url.includes("/assets/"))).toEqual([]);
     expect(await violations(page)).toEqual([]);
     await page.getByText("See the right run in tick 4").click();
-    await page.getByText("In tick 4").first().waitFor();
+    await page.getByRole("heading", { name: "Tick 4", exact: true }).waitFor();
     expect(page.url()).toContain("tick=4");
 
     await drop(page, '{"kind":"sent","type":"Nonsense"}\n');
@@ -197,13 +197,12 @@ describe("a run", () => {
       .poll(() => textOf(page.locator(".explore tbody tr").nth(2)))
       .toMatch(/^2\s+Leading\s+1/);
     await page.getByRole("slider").fill("2");
-    await page.getByRole("heading", { name: "In tick 2" }).waitFor();
+    await page.getByRole("heading", { name: "Tick 2", exact: true }).waitFor();
     await expect
       .poll(() => textOf(page.locator(".explore tbody tr").nth(2)))
       .toMatch(/^2\s+Looking\s+0/);
     await page.getByRole("heading", { name: "After tick 2" }).waitFor();
-    await page.getByRole("button", { name: "Next change" }).click();
-    await page.locator(".account", { hasText: "these fields change" }).waitFor();
+    await page.getByRole("button", { name: "Next event" }).click();
     await page.getByRole("treeitem", { name: /node_count/ }).click();
     await expect.poll(() => textOf(current(page))).toBe("node_count");
     expect(page.url()).toMatch(/tick=\d+$|tick=\d+&|at=8/);

@@ -1,14 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
-import { scenarioById } from "../../src/labs/define.ts";
-import { findLab } from "../../src/labs/index.ts";
+import { LABS } from "../../src/labs/index.ts";
+import { bugsOf } from "../../src/labs/parts/bug.ts";
+import { failingOf, isKnownTo } from "../../src/labs/parts/suite.ts";
 import { ruleOfBugIn, rulesIn } from "../../src/report/diagnosis/specification_rules.ts";
-import { toldEvents } from "../../src/trace/told_events.ts";
 import { departureOfBug } from "../../src/web/engine/suspected_run.ts";
-import { drawnWindowOf } from "../../src/web/model/drawn_window.ts";
-import { partingInWords, setTimerInWords } from "../../src/web/model/pair.ts";
-import { isToldIn, withDifference } from "../../src/web/model/story.ts";
-import { timelineOf } from "../../src/web/model/timeline.ts";
 import { filesUnder } from "../support/files.ts";
 
 /** Finds the first step in which the run with a bug differs from the right one. */
@@ -17,28 +12,97 @@ function departure(lab: string, scenario: string, bug: string) {
   return departureOfBug({ subject, bug, sha256: null });
 }
 
-describe("the first step that differs", () => {
-  test("names the step in which the right run has reset the timer", async () => {
-    const { step, timer } = await departure("raft", "A", "append-no-reset");
-    expect([step, timer]).toEqual([425, { node: 0, from: 1, step: 392, deadline: 642 }]);
-    const lab = findLab("raft");
-    expect(timer && setTimerInWords(timer, timelineOf(scenarioById(lab, "A")), lab)).toBe(
-      "Node 0 heard from leader 1 in tick 392, so its timer should run until 642. With the bug it runs out earlier.",
-    );
-  });
+/** The event that both runs handle, and what each does. */
+async function parting(lab: string, scenario: string, bug: string) {
+  const { parting } = await departure(lab, scenario, bug);
+  if (parting === null) throw new Error(`${bug} doesn't show`);
+  return { ...parting, said: [parting.cause, ...parting.sides.map(({ sentence }) => sentence)] };
+}
 
-  test("names the wrong value and its message if the events are the same", async () => {
-    const { step, rule, sentence, types, message } = await departure(
-      "raft",
+describe("the first event that differs", () => {
+  test.each([
+    [
       "A",
       "heartbeat-no-commit",
+      "Node 1 tells node 0 that it leads term 1, and that it has committed cmd-0.",
+      "Node 0's commit_index becomes 1.",
+      "Node 0's commit_index stays 0.",
+    ],
+    [
+      "A",
+      "append-no-reset",
+      null,
+      "Node 0's election timer runs until tick 642.",
+      "Node 0's election timer runs out.",
+    ],
+    [
+      "A",
+      "next-index-plus-one",
+      "Node 1 proposes cmd-1 at index 2, in term 1.",
+      "Node 1 sends node 0 entry 2.",
+      "Node 1 tells node 0 that it leads term 1.",
+    ],
+    [
+      "A",
+      "drop-when-leaderless",
+      null,
+      "Node 1 proposes cmd-0 at index 1, in term 1.",
+      "Node 1 doesn't do that in this tick.",
+    ],
+    [
+      "K02",
+      "delay-by-seq",
+      null,
+      "Node 0's RequestVote to node 1 isn't due yet.",
+      "RequestVote from node 0 to node 1 arrives.",
+    ],
+    ["A", "scenario:B", null, "The cluster has 3 nodes.", "The cluster has 5 nodes."],
+  ])("is told with what each run does: %s, %s", async (scenario, bug, ...said) => {
+    expect((await parting("raft", scenario, bug)).said).toEqual(said);
+  });
+
+  test("is the wrong commit, not a later message of the tick that only passes it on", async () => {
+    const { said, sides, reason } = await parting("raft", "K03", "commit-any-term");
+    expect(said).toEqual([
+      "Node 0 tells node 1 that it has cmd-24.",
+      expect.stringMatching(/^4 of 7 nodes have cmd-24, but node 1 can't commit it yet/),
+      "cmd-24 is committed: 4 of 7 nodes have it, though it is of term 1.",
+    ]);
+    expect(sides.map(({ values }) => values)).toEqual(
+      [24, 25].map((value) => [{ node: 1, name: "commit_index", value }]),
     );
-    expect([step, rule]).toEqual([290, null]);
-    expect(sentence).toBe("Node 0 keeps commit_index 0, but should have 1.");
-    expect(types).toEqual(["AppendEntries"]);
-    const window = { from: 285, until: 295 };
-    const { messages } = drawnWindowOf(scenarioById(findLab("raft"), "A"), window, {});
-    expect(messages.find(({ seq }) => seq === message)).toMatchObject({ from: 1, to: 0 });
+    // The entry is far from the end of the log.
+    const marked = sides.map(({ logs }) =>
+      logs.flatMap(({ entries }) => entries.filter(({ change }) => change === "differs")),
+    );
+    expect(marked).toMatchObject(
+      [false, true].map((isCommitted) => [{ command: "cmd-24", isCommitted }]),
+    );
+    expect(reason?.rule).toMatch(/^An older term's entry is only committed together/);
+    // Verify tells the same event.
+    const subject = { lab: "raft", scenario: "K03", parameters: {}, after: null };
+    const { chain } = await departureOfBug({
+      subject,
+      bug: "commit-any-term",
+      sha256: null,
+      field: null,
+    });
+    expect(chain.slice(0, 2)).toEqual([
+      ["Tick 715", `${said[0]} ${said[2]}`],
+      ["Right run", said[1]],
+    ]);
+  });
+
+  test("names the step in which the right run has reset the timer", async () => {
+    const { reason } = await parting("raft", "A", "append-no-reset");
+    expect(reason?.why).toBe("Node 0 restarted its timer in tick 392, on node 1's AppendEntries.");
+  });
+
+  test("names the numbers of messages if nothing else differs", async () => {
+    const { said } = await parting("paxos", "K05", "misreading:seq-of-link");
+    expect(said.slice(1)).toEqual(
+      [1, 0].map((seq) => expect.stringMatching(`, with seq ${seq}.$`)),
+    );
   });
 
   test("names the rule that the bug breaks, not the rule of the event around it", async () => {
@@ -49,48 +113,41 @@ describe("the first step that differs", () => {
     expect(`${marked?.page}, "${marked?.section}"`).toBe(rule);
   });
 
-  test("has an event that names the difference, even if a wrong message only arrives later", async () => {
-    const right = scenarioById(findLab("raft"), "A");
-    const [{ scenario }] = await changedScenarios(right, "next-index-plus-one");
-    const first = await departure("raft", "A", "next-index-plus-one");
-    const [told, { events }] = [toldEvents(scenario, 0), toldEvents(right, 0)];
-    const story = withDifference(told, events, first);
-    const own = story.events.filter((event) => !isToldIn(events, event));
-    expect(own[0]).toMatchObject({
-      step: 333,
-      sentence: "Node 1 tells node 0 that it leads term 1.",
+  test.each(LABS)(
+    "reads differently in both runs, for every known bug of $id",
+    { tags: "deep" },
+    async (lab) => {
+      let count = 0;
+      for (const { id } of bugsOf(lab.bugs, "protocol")) {
+        const [scenario] = lab.suites.flatMap((suite) =>
+          isKnownTo(suite, id) ? failingOf(suite, id).always : [],
+        );
+        if (scenario === undefined) continue;
+        const { said, reason, end } = await parting(lab.id, scenario, id);
+        expect(said[1], id).not.toBe(said[2]);
+        expect([...said, reason?.why, end].join(" "), id).not.toMatch(
+          /undefined|NaN|null|node -1/i,
+        );
+        count++;
+      }
+      expect(count).toBeGreaterThan(10);
+    },
+  );
+});
+
+describe("the harm of a bug", () => {
+  test("is the first invariant that breaks, and the command that is committed wrongly", async () => {
+    const { broken, end } = await parting("paxos", "K05", "recovery-first-promise");
+    expect(broken).toEqual({
+      step: 651,
+      statement: "No two nodes, at any two ticks, have learned different values for a slot.",
+      where: "node 2, slot 1: val-1, and elsewhere val-2",
     });
-    expect(story.events.map(({ step }) => step)).toEqual(
-      story.events.map(({ step }) => step).sort((a, b) => a - b),
-    );
-    // A story that tells the difference, or doesn't reach it, stays as it is.
-    expect(withDifference(story, events, first)).toBe(story);
-    expect(withDifference({ ...told, until: 333 }, events, first).events).toBe(told.events);
+    expect(end).toBe("At the end, node 2 has committed val-1 in place of val-2.");
   });
 
-  test.each([
-    ["heartbeat-no-commit", ["Node 0's commit_index becomes 1.", "Node 0's commit_index stays 0."]],
-    ["append-no-reset", ["Node 0's role stays Follower.", "Node 0's election timer runs out."]],
-    [
-      "next-index-plus-one",
-      ["Node 1 sends node 0 entry 2.", "Node 1 tells node 0 that it leads term 1."],
-    ],
-  ])("says what each run does there: %s", async (bug, said) => {
-    const lab = findLab("raft");
-    const right = scenarioById(lab, "A");
-    const first = await departure("raft", "A", bug);
-    const [{ simulated }] = await changedScenarios(right, bug);
-    const [own, other] = [timelineOf(right), timelineOf(simulated)];
-    expect(partingInWords(first, own, other, lab, first.step ?? 0)).toEqual(said);
-  });
-
-  test("is drawn with all messages that the bug affects, even if there are many", async () => {
-    const { types } = await departure("zab", "B", "no-vote-reply");
-    expect(types).toEqual(["Vote", "LookForLeader"]);
-    const draw = (about: readonly string[]) =>
-      drawnWindowOf(scenarioById(findLab("zab"), "B"), { from: 0, until: 40 }, {}, null, about);
-    const shown = (about: readonly string[]) =>
-      draw(about).types.find(({ type }) => type === "LookForLeader")?.shown;
-    expect([shown([]), shown(types)]).toEqual(["thicket", "drawn"]);
+  test("is only what differs at the end if no invariant breaks", async () => {
+    const { broken, end } = await parting("raft", "K03", "commit-any-term");
+    expect([broken, end]).toEqual([null, "At the end, node 3's commit_index is 25 instead of 24."]);
   });
 });

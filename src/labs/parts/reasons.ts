@@ -1,5 +1,31 @@
-/** Why something happens in a run, and the rule behind it. Both are for people who don't know the protocol. */
-export type EventReason = readonly [why: string, rule: string];
+import type { MessageArrival, MessageSending, RunEvent } from "./events.ts";
+
+/** A node's columns of the lab's scope by name, including the hidden ones. */
+export type NodeValues = Readonly<Record<string, number | string>>;
+
+/** What is known of an event of a right run, and of the node that acts in it. */
+export interface EventFacts {
+  readonly node: number;
+  readonly step: number;
+  /** The event, or its message. Null if a node only enters a state. */
+  readonly event: RunEvent | MessageSending | null;
+  /** The message that the node is handling; null if there is none. */
+  readonly cause: MessageArrival | null;
+  /** The node before and after it acts, and all nodes after. */
+  readonly before: NodeValues;
+  readonly after: NodeValues;
+  readonly all: readonly NodeValues[];
+}
+
+/**
+ * Why something happens in a run, in one sentence, and the rule behind it. Both are for people who don't know the protocol. The reason
+ * for a message is about its sender, unless `of` says otherwise.
+ */
+export type EventReason = readonly [
+  why: string | ((known: EventFacts) => string),
+  rule: string,
+  of?: "receiver",
+];
 
 /**
  * The key is the kind of an event, the type of a message, or the state that a node enters. A second word names an effect: a column,
@@ -17,7 +43,14 @@ export interface AskedEvent {
 export function reasonOf(reasons: Reasons, { kind, columns }: AskedEvent): EventReason | null {
   const found = Object.keys(reasons).find((key) => {
     const [own, column] = key.split(" ", 2);
-    return own === kind && column !== undefined && columns.includes(column);
+    // A node may drop entries as it enters a state. That needs explaining more.
+    return (own === kind || column === "replaces") && columns.includes(column ?? "");
   });
   return reasons[found ?? kind] ?? null;
+}
+
+/** The members and contents of an event, of the types that its lab declares. */
+export function partsOf<Parts>(event: EventFacts["event"]): Parts & { from: number; to: number } {
+  const contents = (event as MessageArrival | null)?.contents;
+  return { ...event, ...contents } as Parts & { from: number; to: number };
 }

@@ -1,53 +1,68 @@
-import { LOST } from "../cluster/lost_reason.ts";
-import type { Reasons } from "../parts/reasons.ts";
+import { LOST, nodesIn, putOff, quorumOf, unheard } from "../cluster/cluster_reasons.ts";
+import { type EventReason, partsOf, type Reasons } from "../parts/reasons.ts";
+import { type Ballot, ballotText } from "./telling.ts";
+
+const STEPS_DOWN: EventReason = [
+  ({ node, after: { promised, my_ballot } }) =>
+    `Node ${node} has learned of ballot ${promised}, which is higher than its own ballot ${my_ballot}.`,
+  "A leader or candidate that learns of a higher ballot becomes a follower.",
+];
 
 export const reasons: Reasons = {
   timer: [
-    "Its timer ran out before it heard from a leader.",
+    (known) => {
+      const { role, my_ballot, promises } = known.before;
+      if (role !== "Candidate") return unheard(known, "deadline");
+      return `Node ${known.node} needed the promises of ${quorumOf(known)} for ballot ${my_ballot}, but only ${nodesIn(promises)} had promised when its timer ran out.`;
+    },
     "A node that hears from no leader until its timer runs out stands for election, with a higher ballot than all it knows of.",
   ],
   Prepare: [
-    "It can only lead with the promises of more than half of the nodes.",
+    (known) =>
+      `Node ${known.node} can only lead with the promises of ${quorumOf(known)}, and has only its own so far.`,
     "A candidate asks all others to promise its ballot.",
   ],
   Promise: [
-    "It has promised no higher ballot.",
+    ({ node, before: { promised }, after }) =>
+      promised === "0.0"
+        ? `Node ${node} had promised no ballot yet.`
+        : `Node ${node} had promised ballot ${promised}, which isn't higher than ${after["promised"]}.`,
     "A node that promises a ballot obeys no lower one, and sends all values that it has accepted.",
   ],
   elected: [
-    "More than half of the nodes have promised its ballot.",
+    ({ all, after: { promises, my_ballot } }) =>
+      `It has the promises of ${nodesIn(promises)}, more than half of ${all.length}, so no ballot below ${my_ballot} can get a quorum any more.`,
     "A candidate with the promises of a quorum leads, and proposes again what any of them has accepted.",
   ],
-  deposed: [
-    "Another node has taken over with a higher ballot.",
-    "A leader or candidate that learns of a higher ballot becomes a follower.",
-  ],
-  Follower: [
-    "Another node has taken over with a higher ballot.",
-    "A leader or candidate that learns of a higher ballot becomes a follower.",
-  ],
+  deposed: STEPS_DOWN,
+  Follower: STEPS_DOWN,
   Nack: [
-    "It has promised a higher ballot, and must keep that promise.",
+    ({ node, event, before: { promised } }) =>
+      `Node ${node} has promised to obey no ballot below ${promised}, and ${ballotText(partsOf<{ ballot: Ballot }>(event).ballot)} is lower.`,
     "A node refuses messages with a lower ballot than the one it has promised.",
   ],
   injected: [
-    "A client sent this value, and only the leader takes values.",
+    ({ event }) =>
+      `A client sent ${partsOf<{ value: string }>(event).value}, and only the leader takes values.`,
     "The leader proposes each new value for the next free slot.",
   ],
   filled: [
-    "No value is known for this slot, and the slots after it must not wait forever.",
+    ({ event }) =>
+      `No promise has a value for slot ${partsOf<{ slot: number }>(event).slot}, and the slots after it must not wait forever.`,
     "A new leader proposes an empty value for each slot without a known value, if a later slot has one.",
   ],
   Accept: [
-    "A value counts only if more than half of the nodes accept it.",
+    (known) => `A value counts only if ${quorumOf(known)} accept it.`,
     "The leader asks all others to accept each value that it proposes.",
   ],
   Accepted: [
-    "The leader must know who has accepted which value.",
+    ({ node, after: { promised } }) =>
+      `Node ${node} has promised no ballot above ${promised}, and the leader counts who accepts.`,
     "A node accepts a value unless it has promised a higher ballot, and tells the leader.",
   ],
   decided: [
-    "More than half of the nodes have accepted it.",
+    (known) =>
+      `Every later leader needs promises of ${quorumOf(known)}, so one of them will tell it this value.`,
     "A value is decided for its slot once a quorum has accepted it.",
   ],
   Decided: [
@@ -55,12 +70,23 @@ export const reasons: Reasons = {
     "The leader tells all others each decision.",
   ],
   CatchUp: [
-    "It lacks decisions that the leader has.",
+    ({ node, cause, before }) =>
+      `The leader knows the decisions of all slots before ${partsOf<{ first_unlearned: number }>(cause).first_unlearned}, but node ${node} lacks that of slot ${before["first_unlearned"]}.`,
     "A node that has fewer decisions than its leader asks for the others.",
   ],
   Heartbeat: [
-    "Without news from a leader, another node would stand for election.",
+    (known) => {
+      const { from, ballot } = partsOf<{ ballot: Ballot }>(known.cause);
+      const [own, { promised }] = [ballotText(ballot), known.after];
+      if (own !== promised)
+        return `Node ${from} still led under ballot ${own} when it sent this, but node ${known.node} has promised ballot ${promised}.`;
+      return (
+        putOff(known, "deadline") ??
+        `Without news from a leader, node ${known.node} would stand for election.`
+      );
+    },
     "A leader regularly sends a message to all others, which resets their election timers.",
+    "receiver",
   ],
   lost: LOST,
 };

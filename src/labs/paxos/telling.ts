@@ -1,12 +1,12 @@
 import type { IsLeader } from "../cluster/leader_contact.ts";
 import type { Telling } from "../parts/telling.ts";
 
-interface Ballot {
+export interface Ballot {
   readonly round: number;
   readonly proposer: number;
 }
 
-const text = ({ round, proposer }: Ballot): string => `${round}.${proposer}`;
+export const ballotText = ({ round, proposer }: Ballot): string => `${round}.${proposer}`;
 const shown = (value: string): string => (value === "" ? "a no-op" : value);
 
 /** Whether a message sets the election timer of a node with this row anew, as only a leader's do. */
@@ -33,12 +33,12 @@ export const telling: Telling = {
     };
     switch (type) {
       case "Prepare":
-        return `asks ${to} to promise ballot ${text(ballot)}, its own of round ${ballot.round}`;
+        return `asks ${to} to promise ballot ${ballotText(ballot)}, its own of round ${ballot.round}`;
       case "Promise": {
         const { accepts_len } = contents["accepts"] as { accepts_len: number };
         const values = accepts_len === 1 ? "value" : `${accepts_len} values`;
         const sent = accepts_len === 0 ? "" : `, and sends the ${values} it has accepted`;
-        return `promises ${to} ballot ${text(ballot)}${sent}`;
+        return `promises ${to} ballot ${ballotText(ballot)}${sent}`;
       }
       case "Accept":
         return `asks ${to} to accept ${shown(value)} in slot ${slot}`;
@@ -47,11 +47,11 @@ export const telling: Telling = {
       case "Decided":
         return `tells ${to} that ${shown(value)} is decided for slot ${slot}`;
       case "Heartbeat":
-        return `tells ${to} that it leads under ballot ${text(ballot)}`;
+        return `tells ${to} that it leads under ballot ${ballotText(ballot)}`;
       case "CatchUp":
         return `asks ${to} for the decisions from slot ${contents["first_unlearned"]} on`;
       default:
-        return `refuses ballot ${text(ballot)} of ${to}: it has promised ballot ${text(promised)}`;
+        return `refuses ballot ${ballotText(ballot)} of ${to}: it has promised ballot ${ballotText(promised)}`;
     }
   },
   about({ type, contents }) {

@@ -1,69 +1,162 @@
-import { LOST } from "../cluster/lost_reason.ts";
-import type { Reasons } from "../parts/reasons.ts";
+import { LOST, nodesIn, putOff, quorumOf, unheard } from "../cluster/cluster_reasons.ts";
+import { type EventFacts, partsOf, type Reasons } from "../parts/reasons.ts";
+
+const DEADLINE = "election_deadline";
+
+interface Request {
+  readonly term: number;
+  readonly last_index: number;
+  readonly last_term: number;
+}
+
+interface Append {
+  readonly term: number;
+  readonly prev: { readonly index: number; readonly term: number };
+  readonly entries: number;
+  readonly commit: number;
+}
+
+function logOf(length: unknown, term: unknown): string {
+  return length === 0 ? "is empty" : `ends with entry ${length} of term ${term}`;
+}
+
+/** Why a node refuses a message of an older term; null if the term isn't older. */
+function outdated({ node, cause, before: { current_term } }: EventFacts): string | null {
+  const { from, term } = partsOf<{ term: number }>(cause);
+  if (term >= Number(current_term)) return null;
+  return `Node ${from}'s message is of term ${term}, but node ${node} is in term ${current_term} already.`;
+}
+
+function refusedVote({ node, cause, before }: EventFacts): string {
+  const { from, term, last_index, last_term } = partsOf<Request>(cause);
+  const { voted_for, log_len, last_term: own } = before;
+  if ((Number(own) - last_term || Number(log_len) - last_index) > 0) {
+    return `Node ${from}'s log ${logOf(last_index, last_term)}, but node ${node}'s ${logOf(log_len, own)}, which node ${from} could erase as the leader.`;
+  }
+  const whom = voted_for === String(node) ? "itself" : `node ${voted_for}`;
+  return `Node ${node} has one vote in term ${term}, and has already given it to ${whom}.`;
+}
+
+function refusedEntries({ node, cause, before: { log_len, last_term } }: EventFacts): string {
+  const { from, prev } = partsOf<Append>(cause);
+  const own =
+    prev.index > Number(log_len)
+      ? `log ${logOf(log_len, last_term)}`
+      : `entry ${prev.index} is of another term`;
+  return `Node ${from}'s message continues after entry ${prev.index} of term ${prev.term}, but node ${node}'s ${own}.`;
+}
 
 export const reasons: Reasons = {
   timer: [
-    "Its timer ran out before it heard from a leader.",
+    (known) => {
+      const { role, votes, current_term } = known.before;
+      if (role !== "Candidate") return unheard(known, DEADLINE);
+      return `Node ${known.node} needed the votes of ${quorumOf(known)} in term ${current_term}, but had only ${votes} when its timer ran out.`;
+    },
     "A node that hears from no leader until its election timer runs out stands for election in the next term.",
   ],
   RequestVote: [
-    "It can only lead with the votes of more than half of the nodes.",
+    (known) =>
+      `Node ${known.node} can only lead with the votes of ${quorumOf(known)}, and has only its own so far.`,
     "A candidate votes for itself, and asks all others for their votes.",
   ],
   "RequestVoteReply not-granted": [
-    "It has no vote left in this term, or the candidate's log is behind its own.",
+    (known) => outdated(known) ?? refusedVote(known),
     "A node refuses its vote to a candidate of an older term, to a second one of the same term, and to one whose log is behind its own.",
   ],
   RequestVoteReply: [
-    "A node has one vote in each term.",
+    ({ node, cause, before: { log_len, last_term: own } }) => {
+      const { from, term, last_index, last_term } = partsOf<Request>(cause);
+      const logs =
+        last_index === log_len && last_term === own
+          ? `${logOf(log_len, own)}, like its own`
+          : `${logOf(last_index, last_term)}, so it is ahead of its own`;
+      return `Node ${node} still had its vote of term ${term}, and node ${from}'s log ${logs}.`;
+    },
     "A node gives its vote to the first candidate of a term that asks, unless the candidate's log is behind its own.",
   ],
   elected: [
-    "More than half of the nodes voted for it, so nobody else can win this term.",
+    ({ all, after: { voters, current_term } }) =>
+      `It has the votes of ${nodesIn(voters)}, more than half of ${all.length}, so nobody else can win term ${current_term}.`,
     "A candidate with the votes of a quorum leads the term.",
   ],
   injected: [
-    "A client sent this command, and only the leader takes commands.",
+    ({ event }) =>
+      `A client sent ${partsOf<{ payload: string }>(event).payload}, and only the leader takes commands.`,
     "The leader appends each command to its log, and sends it to all others.",
   ],
   no_op: [
-    "The leader may only count the copies of its own term's entries.",
+    ({ node, before: { current_term, log_len, last_term } }) =>
+      `Node ${node} may only count the copies of entries of its own term ${current_term}, but its log ${logOf(log_len, last_term)}.`,
     "A leader appends an empty entry when it needs one of its own term to commit what older leaders left.",
   ],
   "AppendEntries replaces": [
-    "Its own entry was of an older term, and the leader's log wins.",
+    ({ node, before: { log_len, last_term } }) =>
+      `The leader doesn't have node ${node}'s entry ${log_len} of term ${last_term}, and the leader's log wins.`,
     "Where a follower's log differs from the leader's, the follower drops its entries for those of the leader.",
+    "receiver",
   ],
   "AppendEntries log_len": [
-    "All nodes must get the same log as the leader.",
+    ({ node, after: { log_len } }) =>
+      `Node ${node} lacked the leader's entry ${log_len}, and all nodes must get the same log.`,
     "A follower appends the entries that the leader sends it.",
+    "receiver",
   ],
   "AppendEntries commit_index": [
-    "Only the leader counts the copies, so it must tell the others.",
+    ({ node, after: { commit_index } }) =>
+      `Only the leader counts the copies, so node ${node} didn't know yet that entry ${commit_index} is committed.`,
     "A follower learns from the leader's next message what is committed.",
+    "receiver",
   ],
   AppendEntries: [
-    "Without news from a leader, another node would stand for election.",
+    (known) => {
+      const { node, cause, before } = known;
+      const { from, term, prev, entries } = partsOf<Append>(cause);
+      if (term < Number(before["current_term"])) {
+        return `Node ${from} sent it as the leader of term ${term}: it hadn't heard of term ${before["current_term"]}.`;
+      }
+      if (entries > 0) {
+        return `Node ${from} doesn't know yet whether node ${node} has entry ${prev.index + entries}.`;
+      }
+      return (
+        putOff(known, DEADLINE) ??
+        `Without news from a leader, node ${node} would stand for election.`
+      );
+    },
     "A leader regularly sends a message to all others, which resets their election timers.",
+    "receiver",
   ],
   "AppendReply waiting": [
-    "A later leader could still replace an older term's entry, even if a quorum has it.",
+    (known) =>
+      `Until ${quorumOf(known)} have an entry of node ${known.node}'s own term ${known.after["current_term"]}, a later leader could still replace the older ones.`,
     "An older term's entry is only committed together with one of the leader's own term.",
+    "receiver",
   ],
   "AppendReply not-ok": [
-    "It knows a newer leader, or it lacks the entry before those that were sent.",
+    (known) => outdated(known) ?? refusedEntries(known),
     "A node refuses entries of an older term, and entries that would leave a gap in its log.",
   ],
   "AppendReply commit_index": [
-    "More than half of the nodes have it now.",
+    (known) =>
+      `Node ${known.node} now knows that ${quorumOf(known)} have entry ${known.after["commit_index"]}, so nobody can win an election without it.`,
     "An entry of the leader's own term is committed once a quorum has it, and all entries before it too.",
+    "receiver",
   ],
   AppendReply: [
-    "The leader must know who has which entries.",
+    ({ node, event }) => {
+      const { to, match } = partsOf<{ match: number }>(event);
+      const has = match === 0 ? "has its message" : `has its log up to entry ${match}`;
+      return `Node ${to} counts the copies of each entry, so it must know that node ${node} ${has}.`;
+    },
     "A follower answers how much of the leader's log it has.",
   ],
   Follower: [
-    "A newer leader or candidate has taken over.",
+    ({ node, cause, before: { current_term } }) => {
+      const { from, term } = partsOf<{ term: number }>(cause);
+      return term === current_term
+        ? `Node ${from} has won term ${term}, so node ${node} can't win it any more.`
+        : `Node ${from}'s message is of term ${term}, so node ${node}'s term ${current_term} is over.`;
+    },
     "A node that learns of a later term, or of the leader of its own term, becomes a follower.",
   ],
   lost: LOST,

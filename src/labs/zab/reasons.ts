@@ -1,52 +1,119 @@
-import { LOST } from "../cluster/lost_reason.ts";
-import type { EventReason, Reasons } from "../parts/reasons.ts";
+import { LOST, nodesIn, putOff, quorumOf, unheard } from "../cluster/cluster_reasons.ts";
+import { type EventFacts, type EventReason, partsOf, type Reasons } from "../parts/reasons.ts";
+import { type Zxid, zxidText } from "./telling.ts";
 
-const FOLLOWS: EventReason = [
-  "More than half of the nodes vote for the same one.",
-  "Nodes vote for the one with the newest history, and among equal histories for the highest id.",
-];
+const DEADLINE = "election_deadline";
+
+/** What a node tells of its epochs and its history. */
+interface Standing {
+  readonly epoch: number;
+  readonly current_epoch: number;
+  readonly accepted_epoch: number;
+  readonly last_zxid: Zxid;
+}
+
+/** The nodes that vote for the leader, as far as this node knows. */
+function votesIn({ node, all, after: { vote_view, leader } }: EventFacts): string {
+  const votes = String(vote_view)
+    .split(" ")
+    .map((vote) => vote.split(":"));
+  const voters = votes.flatMap(([voter, candidate]) => (candidate === leader ? [voter] : []));
+  const whom = leader === String(node) ? "it" : `node ${leader}`;
+  return `Node ${node} has the votes of ${nodesIn(voters.join(" "))} for ${whom}, more than half of ${all.length}.`;
+}
+
+function whyFollowing(known: EventFacts): string {
+  const { node, cause, after } = known;
+  if (cause === null || cause.type === "Vote" || cause.type === "LookForLeader")
+    return votesIn(known);
+  return `Node ${cause.from} leads epoch ${after["accepted_epoch"]}, and node ${node} has accepted no higher one.`;
+}
+
+function whyLooking({ node, cause, before }: EventFacts): string {
+  const { from, current_epoch, accepted_epoch, last_zxid } = partsOf<Standing>(cause);
+  if (cause?.type === "RejectEpoch") {
+    return `Node ${from} has already accepted epoch ${accepted_epoch}, so it refuses node ${node}'s epoch ${before["new_epoch"]}.`;
+  }
+  const own = `node ${node}'s (epoch ${before["current_epoch"]}, up to ${before["last_zxid"]})`;
+  const other = `node ${from}'s (epoch ${current_epoch}, up to ${zxidText(last_zxid)})`;
+  const [older, newer] = cause?.type === "NewEpoch" ? [other, own] : [own, other];
+  return `A leader must have the newest history, but ${older} is older than ${newer}.`;
+}
+
 const HAS: EventReason = [
   "The leader must know who has which transactions.",
   "A follower confirms each transaction that it appends.",
 ];
 const COMMITTED: EventReason = [
-  "More than half of the nodes have it now.",
+  (known) =>
+    `Node ${known.node} now knows that ${quorumOf(known)} have its history up to ${known.after["last_committed"]}, so every later leader will have it.`,
   "A transaction is committed once a quorum has it, and all transactions before it too.",
+  "receiver",
 ];
 
 export const reasons: Reasons = {
   timer: [
-    "Its timer ran out: it heard from no leader, or, as the leader, from too few others.",
+    (known) => {
+      const { role, heard } = known.before;
+      if (role === "Following") return unheard(known, DEADLINE);
+      if (role === "Looking")
+        return `Node ${known.node}'s timer ran out before ${quorumOf(known)} voted as it does.`;
+      const whom = heard === "none" ? "nobody" : `only ${nodesIn(heard)}`;
+      return `A leader needs ${quorumOf(known)}, itself included, but node ${known.node} heard from ${whom} before its timer ran out.`;
+    },
     "A node whose election timer runs out looks for a leader.",
   ],
   LookForLeader: [
-    "All must agree on one leader, so they tell each other their votes.",
+    ({ event }) => {
+      const { from, candidate, epoch, zxid } = partsOf<{
+        candidate: number;
+        epoch: number;
+        zxid: Zxid;
+      }>(event);
+      const history = zxid.counter === 0 ? "an empty history" : `a history up to ${zxidText(zxid)}`;
+      return `Node ${from} knows no better candidate than ${candidate === from ? "itself" : `node ${candidate}`}, with ${history} in epoch ${epoch}.`;
+    },
     "A node that looks for a leader sends its vote to all others in each tick.",
   ],
   Vote: [
-    "It already knows a leader, so the others can join it.",
+    ({ node, event, after: { leader } }) =>
+      `Node ${partsOf(event).to} was looking for a leader, and node ${node} already knows one: ${leader === String(node) ? "itself" : `node ${leader}`}.`,
     "A node that has a leader answers a vote with the id of that leader.",
   ],
-  Leading: ["More than half of the nodes vote for it.", "A node with the votes of a quorum leads."],
-  Following: FOLLOWS,
+  Leading: [votesIn, "A node with the votes of a quorum leads."],
+  Following: [
+    whyFollowing,
+    "Nodes vote for the one with the newest history, and among equal histories for the highest id.",
+  ],
   Looking: [
-    "Another node is ahead, so this election doesn't count.",
+    whyLooking,
     "A node starts a new election if another one has a newer history or epoch.",
   ],
   NewEpoch: [
-    "With a new epoch, messages of older leaders no longer count.",
+    ({ after: { new_epoch } }) =>
+      `Once a node accepts epoch ${new_epoch}, messages of older leaders no longer count there.`,
     "A new leader begins an epoch that is higher than all it knows of, and asks all others to accept it.",
   ],
   "AckEpoch current_epoch": [
-    "More than half of the nodes have accepted the epoch now.",
+    (known) =>
+      `With this answer, ${quorumOf(known)} have accepted epoch ${known.after["current_epoch"]}.`,
     "An epoch begins once a quorum has accepted it.",
+    "receiver",
   ],
   AckEpoch: [
-    "It has accepted no higher epoch.",
+    ({ node, cause, before, after: { accepted_epoch } }) =>
+      cause?.type === "NewEpoch"
+        ? `Node ${node} had accepted epoch ${before["accepted_epoch"]}, which isn't higher than ${accepted_epoch}.`
+        : `Node ${node} has missed something from the leader of epoch ${accepted_epoch}, and this message asks for its whole history.`,
     "A node accepts each epoch that is higher than the last one it accepted.",
   ],
   RejectEpoch: [
-    "It has accepted a higher epoch, or this one from another leader.",
+    ({ node, cause, before: { accepted_epoch, accepted_from } }) => {
+      const { from, epoch } = partsOf<Standing>(cause);
+      return epoch === accepted_epoch
+        ? `Node ${node} has already given epoch ${epoch} to ${accepted_from === String(node) ? "itself" : `node ${accepted_from}`}, so node ${from} can't have it.`
+        : `Node ${from}'s message is of epoch ${epoch}, but node ${node} has accepted epoch ${accepted_epoch} already.`;
+    },
     "A node never accepts an older epoch, nor the same epoch of two leaders.",
   ],
   NewLeader: [
@@ -59,7 +126,8 @@ export const reasons: Reasons = {
     "A node that has taken over the leader's history confirms it, and follows.",
   ],
   injected: [
-    "A client sent this command, and only the leader takes commands.",
+    ({ event }) =>
+      `A client sent ${partsOf<{ payload: string }>(event).payload}, and only the leader takes commands.`,
     "The leader appends each command to its history, and sends it to all others.",
   ],
   Propose: [
@@ -75,8 +143,11 @@ export const reasons: Reasons = {
     "The leader tells all others as soon as a transaction is committed.",
   ],
   Heartbeat: [
-    "Without news from a leader, another node would look for a new one.",
+    (known) =>
+      putOff(known, DEADLINE) ??
+      `Node ${known.cause?.from} still takes node ${known.node} for its follower in epoch ${partsOf<Standing>(known.cause).epoch}.`,
     "A leader regularly sends a message to all others, which resets their election timers.",
+    "receiver",
   ],
   lost: LOST,
 };

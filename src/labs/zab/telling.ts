@@ -5,7 +5,7 @@ import { hidden as columns } from "./scope.ts";
 
 const LEADER = columns.findIndex(({ name }) => name === "leader");
 
-interface Zxid {
+export interface Zxid {
   readonly epoch: number;
   readonly counter: number;
 }
@@ -16,7 +16,7 @@ interface Vote {
   readonly candidate: number;
 }
 
-const text = ({ epoch, counter }: Zxid): string => `${epoch}.${counter}`;
+export const zxidText = ({ epoch, counter }: Zxid): string => `${epoch}.${counter}`;
 
 function isAfter({ epoch, counter }: Zxid, other: string): boolean {
   const [others = 0, from = 0] = other.split(".").map(Number);
@@ -46,7 +46,7 @@ function whyPreferred(
   if (epoch > Number(current_epoch) || isAfter(zxid, String(last_zxid))) {
     return ": its history is newer";
   }
-  const isEqual = epoch === current_epoch && text(zxid) === last_zxid;
+  const isEqual = epoch === current_epoch && zxidText(zxid) === last_zxid;
   return isEqual && candidate > to ? ": among equal histories, the highest id wins" : "";
 }
 
@@ -78,9 +78,9 @@ export const telling: Telling = {
       case "Propose":
         return `sends ${to} ${transaction.payload}`;
       case "Ack":
-        return `tells ${to} that it has ${commands ?? text(zxid)}`;
+        return `tells ${to} that it has ${commands ?? zxidText(zxid)}`;
       case "Commit":
-        return `tells ${to} to commit ${commands ?? `up to ${text(zxid)}`}`;
+        return `tells ${to} to commit ${commands ?? `up to ${zxidText(zxid)}`}`;
       case "Heartbeat": {
         const news = commands == null ? "" : `, and that it has committed ${commands}`;
         return `tells ${to} that it leads epoch ${epoch}${news}`;
@@ -91,10 +91,10 @@ export const telling: Telling = {
   },
   about({ type, contents }, _sender, [, , , , committed]) {
     const { zxid, last_committed } = contents as { zxid: Zxid; last_committed: Zxid };
-    if (type === "Ack") return [{ last: text(zxid) }];
+    if (type === "Ack") return [{ last: zxidText(zxid) }];
     const told = type === "Commit" ? zxid : type === "Heartbeat" ? last_committed : null;
     if (told === null || !isAfter(told, String(committed))) return [];
-    return [{ after: String(committed), last: text(told) }];
+    return [{ after: String(committed), last: zxidText(told) }];
   },
   timer({ timer }, before, after, noLeader) {
     if (timer !== "election" || after !== "Looking") return null;

@@ -199,12 +199,9 @@ export const HANDLERS: Handlers = {
 
   compared_step: async (given) => (await import("./suspected_run.ts")).comparedStep(given),
 
-  async window({ subject, bug, from, until, choices, followed, about }) {
-    const scenario = await scenarioOfRun({ subject, bug });
+  async window({ subject, from, until, choices, followed }) {
     const { drawnWindowOf } = await import("../model/drawn_window.ts");
-    // The run with a bug may end earlier than the right one.
-    const there = { from: Math.min(from, scenario.steps), until: Math.min(until, scenario.steps) };
-    return { ...drawnWindowOf(scenario, there, choices, followed, about), from, until };
+    return drawnWindowOf(await scenarioOfSubject(subject), { from, until }, choices, followed);
   },
 
   async way({ subject, proposal }) {
@@ -244,26 +241,15 @@ export const HANDLERS: Handlers = {
     return checkedRecut(scenario, cuts?.switched({ ...scenario, unplugged }, change));
   },
 
-  async story({ from, ...run }) {
-    const { toldEvents } = await import("../../trace/told_events.ts");
-    return toldEvents(await scenarioOfRun(run), from);
+  async story({ subject, from }) {
+    const { explainedStory } = await import("./explained_story.ts");
+    return explainedStory(await scenarioOfSubject(subject), from);
   },
 
-  async episodes(given) {
-    const scenario = await scenarioOfRun(given);
+  async episodes({ subject }) {
+    const scenario = await scenarioOfSubject(subject);
     const { episodesOf } = await import("../../trace/episodes.ts");
     return episodesOf(scenario);
-  },
-
-  async account({ subject, step }) {
-    const scenario = await scenarioOfSubject(subject);
-    const [{ accountOf }, { accountLines }] = await Promise.all([
-      import("../../trace/account.ts"),
-      import("../../report/runs/trace_words.ts"),
-    ]);
-    // Leaves out the heading, which the page shows itself, and the indentation.
-    const lines = accountLines(scenario.lab, accountOf(scenario, step, "digest")).slice(1);
-    return { step, lines: lines.map((line) => line.replace(/^ {2}/, "")) };
   },
 
   async state({ subject, bug }) {
@@ -377,7 +363,6 @@ function labSummary(lab: Lab): LabSummary {
     scenarios: [...ownScenarios(lab.suites)].flatMap(([{ id }, scenarios]) =>
       scenariosOf(lab, id, scenarios),
     ),
-    reasons: lab.reasons ?? {},
     effects: Object.fromEntries(bugsOf(lab.bugs, "protocol").map((bug) => [bug.id, harmOf(bug)])),
   };
 }

@@ -1,26 +1,24 @@
 import { type ChangedScenario, changedScenarios } from "../../diagnose/changed_scenario.ts";
 import { sha256Hex } from "../../dump/sha256.ts";
 import { utf8Bytes } from "../../dump/utf8_bytes.ts";
-import { type ComparedEvent, comparedEvents, departureOf } from "../../events/departure.ts";
+import { departureOf } from "../../events/departure.ts";
 import { listedEvents } from "../../events/events_of_run.ts";
 import { judgeEvents } from "../../judge/judge_events.ts";
-import type { Lab, Scenario } from "../../labs/lab.ts";
-import type { MessageArrival } from "../../labs/parts/events.ts";
-import type { AskedEvent } from "../../labs/parts/reasons.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import { capital } from "../../labs/parts/narration.ts";
 import { runOf } from "../../oracle/expected.ts";
+import type { AnswerRow } from "../../report/diagnosis/dump_answer.ts";
 import { ruleOfEvent } from "../../report/diagnosis/sought_rule.ts";
-import { differingEvent } from "../../report/runs/differing_event.ts";
 import { eventsReport, ruleOf } from "../../report/runs/events_report.ts";
-import { recordInWords } from "../../report/runs/events_words.ts";
 import { chainOf } from "../../trace/consequences.ts";
-import { differingStep } from "../../trace/differing_step.ts";
+import { toldEvents } from "../../trace/told_events.ts";
 import { versionsOf } from "../../version.ts";
-import { contentsInWords } from "../model/drawn_items.ts";
-import type { ComparedLines, Departure, Jobs } from "./protocol.ts";
-import { scenarioOfRun, scenarioOfSubject } from "./subject.ts";
-
-/** How many events of a step are listed from its beginning. As many again are listed if the other run lacks them. */
-const LISTED = 40;
+import { inStep } from "./acts.ts";
+import { harmIn } from "./harm.ts";
+import { partingIn } from "./parting.ts";
+import type { ComparedStep, Departure, Jobs, Said } from "./protocol.ts";
+import { sidesOf, snapshotOf } from "./snapshots.ts";
+import { scenarioOfSubject } from "./subject.ts";
 
 export async function departureOfBug({
   subject,
@@ -32,17 +30,30 @@ export async function departureOfBug({
   const readings = await changedScenarios(scenario, bug);
   const [{ name, explanation, kind, simulated }, step] =
     (await givingDump(scenario, readings, sha256)) ?? firstShown(scenario, readings);
-  const { refusal, ...first } =
-    step === null ? NOTHING : await firstDifference(scenario, simulated, step);
   const planned = scenario.lab.cuts?.cutsIn(simulated) ?? [];
   const hasOwnLength = simulated.steps !== scenario.steps;
   const steps = hasOwnLength ? { right: scenario.steps, other: simulated.steps } : null;
+  const found = { bug: name, explanation, kind, step, steps, planned };
+  if (step === null) return { ...found, rule: null, parting: null, chain: [] };
+  const { rule, timer } = await firstWrongEvent(scenario, simulated, step);
+  const shown = partingIn(scenario, simulated, step);
+  const parting = { ...shown, reason: shown.reason ?? timer, ...harmIn(scenario, simulated) };
+  if (field === undefined) return { ...found, rule, parting, chain: [] };
+  const { cause, sides, reason, broken } = parting;
   const called = kind === "scenario" ? "in that run" : "with the bug";
-  const chain =
-    field === undefined || step === null
-      ? []
-      : chainOf({ right: scenario, other: simulated, step, field, called }, { ...first, refusal });
-  return { bug: name, explanation, kind, step, steps, ...first, chain, planned };
+  const sentence = [cause, sides[1].sentence].filter(Boolean).join(" ");
+  const ways = chainOf(
+    { right: scenario, other: simulated, step, field, called },
+    { sentence, sides: null, message: null, refusal: null },
+  );
+  const rows: AnswerRow[] = [["Right run", sides[0].sentence]];
+  if (reason?.rule) rows.push(["The rule", reason.rule]);
+  const chain: AnswerRow[] = [...ways.slice(0, 1), ...rows, ...ways.slice(1)];
+  if (broken !== null) {
+    const when = `${scenario.lab.step_name} ${broken.step}`;
+    chain.push(["The harm", `This invariant breaks in ${when}: ${broken.statement}`]);
+  }
+  return { ...found, rule, parting, chain };
 }
 
 type Shown = readonly [ChangedScenario, step: number | null];
@@ -76,94 +87,51 @@ function stepOf(scenario: Scenario, { kind, simulated }: ChangedScenario): numbe
   return kind === "written" ? null : departureOf(scenario, simulated);
 }
 
-type FirstDifference = Pick<
-  Departure,
-  "rule" | "timer" | "sides" | "sentence" | "types" | "message"
-> & {
-  /** The message with which only the right run refuses something; null if the runs differ in another way. */
-  readonly refusal: AskedEvent | null;
-};
-
-const NOTHING: FirstDifference = {
-  rule: null,
-  timer: null,
-  sides: null,
-  sentence: null,
-  types: [],
-  message: null,
-  refusal: null,
-};
-
-/** The first difference in the first step that differs: an event, or a value if all events are the same. */
-async function firstDifference(
-  scenario: Scenario,
-  changed: Scenario,
-  step: number,
-): Promise<FirstDifference> {
+/** The rule behind the first wrong event of a step. If that is a timer which runs out too early, also why it should still run. */
+async function firstWrongEvent(scenario: Scenario, changed: Scenario, step: number) {
+  const { lab } = scenario;
   const range = { from: step, until: step + 1 };
   const listing = utf8Bytes([...listedEvents(changed, range)].join(""));
   const findings = await judgeEvents(scenario, range, (push) => push(listing));
-  const report = eventsReport(findings, await versionsOf(scenario.lab), null);
-  const { first_difference: first } = report;
-  if (first === null) {
-    const { sentence, message } = differingStep(scenario, changed, step);
-    const types = message === null ? [] : [message.type];
-    return { ...NOTHING, sentence, types, message: message?.seq ?? null };
-  }
-  const { put_off } = first;
-  const timer = put_off && {
-    node: Number(first.actual?.["node"]),
-    from: put_off.cause.by === "message" ? Number(put_off.cause.event?.["from"]) : null,
-    step: put_off.tick,
-    deadline: put_off.deadline,
-  };
-  const about = [first.expected, first.actual, first.cause.event, first.put_off?.cause.event];
-  const types = about.flatMap((event) =>
-    typeof event?.["type"] === "string" ? [event["type"]] : [],
-  );
+  const { first_difference: first } = eventsReport(findings, await versionsOf(lab), null);
+  if (first === null) return { rule: null, timer: null };
+  const { put_off, actual } = first;
   // What a message holds may have a rule of its own, beside that for sending it.
-  const rule = timer === null ? ruleOfEvent(scenario.lab, first).sections[0] : ruleOf(first);
-  const sides = differingEvent(scenario.lab, first);
-  const sentence = sides.other ?? `Only in the right run: ${sides.right}`;
-  const columns = first.members
-    .filter(({ expected }) => String(expected) === "false")
-    .map(({ member }) => member.replace("contents.", "not-"));
-  const refusal = { kind: String(first.expected?.["type"]), columns };
-  return {
-    ...NOTHING,
-    rule: rule ?? null,
-    timer,
-    sides,
-    sentence,
-    types: [...new Set(types)],
-    refusal,
-  };
+  if (put_off === null) return { rule: ruleOfEvent(lab, first).sections[0] ?? null, timer: null };
+  const { row_name } = lab.scope;
+  const { by, event } = put_off.cause;
+  const because =
+    by === "message" ? `, on ${row_name} ${event?.["from"]}'s ${event?.["type"]}` : "";
+  const why = `${capital(row_name)} ${actual?.["node"]} restarted its timer in ${lab.step_name} ${put_off.tick}${because}.`;
+  return { rule: ruleOf(first), timer: { why, rule: null } };
 }
 
+/** Both runs after a step, each with the first event of that step which the other lacks. */
 export async function comparedStep({
   subject,
   bug,
   step,
-}: Jobs["compared_step"]["given"]): Promise<Jobs["compared_step"]["result"]> {
-  const scenario = await scenarioOfSubject(subject);
-  const changed = await scenarioOfRun({ subject, bug });
-  const [right, other] = comparedEvents(scenario, changed, step);
-  return { step, sides: [linesOf(scenario.lab, right), linesOf(scenario.lab, other)] };
-}
-
-/** An event in one line. A message comes without its number, because numbers differ between runs. */
-function lineOf(lab: Lab, record: ComparedEvent["record"]): string {
-  const { kind, from, to, type, contents, seq } = record;
-  if (seq === undefined) return recordInWords(lab, record);
-  const parts = contentsInWords({ contents } as MessageArrival).map((pair) => pair.join(" "));
-  return `${type} ${from} → ${to}, ${kind}: ${parts.join(", ")}`;
-}
-
-function linesOf(lab: Lab, events: readonly ComparedEvent[]): ComparedLines {
-  const lines = events.map(({ record, isOwn }) => ({
-    text: lineOf(lab, record),
-    isOwn,
-  }));
-  const listed = lines.filter(({ isOwn }, i) => isOwn || i < LISTED).slice(0, 2 * LISTED);
-  return { lines: listed, more: lines.length - listed.length };
+}: Jobs["compared_step"]["given"]): Promise<ComparedStep> {
+  const right = await scenarioOfSubject(subject);
+  const [{ simulated }] = await changedScenarios(right, bug);
+  const { lab } = right;
+  const snapshot = (scenario: Scenario) =>
+    inStep(scenario, step + 1, (run) => snapshotOf(run, lab));
+  const told = (scenario: Scenario) =>
+    toldEvents(scenario, step).events.filter((event) => event.step === step);
+  const [ours, theirs] = [told(right), told(simulated)];
+  const said = (own: typeof ours, others: typeof ours, { steps }: Scenario): Said => {
+    const event =
+      own.find(({ sentence }) => !others.some((one) => one.sentence === sentence)) ??
+      own.find(({ effects }) => effects.length > 0) ??
+      own[0];
+    const sentence = step < steps ? `Nothing new in this ${lab.step_name}.` : "This run is over.";
+    return event ?? { sentence, nodes: [], messages: [] };
+  };
+  const sides = sidesOf(
+    lab,
+    [snapshot(right), snapshot(simulated)],
+    [said(ours, theirs, right), said(theirs, ours, simulated)],
+  );
+  return { step, cause: null, handled: null, sides, reason: null };
 }

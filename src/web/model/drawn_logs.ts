@@ -5,8 +5,8 @@ import type { ToldEvents } from "../../trace/told_events.ts";
 
 /** An entry of a node's log, ready to draw. */
 export interface DrawnEntry extends LogEntry {
-  /** What the current event does to the entry; null if it doesn't change it. */
-  readonly change: "appended" | "committed" | "dropped" | null;
+  /** What the current event does to the entry, or that it is different in another run; else null. */
+  readonly change: "appended" | "committed" | "dropped" | "differs" | null;
 }
 
 /** A node's log, ready to draw. */
@@ -15,6 +15,8 @@ export interface DrawnLog {
   /** How many entries come before the drawn ones. */
   readonly before: number;
   readonly entries: readonly DrawnEntry[];
+  /** How many come after them. */
+  readonly after?: number;
   /** Entries that the current event removes. */
   readonly dropped: readonly DrawnEntry[];
 }
@@ -27,8 +29,9 @@ export function drawnLogs(
   story: Story,
   step: number,
   at: number | null,
-  { most, hasMessages }: { readonly most: number; readonly hasMessages: boolean },
+  hasMessages: boolean,
 ): DrawnLog[] {
+  const most = entriesFor(story.logs.map(({ log }) => log));
   const after = at === null ? logsAfter(story, step) : logsAt(story, at, hasMessages);
   const before =
     at === null
@@ -49,6 +52,39 @@ export function drawnLogs(
       dropped: droppedOf(own, log).map((entry) => ({ ...entry, change: "dropped" })),
     };
   });
+}
+
+/** Whole logs around the first place at which those of another run differ; their ends if none does. */
+export function comparedLogs(own: readonly LogTail[], others: readonly LogTail[]): DrawnLog[] {
+  const texts = (logs: readonly LogTail[]) => logs.map((log) => new Set(log.map(textOf)));
+  const differing = (logs: readonly LogTail[], twins: readonly Set<string>[]) =>
+    logs.map((log, node) => log.filter((entry) => twins[node]?.has(textOf(entry)) === false));
+  const [ours, theirs] = [differing(own, texts(others)), differing(others, texts(own))];
+  const both = [...own, ...others];
+  // Two runs share the width.
+  const most = Math.ceil(entriesFor(both) / 2);
+  const first = Math.min(...[...ours, ...theirs].map((log) => log[0]?.place ?? Infinity));
+  const longest = Math.max(...both.map((log) => log.at(-1)?.place ?? 0));
+  const last = Math.max(most, Math.min(longest, first + most - 2));
+  return own.map((log, node) => {
+    const shown = log.filter(({ place }) => place > last - most && place <= last);
+    const marked = new Set(ours[node]);
+    return {
+      node,
+      before: log.filter(({ place }) => place <= last - most).length,
+      entries: shown.map((entry) => ({ ...entry, change: marked.has(entry) ? "differs" : null })),
+      after: log.filter(({ place }) => place > last).length,
+      dropped: [],
+    };
+  });
+}
+
+const textOf = ({ id, reign, command, isCommitted }: LogEntry) =>
+  [id, reign, command, isCommitted].join();
+
+/** How many entries of each log are drawn: fewer if a command is long. */
+export function entriesFor(logs: readonly LogTail[]): number {
+  return logs.some((log) => log.some(({ command }) => command.length > 8)) ? 3 : 5;
 }
 
 const isSame = (a: LogEntry, b: LogEntry): boolean => a.id === b.id && a.command === b.command;
@@ -91,7 +127,7 @@ function logsAt(story: Story, at: number, hasMessages: boolean): Logs {
 }
 
 /** `cmd-0, committed; cmd-1 and cmd-2, not committed; drops cmd-3`. */
-export function logInWords({ before, entries, dropped }: DrawnLog): string {
+export function logInWords({ before, entries, after = 0, dropped }: DrawnLog): string {
   const names = (all: readonly DrawnEntry[]) => listed(all.map(({ command }) => shown(command)));
   const parts = [
     [entries.filter((entry) => entry.isCommitted), "committed"] as const,
@@ -100,6 +136,9 @@ export function logInWords({ before, entries, dropped }: DrawnLog): string {
     .filter(([all]) => all.length > 0)
     .map(([all, word]) => `${names(all)}, ${word}`);
   if (before > 0) parts.unshift(`${before} before`);
+  if (after > 0) parts.push(`${after} after`);
+  const differing = entries.filter(({ change }) => change === "differs");
+  if (differing.length > 0) parts.push(`different in the other run: ${names(differing)}`);
   if (dropped.length > 0) parts.push(`drops ${names(dropped)}`);
   return parts.length === 0 ? "empty" : parts.join("; ");
 }

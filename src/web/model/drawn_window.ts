@@ -9,8 +9,6 @@ import { type Span, shapeOfMark } from "./timeline.ts";
 
 /** A message, ready to draw. */
 export interface DrawnMessage extends MessageArrival {
-  /** What the sender does with it: `Node 1 refuses node 0 its vote`. */
-  readonly deed: string;
   readonly words: string;
   /** The proposals that the message is about, as defined by its lab. */
   readonly about: readonly string[];
@@ -50,12 +48,10 @@ export type TypeChoices = Readonly<Record<string, boolean>>;
 /** How many arrows of one type can still be told apart: so many per node, or THICKET if that is more. */
 const THICKET_OF_NODE = 12;
 const THICKET = 60;
-/** The limit for types that the drawing is about. */
-const ABOUT = 800;
 
 /**
  * The contents of a window. Message types with too many arrows are left out, unless the user has chosen them. Messages about the
- * `followed` proposal are always drawn, and types in `about` have a higher limit. Throws a Problem if the window has too many
+ * `followed` proposal are always drawn. Throws a Problem if the window has too many
  * messages or steps.
  */
 export function drawnWindowOf(
@@ -63,14 +59,13 @@ export function drawnWindowOf(
   span: Span,
   choices: TypeChoices,
   followed: string | null = null,
-  about: readonly string[] = [],
 ): DrawnWindow {
   const { lab } = scenario;
   const nodes = scenario.start().scope().length;
   const thicket = Math.max(THICKET, THICKET_OF_NODE * nodes);
   const mostOf = (type: string): number => {
     const choice = choices[type];
-    if (choice === undefined) return about.includes(type) ? ABOUT : thicket;
+    if (choice === undefined) return thicket;
     return choice ? LIMITS.diagram_messages : 0;
   };
   const { counts, messages, events, proposals, states } = windowOf(
@@ -105,7 +100,7 @@ export function drawnWindowOf(
       const deed = capital(deedOf(lab, { ...message, kind: "sent" }));
       const end = `${kind === "lost" ? "is lost" : "arrives"} in ${tick}`;
       const words = `${deed}: ${type}, sent in ${lab.step_name} ${sent}, ${end}`;
-      return { ...message, deed, words, about: aboutOf(message) };
+      return { ...message, words, about: aboutOf(message) };
     }),
     events: events.map((event) => drawnEventOf(lab, event, proposals.get(event))),
     types: lab.scope.message_types.map((type) => {

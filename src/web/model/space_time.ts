@@ -36,10 +36,10 @@ export interface Frame extends Span {
   readonly hasLabels: boolean;
 }
 
-/** Calculates the frame of a window for a number of nodes and a width in pixels. `most` is the preferred height. */
-export function frameOf({ from, until }: Span, nodes: number, width: number, most = HEIGHT): Frame {
+/** Calculates the frame of a window for a number of nodes and a width in pixels. */
+export function frameOf({ from, until }: Span, nodes: number, width: number): Frame {
   const gaps = Math.max(1, nodes - 1);
-  const gap = Math.max(NEAREST, Math.min(FARTHEST, Math.floor(most / gaps)));
+  const gap = Math.max(NEAREST, Math.min(FARTHEST, Math.floor(HEIGHT / gaps)));
   const bottom = TOP + (nodes - 1) * gap;
   const plot = Math.max(120, width - LEFT - RIGHT);
   return {

@@ -2,7 +2,8 @@ import type { Scope } from "../../labs/lab.ts";
 import type { PlannedCut } from "../../labs/parts/cut_plan.ts";
 import { capital, named } from "../../labs/parts/narration.ts";
 import type { ToldEvent, ToldEvents } from "../../trace/told_events.ts";
-import type { Departure, LabSummary } from "../engine/protocol.ts";
+import type { LabSummary } from "../engine/protocol.ts";
+import { type Timeline, valueAt } from "./timeline.ts";
 
 /** The selected event, by its index in its step. */
 export interface StoryPlace {
@@ -20,44 +21,6 @@ export function eventIn(
   if (first < 0) return null;
   const index = selected?.step === step ? first + selected.place : first;
   return events[index]?.step === step ? index : first;
-}
-
-/** Whether another run has the same event in the same step. */
-export function isToldIn(events: readonly ToldEvent[], { step, sentence }: ToldEvent): boolean {
-  return events.some((event) => event.step === step && event.sentence === sentence);
-}
-
-/** The story of a run with a bug, with what only the nodes of the right run do: a proposal, or an election that is won. */
-export function withMissing(story: ToldEvents, right: readonly ToldEvent[]): ToldEvents {
-  const missing = right.filter(
-    (event) =>
-      event.messages.length === 0 &&
-      event.step >= story.from &&
-      event.step < story.until &&
-      !isToldIn(story.events, event),
-  );
-  const events = [...story.events, ...missing].sort((a, b) => a.step - b.step);
-  return missing.length === 0 ? story : { ...story, events };
-}
-
-/**
- * The story of a run with a bug, in which the first step that differs has an event that says so. Stories tell messages as they
- * arrive, so a wrong one would be missing in the step in which it is sent.
- */
-export function withDifference(
-  story: ToldEvents,
-  right: readonly ToldEvent[],
-  { step, rule, sentence }: Pick<Departure, "step" | "rule" | "sentence">,
-): ToldEvents {
-  const isInside = step !== null && step >= story.from && step < story.until;
-  if (!isInside || sentence === null) return story;
-  const there = story.events.filter((event) => event.step === step);
-  // Without a rule all events are the same, and only values differ.
-  const isTold = rule === null ? there.length > 0 : there.some((event) => !isToldIn(right, event));
-  if (isTold) return story;
-  const at = story.events.findLastIndex((event) => event.step <= step) + 1;
-  const difference = { step, kind: "difference", sentence, nodes: [], messages: [], effects: [] };
-  return { ...story, events: story.events.toSpliced(at, 0, difference) };
 }
 
 /** A message may change a node's state, which a later event tells. The picture then changes with that event, and not before. */
@@ -104,6 +67,26 @@ export function eventBeside(
   return events[found] === undefined ? null : found;
 }
 
+/** Explains a step without events in which the next timer to run out is already running; else null. `until` is the index of that event. */
+export function waitIn(
+  events: readonly ToldEvent[],
+  step: number,
+  { timers }: Pick<Timeline, "timers">,
+  { step_name, scope }: Pick<LabSummary, "step_name" | "scope">,
+): { readonly sentence: string; readonly why: string; readonly until: number } | null {
+  const until = events.findIndex((event) => event.step > step && event.kind === "timer");
+  const { nodes: [node = -1] = [], step: end = 0 } = events[until] ?? {};
+  const timer = timers[node];
+  if (timer === undefined || valueAt(timer, step) !== end) return null;
+  const set = Math.max(0, timer.steps.findLast((one) => one <= step) ?? 0);
+  const who = `${scope.row_name} ${node}`;
+  return {
+    sentence: `Nothing new happens: ${who} waits until its timer, the ring around it, runs out in ${step_name} ${end}.`,
+    why: `${capital(who)} can't tell whether the others are gone or only slow, so it waits a random time: ${end - set} ${step_name}s from ${step_name} ${set} on.`,
+    until,
+  };
+}
+
 /** How many effects of an event are listed. The others are counted. */
 const EFFECTS = 3;
 
@@ -147,6 +130,7 @@ export function newWordsIn(
   const isElected = kind === "elected" || kind === leading;
   const isCommitted = effects.some(({ log }) => log.some((entry) => entry.isCommitted));
   const words: [string, string][] = [[step_name, "one step of the run."]];
+  if (kind === "timer") words.push(["leader", "the node that puts all commands in order."]);
   if (reign !== undefined && changes.some(({ name }) => name === reign.column)) {
     words.push([reign.word, "each election begins a new one. It has one leader at most."]);
   }

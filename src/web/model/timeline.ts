@@ -217,15 +217,3 @@ export function changesAt(
     return [{ name, before: valueAt(track, step - 1), after: valueAt(track, step) }];
   });
 }
-
-/** The indexes of the columns in which two runs differ after a step, at any node. */
-export function differingColumns(a: Timeline, b: Timeline, step: number): number[] {
-  const columns = a.tracks[0]?.keys() ?? [];
-  return [...columns].filter((column) =>
-    a.tracks.some((row, node) => {
-      const [own, twin] = [row[column], b.tracks[node]?.[column]];
-      if (own === undefined || twin === undefined) return false;
-      return valueAt(own, step) !== valueAt(twin, step);
-    }),
-  );
-}

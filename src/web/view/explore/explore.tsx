@@ -11,7 +11,12 @@ import type { ViewProps } from "../parts/props.ts";
 import { SubjectForm } from "../parts/subject_form.tsx";
 import { BothRuns } from "./explore_both.tsx";
 import { Cuts, useCutEditor } from "./explore_cuts.tsx";
-import { DepartureHead, type SuspectedRun, useSuspectedRun } from "./explore_departure.tsx";
+import {
+  calledIn,
+  DepartureHead,
+  type SuspectedRun,
+  useSuspectedRun,
+} from "./explore_departure.tsx";
 import { Drawing } from "./explore_drawing.tsx";
 import { DumpOfStep, FoldedDump } from "./explore_dump.tsx";
 import { EpisodeList } from "./explore_episodes.tsx";
@@ -31,7 +36,7 @@ import {
   useSettled,
   useTimeline,
 } from "./explore_hooks.ts";
-import { ChangeButtons, Playback } from "./explore_player.tsx";
+import { Playback } from "./explore_player.tsx";
 import { States } from "./explore_states.tsx";
 import { Story } from "./explore_story.tsx";
 import { Overview } from "./overview.tsx";
@@ -103,8 +108,6 @@ export function ExploreView({ labs, lab, state, subject: given, change }: ViewPr
 }
 
 const NONE: readonly PlannedCut[] = [];
-/** How many steps a window with two runs has. They are few, because each run has half of the width. */
-const SIDE_BY_SIDE = 16;
 
 /** All parts of the page, which show the same moment of the run. */
 function Run({
@@ -130,12 +133,8 @@ function Run({
   const other = suspected?.timeline ?? null;
   const first = useMemo(() => departure?.step ?? firstStepOf(timeline), [timeline, departure]);
   const open = openParts(state);
-  const hasWindow = other !== null || open.has("messages");
-  const size = other === null ? null : SIDE_BY_SIDE;
-  const [moment, setMoment] = useMoment(timeline, first, isStale, hasWindow, size, {
-    state,
-    change,
-  });
+  const hasWindow = other === null && open.has("messages");
+  const [moment, setMoment] = useMoment(timeline, first, isStale, hasWindow, { state, change });
   const goTo = (step: number) => setMoment(goneTo(moment, step, steps));
   const run = { timeline, lab, subject, tick: moment.tick, goTo };
   const { result: cuts } = useSettled("cuts", { subject, unplugged: state.unplugged });
@@ -163,83 +162,63 @@ function Run({
   }, [named, state.open]);
   const [played, setPlayed] = useState<ToldEvent | null>(null);
   const setFollowed = (follow: string | null) => change({ follow });
-  const isPair = other !== null && departure !== null && departure.step !== null;
-  const story = (
-    <Story
-      {...run}
-      bug={isPair ? departure.bug : null}
-      explained={departure?.timer ? departure.step : null}
-      departure={isPair ? departure : null}
-      slider={isNarrow && !isPair && <Playback {...run} />}
-      onLook={() => isPair && show(picture.current, ".wrong .space-time")}
-      {...{ cuts, editor, isStale, state, change }}
-      onEvent={setPlayed}
-    />
-  );
   const dump = <FoldedDump {...run} {...{ state, change, departure }} fold={foldOf("dump")} />;
   if (steps === 0) return <DumpOfStep {...run} {...{ state, change, departure }} />;
-  const whole = (
-    <section class="whole-run" aria-label="The whole run">
-      {(!isNarrow || isPair) && <Playback {...run} />}
-      <Overview
-        timeline={timeline}
-        lab={lab}
-        tick={moment.tick}
-        window={hasWindow ? moment : null}
-        planned={planned}
-        onTick={goTo}
-        onWindow={(window) => {
-          const next = shown(moment, window, steps);
-          setMoment(next);
-          if (!hasWindow) change(refolded(state, "messages", true, next));
-        }}
-        other={other}
-        departure={departure?.step ?? null}
-      />
-    </section>
-  );
   const scenario = <Cuts {...run} {...{ cuts, editor, isStale }} fold={foldOf("scenario")} />;
   const stepwise = `${lab.step_name} by ${lab.step_name}`;
   const head = departure !== null && (
     <DepartureHead
-      {...{ departure, lab, timeline }}
+      {...{ departure, lab }}
       tick={moment.tick}
       onStep={goTo}
       onEnd={() => change({ bug: null, at: null, from: null, until: null }, "push")}
     />
   );
-  if (other !== null && departure !== null && departure.step !== null) {
+  if (other !== null && departure?.parting) {
+    const lanes = { lab, tick: moment.tick, window: null, onTick: goTo };
     return (
-      <div ref={picture}>
+      <>
         {head}
-        {story}
-        <BothRuns
-          {...run}
-          {...{ other, moment, planned, isNarrow }}
-          departure={departure}
-          step={departure.step}
-          onMoment={setMoment}
-        />
-        {whole}
-        <EpisodeList
-          {...run}
-          bug={departure.bug}
-          onEpisode={(episode) => {
-            setMoment(beginning(episode, steps));
-            show(picture.current, ".wrong .space-time");
-          }}
-        />
+        <BothRuns {...run} {...{ other, departure, planned, state }} parting={departure.parting} />
+        <Folded
+          {...foldOf("runs")}
+          title="Both runs from start to end"
+          hint={`a lane for each ${lab.scope.row_name}`}
+        >
+          <h3>The right run</h3>
+          <Overview {...lanes} {...{ timeline, planned }} />
+          <h3>{calledIn(departure)}</h3>
+          <Overview {...lanes} timeline={other} planned={departure.planned} />
+        </Folded>
         {dump}
         {scenario}
-      </div>
+      </>
     );
   }
   return (
     <>
       {head}
       <div class="run" ref={picture}>
-        {story}
-        {whole}
+        <Story
+          {...run}
+          slider={isNarrow && <Playback {...run} />}
+          {...{ cuts, editor, isStale, state, change }}
+          onEvent={setPlayed}
+        />
+        <section class="whole-run" aria-label="The whole run">
+          {!isNarrow && <Playback {...run} />}
+          <Overview
+            {...{ timeline, lab, planned }}
+            tick={moment.tick}
+            window={hasWindow ? moment : null}
+            onTick={goTo}
+            onWindow={(window) => {
+              const next = shown(moment, window, steps);
+              setMoment(next);
+              if (!hasWindow) change(refolded(state, "messages", true, next));
+            }}
+          />
+        </section>
         <div class="beside">
           <EpisodeList
             {...run}
@@ -271,7 +250,6 @@ function Run({
             title={`All fields after this ${lab.step_name}`}
             hint={`a row for each ${lab.scope.row_name}, and what has just changed`}
           >
-            <ChangeButtons {...run} />
             <p class="hint">{played !== null && effectsInWords(played, lab)}</p>
             <States {...run} />
           </Folded>

@@ -3,7 +3,6 @@ import type { Subject } from "../../../report/page_url.ts";
 import { plural } from "../../../report/words/plural.ts";
 import { ask, type EngineError } from "../../engine/client.ts";
 import type { Departure, LabSummary } from "../../engine/protocol.ts";
-import { setTimerInWords } from "../../model/pair.ts";
 import type { Timeline } from "../../model/timeline.ts";
 import { CopyLink } from "../parts/copy.tsx";
 import { ruleOfBug } from "../parts/read_rule.tsx";
@@ -85,22 +84,19 @@ function useRuleOf(lab: string, { bug, rule }: Departure): string | null {
 export function DepartureHead({
   departure,
   lab,
-  timeline,
   tick,
   onStep,
   onEnd,
 }: {
   departure: Departure;
   lab: LabSummary;
-  /** The right run. */
-  timeline: Timeline;
   /** The selected step. */
   tick: number;
   onStep(step: number): void;
   /** Shows the right run alone. */
   onEnd(): void;
 }) {
-  const { bug, explanation, step, timer } = departure;
+  const { bug, explanation, step } = departure;
   const { step_name } = lab;
   const shownRule = useRuleOf(lab.id, departure);
   const heading = useRef<HTMLHeadingElement>(null);
@@ -128,8 +124,7 @@ export function DepartureHead({
         <CopyLink link={() => location.href} />
       </div>
       <p>
-        {explanation} {lab.effects[bug.replace(/:\d+$/, "")]}{" "}
-        {timer !== null && setTimerInWords(timer, timeline, lab)}{" "}
+        {explanation} {lab.effects[bug.replace(/:\d+$/, "")]?.join(": ")}{" "}
         {shownRule !== null && (
           <>
             Rule: <RuleText>{shownRule}</RuleText>.{" "}

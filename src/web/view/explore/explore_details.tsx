@@ -9,26 +9,22 @@ export function Details({
   timeline,
   lab,
   onFollow,
-  of = "",
 }: {
   item: Item | null;
   timeline: Timeline;
   lab: LabSummary;
-  /** Null if proposals can't be followed here. */
-  onFollow: ((proposal: string) => void) | null;
-  /** Names the run in the label if there are two: ", with the bug". */
-  of?: string;
+  onFollow(proposal: string): void;
 }) {
   if (item === null) {
     return (
-      <section class="details" aria-label={`What is pointed at${of}`}>
+      <section class="details" aria-label="What is pointed at">
         <p class="hint">Choose an arrow or a mark to see what it holds and what it changes.</p>
       </section>
     );
   }
   const about = aboutOf(item);
   return (
-    <section class="details" aria-label={`What is pointed at${of}`} aria-live="polite">
+    <section class="details" aria-label="What is pointed at" aria-live="polite">
       {"message" in item ? (
         <MessageDetails message={item.message} {...{ timeline, lab }} />
       ) : (
@@ -36,7 +32,7 @@ export function Details({
           {lab.step_name} {item.event.tick}: {item.event.words}
         </p>
       )}
-      {onFollow !== null && about.length > 0 && (
+      {about.length > 0 && (
         <p class="actions">
           {about.map((proposal) => (
             <button key={proposal} type="button" class="quiet" onClick={() => onFollow(proposal)}>
@@ -60,6 +56,10 @@ function MessageDetails({
 }) {
   const { kind, type, from, to, sent, tick } = message;
   const { row_name, columns } = lab.scope;
+  const step = `${lab.step_name} ${tick}`;
+  const changes = changesAt(timeline, columns, to, tick).map(
+    ({ name, before, after }) => `${name} ${before} → ${after}`,
+  );
   const contents = contentsInWords(message);
   return (
     <>
@@ -79,52 +79,14 @@ function MessageDetails({
       )}
       {kind === "lost" ? (
         <p>
-          {row_name} {to} never sees it: its link loses what arrives in {lab.step_name} {tick}.
+          {row_name} {to} never sees it: its link loses what arrives in {step}.
         </p>
       ) : (
-        <Effect {...{ timeline, lab, to, tick, columns }} />
+        <p>
+          In {step} {row_name} {to} changes: <b>{changes.join(", ") || "none of its fields"}</b>.
+          {changes.length > 0 && ` Other messages of that ${lab.step_name} may have a part in it.`}
+        </p>
       )}
     </>
-  );
-}
-
-/** Lists what changes at the receiver in the step. The trace doesn't tell which event of the step causes it. */
-function Effect({
-  timeline,
-  lab,
-  to,
-  tick,
-  columns,
-}: {
-  timeline: Timeline;
-  lab: LabSummary;
-  to: number;
-  tick: number;
-  columns: LabSummary["scope"]["columns"];
-}) {
-  const changes = changesAt(timeline, columns, to, tick);
-  const { row_name } = lab.scope;
-  const step = `${lab.step_name} ${tick}`;
-  if (changes.length === 0) {
-    return (
-      <p>
-        In {step} none of the watched values of {row_name} {to} changes.
-      </p>
-    );
-  }
-  return (
-    <p>
-      In {step} {row_name} {to} changes:{" "}
-      {changes.map(({ name, before, after }, i) => (
-        <span key={name}>
-          {i > 0 && ", "}
-          {name}{" "}
-          <b>
-            {before} → {after}
-          </b>
-        </span>
-      ))}
-      . Whatever else reached it in that {lab.step_name} may have a part in it.
-    </p>
   );
 }

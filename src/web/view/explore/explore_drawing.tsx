@@ -42,7 +42,6 @@ export function Drawing({
   const [pointed, setPointed] = useState<string | null>(null);
   const { result: drawn, fault } = useSettled("window", {
     subject,
-    bug: null,
     from,
     until,
     choices,
@@ -67,66 +66,46 @@ export function Drawing({
     heading.scrollIntoView({ block: "center" });
   }, [followed, isFollowing]);
   return (
-    <div class="moment">
-      <section aria-labelledby="window" class="drawing">
-        <div class="bar">
-          <h3 id="window">
-            In detail: {lab.step_name}s {from} to {until - 1}
-          </h3>
-          <WindowButtons {...{ moment, steps: timeline.steps, onMoment }} />
-          <DownloadButton
-            name={`${lab.id}-${from}-${until - 1}.svg`}
-            content={async () => (await ask("diagram", { subject, mark: tick, from, until })).svg}
-          >
-            As SVG
-          </DownloadButton>
-        </div>
-        {fault !== null && <p class="fault">{fault}</p>}
-        {followed !== null && drawn !== null && (
-          <FollowedProposal
-            {...{ followed, items, lab, subject, drawn }}
-            command={commandOf(timeline, followed)}
-            onStep={(step) => onMoment(goneTo(moment, step, timeline.steps))}
-            onChoose={choose}
-            onEnd={() => setFollowed(null)}
-          />
-        )}
-        <SpaceTime
-          {...{ timeline, lab, moment, planned, onMoment, drawn, items, chosen, followed }}
-          onChoose={setChosen}
-          onPoint={setPointed}
-          pointed={pointed}
-          played={played?.messages.map(({ seq }) => `m${seq}`)}
-        />
-        <details class="hint">
-          <summary>By mouse and by keys</summary>
-          <p id="drawing-keys">
-            Drag, or Shift and the wheel: earlier and later. Ctrl and the wheel: closer and wider.
-            Keys: ← → by one {lab.step_name}, with Shift by a quarter of the window; + − closer,
-            wider; ↑ ↓ what happens before and after; Esc lets go.
-          </p>
-        </details>
-        <MessageFilter {...{ lab, drawn, choices }} onChoices={setChoices} />
-        <Details item={shown} {...{ timeline, lab }} onFollow={setFollowed} />
-      </section>
-      <AccountOfStep {...{ lab, subject, tick }} />
-    </div>
-  );
-}
-
-/** Describes the events of a step. */
-function AccountOfStep({ lab, subject, tick }: Pick<RunProps, "lab" | "subject" | "tick">) {
-  const { result, fault } = useSettled("account", { subject, step: tick });
-  // Until the engine has answered, `result` is for the previous step.
-  const lines = result?.step === tick ? result.lines : [];
-  return (
-    <section aria-labelledby="account" class="told">
-      <h2 id="account">
-        In {lab.step_name} {tick}
-      </h2>
-      <div class="account">
-        <pre>{fault ?? lines.join("\n")}</pre>
+    <section aria-labelledby="window" class="drawing">
+      <div class="bar">
+        <h3 id="window">
+          In detail: {lab.step_name}s {from} to {until - 1}
+        </h3>
+        <WindowButtons {...{ moment, steps: timeline.steps, onMoment }} />
+        <DownloadButton
+          name={`${lab.id}-${from}-${until - 1}.svg`}
+          content={async () => (await ask("diagram", { subject, mark: tick, from, until })).svg}
+        >
+          As SVG
+        </DownloadButton>
       </div>
+      {fault !== null && <p class="fault">{fault}</p>}
+      {followed !== null && drawn !== null && (
+        <FollowedProposal
+          {...{ followed, items, lab, subject, drawn }}
+          command={commandOf(timeline, followed)}
+          onStep={(step) => onMoment(goneTo(moment, step, timeline.steps))}
+          onChoose={choose}
+          onEnd={() => setFollowed(null)}
+        />
+      )}
+      <SpaceTime
+        {...{ timeline, lab, moment, planned, onMoment, drawn, items, chosen, followed }}
+        onChoose={setChosen}
+        onPoint={setPointed}
+        pointed={pointed}
+        played={played?.messages.map(({ seq }) => `m${seq}`)}
+      />
+      <details class="hint">
+        <summary>By mouse and by keys</summary>
+        <p id="drawing-keys">
+          Drag, or Shift and the wheel: earlier and later. Ctrl and the wheel: closer and wider.
+          Keys: ← → by one {lab.step_name}, with Shift by a quarter of the window; + − closer,
+          wider; ↑ ↓ what happens before and after; Esc lets go.
+        </p>
+      </details>
+      <MessageFilter {...{ lab, drawn, choices }} onChoices={setChoices} />
+      <Details item={shown} {...{ timeline, lab }} onFollow={setFollowed} />
     </section>
   );
 }

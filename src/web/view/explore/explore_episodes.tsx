@@ -17,14 +17,11 @@ export function EpisodeList({
   lab,
   subject,
   tick,
-  bug = null,
   onEpisode,
 }: Omit<RunProps, "goTo" | "timeline"> & {
-  /** The bug in the run. Only the titles are shown then, because the sentences explain a right run. */
-  bug?: string | null;
   onEpisode(episode: Episode): void;
 }) {
-  const { result, fault } = useSettled("episodes", { subject, bug });
+  const { result, fault } = useSettled("episodes", { subject });
   const [isWhole, setWhole] = useState(false);
   if (fault !== null) return <p class="hint">{fault}</p>;
   // Keeps the place, so that nothing moves when the list appears.
@@ -34,20 +31,20 @@ export function EpisodeList({
   const listed = result.listed.filter((episode) => !folded.includes(episode));
   const current = listed.findLast(({ from, until }) => from <= tick && tick < until);
   const more = result.total - result.listed.length;
-  const isInFull = bug === null && listed.length <= MOST_IN_FULL;
+  const isInFull = listed.length <= MOST_IN_FULL;
   const shown = listed.filter((episode, i) => isWhole || i < MOST_LISTED || episode === current);
   const itemOf = (episode: Episode) => (
     <li key={`${episode.from} ${episode.title}`} class={`episode of-${episode.kind}`}>
       <EpisodeEntry
         {...{ episode, lab, onEpisode }}
         isCurrent={episode === current}
-        isInFull={!folded.includes(episode) && (isInFull || (bug === null && episode === current))}
+        isInFull={!folded.includes(episode) && (isInFull || episode === current)}
       />
     </li>
   );
   return (
-    <section class={bug === null ? "episodes" : "episodes brief"} aria-labelledby="episodes">
-      <h2 id="episodes">What happens {bug === null ? "in this run" : "with the bug"}</h2>
+    <section class="episodes" aria-labelledby="episodes">
+      <h2 id="episodes">What happens in this run</h2>
       <ol>{shown.map(itemOf)}</ol>
       {shown.length < listed.length && (
         <button type="button" class="quiet" onClick={() => setWhole(true)}>
@@ -92,7 +89,7 @@ function EpisodeEntry({
       >
         <span class="when">{spanned(lab.step_name, from, until)}</span> <b>{title}</b>
       </button>
-      {isInFull && <p>{sentences.join(" ")}</p>}
+      {isInFull && sentences.map((sentence, i) => <p key={`${i} ${sentence}`}>{sentence} </p>)}
     </>
   );
 }

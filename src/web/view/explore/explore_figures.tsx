@@ -2,7 +2,7 @@ import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import { colourOfState, DASHES, MESSAGE_COLOURS, STAR } from "../../../report/runs/palette.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import type { Item } from "../../model/drawn_items.ts";
-import type { DrawnMessage, DrawnWindow } from "../../model/drawn_window.ts";
+import type { DrawnWindow } from "../../model/drawn_window.ts";
 import { arrowOf, type Frame, numberedSteps, xOf, yOf } from "../../model/space_time.ts";
 import { changesAt, type Timeline } from "../../model/timeline.ts";
 
@@ -21,18 +21,13 @@ const SHAPES = {
   star: STAR,
 } as const;
 
-/** The frame of a drawing. `name` is the prefix of its element ids, because the page may have two drawings. */
-export interface DrawnFrame extends Frame {
-  readonly name: string;
-}
-
-export function Markers({ name }: Pick<DrawnFrame, "name">) {
+export function Markers() {
   return (
     <defs>
       {MESSAGE_COLOURS.map((_, i) => (
         <marker
           key={i}
-          id={`${name}-tip${i}`}
+          id={`drawn-tip${i}`}
           viewBox="0 0 8 8"
           refX="7"
           refY="4"
@@ -48,7 +43,7 @@ export function Markers({ name }: Pick<DrawnFrame, "name">) {
   );
 }
 
-export function Steps({ frame }: { frame: DrawnFrame }) {
+export function Steps({ frame }: { frame: Frame }) {
   return (
     <g class="axis">
       {numberedSteps(frame).map((step) => (
@@ -69,13 +64,7 @@ export function Steps({ frame }: { frame: DrawnFrame }) {
 }
 
 /** Frames the line of a node in the steps in which the scenario cuts it off. */
-export function PlannedCuts({
-  frame,
-  planned,
-}: {
-  frame: DrawnFrame;
-  planned: readonly PlannedCut[];
-}) {
+export function PlannedCuts({ frame, planned }: { frame: Frame; planned: readonly PlannedCut[] }) {
   return (
     <g>
       {planned.flatMap(({ from, until, nodes, words }, i) =>
@@ -104,7 +93,7 @@ export function Lanes({
   timeline,
   lab,
 }: {
-  frame: DrawnFrame;
+  frame: Frame;
   timeline: Timeline;
   lab: LabSummary;
 }) {
@@ -144,14 +133,9 @@ export function dashOf(type: number): string {
   return dash === 0 ? "" : ` dash${dash}`;
 }
 
-/** The class that makes an item faint if it isn't about the followed proposal, or if the other run has it too. */
-function backOf(
-  key: string,
-  about: readonly string[],
-  { followed, own }: { followed: string | null; own: ReadonlySet<string> | null },
-): string {
-  if (followed !== null && !about.includes(followed)) return " aside";
-  return own === null || own.has(key) ? "" : " shared";
+/** The class that makes an item faint if it isn't about the followed proposal. */
+function backOf(about: readonly string[], followed: string | null): string {
+  return followed !== null && !about.includes(followed) ? " aside" : "";
 }
 
 export function Arrows({
@@ -159,19 +143,13 @@ export function Arrows({
   drawn,
   lab,
   followed,
-  own,
 }: {
-  frame: DrawnFrame;
+  frame: Frame;
   drawn: DrawnWindow;
   lab: LabSummary;
   followed: string | null;
-  own: ReadonlySet<string> | null;
 }) {
   const before = new Map<string, number>();
-  // Of two runs, the first arrow that differs says what it is.
-  const [first] = drawn.messages
-    .filter(({ seq }) => own?.has(`m${seq}`))
-    .toSorted((a, b) => a.sent - b.sent);
   return (
     <g>
       {drawn.messages.map((message) => {
@@ -183,40 +161,24 @@ export function Arrows({
         before.set(link, shift + PARALLEL);
         const { x1, y1, x2, y2 } = arrowOf(frame, message, shift);
         const line = `M${x1} ${y1}L${x2} ${y2}`;
-        const classes = `arrow message${colour}${dashOf(number)}${kind === "lost" ? " lost" : ""}${backOf(`m${seq}`, message.about, { followed, own })}`;
+        const classes = `arrow message${colour}${dashOf(number)}${kind === "lost" ? " lost" : ""}${backOf(message.about, followed)}`;
         return (
           // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a group of lines, which no one can focus
           <g
             key={seq}
-            id={`${frame.name}-m${seq}`}
+            id={`drawn-m${seq}`}
             data-key={`m${seq}`}
             role="img"
             aria-label={message.words}
             class={classes}
           >
-            <path
-              d={line}
-              marker-end={kind === "lost" ? undefined : `url(#${frame.name}-tip${colour})`}
-            />
+            <path d={line} marker-end={kind === "lost" ? undefined : `url(#drawn-tip${colour})`} />
             {kind === "lost" && <path class="cross" d={`M${x2 - 4} ${y2 - 4}l8 8m0 -8l-8 8`} />}
             <path class="hit" d={line} />
           </g>
         );
       })}
-      {first !== undefined && <Deed {...{ frame }} message={first} />}
     </g>
-  );
-}
-
-/** Labels an arrow, beside it if there is room. */
-function Deed({ frame, message }: { frame: DrawnFrame; message: DrawnMessage }) {
-  const { x1, x2, y1, y2 } = arrowOf(frame, message, 0);
-  const last = frame.width - message.deed.length * CHARACTER;
-  const x = Math.max(frame.left, Math.min(Math.max(x1, x2) + 6, last));
-  return (
-    <text class="deed" x={x} y={y1 + Math.sign(y2 - y1) * 18 + 4}>
-      {message.deed}
-    </text>
   );
 }
 
@@ -226,14 +188,12 @@ export function Marks({
   timeline,
   lab,
   followed,
-  own,
   items,
 }: {
-  frame: DrawnFrame;
+  frame: Frame;
   timeline: Timeline;
   lab: LabSummary;
   followed: string | null;
-  own: ReadonlySet<string> | null;
   items: readonly Item[];
 }) {
   const { row_name, columns } = lab.scope;
@@ -279,11 +239,11 @@ export function Marks({
           // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a group of shapes, which no one can focus
           <g
             key={key}
-            id={`${frame.name}-${key}`}
+            id={`drawn-${key}`}
             data-key={key}
             role="img"
             aria-label={event.words}
-            class={`event${backOf(key, event.about, { followed, own })}`}
+            class={`event${backOf(event.about, followed)}`}
           >
             <path class={shape} d={`M${x} ${shape === "timer" ? y - 6 : y + 5}${SHAPES[shape]}`} />
             {hasRoom && (
@@ -304,12 +264,12 @@ export function Chosen({
   items,
   keys,
 }: {
-  frame: DrawnFrame;
+  frame: Frame;
   items: readonly Item[];
   keys: readonly (string | null)[];
 }) {
   return (
-    <g class="chosen" clip-path={`url(#${frame.name}-steps)`}>
+    <g class="chosen" clip-path="url(#drawn-steps)">
       {items
         .filter(({ key }) => keys.includes(key))
         .map((item) => {

@@ -3,7 +3,7 @@ import type { PageState } from "../../../report/page_url.ts";
 import type { Moment } from "../../model/moment.ts";
 
 /** The parts of a run that can be folded. The address names the open ones. */
-export type FoldedPart = "messages" | "fields" | "dump" | "scenario";
+export type FoldedPart = "messages" | "runs" | "fields" | "dump" | "scenario";
 
 type Pointing = Pick<PageState, "open" | "at" | "from" | "until" | "bug" | "follow">;
 
@@ -11,7 +11,7 @@ type Pointing = Pick<PageState, "open" | "at" | "from" | "until" | "bug" | "foll
 export function openParts({ open, at, from, until, bug, follow }: Pointing): ReadonlySet<string> {
   const parts = new Set(open?.split(","));
   if (at !== null) parts.add("dump");
-  // With a bug, the window belongs to the drawings of both runs, which can't be folded.
+  // Older links to two runs have a window too, but no messages are drawn there.
   const isDrawn = follow !== null || (from !== null && until !== null);
   if (bug === null && isDrawn) parts.add("messages");
   return parts;
@@ -32,7 +32,7 @@ export function refolded(
   const parts = new Set(openParts(state));
   if (isOpen) parts.add(part);
   else parts.delete(part);
-  const window = parts.has("messages") || state.bug !== null ? { from, until } : NO_WINDOW;
+  const window = parts.has("messages") ? { from, until } : NO_WINDOW;
   return {
     open: listed(parts),
     at: parts.has("dump") ? state.at : null,
@@ -58,13 +58,10 @@ export function Folded({
   onOpen,
   title,
   hint,
-  notice = null,
   children,
 }: Fold & {
   title: string;
   hint: ComponentChildren;
-  /** Shown even while the part is closed. */
-  notice?: ComponentChildren;
   children: ComponentChildren;
 }) {
   return (
@@ -78,7 +75,6 @@ export function Folded({
         </summary>
         {isOpen && children}
       </details>
-      {notice}
     </section>
   );
 }

@@ -78,28 +78,18 @@ export function useSettled<N extends JobName>(
 /**
  * The selected step and window, kept in step with the address. The address changes after a short pause, because browsers limit
  * how often it may change. It only holds the window if one is drawn. `first` is the step at which a run opens if the address
- * names none, and `size` the initial size of the window; null for the default.
+ * names none.
  */
 export function useMoment(
   timeline: Timeline,
   first: number,
   isStale: boolean,
   hasWindow: boolean,
-  size: number | null,
   { state, change }: Pick<ViewProps, "state" | "change">,
 ): [Moment, (moment: Moment) => void] {
   const { tick, from, until } = state;
   const address = [tick, from, until].join();
-  const linked = () => {
-    if (from !== null || size === null)
-      return momentOf(timeline.steps, { tick, from, until }, first);
-    const begin = Math.max(0, (tick ?? first) - Math.floor(size / 3));
-    return momentOf(
-      timeline.steps,
-      { tick: tick ?? first, from: begin, until: begin + size },
-      first,
-    );
-  };
+  const linked = () => momentOf(timeline.steps, { tick, from, until }, first);
   const [moment, setMoment] = useState(linked);
   const known = useRef({ address, timeline });
   const isDrawn = useRef(hasWindow);

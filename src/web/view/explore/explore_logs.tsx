@@ -1,44 +1,41 @@
-import type { ToldEvent, ToldEvents } from "../../../trace/told_events.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import {
   type DrawnEntry,
   type DrawnLog,
-  drawnLogs,
+  entriesFor,
   logInWords,
   shown,
 } from "../../model/drawn_logs.ts";
 
 /** How many logs are drawn. In a larger cluster, the event decides which ones. */
 const ROWS = 7;
-/** How many entries of a log are drawn, how many if a command is long, and how many characters a short command may have. */
-const [ENTRIES, LONG_ENTRIES, LONG] = [5, 3, 8];
 /** The number of colours for terms. Later terms use them again. */
 const COLOURS = 5;
 
 /** Draws the end of each node's log, with a box for each entry. Shows which entries are committed. */
 export function Logs({
-  story,
+  logs: all,
   lab,
   tick,
-  at,
+  about,
   nodes,
+  isHalf = false,
 }: {
-  /** Null until it is loaded. The logs keep their place until then. */
-  story: ToldEvents | null;
+  /** Empty until they are loaded. They keep their place until then. */
+  logs: readonly DrawnLog[];
   lab: LabSummary;
   tick: number;
-  /** The index of the shown event; null if the step has none. */
-  at: number | null;
+  /** The nodes that the shown event is about. */
+  about: readonly number[];
   nodes: number;
+  /** Whether another run shares the width. */
+  isHalf?: boolean;
 }) {
-  const { row_name, message_types, reign } = lab.scope;
-  const isLong = story?.logs.some(({ log }) => log.some(({ command }) => command.length > LONG));
-  const most = isLong ? LONG_ENTRIES : ENTRIES;
-  const hasMessages = message_types.length > 0;
-  const all = story === null ? [] : drawnLogs(story, tick, at, { most, hasMessages });
-  const event = at === null ? null : (story?.events[at] ?? null);
-  const logs = all.length > ROWS ? chosen(all, event) : all;
-  const room = logs.some(({ before }) => before > 0) ? "2.75rem" : "0";
+  const { row_name, reign } = lab.scope;
+  const full = entriesFor(all.map(({ entries }) => entries));
+  const most = isHalf ? Math.ceil(full / 2) : full;
+  const logs = all.length > ROWS ? chosen(all, about) : all;
+  const room = logs.some(({ before }) => before > 0) ? (isHalf ? "2rem" : "2.75rem") : "0";
   const reigns = [...new Set(logs.flatMap(({ entries }) => entries.map((entry) => entry.reign)))]
     .filter((one) => one !== "")
     .sort((a, b) => Number.parseFloat(a) - Number.parseFloat(b));
@@ -73,15 +70,18 @@ export function Logs({
   );
 }
 
-function LogRow({ log: { node, before, entries, dropped } }: { log: DrawnLog }) {
+function LogRow({ log: { node, before, entries, after = 0, dropped } }: { log: DrawnLog }) {
   return (
     <span class="row" aria-hidden="true">
       <b>{node}</b>
       <span class="before">{before > 0 && `+${before}`}</span>
-      {entries.length + dropped.length === 0 && <span class="before">its log is empty</span>}
+      {before + entries.length + after + dropped.length === 0 && (
+        <span class="before">its log is empty</span>
+      )}
       {entries.map((entry) => (
         <Entry key={`${entry.id} ${entry.command}`} entry={entry} />
       ))}
+      {after > 0 && <span class="before after">+{after}</span>}
       {dropped.map((entry) => (
         <Entry key={`${entry.id} ${entry.command} dropped`} entry={entry} />
       ))}
@@ -108,14 +108,10 @@ function colourOf(reign: string): number | "" {
 }
 
 /** Picks {@link ROWS} logs: first those that the event changes, then those of its nodes, then others. */
-function chosen(logs: readonly DrawnLog[], event: ToldEvent | null): DrawnLog[] {
-  const about = new Set([
-    ...(event?.nodes ?? []),
-    ...(event?.messages.map((message) => message.to) ?? []),
-  ]);
+function chosen(logs: readonly DrawnLog[], about: readonly number[]): DrawnLog[] {
   const rank = ({ node, entries, dropped }: DrawnLog): number => {
     if (dropped.length > 0 || entries.some(({ change }) => change !== null)) return 0;
-    return about.has(node) ? 1 : 2;
+    return about.includes(node) ? 1 : 2;
   };
   return logs
     .toSorted((a, b) => rank(a) - rank(b) || a.node - b.node)

@@ -1,5 +1,5 @@
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { changesOf, typedStep } from "../../model/moment.ts";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { typedStep } from "../../model/moment.ts";
 import type { RunProps, ViewProps } from "../parts/props.ts";
 
 interface PlayerProps {
@@ -18,13 +18,11 @@ interface PlayerProps {
   /** Shows the next event, or the one before. */
   go(direction: 1 | -1): void;
   onRestart(): void;
-  /** Called when the user starts the player or goes to another event with its buttons. */
-  readonly onLook?: (() => void) | undefined;
 }
 
 /** Plays a run event by event. Has buttons and keys. */
 export function Player(props: PlayerProps) {
-  const { state, hasBefore, hasNext, go, onRestart, onLook } = props;
+  const { state, hasBefore, hasNext, go, onRestart } = props;
   const { isPlaying, setPlaying } = usePlaying(props);
   const playButton = useRef<HTMLButtonElement>(null);
   useEffect(() => {
@@ -34,27 +32,22 @@ export function Player(props: PlayerProps) {
     if (!matchMedia("(prefers-reduced-motion: reduce)").matches) setPlaying(true);
   }, [state.play]);
   const play = () => {
-    if (!isPlaying) onLook?.();
     if (!isPlaying && !hasNext) onRestart();
     setPlaying(!isPlaying);
   };
   const step = (direction: 1 | -1) => {
     if (direction === 1 ? hasNext : hasBefore) go(direction);
   };
-  const press = (direction: 1 | -1) => {
-    onLook?.();
-    step(direction);
-  };
   usePlayerKeys({ " ": play, ArrowLeft: () => step(-1), ArrowRight: () => step(1) });
   return (
     <>
-      <button type="button" aria-disabled={!hasBefore} onClick={() => press(-1)}>
+      <button type="button" aria-disabled={!hasBefore} onClick={() => step(-1)}>
         ◂ Previous<span class="unseen"> event</span>
       </button>
       <button ref={playButton} type="button" class="primary" onClick={play}>
         {isPlaying ? "❚❚ Pause" : "▶ Play"}
       </button>
-      <button type="button" aria-disabled={!hasNext} onClick={() => press(1)}>
+      <button type="button" aria-disabled={!hasNext} onClick={() => step(1)}>
         Next<span class="unseen"> event</span> ▸
       </button>
       <span class="hint keys">
@@ -144,31 +137,6 @@ export function Playback({ timeline, lab: { step_name }, tick, goTo }: RunProps)
         onPointerUp={focusPlayer}
       />
     </div>
-  );
-}
-
-/** Go to the previous and the next step in which a node changes. */
-export function ChangeButtons({ timeline, tick, goTo }: Omit<RunProps, "lab" | "subject">) {
-  const changes = useMemo(() => changesOf(timeline), [timeline]);
-  const before = changes.findLast((step) => step < tick);
-  const after = changes.find((step) => step > tick);
-  return (
-    <span class="actions">
-      <button
-        type="button"
-        aria-disabled={before === undefined}
-        onClick={() => before !== undefined && goTo(before)}
-      >
-        ◂ Previous change
-      </button>
-      <button
-        type="button"
-        aria-disabled={after === undefined}
-        onClick={() => after !== undefined && goTo(after)}
-      >
-        Next change ▸
-      </button>
-    </span>
   );
 }
 

@@ -33,26 +33,18 @@ export interface SpaceTimeProps {
   onPoint(key: string | null): void;
   /** The proposal that the user follows. All others are faint. */
   readonly followed: string | null;
-  /** If there are two runs: the keys of the items that stand out against the other run. */
-  readonly own?: ReadonlySet<string> | null;
-  /** If there are two runs: the first step in which they differ. */
-  readonly departure?: number | null;
-  /** The prefix of its element ids, needed if the page has two drawings. */
-  readonly name?: string;
-  /** The height that the lines of all nodes should fit into, in pixels. */
-  readonly most?: number | undefined;
 }
 
 /** A space-time diagram that can be moved, zoomed and pointed at. */
 export function SpaceTime(props: SpaceTimeProps) {
   const { timeline, lab, moment, onMoment, drawn, items, chosen, onChoose, onPoint } = props;
-  const { pointed, followed, own = null, departure = null, name = "drawn", most } = props;
+  const { pointed, followed } = props;
   const ref = useRef<HTMLDivElement>(null);
   const { width, scale } = useView(ref);
   const { steps, tracks } = timeline;
   const frame = useMemo(
-    () => ({ ...frameOf(moment, tracks.length, width, most), name }),
-    [moment.from, moment.until, tracks.length, width, name, most],
+    () => frameOf(moment, tracks.length, width),
+    [moment.from, moment.until, tracks.length, width],
   );
   const press = useRef<{ x: number; moment: Moment; key: string | null; isDrag: boolean } | null>(
     null,
@@ -83,12 +75,12 @@ export function SpaceTime(props: SpaceTimeProps) {
   };
   const lanes = useMemo(() => <Lanes {...{ frame, timeline, lab }} />, [frame, timeline, lab]);
   const arrows = useMemo(
-    () => drawn && <Arrows {...{ frame, drawn, lab, followed, own }} />,
-    [frame, drawn, lab, followed, own],
+    () => drawn && <Arrows {...{ frame, drawn, lab, followed }} />,
+    [frame, drawn, lab, followed],
   );
   const marks = useMemo(
-    () => drawn && <Marks {...{ frame, timeline, lab, followed, own, items }} />,
-    [frame, drawn, timeline, lab, followed, own, items],
+    () => drawn && <Marks {...{ frame, timeline, lab, followed, items }} />,
+    [frame, drawn, timeline, lab, followed, items],
   );
   const at = xOf(frame, moment.tick);
   const isThere = items.some(({ key }) => key === chosen);
@@ -104,7 +96,7 @@ export function SpaceTime(props: SpaceTimeProps) {
         tabindex={0}
         aria-label={`The drawing of ${lab.step_name}s ${moment.from} to ${moment.until - 1}: a line for each ${lab.scope.row_name}, messages as arrows between them`}
         aria-describedby="drawing-keys"
-        aria-activedescendant={isThere ? `${name}-${chosen}` : undefined}
+        aria-activedescendant={isThere ? `drawn-${chosen}` : undefined}
         onKeyDown={onKeyDown}
         onPointerDown={(event) => {
           if (event.button !== 0) return;
@@ -136,8 +128,8 @@ export function SpaceTime(props: SpaceTimeProps) {
         }}
         onPointerLeave={() => onPoint(null)}
       >
-        <Markers name={name} />
-        <clipPath id={`${name}-steps`}>
+        <Markers />
+        <clipPath id="drawn-steps">
           <rect x={frame.left} y={0} width={frame.width - frame.left} height={frame.height} />
         </clipPath>
         <Steps frame={frame} />
@@ -148,19 +140,13 @@ export function SpaceTime(props: SpaceTimeProps) {
           y={frame.top - 18}
           height={frame.bottom - frame.top + 36}
         />
-        <g clip-path={`url(#${name}-steps)`}>
+        <g clip-path="url(#drawn-steps)">
           <PlannedCuts {...{ frame }} planned={props.planned} />
           {lanes}
           {/* Drawn before the arrows and marks, so that it doesn't cover them. */}
           <path class="now" d={`M${at} ${frame.top - 18}V${frame.bottom + 18}`} />
           {arrows}
           {marks}
-          {departure !== null && (
-            <path
-              class="departure"
-              d={`M${xOf(frame, departure) - frame.pitch / 2} ${frame.top - 18}V${frame.bottom + 18}`}
-            />
-          )}
         </g>
         <text class="marked" x={at} y={frame.top - 22}>
           {moment.tick}

@@ -1,7 +1,6 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { colourOfState, MESSAGE_COLOURS } from "../../../report/runs/palette.ts";
-import type { ToldEvent } from "../../../trace/told_events.ts";
-import type { LabSummary } from "../../engine/protocol.ts";
+import type { ComparedSide, LabSummary, Said } from "../../engine/protocol.ts";
 import { type Timeline, valueAt } from "../../model/timeline.ts";
 
 /** The share of its way after which a lost message stops. */
@@ -49,6 +48,7 @@ export function Stage({
   cut = NOTHING,
   duration,
   controls = null,
+  marks = null,
 }: StagedRun & {
   step: number;
   /** The new states of nodes that have changed since that step; null if there are none. */
@@ -56,12 +56,14 @@ export function Stage({
   /** The same for their terms. */
   reigns?: ReadonlyMap<number, string> | null;
   /** Null if the step has no event. */
-  event: Pick<ToldEvent, "nodes" | "messages"> | null;
+  event: Pick<Said, "nodes" | "messages"> | null;
   cut?: ReadonlySet<string>;
   /** How long a message moves, in milliseconds. */
   duration: number;
   /** Null if the picture only shows the run. */
   controls?: StageControls | null;
+  /** Beside another run: the values that differ from it, and the number of a message that both have. */
+  marks?: (Pick<ComparedSide, "values" | "label"> & { readonly shared: number | null }) | null;
 }) {
   const { scope } = lab;
   const stage = placesOf(timeline.tracks.length);
@@ -76,12 +78,15 @@ export function Stage({
     const own = scope.leader === node ? `leader, ${state}` : state;
     // Without room for all terms, only rival leaders show theirs.
     const hasTerm =
-      (controls !== null && nodes.length <= ROOMY) || (isLeading && leaders.length > 1);
+      ((controls ?? marks) !== null && nodes.length <= ROOMY) || (isLeading && leaders.length > 1);
     const term = hasTerm && reign !== null ? `, ${reign}` : "";
     return `${own}${term}`;
   });
   const at = (node: number): Point => places[node] as Point;
   const told = titles.map((title, node) => `${scope.row_name} ${node}: ${title}`).join(", ");
+  const value = marks?.values.find(({ node }) => event?.nodes.includes(node)) ?? marks?.values[0];
+  const label = value === undefined ? marks?.label : `${value.name} ${value.value}`;
+  const marked = label === undefined ? -1 : (value?.node ?? event?.nodes[0] ?? -1);
   return (
     <svg
       class="stage"
@@ -92,11 +97,12 @@ export function Stage({
       {isFew && <Links {...{ stage, cut, controls }} />}
       {event?.messages.map((message) => (
         <Flight
-          key={`${message.seq} ${message.to}`}
+          key={`${message.kind} ${message.seq} ${message.to}`}
           from={at(message.from)}
           to={at(message.to)}
           colour={scope.message_types.indexOf(message.type)}
           isLost={message.kind === "lost"}
+          isShared={message.seq === marks?.shared}
           {...{ duration, radius }}
         />
       ))}
@@ -118,6 +124,9 @@ export function Stage({
                   "aria-expanded": controls.chosen === node,
                 })}
           >
+            {(node === marked || marks?.values.some((one) => one.node === node)) && (
+              <circle class="halo" cx={x} cy={y} r={radius + 14} />
+            )}
             {left !== null && !isLeading && (
               <circle
                 class="timer"
@@ -152,7 +161,28 @@ export function Stage({
           </g>
         );
       })}
+      {isFew && marked >= 0 && <Label place={at(marked)} {...stage} text={label ?? ""} />}
     </svg>
+  );
+}
+
+/** A value of a node, on the side of it that faces the middle. */
+function Label({
+  place: { x, y },
+  width,
+  height,
+  radius,
+  text,
+}: StagePlaces & { place: Point; text: string }) {
+  const margin = text.length * 1.5;
+  return (
+    <text
+      class="differs"
+      x={margin + inside(x - margin, text, width - 2 * margin)}
+      y={y < height / 2 ? y + radius + 30 : y - radius - 20}
+    >
+      {text}
+    </text>
   );
 }
 
@@ -262,6 +292,7 @@ function Flight({
   to,
   colour,
   isLost,
+  isShared,
   duration,
   radius,
 }: {
@@ -269,12 +300,14 @@ function Flight({
   to: Point;
   colour: number;
   isLost: boolean;
+  isShared: boolean;
   duration: number;
   radius: number;
 }) {
   const ref = useRef<SVGGElement>(null);
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const { x, y } = between(from, to, isLost ? length * LOST : length - radius - 16);
+  const angle = Math.round((Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI);
   useLayoutEffect(() => {
     if (matchMedia("(prefers-reduced-motion: reduce)").matches) return;
     const flight = ref.current?.animate(
@@ -287,13 +320,15 @@ function Flight({
     return () => flight?.cancel();
   }, []);
   return (
-    <g class={`flight message${colour % MESSAGE_COLOURS.length}${isLost ? " lost" : ""}`}>
+    <g
+      class={`flight message${colour % MESSAGE_COLOURS.length}${isLost ? " lost" : ""}${isShared ? " shared" : ""}`}
+    >
       <path class="way" d={`M${from.x} ${from.y}L${x} ${y}`} />
       <g ref={ref} transform={`translate(${x} ${y})`}>
         {isLost ? (
           <path class="cross" d="M-6 -6l12 12m0 -12l-12 12" />
         ) : (
-          <circle class="dot" r="6" />
+          <path class="dot" d="M8 0L-7 7V-7z" transform={`rotate(${angle})`} />
         )}
       </g>
     </g>

@@ -2,24 +2,16 @@ import { useMemo, useRef, useState } from "preact/hooks";
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import { colourOfState, STAR } from "../../../report/runs/palette.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
-import { type Mark, type Span, type Timeline, type Track, thinned } from "../../model/timeline.ts";
+import { type Mark, type Span, type Timeline, thinned } from "../../model/timeline.ts";
+import type { RunProps } from "../parts/props.ts";
 import { sized, useView } from "../parts/virtual.ts";
 
 const LABEL = 84;
 const RIGHT = 10;
 const TOP = 22;
 
-/** Heights of the parts of a lane. `bar` shows the node's state, `other` its state in the second of two runs. */
-interface LaneSize {
-  readonly above: number;
-  readonly bar: number;
-  readonly other: number;
-  readonly gap: number;
-}
-
-const ALONE: LaneSize = { above: 12, bar: 14, other: 0, gap: 10 };
-/** With two runs, the lanes are small and have no marks, because the page shows both runs in detail below. */
-const BESIDE: LaneSize = { above: 6, bar: 8, other: 7, gap: 4 };
+/** The heights in a lane: the room for marks, the bar with the node's state, and the whole lane. */
+const [ABOVE, BAR, LANE] = [12, 14, 36];
 const AXIS_STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500] as const;
 const AXIS_LABEL = 64;
 /** A drag over fewer pixels counts as a click. */
@@ -37,21 +29,15 @@ export function Overview({
   planned,
   onTick,
   onWindow,
-  other = null,
-  departure = null,
 }: {
   timeline: Timeline;
-  /** The run with a bug, shown below the right one in each lane. */
-  other?: Timeline | null;
-  /** The first step in which it differs. */
-  departure?: number | null;
   lab: LabSummary;
   tick: number;
   window: Span | null;
   /** The cuts of the scenario. */
   planned: readonly PlannedCut[];
   onTick(tick: number): void;
-  onWindow(window: Span): void;
+  onWindow?(window: Span): void;
 }) {
   const ref = useRef<HTMLDivElement>(null);
   const [drag, setDrag] = useState<Drag | null>(null);
@@ -60,9 +46,7 @@ export function Overview({
   const all = Math.max(width, LABEL + plot);
   const { scope, step_name } = lab;
   const { steps, tracks } = timeline;
-  const size = other === null ? ALONE : BESIDE;
-  const lane = size.above + size.bar + size.other + size.gap;
-  const height = TOP + tracks.length * lane;
+  const height = TOP + tracks.length * LANE;
   const x = (step: number): number => LABEL + (step * plot) / Math.max(1, steps);
   const stepOf = (event: PointerEvent): number => {
     const box = (ref.current as HTMLElement).getBoundingClientRect();
@@ -72,13 +56,9 @@ export function Overview({
   const lanes = useMemo(
     () =>
       tracks.map((_, node) => (
-        <Lane
-          key={node}
-          {...{ timeline, lab, node, plot, planned, x, other, departure, size }}
-          top={TOP + node * lane}
-        />
+        <Lane key={node} {...{ timeline, lab, node, plot, planned, x }} top={TOP + node * LANE} />
       )),
-    [timeline, lab, plot, planned, other, departure],
+    [timeline, lab, plot, planned],
   );
   const dragged = drag === null ? null : spanOf(drag);
   return (
@@ -88,7 +68,7 @@ export function Overview({
           viewBox={`0 0 ${all} ${height}`}
           style={{ width: sized(all), height: sized(height) }}
           role="img"
-          aria-label={`The run of ${steps} ${step_name}s: a lane for each ${scope.row_name}, its ${scope.state} as colour. A click goes to a ${step_name}, dragging chooses a window. The table below has the values after ${step_name} ${tick}.`}
+          aria-label={`The run of ${steps} ${step_name}s: a lane for each ${scope.row_name}, its ${scope.state} as colour. A click goes to a ${step_name}${onWindow ? ", dragging chooses a window" : ""}.`}
           onPointerDown={(event) => {
             event.currentTarget.setPointerCapture(event.pointerId);
             setDrag({ from: stepOf(event), to: stepOf(event) });
@@ -98,7 +78,7 @@ export function Overview({
             if (drag === null) return;
             setDrag(null);
             const to = stepOf(event);
-            if (Math.abs(x(to) - x(drag.from)) < DRAG) onTick(to);
+            if (Math.abs(x(to) - x(drag.from)) < DRAG || !onWindow) onTick(to);
             else onWindow(spanOf({ ...drag, to }));
           }}
           onPointerCancel={() => setDrag(null)}
@@ -111,8 +91,7 @@ export function Overview({
               <PlannedOnLane
                 key={`${i}:${node}`}
                 span={cut}
-                size={size}
-                top={TOP + node * lane}
+                top={TOP + node * LANE}
                 x={x}
                 isLink={cut.links.length <= 2 && cut.unplugged.length === 0}
               >
@@ -120,17 +99,10 @@ export function Overview({
               </PlannedOnLane>
             )),
           )}
-          {departure !== null && (
-            <line class="departure" x1={x(departure)} x2={x(departure)} y1={TOP - 6} y2={height} />
-          )}
           <line class="now" x1={x(tick + 1)} x2={x(tick + 1)} y1={TOP - 6} y2={height} />
         </svg>
       </div>
-      <OverviewLegend
-        {...{ lab, timeline }}
-        hasCuts={planned.length > 0}
-        hasOther={other !== null}
-      />
+      <Legend {...{ lab, timeline }} hasCuts={planned.length > 0} />
     </>
   );
 }
@@ -162,14 +134,12 @@ function Zoomed({
 /** Frames the steps in which a node is cut off, even if it loses no message. */
 function PlannedOnLane({
   span,
-  size,
   top,
   x,
   isLink,
   children,
 }: {
   span: Span;
-  size: LaneSize;
   top: number;
   /** Whether only the link to one other node is cut: a line below the lane is enough. */
   isLink: boolean;
@@ -181,8 +151,8 @@ function PlannedOnLane({
       class="planned"
       x={x(span.from)}
       width={Math.max(2, x(span.until) - x(span.from))}
-      y={top + size.above + (isLink ? size.bar + 4 : -6)}
-      height={isLink ? 1 : size.bar + 12}
+      y={top + ABOVE + (isLink ? BAR + 4 : -6)}
+      height={isLink ? 1 : BAR + 12}
     >
       <title>{children}</title>
     </rect>
@@ -228,14 +198,8 @@ function Lane({
   planned,
   top,
   x,
-  other,
-  departure,
-  size,
 }: {
   timeline: Timeline;
-  size: LaneSize;
-  other: Timeline | null;
-  departure: number | null;
   lab: LabSummary;
   node: number;
   plot: number;
@@ -248,16 +212,15 @@ function Lane({
   const row = tracks[node] ?? [];
   const state = scope.columns.findIndex(({ name }) => name === scope.state);
   const track = row[state];
-  const otherTrack = other?.tracks[node]?.[state];
-  const bar = top + size.above;
-  const own = other === null ? marks.filter((mark) => mark.node === node) : [];
+  const bar = top + ABOVE;
+  const own = marks.filter((mark) => mark.node === node);
   const marked = (kind: Mark["kind"]) => {
     const found = own.filter((mark) => mark.kind === kind).map(({ step }) => step);
     return thinned(found, steps, plot / 4).map((step) => x(step));
   };
   return (
     <g>
-      <text class="name" x={LABEL - 8} y={bar + size.bar - 3}>
+      <text class="name" x={LABEL - 8} y={bar + BAR - 3}>
         {scope.row_name} {node}
       </text>
       {lossesAt(node, losses[node] ?? [], planned).map(({ from, until }) => (
@@ -267,27 +230,27 @@ function Lane({
           x={x(from)}
           width={Math.max(2, x(until) - x(from))}
           y={bar - 4}
-          height={size.bar + 8}
+          height={BAR + 8}
         >
           <title>{`messages from or to ${scope.row_name} ${node} are lost, ${from} to ${until - 1}`}</title>
         </rect>
       ))}
-      {track !== undefined && (
-        <StateBar {...{ track, scope, steps, x }} y={bar} height={size.bar}>
-          {`${scope.row_name} ${node}`}
-        </StateBar>
-      )}
-      {otherTrack !== undefined && (
-        <StateBar
-          {...{ scope, steps, x }}
-          track={otherTrack}
-          from={departure ?? 0}
-          y={bar + size.bar + 2}
-          height={size.other - 2}
-        >
-          {`${scope.row_name} ${node}, in the other run`}
-        </StateBar>
-      )}
+      {track?.steps.map((step, i) => {
+        const [from, until] = [Math.max(0, step), track.steps[i + 1] ?? steps];
+        const value = String(track.values[i]);
+        return until <= from ? null : (
+          <rect
+            key={step}
+            class={`state${colourOfState(scope, value)}`}
+            x={x(from)}
+            width={Math.max(1, x(until) - x(from))}
+            y={bar}
+            height={BAR}
+          >
+            <title>{`${scope.row_name} ${node}: ${value}, from ${from} until ${until}`}</title>
+          </rect>
+        );
+      })}
       {marked("timer").map((at) => (
         <path key={at} class="timer" d={`M${at} ${bar - 1}l3 -5h-6z`} />
       ))}
@@ -301,53 +264,6 @@ function Lane({
         <path key={at} class="open" d={`M${at} ${bar - 9}l3.5 4l-3.5 4l-3.5 -4z`} />
       ))}
     </g>
-  );
-}
-
-/** Draws the state of a node as colours over the steps. */
-function StateBar({
-  track,
-  from: first = 0,
-  scope,
-  steps,
-  x,
-  y,
-  height,
-  children,
-}: {
-  track: Track;
-  /** Earlier steps are left out. */
-  from?: number;
-  scope: LabSummary["scope"];
-  steps: number;
-  x(step: number): number;
-  y: number;
-  height: number;
-  /** The name of the node, for the tooltips. */
-  children: string;
-}) {
-  return (
-    <>
-      {track.steps.map((from, i) => {
-        // The other run may have more steps than are drawn.
-        const until = Math.min(steps, track.steps[i + 1] ?? steps);
-        if (until <= Math.max(first, from)) return null;
-        const begin = x(Math.max(first, from));
-        const value = String(track.values[i]);
-        return (
-          <rect
-            key={from}
-            class={`state${colourOfState(scope, value)}`}
-            x={begin}
-            width={Math.max(1, x(until) - begin)}
-            y={y}
-            height={height}
-          >
-            <title>{`${children}: ${value}, from ${Math.max(first, from)} until ${until}`}</title>
-          </rect>
-        );
-      })}
-    </>
   );
 }
 
@@ -373,63 +289,30 @@ const SIGNS: Readonly<Record<Mark["kind"], string>> = {
   star: "★",
 };
 
-/** Explains the colours of the nodes. */
-export function StateKey({ scope }: Pick<LabSummary, "scope">) {
-  const values = scope.columns.find(({ name }) => name === scope.state)?.values ?? [];
-  return (
-    <>
-      {values.map((value) => (
-        <li key={value}>
-          <span class={`block state${colourOfState(scope, value)}`} aria-hidden="true" /> {value}
-        </li>
-      ))}
-    </>
-  );
-}
-
-/** Explains the marks at the nodes. */
-export function MarkKey({ marks }: Pick<Timeline, "marks">) {
-  const legends = new Map(marks.map(({ legend, kind }) => [legend, kind]));
-  return (
-    <>
-      {[...legends].map(([legend, kind]) => (
-        <li key={legend}>
-          <span aria-hidden="true">{SIGNS[kind]}</span> {legend}
-        </li>
-      ))}
-    </>
-  );
-}
-
-function OverviewLegend({
-  lab,
+/** Explains the colours and marks. */
+function Legend({
+  lab: { scope },
   timeline,
   hasCuts,
-  hasOther,
-}: {
-  lab: LabSummary;
-  timeline: Timeline;
-  hasCuts: boolean;
-  /** Whether there is a run with a bug below the right one. */
-  hasOther: boolean;
-}) {
+}: Pick<RunProps, "lab" | "timeline"> & { hasCuts: boolean }) {
+  const states = scope.columns.find(({ name }) => name === scope.state)?.values ?? [];
+  const blocks = states.map((state) => [`state${colourOfState(scope, state)}`, state]);
+  if (hasCuts) blocks.push(["planned", "cut off; a thin line if only one link is cut"]);
+  if (timeline.lost > 0) blocks.push(["outage", "messages are lost"]);
   return (
-    <div class="legend">
-      <ul class="key" aria-label="What the colours and marks mean">
-        {hasOther ? <li>thin bars: the other run</li> : <StateKey scope={lab.scope} />}
-        {hasCuts && (
-          <li>
-            <span class="block planned" aria-hidden="true" /> cut off; a thin line if only one link
-            is cut
+    <ul class="key legend" aria-label="What the colours and marks mean">
+      {blocks.map(([name, words]) => (
+        <li key={words}>
+          <span class={`block ${name}`} aria-hidden="true" /> {words}
+        </li>
+      ))}
+      {[...new Map(timeline.marks.map(({ legend, kind }) => [legend, kind]))].map(
+        ([legend, kind]) => (
+          <li key={legend}>
+            <span aria-hidden="true">{SIGNS[kind]}</span> {legend}
           </li>
-        )}
-        {timeline.lost > 0 && (
-          <li>
-            <span class="block outage" aria-hidden="true" /> messages are lost
-          </li>
-        )}
-        {!hasOther && <MarkKey marks={timeline.marks} />}
-      </ul>
-    </div>
+        ),
+      )}
+    </ul>
   );
 }

@@ -1,0 +1,40 @@
+import { named } from "../parts/narration.ts";
+import { type EventFacts, type EventReason, partsOf } from "../parts/reasons.ts";
+
+/** Why a message doesn't arrive. */
+export const LOST: EventReason = [
+  ({ event }) => {
+    const { from, to, tick } = partsOf<{ tick: number }>(event);
+    return `The link from node ${from} to node ${to} is cut in tick ${tick}, when the message would arrive.`;
+  },
+  "A message that would arrive on a cut link is lost.",
+];
+
+/** `2 of the 3 nodes`. */
+export function quorumOf({ all }: EventFacts): string {
+  return `${Math.floor(all.length / 2) + 1} of the ${all.length} nodes`;
+}
+
+/** The nodes in a hidden column: `nodes 0 and 2`. */
+export function nodesIn(ids: unknown): string {
+  return named("node", String(ids).split(" ").map(Number));
+}
+
+/** Why this node's timer is the one that runs out. `deadline` is the hidden column of the timer. */
+export function unheard({ node, step, all }: EventFacts, deadline: string): string {
+  const [next] = all
+    .map((values, id) => ({ id, role: values["role"], due: Number(values[deadline]) }))
+    .filter(({ id, role, due }) => id !== node && due > step && !String(role).startsWith("Lead"))
+    .sort((a, b) => a.due - b.due);
+  const others =
+    next === undefined
+      ? ""
+      : `; timers have random lengths, and node ${next.id}'s runs until tick ${next.due}`;
+  return `No leader reached node ${node} while its timer ran${others}.`;
+}
+
+/** What a leader's regular message does for its receiver; null if it leaves its timer as it is. */
+export function putOff({ node, before, after }: EventFacts, deadline: string): string | null {
+  if (before[deadline] === after[deadline]) return null;
+  return `Without it, node ${node}'s timer would run out in tick ${before[deadline]} and start an election.`;
+}

@@ -1,0 +1,63 @@
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import type { RunEvent } from "../../labs/parts/events.ts";
+import { reasonOf } from "../../labs/parts/reasons.ts";
+import { askedOf, type ToldEvent, toldEvents } from "../../trace/told_events.ts";
+import { withStatesWhenTold } from "../model/story.ts";
+import { type Act, actsOfStep, type Deed, refusalsIn, toldReason } from "./acts.ts";
+import type { ExplainedStory, ToldReason } from "./protocol.ts";
+
+/** The events of a right run from a step on, each with the reason that holds in it. */
+export function explainedStory(scenario: Scenario, from: number): ExplainedStory {
+  const { lab } = scenario;
+  const story = withStatesWhenTold(toldEvents(scenario, from), lab.scope.state);
+  const reasons = story.events.map((): ToldReason | null => null);
+  const asked = story.events.flatMap((event, index) => questionOf(lab, event, index) ?? []);
+  const run = scenario.start();
+  let acts: readonly Act[] = [];
+  /** A step may have several events of a kind, which are told in their order. */
+  const used = new Set<unknown>();
+  for (const { index, kind, reason, step, node, message } of asked.sort(
+    (a, b) => a.step - b.step,
+  )) {
+    while (run.step_index < step) run.step();
+    if (run.step_index === step) acts = actsOfStep(run, lab);
+    const own = acts.filter((act) => act.node === node);
+    const isIt = (one: RunEvent | Deed | null) => {
+      if (one === null || used.has(one)) return false;
+      if (message !== undefined) return "seq" in one && one.seq === message.seq;
+      return one.kind === kind && (!("timer" in one) || one.timer === "election");
+    };
+    const { state } = lab.scope;
+    const enters = ({ before, after }: Act) =>
+      before[node]?.[state] !== kind && after[node]?.[state] === kind;
+    const act =
+      own.find(({ cause, deeds }) => [cause, ...deeds].some(isIt)) ?? own.findLast(enters);
+    const event = (act && [act.cause, ...act.deeds].find(isIt)) ?? null;
+    used.add(event);
+    reasons[index] = toldReason(reason, act, message ?? event);
+  }
+  run.release?.();
+  return { ...story, reasons };
+}
+
+/** The reason for an event, and where its values are: at a node in a step. */
+function questionOf({ reasons = {} }: Lab, event: ToldEvent, index: number) {
+  const { kind, messages, nodes, effects } = event;
+  // Why a node refuses says more than why its answer is lost.
+  const refusal = reasonOf(reasons, { kind, columns: refusalsIn(messages[0] ?? {}) });
+  const reason =
+    refusal !== null && refusal !== reasons[kind] ? refusal : reasonOf(reasons, askedOf(event));
+  if (reason === null) return null;
+  // An event may have several nodes or receivers. The values are those of the first for which the reason holds.
+  const holdsFor = (node: number) =>
+    reason ===
+    reasonOf(reasons, askedOf({ ...event, effects: effects.filter((one) => one.node === node) }));
+  const message = messages.find(({ to }) => holdsFor(to)) ?? messages[0];
+  const found = { index, kind, reason, message };
+  if (message === undefined)
+    return { ...found, step: event.step, node: nodes.find(holdsFor) ?? -1 };
+  const { from, to, sent, tick } = message;
+  return reason[2] === "receiver"
+    ? { ...found, step: tick, node: to }
+    : { ...found, step: sent, node: from };
+}

@@ -1,0 +1,57 @@
+import type { Lab, Run, Scenario } from "../../labs/lab.ts";
+import { committedInWords, waitingEntries, waitingInWords } from "../../trace/committed_entries.ts";
+import { differingStep } from "../../trace/differing_step.ts";
+import { type Act, actsOfStep, inStep, messageOf, rowOf } from "./acts.ts";
+import { inWords, reasonFor, type Stop, saidOf } from "./parting_words.ts";
+import type { ComparedStep } from "./protocol.ts";
+import { sidesOf, snapshotOf } from "./snapshots.ts";
+
+const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+/** Shows the first act in which two runs differ in a step. They are the same before that step. */
+export function partingIn(right: Scenario, other: Scenario, step: number): ComparedStep {
+  const { lab } = right;
+  const actsIn = (scenario: Scenario) => inStep(scenario, step, (run) => actsOfStep(run, lab));
+  const [ours, theirs] = [actsIn(right), actsIn(other)];
+  const shown = (act?: Act) => [act?.cause, act?.deeds, act?.after.map((one) => rowOf(lab, one))];
+  const longer = ours.length < theirs.length ? theirs : ours;
+  const found = longer.findIndex((_, i) => !same(shown(ours[i]), shown(theirs[i])));
+  const at = found < 0 ? ours.length : found;
+  const isOnlyIn = (acts: readonly Act[], others: readonly Act[]) => {
+    const start = (act?: Act) => [act?.node, act?.cause];
+    return at < acts.length && !others.slice(at).some((act) => same(start(act), start(acts[at])));
+  };
+  const stopOf = (scenario: Scenario, acts: readonly Act[], others: readonly Act[]) => {
+    // A run that lacks the other's act is shown as it is before that act.
+    const act = isOnlyIn(others, acts) && !isOnlyIn(acts, others) ? undefined : acts[at];
+    return inStep(scenario, step, (run) => stopAt(run, lab, act ? at : at - 1, act));
+  };
+  const [own, twin] = [stopOf(right, ours, theirs), stopOf(other, theirs, ours)];
+  const isShared = own.act !== undefined && same(own.act.cause, twin.act?.cause);
+  const said = [saidOf(lab, own, twin, isShared), saidOf(lab, twin, own, isShared)] as const;
+  const sides = sidesOf(lab, [own, twin], said);
+  if (sides[0].sentence === sides[1].sentence) {
+    Object.assign(sides[0], { sentence: "Its dump is the right one." });
+    Object.assign(sides[1], { sentence: differingStep(right, other, step).sentence });
+  }
+  const [cause, handled] = isShared ? [own.cause, messageOf(own.act)] : [null, null];
+  return { step, cause, handled, sides, reason: reasonFor(lab, own, twin, isShared) };
+}
+
+/** Makes a step, and looks at the run after its act with this index. */
+function stopAt(run: Run, lab: Lab, index: number, act: Act | undefined): Stop {
+  let cause: string | null = null;
+  let stop: Stop | undefined;
+  actsOfStep(run, lab, (ended) => {
+    if (ended === index - 1 && act?.cause) cause = `${inWords(lab, act.cause, { run })}.`;
+    if (ended !== index) return;
+    const node = act?.node ?? -1;
+    const after = rowOf(lab, act?.after[node]);
+    const range = lab.telling?.commits?.(rowOf(lab, act?.before[node]), after);
+    const older = waitingEntries(run, lab, node, after);
+    const commits = range ? committedInWords(run, lab, node, after, range) : null;
+    const waits = older && waitingInWords(run, lab, node, older);
+    stop = { ...snapshotOf(run, lab), act, cause, commits, waits };
+  });
+  return stop as Stop;
+}

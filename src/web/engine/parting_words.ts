@@ -1,0 +1,163 @@
+import { eventRecord } from "../../events/event_lines.ts";
+import { differingMembers } from "../../events/event_members.ts";
+import type { Lab, Run } from "../../labs/lab.ts";
+import { isMessage, isTimer, type RunEvent } from "../../labs/parts/events.ts";
+import { capital } from "../../labs/parts/narration.ts";
+import { reasonOf } from "../../labs/parts/reasons.ts";
+import { deedOf } from "../../report/runs/differing_event.ts";
+import { plural } from "../../report/words/plural.ts";
+import { entryNames } from "../../trace/committed_entries.ts";
+import { type Act, type Deed, isSent, messageOf, refusalsIn, rowOf, toldReason } from "./acts.ts";
+import type { Said, ToldReason } from "./protocol.ts";
+import { differingValues, type Snapshot } from "./snapshots.ts";
+
+/** One of two runs after the first act that differs. */
+export interface Stop extends Snapshot {
+  /** Undefined if only the other run has this act. */
+  readonly act: Act | undefined;
+  /** In words: the act's cause, what a leader commits in it, and what it can't commit yet. */
+  readonly cause: string | null;
+  readonly commits: string | null;
+  readonly waits: string | null;
+}
+
+/** An event in words. `run` knows the commands that a message is about, and `act` the request that it answers. */
+export function inWords(
+  lab: Lab,
+  event: RunEvent | Deed,
+  { run, act }: { run?: Run; act?: Act | undefined },
+): string {
+  const { telling, scope } = lab;
+  const plain = capital(deedOf(lab, eventRecord(lab, event)));
+  if (!isSent(event) && (!isMessage(event) || run === undefined || event.kind === "lost"))
+    return plain;
+  const message = { sent: event.tick, ...event, kind: "delivered" } as const;
+  const { [event.from]: sender = [], [event.to]: receiver = [] } = run?.scope() ?? [];
+  const ranges = telling?.about?.(message, sender, receiver) ?? [];
+  const commands = ranges.map((range) => (run && entryNames(run, event.from, range)?.text) ?? null);
+  const [request, row] = [messageOf(act), rowOf(lab, act?.before[act.node])];
+  const isAnswer = request !== null && request.type === telling?.request && row.length > 0;
+  const decided = isAnswer ? { request, row, bugs: null } : undefined;
+  const known = { sender, receiver, commands, decided };
+  const words = telling?.message(message, `${scope.row_name} ${event.to}`, known);
+  return words == null ? plain : capital(`${scope.row_name} ${event.from} ${words}`);
+}
+
+const textOf = (deed?: Deed) => JSON.stringify({ ...deed, seq: null });
+
+/** The deeds of an act that the other run's act lacks. */
+function ownDeeds({ act }: Stop, other: Stop): readonly Deed[] {
+  const others = new Set(other.act?.deeds.map(textOf));
+  return act?.deeds.filter((deed) => !others.has(textOf(deed))) ?? [];
+}
+
+/** What one run does and the other doesn't. `isShared` says that both act on the same cause. */
+export function saidOf(lab: Lab, own: Stop, other: Stop, isShared: boolean): Said {
+  const { step_name, scope } = lab;
+  const { act } = own;
+  const [deeds, [twin]] = [ownDeeds(own, other), ownDeeds(other, own)];
+  const node = (act ?? other.act)?.node ?? -1;
+  const who = (id = node) => capital(`${scope.row_name} ${id}`);
+  const say = (
+    words: string,
+    label?: string,
+    messages: Said["messages"] = deeds.filter(isSent),
+  ) => ({ sentence: `${words}.`, nodes: [node], messages, label });
+  /** Tells an event. If the other run's has the same words, adds the value that differs. */
+  const apart = (one: RunEvent | Deed, two: RunEvent | Deed | null | undefined) => {
+    const words = inWords(lab, one, { act });
+    const members = two ? differingMembers(eventRecord(lab, one), eventRecord(lab, two)) : [];
+    const first = members.find(({ member }) => member !== "seq") ?? members[0];
+    const value = first && `${first.member.replace("contents.", "")} ${first.expected}`;
+    const isAlike = two && value && words === inWords(lab, two, { act: other.act });
+    const label = first?.member.startsWith("contents.") ? value : (one as { type?: string }).type;
+    return say(
+      isAlike ? `${words}, with ${value}` : words,
+      label,
+      one === handled ? [handled] : undefined,
+    );
+  };
+  const [handled, missed] = [messageOf(act), isShared ? null : other.act?.cause];
+  if (!isShared && act?.cause) {
+    const said = apart(act.cause, missed);
+    // The other run begins with another event, not with another form of this one.
+    const isRival =
+      missed && (other.act?.node !== node || messageOf(other.act)?.seq !== handled?.seq);
+    return isRival ? { ...said, sentence: `First: ${said.sentence}` } : said;
+  }
+  if (missed && isMessage(missed)) {
+    return say(
+      `${who(missed.from)}'s ${missed.type} to ${scope.row_name} ${missed.to} isn't due yet`,
+    );
+  }
+  if (missed && isTimer(missed)) {
+    const due =
+      own.values[node]?.[lab.timers?.find(({ name }) => name === missed.timer)?.deadline ?? ""];
+    const runs = Number(due) > missed.tick ? `runs until ${step_name} ${due}` : "doesn't run out";
+    return say(`${who()}'s ${missed.timer} timer ${runs}`);
+  }
+  if (missed) return say(`${who()} doesn't do that in this ${step_name}`);
+  const outcome = own.commits === other.commits ? null : (own.commits ?? own.waits);
+  if (outcome !== null) return say(outcome);
+  if (deeds[0] !== undefined) return apart(deeds[0], twin);
+  const [value] = differingValues(lab, own, other);
+  if (value !== undefined) {
+    const before = act?.before[value.node]?.[value.name];
+    const verb = before === undefined ? "is" : before === value.value ? "stays" : "becomes";
+    return say(`${who(value.node)}'s ${value.name} ${verb} ${value.value}`);
+  }
+  if (twin && isSent(twin))
+    return say(
+      `${who(twin.from)} sends ${scope.row_name} ${twin.to} no ${twin.type}`,
+      `no ${twin.type}`,
+    );
+  if (twin) return say(`${who(twin.node)} doesn't do that`);
+  for (const [i, one] of act?.deeds.entries() ?? []) {
+    const two = other.act?.deeds[i];
+    if (textOf(one) !== textOf(two))
+      return say(`First: ${inWords(lab, one, { act })}`, undefined, [one].filter(isSent));
+    if (JSON.stringify(one) !== JSON.stringify(two)) return apart(one, two);
+  }
+  return say(`The cluster has ${plural(own.values.length, scope.row_name)}`);
+}
+
+/** Why the right run does what the other one doesn't; null if no reason of the lab is about this difference. */
+export function reasonFor(
+  lab: Lab,
+  right: Stop,
+  other: Stop,
+  isShared: boolean,
+): ToldReason | null {
+  const { reasons = {}, scope } = lab;
+  const { act } = right;
+  const handled = messageOf(act);
+  // Without `columns`, the reason for any event of this kind is taken. That may have nothing to do with the bug.
+  const find = (event: RunEvent | Deed | null, kind: string, columns?: readonly string[]) => {
+    const reason = reasonOf(reasons, { kind, columns: columns ?? [] });
+    if (reason === null || (columns && reason === reasons[kind])) return null;
+    return (reason[2] === "receiver") === (event !== null && event === handled)
+      ? toldReason(reason, act, event)
+      : null;
+  };
+  if (!act?.cause) return null;
+  const { cause, node, before } = act;
+  if (!isShared) {
+    const isOwn = !other.act && !handled && (!isTimer(cause) || cause.timer === "election");
+    return isOwn ? find(cause, cause.kind) : null;
+  }
+  const changed = differingValues(lab, right, other).filter(
+    (one) => one.node === node && one.value !== before[node]?.[one.name],
+  );
+  const columns = changed.map(({ name }) => name);
+  if (right.waits !== null && right.commits !== other.commits) columns.push("waiting");
+  const received = handled && find(handled, handled.type, columns);
+  const [deed] = ownDeeds(right, other);
+  if (received !== null) return received;
+  if (deed === undefined) {
+    const state = handled && changed.find(({ name }) => name === scope.state);
+    return state ? find(null, String(state.value)) : null;
+  }
+  const kindOf = (one: Deed) => (isSent(one) ? one.type : one.kind);
+  const isInBoth = other.act?.deeds.some((one) => kindOf(one) === kindOf(deed));
+  return find(deed, kindOf(deed), isInBoth ? refusalsIn(deed) : undefined);
+}

@@ -1,0 +1,47 @@
+import type { Lab, Run, ScopeValue } from "../../labs/lab.ts";
+import type { LogEntry } from "../../labs/parts/log_entry.ts";
+import type { NodeValues } from "../../labs/parts/reasons.ts";
+import { comparedLogs } from "../model/drawn_logs.ts";
+import { valuesIn } from "./acts.ts";
+import type { ComparedStep, NodeValue, Said } from "./protocol.ts";
+
+/** All nodes of a run at one moment. */
+export interface Snapshot {
+  readonly values: readonly NodeValues[];
+  readonly logs: readonly (readonly LogEntry[])[];
+}
+
+export function snapshotOf(run: Run, lab: Lab): Snapshot {
+  const values = valuesIn(run, lab);
+  return { values, logs: values.map((_, node) => [...(run.log?.(node, null) ?? [])].reverse()) };
+}
+
+/** The values of the lab's scope that are different in the other run. */
+export function differingValues({ scope }: Lab, own: Snapshot, other: Snapshot): NodeValue[] {
+  return own.values.flatMap((values, node) =>
+    scope.columns.flatMap(({ name }) => {
+      const [value, twin] = [values[name], other.values[node]?.[name]];
+      return value === undefined || twin === undefined || value === twin
+        ? []
+        : [{ node, name, value }];
+    }),
+  );
+}
+
+/** The pictures of two runs, with their differences marked. */
+export function sidesOf(
+  lab: Lab,
+  both: readonly [Snapshot, Snapshot],
+  said: readonly [Said, Said],
+): ComparedStep["sides"] {
+  const deadline = lab.timers?.find(({ name }) => name === "election")?.deadline;
+  const still = (value: ScopeValue = "") => ({ steps: [-1], values: [value] });
+  const sideOf = (own: Snapshot, other: Snapshot, words: Said) => ({
+    ...words,
+    tracks: own.values.map((values) => lab.scope.columns.map(({ name }) => still(values[name]))),
+    timers: deadline === undefined ? [] : own.values.map((values) => still(values[deadline])),
+    logs: comparedLogs(own.logs, other.logs),
+    values: differingValues(lab, own, other),
+  });
+  return [sideOf(both[0], both[1], said[0]), sideOf(both[1], both[0], said[1])];
+}
