@@ -1,5 +1,4 @@
-import { eventRecord } from "../../events/event_lines.ts";
-import { differingMembers } from "../../events/event_members.ts";
+import { differingMembers, eventRecord } from "../../events/event_lines.ts";
 import type { Lab, Run } from "../../labs/lab.ts";
 import { isMessage, isTimer, type RunEvent } from "../../labs/parts/events.ts";
 import { capital } from "../../labs/parts/narration.ts";
