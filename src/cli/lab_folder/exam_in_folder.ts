@@ -62,20 +62,22 @@ export async function examInFolder(
     if (isInterrupted() && result.outcome === "trouble") return null;
     return { ...result, name };
   };
+  /** A program may lack --digests, but not for some cases alone: their steps would pass unseen. */
+  const withAllSteps = (result: Case | null, program: number, index: number): Case | null => {
+    const { one } = selected[index] as (typeof selected)[number];
+    const trouble = digests[program]?.failureIn(one) ?? null;
+    if (result?.outcome !== "passed" || trouble === null || isInterrupted()) return result;
+    const command = digestsCommand(programs[program]?.command ?? "", one);
+    return { ...result, outcome: "trouble", trouble, command, report: null, note: null };
+  };
   const examiner: Examiner = {
     programs,
     all,
-    examine: (isLast) =>
-      inRows(
-        {
-          programs: programs.length,
-          cases: selected.length,
-          jobs,
-          isInterrupted,
-          run,
-        },
-        isLast,
-      ),
+    examine: async (isLast) => {
+      const runs = { programs: programs.length, cases: selected.length, jobs, isInterrupted, run };
+      const rows = await inRows(runs, isLast);
+      return rows.map((row, index) => row.map((result, i) => withAllSteps(result, i, index)));
+    },
     conclude: async (i, cases, { stale, artifact }) => {
       const program = programs[i]?.command ?? "";
       const failed = cases.find(({ outcome }) => outcome === "failed");

@@ -27,6 +27,10 @@ export class ProgramDigests {
   private isLacking: boolean | null = null;
   /** Whether it printed nothing. A run without steps has no digests, but another may have some. */
   private isSilent = false;
+  /** Whether it printed digests for any case. */
+  private hasListed = false;
+  /** Why it gave none, by case. */
+  private readonly failures = new Map<RecordedCase, Trouble>();
   private readonly program: string;
   private readonly timeoutMilliseconds: number;
 
@@ -38,6 +42,12 @@ export class ProgramDigests {
   /** The optional flags that the program is known to lack. */
   get lacks(): string[] {
     return (this.isLacking ?? this.isSilent) ? ["--digests"] : [];
+  }
+
+  /** Why a case has no digests although the program has some for others; otherwise null. Ask when all cases have run. */
+  failureIn(one: RecordedCase): Trouble | null {
+    const trouble = this.hasListed ? this.failures.get(one) : undefined;
+    return trouble ? { ...trouble, message: `with --digests, ${trouble.message}` } : null;
   }
 
   /** Compares the digests of a case with the right ones. `dump` is the program's dump of it. */
@@ -67,18 +77,20 @@ export class ProgramDigests {
    * dump, which a program prints again if it ignores --digests, and `steps` the number of steps, if that is known.
    */
   async of(
-    { flags }: RecordedCase,
+    one: RecordedCase,
     dump: Uint8Array | null = null,
     steps: number | null = null,
   ): Promise<DigestList | Trouble | null> {
     if (this.isLacking === true) return null;
-    const args = `${flags} --digests`.trimStart();
+    const args = `${one.flags} --digests`.trimStart();
     const printed = await outputOfProgram(this.program, args, this.timeoutMilliseconds);
     if (!Buffer.isBuffer(printed)) {
+      this.failures.set(one, printed);
       this.isLacking ??= printed.kind === "refused";
       return printed.kind === "refused" ? null : printed;
     }
     if (printed.length === 0 && this.isLacking === null) {
+      this.failures.set(one, badOutput("the program printed nothing"));
       this.isSilent = true;
       return null;
     }
@@ -86,13 +98,16 @@ export class ProgramDigests {
     const digests = readDigests(text, steps);
     if ("words" in digests) {
       this.isLacking = false;
+      this.hasListed = true;
       return digests;
     }
     const isDump = dump !== null && areEqual(printed, dump);
     const isOther = !digests.isListing || isDump || !isText(Buffer.from(text));
     this.isLacking ??= isOther;
-    if (this.isLacking) return null;
-    return badOutput(`--digests can't be read: ${digests.fault}`);
+    const trouble = badOutput(`--digests can't be read: ${digests.fault}`);
+    if (!this.isLacking) return trouble;
+    this.failures.set(one, badOutput(digests.fault));
+    return null;
   }
 }
 
