@@ -359,6 +359,9 @@ describe("bisect", () => {
     const always = orchardProgram(folder, "always", "height=$((height + 1))");
     const { stderr } = await within([...options, always]);
     expect(stderr).toContain("None of your program's digests is like a recorded one");
+    const body = `case $* in *--digests) exit 3 ;; esac; ${reference} "$@"`;
+    const crashed = await within([...options, script(folder, "crashing.sh", body)]);
+    expect(crashed.stderr).toContain("with --digests, the program ended with exit code 3");
   });
 
   test("says that all steps are right, or what is missing", async () => {
@@ -404,6 +407,21 @@ describe("bisect without a layout", () => {
       /^all values are right, but from step 0 on they are written in another way\n\nMISMATCH /,
     );
     expect((await bisect(right, right, "--ignore", "id")).code).toBe(0);
+  });
+
+  test("names a missing element beside members in another order", async () => {
+    const units = '{"id":2,"hp":1},{"id":3,"hp":\'$t\'}';
+    const all = writing("all", `echo '{"u":[{"id":1,"hp":1},${units}],"t":0}'`);
+    const fewer = writing("fewer", `echo '{"t":0,"u":[${units}]}'`);
+    const { code, stdout } = await bisect(fewer, all);
+    expect({ code, stdout }).toEqual({ code: 1, stdout: expect.stringContaining("u[id=1] is") });
+  });
+
+  test("doesn't take what may differ for a sign that --dump-after works", async () => {
+    const still = writing("still", `printf '{"id":%s,"x":1}' "$$"`);
+    const { code, stdout } = await bisect(still, still, "--ignore", "id");
+    expect(code).toBe(2);
+    expect(stdout).toContain("it ignores --dump-after, or its state never changes");
   });
 
   test("exam leaves out what may differ, too", async () => {

@@ -8,7 +8,6 @@ import { blocksOf, labelled, type Paint } from "../../report/words/labelled.ts";
 import { folderCommand } from "../../report/words/local_commands.ts";
 import { shellWord } from "../../report/words/shell_word.ts";
 import { visible } from "../../report/words/visible.ts";
-import { agree } from "../lab_folder/changing_dumps.ts";
 import { examineCase } from "../lab_folder/exam_in_folder.ts";
 import {
   digestsCommand,
@@ -66,6 +65,9 @@ async function byRecordedDigests(
   const digests = new ProgramDigests(program, timeout);
   const result = await examineCase(asked, { program, digests, timeout }, one);
   if (result.outcome !== "trouble" && result.listing === undefined) {
+    const failure = digests.failureOf(one);
+    const hasFailed = failure !== null && digests.lacks.length === 0;
+    if (hasFailed) return refuse(`Without it, your program needs --digests; ${failure.message}`);
     return refuse(
       digests.lacks.length > 0
         ? "Without it, your program needs --digests"
@@ -241,7 +243,9 @@ class StepsOfReference implements SteppedCase {
     expected: DigestList | null,
   ): Promise<string | null> {
     const last = first + steps - 1;
-    const { layout } = this.asked.lab;
+    const { lab, ignoring } = this.asked;
+    const agree = async (one: Uint8Array, other: Uint8Array) =>
+      (await stateDifference(lab.layout, ignoring, one, other)) === null;
     // Compares with two steps: a state that alternates is the same after every second step.
     const others = [...new Set([last, Math.min(first + 1, last)])].filter((step) => step !== first);
     if (others.length === 0) return null;
@@ -250,8 +254,8 @@ class StepsOfReference implements SteppedCase {
     let end = start;
     for (const step of others) {
       const states = await this.statesAfter(step);
-      isRightStill &&= agree(layout, start.right.dump, states.right.dump);
-      isStill &&= agree(layout, start.dump, states.dump);
+      isRightStill &&= await agree(start.right.dump, states.right.dump);
+      isStill &&= await agree(start.dump, states.dump);
       if (step === last) end = states;
       if (!isRightStill && !isStill) return null;
     }

@@ -3,6 +3,7 @@ import type { Ignoring } from "../../files/files_findings.ts";
 import { judgeFiles } from "../../files/judge_files.ts";
 import type { TextDifferences } from "../../files/text_differences.ts";
 import type { LayoutFile } from "../../layout_language/layout/read_layout.ts";
+import { readJsonPath } from "../../text/json_choice.ts";
 
 /** How two states differ. */
 export interface StateDifference {
@@ -32,7 +33,10 @@ function ofTexts({ json, lines }: TextDifferences): StateDifference {
     const values = json.differences.filter(({ what }) => what === "value" || what === "elements");
     const isAll = json.differences.length === json.total;
     const isForm = isAll && values.length === 0;
-    const only = values.length < json.differences.length ? values.map(({ path }) => path) : [];
+    // Elements by their key, `units[id=7]`, and repeated names, `hp (2nd)`, can't be chosen.
+    const paths = values.map(({ path }) => path);
+    const areNames = paths.every((path) => readJsonPath(path) !== null && !/ \(\d/.test(path));
+    const only = areNames && values.length < json.differences.length ? paths : [];
     return { kind: isForm ? "form" : "values", only, line: null };
   }
   const { differences = [], total = 0, moved = null } = lines ?? {};

@@ -65,7 +65,7 @@ export async function examInFolder(
   /** A program may lack --digests, but not for some cases alone: their steps would pass unseen. */
   const withAllSteps = (result: Case | null, program: number, index: number): Case | null => {
     const { one } = selected[index] as (typeof selected)[number];
-    const trouble = digests[program]?.failureIn(one) ?? null;
+    const trouble = digests[program]?.hasListed ? digests[program].failureOf(one) : null;
     if (result?.outcome !== "passed" || trouble === null || isInterrupted()) return result;
     const command = digestsCommand(programs[program]?.command ?? "", one);
     return { ...result, outcome: "trouble", trouble, command, report: null, note: null };

@@ -28,7 +28,7 @@ export class ProgramDigests {
   /** Whether it printed nothing. A run without steps has no digests, but another may have some. */
   private isSilent = false;
   /** Whether it printed digests for any case. */
-  private hasListed = false;
+  hasListed = false;
   /** Why it gave none, by case. */
   private readonly failures = new Map<RecordedCase, Trouble>();
   private readonly program: string;
@@ -44,9 +44,9 @@ export class ProgramDigests {
     return (this.isLacking ?? this.isSilent) ? ["--digests"] : [];
   }
 
-  /** Why a case has no digests although the program has some for others; otherwise null. Ask when all cases have run. */
-  failureIn(one: RecordedCase): Trouble | null {
-    const trouble = this.hasListed ? this.failures.get(one) : undefined;
+  /** Why the program gave no digests for a case; null if it did, or wasn't asked. */
+  failureOf(one: RecordedCase): Trouble | null {
+    const trouble = this.failures.get(one);
     return trouble ? { ...trouble, message: `with --digests, ${trouble.message}` } : null;
   }
 
