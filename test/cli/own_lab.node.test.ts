@@ -424,6 +424,12 @@ describe("bisect without a layout", () => {
     expect(stdout).toContain("it ignores --dump-after, or its state never changes");
   });
 
+  test("verify doesn't call a hash wrong if something may differ", async () => {
+    const options = ["--lab", texts, "--reference", right, "--ignore", "id"];
+    const { code, stderr } = await within(["verify", ...options, "--sha256", "0".repeat(64)]);
+    expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining("id may differ") });
+  });
+
   test("exam leaves out what may differ, too", async () => {
     const exam = (program: string, ...options: string[]) =>
       within(["exam", "--lab", texts, "--reference", right, "--program", program, ...options]);

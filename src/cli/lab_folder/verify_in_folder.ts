@@ -22,9 +22,10 @@ export async function verifyInFolder(folder: string, call: Invocation): Promise<
   const dump = sha256 === null && file !== undefined ? readFileDump(file) : null;
   const reproduce = reproducedInFolder(asked, "PROGRAM", one, after);
   const expected = await right.dumpOf(one, after);
+  const ignored = [...lab.ignored, ...line.texts("ignore")];
   const report =
     dump === null
-      ? judgeRecordedHash(lab, one, expected, sha256 ?? "", reproduce)
+      ? judgeRecordedHash({ ...lab, ignored }, one, expected, sha256 ?? "", reproduce)
       : await judgeInFolder(asked, "PROGRAM", one, expected, dump, file);
   const name = `${lab.id}/${one.name}`;
   return writeReport(line, report, { name, command: reproduce.program, files: line.positionals });
