@@ -358,3 +358,10 @@ describe("a known-failing list of two programs", () => {
     expect(judgeRows(corrected, rows)).toMatchObject({ isWrong: false, stale: [], corrected });
   });
 });
+
+test.each(["line 3", '["a, b"].c#'])("a corrected list with the field %s can be read", (field) => {
+  const first_divergence = mismatch.first_divergence && { ...mismatch.first_divergence, field };
+  const cases = [caseOf(B, "failed", { report: { ...mismatch, first_divergence } })];
+  const { corrected } = judge(`${B} ${ELSEWHERE}\n`, cases);
+  expect(judge(corrected, cases).outcomes).toEqual(["known-failing"]);
+});
