@@ -25,6 +25,14 @@ test("a command ends when its reader has gone", async () => {
   expect(early).toEqual({ code: 0, stdout: expect.stringMatching(/^0x00 .*\n$/), stderr: "" });
 });
 
+test("a wrong dump ends with 1 even if nobody reads the report", async () => {
+  const folder = temporaryFolder();
+  const verify = `${BIN_COMMAND} verify --lab zab --scenario A ${write(folder, "dump", "wrong")}`;
+  // The pipe has lost its reader before the command starts.
+  const command = `exec 3> >(:); wait $!; ${verify} >&3`;
+  expect(await run("bash", ["-c", command])).toMatchObject({ code: 1, stderr: "" });
+});
+
 describe("the file of --output", () => {
   test("gets its folder created before the run", async () => {
     const folder = temporaryFolder();
