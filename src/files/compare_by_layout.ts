@@ -11,13 +11,13 @@ import {
   findingDifference,
   firstWrong,
 } from "../compare/first_difference.ts";
-import { haveSameUnread, SameValues } from "../compare/same_values.ts";
+import { haveSameUnread, isComparedLeaf, SameValues } from "../compare/same_values.ts";
 import { areEqual, countDifferences } from "../dump/bytes.ts";
 import type { Work } from "../kernel/work.ts";
 import type { FilesCause } from "../layout_language/causes/files_cause.ts";
-import { FieldKinds } from "../layout_language/layout/field_kinds.ts";
+import { ANYWHERE, FieldKinds } from "../layout_language/layout/field_kinds.ts";
 import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
-import { fieldsBeside } from "../layout_language/naming/named_field.ts";
+import { fieldsBeside, isWithin } from "../layout_language/naming/named_field.ts";
 import { ReadFields } from "../layout_language/walk/read_fields.ts";
 import { LIMITS } from "../limits.ts";
 import type { FilesFindings, Ignoring, LayoutReading, TwoFiles } from "./files_findings.ts";
@@ -88,6 +88,7 @@ export function* comparingByLayout(
     // The hint is for a wrong field, not for one that was moved or lost.
     wrong: wrong && { ...wrong, culprit: isShifted(alignment) ? null : wrong.culprit },
     ...explained,
+    uncompared: (ignoring.only ?? []).filter((name) => !isCompared(name, kinds)),
     by_index: [...differences.byIndex],
     text: null,
     readings: [readingOf(ours), readingOf(theirs)],
@@ -118,6 +119,13 @@ function* withoutMisread(
   const found = new LayoutDifferences(ours, placed);
   yield* new LayoutPairs(new SameValues(ours, placed), found).compare();
   return found;
+}
+
+/** Whether either dump has a field of this name that may not differ. */
+function isCompared(name: string, { all }: FieldKinds): boolean {
+  // The paths of a very large tree are cut short.
+  const mayBe = (path: string) => isWithin(path, name) || path.startsWith(ANYWHERE);
+  return all.some((kind) => isComparedLeaf(kind) && mayBe(kind.path));
 }
 
 /** A field that is `beside` the chosen ones may differ because of --only. */

@@ -67,6 +67,8 @@ export interface FilesFindings extends Omit<WrittenOtherwise, "moved"> {
   readonly ignored_total: number;
   /** Whether fields were compared although they may differ, because the layout doesn't fit where they end. */
   readonly ignores_nothing?: boolean;
+  /** Chosen fields that neither file has, or that are ignored. */
+  readonly uncompared?: readonly string[];
   /** Lists whose elements were only compared by index, because they are too long for a server. */
   readonly by_index?: readonly string[];
   /** How two texts differ; null if they are equal or no texts, or with a layout. */

@@ -2,7 +2,7 @@ import { readSpan } from "../files/byte_span.ts";
 import { isText } from "../files/compare_raw.ts";
 import type { ByteSpan, Ignoring } from "../files/files_findings.ts";
 import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
-import { unfitForOnly, unknownField } from "../layout_language/naming/named_field.ts";
+import { isWithin, unfitForOnly, unknownField } from "../layout_language/naming/named_field.ts";
 import { readJsonPath } from "../text/json_choice.ts";
 
 /** What a user lets differ, and what alone is compared, as it was typed. */
@@ -36,5 +36,9 @@ export function ignoringOf(
   };
   for (const text of fields) check("ignore", text);
   for (const text of only) check("only", text);
+  const [first] = only;
+  if (first !== undefined && only.every((name) => fields.some((one) => isWithin(name, one)))) {
+    refuse("only", first, "is also ignored, so nothing would be compared; expected another name");
+  }
   return { fields, only, spans };
 }

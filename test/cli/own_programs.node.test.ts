@@ -245,6 +245,10 @@ test.each([
   [["--layout", layout, "--lab", "kv"], "--lab is given beside --layout, --ignore or --only"],
   [["--layout", layout, "--only", "x"], "--only x is no field of the layout"],
   [["--layout", layout, "--only", "units[1].hp"], "--only units[1].hp has an index"],
+  [
+    ["--layout", layout, "--only", "units[].hp", "--ignore", "units"],
+    "--only units[].hp is also ignored, so nothing would be compared",
+  ],
   [["--only", "a..b"], "a..b is no name of a member"],
 ])("assay diff refuses %j", async (options, message) => {
   const { code, stderr } = await diff(GAME, GAME, ...options);

@@ -279,3 +279,14 @@ describe("an ignored field hides nothing where the layout doesn't fit", () => {
     expect(await told(fields, "010203", "090203", ["at"])).toBe("match");
   });
 });
+
+test("a chosen field that isn't compared is named", async () => {
+  const layout = readLayout("t.ksy", `meta: {id: t, endian: le}\n${MISSING}`, () => null);
+  const files = [fromHex("0001000000"), fromHex("0201000000")] as const;
+  const only = ["has", "hp", "at"];
+  const found = await judgeFiles(files, layout, { fields: [], only, spans: [] });
+  expect(reportOfFiles(found, NAMES, "").files?.notes).toEqual([
+    "--only has compares nothing: neither file has it, or it is ignored",
+    "--only hp compares nothing: neither file has it, or it is ignored",
+  ]);
+});

@@ -95,7 +95,7 @@ export class FieldKind {
  * an ellipsis.
  */
 const MOST_KINDS = 4096;
-const ANYWHERE = "…";
+export const ANYWHERE = "…";
 
 /** Why a field may be there or not: no case of its switch matches, so it has no bytes. */
 export const IS_NOTHING = "it has no type";

@@ -112,3 +112,9 @@ function namesIn({ main }: LayoutFile, names: LayoutNames): string[] {
   add(main, "", []);
   return found;
 }
+
+/** Whether `name` is `outer` or a part of it. `units[].hp` and `units[2]` are within `units` and `units[]`. */
+export function isWithin(name: string, outer: string): boolean {
+  const forms = [name, name.replaceAll(/\[\d+\]/g, "[]")];
+  return forms.some((form) => form.startsWith(outer) && /^($|[.[])/.test(form.slice(outer.length)));
+}

@@ -86,6 +86,9 @@ export function reportOfFiles(
         ...(findings.ignores_nothing
           ? ["all fields were compared: the layout doesn't fit, so ignored ones may hide others"]
           : []),
+        ...(findings.uncompared ?? []).map(
+          (name) => `--only ${name} compares nothing: neither file has it, or it is ignored`,
+        ),
         ...(findings.by_index ?? []).map(
           (list) =>
             `${list} is compared by index only, because more than ${LIMITS.waiting_elements} elements may differ; assay diff also finds missing and moved ones`,
