@@ -1,7 +1,13 @@
 import { join } from "node:path";
 import type { Case } from "../report/exam/exam.ts";
 import { examOf, examOfReport } from "../report/exam/exam_of.ts";
-import { findingOf, type WrongFile, wrongFilesTable } from "../report/files/folder_words.ts";
+import {
+  findingOf,
+  type PartlyEqual,
+  partlyInWords,
+  type WrongFile,
+  wrongFilesTable,
+} from "../report/files/folder_words.ts";
 import type { Report } from "../report/schema.ts";
 import { renderText } from "../report/text.ts";
 import type { Paint } from "../report/words/labelled.ts";
@@ -23,6 +29,7 @@ export async function diffFolders(
   const { pairs, only, notes } = pairsOf(a, b);
   const cases: Case[] = [];
   const wrong: WrongFile[] = [];
+  const partly: PartlyEqual[] = [];
   const faults: UsageError[] = [];
   /** The first pair that differs, or else the last one. */
   let shown: Report | null = null;
@@ -32,6 +39,9 @@ export async function diffFolders(
       cases.push(...examOfReport(report, name, report.reproduce.program).cases);
       if (shown === null || shown.verdict === "match") shown = report;
       if (report.verdict !== "match") wrong.push({ name, finding: findingOf(report) });
+      else if (report.expected.sha256 !== report.actual.sha256) {
+        partly.push({ name, notes: report.files?.notes ?? [] });
+      }
     } catch (error) {
       // Other files can still be compared.
       if (!(error instanceof UsageError)) throw error;
@@ -57,7 +67,9 @@ export async function diffFolders(
   const total = others.length > 0 ? `, ${wrong.length} don't` : alone;
   const [tone, verdict] =
     first === undefined ? (["good", "MATCH"] as const) : (["bad", "MISMATCH"] as const);
-  const end = [...(isMatch ? [] : [agree + total]), ...notes].map((text) => `  ${visible(text)}\n`);
+  const end = [...(isMatch ? [] : [agree + total]), ...notes, ...partlyInWords(partly)].map(
+    (text) => `  ${visible(text)}\n`,
+  );
   const told = (paint: Paint) => [
     isMatch
       ? `${paint(tone, verdict)}  ${visible(`${b}: ${agree}${total}`)}\n`

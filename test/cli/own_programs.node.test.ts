@@ -1,4 +1,4 @@
-import { mkdirSync } from "node:fs";
+import { mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { temporaryFolder, within, write } from "./support.ts";
@@ -323,6 +323,24 @@ describe("assay diff of two folders", () => {
   ])("reports folders that %s", async (name, a, b, code, text) => {
     const ended = await within(["diff", ...folders(a, b, name)]);
     expect(ended).toMatchObject({ code, stdout: expect.stringMatching(text) });
+  });
+
+  test("tells what a match leaves out", async () => {
+    const steps = (b: number) => {
+      const step = Buffer.from(`{"a":1,"b":${b}}`);
+      return { "1": step, "2": step };
+    };
+    const files = folders(steps(1), steps(2), "partly");
+    const { stdout } = await within(["diff", ...files, "--only", "a", "--only", "B"]);
+    expect(stdout).toContain("  2 files differ in what isn't compared\n");
+    expect(stdout).toContain("  1 and 1 more: neither file has B\n");
+  });
+
+  test("doesn't overlook a link to nothing", async () => {
+    const files = folders({ "1": GAME }, { "1": GAME }, "link");
+    for (const path of files) symlinkSync("nothing", join(path, "2"));
+    const { code, stdout } = await within(["diff", ...files]);
+    expect({ code, stdout }).toEqual({ code: 2, stdout: expect.stringContaining("no such file") });
   });
 
   test("refuses folders without a common file name", async () => {

@@ -7,6 +7,7 @@ import { visible } from "../words/visible.ts";
 /** Rows of the table, and names in a row. */
 const SHOWN_ROWS = 20;
 const SHOWN_NAMES = 3;
+const SHOWN_NOTES = 5;
 
 /** What is wrong with a file: the first difference, or that it can't be compared. */
 export interface WrongFile {
@@ -32,4 +33,25 @@ export function wrongFilesTable(wrong: readonly WrongFile[]): string {
   const lines = columnLines([["file", "first difference"], ...rows.slice(0, SHOWN_ROWS)]);
   if (hidden > 0) lines.push(`and ${plural(hidden, "more finding")}`);
   return `${indented(lines).join("\n")}\n`;
+}
+
+/** A file that matches although its bytes differ, with the notes of its report. */
+export interface PartlyEqual {
+  readonly name: string;
+  readonly notes: readonly string[];
+}
+
+/** What the reports on such files would tell. Of files with the same note, the first is named. */
+export function partlyInWords(files: readonly PartlyEqual[]): string[] {
+  if (files.length === 0) return [];
+  const all = files.flatMap(({ name, notes }) => notes.map((note) => ({ name, note })));
+  const notes = [...Map.groupBy(all, ({ note }) => note)].map(([note, [first, ...more]]) => {
+    return `${first?.name}${more.length > 0 ? ` and ${more.length} more` : ""}: ${note}`;
+  });
+  const hidden = notes.length - SHOWN_NOTES;
+  return [
+    `${plural(files.length, "file")} ${files.length === 1 ? "differs" : "differ"} in what isn't compared`,
+    ...notes.slice(0, SHOWN_NOTES),
+    ...(hidden > 0 ? [`and ${plural(hidden, "more note")}`] : []),
+  ];
 }
