@@ -88,6 +88,7 @@ export function* comparingByLayout(
     // The hint is for a wrong field, not for one that was moved or lost.
     wrong: wrong && { ...wrong, culprit: isShifted(alignment) ? null : wrong.culprit },
     ...explained,
+    has_ignored: kinds.hasIgnored,
     uncompared: (ignoring.only ?? []).filter((name) => !isCompared(name, kinds)),
     by_index: [...differences.byIndex],
     text: null,

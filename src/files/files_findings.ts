@@ -67,6 +67,8 @@ export interface FilesFindings extends Omit<WrittenOtherwise, "moved"> {
   readonly ignored_total: number;
   /** Whether fields were compared although they may differ, because the layout doesn't fit where they end. */
   readonly ignores_nothing?: boolean;
+  /** Whether anything may differ. Then a cause says nothing about those bytes. */
+  readonly has_ignored?: boolean;
   /** Chosen fields that neither file has, or that are ignored. */
   readonly uncompared?: readonly string[];
   /** Lists whose elements were only compared by index, because they are too long for a server. */

@@ -35,7 +35,10 @@ export async function judgeFiles(
       reason: path === THE_REST ? "--only" : "--ignore",
     }));
     const ignored = [...spans.differing, ...named];
-    return { ...given, ...found, comparison, ignored, ignored_total: ignored.length };
+    const isMixed = spans.differing.length > 0 && comparison.verdict !== "match";
+    const notes = [...(found.text?.notes ?? []), ...(isMixed ? [{ why: "spans" } as const] : [])];
+    const text = found.text && { ...found.text, notes };
+    return { ...given, ...found, comparison, text, ignored, ignored_total: ignored.length };
   }
   const limits = alignmentLimits(pace?.diagnosis_work);
   const found = await paced(comparingByLayout(compared, actual, layout, ignoring, limits), pace);
@@ -44,6 +47,7 @@ export async function judgeFiles(
     ...found,
     ignored: [...spans.differing, ...found.ignored],
     ignored_total: spans.differing.length + found.ignored_total,
+    has_ignored: spans.differing.length > 0 || found.has_ignored === true,
   };
 }
 

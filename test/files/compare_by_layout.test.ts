@@ -290,3 +290,11 @@ test("a chosen field that isn't compared is named", async () => {
     "--only hp compares nothing: neither file has it, or it is ignored",
   ]);
 });
+
+test("a cause doesn't claim ignored bytes", async () => {
+  const fields = "seq: [{id: at, type: u1}, {id: hp, type: u2}]";
+  const found = await judged(fields, "010700", "090007", ["at"]);
+  expect(reportOfFiles(found, NAMES, "").files?.cause?.description).toBe(
+    "the other byte order of hp gives exactly these bytes, apart from ignored ones",
+  );
+});

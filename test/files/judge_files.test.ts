@@ -102,3 +102,9 @@ describe("names of lines in plain text", () => {
     expect(choice.areEqual(heading, other, 1)).toBe(false);
   });
 });
+
+test("a line that is shown with other bytes than its ignored ones has a note", async () => {
+  const texts = [Buffer.from("t=123 x=1\n"), Buffer.from("t=456 x=2\n")] as const;
+  const found = await judgeFiles(texts, null, { fields: [], spans: [{ from: 2, until: 4 }] });
+  expect(found.text?.notes).toEqual([{ why: "spans" }]);
+});

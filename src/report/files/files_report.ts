@@ -72,7 +72,8 @@ export function reportOfFiles(
       cause: cause && {
         kind: cause.kind,
         fields: [...cause.fields],
-        description: causeInWords(cause),
+        description:
+          causeInWords(cause) + (findings.has_ignored ? ", apart from ignored ones" : ""),
       },
       elements: elementsOf(findings, first),
       order: orderDocument(findings),

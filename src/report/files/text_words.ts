@@ -123,6 +123,8 @@ function noteInWords(note: TextNote): string {
       return `${note.name} was not applied: not both files are JSON. To ignore a line of text, name it like line[3]`;
     case "only-json":
       return `all lines were compared: --only ${note.name} needs two files of JSON`;
+    case "spans":
+      return "your text was read with the expected bytes in place of the ignored ones";
     case "not-found":
       return `neither file has ${note.name}`;
     case "too-deep":
