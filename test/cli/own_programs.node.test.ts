@@ -382,3 +382,16 @@ test("neighbouring floats are 1 ulp apart", async () => {
   );
   expect(await first(2, 0)).toBe("MISMATCH  b.bin, byte 0: x is 2, expected 0.1");
 });
+
+describe("assay diff names damage on the way", () => {
+  const dump = Buffer.from("\x01\x0a\x00\x07");
+  test.each([
+    ["Newlines were translated", Buffer.from("\x01\r\n\x00\x07")],
+    ["The dump as hex text", Buffer.from("010a0007\n")],
+    ["The dump was written by PowerShell", Buffer.from("\ufeff\x01\r\n\x00\x07\r\n", "utf16le")],
+  ])("%s", async (title, damaged) => {
+    expect((await diff(dump, damaged)).all).toContain(`after this damage: ${title}`);
+    const other = Buffer.from("\x01\x0a\x00\x08");
+    expect((await diff(other, damaged)).all).not.toContain("damage");
+  });
+});
