@@ -1,5 +1,5 @@
 import { aligningBy } from "../align/align.ts";
-import { equalEnds } from "../align/edit_script.ts";
+import { endOf, equalEnds } from "../align/edit_script.ts";
 import { Comparator, type Comparison } from "../compare/comparator.ts";
 import { lineAt, RawFields } from "../compare/raw_fields.ts";
 import { areEqual } from "../dump/bytes.ts";
@@ -35,10 +35,18 @@ export async function compareRaw(
   const actual = text?.isSame ? expected : given;
   const { prefix, suffix } = text?.isSame ? equalEnds(expected, actual) : ends;
   const line = areTexts ? expected.lastIndexOf(0x0a, Math.max(0, prefix - 1)) + 1 : prefix;
-  const from = Math.max(line, prefix - LINE_BYTES) - SHOWN_BYTES;
+  // Changes of whole lines may reach into the equal ends.
+  const ofLines = recoded === null && !text?.isSame ? text?.lines?.changes : null;
+  const [earliest, latest] = [ofLines?.[0], ofLines?.at(-1)];
+  const begin = Math.min(
+    Math.max(line, prefix - LINE_BYTES),
+    earliest?.expected_offset ?? Infinity,
+  );
+  const after = latest === undefined ? suffix : Math.min(suffix, expected.length - endOf(latest));
+  const from = begin - SHOWN_BYTES;
   // Rows of bytes begin at multiples of 16.
   const base = Math.max(0, 16 * Math.floor(from / 16));
-  const cut = Math.max(0, suffix - SHOWN_BYTES);
+  const cut = Math.max(0, after - SHOWN_BYTES);
   const parts = [expected, actual].map((bytes) => bytes.subarray(base, bytes.length - cut));
   const [ours, theirs] = parts as [Uint8Array, Uint8Array];
   const { start = { line: 0, offset: 0 } } = ignoring;
@@ -46,7 +54,7 @@ export async function compareRaw(
   const fields = new RawFields(ours, theirs, start.offset + base, linesBefore);
   const comparison = await compared(fields, ours, theirs, pace);
   const { first } = comparison;
-  const changes = (recoded === null ? text?.lines?.changes : null)?.map((change) => ({
+  const changes = ofLines?.map((change) => ({
     ...change,
     expected_offset: change.expected_offset - base,
     actual_offset: change.actual_offset - base,

@@ -108,3 +108,15 @@ test("a line that is shown with other bytes than its ignored ones has a note", a
   const found = await judgeFiles(texts, null, { fields: [], spans: [{ from: 2, until: 4 }] });
   expect(found.text?.notes).toEqual([{ why: "spans" }]);
 });
+
+const LONG = "x".repeat(2000);
+test.each([
+  ["end", `a\n1${LONG}\n`, `b\n${"y".repeat(500)}\n2${LONG}\n`],
+  ["beginning", `${LONG}1\nb\n`, `${LONG}2\n${LONG}1\nb\n`],
+])("changed lines may reach far into the equal %s", async (_, expected, actual) => {
+  const texts = [Buffer.from(expected), Buffer.from(actual)] as const;
+  const found = await judgeFiles(texts, null, { fields: [], spans: [] });
+  const { alignment } = reportOfFiles(found, { expected: "a", actual: "b", layout: null }, "");
+  const { equal_bytes = 0, unaligned_actual_bytes = 0 } = alignment ?? {};
+  expect(equal_bytes + unaligned_actual_bytes).toBe(actual.length);
+});
