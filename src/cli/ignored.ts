@@ -5,7 +5,7 @@ import type { CommandLine } from "./options.ts";
 import { UsageError } from "./usage.ts";
 
 const UNNAMED =
-  "needs --layout, which names the bytes of a dump; expected FROM..TO, such as 16..23, or files with JSON";
+  "needs --layout, which names the bytes of a dump; expected FROM..TO, such as 16..23, or texts in UTF-8";
 
 export function chosenIn(line: CommandLine): Chosen {
   return { ignore: line.texts("ignore"), only: line.texts("only") };
