@@ -98,12 +98,17 @@ export function* lineDifferences(
   const [ours, theirs] = lines as [Lines, Lines];
   const pairing = yield* pairItems(ours.numbers, theirs.numbers, numbering.size, true, pieces);
   const found = new Found(ours, theirs, pairing.isMoved);
+  const isIgnored = (i: number, j: number) =>
+    i >= 0 && ours.numbers[i] === theirs.numbers[j] && ignored.has(before + i + 1);
   const isSame = (i: number, j: number) =>
     ours.numbers[i] === theirs.numbers[j] &&
-    (endOf(ours, i) === endOf(theirs, j) || ignored.has(before + i + 1));
+    endOf(ours, i) === endOf(theirs, j) &&
+    !isIgnored(i, j);
   for (const [i, j, next] of differingPairs(pairing, theirs.numbers.length, isSame)) {
     if (pieces.isFull(1)) yield;
-    found.add(i, j, next);
+    // The bytes of ignored lines shift those after them.
+    found.change(i, j, next);
+    if (!isIgnored(i, j)) found.add(i, j, next);
   }
   const { differences, total, changes } = found;
   const [one] = differences;
@@ -217,7 +222,6 @@ class Found {
 
   /** Takes a pair of lines that differ. -1 stands for a line that a file lacks, `next` for the one after it. */
   add(i: number, j: number, next: number): void {
-    this.change(i, j, next);
     if (i >= 0 && j >= 0) {
       const isEnd = this.ours.numbers[i] === this.theirs.numbers[j];
       if (!isEnd) this.note("changed", i, j, j);
@@ -256,7 +260,7 @@ class Found {
   }
 
   /** Adds the bytes that differ in two lines. */
-  private change(i: number, j: number, next: number): void {
+  change(i: number, j: number, next: number): void {
     if (this.done < 0) return;
     const [one, other] = [bytesOf(this.ours, i), bytesOf(this.theirs, j)];
     const { prefix, suffix } = equalEnds(one, other);

@@ -120,3 +120,15 @@ test.each([
   const { equal_bytes = 0, unaligned_actual_bytes = 0 } = alignment ?? {};
   expect(equal_bytes + unaligned_actual_bytes).toBe(actual.length);
 });
+
+test("an ignored line of another length doesn't shift the changes after it", async () => {
+  const texts = [Buffer.from("\nb\n"), Buffer.from(`${LONG}\n\nb\n`)] as const;
+  const found = await judgeFiles(texts, null, { fields: ["line[1]"], spans: [] });
+  const { alignment, files } = reportOfFiles(
+    found,
+    { expected: "a", actual: "b", layout: null },
+    "",
+  );
+  expect(files?.finding).toBe('line 2 was inserted: ""');
+  expect(alignment).toMatchObject({ equal_bytes: 3, unaligned_actual_bytes: LONG.length + 1 });
+});
