@@ -1,5 +1,11 @@
 import { LIMITS } from "../limits.ts";
-import { EMPTY_STATE, fragmentOf, type LinkedFinding, type Subject } from "./page_url.ts";
+import {
+  EMPTY_STATE,
+  fragmentOf,
+  type GuessedScenario,
+  type LinkedFinding,
+  type Subject,
+} from "./page_url.ts";
 import type { Report } from "./schema.ts";
 import { shownValue } from "./words/shown_value.ts";
 
@@ -18,15 +24,17 @@ export function pageUrl(
     readonly dump: Uint8Array | null;
     readonly finding?: LinkedFinding | null;
     readonly at?: string | null;
+    readonly guess?: GuessedScenario | null;
   },
 ): string {
-  const { sha256, dump, finding = null, at = null } = submission;
+  const { sha256, dump, finding = null, at = null, guess = null } = submission;
   const isLinked = dump !== null && dump.length <= LIMITS.linked_dump_bytes;
   const shown = (text: string): string =>
     text.length > LINKED_VALUE ? `${text.slice(0, LINKED_VALUE)}…` : text;
   const state = {
     ...EMPTY_STATE,
     subject,
+    guess,
     sha256,
     dump: isLinked ? dump : null,
     finding:

@@ -63,10 +63,18 @@ export interface LinkedFinding {
   readonly actual: string;
 }
 
+/** A scenario that the user hasn't named, and the others that fit too. */
+export interface GuessedScenario {
+  readonly id: string;
+  readonly others: readonly string[];
+}
+
 export interface PageState {
   readonly tab: Tab;
   /** Null where the address names no lab. */
   readonly subject: Subject | null;
+  /** Set if the subject's scenario is a guess: `guess=K02,T17`. */
+  readonly guess: GuessedScenario | null;
   /** The submission: the hash, or the dump itself where it is small. */
   readonly sha256: string | null;
   readonly dump: Uint8Array | null;
@@ -101,6 +109,7 @@ export interface PageState {
 export const EMPTY_STATE: PageState = {
   tab: "verify",
   subject: null,
+  guess: null,
   sha256: null,
   dump: null,
   dump_b: null,
@@ -127,7 +136,8 @@ export function fragmentOf(state: PageState): string {
   if (subject !== null) {
     pairs.push(["lab", subject.lab], ["scenario", subject.scenario]);
     if (subject.scenario === null) pairs.push(...Object.entries(subject.parameters));
-    pairs.push(["after", subject.after]);
+    const guess = guessIn(state);
+    pairs.push(["guess", guess && [guess.id, ...guess.others].join(",")], ["after", subject.after]);
   }
   pairs.push(
     ["sha256", dump === null ? sha256 : null],
@@ -149,6 +159,11 @@ export function fragmentOf(state: PageState): string {
     .flatMap(([name, text]) => (text === null ? [] : [`${escaped(name)}=${escaped(text)}`]))
     .join("&");
   return `#${tab}${query === "" ? "" : `?${query}`}`;
+}
+
+/** The guess, unless the subject has changed since. */
+export function guessIn({ subject, guess }: PageState): GuessedScenario | null {
+  return guess?.id === subject?.scenario ? guess : null;
 }
 
 /** The state of a fragment, with or without its `#`. What cannot be read is null, and among its faults. */
@@ -178,6 +193,7 @@ export function stateOf(fragment: string): PageState {
   const parameters = Object.fromEntries(
     [...given].filter(([key]) => !PAGE_PARAMETERS.some((own) => own === key)),
   );
+  const [guessed, ...others] = given.get("guess")?.split(",") ?? [];
   return {
     tab: tab ?? "verify",
     subject:
@@ -189,6 +205,7 @@ export function stateOf(fragment: string): PageState {
             parameters: scenario === null ? parameters : {},
             after: given.get("after") ?? null,
           },
+    guess: lab !== undefined && guessed === scenario ? { id: guessed, others } : null,
     sha256: read("sha256", hashOf, "64 hex digits"),
     dump: read("dump", fromBase64Url, "bytes in base64url"),
     dump_b: read("dump_b", fromBase64Url, "bytes in base64url"),

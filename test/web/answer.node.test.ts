@@ -6,6 +6,7 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { scenarioById } from "../../src/labs/define.ts";
 import { raft } from "../../src/labs/raft/index.ts";
+import { reportSchema } from "../../src/report/schema.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { violations } from "./axe.ts";
 import { copiedBy, recorded } from "./page_clock.ts";
@@ -16,17 +17,43 @@ import { dropFile, dropFiles } from "./support.ts";
 
 const dumpOf = (id: string, bug: string) => dumpWith(scenarioById(raft, id), { bug, variant: 0 });
 
+/** The file that a button saves. */
+async function savedBy(page: Page, name: string): Promise<string> {
+  const saved = page.waitForEvent("download");
+  await page.getByRole("button", { name }).click();
+  const folder = await mkdtemp(join(tmpdir(), "assay-report-"));
+  await (await saved).saveAs(join(folder, "report"));
+  const content = readFileSync(join(folder, "report"), "utf8");
+  await rm(folder, { recursive: true });
+  return content;
+}
+
 /** The copied text, and the text of the saved report. */
 async function sharedBy(page: Page): Promise<string[]> {
   const text = await copiedBy(page.getByRole("button", { name: "Copy as text" }));
-  const saved = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Save report" }).click();
-  const folder = await mkdtemp(join(tmpdir(), "assay-report-"));
-  await (await saved).saveAs(join(folder, "report.html"));
-  const html = readFileSync(join(folder, "report.html"), "utf8");
-  await rm(folder, { recursive: true });
+  const html = await savedBy(page, "Save report");
   return [text, html.replace(/<[^>]*>/g, "").replaceAll("&#39;", "'")];
 }
+
+test("a guessed scenario stays a guess in a link and on other tabs, until somebody confirms it", {
+  tags: "deep",
+}, async () => {
+  const page = await open();
+  await dropFile(page, "dump.bin", dumpOf("K02", "commit-any-term"));
+  await page.getByText("Did you run scenario K02?").waitFor();
+  const linkOf = async (of: Page) =>
+    new URL(await copiedBy(of.getByRole("button", { name: "Copy link" }))).hash;
+  const other = await open(await linkOf(page));
+  await other.getByText("Checked as Raft, probably scenario K02").waitFor();
+  await other.getByRole("link", { name: "Suites" }).click();
+  await other.getByRole("heading", { name: "Suites", exact: true }).waitFor();
+  await other.getByRole("link", { name: "Verify", exact: true }).first().click();
+  await other.getByRole("heading", { name: "if this is scenario K02" }).waitFor();
+  await other.getByRole("button", { name: "Yes, I ran K02" }).click();
+  await other.getByText("Checked as Raft, scenario K02").waitFor();
+  expect(await other.locator(".result").textContent()).not.toMatch(/Did you run|if this is/);
+  expect(await linkOf(other)).not.toContain("guess");
+});
 
 test("a dump that fits two scenarios offers both, and no candidate cause is a fact", {
   tags: "deep",
@@ -44,7 +71,11 @@ test("a dump that fits two scenarios offers both, and no candidate cause is a fa
     expect(text).toContain("scenario K02 (guessed)");
     expect(text).toMatch(/Scenario K02 is a guess\..* in scenario T17 too\./);
   }
-  await page.getByRole("button", { name: "I ran scenario T17" }).click();
+  await page.getByText("Files, commands and background").click();
+  expect(reportSchema.parse(JSON.parse(await savedBy(page, "Report (JSON)"))).guess).toEqual({
+    others: ["T17"],
+  });
+  await page.getByRole("button", { name: "No, I ran T17" }).click();
   await page.getByText("With the first cause, the run is right; only its dump").waitFor();
   for (const text of await sharedBy(page)) expect(text).not.toContain("guess");
 });

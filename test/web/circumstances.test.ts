@@ -2,21 +2,12 @@ import { expect, test } from "vitest";
 import { circumstanceLines, earlierAnswer } from "../../src/report/diagnosis/dump_answer.ts";
 import { dumpCauses } from "../../src/report/diagnosis/dump_causes.ts";
 import { htmlOfReport } from "../../src/report/formats/html.ts";
-import { guessedScenario } from "../../src/web/model/unknown_run.ts";
 import { mismatch } from "../report/exams.ts";
 
 /** The copied text and the saved report say what the page knows beside the dump. */
 
-const recognised = {
-  subject: { lab: "zab", scenario: "D", parameters: {}, after: null },
-  ...{ is_certain: true, is_right: false, is_guess: false, fault: null, shown: [] },
-  others: ["T17"],
-};
-
-test("a scenario is a guess unless the user has named it, or the dump is its right one", () => {
-  expect(guessedScenario(null)).toBeNull();
-  expect(guessedScenario({ ...recognised, is_right: true })).toBeNull();
-  const circumstances = { guess: guessedScenario(recognised), earlier: null };
+test("a guessed scenario is called a guess", () => {
+  const circumstances = { guess: { id: "D", others: ["T17"] }, earlier: null };
   const html = htmlOfReport(mismatch, "zab/D", undefined, circumstances);
   expect(html).toContain("zab, scenario D (guessed)");
   for (const text of [html, circumstanceLines(circumstances).join("\n")]) {

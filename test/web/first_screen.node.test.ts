@@ -196,7 +196,7 @@ describe("a dropped file", () => {
     expect(await results()).toContainEqual(
       expect.stringMatching(/commit_index is.*Still searching for the exact/s),
     );
-    expect(page.url()).toContain("lab=raft&scenario=B&dump=");
+    expect(page.url()).toContain("lab=raft&scenario=B&guess=B&dump=");
     await page.getByText("change", { exact: true }).click();
     await page.getByLabel("Scenario").selectOption("A");
     await page.getByText("Checked as Raft, scenario A").waitFor();

@@ -63,6 +63,7 @@ const state: fc.Arbitrary<PageState> = fc
   .record({
     tab: fc.constantFrom(...TABS),
     subject: fc.option(subject),
+    guess: fc.constant(null),
     dump_b: fc.option(fc.uint8Array({ maxLength: 20 })),
     files: fc.option(fc.constantFrom("a", "q80-_w")),
     finding: fc.option(finding),
@@ -112,6 +113,15 @@ describe("the address", () => {
     [`#verify?sha256=${HASH.toUpperCase()}`, { sha256: HASH }],
   ])("%j is read, with an error for each invalid part", (fragment, expected) => {
     expect(stateOf(fragment)).toEqual({ ...EMPTY_STATE, ...expected });
+  });
+
+  test("marks a guess only with its scenario", () => {
+    const fragment = "#verify?lab=raft&scenario=K02&guess=K02,T17";
+    const guessed = stateOf(fragment);
+    expect(guessed.guess).toEqual({ id: "K02", others: ["T17"] });
+    expect(fragmentOf(guessed)).toBe(fragment);
+    expect(fragmentOf({ ...guessed, subject: published })).not.toContain("guess");
+    expect(stateOf("#verify?lab=raft&scenario=A&guess=K02").guess).toBeNull();
   });
 
   test("uses no name that is also a parameter of a lab", () => {

@@ -1,4 +1,5 @@
 import { ANY_PROGRAM } from "../../labs/parts/bug.ts";
+import type { GuessedScenario } from "../page_url.ts";
 import { alsoFitsInWords } from "../runs/asked_run.ts";
 import type { Report } from "../schema.ts";
 import { nextOfCause } from "../sentence.ts";
@@ -262,12 +263,6 @@ export function earlierAnswer(
       scenario: next.id,
     },
   };
-}
-
-/** A scenario that the user hasn't named, and the others that fit too. */
-export interface GuessedScenario {
-  readonly id: string;
-  readonly others: readonly string[];
 }
 
 /** What the page knows beside the submission itself. */

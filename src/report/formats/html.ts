@@ -7,7 +7,6 @@ import {
   answerOf,
   type Circumstances,
   type EarlierAnswer,
-  type GuessedScenario,
   guessInWords,
   scenarioAsKnown,
   type WholeAnswer,
@@ -30,7 +29,7 @@ import {
 } from "../exam/summary.ts";
 import { filesSentence, stepNameOf } from "../exam/verdict_text.ts";
 import { toldOf } from "../files/alignment_words.ts";
-import { toBase64 } from "../page_url.ts";
+import { type GuessedScenario, toBase64 } from "../page_url.ts";
 import type { Report } from "../schema.ts";
 import { nextOfCause, sentenceOf, violationsInWords } from "../sentence.ts";
 import { parametersInWords, unseenInWords, whyLines } from "../text.ts";

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import type { Subject } from "../../../report/page_url.ts";
-import { reasonOfGuess, shownInWords } from "../../../report/runs/asked_run.ts";
+import type { GuessedScenario, Subject } from "../../../report/page_url.ts";
+import { alsoFitsInWords, reasonOfGuess, shownInWords } from "../../../report/runs/asked_run.ts";
 import type { Report } from "../../../report/schema.ts";
 import { sentenceOf } from "../../../report/sentence.ts";
 import type { LabSummary, ToldListing } from "../../engine/protocol.ts";
@@ -16,6 +16,7 @@ export function SubjectLine({
   subject: { scenario, after },
   recognised,
   run,
+  isGuess,
   isAsking,
   isOpen,
   children,
@@ -25,6 +26,7 @@ export function SubjectLine({
   recognised: HandedOver["recognised"];
   /** The parameters of the run as text; null until the engine has read them. */
   run: string | null;
+  isGuess: boolean;
   /** Whether no known scenario gives the dump. The line names none then. */
   isAsking: boolean;
   /** Whether the parameters are invalid, or being typed. */
@@ -60,7 +62,7 @@ export function SubjectLine({
         <b>
           {!isNothing && lab.name}
           {which !== null && ", "}
-          {which !== null && found?.is_certain && !found.is_right && "probably "}
+          {which !== null && isGuess && found?.is_certain !== false && "probably "}
           {which}
         </b>
         {after !== null && `, after ${lab.step_name} ${after}`}
@@ -69,6 +71,30 @@ export function SubjectLine({
       </summary>
       {children}
     </details>
+  );
+}
+
+/** Asks whether a guessed scenario is the one that the user ran. */
+export function Guessed({
+  guess: { id, others },
+  subject,
+  onSubject,
+}: {
+  guess: GuessedScenario;
+  subject: Subject;
+  onSubject(subject: Subject): void;
+}) {
+  return (
+    <p class="actions">
+      <span>
+        <b>Did you run scenario {id}?</b> {others.length > 0 && alsoFitsInWords(others)}
+      </span>
+      {[subject, ...others.map((scenario) => ({ ...subject, scenario }))].map((one) => (
+        <button key={one.scenario} type="button" onClick={() => onSubject(one)}>
+          {one === subject ? "Yes" : "No"}, I ran {one.scenario}
+        </button>
+      ))}
+    </p>
   );
 }
 

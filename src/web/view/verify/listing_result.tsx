@@ -1,3 +1,4 @@
+import type { ComponentChild } from "preact";
 import { causeInRows, earlierAnswer } from "../../../report/diagnosis/dump_answer.ts";
 import { causeOf, runnableIn } from "../../../report/diagnosis/dump_causes.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
@@ -13,6 +14,7 @@ export function ListingResult({
   told: { verdict, sentence, rows, tick, finding, isOnly },
   left,
   isDiagnosing,
+  question,
 }: {
   lab: LabSummary;
   subject: Subject;
@@ -20,12 +22,14 @@ export function ListingResult({
   /** The causes of the dump checked before that also fit the listing; null if there are none to try. */
   left: CausesLeft | null;
   isDiagnosing: boolean;
+  question: ComponentChild;
 }) {
   // A listing of events is never diagnosed, so only a dump checked before can name the bug.
   const bug = finding === null ? (left?.left[0]?.names[0] ?? null) : runnableIn(finding);
   return (
     <>
       <Verdict verdict={verdict}>{sentence}</Verdict>
+      <div class="note meaning">{question}</div>
       {left !== null && <Left answer={earlierAnswer(left, null)} lab={lab.id} />}
       {rows.length > 0 && (
         <dl class="events">

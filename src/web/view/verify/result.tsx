@@ -1,3 +1,4 @@
+import type { ComponentChild } from "preact";
 import { decodeValue, hex } from "../../../dump/value.ts";
 import { triedInWords } from "../../../report/diagnosis/diagnosis_text.ts";
 import { earlierAnswer } from "../../../report/diagnosis/dump_answer.ts";
@@ -8,7 +9,6 @@ import {
   type LinkedFinding,
   type Subject,
 } from "../../../report/page_url.ts";
-import { alsoFitsInWords } from "../../../report/runs/asked_run.ts";
 import type { Report } from "../../../report/schema.ts";
 import { sentenceOf, wrongFieldIn } from "../../../report/sentence.ts";
 import { unseenInWords } from "../../../report/text.ts";
@@ -32,7 +32,7 @@ export function ResultHead({
   elsewhere,
   finding,
   isDiagnosing,
-  others,
+  question,
   left,
   onSubject,
 }: {
@@ -43,8 +43,8 @@ export function ResultHead({
   /** The first difference from a link that doesn't hold the dump. */
   finding: LinkedFinding | null;
   isDiagnosing: boolean;
-  /** Other scenarios that the dump fits, unless the user has named this one. */
-  others: readonly string[];
+  /** Asks about the scenario if it is a guess; else null. */
+  question: ComponentChild;
   /** What this dump says of the causes of an earlier one. */
   left: CausesLeft | null;
   onSubject(subject: Subject): void;
@@ -69,29 +69,20 @@ export function ResultHead({
           {wrong !== null && first !== null && (
             <span class="place">
               byte {first.offset} ({first.offset_hex})
-              {others.length > 0 && `, if this is scenario ${subject.scenario}`}
+              {question !== null && `, if this is scenario ${subject.scenario}`}
             </span>
           )}
         </Verdict>
       )}
-      {column !== undefined && (
-        <p class="note meaning">
-          A {lab.scope.row_name}'s <code>{column.name}</code>:{" "}
-          {column.description.replace(/^./, (letter) => letter.toLowerCase())}.
-        </p>
-      )}
-      {others.length > 0 && (
-        <p class="next other-scenarios">
-          <span>
-            <b>Did you run scenario {subject.scenario}?</b> {alsoFitsInWords(others)}
-          </span>
-          {others.map((id) => (
-            <button key={id} type="button" onClick={() => onSubject({ ...subject, scenario: id })}>
-              I ran scenario {id}
-            </button>
-          ))}
-        </p>
-      )}
+      <div class="note meaning">
+        {column !== undefined && (
+          <p>
+            A {lab.scope.row_name}'s <code>{column.name}</code>:{" "}
+            {column.description.replace(/^./, (letter) => letter.toLowerCase())}.
+          </p>
+        )}
+        {question}
+      </div>
       {left !== null && (
         <Left answer={earlierAnswer(left, report.verdict, lab.effects)} lab={lab.id} />
       )}

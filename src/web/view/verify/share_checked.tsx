@@ -5,7 +5,6 @@ import {
   answerOf,
   circumstanceLines,
   earlierAnswer,
-  type GuessedScenario,
   scenarioAsKnown,
   type WholeAnswer,
   wayOf,
@@ -14,7 +13,13 @@ import { whyOf } from "../../../report/diagnosis/dump_causes.ts";
 import { paragraphsOf, plainText, titleOf } from "../../../report/diagnosis/specification_rules.ts";
 import { renderVerdict } from "../../../report/exam/verdict_text.ts";
 import { linkedFinding, pageUrl } from "../../../report/page_link.ts";
-import { EMPTY_STATE, fragmentOf, type PageState, type Subject } from "../../../report/page_url.ts";
+import {
+  EMPTY_STATE,
+  fragmentOf,
+  guessIn,
+  type PageState,
+  type Subject,
+} from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import { parametersInWords, renderDetails } from "../../../report/text.ts";
 import { blocksOf } from "../../../report/words/labelled.ts";
@@ -37,18 +42,17 @@ interface Checked {
   readonly state: PageState;
   /** Whether the submission doesn't fit into a link. */
   readonly isTooLarge: boolean;
-  readonly guess: GuessedScenario | null;
   /** What it says about the causes of an earlier dump. */
   readonly left: CausesLeft | null;
 }
 
 /** The link to a verdict on a dump or a hash. */
 export function linkOfChecked(
-  { subject, state: { files, at } }: Pick<Checked, "subject" | "state">,
+  { subject, state: { files, at, guess } }: Pick<Checked, "subject" | "state">,
   held: HeldDump | null,
   report: Report,
 ): string {
-  if (files !== null) return addressOf({ ...EMPTY_STATE, subject, files, at });
+  if (files !== null) return addressOf({ ...EMPTY_STATE, subject, files, at, guess });
   if (subject === null) {
     const dump = held !== null && isShort(held) ? held.dump : null;
     return addressOf({ ...EMPTY_STATE, sha256: report.actual.sha256, dump });
@@ -58,6 +62,7 @@ export function linkOfChecked(
     dump: held?.dump ?? null,
     finding: linkedFinding(report.first_divergence),
     at,
+    guess,
   });
 }
 
@@ -82,7 +87,7 @@ export function ShareDump({
   const holds = heldInWords(held, checked);
   const { lab, scenario } = report;
   const run = scenario ?? parametersInWords(report);
-  const { guess, left } = checked;
+  const [guess, { left }] = [guessIn(checked.state), checked];
   const earlier = left && earlierAnswer(left, report.verdict, summary.effects);
   const named = scenarioAsKnown(scenario, guess);
   const complete = async () => {
@@ -163,14 +168,15 @@ export function ShareListing({
   told: { verdict, sentence, report },
   ...checked
 }: Checked & { listing: HeldListing; told: ToldListing }) {
-  const { subject, state, isTooLarge, guess, left } = checked;
+  const { subject, state, isTooLarge, left } = checked;
+  const guess = guessIn(state);
   const beside = blocksOf([
     circumstanceLines({ guess, earlier: left && earlierAnswer(left, null) }),
   ]);
   const below = report.indexOf("\n") + 1;
   const text = report.slice(0, below) + beside + report.slice(below);
   const { files } = state;
-  const link = files === null ? null : addressOf({ ...EMPTY_STATE, subject, files });
+  const link = files === null ? null : addressOf({ ...EMPTY_STATE, subject, files, guess });
   const html = async () => {
     const { htmlOfListing } = await import("../../../report/formats/html.ts");
     const page = IS_LOCAL ? null : link;

@@ -3,7 +3,13 @@ import { areEqual } from "../../../dump/bytes.ts";
 import { HASH_EXPECTED, hashInText } from "../../../dump/hash_text.ts";
 import { LIMITS } from "../../../limits.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
-import { EMPTY_STATE, type PageState, type Subject, TABS } from "../../../report/page_url.ts";
+import {
+  EMPTY_STATE,
+  guessIn,
+  type PageState,
+  type Subject,
+  TABS,
+} from "../../../report/page_url.ts";
 import { ask, type EngineError } from "../../engine/client.ts";
 import { keepFiles } from "../../engine/early.ts";
 import { forgetDumps, keepDump, keptDump } from "../../engine/kept_dumps.ts";
@@ -48,7 +54,7 @@ export interface HandedOverProps {
   readonly submission: HandedOver;
 }
 
-const NO_DUMP = { dump: null, files: null, at: null, finding: null };
+const NO_DUMP = { dump: null, files: null, at: null, finding: null, guess: null };
 
 /** `shown` is the default subject of the first screen. */
 export function useSubmission(
@@ -62,7 +68,7 @@ export function useSubmission(
   const [recognised, setRecognised] = useState<HandedOver["recognised"]>(null);
   const [fault, setFault] = useState<string | null>(null);
   /** The subject that the user or a link has chosen. New dumps are checked against it, unless they are from another lab. */
-  const chosen = useRef(state.subject);
+  const chosen = useRef(state.guess === null ? state.subject : null);
   const isRestored = useKeptDump(state, held, setHeld);
   const packed = useLinkedFile(state, packedFile(held, listing), change, async (file) => {
     const taken = file === null ? null : await take(file);
@@ -94,7 +100,7 @@ export function useSubmission(
       chosen.current = next;
       setRecognised(null);
       setFault(null);
-      change({ tab: "verify", subject: next, at: null, finding: null }, "push");
+      change({ tab: "verify", subject: next, at: null, finding: null, guess: null }, "push");
     },
     [change],
   );
@@ -169,7 +175,9 @@ export function useSubmission(
         if (found === null && held !== null) return compareAlone(held, change);
         setRecognised(found ?? "unknown");
         // Unknown hashes and listings are checked against the default subject.
-        change({ subject: found?.subject ?? shown });
+        const id = found?.is_right ? null : found?.subject.scenario;
+        const guess = id == null ? null : { id, others: found?.others ?? [] };
+        change({ subject: found?.subject ?? shown, guess });
       },
       ({ message }: EngineError) => isWanted && setFault(message),
     );
@@ -213,7 +221,11 @@ export function useSubmission(
       const isGuess = recognised !== null && recognised !== "unknown";
       const isOwn =
         isSame(next.subject, shown) || (isGuess && isSame(next.subject, recognised.subject));
-      if (!isOwn) chosen.current = next.subject;
+      // The links between the tabs leave out the guess, but it stays one.
+      const guess =
+        next.guess ?? (next.tab === tab ? null : guessIn({ ...next, guess: state.guess }));
+      if (guess !== null) change({ guess });
+      else if (!isOwn) chosen.current = next.subject;
       const isStart = next.subject === null && next.files === null;
       if (next.dump !== null || next.sha256 !== null || isStart) setListing(null);
       setHeld((before) => {

@@ -4,14 +4,8 @@ import { capital } from "../../../labs/parts/narration.ts";
 import { LIMITS } from "../../../limits.ts";
 import { causeInWords } from "../../../report/diagnosis/dump_causes.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
-import { fragmentOf, type LinkedFinding } from "../../../report/page_url.ts";
-import {
-  askedIn,
-  guessedScenario,
-  hintsIn,
-  runOfDump,
-  runOfListing,
-} from "../../model/unknown_run.ts";
+import { fragmentOf, guessIn, type LinkedFinding } from "../../../report/page_url.ts";
+import { askedIn, hintsIn, runOfDump, runOfListing } from "../../model/unknown_run.ts";
 import { CopyLine } from "../parts/copy.tsx";
 import { FileButton } from "../parts/drop.tsx";
 import { useLoaded } from "../parts/lazy.ts";
@@ -20,7 +14,7 @@ import { withLink } from "../parts/share.tsx";
 import { SubjectForm } from "../parts/subject_form.tsx";
 import { CommandField } from "./command_field.tsx";
 import { useEntry } from "./entry.ts";
-import { Guess, QUESTION, Question, SubjectLine } from "./intake.tsx";
+import { Guess, Guessed, QUESTION, Question, SubjectLine } from "./intake.tsx";
 import { Announcement, Verdict } from "./report.tsx";
 import { ResultBody, ResultHead, verdictInWords } from "./result.tsx";
 import { linkOfChecked, ShareDump, ShareListing } from "./share_checked.tsx";
@@ -120,14 +114,14 @@ export function VerifyView({
   }, [isAsking, state]);
   const wrong = ownFault ?? fault;
   const { isTooLarge } = submission;
-  const shared = {
-    subject: isAsking ? null : subject,
-    state,
-    isTooLarge,
-    guess: guessedScenario(recognised),
-  };
+  const guess = guessIn(state);
+  const shared = { subject: isAsking ? null : subject, state, isTooLarge };
   const link = verified === null ? "" : linkOfChecked(shared, held, verified.report);
-  const complete = async () => withLink((await verification.complete).report, link);
+  const complete = async () => ({
+    ...withLink((await verification.complete).report, link),
+    ...(guess !== null && { guess: { others: [...guess.others] } }),
+  });
+  const question = guess && <Guessed {...{ guess, subject }} onSubject={choose} />;
   if (!isThere) {
     const command = lab.scenarios.find(({ id }) => id === subject.scenario)?.command ?? null;
     return (
@@ -174,6 +168,7 @@ export function VerifyView({
           run={verified?.run ?? told.told?.run ?? null}
           isAsking={isTyping}
           recognised={recognised}
+          isGuess={guess !== null}
           isOpen={jobFault !== null || isTyping}
         >
           {isAsking && <Question {...{ what, recognised }} />}
@@ -207,14 +202,13 @@ export function VerifyView({
         )}
         {verified !== null && isShown && (
           <ResultHead
-            {...{ verified, elsewhere, subject, lab, isDiagnosing, left }}
-            others={recognised === "unknown" ? [] : (recognised?.others ?? [])}
+            {...{ verified, elsewhere, subject, lab, isDiagnosing, left, question }}
             finding={claim}
             onSubject={choose}
           />
         )}
         {isTold && isShown && (
-          <Told.ListingResult {...{ lab, subject, ...told }} told={told.told} />
+          <Told.ListingResult {...{ lab, subject, question, ...told }} told={told.told} />
         )}
       </div>
       {isTold && isShown && listing !== null && (
