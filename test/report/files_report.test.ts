@@ -4,6 +4,7 @@ import { readLayout } from "../../src/layout_language/layout/read_layout.ts";
 import { filesSentence } from "../../src/report/exam/verdict_text.ts";
 import { diffCommand } from "../../src/report/files/diff_of_two.ts";
 import { reportOfFiles } from "../../src/report/files/files_report.ts";
+import { renderText } from "../../src/report/text.ts";
 
 /** Three ships, each with a u16 and a name of four letters. */
 const RIGHT = Uint8Array.from(
@@ -72,4 +73,26 @@ test("a line of text is quoted to its end, also where the other is longer", asyn
 test("the command for a comparison works with any names of files", () => {
   const command = diffCommand(["-x", "it's"], { layout: ["-l.ksy"], ignore: ["-y"] });
   expect(command).toMatch(/ diff \.\/-x 'it'\\''s' --layout -l\.ksy --ignore -y$/);
+});
+
+test.each([
+  [
+    [-8, -3],
+    [-7, -2],
+    "The 2 wrong numbers are negative and 1 too high. A division may round toward zero",
+  ],
+  [[-1, -3], [0, -2], "The 2 wrong numbers are negative or 0, and 1 too high."],
+  [[0, 5], [-1, 5], "The only wrong number is negative and 1 too low. A division may round down"],
+  [[-8, 3], [-7, 4], "The 2 wrong numbers are off by 1."],
+  [[-8, -3], [-7, -1], null],
+  [[-8, -3], [-8, -3], null],
+])("numbers that are all off by one get a hint: %j and %j", async (right, wrong, hint) => {
+  const text = "{meta: {id: t}, seq: [{id: a, type: s1}, {id: b, type: s1}]}";
+  const layout = readLayout("t.ksy", text, () => null);
+  const both = [Uint8Array.from(right), Uint8Array.from(wrong)] as const;
+  const findings = await judgeFiles(both, layout, { fields: [], spans: [] });
+  const names = { expected: "a.bin", actual: "b.bin", layout: { name: "t", sha256: "" } };
+  const printed = renderText(reportOfFiles(findings, names, "assay diff a.bin b.bin"));
+  if (hint === null) expect(printed).not.toContain("hint");
+  else expect(printed).toContain(`hint      ${hint}`);
 });

@@ -1,3 +1,5 @@
+import type { Report } from "../schema.ts";
+
 /** How many numbers of the same type lie between two floats, and one more: 1 for neighbours. Null for other types, and for NaN. */
 export function stepsApart(type: string | null, expected: string, actual: string): bigint | null {
   const [, size, order] = /^f([48])([lb]e)$/.exec(type ?? "") ?? [];
@@ -46,4 +48,53 @@ export function lostBitsInWords(type: string | null, expected: string, actual: s
   const count = times < 0n ? -times : times;
   const factor = count === 1n ? "" : `${count} * `;
   return ` (${factor}2^${half} ${times > 0n ? "less" : "more"})`;
+}
+
+type Values = Pick<NonNullable<Report["first_divergence"]>, "expected_value" | "actual_value">;
+
+/** A hint if the whole numbers that differ in two files are all off by one; else null. */
+export function offByOneInWords({
+  files,
+  first_divergence: first,
+  differences,
+  alignment,
+}: Report): string | null {
+  if (
+    files === undefined ||
+    first === null ||
+    differences === null ||
+    files.is_misfit ||
+    files.order
+  )
+    return null;
+  // A report has only the first value of JSON. After inserted or lost bytes, values mean nothing.
+  const isJson = first.type === "json";
+  if (!isJson && (alignment !== null || !/^[usi]\d/.test(first.type ?? ""))) return null;
+  const all: readonly Values[] = isJson
+    ? [first]
+    : differences.groups.flatMap(({ fields }) => fields);
+  const pairs = all.flatMap(({ expected_value, actual_value }) => {
+    const texts = [String(expected_value), String(actual_value)] as const;
+    if (!texts.every((text) => /^-?\d+$/.test(text))) return [];
+    return { right: BigInt(texts[0]), more: BigInt(texts[1]) - BigInt(texts[0]) };
+  });
+  const count = pairs.length;
+  if (count === 0 || count < all.length || pairs.some(({ more }) => more * more !== 1n))
+    return null;
+  const isAll = count === differences.fields && !isJson;
+  const numbers =
+    count === 1
+      ? `The ${isAll ? "only" : "first"} wrong number is`
+      : `${isAll ? "The" : "At least"} ${count} wrong numbers are`;
+  const sign = all.some(({ actual_value }) => Number(actual_value) === 0)
+    ? "negative or 0, and"
+    : "negative and";
+  // Only below zero do the two ways to round a quotient differ.
+  if (pairs.every(({ right, more }) => right < 0n && more > 0n)) {
+    return `${numbers} ${sign} 1 too high. A division may round toward zero, as in C, Java, Go and Rust, instead of down, as in Python.`;
+  }
+  if (pairs.every(({ right, more }) => right <= 0n && more < 0n)) {
+    return `${numbers} negative and 1 too low. A division may round down, as in Python, instead of toward zero, as in C, Java, Go and Rust.`;
+  }
+  return `${numbers} off by 1. The programs may round or count differently.`;
 }
