@@ -116,8 +116,8 @@ describe("the first screen", () => {
       "Check what your program wrote",
       "See how Raft elects a leader",
     ]);
-    // Nothing competes with them: the files, two examples, the pause and the run.
-    expect(await main.locator("a, button, input, select").count()).toBe(5);
+    // Nothing competes with them: the files, their specification, two examples, the pause and the run.
+    expect(await main.locator("a, button, input, select").count()).toBe(6);
     const election = page.locator(".election");
     const height = await election.evaluate((part) => part.clientHeight);
     const timers = () => election.locator(".timer").first().getAttribute("stroke-dasharray");

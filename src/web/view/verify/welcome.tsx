@@ -1,4 +1,5 @@
 import type { ComponentChildren, ComponentProps } from "preact";
+import { SPECIFICATION } from "../../../report/diagnosis/specification_address.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { FilesButton } from "../parts/drop.tsx";
@@ -92,11 +93,13 @@ export function FileDoor({
         <p>
           <b>Two files of any program</b>
           <br />
-          See where they first differ. A layout names their fields.
+          See where they first differ: text, JSON or binary. A Kaitai layout (.ksy) names binary
+          fields.
         </p>
         <p>
           <b>One dump of {listOf(labs.map(nameInSentence))}</b>
-          <br />A dump is the state that your program saved. See what is wrong, and why.
+          <br />A dump is your program's final state, saved as{" "}
+          <a href={SPECIFICATION}>the specification</a> says. See what is wrong, and why.
         </p>
         <p class="hint">Folders and pasted links work too. Your files stay in your browser.</p>
       </div>
