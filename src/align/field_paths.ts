@@ -30,9 +30,14 @@ export function pathByKeys(
 }
 
 function nameByKey(fields: ReadFields, at: number, key: string | null): string {
+  const text = keyInPath(fields, at, key);
+  return text === null ? fields.name(at) : `${fields.kind(at).field?.id}[${text}]`;
+}
+
+/** `name=b`; null if the element has no such field. */
+export function keyInPath(fields: ReadFields, at: number, key: string | null): string | null {
   const part = key === null ? -1 : partOf(fields, at, key);
-  if (part < 0) return fields.name(at);
-  return `${fields.kind(at).field?.id}[${key}=${fields.shown(part).slice(0, KEY_CHARACTERS)}]`;
+  return part < 0 ? null : `${key}=${fields.shown(part).slice(0, KEY_CHARACTERS)}`;
 }
 
 /** The elements of keyed lists inside some structures, each with the structures around it and its key. */

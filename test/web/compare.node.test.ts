@@ -117,6 +117,21 @@ describe("two files", () => {
     );
   });
 
+  test("have the same names in the verdict and the tree; numbers that are off by one get a hint", async () => {
+    const page = await openCompare();
+    const layout = `meta: { id: bank, endian: le }
+seq: [{ id: accounts, type: account, repeat: eos, -assay-key: id }]
+types: { account: { seq: [{ id: id, type: u1 }, { id: balance, type: s1 }] } }`;
+    const [a, b] = [Uint8Array.of(4, 10, 7, -8, 9, -3), Uint8Array.of(4, 10, 7, -7, 9, -2)];
+    await dropFiles(page, { "a.bin": a, "b.bin": b, "bank.ksy": bytes(layout) });
+    await said(page, "MISMATCH b.bin, byte 3: accounts[id=7].balance is -7, expected -8");
+    await page.locator(".current .path", { hasText: "accounts[id=7].balance" }).waitFor();
+    await page.getByRole("treeitem", { name: "accounts[id=9]" }).waitFor();
+    await page
+      .getByRole("heading", { name: "The 2 wrong numbers are negative and 1 too high." })
+      .waitFor();
+  });
+
   test("show each bit field with its own name and value", async () => {
     const page = await openCompare();
     const layout = `meta: { id: lamp }

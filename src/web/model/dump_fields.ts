@@ -18,6 +18,8 @@ export interface Fields {
   readonly depth: number;
   /** Fields that may differ. */
   readonly ignored: ReadonlySet<number>;
+  /** For elements of lists with a key: `id=7` by `units[2]`. Absent if there are none. */
+  readonly keys?: ReadonlyMap<string, string>;
 }
 
 /** A kind of field without its functions, which can't be sent, but with the notes of a user's layout. */
@@ -94,6 +96,14 @@ export function pathOf(fields: Fields, field: number): string {
     const index = indexOf(fields, field, at);
     return `[${at++ === last ? hexOffset(index) : index}]`;
   });
+}
+
+/** A path that names elements by their keys, as reports do: `units[id=7].hp`. */
+export function withKeys({ keys }: Fields, path: string): string {
+  return path.replace(
+    /\[(\d+)\]/g,
+    (all, index, at) => `[${keys?.get(path.slice(0, at) + all) ?? index}]`,
+  );
 }
 
 /** The node that a field belongs to; null if none. */

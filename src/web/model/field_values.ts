@@ -3,7 +3,15 @@ import { decodeValue, hex } from "../../dump/value.ts";
 import type { Leaf } from "../../dump/walk.ts";
 import { shownValue } from "../../report/words/shown_value.ts";
 import { besides, type Columns } from "./columns.ts";
-import { endOf, type Fields, fieldCount, leafOf, pathOf, startOf } from "./dump_fields.ts";
+import {
+  endOf,
+  type Fields,
+  fieldCount,
+  leafOf,
+  pathOf,
+  startOf,
+  withKeys,
+} from "./dump_fields.ts";
 
 /** Bytes of a value that is no text or number. */
 const SHOWN_BYTES = 32;
@@ -73,7 +81,7 @@ function toldBits({ values }: Valued, field: number): readonly BitField[] {
 
 /** The path of a field. Of bit fields that share bytes, it names those that {@link valueInWords} gives. */
 export function pathInWords(sides: Valued, field: number): string {
-  const path = pathOf(sides.fields, field);
+  const path = withKeys(sides.fields, pathOf(sides.fields, field));
   const names = toldBits(sides, field).map(({ name }) => name);
   return names.length === 0 ? path : path.slice(0, path.lastIndexOf(".") + 1) + names.join(", ");
 }

@@ -1,6 +1,8 @@
+import { keyInPath } from "../../align/field_paths.ts";
 import type { FieldSource } from "../../dump/field_source.ts";
 import { rowEnd, unnamedLeaf } from "../../dump/unnamed_bytes.ts";
 import type { Leaf } from "../../dump/walk.ts";
+import type { ReadFields } from "../../layout_language/walk/read_fields.ts";
 import type { Columns } from "./columns.ts";
 import { type Fields, fieldsOfDump, pathOf, type SentLeaf } from "./dump_fields.ts";
 
@@ -15,10 +17,10 @@ function sentLeaf({ whole, ...leaf }: Leaf): SentLeaf {
 /** Reads the fields by a user's layout. `ignored` has the paths of those that may differ. */
 export function fieldsByLayout(
   source: FieldSource,
-  dump: Uint8Array,
+  read: ReadFields,
   ignored: ReadonlySet<string>,
 ): Fields {
-  const fields = fieldsOfDump(source, dump);
+  const fields = fieldsOfDump(source, read.dump);
   const found = new Set<number>();
   if (ignored.size > 0) {
     for (let field = 0; field < fields.leaf_indexes.length; field++) {
@@ -26,7 +28,20 @@ export function fieldsByLayout(
       if (ignored.has(path) || ignored.has(path.replace(/\[0x[0-9a-f]+\]$/, ""))) found.add(field);
     }
   }
-  return { ...fields, leaves: fields.leaves.map(sentLeaf), ignored: found };
+  const keys = new Map<string, string>();
+  const around: number[] = [];
+  for (let at = 0; at < read.size; at++) {
+    while (around.length > 0 && read.next(around.at(-1) as number) <= at) around.pop();
+    const key = keyInPath(read, at, read.kind(at).field?.key ?? null);
+    if (key !== null) keys.set(read.path(at, around), key);
+    around.push(at);
+  }
+  return {
+    ...fields,
+    leaves: fields.leaves.map(sentLeaf),
+    ignored: found,
+    ...(keys.size > 0 && { keys }),
+  };
 }
 
 /** Makes rows of bytes without names. Runs of differing bytes get rows of their own. */

@@ -37,7 +37,12 @@ export function groupsOf(fields: Fields, differences: readonly MarkedDifference[
       if (current?.kind === kind && current.index === index) continue;
       open.length = depth;
       const parent = open[depth - 1]?.group ?? root;
-      const group = newGroup(`${kind.replace(/^\./, "")}[${index}]`, depth + 1, field);
+      const key = fields.keys?.get(
+        `${pathOf(fields, field)
+          .split("]", depth + 1)
+          .join("]")}]`,
+      );
+      const group = newGroup(`${kind.replace(/^\./, "")}[${key ?? index}]`, depth + 1, field);
       parent.children.push(group);
       open.push({ group, kind, index });
     }

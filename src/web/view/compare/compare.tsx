@@ -12,7 +12,7 @@ import { FileButton, FilesButton, useDrop, Veil } from "../parts/drop.tsx";
 import type { ViewProps } from "../parts/props.ts";
 import { ComparedResult } from "./compare_result.tsx";
 import { FolderList, type Folders, foldersIn } from "./folders.tsx";
-import { LayoutBar } from "./layout_editor.tsx";
+import { LayoutButtons, LayoutEditor } from "./layout_editor.tsx";
 import { useFiles } from "./linked_files.ts";
 import { RecordedDumps } from "./recorded_dumps.tsx";
 
@@ -24,8 +24,9 @@ const EXAMPLE = "go.bin, byte 27: cars[1].fuel is 386, expected 387";
 /** Compares two files of any program, or all files of two folders. */
 export function CompareView({ labs, state, change }: ViewProps) {
   const { set, put, link, isTooLarge, fault: linkFault } = useFiles({ state, change });
-  const [fault, setFault] = useState<string | null>(null);
+  const [ownFault, setFault] = useState<string | null>(null);
   const [folders, setFolders] = useState<Folders | null>(null);
+  const [edited, onEdit] = useState<string | null>(null);
   const { compared, percent, fault: jobFault } = useCompared(set);
   const [a, b] = set.files;
   const take = useCallback(async (dropped: readonly File[], side: 0 | 1 | null = null) => {
@@ -55,7 +56,13 @@ export function CompareView({ labs, state, change }: ViewProps) {
     setFolders(null);
     put(() => NO_FILES);
   };
-  const otherFault = fault ?? linkFault ?? jobFault?.items[0]?.detail;
+  const { layouts } = set;
+  const editing = {
+    layouts,
+    edited,
+    onChange: (next: readonly GivenLayout[]) => put(({ files }) => ({ files, layouts: next })),
+  };
+  const fault = ownFault ?? linkFault ?? jobFault?.items[0]?.detail;
   return (
     <div class="compare">
       <h1 class={a !== null && b !== null ? "unseen" : undefined}>Compare two files</h1>
@@ -75,41 +82,53 @@ export function CompareView({ labs, state, change }: ViewProps) {
           }}
         />
       )}
-      {a !== null && b !== null ? (
-        <details class="pair asked">
-          <summary>
-            A <b>{a.name}</b> and B <b>{b.name}</b>, {sizesInWords(a, b)}{" "}
-            <span class="link">change</span>
-          </summary>
-          <span class="actions">
-            <FileButton onFile={(file) => take([file], 0)}>Replace A…</FileButton>
-            <FileButton onFile={(file) => take([file], 1)}>Replace B…</FileButton>
-            <button
-              type="button"
-              onClick={() => put(({ layouts }) => ({ files: [b, a], layouts }))}
-            >
-              Swap A and B
-            </button>
-            <button type="button" onClick={clear}>
-              Clear all
-            </button>
-          </span>
-        </details>
-      ) : (
-        folders === null && (
-          <div class="slots">
-            {([0, 1] as const).map((side) => (
-              <Slot
-                key={side}
-                file={set.files[side]}
-                side={side}
-                isNext={set.files[side] === null && (side === 0 || a !== null)}
-                onFile={(file) => take([file], side)}
-              />
-            ))}
+      <div class="intake">
+        {a !== null && b !== null ? (
+          <details class="pair asked">
+            <summary>
+              A <b>{a.name}</b> and B <b>{b.name}</b>, {sizesInWords(a, b)}{" "}
+              <span class="link">change</span>
+            </summary>
+            <span class="actions">
+              <FileButton onFile={(file) => take([file], 0)}>Replace A…</FileButton>
+              <FileButton onFile={(file) => take([file], 1)}>Replace B…</FileButton>
+              <button
+                type="button"
+                onClick={() => put(({ layouts }) => ({ files: [b, a], layouts }))}
+              >
+                Swap A and B
+              </button>
+              <button type="button" onClick={clear}>
+                Clear all
+              </button>
+            </span>
+          </details>
+        ) : (
+          folders === null && (
+            <div class="slots">
+              {([0, 1] as const).map((side) => (
+                <Slot
+                  key={side}
+                  file={set.files[side]}
+                  side={side}
+                  isNext={set.files[side] === null && (side === 0 || a !== null)}
+                  onFile={(file) => take([file], side)}
+                />
+              ))}
+            </div>
+          )
+        )}
+        {(layouts.length > 0 || compared?.read_as === "bytes") && (
+          <div class="actions">
+            {(layouts.length === 0 || edited !== null || compared?.layout_fault != null) && (
+              <FilesButton onFiles={(files) => take(files)}>
+                {layouts.length === 0 ? "Choose a layout…" : "Add a layout…"}
+              </FilesButton>
+            )}
+            <LayoutButtons {...editing} size={(a ?? b)?.bytes.length ?? 0} onEdit={onEdit} />
           </div>
-        )
-      )}
+        )}
+      </div>
       {a === null && b === null && set.layouts.length > 0 && folders === null && (
         <p class="about">
           <b>{set.layouts.map(({ name }) => name).join(", ")}</b> can name the fields of a dump. Now
@@ -117,9 +136,9 @@ export function CompareView({ labs, state, change }: ViewProps) {
         </p>
       )}
       <RecordedDumps put={put} />
-      {otherFault != null && (
+      {fault != null && (
         <p class="fault" role="alert">
-          {otherFault}
+          {fault}
         </p>
       )}
       {isOver && <Veil>Drop two files or folders, and a layout if you have one</Veil>}
@@ -138,19 +157,7 @@ export function CompareView({ labs, state, change }: ViewProps) {
         <Progress {...{ a, b, percent }} />
       )}
       <ComparedResult {...{ labs, set, compared, link, isTooLarge, state, change }}>
-        {(set.layouts.length > 0 || compared?.read_as === "bytes") && (
-          <LayoutBar
-            layouts={set.layouts}
-            fault={compared?.layout_fault ?? null}
-            size={(a ?? b)?.bytes.length ?? 0}
-            onChange={(layouts) => put(({ files }) => ({ files, layouts }))}
-            choose={
-              <FilesButton onFiles={(files) => take(files)}>
-                {set.layouts.length === 0 ? "Choose a layout…" : "Add…"}
-              </FilesButton>
-            }
-          />
-        )}
+        <LayoutEditor {...editing} fault={compared?.layout_fault ?? null} />
       </ComparedResult>
     </div>
   );

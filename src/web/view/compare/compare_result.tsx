@@ -5,6 +5,7 @@ import { isOnlyHint } from "../../../report/diagnosis/field_hint.ts";
 import { filesSentence } from "../../../report/exam/verdict_text.ts";
 import { skippedInWords } from "../../../report/files/alignment_words.ts";
 import { causeOfFiles, elementsInWords } from "../../../report/files/files_cause_words.ts";
+import { offByOneInWords } from "../../../report/files/numbers_apart.ts";
 import { EMPTY_STATE, firstOf, fragmentOf } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import { sentenceOf } from "../../../report/sentence.ts";
@@ -17,6 +18,7 @@ import { DumpBrowser } from "../bytes/browser.tsx";
 import type { ViewProps } from "../parts/props.ts";
 import { Scroll } from "../parts/scroll.tsx";
 import { Background, Share, withLink } from "../parts/share.tsx";
+import { CauseToCheck } from "../verify/causes.tsx";
 import { Alignment, Announcement, Verdict } from "../verify/report.tsx";
 import { Legend, LineDiffView, type Names } from "./compare_lines.tsx";
 import { CheckEach, KnownCause } from "./known_cause.tsx";
@@ -36,7 +38,7 @@ export function ComparedResult({
   compared: ComparedFiles | null;
   link: string | null;
   isTooLarge: boolean;
-  /** The layouts, shown beside the bytes while the user edits one. */
+  /** The layout that the user edits, shown beside the bytes. */
   children: ComponentChildren;
 }) {
   const given = set.files.filter((file) => file !== null);
@@ -112,17 +114,25 @@ export function ComparedResult({
               </div>
             )}
             {cause !== null && known === null && (
-              <div class="causes">
-                <h3 class={`finding ${cause.label === "found" ? "reproduces" : "likely"}`}>
-                  <span class="certainty">{cause.label}</span> {cause.text}
-                </h3>
-              </div>
+              <ul class="causes">
+                <CauseToCheck
+                  lab=""
+                  cause={{
+                    label: cause.label,
+                    title: cause.text,
+                    name: null,
+                    rows: [],
+                    finding: null,
+                  }}
+                />
+              </ul>
             )}
             <Notes {...{ compared }} />
-            {report?.files !== undefined &&
-              report.alignment !== null &&
-              compared.sides !== null && <Alignment report={report} />}
-            {report !== null && report.files === undefined && <Alignment report={report} />}
+            {report !== null &&
+              (report.files === undefined ||
+                (report.alignment !== null && compared.sides !== null)) && (
+                <Alignment report={report} />
+              )}
           </>
         )}
       </div>
@@ -225,7 +235,8 @@ function causeOf(report: Report): { label: "found" | "likely" | "hint"; text: st
   if (found !== null) return { label: "found", text: `${capital(found)}.` };
   const culprit = report.first_divergence?.culprit ?? null;
   const isHint = report.files !== undefined || isOnlyHint(culprit);
-  return culprit && { label: isHint ? "hint" : "likely", text: culprit.text };
+  const text = culprit?.text ?? offByOneInWords(report);
+  return text === null ? null : { label: isHint ? "hint" : "likely", text };
 }
 
 /** Lists further findings. */
@@ -237,10 +248,9 @@ function Notes({
   const files = report?.files;
   const skipped = files === undefined ? null : skippedInWords(report?.alignment_skipped ?? null);
   const rows: (readonly [label: string, text: string | null | undefined])[] = [
-    ...(files === undefined
-      ? []
-      : elementsInWords(files).map((text) => ["elements", text] as const)),
-    ...(files?.besides ?? []).map((text) => ["also", text] as const),
+    ...(files === undefined ? [] : [...elementsInWords(files), ...(files.besides ?? [])]).map(
+      (text) => ["also", text] as const,
+    ),
     ["field", files?.doc],
     [
       "note",

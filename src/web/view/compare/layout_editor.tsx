@@ -1,82 +1,73 @@
-import type { ComponentChildren } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import type { GivenLayout } from "../../engine/protocol.ts";
 import { DownloadButton } from "../parts/copy.tsx";
 
 /** How long the user must pause before the layout is read, in milliseconds. */
 const PAUSE = 200;
 
-/** Lets the user write the names of the fields beside the bytes. The layout is read while the user types. */
-export function LayoutBar({
-  layouts,
-  fault,
-  size,
-  choose,
-  onChange,
-}: {
-  layouts: readonly GivenLayout[];
-  /** Why the layouts can't be read. */
-  fault: string | null;
-  /** The size of a file, for the first layout. */
-  size: number;
-  /** The button that chooses a file. */
-  choose: ComponentChildren;
+interface Editing {
+  readonly layouts: readonly GivenLayout[];
+  /** The name of the layout in the editor; null while that is closed. */
+  readonly edited: string | null;
   onChange(layouts: readonly GivenLayout[]): void;
-}) {
-  const [name, setName] = useState<string | null>(null);
-  const edited = layouts.find((one) => one.name === name);
+}
+
+/** The buttons that open a layout in the editor, or write the first one. `size` is that of a file. */
+export function LayoutButtons({
+  layouts,
+  edited,
+  size,
+  onEdit,
+  onChange,
+}: Editing & { size: number; onEdit(name: string | null): void }) {
   const begin = () => {
     onChange([{ name: FIRST, text: firstLayout(size) }]);
-    setName(FIRST);
+    onEdit(FIRST);
   };
+  return layouts.length === 0 ? (
+    <>
+      <span class="hint">A layout names the fields.</span>
+      <button type="button" onClick={begin}>
+        Write a layout
+      </button>
+    </>
+  ) : (
+    layouts.map(({ name }) => (
+      <button
+        key={name}
+        type="button"
+        aria-expanded={name === edited}
+        onClick={() => onEdit(name === edited ? null : name)}
+      >
+        {name === edited ? "Close" : "Edit"} {name}
+      </button>
+    ))
+  );
+}
+
+/** Lets the user write the names of the fields beside the bytes. The layout is read while the user types. */
+export function LayoutEditor({
+  layouts,
+  edited,
+  fault,
+  onChange,
+}: Editing & {
+  /** Why the layouts can't be read. */
+  fault: string | null;
+}) {
+  const layout = layouts.find(({ name }) => name === edited);
+  if (layout === undefined && fault === null) return null;
+  const replace = (by: readonly GivenLayout[]) =>
+    onChange(layouts.flatMap((one) => (one === layout ? by : one)));
   return (
     <section class="layouts" aria-label="Names of the fields">
-      <div class="actions">
-        {layouts.length === 0 ? (
-          <>
-            <span>Fields have no names yet.</span>
-            <button type="button" onClick={begin}>
-              Write a layout
-            </button>
-          </>
-        ) : (
-          <b>Layout</b>
-        )}
-        {layouts.map((one) => (
-          <span key={one.name}>
-            <button
-              type="button"
-              aria-expanded={one === edited}
-              onClick={() => setName(one === edited ? null : one.name)}
-            >
-              {one === edited ? "Close" : "Edit"} {one.name}
-            </button>{" "}
-            {one === edited && (
-              <button
-                type="button"
-                onClick={() => onChange(layouts.filter((other) => other !== one))}
-              >
-                Remove<span class="unseen"> {one.name}</span>
-              </button>
-            )}
-          </span>
-        ))}
-        {(layouts.length === 0 || edited !== undefined || fault !== null) && choose}
-      </div>
       {fault !== null && (
         <p id="layout-fault" class="fault" role="alert">
           {fault}
         </p>
       )}
-      {edited !== undefined && (
-        <Editor
-          key={edited.name}
-          layout={edited}
-          isFaulty={fault !== null}
-          onChange={(text) =>
-            onChange(layouts.map((one) => (one === edited ? { ...one, text } : one)))
-          }
-        />
+      {layout !== undefined && (
+        <Editor key={edited} {...{ layout, replace }} isFaulty={fault !== null} />
       )}
     </section>
   );
@@ -85,21 +76,25 @@ export function LayoutBar({
 function Editor({
   layout: { name, text },
   isFaulty,
-  onChange,
+  replace,
 }: {
   layout: GivenLayout;
   isFaulty: boolean;
-  onChange(text: string): void;
+  replace(by: readonly GivenLayout[]): void;
 }) {
   const [draft, setDraft] = useState(text);
+  const area = useRef<HTMLTextAreaElement>(null);
+  // The button that opens it is above the result.
+  useEffect(() => area.current?.focus(), []);
   useEffect(() => {
     if (draft === text) return;
-    const timer = setTimeout(() => onChange(draft), PAUSE);
+    const timer = setTimeout(() => replace([{ name, text: draft }]), PAUSE);
     return () => clearTimeout(timer);
   }, [draft]);
   return (
     <>
       <textarea
+        ref={area}
         class="layout-text"
         aria-label={`The layout ${name}`}
         aria-invalid={isFaulty}
@@ -113,13 +108,12 @@ function Editor({
         <DownloadButton name={name} content={draft}>
           Save
         </DownloadButton>
-        <span class="hint">
-          The language is that of{" "}
-          <a href="https://doc.kaitai.io/user_guide.html" target="_blank" rel="noreferrer">
-            Kaitai Struct
-          </a>
-          .
-        </span>
+        <button type="button" onClick={() => replace([])}>
+          Remove<span class="unseen"> {name}</span>
+        </button>
+        <a href="https://doc.kaitai.io/user_guide.html" target="_blank" rel="noreferrer">
+          Its language: Kaitai Struct
+        </a>
       </div>
     </>
   );

@@ -50,7 +50,7 @@ export function CauseToCheck({
   lab: string;
 }) {
   return (
-    <li class={`finding ${finding?.certainty ?? (label === null ? "reproduces" : "likely")}`}>
+    <li class={`finding ${finding?.certainty ?? "likely"}`}>
       <h3>
         {label !== null && <span class="certainty">{label} </span>}
         {rows.length === 0 ? title : <b>{title}</b>}
