@@ -86,7 +86,7 @@ test("the page, its text and its report agree, and the next dump rules out cause
   const page = await open("#verify?lab=raft&scenario=K02");
   await dropFile(page, "dump.bin", dumpOf("K02", "commit-any-term"));
   await page.locator("a.way").waitFor();
-  const parts = ".finding h3 b, .next > p > b, .chain dd, [aria-label='What next'] > p";
+  const parts = ".finding h3 b, .next > p > b, .chain dd, .next-step > p";
   const said = await page.locator(".why").locator(parts).allTextContents();
   expect(said).toContain("How the first cause gives your dump");
   // Without unfolding anything: one cause, its way to the wrong value, one step, and what the words mean.

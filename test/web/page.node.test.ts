@@ -30,7 +30,7 @@ describe("a dropped listing of events", () => {
   const eventsOf = async (query: string, lab = "zab"): Promise<string> =>
     (await fetch(`${ORACLE}/v1/labs/${lab}/events?${query}`)).text();
   const row = (page: Page, label: string) =>
-    page.locator(".event-row", { has: page.locator("dt", { hasText: label }) }).locator("dd");
+    page.locator(".events dt", { hasText: label }).locator("+ dd");
   const drop = (page: Page, text: string) =>
     dropFile(page, "events.txt", new TextEncoder().encode(text));
 
@@ -50,7 +50,7 @@ describe("a dropped listing of events", () => {
     await expect.poll(() => textOf(row(page, "actual"))).toContain('NewEpoch {"epoch":2,');
     await expect.poll(() => textOf(row(page, "wrong"))).toBe("contents.epoch is 2, expected 1");
     await expect.poll(() => textOf(row(page, "rule"))).toBe('zab.md, "Vote{l}"');
-    await page.locator(".event-row", { hasText: "vote_view 0:" }).waitFor();
+    await page.locator(".events dd", { hasText: "vote_view 0:" }).waitFor();
     await expect.poll(() => textOf(page.locator(".held"))).toContain("events.txt");
     expect(requests.filter((url) => !url.includes("/assets/"))).toEqual([]);
     expect(await violations(page)).toEqual([]);
@@ -82,7 +82,7 @@ describe("a dropped listing of events", () => {
       .toBe("MATCH Your listing: all 2000 lines are right.");
     await dropFile(page, "dump.bin", await dumpOf("scenario=B", "kv"));
     await page.getByRole("heading", { name: "Your dump is right" }).waitFor();
-    await expect.poll(() => page.locator(".event-row").count()).toBe(0);
+    await expect.poll(() => page.locator(".events dd").count()).toBe(0);
   });
 });
 

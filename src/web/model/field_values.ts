@@ -45,28 +45,21 @@ export interface BitField {
 /** `leaves` come from the source, and can have functions that show a value. */
 export function valuesOf(
   leaves: readonly Leaf[],
-  { expected, actual, fields, columns }: Both,
+  both: Both,
   differing: ReadonlySet<number | null>,
 ): Omit<KeptValues, "bits"> {
+  const { fields } = both;
   const kept = { expected: new Map<number, string>(), actual: new Map<number, string>() };
-  const keep = (side: Map<number, string>, field: number, bytes: Uint8Array): void => {
+  const keep = (side: Side, field: number): void => {
     const size = endOf(fields, field) - startOf(fields, field);
-    const leaf = leaves[leafOf(fields, field).index];
+    const [leaf, bytes] = [leaves[leafOf(fields, field).index], bytesOf(both, side, field)];
     if (leaf?.shown === undefined || bytes.length < size) return;
     const text = leaf.shown(bytes);
-    if (text !== String(decodeValue(leafOf(fields, field), bytes, size))) side.set(field, text);
+    if (text !== String(decodeValue(leafOf(fields, field), bytes, size)))
+      kept[side].set(field, text);
   };
-  for (let field = 0; field < fieldCount(fields); field++) {
-    keep(kept.expected, field, expected.subarray(startOf(fields, field), endOf(fields, field)));
-  }
-  for (const field of differing) {
-    if (field === null || actual === null) continue;
-    keep(
-      kept.actual,
-      field,
-      besides(columns, actual, startOf(fields, field), endOf(fields, field)),
-    );
-  }
+  for (let field = 0; field < fieldCount(fields); field++) keep("expected", field);
+  for (const field of differing) if (field !== null) keep("actual", field);
   return kept;
 }
 
@@ -86,14 +79,23 @@ export function pathInWords(sides: Valued, field: number): string {
   return names.length === 0 ? path : path.slice(0, path.lastIndexOf(".") + 1) + names.join(", ");
 }
 
-/** The value of a field for people to read. `bytes` are the field's bytes on that side. */
-export function valueInWords(
-  { fields, values }: Valued,
-  side: "expected" | "actual",
+type Side = "expected" | "actual";
+
+/** The bytes of a field in one dump; none if that dump lacks them. */
+export function bytesOf(
+  { expected, actual, fields, columns }: Both,
+  side: Side,
   field: number,
-  bytes: Uint8Array,
-): string {
-  const bits = toldBits({ fields, values }, field);
+): Uint8Array {
+  const [start, end] = [startOf(fields, field), endOf(fields, field)];
+  if (side === "expected") return expected.subarray(start, end);
+  return actual === null ? new Uint8Array() : besides(columns, actual, start, end);
+}
+
+/** The value of a field for people to read. */
+export function valueInWords(sides: Both & Valued, side: Side, field: number): string {
+  const [{ fields, values }, bytes] = [sides, bytesOf(sides, side, field)];
+  const bits = toldBits(sides, field);
   if (bits.length > 0) return bits.map((one) => one[side]).join(", ");
   const leaf = leafOf(fields, field);
   const size = endOf(fields, field) - startOf(fields, field);

@@ -2,9 +2,9 @@ import { LIMITS } from "../../limits.ts";
 import type { SavedDumps } from "../../report/formats/html.ts";
 import { plural } from "../../report/words/plural.ts";
 import type { GivenFile, Sides } from "../engine/protocol.ts";
-import { besides, cellsOf } from "./columns.ts";
+import { cellsOf } from "./columns.ts";
 import { differencesOf, type MarkedDifference } from "./differences.ts";
-import { endOf, hasNames, startOf } from "./dump_fields.ts";
+import { hasNames } from "./dump_fields.ts";
 import { pathInWords, valueInWords } from "./field_values.ts";
 import { lineAt, rowsAround } from "./hex_rows.ts";
 
@@ -29,7 +29,7 @@ export function savedDumps(
   const shown = hasNames(sides.fields) ? places.slice(0, ROWS) : [];
   return {
     ...given,
-    fields: shown.map((place) => valuesOf(place, sides, sides.actual as Uint8Array)),
+    fields: shown.map((place) => valuesOf(place, sides)),
     more_fields: places.length - shown.length,
     rows: rowsOf(places, sides),
   };
@@ -38,18 +38,14 @@ export function savedDumps(
 function valuesOf(
   { field, from, until, is_missing }: MarkedDifference,
   sides: Sides,
-  actual: Uint8Array,
 ): SavedDumps["fields"][number] {
-  const { fields, expected, columns } = sides;
   if (field === null) {
     return { field: `${plural(until - from, "byte")} too many`, expected: "", actual: "" };
   }
-  const [start, end] = [startOf(fields, field), endOf(fields, field)];
-  const theirs = besides(columns, actual, start, end);
   return {
     field: pathInWords(sides, field),
-    expected: valueInWords(sides, "expected", field, expected.subarray(start, end)),
-    actual: is_missing ? "missing" : valueInWords(sides, "actual", field, theirs),
+    expected: valueInWords(sides, "expected", field),
+    actual: is_missing ? "missing" : valueInWords(sides, "actual", field),
   };
 }
 

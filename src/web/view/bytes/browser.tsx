@@ -1,17 +1,10 @@
 import type { ComponentChildren } from "preact";
-import { useCallback, useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { isUnnamed } from "../../../dump/unnamed_bytes.ts";
 import { hex, hexOffset } from "../../../dump/value.ts";
 import { plural } from "../../../report/words/plural.ts";
 import type { Sides } from "../../engine/protocol.ts";
-import {
-  besides,
-  cellOfActual,
-  cellOfExpected,
-  cellsOf,
-  runAt,
-  sizeOf,
-} from "../../model/columns.ts";
+import { cellOfActual, cellOfExpected, cellsOf, runAt, sizeOf } from "../../model/columns.ts";
 import { differencesOf, type MarkedDifference, neighbour } from "../../model/differences.ts";
 import {
   endOf,
@@ -22,7 +15,7 @@ import {
   nodeOf,
   startOf,
 } from "../../model/dump_fields.ts";
-import { pathInWords, valueInWords } from "../../model/field_values.ts";
+import { bytesOf, pathInWords, valueInWords } from "../../model/field_values.ts";
 import { FieldTree } from "./field_tree.tsx";
 import { Find } from "./find.tsx";
 import { HexPanes } from "./hex_panes.tsx";
@@ -61,31 +54,12 @@ export function DumpBrowser({
   const [hasKeys, setKeys] = useState(true);
   const [isCollapsed, setCollapsed] = useState(false);
 
-  const selectCell = useCallback(
-    (cell: number) => onSelect(atOfCell(sides, cell)),
-    [sides, onSelect],
-  );
-  const selectField = useCallback(
-    (field: number) => onSelect(atOfField(sides, field)),
-    [sides, onSelect],
-  );
-  const goto = useCallback(
-    (direction: 1 | -1) => {
-      const next = neighbour(differences, selection?.from ?? -1, direction);
-      if (next === null) return;
-      const { field, from } = differences[next] as MarkedDifference;
-      if (field === null) selectCell(from);
-      else selectField(field);
-    },
-    [differences, selection, selectCell, selectField],
-  );
-  const step = useCallback(
-    (direction: 1 | -1) => {
-      const field = (selection?.field ?? -1) + direction;
-      if (field >= 0 && field < fieldCount(fields)) selectField(field);
-    },
-    [selection, fields, selectField],
-  );
+  const selectCell = (cell: number) => onSelect(atOfCell(sides, cell));
+  const selectField = (field: number) => onSelect(atOfField(sides, field));
+  const goto = (direction: 1 | -1) => {
+    const next = differences[neighbour(differences, selection?.from ?? -1, direction) ?? -1];
+    if (next !== undefined) onSelect(atOfDifference(sides, next));
+  };
 
   // Keys may be pressed faster than effects run, so the listener reads the latest `goto` from here.
   const latest = useRef(goto);
@@ -107,7 +81,8 @@ export function DumpBrowser({
   const onArrow = (event: KeyboardEvent) => {
     const isInPanes = event.target instanceof Element && event.target.closest(".panes") !== null;
     if (!isInPanes || (event.key !== "ArrowLeft" && event.key !== "ArrowRight")) return;
-    step(event.key === "ArrowLeft" ? -1 : 1);
+    const field = (selection?.field ?? -1) + (event.key === "ArrowLeft" ? -1 : 1);
+    if (field >= 0 && field < fieldCount(fields)) selectField(field);
     event.preventDefault();
   };
 
@@ -167,7 +142,9 @@ export function DumpBrowser({
             )}
           </details>
         </div>
-        <CurrentField {...{ sides, selection, names }} />
+        <div class="current" aria-live="polite">
+          <CurrentField {...{ sides, selection, names }} />
+        </div>
         {isNamed && (
           <FieldTree
             sides={sides}
@@ -226,41 +203,37 @@ function CurrentField({
   selection: Selection | null;
   names: readonly [string, string];
 }) {
-  return (
-    <div class="current" aria-live="polite">
-      {selection === null ? (
-        <span class="path">no field is selected</span>
-      ) : selection.field === null ? (
-        <Surplus {...{ sides, selection, names }} />
-      ) : (
-        <Known {...{ sides, field: selection.field, names }} />
-      )}
-    </div>
-  );
-}
-
-function Known({
-  sides,
-  field,
-  names,
-}: {
-  sides: Sides;
-  field: number;
-  names: readonly [string, string];
-}) {
-  const { fields, expected, actual, columns } = sides;
-  const leaf = leafOf(fields, field);
-  const [start, end] = [startOf(fields, field), endOf(fields, field)];
-  const node = nodeOf(fields, field);
-  const own = expected.subarray(start, end);
-  const others = actual === null ? null : besides(columns, actual, start, end);
+  if (selection === null) return <span class="path">no field is selected</span>;
+  const { fields, actual, columns } = sides;
+  const { field, from, until } = selection;
+  if (field === null) {
+    const first = cellsOf(columns, from, from + 1)[0]?.actual ?? 0;
+    return (
+      <>
+        <span class="path">{plural(until - from, "byte")} too many</span>
+        <span class="facts">
+          from {hexOffset(first)} (byte {first}) of {names[1].toLowerCase()}
+        </span>
+        <dl>
+          <Value name={names[1]} bytes={actual?.subarray(first, first + until - from)} isWrong />
+        </dl>
+      </>
+    );
+  }
+  const [leaf, start, node] = [
+    leafOf(fields, field),
+    startOf(fields, field),
+    nodeOf(fields, field),
+  ];
+  const [own, others] = [bytesOf(sides, "expected", field), bytesOf(sides, "actual", field)];
   const value = (side: "expected" | "actual", bytes: Uint8Array): string | null => {
-    const shown = isUnnamed(leaf.kind) ? null : valueInWords(sides, side, field, bytes);
-    // The hex digits are shown beside the value anyway.
+    if (bytes.length === 0 && own.length > 0) return "missing";
+    const shown = isUnnamed(leaf.kind) ? null : valueInWords(sides, side, field);
     if (sides.values?.bits.has(field)) return shown;
+    // The hex digits are shown beside the value anyway.
     return shown?.startsWith(hex(bytes.subarray(0, SHOWN_BYTES))) ? null : shown;
   };
-  const isSame = others !== null && hex(others) === hex(own);
+  const isWrong = hex(others) !== hex(own);
   return (
     <>
       {isUnnamed(leaf.kind) ? (
@@ -277,68 +250,37 @@ function Known({
         </>
       )}
       <dl>
-        <div>
-          <dt>{names[0]}</dt>
-          <dd>
-            <b>{value("expected", own)}</b> <code>{spaced(own)}</code>
-          </dd>
-        </div>
-        {others !== null && (
-          <div class={isSame ? "" : "wrong"}>
-            <dt>{names[1]}</dt>
-            <dd>
-              {others.length === 0 && own.length > 0 ? (
-                <b>missing</b>
-              ) : (
-                <>
-                  <b>{value("actual", others)}</b> <code>{spaced(others)}</code>
-                </>
-              )}
-              {isSame && <span class="same"> the same</span>}
-            </dd>
-          </div>
+        <Value name={names[0]} text={value("expected", own)} bytes={own} />
+        {actual !== null && (
+          <Value name={names[1]} text={value("actual", others)} bytes={others} {...{ isWrong }} />
         )}
       </dl>
     </>
   );
 }
 
-function Surplus({
-  sides,
-  selection,
-  names,
+function Value({
+  name,
+  text,
+  bytes = new Uint8Array(),
+  isWrong,
 }: {
-  sides: Sides;
-  selection: Selection;
-  names: readonly [string, string];
+  name: string;
+  text?: string | null;
+  bytes: Uint8Array | undefined;
+  /** Absent for the expected value. */
+  isWrong?: boolean;
 }) {
-  const { actual, columns } = sides;
-  const first = cellsOf(columns, selection.from, selection.from + 1)[0]?.actual ?? 0;
-  const size = selection.until - selection.from;
-  const bytes = actual?.subarray(first, first + size) ?? new Uint8Array();
-  return (
-    <>
-      <span class="path">
-        {size} {size === 1 ? "byte" : "bytes"} too many
-      </span>
-      <span class="facts">
-        from {hexOffset(first)} (byte {first}) of {names[1].toLowerCase()}
-      </span>
-      <dl>
-        <div class="wrong">
-          <dt>{names[1]}</dt>
-          <dd>
-            <code>{spaced(bytes)}</code>
-          </dd>
-        </div>
-      </dl>
-    </>
-  );
-}
-
-function spaced(bytes: Uint8Array): string {
   const shown = hex(bytes.subarray(0, SHOWN_BYTES)).match(/../g) ?? [];
-  return `${shown.join(" ")}${bytes.length > SHOWN_BYTES ? " …" : ""}`;
+  return (
+    <div class={isWrong ? "wrong" : undefined}>
+      <dt>{name}</dt>
+      <dd>
+        <b>{text}</b> <code>{`${shown.join(" ")}${bytes.length > SHOWN_BYTES ? " …" : ""}`}</code>
+        {isWrong === false && <span class="same"> the same</span>}
+      </dd>
+    </div>
+  );
 }
 
 function selectionOf(
@@ -346,15 +288,8 @@ function selectionOf(
   differences: readonly MarkedDifference[],
   at: string | null,
 ): Selection | null {
-  if (at === null) {
-    const [first] = differences;
-    if (first === undefined) return null;
-    return selectionOf(
-      sides,
-      differences,
-      first.field === null ? atOfCell(sides, first.from) : atOfField(sides, first.field),
-    );
-  }
+  const [first] = differences;
+  if (at === null) return first ? selectionOf(sides, [], atOfDifference(sides, first)) : null;
   const { columns, fields } = sides;
   const offset = Number(at.replace("+", ""));
   if (at.startsWith("+")) {
@@ -368,6 +303,10 @@ function selectionOf(
   const from = cellOfExpected(columns, startOf(fields, field));
   const until = cellOfExpected(columns, Math.max(startOf(fields, field), endOf(fields, field) - 1));
   return { from, until: until + 1, field, at };
+}
+
+function atOfDifference(sides: Sides, { field, from }: MarkedDifference): string {
+  return field === null ? atOfCell(sides, from) : atOfField(sides, field);
 }
 
 function atOfField({ fields }: Sides, field: number): string {

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { plural } from "../../../report/words/plural.ts";
 import type { Sides } from "../../engine/protocol.ts";
-import { besides } from "../../model/columns.ts";
 import type { MarkedDifference } from "../../model/differences.ts";
 import { endOf, leafOf, startOf } from "../../model/dump_fields.ts";
 import { type BitField, valueInWords } from "../../model/field_values.ts";
@@ -243,9 +243,7 @@ function Item({
     const size = extra.until - extra.from;
     return (
       <div {...common}>
-        <span class="name">
-          {size} {size === 1 ? "byte" : "bytes"} too many
-        </span>
+        <span class="name">{plural(size, "byte")} too many</span>
         <span class="badge" aria-hidden="true">
           +{size}
         </span>
@@ -253,26 +251,17 @@ function Item({
     );
   }
   const leaf = leafOf(sides.fields, field);
-  const bytes = sides.expected.subarray(startOf(sides.fields, field), endOf(sides.fields, field));
-  const value = bytes.length === 0 ? "" : valueInWords(sides, "expected", field, bytes);
+  const isEmpty = startOf(sides.fields, field) === endOf(sides.fields, field);
   const differs =
     difference !== undefined && (bit === undefined || isWrong(bit) || difference.is_missing);
-  const others =
-    !differs || difference.is_missing || sides.actual === null
-      ? null
-      : besides(
-          sides.columns,
-          sides.actual,
-          startOf(sides.fields, field),
-          endOf(sides.fields, field),
-        );
+  const value = (side: "expected" | "actual") => bit?.[side] ?? valueInWords(sides, side, field);
   return (
     <div {...common}>
       <span class={`swatch tint${leaf.index % 8}`} aria-hidden="true" />
       <span class="name">{bit?.name ?? nameInGroup(sides.fields, field)}</span>
       <span class="value">
-        {bit?.expected ?? value}
-        {others !== null && ` → ${bit?.actual ?? valueInWords(sides, "actual", field, others)}`}
+        {!isEmpty && value("expected")}
+        {differs && !difference.is_missing && ` → ${value("actual")}`}
       </span>
       {differs && (
         <span class="badge">

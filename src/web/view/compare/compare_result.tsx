@@ -19,7 +19,7 @@ import type { ViewProps } from "../parts/props.ts";
 import { Scroll } from "../parts/scroll.tsx";
 import { Background, Share, withLink } from "../parts/share.tsx";
 import { CauseToCheck } from "../verify/causes.tsx";
-import { Alignment, Announcement, Verdict } from "../verify/report.tsx";
+import { Alignment, Announcement, Rows, Verdict } from "../verify/report.tsx";
 import { Legend, LineDiffView, type Names } from "./compare_lines.tsx";
 import { CheckEach, KnownCause } from "./known_cause.tsx";
 
@@ -247,25 +247,18 @@ function Notes({
 }) {
   const files = report?.files;
   const skipped = files === undefined ? null : skippedInWords(report?.alignment_skipped ?? null);
+  const isBare = layout_fault !== null && read_as !== "layout";
   const rows: (readonly [label: string, text: string | null | undefined])[] = [
     ...(files === undefined ? [] : [...elementsInWords(files), ...(files.besides ?? [])]).map(
       (text) => ["also", text] as const,
     ),
     ["field", files?.doc],
-    [
-      "note",
-      layout_fault === null || read_as === "layout"
-        ? null
-        : "Compared without the layout, which can't be read.",
-    ],
-    [
-      "note",
-      isSwapped && scenario === null
-        ? "Only the second file reads as such a dump, so it is the expected one."
-        : null,
-    ],
-    ...notes.map((note) => ["note", note] as const),
-    ...(files?.notes ?? []).map((note) => ["note", note] as const),
+    ...[
+      ...(isBare ? ["Compared without the layout, which can't be read."] : []),
+      ...(isSwapped && scenario === null ? [SWAPPED] : []),
+      ...notes,
+      ...(files?.notes ?? []),
+    ].map((note) => ["note", note] as const),
     ...(files?.ignored ?? []).map(
       ({ field, reason }) => ["ignored", `${field} differs (${reason})`] as const,
     ),
@@ -273,20 +266,13 @@ function Notes({
   ];
   const told = rows.filter(([, text]) => text != null);
   const hidden = told.length - SHOWN_NOTES;
-  if (told.length === 0) return null;
-  return (
-    <div class="notes">
-      {told.slice(0, SHOWN_NOTES).map(([label, text]) => (
-        <p key={`${label} ${text}`} class="labelled">
-          <span class="label">{label}</span> <span>{text}</span>
-        </p>
-      ))}
-      {hidden > 0 && <p class="hint">and {plural(hidden, "more note")}, in the report</p>}
-    </div>
-  );
+  const more =
+    hidden > 0 ? [["", `and ${plural(hidden, "more note")}, in the report`] as const] : [];
+  return <Rows kind="note" rows={[...told.slice(0, SHOWN_NOTES), ...more]} />;
 }
 
 const SHOWN_NOTES = 12;
+const SWAPPED = "Only the second file reads as such a dump, so it is the expected one.";
 
 /** Dumps of different labs aren't compared. */
 function LabsApart({

@@ -42,6 +42,8 @@ export function useFiles({ state, change }: Pick<ViewProps, "state" | "change">)
     known.current = files;
     unpackFiles(files).then(
       (unpacked) => {
+        // Other files have come since.
+        if (known.current !== files) return;
         setFault(null);
         setSet(unpacked);
       },

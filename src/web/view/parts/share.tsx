@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import type { Report } from "../../../report/schema.ts";
+import { Rows } from "../verify/report.tsx";
 import { CopyButton, CopyLine, DownloadButton, IS_LOCAL } from "./copy.tsx";
 
 /** A link holds all of its state, so any other Assay can show it. */
@@ -75,17 +76,7 @@ export function Background({
   return (
     <details class="folded">
       <summary>Files, commands and background</summary>
-      <dl>
-        {facts.map(
-          ([label, text]) =>
-            text !== "" && (
-              <div key={label} class="labelled">
-                <dt>{label}</dt>
-                <dd>{text}</dd>
-              </div>
-            ),
-        )}
-      </dl>
+      <Rows kind="note" rows={facts.filter(([, text]) => text !== "")} />
       <div class="actions">
         <DownloadButton
           name={`${name}-report.json`}

@@ -5,10 +5,9 @@ import {
   type EarlierAnswer,
 } from "../../../report/diagnosis/dump_answer.ts";
 import type { Report } from "../../../report/schema.ts";
-import { CopyLine } from "../parts/copy.tsx";
 import { ReadRule } from "../parts/read_rule.tsx";
 import { RuleText } from "../parts/rule_text.tsx";
-import { useAwaitedScenario } from "./submission.ts";
+import { Next } from "./next_step.tsx";
 
 /** Why the dump is wrong: one list of causes, each with how to check it. */
 export function Causes({
@@ -74,7 +73,6 @@ export function Left({
   answer: EarlierAnswer;
   lab: string;
 }) {
-  useAwaitedScenario(next?.scenario ?? null);
   return (
     <section class="causes causes-left" aria-label="The causes of your earlier dump">
       <p>
@@ -90,14 +88,7 @@ export function Left({
           </li>
         ))}
       </ul>
-      {next?.command != null && (
-        <div class="next">
-          <p>
-            <b>Next:</b> {next.text}
-          </p>
-          <CopyLine text={next.command} label="the command" isPrimary />
-        </div>
-      )}
+      {next !== null && <Next action={next} />}
       {hint !== null && <p>{hint}</p>}
     </section>
   );

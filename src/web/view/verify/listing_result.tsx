@@ -5,7 +5,7 @@ import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.
 import type { CausesLeft, LabSummary, ToldListing } from "../../engine/protocol.ts";
 import { RuleText } from "../parts/rule_text.tsx";
 import { CauseToCheck, Left } from "./causes.tsx";
-import { Verdict } from "./report.tsx";
+import { Rows, Verdict } from "./report.tsx";
 
 /** The result for a listing: its first wrong line and the cause. */
 export function ListingResult({
@@ -26,22 +26,19 @@ export function ListingResult({
 }) {
   // A listing of events is never diagnosed, so only a dump checked before can name the bug.
   const bug = finding === null ? (left?.left[0]?.names[0] ?? null) : runnableIn(finding);
+  const state = { ...EMPTY_STATE, subject, tick, bug, open: "messages" };
   return (
     <>
       <Verdict verdict={verdict}>{sentence}</Verdict>
       <div class="note meaning">{question}</div>
       {left !== null && <Left answer={earlierAnswer(left, null)} lab={lab.id} />}
-      {rows.length > 0 && (
-        <dl class="events">
-          {rows.map(({ label, text }, i) => (
-            // A row without a label continues the one above.
-            <div key={`${label} ${text} ${i}`} class="event-row">
-              <dt class="event-label">{label}</dt>
-              <dd class="event-text">{label === "rule" ? <RuleText>{text}</RuleText> : text}</dd>
-            </div>
-          ))}
-        </dl>
-      )}
+      <Rows
+        kind="note events"
+        rows={rows.map(({ label, text }) => [
+          label,
+          label === "rule" ? <RuleText key={text}>{text}</RuleText> : text,
+        ])}
+      />
       {isDiagnosing && <p class="hint working">Looking for the cause…</p>}
       {finding !== null && (
         <ul class="causes">
@@ -54,17 +51,7 @@ export function ListingResult({
       )}
       {tick !== null && (
         <p>
-          <a
-            class="button primary"
-            href={fragmentOf({
-              ...EMPTY_STATE,
-              tab: "explore",
-              subject,
-              tick,
-              bug,
-              open: "messages",
-            })}
-          >
+          <a class="button primary" href={fragmentOf({ ...state, tab: "explore" })}>
             See {bug === null ? "the right run" : "both runs"} in {lab.step_name} {tick}
           </a>
         </p>

@@ -1,3 +1,4 @@
+import type { ComponentChild } from "preact";
 import { capital } from "../../../labs/parts/narration.ts";
 import { type NextAction, nextAction, wayOf } from "../../../report/diagnosis/dump_answer.ts";
 import { runnableIn, whyOf } from "../../../report/diagnosis/dump_causes.ts";
@@ -7,6 +8,7 @@ import type { Elsewhere } from "../../engine/elsewhere.ts";
 import type { Jobs, LabSummary } from "../../engine/protocol.ts";
 import { useSettled } from "../explore/explore_hooks.ts";
 import { CopyLine } from "../parts/copy.tsx";
+import { Rows } from "./report.tsx";
 import { useAwaitedScenario } from "./submission.ts";
 
 /** A wrong dump after the search for its causes. */
@@ -21,8 +23,6 @@ export interface Diagnosed {
 /** What the first cause does to the run, and what to do next: one step, with its command or its buttons. */
 export function NextStep({ onSubject, ...all }: Diagnosed & { onSubject(subject: Subject): void }) {
   const { subject, lab, elsewhere } = all;
-  const { text, command, scenario } = nextOf(all);
-  useAwaitedScenario(scenario ?? null);
   const asked = askedRun(all);
   const { result } = useSettled("departure", asked);
   const way = wayOf(all.report, elsewhere.length > 0, result);
@@ -44,20 +44,10 @@ export function NextStep({ onSubject, ...all }: Diagnosed & { onSubject(subject:
               See both runs in {lab.step_name} {tick}
             </a>
           )}
-          {way.rows.length > 0 && (
-            <dl class="chain">
-              {way.rows.flatMap(([when, what]) => [
-                <dt key={`${when} ${what}`}>{when}</dt>,
-                <dd key={`${what} ${when}`}>{what}</dd>,
-              ])}
-            </dl>
-          )}
+          <Rows rows={way.rows} />
         </div>
       )}
-      <section class="next" aria-label="What next">
-        <p>
-          <b>Next:</b> {text}
-        </p>
+      <Next action={nextOf(all)} isPrimary={tick === null}>
         {elsewhere.length > 0 && (
           <div class="actions">
             {elsewhere.map(({ subject: other, title }, i) => (
@@ -72,10 +62,7 @@ export function NextStep({ onSubject, ...all }: Diagnosed & { onSubject(subject:
             ))}
           </div>
         )}
-        {command !== null && (
-          <CopyLine text={command} label="the command" isPrimary={tick === null} />
-        )}
-      </section>
+      </Next>
       {tick !== null && lab.scope.reign !== undefined && (
         <p class="hint words">
           <dfn>{capital(lab.step_name)}</dfn>: one step of the run.{" "}
@@ -85,6 +72,28 @@ export function NextStep({ onSubject, ...all }: Diagnosed & { onSubject(subject:
         </p>
       )}
     </>
+  );
+}
+
+/** One step, with its command. `children` are buttons. */
+export function Next({
+  action: { text, command, scenario },
+  isPrimary = true,
+  children,
+}: {
+  action: NextAction;
+  isPrimary?: boolean;
+  children?: ComponentChild;
+}) {
+  useAwaitedScenario(scenario ?? null);
+  return (
+    <div class="next next-step">
+      <p>
+        <b>Next:</b> {text}
+      </p>
+      {children}
+      {command !== null && <CopyLine text={command} label="the command" {...{ isPrimary }} />}
+    </div>
   );
 }
 

@@ -42,9 +42,7 @@ export function Alignment({ report }: { report: Report }) {
   const hidden = told.length - TOLD_EDITS;
   if (others.length === 0) return <p class="note alignment">{first}</p>;
   const rest = hidden > 0 ? [...others, `and ${hidden} more, in the report`] : others;
-  return (
-    <Folded kind="alignment" title={first} more={`and ${told.length - 1} more`} lines={rest} />
-  );
+  return folded("alignment", first, `and ${told.length - 1} more`, rest);
 }
 
 /** Says how many invariants the dump breaks, and opens to a line for each. */
@@ -52,22 +50,10 @@ export function Violations({ report }: { report: Report }) {
   const lines = violationsInWords(report);
   if (lines.length === 0) return null;
   const names = report.violations.map(({ invariant }) => invariant).join(", ");
-  return (
-    <Folded kind="violations" title={impossibleInWords(lines.length)} more={names} {...{ lines }} />
-  );
+  return folded("violations", impossibleInWords(lines.length), names, lines);
 }
 
-function Folded({
-  kind,
-  title,
-  more,
-  lines,
-}: {
-  kind: string;
-  title: string;
-  more: string;
-  lines: readonly string[];
-}) {
+function folded(kind: string, title: string, more: string, lines: readonly string[]) {
   return (
     <details class={`note ${kind}`}>
       <summary>
@@ -79,5 +65,23 @@ function Folded({
         ))}
       </ul>
     </details>
+  );
+}
+
+/** Texts with their labels in front. A row without a label continues the one above. */
+export function Rows({
+  rows,
+  kind = "",
+}: {
+  rows: readonly (readonly [label: string, text: ComponentChildren])[];
+  kind?: string;
+}) {
+  return rows.length === 0 ? null : (
+    <dl class={`chain ${kind}`}>
+      {rows.flatMap(([label, text], i) => [
+        <dt key={`${i} label`}>{label}</dt>,
+        <dd key={i}>{text}</dd>,
+      ])}
+    </dl>
   );
 }

@@ -5,6 +5,7 @@ import { earlierAnswer } from "../../../report/diagnosis/dump_answer.ts";
 import { isDamagedOnly, whyOf } from "../../../report/diagnosis/dump_causes.ts";
 import {
   EMPTY_STATE,
+  firstOf,
   fragmentOf,
   type LinkedFinding,
   type Subject,
@@ -18,10 +19,10 @@ import type { Elsewhere } from "../../engine/elsewhere.ts";
 import type { CausesLeft, LabSummary, Sides, Verified } from "../../engine/protocol.ts";
 import { endOf, fieldAt, leafOf, pathOf, startOf } from "../../model/dump_fields.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
-import { CopyLine, DownloadButton } from "../parts/copy.tsx";
+import { DownloadButton } from "../parts/copy.tsx";
 import { Background } from "../parts/share.tsx";
 import { Causes, Left } from "./causes.tsx";
-import { NextStep } from "./next_step.tsx";
+import { Next, NextStep } from "./next_step.tsx";
 import { Alignment, Verdict, Violations } from "./report.tsx";
 
 /** The answer: right or wrong, the first wrong field, why, and what to do next. */
@@ -49,7 +50,6 @@ export function ResultHead({
   left: CausesLeft | null;
   onSubject(subject: Subject): void;
 }) {
-  const unseen = unseenInWords(report);
   const isDamaged = wasDamaged(report);
   const wrong = isDamaged ? null : wrongFieldIn(report);
   const first = report.first_divergence;
@@ -58,7 +58,8 @@ export function ResultHead({
   const column = lab.scope.columns.find((one) => one.name === name && one.values === undefined);
   const isUnreadable = isImpossible && !whyOf(report).isExplained;
   // After a match, the open causes of the earlier dump come before any other scenario.
-  const isOpen = left !== null && left.left.length > 0;
+  const more =
+    left !== null && left.left.length > 0 ? null : nextScenario({ report, strongest }, lab);
   return (
     <>
       {finding !== null && report.verdict === "mismatch" ? (
@@ -106,15 +107,12 @@ export function ResultHead({
           )}
         </div>
       )}
-      {unseen !== "" && !isOpen && (
-        <NextScenario lab={lab} scenario={report.unseen?.next?.scenario ?? null}>
-          {unseen}
-        </NextScenario>
-      )}
-      {strongest !== null && (
-        <NextScenario lab={lab} scenario={strongest.scenario}>
-          {`Run scenario ${strongest.scenario} too: it catches ${plural(strongest.sees, "known bug")}.`}
-        </NextScenario>
+      {more !== null && (
+        <Next action={{ text: more.text, command: more.command }} isPrimary={false}>
+          <a class="button primary" href={fragmentOf({ ...EMPTY_STATE, subject: more.subject })}>
+            Go on with {more.subject.scenario}
+          </a>
+        </Next>
       )}
     </>
   );
@@ -141,29 +139,23 @@ function openRun(): void {
   form.querySelector<HTMLElement>("textarea")?.focus();
 }
 
-/** Suggests the next scenario after a match. */
-function NextScenario({
-  scenario,
-  lab,
-  children,
-}: {
-  scenario: string | null;
-  lab: LabSummary;
-  children: string;
-}) {
-  const subject = { lab: lab.id, scenario, parameters: {}, after: null };
-  const command = lab.scenarios.find(({ id }) => id === scenario)?.command;
-  return (
-    <div class="next">
-      <p>{children}</p>
-      <a class="button primary" href={fragmentOf({ ...EMPTY_STATE, subject })}>
-        Go on with {scenario}
-      </a>
-      {command !== undefined && (
-        <CopyLine text={`${command} --dump > dump.bin`} label="the command" />
-      )}
-    </div>
-  );
+/** The scenario to run after a match; null if none says more. */
+function nextScenario(
+  { report, strongest }: Pick<Verified, "report" | "strongest">,
+  lab: LabSummary,
+) {
+  const id = strongest?.scenario ?? report.unseen?.next?.scenario;
+  const command = lab.scenarios.find((one) => one.id === id)?.command;
+  if (id === undefined || command === undefined) return null;
+  const text =
+    strongest === null
+      ? unseenInWords(report)
+      : `Run scenario ${id} too: it catches ${plural(strongest.sees, "known bug")}.`;
+  return {
+    text,
+    command: `${command} --dump > dump.bin`,
+    subject: { ...firstOf(lab.id), scenario: id },
+  };
 }
 
 /** Checks a link without its dump: says whether the right dump has the expected value that the link names. */
