@@ -81,6 +81,22 @@ const TABLE: readonly (readonly [
     [],
     null,
   ],
+  [
+    "a list from a spreadsheet, with the field last",
+    `Case,Reason,Field\n${B},,${ELSEWHERE}\n`,
+    [failed(B)],
+    ["failed"],
+    [],
+    `Case,Reason,Field\n${B} ${FIELD}\n`,
+  ],
+  [
+    "a corrected line below a heading",
+    `Field,Case\n${B} ${KIND}\n`,
+    [failed(B)],
+    ["known-failing"],
+    [],
+    null,
+  ],
   ["a name without its lab", "B\n", [failed(B)], ["known-failing"], [], "B\n"],
   [
     "a pattern whose cases all fail",
