@@ -341,3 +341,10 @@ describe("random numbers", () => {
     ]).toEqual([708, 8, "a", "10674600140990996367"]);
   });
 });
+
+test("a line of a suite without flags in their column isn't lost in silence", () => {
+  const flags = "--seed 1 --nodes 3 --rounds 50 --proposals 1";
+  expect(() => parseSuite(findLab("zab"), `${flags}\ta\n\t${flags}\n`, "s.tsv")).toThrow(
+    "s.tsv, line 2: the first column is empty",
+  );
+});
