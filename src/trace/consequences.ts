@@ -41,8 +41,8 @@ export function chainOf(runs: PartingRuns, first: Parting): [label: string, text
   // The reason for any message of a type may have nothing to do with the bug.
   const isSpecial = reason !== null && reason !== reasons[asked?.kind ?? ""];
   // Both runs get the message, but only the right one has its outcome.
-  const [arrival, ...outcome] = isSpecial && handled ? handled.sentence.split(/(?<=\.) /) : [];
-  const instead = outcome.length > 0 ? outcome.join(" ") : sides?.other && sides.right;
+  const [arrival, outcome] = isSpecial && handled ? (handled.parts ?? [handled.sentence]) : [];
+  const instead = outcome ?? (sides?.other && sides.right);
   const only = sides?.right === null ? `Only ${called}: ` : "";
   const when = (at: number) => `${capital(step_name)} ${at}`;
   const rows: [string, string][] = [[when(step), `${arrival ? `${arrival} ` : only}${sentence}`]];

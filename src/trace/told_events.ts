@@ -30,6 +30,8 @@ export interface ToldEvent {
   readonly sentence: string;
   /** The same without the reason why the event is unexpected, if the sentence has one. */
   readonly plain?: string;
+  /** The two parts of the sentence, if a message makes a leader commit or wait. */
+  readonly parts?: readonly [arrival: string, outcome: string];
   /** The nodes that act. */
   readonly nodes: readonly number[];
   /** The messages of the event: one node's message to one or more others. Empty for other events. */
@@ -248,7 +250,10 @@ class Teller {
       const words = say(isAll ? "all others" : named(this.lab.scope.row_name, to));
       const lost = to.length === 1 ? "the message is lost" : "the messages are lost";
       const end = messages[0]?.kind === "lost" ? `, but ${lost}` : "";
-      return { ...event, sentence: `${capital(origin + words)}${end}.${outcome}` };
+      const parts = [`${capital(origin + words)}${end}.`, outcome] as const;
+      return outcome === ""
+        ? { ...event, sentence: parts[0] }
+        : { ...event, sentence: parts.join(" "), parts };
     });
   }
 
@@ -425,8 +430,9 @@ class Teller {
     outcome = "",
     reason = "",
   ): OpenEvent {
-    const sentence = `${capital(words)}${reason}.${outcome}`;
-    const plain = reason === "" ? {} : { plain: `${capital(words)}.${outcome}` };
+    const end = outcome === "" ? "." : `. ${outcome}`;
+    const sentence = `${capital(words)}${reason}${end}`;
+    const plain = reason === "" ? {} : { plain: `${capital(words)}${end}` };
     const own = {
       ...plain,
       messages: [],
@@ -443,5 +449,5 @@ class Teller {
 
 /** The sentence about commits that follows the event's own; empty if there is none. */
 function outcomeOf({ outcome }: CausedEvent): string {
-  return outcome === null ? "" : ` ${outcome}.`;
+  return outcome === null ? "" : `${outcome}.`;
 }
