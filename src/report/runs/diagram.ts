@@ -17,6 +17,7 @@ import {
   STATE_COLOURS,
   STATE_WIDTHS,
 } from "./palette.ts";
+import { arrowOf, numberedSteps, type Plot, xOf, yOf } from "./plot.ts";
 import { eventInWords } from "./trace_words.ts";
 
 /*
@@ -44,16 +45,10 @@ const PITCHES = [
   { steps: 120, pitch: 20 },
   { steps: Number.POSITIVE_INFINITY, pitch: 14 },
 ] as const;
-/** Steps from one number on the axis to the next, and its least width in pixels. */
-const AXIS_STRIDES = [1, 2, 5, 10, 20, 50] as const;
-const AXIS_LABEL = 52;
 /** An upper limit for the width of a label's character. */
 const CHARACTER = 7;
 const SWATCH = 30;
 const ITEM_GAP = 20;
-/** How far before a lane an arrow ends, and the cross of a lost message. */
-const TIP = 6;
-const CROSS = 15;
 /** Messages that would lie on each other are drawn beside each other. */
 const PARALLEL = 4;
 /** How far below a lane the names of proposals stand: in the first row that has room. */
@@ -62,12 +57,8 @@ const PAYLOAD_ROWS = [31, 45] as const;
 const DENSE = 2;
 const TITLE_CHARACTERS = 110;
 
-interface Frame {
+interface Frame extends Plot {
   readonly window: TraceWindow;
-  readonly pitch: number;
-  readonly top: number;
-  readonly bottom: number;
-  readonly width: number;
 }
 
 interface LegendItem {
@@ -87,7 +78,8 @@ export function diagram(scenario: Scenario, window: TraceWindow, mark: number | 
   const { rows, markup: legendMarkup } = placed(legend, width);
   const top = LEGEND_Y + rows * LEGEND_ROW + AXIS_GAP + AXIS_TO_LANE;
   const bottom = top + Math.max(0, nodes - 1) * LANE_GAP;
-  const frame = { window, pitch, top, bottom, width };
+  const short = { delivered: 8, lost: 18 };
+  const frame = { window, from, until, left: LEFT, top, bottom, pitch, gap: LANE_GAP, short };
   const height = bottom + BELOW_LANES;
   const steps = `${lab.step_name}s ${from} to ${until - 1}`;
   const query = visible(queryOf({ ...scenario, after: null }));
@@ -120,32 +112,17 @@ export function diagram(scenario: Scenario, window: TraceWindow, mark: number | 
   ].join("\n");
 }
 
-function x({ window, pitch }: Frame, step: number): number {
-  return LEFT + (step - window.from) * pitch + (pitch >> 1);
-}
-
-function y({ top }: Frame, node: number): number {
-  return top + node * LANE_GAP;
-}
-
 function axis(frame: Frame): string[] {
-  const { window, pitch, top, bottom } = frame;
-  const stride = AXIS_STRIDES.find((steps) => steps * pitch >= AXIS_LABEL) ?? 0;
-  const lines: string[] = [];
-  for (let step = window.from; step < window.until; step++) {
-    if (step % stride !== 0) continue;
-    const at = x(frame, step);
-    lines.push(
-      `<path class="grid" d="M${at} ${top - AXIS_TO_LANE + 8}V${bottom + 24}"/>`,
-      `<text class="axis" x="${at}" y="${top - AXIS_TO_LANE}">${step}</text>`,
-    );
-  }
-  return lines;
+  const { top, bottom } = frame;
+  return numberedSteps(frame).flatMap((step) => [
+    `<path class="grid" d="M${xOf(frame, step)} ${top - AXIS_TO_LANE + 8}V${bottom + 24}"/>`,
+    `<text class="axis" x="${xOf(frame, step)}" y="${top - AXIS_TO_LANE}">${step}</text>`,
+  ]);
 }
 
 function markOf(frame: Frame, mark: number, stepName: string): string[] {
   const { pitch, top, bottom, window } = frame;
-  const at = x(frame, mark);
+  const at = xOf(frame, mark);
   // Towards the side on which there is room for it.
   const isLate = mark - window.from > (window.until - window.from) >> 1;
   return [
@@ -167,11 +144,11 @@ function lanes(frame: Frame, { lab }: Scenario): string[] {
     for (let step = from; step <= until; step++) {
       const value = states[start - from + 1]?.[node]?.[column];
       if (step < until && states[step - from + 1]?.[node]?.[column] === value) continue;
-      const begin = start < from ? LEFT : x(frame, start);
-      const end = step === until ? LEFT + (until - from) * frame.pitch : x(frame, step);
+      const begin = start < from ? LEFT : xOf(frame, start);
+      const end = step === until ? LEFT + (until - from) * frame.pitch : xOf(frame, step);
       const name = `${lab.scope.row_name} ${node}: ${value}`;
       lines.push(
-        `<path class="s${colourOfState(lab.scope, value)}" d="M${begin} ${y(frame, node)}H${end}"><title>${escaped(name)}</title></path>`,
+        `<path class="s${colourOfState(lab.scope, value)}" d="M${begin} ${yOf(frame, node)}H${end}"><title>${escaped(name)}</title></path>`,
       );
       start = step;
     }
@@ -193,14 +170,8 @@ function arrows(frame: Frame, lab: Lab): string[] {
     const before = drawn.get(key) ?? 0;
     drawn.set(key, before + 1);
     const number = types.indexOf(type);
-    const shift = before * PARALLEL;
-    const [x1, y1] = [x(frame, sent) + shift, y(frame, from)];
-    const [dx, dy] = [x(frame, tick) + shift - x1, y(frame, to) - y1];
-    // A node's message to itself has nowhere to go but along its line.
-    const distance = Math.max(1, Math.max(dy, -dy));
-    const short = kind === "lost" ? CROSS : TIP;
-    const x2 = x1 + dx - Math.floor((dx * short) / distance);
-    const y2 = y1 + dy - (dy > 0 ? short : -short);
+    const { x1, y1, ...end } = arrowOf(frame, message, before * PARALLEL);
+    const [x2, y2] = [Math.floor(end.x2), Math.floor(end.y2)];
     const title = `<title>${escaped(eventInWords(lab, message))}</title>`;
     const line = `d="M${x1} ${y1}L${x2} ${y2}"`;
     const isDense = countOf(message) > DENSE * (frame.window.until - frame.window.from);
@@ -237,13 +208,13 @@ function marks(frame: Frame, { lab }: Scenario): string[] {
       if (changes.length === 0) continue;
       const title = `${lab.scope.row_name} ${node} in ${lab.step_name} ${step}: ${changes.join(", ")}`;
       lines.push(
-        `<circle class="change" cx="${x(frame, step)}" cy="${y(frame, node)}" r="3"><title>${escaped(title)}</title></circle>`,
+        `<circle class="change" cx="${xOf(frame, step)}" cy="${yOf(frame, node)}" r="3"><title>${escaped(title)}</title></circle>`,
       );
     }
   }
   const timers = timerNames(window.events);
   for (const event of window.events) {
-    const shape = shapeOf(lab, event, timers, x(frame, event.tick), y(frame, event.node));
+    const shape = shapeOf(lab, event, timers, xOf(frame, event.tick), yOf(frame, event.node));
     lines.push(`<g>${shape}<title>${escaped(eventInWords(lab, event))}</title></g>`);
   }
   return lines;
@@ -285,15 +256,15 @@ function labels(frame: Frame, { lab }: Scenario): string[] {
   const lines = Array.from(
     { length: nodes },
     (_, node) =>
-      `<text class="lane" x="${LEFT - 12}" y="${y(frame, node) + 4}">${escaped(lab.scope.row_name)} ${node}</text>`,
+      `<text class="lane" x="${LEFT - 12}" y="${yOf(frame, node) + 4}">${escaped(lab.scope.row_name)} ${node}</text>`,
   );
   const ends = new Map<number, number>();
   for (const event of frame.window.events) {
     if (isTimer(event)) continue;
     const text = kindOf(lab.events, event).mark(event).label;
-    const at = x(frame, event.tick);
+    const at = xOf(frame, event.tick);
     const half = (text.length * CHARACTER) >> 1;
-    const place = PAYLOAD_ROWS.map((below) => y(frame, event.node) + below).find(
+    const place = PAYLOAD_ROWS.map((below) => yOf(frame, event.node) + below).find(
       (height) => at - half >= (ends.get(height) ?? 0),
     );
     if (place === undefined) continue;

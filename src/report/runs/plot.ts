@@ -1,0 +1,52 @@
+import type { MessageArrival } from "../../labs/parts/events.ts";
+
+/** Where things are in a drawing of a run, on the page and in an SVG file: a line for each node, and time from left to right. */
+
+/** The minimum distance between the numbers of steps, in pixels. */
+const AXIS_LABEL = 56;
+const STRIDES = [1, 2, 5, 10, 20, 50, 100] as const;
+
+/** The steps from <= step < until, and their scale. */
+export interface Plot {
+  readonly from: number;
+  readonly until: number;
+  readonly left: number;
+  /** The vertical positions of the first and the last line. */
+  readonly top: number;
+  readonly bottom: number;
+  /** Pixels per step, and between lines. */
+  readonly pitch: number;
+  readonly gap: number;
+  /** How far before a line an arrow ends, and the cross of a lost message, in pixels. */
+  readonly short: Readonly<Record<Flight["kind"], number>>;
+}
+
+/** The middle of a step, which may be outside the window. */
+export function xOf({ left, from, pitch }: Plot, step: number): number {
+  return left + (step - from) * pitch + pitch / 2;
+}
+
+export function yOf({ top, gap }: Plot, node: number): number {
+  return top + node * gap;
+}
+
+/** The steps that get a number. */
+export function numberedSteps({ from, until, pitch }: Plot): number[] {
+  const stride = STRIDES.find((steps) => steps * pitch >= AXIS_LABEL) ?? 100;
+  const first = Math.ceil(from / stride) * stride;
+  const length = Math.max(0, Math.ceil((until - first) / stride));
+  return Array.from({ length }, (_, i) => first + i * stride);
+}
+
+type Flight = Pick<MessageArrival, "from" | "to" | "sent" | "tick" | "kind">;
+
+/** The start of a message's arrow, and its tip or cross. `shift` moves it sideways, in pixels, if it would cover another one. */
+export function arrowOf(plot: Plot, message: Flight, shift: number) {
+  const [x1, y1] = [xOf(plot, message.sent) + shift, yOf(plot, message.from)];
+  const [dx, dy] = [xOf(plot, message.tick) + shift - x1, yOf(plot, message.to) - y1];
+  // Within 7 % of the length. Engines may differ in the last digits of a root, and answers must not.
+  const [across, down] = [Math.max(dx, -dx), Math.max(dy, -dy)];
+  const length = Math.max(1, Math.max(across, down) + (3 * Math.min(across, down)) / 8);
+  const part = 1 - Math.min(plot.short[message.kind], length / 2) / length;
+  return { x1, y1, x2: x1 + dx * part, y2: y1 + dy * part };
+}
