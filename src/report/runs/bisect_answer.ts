@@ -13,6 +13,7 @@ import {
   diagnosisSchema,
   schemaVersion,
   sha256Schema,
+  stepSchema as step,
   subjectFields,
   versionsSchema,
 } from "../schema.ts";
@@ -20,11 +21,9 @@ import { blocksOf, labelled } from "../words/labelled.ts";
 import { plural } from "../words/plural.ts";
 import { versionsInWords } from "../words/versions_words.ts";
 import { accountDocument, accountSchema } from "./trace_schema.ts";
-import { accountLines, subjectInWords } from "./trace_words.ts";
+import { accountLines, subjectDocument, subjectInWords } from "./trace_words.ts";
 
 /** The requests and answers of a bisection. */
-
-const step = z.int().min(0).describe("A tick (operation) of the run, from 0");
 
 export const bisectRequestSchema = z
   .strictObject({
@@ -99,9 +98,7 @@ export function bisectAnswer(
     schema_version: SCHEMA_VERSION,
     status: finding.kind === "agreement" ? "match" : finding.kind,
     message: inWords(scenario, finding),
-    lab: scenario.lab.id,
-    scenario: scenario.listed?.id ?? null,
-    parameters: { ...scenario.parameters },
+    ...subjectDocument(scenario),
     steps: scenario.steps,
     of,
     known: judged.map(({ step: at, agrees }) => ({ step: at, agrees })),
@@ -171,7 +168,6 @@ export function renderBisectAnswer({ lab }: Scenario, answer: BisectAnswer): str
   const { status, message, known, next, diagnosis, account, reproduce } = answer;
   const { first_divergence: first, versions } = answer;
   const right = known.filter(({ agrees }) => agrees).length;
-  const commands = [reproduce.program, reproduce.curl].filter((line) => line !== null);
   const blocks = [
     [
       ...(next === null
@@ -185,7 +181,7 @@ export function renderBisectAnswer({ lab }: Scenario, answer: BisectAnswer): str
             ),
           ]),
       ...(diagnosis === null ? [] : diagnosisLines(diagnosis)),
-      ...labelled("rerun", ...commands),
+      ...labelled("rerun", reproduce.program, reproduce.curl),
     ],
     account === null ? [] : accountLines(lab, account as Account),
     [

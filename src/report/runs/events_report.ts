@@ -10,7 +10,7 @@ import { tracedColumns } from "../../trace/lines.ts";
 import { SCHEMA_VERSION, type Versions } from "../../version.ts";
 import { queryOf } from "../build.ts";
 import { sectionAddresses } from "../diagnosis/specification_address.ts";
-import { schemaVersion, subjectFields, versionsSchema } from "../schema.ts";
+import { schemaVersion, stepSchema as step, subjectFields, versionsSchema } from "../schema.ts";
 import { blocksOf, labelled, rowLine, type ToldRow } from "../words/labelled.ts";
 import { plural } from "../words/plural.ts";
 import { versionsInWords } from "../words/versions_words.ts";
@@ -21,9 +21,8 @@ import {
   recordInWords,
   timerInWords,
 } from "./events_words.ts";
-import { subjectInWords } from "./trace_words.ts";
+import { subjectDocument, subjectInWords } from "./trace_words.ts";
 
-const step = z.int().min(0).describe("A tick (operation) of the run, from 0");
 const line = z.int().min(1).describe("The number of a line, from 1");
 const event = z
   .record(z.string(), z.unknown())
@@ -183,9 +182,7 @@ export function eventsReport(
   return {
     schema_version: SCHEMA_VERSION,
     verdict,
-    lab: lab.id,
-    scenario: scenario.listed?.id ?? null,
-    parameters: { ...scenario.parameters },
+    ...subjectDocument(scenario),
     steps,
     part: { from, until },
     listing,
@@ -228,13 +225,12 @@ export function renderEventsReport({ lab }: Scenario, report: EventsReport): str
   const { verdict, listing, first_difference: first, reproduce, versions } = report;
   const head = `${verdict.toUpperCase()}  ${subjectInWords(report)}: ${answerOf(lab, report)}\n`;
   if (first === null) return head;
-  const commands = [reproduce.program, reproduce.curl].filter((one) => one !== null);
   const { wrong, around } = toldRows(lab, first);
   const lines = `${plural(listing.lines, "line")}; the first ${listing.agreeing_lines} are right, then ${afterwards(lab, first)}`;
   const rule = ruleOf(first);
   const rules = labelled(RULE, rule, ...sectionAddresses([rule], reproduce.curl));
   return `${head}${blocksOf([
-    [...wrong.map(rowLine), ...rules, ...labelled("rerun", ...commands)],
+    [...wrong.map(rowLine), ...rules, ...labelled("rerun", reproduce.program, reproduce.curl)],
     around.map(rowLine),
     [...labelled("lines", lines), ...labelled("versions", versionsInWords(versions))],
   ])}`;

@@ -13,6 +13,7 @@ import {
   diagnosisSchema,
   schemaVersion,
   sha256Schema,
+  stepSchema as step,
   subjectFields,
   versionsSchema,
 } from "../schema.ts";
@@ -20,9 +21,7 @@ import { blocksOf, labelled, rowLine, type ToldRow } from "../words/labelled.ts"
 import { plural } from "../words/plural.ts";
 import { versionsInWords } from "../words/versions_words.ts";
 import { accountDocument, accountSchema } from "./trace_schema.ts";
-import { accountLines, subjectInWords } from "./trace_words.ts";
-
-const step = z.int().min(0).describe("A tick (operation) of the run, from 0");
+import { accountLines, subjectDocument, subjectInWords } from "./trace_words.ts";
 
 export const listingReportSchema = z
   .strictObject({
@@ -117,9 +116,7 @@ export function listingReport(
   return {
     schema_version: SCHEMA_VERSION,
     verdict,
-    lab: scenario.lab.id,
-    scenario: scenario.listed?.id ?? null,
-    parameters: { ...scenario.parameters },
+    ...subjectDocument(scenario),
     steps: scenario.steps,
     part: { from: part.from, until: part.until, stride: part.stride, step: part.stride },
     listing,
@@ -161,10 +158,13 @@ function partFilter({ steps }: Scenario, { from, until, stride }: StepRange): st
 export function renderListingReport(scenario: Scenario, report: ListingReport): string {
   const { lab } = scenario;
   const { verdict, listing, first_divergence: first, account, diagnosis, reproduce } = report;
-  const commands = [reproduce.program, reproduce.curl].filter((line) => line !== null);
   const why = diagnosis === null ? [] : diagnosisLines(diagnosis);
   const blocks = [
-    [...why, ...partLines(scenario, report), ...labelled("rerun", ...commands)],
+    [
+      ...why,
+      ...partLines(scenario, report),
+      ...labelled("rerun", reproduce.program, reproduce.curl),
+    ],
     account === null ? [] : accountLines(lab, account as Account),
     [
       ...labelled("lines", extentInWords(lab, report)),
@@ -182,9 +182,11 @@ export function renderListingReport(scenario: Scenario, report: ListingReport): 
 export function recordedListingText(report: ListingReport): string {
   const { verdict, lab, scenario, listing, first_divergence: first, reproduce } = report;
   const words = { step_name: "step" };
-  const commands = [reproduce.program, reproduce.curl].filter((line) => line !== null);
   const place = first === null ? [] : rowsOfPlace(words, listing, first).map(rowLine);
-  const rest = verdict === "match" ? "" : blocksOf([labelled("rerun", ...commands), place]);
+  const rest =
+    verdict === "match"
+      ? ""
+      : blocksOf([labelled("rerun", reproduce.program, reproduce.curl), place]);
   return `${verdict.toUpperCase()}  ${lab} ${scenario}: ${answerOf(words, report)}\n${rest}`;
 }
 

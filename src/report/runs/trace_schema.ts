@@ -3,10 +3,10 @@ import type { Lab, ScopeColumn } from "../../labs/lab.ts";
 import { type EventMember, isMessage, type RunEvent } from "../../labs/parts/events.ts";
 import { LIMITS } from "../../limits.ts";
 import type { Account } from "../../trace/account.ts";
+import { stepSchema as step } from "../schema.ts";
 
 /** The schemas of single steps of a run. */
 
-const step = z.int().min(0).describe("A tick (operation) of the run, from 0");
 const node = z.int().min(0);
 
 const messageSchema = z.strictObject({

@@ -1,4 +1,4 @@
-import type { Lab } from "../../labs/lab.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
 import { isMessage, isTimer, kindOf, type RunEvent } from "../../labs/parts/events.ts";
 import type { Account } from "../../trace/account.ts";
 import { plural } from "../words/plural.ts";
@@ -50,4 +50,9 @@ export function subjectInWords({
   scenario: string | null;
 }): string {
   return `${lab} ${scenario === null ? "(unpublished scenario)" : `scenario ${scenario}`}`;
+}
+
+/** The members that say which scenario an answer is about. */
+export function subjectDocument({ lab, listed, parameters }: Scenario) {
+  return { lab: lab.id, scenario: listed?.id ?? null, parameters: { ...parameters } };
 }

@@ -6,9 +6,11 @@ export interface ToldRow {
 
 const LABEL_WIDTH = 10;
 
-/** `cause     a line`, with more lines below it. */
-export function labelled(label: string, ...lines: readonly string[]): string[] {
-  return lines.map((text, i) => rowLine({ label: i === 0 ? label : "", text }));
+/** `cause     a line`, with more lines below it. Those that are null are left out. */
+export function labelled(label: string, ...lines: readonly (string | null)[]): string[] {
+  return lines
+    .filter((text) => text !== null)
+    .map((text, i) => rowLine({ label: i === 0 ? label : "", text }));
 }
 
 export function rowLine({ label, text }: ToldRow): string {
