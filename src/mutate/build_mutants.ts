@@ -93,7 +93,10 @@ function replace(file: string, text: string): void {
 
 /** Generates the instrumented modules of a lab. Throws an Error if one of its files is missing. */
 export async function instrumentLab(lab: string, read = readSource): Promise<InstrumentedSources> {
-  const renamings = new Map(kernelModules(read).flatMap(({ renamed }) => [...renamed]));
+  const kernel = kernelModules(read);
+  const renamings = new Map(kernel.flatMap(({ shared }) => shared));
+  const renamingsIn = (path: string) =>
+    new Map([...renamings, ...(kernel.find((one) => one.path === `src/${path}`)?.renamed ?? [])]);
   // Its lists may have either name.
   const simulation: SimulationSources = JSON.parse(
     JSON.stringify(await declarationOf(lab)).replace(
@@ -101,7 +104,9 @@ export async function instrumentLab(lab: string, read = readSource): Promise<Ins
       (name) => renamings.get(name) ?? name,
     ),
   );
-  const sources = modulesOf(simulation, lab, (path) => withBothNames(read(path), renamings));
+  const sources = modulesOf(simulation, lab, (path) =>
+    withBothNames(read(path), renamingsIn(path)),
+  );
   const found: Found = {
     specification: new Specification(
       [`${lab}.md`, "kernel.md"].map((name) => ({
@@ -142,12 +147,19 @@ function readSource(path: string): string {
   return readFileSync(join(SRC, path), "utf8");
 }
 
-/** The names that each module of the kernel declares, and those of them that were published under another name. */
+/** The names that each module of the kernel declares, and those of them that were published under another name. Other modules see the `shared` ones. */
 function kernelModules(read = readSource) {
   const listed = JSON.parse(readFileSync(join(ROOT, KERNEL_NAMES), "utf8"));
   return filesIn("src/kernel").map((path) => {
-    const declared = declaredNames(parse(path, read(relative("src", path))).program);
-    return { path, declared, renamed: renamingsOf(listed[path]?.split(" ") ?? [], declared) };
+    const { program } = parse(path, read(relative("src", path)));
+    const [declared, visible] = [declaredNames(program), declaredNames(program, "not local")];
+    const renamed = renamingsOf(listed[path]?.split(" ") ?? [], declared);
+    return {
+      path,
+      declared,
+      renamed,
+      shared: [...renamed].filter(([name]) => visible.includes(name)),
+    };
   });
 }
 

@@ -1,4 +1,4 @@
-import { children, type Node } from "./ast.ts";
+import { children, isFunction, type Node } from "./ast.ts";
 
 /**
  * The ids and sentences of single changes quote code, and users store them. So they keep the names that the kernel had when they were
@@ -11,17 +11,19 @@ type Renamings = ReadonlyMap<string, string>;
 
 const DECLARING = /^(VariableDeclarator|\w+Declaration|\w+Definition|TS\w+Signature)$/;
 
-/** The variables, parameters, functions, types and members that a module declares. */
-export function declaredNames(node: Node): string[] {
+/** The variables, parameters, functions, types and members that a module declares. Those inside functions are `local`. */
+export function declaredNames(node: Node, which: "all" | "not local" = "all"): string[] {
   const own = DECLARING.test(node.type) ? [node["id"] ?? node["key"]] : [];
-  const names = [...own, ...(node["params"] ?? [])].flatMap(
+  const isEntered = which === "all" || !isFunction(node);
+  const parameters = which === "all" ? (node["params"] ?? []) : [];
+  const names = [...own, ...parameters].flatMap(
     (one: Node | undefined) => one?.["name"] ?? one?.["left"]?.name ?? [],
   );
   const inner: Node[] =
     node["declaration"]?.type === "TSInterfaceDeclaration"
       ? node["declaration"].body.body
       : children(node);
-  return [...names, ...inner.flatMap(declaredNames)];
+  return [...names, ...(isEntered ? inner.flatMap((one) => declaredNames(one, which)) : [])];
 }
 
 /** Pairs each name that isn't listed with the nearest missing one that had the same name before it. */

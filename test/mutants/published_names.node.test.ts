@@ -1,7 +1,8 @@
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { parse } from "../../src/mutate/ast.ts";
 import { instrumentLab } from "../../src/mutate/build_mutants.ts";
-import { renamingsOf } from "../../src/mutate/published_names.ts";
+import { declaredNames, renamingsOf } from "../../src/mutate/published_names.ts";
 
 test.each([
   ["nothing changed", "a b c", "a b c", {}],
@@ -18,24 +19,24 @@ test.each([
   expect(Object.fromEntries(found)).toEqual(renamings);
 });
 
-const PUBLISHED: Record<string, string> = JSON.parse(
-  readFileSync("data/kernel_names.json", "utf8"),
-);
-const KEYWORDS = ["constructor", "from", "any", "type"];
-const NAMES = new Set(Object.values(PUBLISHED).join(" ").split(" ")).difference(new Set(KEYWORDS));
+const KEYWORDS = new Set(["constructor", "from", "any", "type"]);
+const sourceOf = (path: string): string => readFileSync(`src/${path}`, "utf8");
+const namesIn = (path: string, which?: "not local"): string[] =>
+  path.startsWith("kernel/") ? declaredNames(parse(path, sourceOf(path)).program, which) : [];
+const SHARED = readdirSync("src/kernel").flatMap((file) => namesIn(`kernel/${file}`, "not local"));
 
 /** A source in which every name of the kernel is another one. Comments and strings stay. */
 function renamed(path: string): string {
+  const names = new Set([...SHARED, ...namesIn(path)]).difference(KEYWORDS);
   const tokens = /\/\*[\s\S]*?\*\/|\/\/.*|"[^"\n]*"|`[^`]*`|Math\.\w+|\w+/g;
-  const text = readFileSync(`src/${path}`, "utf8");
-  return text.replace(tokens, (word) => (NAMES.has(word) ? `${word}_Renamed` : word));
+  return sourceOf(path).replace(tokens, (word) => (names.has(word) ? `${word}_Renamed` : word));
 }
 
 async function expectSameChanges(lab: string): Promise<void> {
   const [before, after] = [await instrumentLab(lab), await instrumentLab(lab, renamed)];
   expect(after.mutants).toEqual(before.mutants);
   const code = [...after.modules.values()].join();
-  expect(code).toContain("moduloU32_Renamed(");
+  expect(code).toContain("_Renamed(");
   expect(code).not.toContain("$was$");
 }
 
@@ -43,3 +44,12 @@ test("other names in the kernel change no id, sentence or rank of a single chang
   expectSameChanges("kv"));
 
 test.each(["zab", "raft", "paxos"])("nor do they in %s", { tags: "deep" }, expectSameChanges);
+
+test("a local name of the kernel may become one that a lab has too", async () => {
+  const [local] = namesIn("kernel/u64.ts").slice(-1);
+  const read = (path: string): string =>
+    path === "kernel/u64.ts"
+      ? sourceOf(path).replaceAll(new RegExp(`\\b${local}\\b`, "g"), "key")
+      : sourceOf(path);
+  expect((await instrumentLab("kv", read)).mutants).toEqual((await instrumentLab("kv")).mutants);
+});
