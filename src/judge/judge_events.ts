@@ -67,10 +67,14 @@ function timerOf(event: EventRecord | null): EventRecord | null {
   return event?.["kind"] === "timer" ? event : null;
 }
 
-function wrongTimer({ kind, expected, actual, late_timer }: EventDifference): WrongTimer | null {
+function wrongTimer(difference: EventDifference): WrongTimer | null {
+  const { kind, expected, actual, cause, late_timer } = difference;
   const isMissing = kind !== "additional" && timerOf(expected) !== null;
   const event = isMissing ? expected : timerOf(actual);
   if (event === null || kind === "reordered") return null;
+  // If an answer or another act is missing, the listing's timer merely comes next.
+  const isInstead = kind === "additional" || (kind === "different" && cause.by === "tick");
+  if (!isMissing && !isInstead) return null;
   return { event, isMissing, next: late_timer };
 }
 

@@ -79,3 +79,13 @@ test("a wrong epoch in a vote leads to the vote, though another field has that v
   });
   expect(rule.words).toEqual(["vote ="]);
 });
+
+test("a missing message isn't blamed on the timer that is the next event", async () => {
+  const flags = "--seed 1 --nodes 2 --rounds 400 --proposals 0";
+  const { sentence, rule } = await faultOf("raft", flags, (lines) => {
+    const at = lines.findIndex((line) => /"sent".*"AppendReply"/.test(line));
+    lines.splice(at, lines.findIndex((line) => line.includes('"heartbeat"')) - at);
+  });
+  expect(sentence).toMatch(/this is missing: node \d sends AppendReply/);
+  expect(rule.words).toEqual(["AppendReply{"]);
+});

@@ -105,8 +105,10 @@ export function wrongEvent({
   kind,
   expected,
   actual,
-}: Pick<EventDifferenceDocument, "kind" | "expected" | "actual">): EventRecord {
-  const isActual = kind === "additional" || isTooEarly({ kind, expected, actual });
+  timer,
+}: Pick<EventDifferenceDocument, "kind" | "expected" | "actual" | "timer">): EventRecord {
+  const isOwnTimer = timer !== null && expected?.["kind"] !== "timer";
+  const isActual = kind === "additional" || isOwnTimer || isTooEarly({ kind, expected, actual });
   return (isActual ? actual : (expected ?? actual)) ?? {};
 }
 

@@ -113,7 +113,7 @@ function happening(lab: Lab, first: EventDifferenceDocument): string {
     isAlike ? `${told(one)} (${isSame ? `seq ${one?.["seq"]}` : contentsOf(one)})` : told(one);
   const wrong = wrongEvent(first);
   if (timer !== null) {
-    return timerFault(lab, { event: wrong, isMissing: kind !== "additional", cause: timer });
+    return timerFault(lab, { event: wrong, isMissing: wrong === expected, cause: timer });
   }
   const when = cause.event === null ? "" : `, when ${eventCauseInWords(lab, cause, wrong)}`;
   const [member] = members;
