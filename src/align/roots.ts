@@ -60,6 +60,7 @@ function splitAtFields(table: FieldTable, change: Change): Change[] {
   let start = change.expected_offset;
   while (start < end) {
     const size = Math.min(end, table.end(table.fieldAt(start))) - start;
+    if (size <= 0) throw new Error(`a change at byte ${start} lies behind the last field`);
     pieces.push({
       kind: "replaced",
       expected_offset: start,
