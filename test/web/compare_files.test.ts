@@ -1,5 +1,8 @@
 import { expect, test } from "vitest";
+import { filesSentence } from "../../src/report/exam/verdict_text.ts";
 import { comparedFiles } from "../../src/web/engine/compare_files.ts";
+import { fieldAt } from "../../src/web/model/dump_fields.ts";
+import { pathInWords } from "../../src/web/model/field_values.ts";
 import { savedDumps } from "../../src/web/model/saved_dumps.ts";
 
 const LAYOUT = `seq:
@@ -31,4 +34,27 @@ test("a comparison by a layout with bits can be sent to the page", async () => {
   const found = await comparedFiles({ files, layouts: [{ name: "bits.ksy", text }] });
   expect(structuredClone(found)).toEqual(found);
   expect(found.report?.first_divergence?.field).toBe("two");
+});
+
+test.each([
+  ["another value", [7, 2, 0xc3, 0xab, 9], "people[id=7].age"],
+  // The rest of this file can't be read, so no elements are paired.
+  ["a length in characters", [7, 1, 0xc3, 0xab, 5], "people[0].size"],
+])("the verdict and the fields name an element alike: %s", async (_, wrong, path) => {
+  const text = `meta: { id: town, encoding: UTF-8 }
+seq: [{ id: people, type: person, repeat: eos, -assay-key: id }]
+types:
+  person: { seq: [{ id: id, type: u1 }, { id: size, type: u1 }, { id: name, type: str, size: size }, { id: age, type: u1 }] }`;
+  const { report, sides } = await comparedFiles({
+    files: [
+      { name: "a", bytes: Uint8Array.of(7, 2, 0xc3, 0xab, 5) },
+      { name: "b", bytes: Uint8Array.from(wrong) },
+    ],
+    layouts: [{ name: "town.ksy", text }],
+  });
+  if (report === null || sides === null) throw new Error("nothing was compared");
+  expect(filesSentence(report)).toContain(path);
+  expect(pathInWords(sides, fieldAt(sides.fields, report.first_divergence?.offset ?? 0) ?? 0)).toBe(
+    path,
+  );
 });

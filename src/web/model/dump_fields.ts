@@ -18,7 +18,7 @@ export interface Fields {
   readonly depth: number;
   /** Fields that may differ. */
   readonly ignored: ReadonlySet<number>;
-  /** For elements of lists with a key: `id=7` by `units[2]`. Absent if there are none. */
+  /** For elements of lists with a key: `id=7` by `units[2]`. Absent if the report names them by index. */
   readonly keys?: ReadonlyMap<string, string>;
 }
 

@@ -17,10 +17,10 @@ function sentLeaf({ whole, ...leaf }: Leaf): SentLeaf {
 /** Reads the fields by a user's layout. `ignored` has the paths of those that may differ. */
 export function fieldsByLayout(
   source: FieldSource,
-  read: ReadFields,
+  dump: Uint8Array,
   ignored: ReadonlySet<string>,
 ): Fields {
-  const fields = fieldsOfDump(source, read.dump);
+  const fields = fieldsOfDump(source, dump);
   const found = new Set<number>();
   if (ignored.size > 0) {
     for (let field = 0; field < fields.leaf_indexes.length; field++) {
@@ -28,6 +28,11 @@ export function fieldsByLayout(
       if (ignored.has(path) || ignored.has(path.replace(/\[0x[0-9a-f]+\]$/, ""))) found.add(field);
     }
   }
+  return { ...fields, leaves: fields.leaves.map(sentLeaf), ignored: found };
+}
+
+/** The keys of a dump's elements, as {@link Fields} has them. */
+export function keysOf(read: ReadFields): Map<string, string> {
   const keys = new Map<string, string>();
   const around: number[] = [];
   for (let at = 0; at < read.size; at++) {
@@ -36,12 +41,7 @@ export function fieldsByLayout(
     if (key !== null) keys.set(read.path(at, around), key);
     around.push(at);
   }
-  return {
-    ...fields,
-    leaves: fields.leaves.map(sentLeaf),
-    ignored: found,
-    ...(keys.size > 0 && { keys }),
-  };
+  return keys;
 }
 
 /** Makes rows of bytes without names. Runs of differing bytes get rows of their own. */
