@@ -94,6 +94,7 @@ test("the page, its text and its report agree, and the next dump rules out cause
     "likely Entries of earlier terms commit by counting",
   ]);
   expect(await page.locator(".why dfn:visible").allTextContents()).toEqual([
+    "Scenario",
     "Tick",
     "Term",
     "Quorum",

@@ -82,12 +82,8 @@ export function Left({
         {causes.map((cause) => (
           <CauseToCheck key={cause.title} {...{ cause, lab }} />
         ))}
-        {out.map((title) => (
-          <li key={title} class="finding hint">
-            <b>Ruled out:</b> {title}
-          </li>
-        ))}
       </ul>
+      {out.length > 0 && <p class="hint">Ruled out: {out.join("; ")}.</p>}
       {next !== null && <Next action={next} />}
       {hint !== null && <p>{hint}</p>}
     </section>

@@ -65,8 +65,8 @@ export function NextStep({ onSubject, ...all }: Diagnosed & { onSubject(subject:
       </Next>
       {tick !== null && lab.scope.reign !== undefined && (
         <p class="hint words">
-          <dfn>{capital(lab.step_name)}</dfn>: one step of the run.{" "}
-          <dfn>{capital(lab.scope.reign.word)}</dfn>: each election begins a new one.{" "}
+          <dfn>Scenario</dfn>: the flags of a run. <dfn>{capital(lab.step_name)}</dfn>: one step of
+          it. <dfn>{capital(lab.scope.reign.word)}</dfn>: each election begins a new one.{" "}
           <dfn>Quorum</dfn>: more than half of the nodes. <dfn>Committed</dfn>: no later leader can
           replace it.
         </p>
