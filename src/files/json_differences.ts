@@ -7,7 +7,6 @@ import { excerpt, excerpts } from "../text/excerpt.ts";
 import { jsonChoice, jsonPaths } from "../text/json_choice.ts";
 import { OPEN_ARRAY } from "../text/json_scalars.ts";
 import { JsonText, jsonNameKey, type PartChoice } from "../text/json_text.ts";
-import type { JsonDifference, JsonWhat } from "./json_difference.ts";
 import {
   isSameElement,
   type JsonList,
@@ -18,6 +17,7 @@ import {
   type TwoLists,
 } from "./json_list.ts";
 import { JsonMembers } from "./json_members.ts";
+import type { JsonDifference, JsonWhat } from "./json_places.ts";
 import { JsonPlace, memberStep, PlaceKind } from "./json_places.ts";
 
 export interface JsonDifferences {

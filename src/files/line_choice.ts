@@ -2,8 +2,8 @@ import { areEqual } from "../dump/bytes.ts";
 import { hasUtf8Mark } from "../text/given_text.ts";
 import { jsonChoice, jsonPaths, readJsonPath } from "../text/json_choice.ts";
 import { JsonText, jsonNameKey, type PartChoice } from "../text/json_text.ts";
-import { NothingCompared } from "./nothing_compared.ts";
 import type { NamedParts } from "./text_differences.ts";
+import { NothingCompared } from "./text_differences.ts";
 
 /** Compares single lines by those members of JSON that names leave. */
 export class LineChoice {

@@ -6,7 +6,6 @@ import { hasUtf8Mark } from "../text/given_text.ts";
 import { type JsonPath, jsonPaths, readJsonPath } from "../text/json_choice.ts";
 import { type JsonDifferences, jsonDifferences } from "./json_differences.ts";
 import { type LineDifferences, lineDifferences } from "./line_differences.ts";
-import { NothingCompared } from "./nothing_compared.ts";
 
 /** Why less was compared, or more, than the files and the options let expect. */
 export type TextNote =
@@ -142,4 +141,11 @@ function differingLines(
 function lineNumber(name: string): number | null {
   const [, number] = /^line\[(\d+)\]$/.exec(name) ?? [];
   return number === undefined ? null : Number(number);
+}
+
+/** Neither file has what the user wants to compare. */
+export class NothingCompared extends Error {
+  constructor(names: readonly string[]) {
+    super(`neither file has ${names.join(" or ")}`);
+  }
 }

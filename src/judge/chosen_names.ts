@@ -1,4 +1,3 @@
-import { readSpan } from "../files/byte_span.ts";
 import { isText } from "../files/compare_raw.ts";
 import type { ByteSpan, Ignoring } from "../files/files_findings.ts";
 import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
@@ -41,4 +40,12 @@ export function ignoringOf(
     refuse("only", first, "is also ignored, so nothing would be compared; expected another name");
   }
   return { fields, only, spans };
+}
+
+const SPAN = /^(0x[0-9a-f]+|\d+)\.\.(0x[0-9a-f]+|\d+)$/i;
+
+/** Reads `16..23` or `0x10..0x17`; null for anything else. It may end before it begins. */
+function readSpan(text: string): ByteSpan | null {
+  const [, from, until] = SPAN.exec(text) ?? [];
+  return from === undefined ? null : { from: Number(from), until: Number(until) };
 }

@@ -2,7 +2,7 @@ import { areEqual } from "../dump/bytes.ts";
 import { readingFault } from "../dump/fields.ts";
 import { Problem } from "../errors.ts";
 import type { TwoFiles } from "../files/files_findings.ts";
-import { NothingCompared } from "../files/nothing_compared.ts";
+import { NothingCompared } from "../files/text_differences.ts";
 import { type DiffForm, readDiffForm } from "../http/diff_form.ts";
 import { diffUrl } from "../http/diff_url.ts";
 import type { FormPart } from "../http/multipart.ts";

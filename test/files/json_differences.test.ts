@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { jsonDifferences } from "../../src/files/json_differences.ts";
-import { NothingCompared } from "../../src/files/nothing_compared.ts";
+import { NothingCompared } from "../../src/files/text_differences.ts";
 import { finished } from "../../src/kernel/work.ts";
 import { told } from "../support/told.ts";
 

@@ -5,8 +5,8 @@ import type { LayoutNames } from "../layout/layout_names.ts";
 import type { Effort } from "../walk/effort.ts";
 import { compareValues, isWhole, kindOf, truth } from "./arithmetic.ts";
 import { type ExpressionHost, type ExpressionScope, evaluate, spendOn } from "./evaluate.ts";
-import type { Expression } from "./expression.ts";
 import { ByteRange, EnumValue, type LayoutValue, pathIn, type ReadStruct } from "./layout_value.ts";
+import type { Expression } from "./parse_expression.ts";
 
 /** The dump can't be read any further. */
 export class DumpFault extends Error {

@@ -1,5 +1,5 @@
 import type { LayoutType } from "../layout/field_type.ts";
-import { findEnum } from "../layout/find_name.ts";
+import { findEnum } from "../layout/layout_names.ts";
 import { bitsOfType, bytesOfFields, bytesOfStruct } from "../layout/size_of_type.ts";
 import { decodeText, encodingNamed } from "../walk/decode_text.ts";
 import type { Effort } from "../walk/effort.ts";
@@ -12,7 +12,6 @@ import {
   negated,
   truth,
 } from "./arithmetic.ts";
-import type { Expression } from "./expression.ts";
 import {
   ByteRange,
   EnumValue,
@@ -20,6 +19,7 @@ import {
   type LayoutValue,
   type ReadStruct,
 } from "./layout_value.ts";
+import type { Expression } from "./parse_expression.ts";
 import { exact } from "./parse_expression.ts";
 import { memberOfText } from "./text_members.ts";
 

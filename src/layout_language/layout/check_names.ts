@@ -1,9 +1,8 @@
 import type { Pieces, Work } from "../../kernel/work.ts";
-import type { Expression } from "../expressions/expression.ts";
+import type { Expression } from "../expressions/parse_expression.ts";
 import type { FieldType, LayoutField, LayoutType } from "./field_type.ts";
-import { findEnum, mainOf } from "./find_name.ts";
 import { refuse, type SourcePlace } from "./layout_error.ts";
-import { LayoutNames } from "./layout_names.ts";
+import { findEnum, LayoutNames, mainOf } from "./layout_names.ts";
 
 /** The cost of reading or checking one type or field of a layout, in units of work. */
 export const UNITS_OF_A_PART = 20;

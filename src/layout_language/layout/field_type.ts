@@ -1,4 +1,4 @@
-import type { Expression } from "../expressions/expression.ts";
+import type { Expression } from "../expressions/parse_expression.ts";
 import type { SourcePlace } from "./layout_error.ts";
 
 /** Says where a text, a field of bytes or a structure ends. */

@@ -1,8 +1,6 @@
 import { finished, Pieces, type Work } from "../../kernel/work.ts";
 import { LIMITS } from "../../limits.ts";
-import { mentionedNames } from "../expressions/mentioned_names.ts";
 import { exact, parseExpression } from "../expressions/parse_expression.ts";
-import { shownPartsOf } from "../naming/shown_parts.ts";
 import {
   expressionOf,
   type FieldDefaults,
@@ -18,6 +16,7 @@ import type {
   LayoutInstance,
   LayoutParam,
   LayoutType,
+  ShownPart,
 } from "./field_type.ts";
 import { refuse, type SourcePlace } from "./layout_error.ts";
 import { checkFieldKeys, checkKeys, KEYS } from "./layout_keys.ts";
@@ -297,4 +296,52 @@ function instanceOf(name: string, node: YamlNode, defaults: FieldDefaults): Layo
         ? { ...readField(members, name, place, defaults, true), condition: null }
         : null,
   };
+}
+
+/**
+ * Reads `-webide-representation: "{value:dec}"`, by which Kaitai's tools show a structure. Returns null for a mere caption: the text must
+ * have every field, or only values that are calculated from them.
+ */
+function shownPartsOf(
+  node: YamlNode | undefined,
+  fields: readonly LayoutField[],
+  calculated: ReadonlySet<string>,
+): readonly ShownPart[] | null {
+  if (node?.kind !== "text" || !node.text.includes("{")) return null;
+  const parts = node.text.split(/\{([^{}]*)\}/).map((part, i): ShownPart => {
+    if (i % 2 === 0) return { text: part, value: null, isHex: false };
+    const [, name = "", format] = /^([^:]*)(?::(.*))?$/.exec(part) ?? [];
+    return { text: name, value: parseExpression(name, node), isHex: format === "hex" };
+  });
+  const names = parts
+    .filter(({ value }) => value !== null)
+    .map(({ text }) => text.replace(/\W.*$/, ""));
+  const isValue =
+    names.every((name) => calculated.has(name)) || fields.every(({ id }) => names.includes(id));
+  // Then only a part of the value is compared.
+  const isIgnored = fields.some(({ ignored }) => ignored !== null);
+  return isValue && !isIgnored ? parts.filter(({ text }) => text !== "") : null;
+}
+
+/** Keys whose text is never an expression. */
+const PLAIN = new Set(["id", "doc", "doc-ref", "title", "enum", "encoding", "contents"]);
+
+/** Collects the names that expressions may use. Values of other fields are dropped once read: a dump may have many millions. */
+function mentionedNames(node: YamlNode, into: Set<string>, inCases = false): void {
+  if (node.kind === "text") namesIn(node.text, into);
+  else if (node.kind === "list") for (const item of node.items) mentionedNames(item, into);
+  else {
+    for (const [key, value] of node.entries) {
+      if (inCases) namesIn(key, into);
+      if (PLAIN.has(key) && value.kind === "text") continue;
+      if (key === "-webide-representation" && value.kind === "text") {
+        for (const [part] of value.text.matchAll(/\{[^{}]*\}/g)) namesIn(part, into);
+      }
+      if (!key.startsWith("-")) mentionedNames(value, into, key === "cases");
+    }
+  }
+}
+
+function namesIn(text: string, into: Set<string>): void {
+  for (const [name] of text.matchAll(/[A-Za-z_]\w*/g)) into.add(name);
 }

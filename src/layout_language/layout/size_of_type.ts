@@ -1,6 +1,6 @@
 import { LIMITS } from "../../limits.ts";
 import type { FieldType, LayoutField, LayoutType } from "./field_type.ts";
-import { findType } from "./find_name.ts";
+import { findType } from "./layout_names.ts";
 
 type Files = ReadonlyMap<string, LayoutType>;
 

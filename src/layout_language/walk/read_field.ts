@@ -1,4 +1,4 @@
-import type { Expression } from "../expressions/expression.ts";
+import type { Expression } from "../expressions/parse_expression.ts";
 import { parseExpression } from "../expressions/parse_expression.ts";
 import type {
   FieldExtent,

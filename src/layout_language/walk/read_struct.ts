@@ -4,8 +4,8 @@ import { type DumpExpressions, faultAt } from "../expressions/dump_expressions.t
 import { evaluate } from "../expressions/evaluate.ts";
 import { ByteRange, type LayoutValue, type ReadStruct } from "../expressions/layout_value.ts";
 import type { FieldType, LayoutField, LayoutType } from "../layout/field_type.ts";
-import { mainOf } from "../layout/find_name.ts";
 import type { LayoutNames } from "../layout/layout_names.ts";
+import { mainOf } from "../layout/layout_names.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
 import type { PlainReader } from "./read_plain.ts";
 

@@ -1,4 +1,4 @@
-import type { JsonDifference } from "../../files/json_difference.ts";
+import type { JsonDifference } from "../../files/json_places.ts";
 import { plural } from "../words/plural.ts";
 import { pairInWords } from "../words/shown_value.ts";
 import { shorten } from "../words/visible.ts";
