@@ -1,7 +1,7 @@
 import type { FieldMap } from "../dump/field_map.ts";
 import type { FieldSource } from "../dump/field_source.ts";
 import { isReadable } from "../dump/fields.ts";
-import { finished, type Work } from "../kernel/work.ts";
+import type { Work } from "../kernel/work.ts";
 import { LIMITS } from "../limits.ts";
 import type { AlignmentLimits, Change } from "./edit_script.ts";
 import type { Edit, EditPattern } from "./edits.ts";
@@ -127,11 +127,6 @@ export function aligningDumps(
 ): Work<Alignment | NoAlignment> {
   const isOfLab = (dump: Uint8Array) => isReadable(map, dump);
   return aligningFields(map, expected, actual, limits, undefined, isOfLab);
-}
-
-/** Like {@link aligningFields}, without pauses. */
-export function alignFields(...given: Parameters<typeof aligningFields>): Alignment | NoAlignment {
-  return finished(aligningFields(...given));
 }
 
 /** Fields by their number in the dump, both ends included. */

@@ -1,5 +1,5 @@
 import { firstDifference } from "../dump/bytes.ts";
-import { finished, type Work } from "../kernel/work.ts";
+import type { Work } from "../kernel/work.ts";
 import { type Costs, GAP_BYTE_COST, type Meter, STEP, searchingWay } from "./wavefront.ts";
 
 /**
@@ -62,11 +62,6 @@ export function* aligningBytes(
     changes.follow(steps, from, to);
   }
   return tile(changes.list, expected.length);
-}
-
-/** Like {@link aligningBytes}, without pauses. */
-export function alignBytes(...given: Parameters<typeof aligningBytes>): Stretch[] | null {
-  return finished(aligningBytes(...given));
 }
 
 /** The script that compares byte by byte at equal offsets. If one dump is longer, its end is a gap. */

@@ -15,9 +15,11 @@ import { sampled } from "../support/deep.ts";
 import { rewrite, type Written, writtenFields } from "../support/rewrite.ts";
 import { published, runToEnd } from "../support/scenarios.ts";
 
+const aligned = (...given: Parameters<typeof align.aligningFields>) =>
+  finished(align.aligningFields(...given));
+
 /** The alignment in the form of a report. */
-const alignFields = (...given: Parameters<typeof align.alignFields>) =>
-  alignmentDocument(align.alignFields(...given));
+const alignFields = (...given: Parameters<typeof aligned>) => alignmentDocument(aligned(...given));
 
 type Alignment = NonNullable<ReturnType<typeof alignFields>>;
 type AlignedEdit = Alignment["edits"][number];
@@ -471,7 +473,7 @@ describe("says why there is no alignment with", () => {
       steps: 10_000,
       ...limits,
     };
-    expect(align.alignFields(lab.field_map, dump, actual, all)).toEqual({ skipped });
+    expect(aligned(lab.field_map, dump, actual, all)).toEqual({ skipped });
   });
 });
 
@@ -487,8 +489,8 @@ describe("equal ends don't count towards the limits", () => {
           insert(dump, at, Uint8Array.of(7, 8, 9, 7, 8)),
           remove(dump, at, 5),
         ]) {
-          const small = align.alignFields(lab.field_map, dump, actual, limits, meter);
-          expect(small).toEqual(align.alignFields(lab.field_map, dump, actual));
+          const small = aligned(lab.field_map, dump, actual, limits, meter);
+          expect(small).toEqual(aligned(lab.field_map, dump, actual));
           expect(small).toMatchObject({ edits: [{ root: {} }], reordered: [] });
         }
       }
@@ -506,7 +508,7 @@ test("finds insertions at five places of a large dump, reading each byte only a 
   const places = [100, 400_001, 900_002, 1_300_003, 1_900_004];
   for (const place of places.toReversed()) actual = insert(actual, place, Uint8Array.of(0xfe));
   const meter = { steps: 0 };
-  const found = align.alignFields(lab.field_map, dump, actual, undefined, meter);
+  const found = aligned(lab.field_map, dump, actual, undefined, meter);
   expect(found).toMatchObject({ equal_bytes: dump.length, unaligned_actual_bytes: 5 });
   expect(meter.steps).toBeLessThan(4 * dump.length);
 });
@@ -650,7 +652,7 @@ describe("recognises damage:", () => {
           const fields = writtenFields(lab.field_map, dump).length;
           expect(alignment.root_fields + alignment.knock_on_fields).toBeLessThanOrEqual(fields);
           expect(JSON.parse(JSON.stringify(alignment))).toEqual(alignment);
-          const { changes } = align.alignFields(lab.field_map, dump, actual) as align.Alignment;
+          const { changes } = aligned(lab.field_map, dump, actual) as align.Alignment;
           const isInOrder = alignment.reordered.length + alignment.swapped.length === 0;
           expect(changes !== null).toBe(isInOrder);
           if (changes === null) return;

@@ -2,14 +2,18 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Stretch } from "../../src/align/edit_script.ts";
 import {
-  alignBytes,
+  aligningBytes,
   changesOf,
   costByOffset,
   costOf,
   scriptByOffset,
 } from "../../src/align/edit_script.ts";
 import type { Costs } from "../../src/align/wavefront.ts";
+import { finished } from "../../src/kernel/work.ts";
 import { sampled } from "../support/deep.ts";
+
+const alignBytes = (...given: Parameters<typeof aligningBytes>) =>
+  finished(aligningBytes(...given));
 
 const ROOMY = {
   bytes: 2 ** 20,

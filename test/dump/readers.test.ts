@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { alignFields } from "../../src/align/align.ts";
+import { aligningFields } from "../../src/align/align.ts";
 import { FieldTable } from "../../src/align/field_table.ts";
 import { findOrder } from "../../src/align/order.ts";
 import { Comparator } from "../../src/compare/comparator.ts";
@@ -196,7 +196,8 @@ describe("an alignment", () => {
   });
 
   test("recognises a wider integer and a longer text", () => {
-    const aligned = (actual: Uint8Array) => alignmentDocument(alignFields(map, dump, actual));
+    const aligned = (actual: Uint8Array) =>
+      alignmentDocument(finished(aligningFields(map, dump, actual)));
     const wider = aligned(encode(retypedAt("sensors[].samples.count", "u32le"), sensors));
     expect(wider?.patterns.map(({ kind, edit, count }) => [kind, edit, count])).toEqual([
       ["sensors[].samples.count", "widened", 3],
@@ -225,7 +226,7 @@ describe("an alignment", () => {
             ...expected.subarray(offset + (at % 3)),
           ]);
           for (const actual of [damaged, encode(layout, b)]) {
-            alignFields(map, expected, actual);
+            finished(aligningFields(map, expected, actual));
             const comparator = new Comparator(map, expected);
             comparator.push(actual);
             expect(comparator.finish().verdict === "match").toBe(hex(actual) === hex(expected));
