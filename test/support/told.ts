@@ -3,7 +3,7 @@ import { judgeFiles } from "../../src/files/judge_files.ts";
 import { reportOfFiles } from "../../src/report/files/files_report.ts";
 import { renderText } from "../../src/report/text.ts";
 
-/** What a report says of two texts without a layout: the first line without the verdict, and the lines below it. */
+/** What a report says of two texts without a layout: the first line without the verdict, and the findings below it. */
 export async function told(
   expected: string,
   actual: string | Uint8Array,
@@ -18,6 +18,6 @@ export async function told(
   const [first = ""] = renderText(report).split("\n\n");
   return first
     .split("\n")
-    .filter((line) => line !== "" && !line.startsWith("  rerun"))
+    .filter((line) => line !== "" && !/^ {2}(rerun|hint) /.test(line))
     .map((line) => line.replace(/^\S+ +b(, byte \d+)?: /, "").trim());
 }
