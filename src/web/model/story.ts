@@ -128,7 +128,8 @@ export function newWordsIn(
   const leading = columns.find(({ name }) => name === state)?.values?.at(-1);
   const changes = effects.flatMap((effect) => effect.changes);
   const isElected = kind === "elected" || kind === leading;
-  const isCommitted = effects.some(({ log }) => log.some((entry) => entry.isCommitted));
+  const isCommitted =
+    kind !== "timer" && effects.some(({ log }) => log.some((entry) => entry.isCommitted));
   const words: [string, string][] = [[step_name, "one step of the run."]];
   if (kind === "timer") words.push(["leader", "the node that puts all commands in order."]);
   if (reign !== undefined && changes.some(({ name }) => name === reign.column)) {
