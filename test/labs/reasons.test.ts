@@ -80,6 +80,12 @@ test.each([
   },
 );
 
+test("the number of entries doesn't run into the number of a node", () => {
+  const { events } = toldEvents(scenarioById(findLab("raft"), "K03"), 717);
+  const sentences = events.map(({ sentence }) => sentence);
+  expect(sentences).toContain("Node 1 sends node 3 a batch of 15 entries up to cmd-49.");
+});
+
 test("each of several commands in a tick has its own reason", () => {
   const whys = whysIn("raft", "K03", 177, "proposes");
   expect(whys.length).toBeGreaterThan(1);

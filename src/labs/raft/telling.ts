@@ -88,9 +88,13 @@ export const telling: Telling = {
         const { index } = contents["prev"] as { index: number };
         const last = index + (entries as number);
         const numbers = entries === 1 ? `entry ${last}` : `entries ${index + 1} to ${last}`;
-        const sent = commands[0] ?? numbers;
+        // Many entries are counted, and their number must not follow that of a node.
+        const sent =
+          commands[0] == null
+            ? numbers
+            : `${(entries as number) > 3 ? "a batch of " : ""}${commands[0]}`;
         if (committed === null) return `sends ${to} ${sent}`;
-        const isSame = committed === sent;
+        const isSame = committed === commands[0];
         return `sends ${to} ${sent}, ${isSame ? "which it has committed" : `and word that it has committed ${committed}`}`;
       }
       default:
