@@ -91,7 +91,16 @@ export function brokenRuleOf(
   answer: ExplainAnswer,
 ): ExplainReport["rule"] {
   const cause = answer.explanations[0]?.changes[0];
-  return (cause && ruleOfCause(lab, cause)) ?? fault?.rule ?? null;
+  const [broken, shown] = [cause ? ruleOfCause(lab, cause) : null, fault?.rule ?? null];
+  if (broken === null || shown === null) return broken ?? shown;
+  // A single change only names its rule. If the fault is in that rule too, its quote has the steps that matter.
+  const isSame = ruleNames(shown).includes(ruleNames(broken).at(-1) as string);
+  return cause?.bug === null && isSame ? shown : broken;
+}
+
+/** The section in which a quote begins, and the procedures that it leads through. */
+function ruleNames({ place }: QuotedRule): string[] {
+  return place.split(/(?<="): | -> /);
 }
 
 export function firstEventOf(faults: readonly Fault[]): ExplainReport["first_event"] {

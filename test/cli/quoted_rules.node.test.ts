@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { ruleOfCause, rulesOfPage, ruleWith } from "../../src/cli/quoted_rules.ts";
+import { brokenRuleOf, ruleOfCause, rulesOfPage, ruleWith } from "../../src/cli/quoted_rules.ts";
 import { hypothesesOf } from "../../src/diagnose/hypotheses.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
@@ -8,7 +8,11 @@ import {
   ruleOfField,
   ruleOfTimer,
 } from "../../src/report/diagnosis/sought_rule.ts";
-import type { ExplainedChange } from "../../src/report/explain/explain_schema.ts";
+import type {
+  ExplainAnswer,
+  ExplainedChange,
+  Fault,
+} from "../../src/report/explain/explain_schema.ts";
 import { quotedRule } from "../../src/report/explain/quoted_rule.ts";
 
 const cause = (more: Partial<ExplainedChange>): ExplainedChange => ({
@@ -50,6 +54,26 @@ test.each<[string, RuleSought, string]>([
     "3. If prev_index > length",
   ],
   [
+    "the cases of a step",
+    { sections: [APPEND], words: ["log"], about: "kept" },
+    "Nothing else is removed.",
+  ],
+  [
+    "the guard of the handler that calls the procedure",
+    { sections: ['zab.md, "Commit{e, z}"'], words: ["last_committed ="] },
+    "Ignored unless Following, synced",
+  ],
+  [
+    "the other procedure that the handler may call",
+    { sections: ['zab.md, "NewEpoch{e, ce, z}"'], words: ["reset_timer"], about: "timer" },
+    "follow: `reset_timer(t)`.",
+  ],
+  [
+    "the procedure itself, not the first one that calls it",
+    { sections: ['zab.md, "Node state"'], words: ["try_commit"] },
+    "- z > last_committed;",
+  ],
+  [
     "the condition of an else",
     { sections: ['zab.md, "Heartbeat{e, z, done}"'], words: ["last_committed ="] },
     "if z > last_zxid",
@@ -89,7 +113,8 @@ describe("values that no dump has", () => {
       "what a wrong message carries",
       {
         sections: ['zab.md, "LookForLeader{epoch, zxid, candidate}"'],
-        words: ["leader"],
+        words: ["Vote{"],
+        carried: "leader",
         about: "value",
       },
       ["leader"],
@@ -119,6 +144,17 @@ test("a wrong heartbeat timer doesn't lead to the rule of the election timer", (
   expect(ruleWith(ruleOfTimer(raft, { kind: "kept", cause }, "heartbeat"))?.place).toMatch(
     /: become_leader$/,
   );
+});
+
+test("a single change leaves the quote to the fault if both are in one rule", () => {
+  const zab = LABS.find(({ id }) => id === "zab") as Lab;
+  const rule = ruleWith({ sections: ['zab.md, "on_tick"'], words: ["Heartbeat{"] });
+  const quoteFor = (section: string, word: string) => {
+    const changes = [cause({ changes: [{ section, word }] as ExplainedChange["changes"] })];
+    return brokenRuleOf(zab, [{ rule } as Fault], { explanations: [{ changes }] } as ExplainAnswer);
+  };
+  expect(quoteFor('zab.md, "on_tick"', "Leading")).toBe(rule);
+  expect(quoteFor('zab.md, "Node state"', "try_commit")?.place).toMatch(/: try_commit$/);
 });
 
 describe.each(LABS)("of $id", (lab) => {

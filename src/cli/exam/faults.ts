@@ -6,7 +6,7 @@ import { stateBefore } from "../../judge/judge_events.ts";
 import { finished } from "../../kernel/work.ts";
 import { afterStep } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { wrongEvent } from "../../report/diagnosis/sought_rule.ts";
+import { isColumnOf, wrongEvent } from "../../report/diagnosis/sought_rule.ts";
 import {
   type BehindState,
   eventFault,
@@ -41,6 +41,8 @@ export interface WrongRun {
   readonly scenario: Scenario;
   /** The first step with a wrong digest; null if none is known. Only called if it matters. */
   readonly firstWrongStep: () => Promise<number | null>;
+  /** Whether the digest of every step is known. */
+  readonly hasDigests?: boolean;
   /** The report on the final dump; null if it wasn't judged. */
   readonly report: Report | null;
 }
@@ -49,7 +51,8 @@ export interface WrongRun {
 export function wrongRunOf(observation: Observation): WrongRun {
   const firstWrongStep = async () =>
     (await new Observing(undefined, UNLIMITED).of(observation)).first_wrong_step;
-  return { scenario: observation.scenario, firstWrongStep, report: null };
+  const { scenario, digests } = observation;
+  return { scenario, firstWrongStep, hasDigests: digests !== null, report: null };
 }
 
 interface Found extends FaultInWords {
@@ -124,7 +127,8 @@ export class Faults {
   }
 
   /** The first wrong event. If a state is wrong before that, it comes first, as no event explains it. */
-  private async faultsIn({ scenario, firstWrongStep, report }: WrongRun): Promise<Shown[]> {
+  private async faultsIn(run: WrongRun): Promise<Shown[]> {
+    const { scenario, firstWrongStep, hasDigests = false, report } = run;
     const { program, timeoutMilliseconds } = this.examination;
     const found = this.lacks.has("--events")
       ? "none"
@@ -132,15 +136,15 @@ export class Faults {
     if (found === "none") this.lacks.add("--events");
     const event = found === "none" ? null : found;
     const shown: Shown[] = [];
+    const step = await firstWrongStep();
     if (event !== null) {
-      const fault = eventFault(scenario.lab, event);
+      const fault = eventFault(scenario.lab, event, step === null ? hasDigests : event.tick < step);
       shown.push({ fault, command: `${commandOf(program, scenario)} --events` });
     }
-    const step = await firstWrongStep();
     if (event?.foundation) return shown;
     if (event !== null && (step === null || event.tick <= step)) {
-      const role = event.tick === step ? await this.wrongRole(scenario, event) : null;
-      return role === null ? shown : [role, ...shown];
+      const behind = event.tick === step ? await this.stateBehind(scenario, event) : null;
+      return behind === null ? shown : [behind, ...shown];
     }
     const state =
       step === null && report !== null
@@ -149,14 +153,14 @@ export class Faults {
     return state === null ? shown : [state, ...shown];
   }
 
-  /** The node's wrong role, if an earlier message of the same tick may have caused it: the wrong event only follows from that. */
-  private async wrongRole(
+  /** The node's wrong state, if the wrong event of the same tick only follows from it. */
+  private async stateBehind(
     scenario: Scenario,
     event: EventDifferenceDocument,
   ): Promise<Shown | null> {
-    const field = roleBehind(scenario, event);
+    const field = roleBehind(scenario, event) ?? fieldCarried(scenario, event);
     const state = field === null ? null : await this.wrongState(scenario, event.tick);
-    return state?.field === field ? state : null;
+    return field !== null && state?.field?.startsWith(field) ? state : null;
   }
 
   private finalState(scenario: Scenario, report: Report): Shown | null {
@@ -228,6 +232,17 @@ function roleBehind(scenario: Scenario, first: EventDifferenceDocument): string 
         causes.some(({ isChanging }) => isChanging) &&
         causes.findLastIndex(({ isChanging }) => isChanging) < at;
   return isBehind ? `nodes[${node}].${column}` : null;
+}
+
+/** The sender's field in a dump, if the wrong value of a message is a copy of it. Null otherwise. */
+function fieldCarried(
+  { lab }: Scenario,
+  { expected, members: [first] }: EventDifferenceDocument,
+): string | null {
+  const name = first?.member.split(".")[1];
+  if (expected?.["kind"] !== "sent" || name === undefined) return null;
+  const column = lab.scope.columns.find((one) => isColumnOf(one.name, name));
+  return column === undefined ? null : `nodes[${expected["from"]}].${column.name}`;
 }
 
 /** What the node with the first wrong field did in the first wrong step, and the timer behind it. */

@@ -109,7 +109,7 @@ export const eventRules: EventRules = {
     // The number of keys is right, but their order is wrong.
     "entries[].key_len": order,
     "entries[].key": order,
-    commit_index: { word: "commit_to", section: 'kv.md, "Operations"' },
+    commit_index: { word: "`commit_to(entry.idx)`", section: 'kv.md, "Operations"' },
     live_keys: { word: "A Del removes", section: 'kv.md, "State"' },
     entries: { word: "A Del removes", section: 'kv.md, "State"' },
   },

@@ -95,7 +95,7 @@ export interface EventRules {
   /** By field of the dump: its name in the rules if that differs, and the section if that isn't the event's. */
   readonly fields?: Readonly<Record<string, { readonly word: string; readonly section?: string }>>;
   /** By `Type content`: the rule for a value in a message, if that isn't the rule that sends the message. */
-  readonly contents?: Readonly<Record<string, { readonly word: string; readonly section: string }>>;
+  readonly contents?: Readonly<Record<string, ContentRule>>;
   /**
    * By `Type column`: the words of the receiver's rule for the column that a message changes; `Type log` if it replaces entries.
    * The first that applies decides.
@@ -107,6 +107,14 @@ export interface EventRules {
   foundation?(values: object): FoundationWatch;
   /** What changes the dumped node in a step without events. `values` are the scenario's parameters. */
   untold?(values: object, step: number): UntoldAct | null;
+}
+
+/** The rule that sets a value which a message carries. */
+export interface ContentRule {
+  readonly word: string;
+  readonly section: string;
+  /** Whether the sender's dump has the value. If that is right, the program keeps this rule. */
+  readonly isDumped?: true;
 }
 
 /** A procedure that changes a node's state, and its rule. */
@@ -134,6 +142,8 @@ export interface EventKind extends EventRule {
   readonly description: string;
   /** What its rule calls it. Default: nothing, so the whole section is quoted. */
   readonly word?: string;
+  /** The words of other steps that decide whether it happens. */
+  readonly also?: readonly string[];
   /** The procedure in which it happens, by its name in the specification. Default: that of the message, or the tick. */
   readonly procedure?: string;
   /** Whether it happens in every call of the procedure. If it is missing, the rule that calls the procedure is broken. */

@@ -108,6 +108,8 @@ export const events: readonly EventKind[] = [
     description: "A leader proposes a client's value",
     begins: true,
     section: "Cluster loop",
+    word: "**Inject.**",
+    also: ["**Schedule.**"],
     when: "in step 2 of a tick, before the value is proposed",
     members: [{ name: "slot", type: "integer", description: "The slot" }, VALUE],
     words: ({ node, slot, value }) => `node ${node} proposes ${value} for slot ${slot}`,
@@ -141,7 +143,11 @@ export const eventRules: EventRules = {
   tick: 'paxos.md, "on_tick"',
   resigning: { word: "role = Follower", section: 'paxos.md, "Node state"' },
   contents: {
-    "Promise accepts": { word: "accepts =", section: 'paxos.md, "Accept{b, slot, v}"' },
+    "Promise accepts": {
+      word: "accepts =",
+      section: 'paxos.md, "Accept{b, slot, v}"',
+      isDumped: true,
+    },
     "Heartbeat first_unlearned": { word: "first_unlearned", section: 'paxos.md, "Node state"' },
     "CatchUp first_unlearned": { word: "first_unlearned", section: 'paxos.md, "Node state"' },
   },

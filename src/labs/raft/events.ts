@@ -29,6 +29,8 @@ export const events: readonly EventKind[] = [
     description: "A leader proposes a client command",
     begins: true,
     section: "Cluster loop",
+    word: "**Inject.**",
+    also: ["**Schedule.**"],
     when: "in step 2 of a tick, before the payload is proposed",
     members: [
       { name: "term", type: "integer", description: "The term of the entry" },
@@ -67,13 +69,14 @@ export const eventRules: EventRules = {
   tick: 'raft.md, "on_tick"',
   resigning: { word: "role = Follower", section: 'raft.md, "Node state"' },
   contents: {
-    "AppendEntries prev": {
+    "AppendEntries prev.index": {
       word: "next_index =",
       section: 'raft.md, "AppendReply{term, ok, match, n}"',
     },
     "AppendEntries commit": {
       word: "commit_index =",
       section: 'raft.md, "AppendReply{term, ok, match, n}"',
+      isDumped: true,
     },
   },
   effects: {

@@ -10,6 +10,8 @@ export const events: readonly EventKind[] = [
     description: "An established leader proposes a client command",
     begins: true,
     section: "Cluster loop",
+    word: "**Inject.**",
+    also: ["**Schedule.**"],
     when: "in step 2 of a tick, before the payload is proposed",
     members: [{ name: "payload", type: "text", description: "The command" }],
     words: ({ node, payload }) => `node ${node} proposes ${payload}`,
@@ -25,6 +27,7 @@ export const timers = clusterTimers(
 
 const vote = { word: "vote =", section: 'zab.md, "LookForLeader{epoch, zxid, candidate}"' };
 const state = (word: string) => ({ word, section: 'zab.md, "Node state"' });
+const dumped = (word: string) => ({ ...state(word), isDumped: true as const });
 
 export const eventRules: EventRules = {
   foundation: (values) => new ClusterFoundation(values, RIGHT),
@@ -34,10 +37,10 @@ export const eventRules: EventRules = {
     "LookForLeader epoch": vote,
     "LookForLeader zxid": vote,
     "LookForLeader candidate": vote,
-    "NewEpoch epoch": state("new_epoch ="),
+    "NewEpoch epoch": dumped("new_epoch ="),
     "Propose transaction": state("next_counter +="),
-    "Commit zxid": state("try_commit"),
-    "Heartbeat last_committed": state("try_commit"),
+    "Commit zxid": dumped("try_commit"),
+    "Heartbeat last_committed": dumped("try_commit"),
   },
   fields: { last_zxid: { word: "history" } },
   effects: {

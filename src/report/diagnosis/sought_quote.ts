@@ -7,6 +7,8 @@ import { unseenValues } from "./unseen_values.ts";
 
 /** Lines that a quote may take of a terminal's screen. */
 const QUOTED_LINES = 6;
+/** Further lines for the steps that lead to a wrong event or state: any of them may be the broken one. */
+const SPARE_LINES = 3;
 const WIDTH = 84;
 /** Rows of a table: one for what is right, and one for what the program did. */
 const QUOTED_ROWS = 2;
@@ -39,28 +41,33 @@ export function quoteOfRule(
 function quoteOfChain(
   chain: readonly RuleText[],
   word: string,
-  { also = [], sent, about }: RuleSought,
+  { also = [], sent, unless, carried, about }: RuleSought,
   read: ReadRules,
   most: number,
 ): QuotedRule {
-  const last = chain.at(-1) as RuleText;
+  const [first, last] = [chain[0] as RuleText, chain.at(-1) as RuleText];
   const rules = read(last.page);
-  const matters = (text: string): boolean => hasWord(text, [word, ...also]);
+  const matters = (text: string): boolean =>
+    hasWord(text, [word, ...also]) && !(unless !== undefined && text.includes(unless));
   const sender = sent && chainTo(sent.section, sent.text, read)?.[0]?.at(-1);
   const sending = sent && sender ? stepWith(sender, sent.text) : [];
-  const isOfHandler = /[={]$/.test(word) && isHandler(last);
-  const near = about === "state" ? rules : isOfHandler ? calledBy(last, rules) : [];
+  const hasOthers = / =|\{$|^reset_timer$/.test(word) && isHandler(first);
+  const near = about === "state" ? rules : hasOthers ? calledBy(first, rules) : [];
   const others = othersWith(word, last, near);
-  const rule = quoted(chain, matters, most - sending.length - (near === rules ? others.length : 0));
+  const room = most - sending.length - (near === rules ? others.length : 0);
+  const rule = quoted(chain, matters, room, SPARE_LINES);
   const checked = about === "kept" && chain.length === 1 ? withChecks(last, matters) : null;
   const own = checked ?? rule.lines;
-  const step = about === "untold" ? (stepsOf(last).find(matters) ?? "") : "";
+  // A whole call stands for its procedure as well.
+  const step = about === "untold" || word.endsWith(")`") ? (stepsOf(last).find(matters) ?? "") : "";
   const called = rules
     .filter(({ name }) => isCalledIn(step, name))
     .flatMap((one) => quoted([one], matters).lines);
-  const lines = [...sending.filter((line) => !own.includes(line)), ...own, ...called, ...others];
+  const guard = about === "value" || about === "state" ? [] : guardOf(chain);
+  const before = [...guard, ...sending].filter((line) => !own.some((one) => one.startsWith(line)));
+  const lines = [...before, ...own, ...called, ...others];
   const deciding = about === "timer" ? [] : decidingSteps(chain, matters, about === "value");
-  const unseen = unseenValues(rules, lines, deciding, about === "value" ? word : null);
+  const unseen = unseenValues(rules, lines, deciding, carried ?? null);
   return { ...rule, lines, ...(unseen === null ? {} : { unseen }) };
 }
 
@@ -75,11 +82,20 @@ function decidingSteps(
   const hit = steps.findLastIndex(matters);
   // A heading stands for the steps below it.
   if (steps[hit]?.endsWith(":")) return steps.slice(hit);
-  if (isValue) return steps.filter(matters);
   const caller = chain.at(-2);
   const calling =
     caller === undefined ? [] : stepsOf(caller).filter((step) => isCalledIn(step, last.name));
-  return [...calling, ...steps.slice(0, hit + 1)];
+  if (!isValue) return [...calling, ...steps.slice(0, hit + 1)];
+  // A value may come from the caller.
+  const passing = calling.filter((step) => new RegExp(`\`${last.name}\\((?!t\\))`).test(step));
+  return [...passing, ...steps.filter(matters)];
+}
+
+/** The condition on which a handler does anything, if the chain ends in that handler or in a procedure that it calls. */
+function guardOf([first, called, ...further]: readonly RuleText[]): string[] {
+  if (first === undefined || called?.name === null || further.length > 0) return [];
+  const guard = /^Ignored unless .*?\.(?= |$)/m.exec(stepsOf(first).join("\n"))?.[0];
+  return guard === undefined ? [] : wrapped(guard, WIDTH);
 }
 
 /** The step that matters, behind the checks that may stop the rule before it; null if there are none. */
@@ -88,7 +104,8 @@ function withChecks(rule: RuleText, matters: (text: string) => boolean): string[
   const hit = steps.findIndex(matters);
   const checks = steps.slice(0, hit).filter((step) => /\band stop\b/.test(step));
   if (hit < 0 || checks.length === 0) return null;
-  return [...checks, steps[hit] as string].flatMap((step) => wrapped(step, WIDTH));
+  const own = [hit, ...partsAmong(steps, hit)].map((i) => steps[i] as string);
+  return [...checks, ...own].flatMap((step) => wrapped(step, WIDTH));
 }
 
 /** The procedures that run with a rule: those that it or the rule before all handlers calls, and those that they call. */
@@ -106,7 +123,9 @@ function othersWith(word: string, own: RuleText, rules: readonly RuleText[]): st
   return rules
     .flatMap((rule) => {
       const step =
-        rule === own || rule.name === null ? "" : stepsOf(rule).find((one) => hasWord(one, [word]));
+        rule === own || rule.name === null || rule.name === word
+          ? ""
+          : stepsOf(rule).find((one) => hasWord(one, [word]));
       if (!step) return [];
       const text = withoutLinks(step).replace(/^\s*(\d+\.|[-*])\s+/, "");
       return shortened(wrapped(`${rule.name}: ${text}`, WIDTH - 2), 1);
@@ -128,7 +147,11 @@ function chainTo(reference: string, word: string, read: ReadRules): (readonly Ru
   const units = unitsOf(reference, read);
   const has = ({ lines }: RuleText): boolean => lines.some((line) => hasWord(line, [word]));
   // A procedure says more than the table of the fields.
-  const begin = units.find((one) => one.name !== null && has(one)) ?? units.find(has) ?? units[0];
+  const begin =
+    units.find(({ name }) => name === word) ??
+    units.find((one) => one.name !== null && has(one)) ??
+    units.find(has) ??
+    units[0];
   if (begin === undefined) return null;
   const rules = read(begin.page);
   let chains: (readonly RuleText[])[] = [[begin]];
@@ -169,6 +192,7 @@ function stepWith(rule: RuleText, text: string): string[] {
   const steps = stepsOf(rule);
   const at = steps.findIndex((one) => one.includes(text));
   const step = steps[at] ?? "";
+  if (isRow(step)) return rowLines(step);
   const number = /^\s*(\d+\.|[-*])\s+/.exec(step)?.[0] ?? "";
   const sentence = withoutLinks(step.slice(number.length))
     .replaceAll("**", "")
@@ -195,6 +219,7 @@ export function quoted(
   chain: readonly RuleText[],
   matters: (text: string) => boolean,
   most = QUOTED_LINES,
+  spare = 0,
 ): QuotedRule {
   const [first, last] = [chain[0] as RuleText, chain.at(-1) as RuleText];
   const called = chain.slice(1).map(({ name, section }) => name ?? section);
@@ -206,7 +231,7 @@ export function quoted(
   return {
     section: `${last.page}, "${last.section}"`,
     place: names.length === 0 ? place : `${place}: ${names.join(" -> ")}`,
-    lines: [...calling, ...excerpt(stepsOf(last), matters, most - calling.length)],
+    lines: [...calling, ...excerpt(stepsOf(last), matters, most - calling.length, spare)],
   };
 }
 
@@ -214,39 +239,60 @@ function isRow(step: string): boolean {
   return /^\s*\|/.test(step);
 }
 
+function rowLines(row: string): string[] {
+  const cells = row.split("|").map((cell) => withoutLinks(cell).trim());
+  return wrapped(cells.filter((cell) => cell !== "").join("  "), WIDTH);
+}
+
+/** The steps that matter, with their cases and parts; then, as far as there is room, the steps around them. */
 function excerpt(
   steps: readonly string[],
   matters: (text: string) => boolean,
   most: number,
+  spare: number,
 ): string[] {
   // A row of a table says all by itself.
   const rows = steps.filter((step) => isRow(step) && matters(step));
-  if (rows.length > 0) {
-    return rows.slice(0, QUOTED_ROWS).flatMap((row) => {
-      const cells = row.split("|").map((cell) => withoutLinks(cell).trim());
-      return wrapped(cells.filter((cell) => cell !== "").join("  "), WIDTH);
-    });
-  }
+  if (rows.length > 0) return rows.slice(0, QUOTED_ROWS).flatMap(rowLines);
   const told = steps.filter((step) => !isRow(step));
   const texts = told.map((step) => wrapped(withoutLinks(step), WIDTH));
-  if (texts.flat().length <= most) return texts.flat();
-  const hit = Math.max(0, told.findIndex(matters));
-  const lines: string[] = [];
-  // The step before says in which case.
-  const isPart = /^\s*\d/.test(told[hit] ?? "") || /:$/.test(withoutLinks(told[hit - 1] ?? ""));
-  const from = Math.max(0, isPart ? hit - 1 : hit);
-  const isHeading = /:$/.test(withoutLinks(told[hit] ?? ""));
+  const all = [...told.keys()];
+  const hits = all.filter((i) => matters(told[i] as string));
+  const [hit = 0] = hits;
+  const partsOf = (at: number): number[] => partsAmong(told, at);
+  const cases = all.filter((i) => partsOf(i).includes(hit));
+  const kept = new Set([hit]);
+  const takeAll = (some: readonly number[], room: number): boolean => {
+    const fits = [...new Set([...kept, ...some])].flatMap((i) => texts[i] ?? []).length <= room;
+    if (fits) for (const i of some) kept.add(i);
+    return fits;
+  };
+  const take = (some: readonly number[], room: number) => some.every((i) => takeAll([i], room));
+  const name = told[0]?.startsWith("**`") ? [0] : [];
+  for (const some of [hits, name, cases.toReversed(), hits.flatMap(partsOf)]) {
+    take(some, most + spare);
+  }
   // A definition stands alone.
-  if (/^(- (\w+ )?\*\*|\*\*[A-Z])/.test(told[hit] ?? "") && !isHeading)
-    return texts[hit]?.slice(0, most) ?? [];
-  for (const step of texts.slice(from)) {
-    if (lines.length > 0 && lines.length + step.length > most) break;
-    lines.push(...step);
+  if (!/^(- (\w+ )?\*\*|\*\*[A-Z])/.test(told[hit] ?? "")) {
+    // The steps before it say in which case it applies.
+    for (const i of all.slice(0, hit).toReversed()) {
+      const isPart = all.some((one) => !cases.includes(one) && partsOf(one).includes(i));
+      if (!isPart && !cases.includes(i) && !takeAll([i, ...partsOf(i)], most + spare)) break;
+    }
+    take(all.slice(hit), most);
   }
-  // What stands before it often says in which case it applies.
-  for (const step of texts.slice(0, from).reverse()) {
-    if (lines.length + step.length > most) break;
-    lines.unshift(...step);
-  }
-  return lines.slice(0, most);
+  return all.flatMap((i) => (kept.has(i) ? (texts[i] ?? []) : []));
+}
+
+/** The indexes of the steps that are listed below a step. */
+function partsAmong(steps: readonly string[], at: number): number[] {
+  const later = [...steps.keys()].slice(at + 1);
+  const end = later.findIndex((i) => depthOf(steps[i]) <= depthOf(steps[at]));
+  return end < 0 ? later : later.slice(0, end);
+}
+
+/** 0 for a paragraph, more for the items of its list. */
+function depthOf(step = ""): number {
+  const indent = /^( *)(\d+\.|[-*]) |^( +)/.exec(step);
+  return indent === null ? 0 : 1 + (indent[1] ?? indent[3] ?? "").length;
 }

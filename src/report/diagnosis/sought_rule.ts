@@ -13,6 +13,10 @@ export interface RuleSought {
   readonly also?: readonly string[];
   /** The text of a message that carries the value. The step that sends it is quoted too, since it may carry another value. */
   readonly sent?: { readonly section: string; readonly text: string };
+  /** A text that rules out a step, such as a flag that neither the right message nor the program's has. */
+  readonly unless?: string;
+  /** The name of the value that a message carries wrongly. */
+  readonly carried?: string;
   /**
    * What is wrong, if that decides what else to quote:
    * - `state`: a message carries a wrong part of a node's state. Any rule that sets it may be the broken one.
@@ -24,15 +28,14 @@ export interface RuleSought {
   readonly about?: "state" | "value" | "kept" | "timer" | "untold";
 }
 
-/** The rule of the first wrong event. */
-export function ruleOfEvent(
-  lab: Lab,
-  first: Pick<
-    EventDifferenceDocument,
-    "kind" | "expected" | "actual" | "members" | "cause" | "timer"
-  > &
-    Partial<Pick<EventDifferenceDocument, "state">>,
-): RuleSought {
+type WrongEvent = Pick<
+  EventDifferenceDocument,
+  "kind" | "expected" | "actual" | "members" | "cause" | "timer"
+> &
+  Partial<Pick<EventDifferenceDocument, "state">>;
+
+/** The rule of the first wrong event. `areStatesRight` says that the program's states are right up to the end of its step. */
+export function ruleOfEvent(lab: Lab, first: WrongEvent, areStatesRight = false): RuleSought {
   const { kind, expected, actual, cause, timer, state = [] } = first;
   // The program does something of its own before a message that is due: the rule for the message isn't the broken one.
   const isOwnAct = lab.events.some((one) => one.kind === actual?.["kind"]);
@@ -43,6 +46,8 @@ export function ruleOfEvent(
   if (kind === "reordered" && isOneBroadcast(expected, actual)) {
     return { sections: [lab.event_rules.arrival], words: ["ascending id order", "ascending"] };
   }
+  const loop = loopRule(lab, first);
+  if (loop !== null) return loop;
   const sections = [cause.section];
   const [member] = members;
   if (event["kind"] === "sent") {
@@ -56,22 +61,7 @@ export function ruleOfEvent(
     }
     if (member.member === "type")
       return { sections, words: [sending], also: [`${actual?.["type"]}{`] };
-    const name = member.member.split(".")[1] ?? "";
-    if (name === "") return { sections, words: [sending] };
-    const content = lab.event_rules.contents?.[`${event["type"]} ${name}`];
-    // The message being answered decides what an answer says.
-    if (content !== undefined) {
-      const sought = { sections: [content.section], words: [content.word] };
-      // What sets a value is quoted alone.
-      if (content.word.endsWith("=")) return { ...sought, about: "state" };
-      return { ...sought, sent: { section: cause.section, text: sending } };
-    }
-    const kept = keptColumn(row, name, actual);
-    if (kept !== null) {
-      const word = lab.event_rules.fields?.[kept]?.word ?? `${kept} =`;
-      return { sections, words: [word, sending], about: "value" };
-    }
-    return { sections, words: [lastOf(member.member), sending], about: "value" };
+    return ruleOfContents(lab, first, member.member, areStatesRight);
   }
   const own = lab.events.find((one) => one.kind === event["kind"]);
   const { procedure, isOfEveryCall } = own ?? {};
@@ -79,11 +69,50 @@ export function ruleOfEvent(
   const word = own?.members.find(({ name }) => name === member?.member);
   if (procedure === undefined) {
     const sought = word ? (word.word ?? word.name) : own?.word;
-    return { sections, words: sought === undefined ? [] : [sought] };
+    const also = member === undefined ? (own?.also ?? []) : [];
+    return { sections, words: sought === undefined ? [] : [sought], also };
   }
   const words = [isCalled ? `\`${procedure}` : `**\`${procedure}`];
   if (word === undefined) return { sections, words };
   return { sections, words, also: [word.word ?? word.name], about: "value" };
+}
+
+/** The rule of a message that is due, but has a wrong value at `path`, such as `contents.prev.term`. */
+function ruleOfContents(
+  lab: Lab,
+  { expected, actual, cause, state = [] }: WrongEvent,
+  path: string,
+  areStatesRight: boolean,
+): RuleSought {
+  const [type, sections] = [expected?.["type"], [cause.section]];
+  const sending = `${type}{`;
+  const [, ...parts] = path.split(".");
+  const [name] = parts;
+  if (name === undefined) return { sections, words: [sending] };
+  const sent = { section: cause.section, text: sending };
+  const { contents: rules, fields } = lab.event_rules;
+  const own = rules?.[`${type} ${parts.join(".")}`] ?? rules?.[`${type} ${name}`];
+  // A program with right states keeps the rules that set them.
+  if (own !== undefined && !(own.isDumped && areStatesRight)) {
+    const sought = { sections: [own.section], words: [own.word] };
+    // What sets a value is quoted alone.
+    return own.word.endsWith("=") ? { ...sought, about: "state" } : { ...sought, sent };
+  }
+  const [right, wrong] = [expected, actual].map((one) => one?.["contents"] as EventRecord);
+  // A flag is the result of the rule's conditions.
+  if (typeof right?.[name] === "boolean") return { sections, words: [sending], also: [name] };
+  const flag = Object.entries(right ?? {}).find(
+    ([key, value]) => typeof value === "boolean" && wrong?.[key] === value,
+  );
+  const kept = keptColumn(state[Number(expected?.["from"])], name, actual);
+  return {
+    sections,
+    words: [sending],
+    also: [`${parts.join("_")} =`, ...(kept === null ? [] : [fields?.[kept]?.word ?? `${kept} =`])],
+    ...(flag === undefined ? {} : { unless: `, ${!flag[1]},` }),
+    carried: name,
+    about: "value",
+  };
 }
 
 /** The node's value that a message carries, if the program sends it as it was before; null if it sends another value. */
@@ -96,8 +125,14 @@ function keptColumn(
   if (row === undefined || sent === undefined) return null;
   // A trace shows a pair such as a zxid as `1.5`.
   const shown = typeof sent === "object" ? Object.values(sent as object).join(".") : sent;
-  const isOf = (column: string): boolean => column === name || column.endsWith(`_${name}`);
-  return Object.keys(row).find((column) => isOf(column) && row[column] === shown) ?? null;
+  return (
+    Object.keys(row).find((column) => isColumnOf(column, name) && row[column] === shown) ?? null
+  );
+}
+
+/** Whether a message calls a node's column by this name: `term` is `current_term`. */
+export function isColumnOf(column: string, name: string): boolean {
+  return column === name || column.endsWith(`_${name}`);
 }
 
 /** The event that must not be there, or that is missing. */
@@ -123,6 +158,19 @@ export function isTooEarly({
   return kind === "reordered" && isArrival(expected) && !isArrival(actual);
 }
 
+/** The rule for the order within a tick, if nodes tick before the arrivals or in a wrong order. Null otherwise. */
+function loopRule(lab: Lab, first: WrongEvent): RuleSought | null {
+  const { kind, expected, actual, cause } = first;
+  const loop = lab.events.find(({ begins }) => begins === true);
+  if (kind !== "reordered" || loop === undefined) return null;
+  if (cause.by !== "tick" && cause.by !== "timer") return null;
+  const nodeOf = (one: EventRecord | null): unknown => one?.["from"] ?? one?.["node"];
+  const isEarly = isTooEarly(first);
+  if (!isEarly && nodeOf(expected) === nodeOf(actual)) return null;
+  const sections = [`${lab.id}.md, "${loop.section}"`];
+  return { sections, words: ["**Tick.**"], also: isEarly ? ["**Deliver**"] : [] };
+}
+
 function isOneBroadcast(one: EventRecord | null, other: EventRecord | null): boolean {
   const isAlike = (name: string): boolean => one?.[name] === other?.[name];
   return one?.["kind"] === "sent" && ["kind", "from", "type"].every(isAlike) && !isAlike("to");
@@ -144,7 +192,7 @@ export function ruleOfTimer(
 
 /**
  * The rule of a field that is wrong after a step. `causes` is what the node did in that step, and `isFirst` whether it is the first
- * step. `before` is the node's state before it, if that is known.
+ * step. `before` is the node's state before it, if that is known. `role` is the role that only one of the two runs takes in the step.
  */
 export function ruleOfField(
   lab: Lab,
@@ -152,6 +200,7 @@ export function ruleOfField(
   causes: readonly StateCause[],
   isFirst: boolean,
   before: EventRecord = {},
+  role: string | null = null,
 ): RuleSought {
   const name = fieldOfNode(field);
   const base = name.replace(/_len$/, "");
@@ -173,7 +222,10 @@ export function ruleOfField(
     likely.length === 0 ? [lab.layout_section ?? ""] : likely.map(({ cause }) => cause.section);
   return {
     sections: own?.section === undefined || likely.length === 0 ? sections : [own.section],
-    words: own === undefined ? [`${name} =`, `${base} =`, base] : [own.word],
+    words: [
+      ...(role === null ? [] : [`${name} = ${role}`]),
+      ...(own === undefined ? [`${name} =`, `${base} =`, base] : [own.word]),
+    ],
     ...(causes.length > 0 && changing.length === 0 ? { about: "kept" } : {}),
   };
 }
@@ -182,8 +234,4 @@ export function ruleOfField(
 function fieldOfNode(field: string): string {
   const path = field.replace(/^(nodes|replicas)\[\d+\]\./, "");
   return path.replace(/[[.].*$/, "");
-}
-
-function lastOf(member: string): string {
-  return member.split(".").at(-1) as string;
 }

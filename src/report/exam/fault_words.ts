@@ -3,6 +3,7 @@ import type { StateCause } from "../../events/state_cause.ts";
 import type { StateTimer } from "../../events/state_timer.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { UntoldAct } from "../../labs/parts/events.ts";
+import { listed } from "../../labs/parts/narration.ts";
 import {
   isTooEarly,
   type RuleSought,
@@ -48,8 +49,12 @@ export interface FaultInWords {
 
 const LISTED_EDITS = 4;
 
-/** A wrong event of a program that prints its events. */
-export function eventFault(lab: Lab, first: EventDifferenceDocument): FaultInWords {
+/** A wrong event of a program that prints its events. `areStatesRight`: up to the end of that event's step. */
+export function eventFault(
+  lab: Lab,
+  first: EventDifferenceDocument,
+  areStatesRight = false,
+): FaultInWords {
   const rows = toldRows(lab, first);
   const { kind, cause, timer, foundation } = first;
   if (foundation !== null) {
@@ -80,7 +85,7 @@ export function eventFault(lab: Lab, first: EventDifferenceDocument): FaultInWor
         ? null
         : sentenceOf(lab, { ...first, timer: { ...timer, is_certain: true } }),
     section,
-    rule: ruleOfEvent(lab, first),
+    rule: ruleOfEvent(lab, first, areStatesRight),
     lines: rows.wrong.map(rowLine),
     around: rows.around.map(rowLine),
     inputs: timer === null ? inputsOf(first, wrong) : null,
@@ -187,17 +192,22 @@ export function stateFault(
   const actual = shownValue(type, first.actual_value, first.actual_bytes);
   const when = after === null ? "At the end of the run" : `After ${lab.step_name} ${after}`;
   const edits = alignment === null ? [] : toldOf(alignment).slice(0, LISTED_EDITS);
+  const changing = causes.filter(({ isChanging }) => isChanging);
+  const isRole = field.endsWith(`.${lab.scope.state}`);
+  const taken = changing.length > 0 ? expected : actual;
+  // A dump shows a role as `Leader (2)`.
+  const role = isRole ? taken.replace(/ .*/, "") : null;
   const rule: RuleSought =
     untold !== null
       ? { sections: [untold.section], words: [untold.word], about: "untold" }
       : timer === null
-        ? ruleOfField(lab, field, causes, after === 0 || after === null, before?.state)
+        ? ruleOfField(lab, field, causes, after === 0 || after === null, before?.state, role)
         : ruleOfTimer(lab, timer.cause, String(timer.event["timer"]));
-  const changing = causes.filter(({ isChanging }) => isChanging);
-  const [doing, ...others] = changing.length > 0 ? changing : causes;
+  const likely = changing.length > 0 ? changing : causes;
+  const [doing, ...others] = likely;
   const event = others.length === 0 ? (doing?.cause.event ?? null) : null;
   const why = timer === null ? "" : `: ${timerFault(lab, timer)}`;
-  const told = event === null || timer !== null ? null : inAClause(lab, event);
+  const told = timer !== null ? null : event === null ? arrivals(likely) : inAClause(lab, event);
   const acts = [untold?.name, told].filter((text) => typeof text === "string");
   const during = acts.length === 0 ? "" : ` (${acts.join(", then ")})`;
   return {
@@ -217,6 +227,18 @@ export function stateFault(
         ? null
         : { ...before, message: event?.["contents"] === undefined ? null : event },
   };
+}
+
+/** `Accept and Heartbeat arrive`: any of several messages may have changed a state. Null without several. */
+function arrivals(causes: readonly StateCause[]): string | null {
+  const types = causes.flatMap(({ cause }) =>
+    cause.by === "message" ? [String(cause.event?.["type"])] : [],
+  );
+  if (types.length < 2) return null;
+  const kinds = [...new Set(types)];
+  return kinds.length === 1
+    ? `${types.length} ${kinds[0]} messages arrive`
+    : `${listed(kinds, "and")} arrive`;
 }
 
 /** `commit_index of node 0`: whose it is says more than the place in the dump. */

@@ -1,0 +1,55 @@
+import { expect, test } from "vitest";
+import { ruleWith } from "../../src/cli/quoted_rules.ts";
+import { listedEvents } from "../../src/events/events_of_run.ts";
+import { judgeEvents } from "../../src/judge/judge_events.ts";
+import { scenarioOfFlags } from "../../src/labs/define.ts";
+import { findLab } from "../../src/labs/index.ts";
+import { eventFault } from "../../src/report/exam/fault_words.ts";
+import { eventsReport } from "../../src/report/runs/events_report.ts";
+import { versionsOf } from "../../src/version.ts";
+
+/** The quote for a program that prints the right events, edited. */
+async function quoteFor(id: string, edit: (listing: string) => string, areStatesRight: boolean) {
+  const lab = findLab(id);
+  const scenario = scenarioOfFlags(lab, "--seed 1 --nodes 3 --rounds 300 --proposals 2");
+  const range = { from: 0, until: scenario.steps };
+  const bytes = new TextEncoder().encode(edit([...listedEvents(scenario, range)].join("")));
+  const found = await judgeEvents(scenario, range, async (push) => push(bytes));
+  const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
+  if (first === null) throw new Error("the edit changes nothing");
+  return ruleWith(eventFault(lab, first, areStatesRight).rule)
+    ?.lines.join(" ")
+    .replace(/ +/g, " ");
+}
+
+/** Sets a number in the first message of a type. */
+const withValue = (type: string, member: string) => (listing: string) =>
+  listing.replace(new RegExp(`("type":"${type}".*${member}":)\\d+`), "$177");
+
+test.each([
+  ["raft", "AppendReply", "match", "6. Reply `AppendReply{current_term, true,"],
+  ["raft", "AppendEntries", 'prev":{"index":0,"term', "prev_term = the term of the own entry"],
+  ["raft", "AppendEntries", "index", "next_index[f] = match_index[f]"],
+  ["raft", "RequestVote", '"term', "`RequestVote{current_term, length, last_term}`"],
+  ["paxos", "Promise", "accepts_len", "`Promise{b, accepts}`, with all of them"],
+  ["zab", "Heartbeat", "counter", "`Heartbeat{new_epoch, last_zxid, last_committed}`"],
+  ["zab", "NewEpoch", "counter", "6. Broadcast `NewEpoch{"],
+])("a wrong value leads to the step that gives it: %s %s %s", async (id, type, member, text) => {
+  expect(await quoteFor(id, withValue(type, member), true)).toContain(text);
+});
+
+test("the rule that sets a dumped value is quoted only if the states may be wrong", async () => {
+  const edit = withValue("Promise", "accepts_len");
+  expect(await quoteFor("paxos", edit, false)).toContain("accepts[slot] = (b, v)");
+  expect(await quoteFor("paxos", edit, true)).not.toContain("accepts[slot] =");
+});
+
+test("a command that isn't proposed leads to the schedule and to the choice of the leader", async () => {
+  const edit = (listing: string) => listing.replace(/.*"injected".*\n/, "");
+  expect(await quoteFor("raft", edit, true)).toMatch(/Schedule\..*Inject\./);
+});
+
+test("nodes that tick in another order lead to the cluster loop", async () => {
+  const edit = (listing: string) => listing.replace(/^(.*\n.*\n)(.*\n.*\n)/, "$2$1");
+  expect(await quoteFor("zab", edit, true)).toContain("on every node in ascending id");
+});
