@@ -4,6 +4,7 @@ import { listedEvents } from "../../src/events/events_of_run.ts";
 import { judgeEvents } from "../../src/judge/judge_events.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
+import { ruleOfEvent } from "../../src/report/diagnosis/sought_rule.ts";
 import { eventFault } from "../../src/report/exam/fault_words.ts";
 import { eventsReport } from "../../src/report/runs/events_report.ts";
 import { versionsOf } from "../../src/version.ts";
@@ -42,6 +43,19 @@ test("the rule that sets a dumped value is quoted only if the states may be wron
   const edit = withValue("Promise", "accepts_len");
   expect(await quoteFor("paxos", edit, false)).toContain("accepts[slot] = (b, v)");
   expect(await quoteFor("paxos", edit, true)).not.toContain("accepts[slot] =");
+});
+
+test("a wrong value that a new leader proposes again leads to the merging of promises", () => {
+  const accept = { kind: "sent", from: 0, type: "Accept" };
+  const sought = ruleOfEvent(findLab("paxos"), {
+    kind: "different",
+    expected: accept,
+    actual: accept,
+    members: [{ member: "contents.proposal.value", expected: "val-2", actual: "val-1" }],
+    cause: { by: "message", section: 'paxos.md, "Promise{b, a}"', event: { type: "Promise" } },
+    timer: null,
+  });
+  expect(ruleWith(sought)?.lines.join(" ")).toMatch(/merged's value.*if a's ballot for it is/);
 });
 
 test("a command that isn't proposed leads to the schedule and to the choice of the leader", async () => {

@@ -94,7 +94,10 @@ export interface EventRules {
   readonly tick: string;
   /** By field of the dump: its name in the rules if that differs, and the section if that isn't the event's. */
   readonly fields?: Readonly<Record<string, { readonly word: string; readonly section?: string }>>;
-  /** By `Type content`: the rule for a value in a message, if that isn't the rule that sends the message. */
+  /**
+   * The rule for a value in a message, if that isn't the rule that sends the message. By `Type content`, `Type content.part`, or
+   * `Type content.part on Handled` if it only applies while the sender handles that message.
+   */
   readonly contents?: Readonly<Record<string, ContentRule>>;
   /**
    * By `Type column`: the words of the receiver's rule for the column that a message changes; `Type log` if it replaces entries.
@@ -113,6 +116,8 @@ export interface EventRules {
 export interface ContentRule {
   readonly word: string;
   readonly section: string;
+  /** The text of the step that passes the value on. Default: the message. */
+  readonly passed?: string;
   /** Whether the sender's dump has the value. If that is right, the program keeps this rule. */
   readonly isDumped?: true;
 }

@@ -148,6 +148,11 @@ export const eventRules: EventRules = {
       section: 'paxos.md, "Accept{b, slot, v}"',
       isDumped: true,
     },
+    "Accept proposal.value on Promise": {
+      word: "merged",
+      section: 'paxos.md, "Promise{b, a}"',
+      passed: "merged's value",
+    },
     "Heartbeat first_unlearned": { word: "first_unlearned", section: 'paxos.md, "Node state"' },
     "CatchUp first_unlearned": { word: "first_unlearned", section: 'paxos.md, "Node state"' },
   },

@@ -88,7 +88,7 @@ function decidingSteps(
   if (!isValue) return [...calling, ...steps.slice(0, hit + 1)];
   // A value may come from the caller.
   const passing = calling.filter((step) => new RegExp(`\`${last.name}\\((?!t\\))`).test(step));
-  return [...passing, ...steps.filter(matters)];
+  return [...passing, ...steps.filter((step) => matters(step) && !isRow(step))];
 }
 
 /** The condition on which a handler does anything, if the chain ends in that handler or in a procedure that it calls. */

@@ -89,12 +89,14 @@ function ruleOfContents(
   const [, ...parts] = path.split(".");
   const [name] = parts;
   if (name === undefined) return { sections, words: [sending] };
-  const sent = { section: cause.section, text: sending };
   const { contents: rules, fields } = lab.event_rules;
-  const own = rules?.[`${type} ${parts.join(".")}`] ?? rules?.[`${type} ${name}`];
+  const key = `${type} ${parts.join(".")}`;
+  const own =
+    rules?.[`${key} on ${cause.event?.["type"]}`] ?? rules?.[key] ?? rules?.[`${type} ${name}`];
   // A program with right states keeps the rules that set them.
   if (own !== undefined && !(own.isDumped && areStatesRight)) {
     const sought = { sections: [own.section], words: [own.word] };
+    const sent = { section: cause.section, text: own.passed ?? sending };
     // What sets a value is quoted alone.
     return own.word.endsWith("=") ? { ...sought, about: "state" } : { ...sought, sent };
   }
