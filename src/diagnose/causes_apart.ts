@@ -119,7 +119,8 @@ function pairsApart(letters: readonly (readonly string[])[], known: number): num
       if (!isAlike) pairs += i < known ? letters.length ** 2 : 1;
     }
   }
-  return pairs;
+  // Of equally good scenarios, one that shows the likeliest cause is better: a wrong dump says more than a right one.
+  return pairs > 0 && !letters[0]?.includes(SURVIVES) ? pairs + 0.5 : pairs;
 }
 
 /** The letter of its dump in the tables (mutant_table.ts); null if they lack it. */

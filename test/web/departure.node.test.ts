@@ -40,7 +40,7 @@ test("each cause quotes its rule, and a listing rules out some causes", {
   expect(await page.locator(".finding:visible", { hasText: "Check" }).count()).toBe(5);
   await page.locator(".causes").getByText("Read the rule").first().click();
   await expect.poll(() => page.locator(".causes blockquote").textContent()).toContain("quorum");
-  await page.getByText("Run scenario K04, and drop its dump on the page").waitFor();
+  await page.getByText("Run scenario T17, and drop its dump on the page").waitFor();
   expect(await violations(page)).toEqual([]);
   let listing = "";
   for await (const { step, sha256 } of digestsOf(changed, wholeRun(scenario))) {

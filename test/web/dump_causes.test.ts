@@ -139,3 +139,28 @@ test.each([
 ])("%i causes left and %i ruled out", (left, out, earlier, text) => {
   expect(leftInWords(left, out, earlier)).toBe(text);
 });
+
+test("of equally good scenarios, a dump and its listing name the one that shows the likeliest cause", {
+  tags: "deep",
+}, async () => {
+  const [{ scenario: changed }] = await changedScenarios(
+    scenarioById(findLab("raft"), "K02"),
+    "commit-any-term",
+  );
+  let listing = "";
+  for await (const { step, sha256 } of digestsOf(changed, {
+    from: 0,
+    until: changed.steps,
+    stride: 1,
+  })) {
+    listing += `${step} ${sha256}\n`;
+  }
+  const given = { subject: { ...subject, scenario: "K02" }, origin: null, diagnoses: true };
+  const ofDump = await HANDLERS.explain({
+    ...given,
+    submission: { dump: simulate(changed), sha256: null },
+  });
+  const ofListing = await HANDLERS.digests({ ...given, listing: utf8Bytes(listing) });
+  expect(ofDump.report.diagnosis?.decided_by).toBe("K03");
+  expect(ofListing.report).toContain("Run scenario K03:");
+});
