@@ -62,7 +62,7 @@ export function plain(...mediaTypes: readonly string[]): Record<string, Content>
   return Object.fromEntries(mediaTypes.map((type) => [type, { example: null }]));
 }
 
-/** JSON of this schema, and other representations. */
+/** JSON of this schema, and other representations. Call it within `responses`: the Worker's build drops those, with their schemas. */
 export function json(schema: z.ZodType, ...others: readonly string[]): Record<string, Content> {
   return { "application/json": { schema }, ...plain(...others) };
 }

@@ -71,8 +71,6 @@ export const getDigests = defineEndpoint({
   },
 });
 
-const CONTENT = json(listingReportSchema, "text/plain");
-
 export const verifyDigests = defineEndpoint({
   method: "POST",
   path: "/v1/labs/:lab/digests/verify",
@@ -107,7 +105,10 @@ export const verifyDigests = defineEndpoint({
     },
   },
   headers: BODY_HEADERS,
-  responses: verdictResponses(CONTENT, "match, mismatch, truncated, partial or trailing-lines"),
+  responses: verdictResponses(
+    json(listingReportSchema, "text/plain"),
+    "match, mismatch, truncated, partial or trailing-lines",
+  ),
   async handle({ c, scenario, query }) {
     const format = query.format ?? negotiate(c.req.header("Accept"), JSON_OR_TEXT);
     const { report, text } = await scenario.judgeListing(query, query.diagnosis !== false);

@@ -51,8 +51,6 @@ export const getEvents = defineEndpoint({
   },
 });
 
-const CONTENT = json(eventsReportSchema, "text/plain");
-
 export const verifyEvents = defineEndpoint({
   method: "POST",
   path: "/v1/labs/:lab/events/verify",
@@ -74,7 +72,10 @@ export const verifyEvents = defineEndpoint({
     content: plain("application/x-ndjson", "text/plain", "application/octet-stream", FORM_TYPE),
   },
   headers: BODY_HEADERS,
-  responses: verdictResponses(CONTENT, "match, mismatch, truncated or trailing-lines"),
+  responses: verdictResponses(
+    json(eventsReportSchema, "text/plain"),
+    "match, mismatch, truncated or trailing-lines",
+  ),
   async handle({ c, scenario, query, pace }) {
     const format = query.format ?? negotiate(c.req.header("Accept"), JSON_OR_TEXT);
     const range = rangeOf(scenario, query);

@@ -26,8 +26,6 @@ const FORMAT = {
     "The answer's format; overrides Accept. hash is the same as text, and binary the same as dump",
 };
 
-const REPRESENTATIONS = json(expectedSchema, "text/plain", "application/octet-stream");
-
 export const getExpected = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/expected",
@@ -43,7 +41,7 @@ export const getExpected = defineEndpoint({
   responses: {
     200: {
       description: "The expected hash or dump",
-      content: REPRESENTATIONS,
+      content: json(expectedSchema, "text/plain", "application/octet-stream"),
       headers: { ...HEADERS, "Repr-Digest": "sha-256 of the dump (RFC 9530); only with a dump" },
     },
     304: NOT_MODIFIED,

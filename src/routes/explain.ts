@@ -20,7 +20,7 @@ import type { Lab, Scenario } from "../labs/lab.ts";
 import { LIMITS } from "../limits.ts";
 import { explainAnswerSchema, explainRequestSchema } from "../report/explain/explain_schema.ts";
 import { versionsOf } from "../version.ts";
-import { BODY_HEADERS, formatOf, json } from "./declarations.ts";
+import { BODY_HEADERS, formatOf, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 const EXPECTED =
@@ -80,7 +80,7 @@ export const explainProgram = defineEndpoint({
   takes: "lab",
   requestBody: {
     description: `All observations as JSON: at most ${LIMITS.explain_body_bytes} bytes and ${LIMITS.evidence_cases} scenarios.`,
-    content: json(explainRequestSchema, FORM_TYPE, "text/plain"),
+    content: { [JSON_TYPE]: { schema: explainRequestSchema }, ...plain(FORM_TYPE, "text/plain") },
   },
   headers: BODY_HEADERS,
   responses: {

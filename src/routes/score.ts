@@ -24,7 +24,7 @@ import { labelled } from "../report/words/labelled.ts";
 import type { GivenText } from "../text/given_text.ts";
 import { CASE_HEADING, cellsOf } from "../text/line_cells.ts";
 import { suiteSha256, versionsOf } from "../version.ts";
-import { BODY_HEADERS, formatOf, json } from "./declarations.ts";
+import { BODY_HEADERS, formatOf, json, plain } from "./declarations.ts";
 import { findSuite } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
@@ -73,8 +73,6 @@ const answerSchema = z
   })
   .meta({ id: "ScoredSuite" });
 
-const CONTENT = json(answerSchema, "text/plain");
-
 export const scoreSuite = defineEndpoint({
   method: "POST",
   path: "/v1/labs/:lab/suites/:suite/score",
@@ -94,12 +92,15 @@ export const scoreSuite = defineEndpoint({
   takes: "lab",
   requestBody: {
     description: `The hashes by scenario, as JSON or as lines \`ID sha256\`. A line may end with the hash of the output of --digests. Send \`ID\` alone if the program failed. At most ${LIMITS.score_body_bytes} bytes.`,
-    content: json(hashesSchema, "text/plain", FORM_TYPE),
+    content: { [JSON_TYPE]: { schema: hashesSchema }, ...plain("text/plain", FORM_TYPE) },
   },
   headers: BODY_HEADERS,
   responses: {
-    200: { description: "The score", content: CONTENT },
-    422: { description: "With fail=1: the score, if a scenario didn't pass", content: CONTENT },
+    200: { description: "The score", content: json(answerSchema, "text/plain") },
+    422: {
+      description: "With fail=1: the score, if a scenario didn't pass",
+      content: json(answerSchema, "text/plain"),
+    },
   },
   async handle({ c, registry, lab, query, bodyType, pace }) {
     const latest = findSuite(lab, c.req.param("suite") ?? "");
