@@ -2,6 +2,8 @@ import { formatU64, type U64 } from "../../kernel/u64.ts";
 
 /** Reads splitmix64 in one of the ways in which programs get it wrong. `x` and the result are u64. */
 interface GeneratorReading {
+  /** Whether one use of the numbers may make this mistake by itself. */
+  readonly isCast?: true;
   /** What the program does. It completes "splitmix64 …". */
   readonly does: string;
   readonly of: (x: bigint) => bigint;
@@ -75,8 +77,8 @@ const READINGS: readonly GeneratorReading[] = [
     of: mixer({ shifts }),
   })),
   { does: "leaves out its last step, z ^ (z >> 31)", of: mixer({ shifts: [30n, 27n, 64n] }) },
-  { does: "keeps only the lower 32 bits", of: (x) => BigInt.asUintN(32, right(x)) },
-  { does: "keeps only the upper 32 bits", of: (x) => right(x) >> 32n },
+  { does: "keeps only the lower 32 bits", of: (x) => BigInt.asUintN(32, right(x)), isCast: true },
+  { does: "keeps only the upper 32 bits", of: (x) => right(x) >> 32n, isCast: true },
 ];
 
 /** Something that a program did with a random number. */
@@ -121,10 +123,12 @@ export function generatorFault(all: readonly Drawing[]): GeneratorFault | null {
     (odds, { chance }) => Math.min(UNLIKELY, odds * Math.floor(SURE / chance)),
     1,
   );
+  const wrongUses = uses.filter((own) => !own.every(isRight)).length;
+  const readings = READINGS.filter(({ isCast }) => !isCast || wrongUses > 1);
   const found =
     odds < UNLIKELY
       ? undefined
-      : READINGS.find(({ of }) => all.every(({ x, fits }) => fits(of(x))));
+      : readings.find(({ of }) => all.every(({ x, fits }) => fits(of(x))));
   // If all numbers have one use, its rule may be wrong instead. And the right generator would have to stand out.
   const isSure =
     uses.length > 1 && uses.every((own) => isBeyondChance(own.length, own, 2 * CLEARLY));
