@@ -54,6 +54,20 @@ test.each<[string, RuleSought, string]>([
     "3. If prev_index > length",
   ],
   [
+    "the steps below its first line, if it looks for no word",
+    { sections: ['raft.md, "on_tick"'], words: [] },
+    "heartbeat_due = t + 50",
+  ],
+  [
+    "all conditions of a list, though one of them compares the value",
+    {
+      sections: ['raft.md, "RequestVote{term, last_index, l}"'],
+      words: ["RequestVoteReply{"],
+      also: ["term ="],
+    },
+    "lexicographically",
+  ],
+  [
     "the cases of a step",
     { sections: [APPEND], words: ["log"], about: "kept" },
     "Nothing else is removed.",

@@ -30,7 +30,7 @@ const withValue = (type: string, member: string) => (listing: string) =>
 test.each([
   ["raft", "AppendReply", "match", "6. Reply `AppendReply{current_term, true,"],
   ["raft", "AppendEntries", 'prev":{"index":0,"term', "prev_term = the term of the own entry"],
-  ["raft", "AppendEntries", "index", "next_index[f] = match_index[f]"],
+  ["raft", "AppendEntries", "index", "2. For each peer p: next_index[p] = length"],
   ["raft", "RequestVote", '"term', "`RequestVote{current_term, length, last_term}`"],
   ["paxos", "Promise", "accepts_len", "`Promise{b, accepts}`, with all of them"],
   ["zab", "Heartbeat", "counter", "`Heartbeat{new_epoch, last_zxid, last_committed}`"],

@@ -69,6 +69,10 @@ export const eventRules: EventRules = {
   tick: 'raft.md, "on_tick"',
   resigning: { word: "role = Follower", section: 'raft.md, "Node state"' },
   contents: {
+    "AppendEntries prev.index on RequestVoteReply": {
+      word: "next_index =",
+      section: 'raft.md, "Node state"',
+    },
     "AppendEntries prev.index": {
       word: "next_index =",
       section: 'raft.md, "AppendReply{term, ok, match, n}"',

@@ -273,7 +273,7 @@ function excerpt(
     take(some, most + spare);
   }
   // A definition stands alone.
-  if (!/^(- (\w+ )?\*\*|\*\*[A-Z])/.test(told[hit] ?? "")) {
+  if (hits.length === 0 || !/^(- (\w+ )?\*\*|\*\*[A-Z])/.test(told[hit] ?? "")) {
     // The steps before it say in which case it applies.
     for (const i of all.slice(0, hit).toReversed()) {
       const isPart = all.some((one) => !cases.includes(one) && partsOf(one).includes(i));

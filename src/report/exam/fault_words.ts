@@ -211,7 +211,7 @@ export function stateFault(
   const acts = [untold?.name, told].filter((text) => typeof text === "string");
   const during = acts.length === 0 ? "" : ` (${acts.join(", then ")})`;
   return {
-    kind: `state ${field.replace(/\[[^\]]*\]/g, "[]")} ${rule.sections.join()}`,
+    kind: `state ${field.replace(/\[[^\]]*\]/g, "[]")} ${[...new Set(rule.sections)].join()}`,
     sentence: `${when}${during} ${fieldInWords(lab, field, place)} is ${actual}, expected ${expected}${why}.`,
     confirmed: null,
     section: null,
