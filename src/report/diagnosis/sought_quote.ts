@@ -55,7 +55,7 @@ function quoteOfChain(
   const near = about === "state" ? rules : hasOthers ? calledBy(first, rules) : [];
   const others = othersWith(word, last, near);
   const room = most - sending.length - (near === rules ? others.length : 0);
-  const rule = quoted(chain, matters, room, SPARE_LINES);
+  const rule = quoted(chain, matters, room, about === "state" ? 0 : SPARE_LINES);
   const checked = about === "kept" && chain.length === 1 ? withChecks(last, matters) : null;
   const own = checked ?? rule.lines;
   // A whole call stands for its procedure as well.
