@@ -111,7 +111,7 @@ const ELSEWHERE: Readonly<Record<string, Elsewhere>> = {
       "learned shows in what a node asks for",
     ],
     "decided-appended": [
-      "missing sent CatchUp by Heartbeat",
+      "different sent CatchUp by Heartbeat",
       "learned shows in what a node asks for",
     ],
     "nack-ballot-ignored": [
