@@ -2,8 +2,8 @@ import { areEqual } from "../dump/bytes.ts";
 import { finished, Pieces, unitsOfDump, type Work } from "../kernel/work.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
 import { LIMITS } from "../limits.ts";
-import { type EventRecord, eventRecord, withoutNumber } from "./event_lines.ts";
-import { listedEvents, observeAll, UNITS_OF_AN_EVENT } from "./events_of_run.ts";
+import { eventRecord } from "./event_lines.ts";
+import { observeAll, UNITS_OF_AN_EVENT } from "./events_of_run.ts";
 
 /**
  * The first step in which a changed run differs from the right one, in its events or in the state afterwards. Null if they are
@@ -60,40 +60,4 @@ class Side {
     this.run.step();
     return this.text + JSON.stringify(this.run.scope());
   }
-}
-
-/** An event of one run. `isOwn` means that the other run has no such event in this step. */
-export interface ComparedEvent {
-  readonly record: EventRecord;
-  readonly isOwn: boolean;
-}
-
-/** The events of both runs in a step. Message numbers are ignored, because one extra message shifts all later ones. */
-export function comparedEvents(
-  right: Scenario,
-  changed: Scenario,
-  step: number,
-): readonly [readonly ComparedEvent[], readonly ComparedEvent[]] {
-  const [ours, theirs] = [recordsOf(right, step), recordsOf(changed, step)];
-  return [compared(ours, theirs), compared(theirs, ours)];
-}
-
-function compared(
-  own: readonly EventRecord[],
-  others: readonly EventRecord[],
-): readonly ComparedEvent[] {
-  const left = new Map<string, number>();
-  for (const key of others.map(withoutNumber)) left.set(key, (left.get(key) ?? 0) + 1);
-  return own.map((record) => {
-    const key = withoutNumber(record);
-    const count = left.get(key) ?? 0;
-    left.set(key, count - 1);
-    return { record, isOwn: count <= 0 };
-  });
-}
-
-function recordsOf(scenario: Scenario, step: number): EventRecord[] {
-  if (step >= scenario.steps) return [];
-  const text = [...listedEvents(scenario, { from: step, until: step + 1 })].join("");
-  return text.split("\n").flatMap((line) => (line === "" ? [] : [JSON.parse(line)]));
 }

@@ -1,7 +1,6 @@
 import type { Scenario } from "../labs/lab.ts";
 import { capital } from "../labs/parts/narration.ts";
-import { type AskedEvent, reasonOf } from "../labs/parts/reasons.ts";
-import { askedOf, toldEvents } from "./told_events.ts";
+import { toldEvents } from "./told_events.ts";
 
 /** Two runs that part in a step. */
 interface PartingRuns {
@@ -14,42 +13,10 @@ interface PartingRuns {
   readonly called: string;
 }
 
-/** The first difference in that step. */
-interface Parting {
-  readonly sentence: string | null;
-  /** What each run does; null if only values differ. */
-  readonly sides: { readonly right: string | null; readonly other: string | null } | null;
-  /** The number of the message that is handled wrongly. */
-  readonly message: number | null;
-  /** The message with which only the right run refuses something. */
-  readonly refusal: AskedEvent | null;
-}
-
-/** How the first wrong step leads to the dump, as rows with a label: the step, its rule in words, and what follows. */
-export function chainOf(runs: PartingRuns, first: Parting): [label: string, text: string][] {
-  const { right, step, called } = runs;
-  const { sentence, sides, message, refusal } = first;
-  const { reasons = {}, step_name } = right.lab;
-  const handled =
-    message === null
-      ? undefined
-      : toldEvents(right, step).events.find((one) =>
-          one.messages.some(({ seq }) => seq === message),
-        );
-  const asked = handled === undefined ? refusal : askedOf(handled);
-  const reason = asked && reasonOf(reasons, asked);
-  // The reason for any message of a type may have nothing to do with the bug.
-  const isSpecial = reason !== null && reason !== reasons[asked?.kind ?? ""];
-  // Both runs get the message, but only the right one has its outcome.
-  const [arrival, outcome] = isSpecial && handled ? (handled.parts ?? [handled.sentence]) : [];
-  const instead = outcome ?? (sides?.other && sides.right);
-  const only = sides?.right === null ? `Only ${called}: ` : "";
-  const when = (at: number) => `${capital(step_name)} ${at}`;
-  const rows: [string, string][] = [[when(step), `${arrival ? `${arrival} ` : only}${sentence}`]];
-  if (instead) rows.push(["Right run", instead]);
-  if (isSpecial) rows.push(["The rule", handled ? reason.toReversed().join(" ") : reason[1]]);
-  for (const one of consequences(runs)) rows.push([when(one.step), one.sentence]);
-  return rows;
+/** What follows from the first wrong step, as rows with the step as their label. */
+export function chainOf(runs: PartingRuns): [label: string, text: string][] {
+  const name = capital(runs.right.lab.step_name);
+  return consequences(runs).map(({ step, sentence }) => [`${name} ${step}`, sentence]);
 }
 
 /** A later difference between two runs. */

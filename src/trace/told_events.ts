@@ -28,8 +28,6 @@ export interface ToldEvent {
   readonly kind: string;
   /** For example `Node 1 asks nodes 0 and 2 for a vote in term 1.` */
   readonly sentence: string;
-  /** The same without the reason why the event is unexpected, if the sentence has one. */
-  readonly plain?: string;
   /** The two parts of the sentence, if a message makes a leader commit or wait. */
   readonly parts?: readonly [arrival: string, outcome: string];
   /** The nodes that act. */
@@ -432,15 +430,7 @@ class Teller {
   ): OpenEvent {
     const end = outcome === "" ? "." : `. ${outcome}`;
     const sentence = `${capital(words)}${reason}${end}`;
-    const plain = reason === "" ? {} : { plain: `${capital(words)}${end}` };
-    const own = {
-      ...plain,
-      messages: [],
-      effects: [...effects],
-      say: null,
-      origin: "",
-      outcome: "",
-    };
+    const own = { messages: [], effects: [...effects], say: null, origin: "", outcome: "" };
     const made = { step, kind, sentence, nodes, ...own };
     this.events.push(made);
     return made;

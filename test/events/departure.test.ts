@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
 import { nameOfScenario } from "../../src/diagnose/other_scenario.ts";
 import { areEqual } from "../../src/dump/bytes.ts";
-import { comparedEvents, departureOf } from "../../src/events/departure.ts";
+import { departureOf } from "../../src/events/departure.ts";
 import { scenarioById, scenarioOfSuite } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
@@ -52,19 +52,6 @@ testRows(1, LABS)(
   },
 );
 
-test("compares the events of a step, and marks those that only one run has", async () => {
-  const lab = findLab("zab");
-  const scenario = scenarioById(lab, "A");
-  const [changed] = await changedScenarios(scenario, "commit-quorum-excludes-self");
-  const step = departureOf(scenario, changed.scenario);
-  if (step === null) throw new Error("the bug does not show in scenario A");
-  const [ours, theirs] = comparedEvents(scenario, changed.scenario, step);
-  expect([...ours, ...theirs].some(({ isOwn }) => isOwn)).toBe(true);
-  const [before, same] = comparedEvents(scenario, changed.scenario, step - 1);
-  expect([...before, ...same].filter(({ isOwn }) => isOwn)).toEqual([]);
-  expect(before.map(({ record }) => record)).toEqual(same.map(({ record }) => record));
-});
-
 test("a single change can be run by its id, and an unknown bug is rejected", async () => {
   const lab = findLab("zab");
   const scenario = scenarioById(lab, "A");
@@ -111,6 +98,4 @@ test("a run that only ends earlier has no difference", async () => {
   expect(shorter.scenario.steps).toBe(scenario.steps - 1);
   expect(departureOf(scenario, shorter.simulated)).toBeNull();
   expect(departureOf(shorter.simulated, scenario)).toBeNull();
-  const [, none] = comparedEvents(scenario, shorter.simulated, scenario.steps - 1);
-  expect(none).toEqual([]);
 });

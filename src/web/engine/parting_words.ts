@@ -3,7 +3,7 @@ import type { Lab, Run } from "../../labs/lab.ts";
 import { isMessage, isTimer, type RunEvent } from "../../labs/parts/events.ts";
 import { capital } from "../../labs/parts/narration.ts";
 import { reasonOf } from "../../labs/parts/reasons.ts";
-import { deedOf } from "../../report/runs/differing_event.ts";
+import { deedOf } from "../../report/runs/deed_words.ts";
 import { plural } from "../../report/words/plural.ts";
 import { entryNames } from "../../trace/committed_entries.ts";
 import { type Act, type Deed, isSent, messageOf, refusalsIn, rowOf, toldReason } from "./acts.ts";

@@ -42,13 +42,12 @@ export async function departureOfBug({
   const { cause, sides, reason, broken } = parting;
   const called = kind === "scenario" ? "in that run" : "with the bug";
   const sentence = [cause, sides[1].sentence].filter(Boolean).join(" ");
-  const ways = chainOf(
-    { right: scenario, other: simulated, step, field, called },
-    { sentence, sides: null, message: null, refusal: null },
-  );
-  const rows: AnswerRow[] = [["Right run", sides[0].sentence]];
-  if (reason?.rule) rows.push(["The rule", reason.rule]);
-  const chain: AnswerRow[] = [...ways.slice(0, 1), ...rows, ...ways.slice(1)];
+  const chain: AnswerRow[] = [
+    [`${capital(scenario.lab.step_name)} ${step}`, sentence],
+    ["Right run", sides[0].sentence],
+  ];
+  if (reason?.rule) chain.push(["The rule", reason.rule]);
+  chain.push(...chainOf({ right: scenario, other: simulated, step, field, called }));
   if (broken !== null) {
     const when = `${scenario.lab.step_name} ${broken.step}`;
     chain.push(["The harm", `This invariant breaks in ${when}: ${broken.statement}`]);

@@ -2,7 +2,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { isTimer, kindOf, type LocalEvent, type MessageArrival } from "../../labs/parts/events.ts";
 import { capital } from "../../labs/parts/narration.ts";
 import { LIMITS } from "../../limits.ts";
-import { deedOf } from "../../report/runs/differing_event.ts";
+import { deedOf } from "../../report/runs/deed_words.ts";
 import { eventInWords } from "../../report/runs/trace_words.ts";
 import { windowOf } from "../../trace/window.ts";
 import { type Span, shapeOfMark } from "./timeline.ts";
