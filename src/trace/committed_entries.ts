@@ -73,7 +73,7 @@ export function waitingInWords(run: Run, lab: Lab, node: number, range: EntryRan
   const have = `${holdersInWords(run, lab, node, range.last)} ${names.text}`;
   const they = names.isOne ? "it is" : "they are";
   const { row_name, reign } = lab.scope;
-  return `${have}, but ${row_name} ${node} can't commit ${them(names)} yet: ${they} ${ofTerms(run, lab, node, range)}, and a leader counts only entries of its own ${reign?.word}`;
+  return `${capital(row_name)} ${node} knows that ${have}, but can't commit ${them(names)} yet: ${they} ${ofTerms(run, lab, node, range)}, and a leader counts only entries of its own ${reign?.word}`;
 }
 
 /** Says what a leader has just committed, and why. Sentences without the last full stop. */

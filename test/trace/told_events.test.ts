@@ -100,7 +100,7 @@ test("a returning leader learns of the new term and loses its uncommitted entrie
 test("a leader says why it can't commit an older leader's entry yet, and with which one it does", () => {
   const told = toldIn("raft", `${THREE_NODES}&outage=${cutOff(1, 243, 1000)}`, 477, 505);
   expect([told[0]?.[0], told.at(-1)?.[0]]).toEqual([
-    "Node 0 tells node 2 that it has cmd-0. 2 of 3 nodes have cmd-0, but node 2 can't commit it yet: it is of term 1, and a leader counts only entries of its own term.",
+    "Node 0 tells node 2 that it has cmd-0. Node 2 knows that 2 of 3 nodes have cmd-0, but can't commit it yet: it is of term 1, and a leader counts only entries of its own term.",
     "Node 0 tells node 2 that it has cmd-2. cmd-2 is committed: 2 of 3 nodes have it. With it cmd-0, of term 1, is committed too.",
   ]);
   const { events } = toldEvents(scenarioById(findLab("raft"), "K02"), 1500);
@@ -118,13 +118,13 @@ test("what a Raft leader can't commit yet is in a majority of the logs, and of a
     const run = scenario.start();
     for (const { step, sentence } of toldEvents(scenario, 0).events) {
       const words = sentence.match(
-        /(\d+) of \d+ nodes have (\S+), but node (\d+) can't commit it yet: it is of term (\d+)/,
+        /Node (\d+) knows that (\d+) of \d+ nodes have (\S+), but can't commit it yet: it is of term (\d+)/,
       );
       if (words === null) continue;
       waiting++;
       while (run.step_index <= step) run.step();
-      const [count, leader, term] = [words[1], words[3], words[4]].map(Number);
-      const command = words[2] === "no-op" ? "" : words[2];
+      const [count, leader, term] = [words[2], words[1], words[4]].map(Number);
+      const command = words[3] === "no-op" ? "" : words[3];
       const entries = run.scope().map((_, node) => [...(run.log?.(node, null) ?? [])]);
       const holders = entries.filter((log) =>
         log.some((one) => one.command === command && Number(one.reign) === term),

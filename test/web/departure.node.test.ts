@@ -66,7 +66,7 @@ describe("from the verdict to the run", () => {
         name: "Tick 715, in both runs: Node 0 tells node 1 that it has cmd-24.",
       })
       .waitFor();
-    await right.locator(".does", { hasText: "node 1 can't commit it yet" }).waitFor();
+    await right.locator(".does", { hasText: "but can't commit it yet" }).waitFor();
     await wrong.locator(".does", { hasText: "cmd-24 is committed" }).waitFor();
     expect(await page.locator(".stage .differs").allTextContents()).toEqual([
       "commit_index 24",

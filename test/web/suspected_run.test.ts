@@ -65,7 +65,7 @@ describe("the first event that differs", () => {
     const { said, sides, reason } = await parting("raft", "K03", "commit-any-term");
     expect(said).toEqual([
       "Node 0 tells node 1 that it has cmd-24.",
-      expect.stringMatching(/^4 of 7 nodes have cmd-24, but node 1 can't commit it yet/),
+      expect.stringMatching(/^Node 1 knows that 4 of 7 nodes have cmd-24, but can't commit it yet/),
       "cmd-24 is committed: 4 of 7 nodes have it, though it is of term 1.",
     ]);
     expect(sides.map(({ values }) => values)).toEqual(
