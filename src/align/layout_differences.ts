@@ -88,7 +88,8 @@ export class LayoutDifferences {
     if (what === "different") {
       const [expected, actual] = [this.ours.bytes(ours[0]), this.theirs.bytes(theirs[0])];
       const areParts = areBlocks(this.ours.leaf(ours[0]), expected, actual);
-      const fields = areParts ? [...differingRuns(expected, actual)].length : 1;
+      let fields = areParts ? 0 : 1;
+      if (areParts) for (const _ of differingRuns(expected, actual)) fields++;
       this.count(this.ours, ours[0], countDifferences(expected, actual), fields);
     } else if (what === "missing") this.countAll(this.ours, ours);
     else this.countAll(this.theirs, theirs);

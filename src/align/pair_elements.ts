@@ -133,7 +133,10 @@ function* findingCost(
 
 /** If one list is longer, its last elements are alone. */
 export function pairsByIndex({ ours, theirs }: BothLists): Int32Array {
-  return Int32Array.from(ours, (_, i) => (i < theirs.length ? i : ALONE));
+  // Int32Array.from would first copy all elements into a list on the heap.
+  const partners = new Int32Array(ours.length).fill(ALONE);
+  for (let i = 0; i < Math.min(ours.length, theirs.length); i++) partners[i] = i;
+  return partners;
 }
 
 /** Pairs elements with equal values; null unless all have a partner, so that only their order differs. */
