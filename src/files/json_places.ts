@@ -15,8 +15,10 @@ export class PlaceKind {
 
   /** `key` is the number of a name, which an object may repeat. */
   member(key: number, repeat: number, step: () => string): PlaceKind {
-    const place = repeat === 0 ? key : -key - repeat;
-    return this.part(place, () => new PlaceKind(joined(this.text, step()), this.elements));
+    const make = () => new PlaceKind(joined(this.text, step()), this.elements);
+    // Outside of lists, a place occurs only once and needn't be kept.
+    if (!this.text.includes("[]")) return make();
+    return this.part(repeat === 0 ? key : -key - repeat, make);
   }
 
   element(count: number): PlaceKind {
