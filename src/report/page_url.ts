@@ -15,6 +15,7 @@ export const PAGE_PARAMETERS = [
   "scenario",
   "after",
   "sha256",
+  "dump_bytes",
   "dump",
   "dump_b",
   "files",
@@ -141,6 +142,8 @@ export function fragmentOf(state: PageState): string {
   }
   pairs.push(
     ["sha256", dump === null ? sha256 : null],
+    // Before the dump, so that a link that is cut short still has it.
+    ["dump_bytes", dump === null ? null : String(dump.length)],
     ["dump", dump === null ? null : toBase64Url(dump)],
     ["dump_b", dump_b === null ? null : toBase64Url(dump_b)],
     ["files", files],
@@ -187,6 +190,8 @@ export function stateOf(fragment: string): PageState {
     }
     return value;
   };
+  const cut = cutInWords(given.get("dump_bytes"), given.get("dump"));
+  if (cut !== null) faults.push(cut);
   const lab = given.get("lab");
   const named = given.get("scenario") ?? null;
   const scenario = named !== null && lab !== undefined ? idInLab({ id: lab }, named) : named;
@@ -207,7 +212,7 @@ export function stateOf(fragment: string): PageState {
           },
     guess: lab !== undefined && guessed === scenario ? { id: guessed, others } : null,
     sha256: read("sha256", hashOf, "64 hex digits"),
-    dump: read("dump", fromBase64Url, "bytes in base64url"),
+    dump: cut === null ? read("dump", fromBase64Url, "bytes in base64url") : null,
     dump_b: read("dump_b", fromBase64Url, "bytes in base64url"),
     files: read("files", (text) => (/^[\w-]+$/.test(text) ? text : null), "packed files"),
     finding: read("finding", findingOf, "OFFSET:FIELD:EXPECTED:ACTUAL"),
@@ -222,6 +227,19 @@ export function stateOf(fragment: string): PageState {
     follow: given.get("follow") ?? null,
     faults,
   };
+}
+
+/** Says that a link doesn't hold its dump whole; null if it does, or if it doesn't tell the size. */
+function cutInWords(size: string | undefined, dump: string | undefined): string | null {
+  if (size === undefined) return null;
+  const again = "Copy the whole link again, or drop the dump here";
+  if (dump === undefined) return `it was cut short before its dump. ${again}`;
+  const [held, whole] = [Math.floor((dump.length * 3) / 4), wholeNumber(size)];
+  if (whole === null) return `dump_bytes is ${quoted(size)}; expected a whole number`;
+  if (held === whole) return null;
+  return held < whole
+    ? `it was cut short, and holds only ${held} of the dump's ${whole} bytes. ${again}`
+    : `it was changed, and holds ${held} bytes for a dump of ${whole}. ${again}`;
 }
 
 function findingText({ offset, field, expected, actual }: LinkedFinding): string {

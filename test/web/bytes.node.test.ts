@@ -69,7 +69,7 @@ describe("a submission", () => {
       await page.locator("main > div, main > section").first().waitFor();
       await dropFile(page, "dump.bin", await dumpOf("scenario=D"));
       await page.locator(".verdict.match").waitFor();
-      expect(page.url()).toContain("#verify?lab=zab&scenario=D&dump=");
+      expect(page.url()).toContain("#verify?lab=zab&scenario=D&dump_bytes=130&dump=");
       await dropFile(page, "dump.bin", await dumpOf("scenario=B"));
       await page.getByRole("button", { name: "Verify against ZAB, scenario B" }).click();
       await page.locator(".verdict.match").waitFor();

@@ -196,7 +196,7 @@ describe("a dropped file", () => {
     expect(await results()).toContainEqual(
       expect.stringMatching(/commit_index is.*Still searching for the exact/s),
     );
-    expect(page.url()).toContain("lab=raft&scenario=B&guess=B&dump=");
+    expect(page.url()).toContain("lab=raft&scenario=B&guess=B&dump_bytes=");
     await page.getByText("change", { exact: true }).click();
     await page.getByLabel("Scenario").selectOption("A");
     await page.getByText("Checked as Raft, scenario A").waitFor();
@@ -368,6 +368,15 @@ test("a dump is checked against its own lab, and a match links to the next scena
   expect(await page.getByText("rules are broken").count()).toBe(0);
   await page.getByRole("button", { name: /^Verify against Raft/ }).click();
   await page.getByText("Checked as Raft").waitFor();
+});
+
+test("a link that was cut short says so, and the dump can be dropped instead", async () => {
+  const cut = Buffer.from(WRONG).toString("base64url").slice(0, -200);
+  const page = await open(`#verify?lab=raft&scenario=B&dump_bytes=${WRONG.length}&dump=${cut}`);
+  await page.getByText("This link cannot be shown: it was cut short").waitFor();
+  expect(await page.locator(".verdict").count()).toBe(0);
+  await dropFile(page, "dump.bin", WRONG);
+  await page.locator(".verdict.mismatch").waitFor();
 });
 
 test("the page says that it is still searching for the cause, and a saved report waits for it", {

@@ -17,6 +17,7 @@ const OWN = [
   "scenario",
   "after",
   "sha256",
+  "dump_bytes",
   "dump",
   "dump_b",
   "files",
@@ -115,6 +116,15 @@ describe("the address", () => {
     expect(stateOf(fragment)).toEqual({ ...EMPTY_STATE, ...expected });
   });
 
+  test("that is cut short anywhere in its dump says so, and gives no dump", () => {
+    const whole = fragmentOf({ ...EMPTY_STATE, dump: new Uint8Array(20).fill(7) });
+    for (let end = whole.indexOf("="); end < whole.length; end++) {
+      const { dump, faults } = stateOf(whole.slice(0, end));
+      expect([dump, ...faults]).toEqual([null, expect.stringContaining("it was cut short")]);
+    }
+    expect(stateOf(`${whole}AA`).faults).toEqual([expect.stringContaining("it was changed")]);
+  });
+
   test("marks a guess only with its scenario", () => {
     const fragment = "#verify?lab=raft&scenario=K02&guess=K02,T17";
     const guessed = stateOf(fragment);
@@ -137,7 +147,7 @@ describe("the address", () => {
       sha256: HASH,
       dump: Uint8Array.of(1, 2, 255),
     });
-    expect(small).toBe("https://oracle.test/#verify?lab=zab&scenario=D&dump=AQL_");
+    expect(small).toBe("https://oracle.test/#verify?lab=zab&scenario=D&dump_bytes=3&dump=AQL_");
     const large = pageUrl("https://oracle.test", published, {
       sha256: HASH,
       dump: new Uint8Array(5000),

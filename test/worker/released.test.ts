@@ -76,7 +76,7 @@ const REQUESTS: readonly [string, number, string | RegExp | object][] = [
   [`POST ${ZAB}/expected?format=text application/json {"seed":1,"nodes":1,"rounds":200,"proposals":5}`, 200, HASH_OF_D],
 
   [`POST ${ZAB}/verify?scenario=D ${OCTETS} a right dump`, 200, { schema_version: 1, verdict: "match", first_divergence: null }],
-  [`POST ${ZAB}/verify?scenario=D ${OCTETS} a wrong dump`, 200, { verdict: "mismatch", first_divergence: { offset: 33, field: "nodes[0].last_committed.epoch", expected_value: 1, actual_value: 0 }, differences: { bytes: 2 }, diagnosis: { findings: [{ bug: "propose-no-try-commit", certainty: "reproduces" }] }, reproduce: { page: /#verify\?lab=zab&scenario=D&dump=/ } }],
+  [`POST ${ZAB}/verify?scenario=D ${OCTETS} a wrong dump`, 200, { verdict: "mismatch", first_divergence: { offset: 33, field: "nodes[0].last_committed.epoch", expected_value: 1, actual_value: 0 }, differences: { bytes: 2 }, diagnosis: { findings: [{ bug: "propose-no-try-commit", certainty: "reproduces" }] }, reproduce: { page: /#verify\?lab=zab&scenario=D&dump_bytes=130&dump=/ } }],
   [`POST ${ZAB}/verify?scenario=D&diagnosis=0 ${OCTETS} a wrong dump`, 200, { diagnosis: null }],
   [`POST ${ZAB}/verify?scenario=D&diagnosis=bugs ${OCTETS} a wrong dump`, 200, { diagnosis: { tried: { changes: 0 } } }],
   [`POST ${ZAB}/verify?scenario=D&format=text&fail=1 ${OCTETS} a wrong dump`, 422, "MISMATCH  zab scenario D: first divergence at 0x21 (byte 33), nodes[0].last_committed.epoch"],

@@ -25,6 +25,7 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "sha256",
   "dump",
   "dump_b",
+  "dump_bytes",
   "files",
   "finding",
   "at",

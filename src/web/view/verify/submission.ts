@@ -54,7 +54,7 @@ export interface HandedOverProps {
   readonly submission: HandedOver;
 }
 
-const NO_DUMP = { dump: null, files: null, at: null, finding: null, guess: null };
+const NO_DUMP = { dump: null, files: null, at: null, finding: null, guess: null, faults: [] };
 
 /** `shown` is the default subject of the first screen. */
 export function useSubmission(
