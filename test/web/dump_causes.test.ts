@@ -8,7 +8,13 @@ import { scenarioById } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { simulate } from "../../src/oracle/expected.ts";
 import { nextStep } from "../../src/report/diagnosis/diagnosis_text.ts";
-import { dumpCauses, leftInWords, severalInWords } from "../../src/report/diagnosis/dump_causes.ts";
+import { causeInRows, nextAction } from "../../src/report/diagnosis/dump_answer.ts";
+import {
+  causeOf,
+  dumpCauses,
+  leftInWords,
+  severalInWords,
+} from "../../src/report/diagnosis/dump_causes.ts";
 import type { FindingDocument } from "../../src/report/schema.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
 import { dumpWith } from "../support/bugs.ts";
@@ -33,6 +39,31 @@ const finding = (more: Partial<FindingDocument>): FindingDocument => ({
   changes_total: 1,
   confirm: [],
   ...more,
+});
+
+test.each([
+  ["a-bug", true, "found", "No other cause that was tried does."],
+  ["a-bug", false, "likely", "Other causes may do so too."],
+  [null, true, "likely", "It is no known bug, so a similar mistake may do so too."],
+])("a cause says why it is found or likely: %s, %s", (bug, isOnly, label, reason) => {
+  const cause = causeInRows(causeOf(finding({ bug })), { isOnly });
+  expect(cause.label).toBe(label);
+  expect(cause.rows[0]?.[1]).toContain(`This gives exactly your dump. ${reason}`);
+});
+
+test("the step after a fix has a command, and names no scenario that has failed already", async () => {
+  const submission = { dump: Uint8Array.of(1), sha256: null };
+  const { report } = await HANDLERS.verify({ subject, submission, origin: null });
+  const causes = [causeOf(finding({ confirm: ["K02", "K05"] }))];
+  const why = { causes, isExplained: true, isOnly: true, hint: null };
+  const scenarios = ["K02", "K05"].map((id) => ({ id, command: `run ${id}` }));
+  const after = (...failed: string[]) => nextAction(report, why, scenarios, failed);
+  expect(after()).toMatchObject({ scenario: "K02", command: "run K02 --dump > dump.bin" });
+  expect(after("K02").text).toContain("run scenario K05 too");
+  expect(after("K02", "K05")).toEqual({
+    text: "Fix it, and check the new dump.",
+    command: expect.stringMatching(/^raftctl .* --dump/),
+  });
 });
 
 test("changes that break the same rule count as one cause", () => {

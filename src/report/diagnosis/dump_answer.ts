@@ -97,7 +97,7 @@ export function causeInRows(
     ? bug !== null
       ? explanation
       : example && `For example: ${example}.`
-    : `${explanation} ${finding.gives === null ? "Evidence:" : "This"} ${evidence}.`;
+    : `${explanation} ${finding.gives === null ? "Evidence:" : "This"} ${evidence}.${whySoSure(finding, isOnly)}`;
   const check = fix.replace(ANY_PROGRAM, () => program);
   return {
     label: isOneOfSeveral ? bug && "known bug" : sureness(finding, isOnly),
@@ -112,6 +112,15 @@ export function causeInRows(
   };
 }
 
+/** Why a cause that gives the dump is called found, or only likely. */
+function whySoSure({ certainty, bug }: DumpCause["finding"], isOnly: boolean): string {
+  if (certainty !== "reproduces") return "";
+  if (!isOnly) return " Other causes may do so too.";
+  return bug === null
+    ? " It is no known bug, so a similar mistake may do so too."
+    : " No other cause that was tried does.";
+}
+
 /** What to do after a wrong dump. `scenario` is the id of another one to run. */
 export interface NextAction {
   readonly text: string;
@@ -119,15 +128,21 @@ export interface NextAction {
   readonly scenario?: string;
 }
 
+/** `failed` has the scenarios of which the user has shown a wrong dump already. */
 export function nextAction(
   report: Report,
   { causes, isExplained }: Why,
   scenarios: readonly { readonly id: string; readonly command: string }[],
+  failed: readonly string[] = [],
 ): NextAction {
   const { diagnosis, first_divergence: first, step_name = "step" } = report;
   const [cause] = causes;
   if (isExplained && cause !== undefined && causes.length === 1) {
-    return { text: nextOfCause(cause.finding.confirm), command: null };
+    const id = cause.finding.confirm.find((one) => !failed.includes(one));
+    const other = scenarios.find((one) => one.id === id);
+    if (other === undefined) return { text: nextOfCause([]), command: askedCommand(report) };
+    const command = `${other.command} --dump > dump.bin`;
+    return { text: nextOfCause([other.id]), command, scenario: other.id };
   }
   const next = diagnosis && nextStep(diagnosis);
   const scenario = scenarios.find(({ id }) => next?.ask === "scenario" && id === next.id);

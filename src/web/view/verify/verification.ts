@@ -88,6 +88,9 @@ export function useVerification(
 /** The causes of the last wrong dump. Kept outside the view, which is created again while a file is recognised. */
 let last: EarlierCauses | null = null;
 
+/** The scenarios of all wrong dumps so far, by lab. */
+export const FAILED: Record<string, string[]> = {};
+
 /** The causes of the last wrong dump if it has this subject. A listing may rule some of them out. */
 export function earlierCauses(subject: Subject): EarlierCauses | null {
   return last !== null && isSame(last.subject, subject) ? last : null;
@@ -113,6 +116,9 @@ export function useCausesLeft(
       earlier.causes.length > 1 &&
       earlier.sha256 !== sha256 &&
       !isSame(earlier.subject, subject);
+    if (causes.length > 0 && subject.scenario !== null) {
+      FAILED[subject.lab] = [...(FAILED[subject.lab] ?? []), subject.scenario];
+    }
     last = causes.length === 0 ? null : { subject, causes, sha256 };
     if (!isLater) return;
     ask("causes_left", { ...earlier, later: { subject, sha256 } }).then(
