@@ -44,7 +44,7 @@ async function told(
     .map((line) => line.replace(/^MISMATCH +b, /, "").trim());
 }
 
-const FROM_A_MAP = "if they come from a hash map, sort them before you write them";
+const FROM_A_MAP = "if they come from a hash map, sort them in both programs";
 
 describe("a wrong order is recognised with a layout", () => {
   test.each<[string, readonly Ship[], readonly number[], readonly string[]]>([

@@ -7,7 +7,7 @@ import { told } from "../support/told.ts";
 
 const ENCODER = new TextEncoder();
 
-const MAP = "; if they come from a hash map, sort them before you write them";
+const MAP = "; if they come from a hash map, sort them in both programs";
 const SAME = "everything that is compared agrees";
 const STATE = {
   tick: 9,
@@ -109,6 +109,14 @@ test.each([
   ],
 ])("a difference that recurs is told once: %s", async (_, part, other, sentence) => {
   expect(await told(STEPS, STEPS.replace(part, other))).toEqual([sentence]);
+});
+
+test("a wrong value comes before the order of members, and the advice is given once", async () => {
+  expect(await told('{"v":1,"a":{"y":1,"x":2}}', '{"a":{"x":2,"y":1},"v":2}')).toEqual([
+    "v is 2, expected 1",
+    `besides   the members of the file are in another order${MAP}`,
+    "a has the same 2 members in another order",
+  ]);
 });
 
 test("a missing line is found though all others lack a member", async () => {

@@ -58,3 +58,29 @@ types:
     path,
   );
 });
+
+function comparedTexts(...texts: [string, string]) {
+  const [a, b] = texts.map((text) => Uint8Array.from(text, (one) => one.charCodeAt(0)));
+  const file = (name: string, bytes = new Uint8Array()) => ({ name, bytes });
+  return comparedFiles({ files: [file("a", a), file("b", b)], layouts: [] });
+}
+
+test("wrong values of JSON are shown in their places, though the members are in another order", async () => {
+  const { lines } = await comparedTexts('{"v":1,"a":2,"z":3}', '{\n "a": 2,\n "v": 15\n}');
+  const changed = lines?.stretches.flat().filter(({ expected, actual }) => expected !== actual);
+  expect(changed).toHaveLength(3);
+  expect(changed).toEqual(
+    expect.arrayContaining([
+      { expected: { number: 0, text: "v: 1" }, actual: null, marked: null },
+      { expected: null, actual: { number: 3, text: ' "v": 15' }, marked: { from: 6, until: 8 } },
+      { expected: { number: 0, text: "z: 3" }, actual: null, marked: null },
+    ]),
+  );
+});
+
+test("several wrong bytes without a name don't look like one number", async () => {
+  const { report } = await comparedTexts("\0\0\xc8\0\0\x01", "\0\0\x38\xff\xff\x01");
+  expect(report && filesSentence(report)).toBe(
+    "b, from byte 2 (0x02) on: the bytes are 38 ff ff, expected c8 00 00",
+  );
+});

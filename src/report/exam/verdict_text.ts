@@ -53,8 +53,15 @@ export function filesSentence(report: Located): string {
   // Bytes without a name. The command line keeps the name that scripts look for.
   const isUnnamed = verdict === "mismatch" && first?.type === "hex" && first.field.startsWith("@");
   if (!isUnnamed || foundInFiles(report, first) !== null) return visible(filesVerdict(report));
-  const place = `${subjectOfFiles(report)}, byte ${first.offset} (${first.field.slice(1)})`;
-  return visible(`${place} ${wrongValue(first, "0x")}`);
+  const place = `byte ${first.offset} (${first.field.slice(1)})`;
+  const { actual_bytes: actual, expected_bytes: expected } = first;
+  if (Math.max(actual.length, expected.length) <= 2) {
+    return visible(`${subjectOfFiles(report)}, ${place} ${wrongValue(first, "0x")}`);
+  }
+  // Several bytes in a row would look like one number.
+  const spaced = (bytes: string) => bytes.replace(/..(?!$)/g, "$& ");
+  const pair = pairInWords(spaced(actual), spaced(expected)).replace(/^is/, "are");
+  return visible(`${subjectOfFiles(report)}, from ${place} on: the bytes ${pair}`);
 }
 
 function subjectOfFiles({ lab, scenario, after, files }: Located): string {

@@ -86,5 +86,5 @@ function elementsOf(kind: string, count: number): string {
   return `${plural(count, "element")}${list === "" ? "" : ` of ${list}`}`;
 }
 
-/** What to do if parts come in another order. */
-export const FROM_A_MAP = "; if they come from a hash map, sort them before you write them";
+/** What to do if parts come in another order. Either file may be the unsorted one. */
+export const FROM_A_MAP = "; if they come from a hash map, sort them in both programs";

@@ -1,4 +1,6 @@
 import { hex, hexOffset } from "../../dump/value.ts";
+import type { JsonDifferences } from "../../files/json_differences.ts";
+import type { JsonDifference } from "../../files/json_places.ts";
 import type {
   LineDifference,
   LineDifferences,
@@ -28,7 +30,7 @@ export function textDocument(
     const finding = "only white space between the values of the JSON differs";
     return { finding, besides: [], besides_total: 0, only_space: true };
   }
-  const told = json === null ? linesInWords(lines) : json.differences.map(jsonInWords);
+  const told = json === null ? linesInWords(lines) : adviceOnce(byWeight(json).map(jsonInWords));
   if (utf16 !== null) told.unshift(UTF_16[utf16]);
   // JSON is read behind the mark. In other texts it is a part of line 1, which the note explains.
   if (marked !== null && json !== null) told.push(MARK[marked]);
@@ -36,6 +38,25 @@ export function textDocument(
   const listed = (json ?? lines)?.differences.length ?? 0;
   const total = told.length + ((json ?? lines)?.total ?? 0) - listed;
   return { finding, besides, besides_total: total - 1 };
+}
+
+/** Wrong and missing values come before the order of members, which means nothing in JSON. */
+function byWeight({ differences }: JsonDifferences): JsonDifference[] {
+  const isLight = ({ what, kind, expected }: JsonDifference) =>
+    what === "members" || (what === "value" && expected === null && !kind.endsWith("[]"));
+  const sorted = differences.toSorted((a, b) => Number(isLight(a)) - Number(isLight(b)));
+  const [first, second] = sorted;
+  // A wrong value may be the reason for another order of its list.
+  const isReason =
+    first?.what === "elements" &&
+    second?.what === "value" &&
+    second.path.startsWith(`${first.path}[`);
+  return isReason ? [second, first, ...sorted.slice(2)] : sorted;
+}
+
+function adviceOnce(told: readonly string[]): string[] {
+  const first = told.findIndex((one) => one.endsWith(FROM_A_MAP));
+  return told.map((one, i) => (i > first ? one.replace(FROM_A_MAP, "") : one));
 }
 
 const UTF_16 = {
@@ -57,7 +78,7 @@ function linesInWords(lines: LineDifferences | null): string[] {
 
 /** What stands in another order at the first difference; null if something else differs there. */
 export function textOrder({ json, lines }: TextDifferences): NonNullable<Files["order"]> | null {
-  const [first] = json?.differences ?? [];
+  const [first] = json === null ? [] : byWeight(json);
   if (first?.what === "members" || first?.what === "elements") {
     const { path, count } = first;
     const of = path === "line" ? "lines" : path || "the file";
@@ -164,7 +185,7 @@ function placeIn({ json, lines, utf16 }: TextDifferences): Place | null {
     const [expected, actual] = utf16 === "actual" ? ["UTF-8", "UTF-16"] : ["UTF-16", "UTF-8"];
     return placeOf("encoding", "utf8", { start: 0, offset: 0 }, expected ?? "", actual ?? "");
   }
-  const [value] = json?.differences ?? [];
+  const [value] = json === null ? [] : byWeight(json);
   if (value !== undefined) {
     const { path, expected, actual } = value;
     return placeOf(

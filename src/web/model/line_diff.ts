@@ -1,6 +1,8 @@
+import type { JsonDifference } from "../../files/json_places.ts";
 import type { LineDifference, LineDifferences } from "../../files/line_differences.ts";
+import { countLines } from "../../text/given_text.ts";
 
-/** A line, with its number from 1. */
+/** A line, with its number from 1; 0 for a value without its line. */
 interface NumberedLine {
   readonly number: number;
   readonly text: string;
@@ -26,7 +28,7 @@ const AROUND = 3;
 /** The most rows to show of each difference: nobody reads more. */
 const SHOWN = 100;
 /** How many characters of a line are shown. */
-const LINE = 1_000;
+export const LINE = 1_000;
 
 /** The rows for differences that were found in two UTF-8 texts. */
 export function lineDiffOf(
@@ -63,6 +65,43 @@ export function lineDiffOf(
   }
   addEqual(AROUND);
   return { stretches, more: moved === null ? total - differences.length : 0 };
+}
+
+/** How many bytes are shown on each side of a value. */
+const NEAR = 100;
+
+/** Each wrong value of JSON in its place in the actual text, below the expected value. For texts whose lines can't be paired. */
+export function placesOf(text: Uint8Array, differences: readonly JsonDifference[]): LineDiff {
+  const linesIn = (from: number, until: number) =>
+    new TextDecoder()
+      .decode(text.subarray(from, until))
+      .replace(/^\ufffd+|\ufffd$/g, "")
+      .split(/\r?\n/);
+  const values = differences.filter(({ what }) => what === "value" || what === "name");
+  const stretches = values.map(({ path, offset, expected, actual }): LineRow[] => {
+    const [before, after] = [
+      linesIn(Math.max(0, offset - NEAR), offset),
+      linesIn(offset, offset + NEAR),
+    ];
+    if (offset > NEAR) before[0] = `…${before[0]}`;
+    if (offset + NEAR < text.length) after.push(`${after.pop()}…`);
+    const [head = "", rest = ""] = [before.pop(), after.shift()];
+    const number = 1 + countLines(text, 0, offset);
+    const equal = (content: string, distance: number): LineRow => {
+      const line = { number: number + distance, text: content };
+      return { expected: line, actual: line, marked: null };
+    };
+    const own = equal(head + rest, 0);
+    const marked = { from: head.length, until: head.length + (actual?.length ?? 0) };
+    const right = { number: 0, text: `${path}: ${expected}` };
+    return [
+      ...before.slice(-2).map((line, i, { length }) => equal(line, i - length)),
+      ...(expected === null ? [] : [{ expected: right, actual: null, marked: null }]),
+      actual === null ? own : { ...own, expected: null, marked },
+      ...after.slice(0, 1).map((line) => equal(line, 1)),
+    ];
+  });
+  return { stretches, more: 0 };
 }
 
 type Shown = Pick<LineDifference, "what" | "count" | "expected" | "actual">;

@@ -27,8 +27,8 @@ export function LineDiffView({
   return (
     <Scroll label="Differing lines" kind="lines">
       <Legend {...{ names }} />
-      {stretches.map((rows) => (
-        <ol key={rows[0]?.expected?.number ?? rows[0]?.actual?.number}>
+      {stretches.map((rows, i) => (
+        <ol key={i}>
           {rows.map((row) => (
             <Line key={`${row.expected?.number} ${row.actual?.number}`} row={row} />
           ))}
@@ -60,7 +60,7 @@ function Line({ row: { expected, actual, marked } }: { row: LineRow }) {
   const [before = "", changed = "", after = ""] = parts.map(shown);
   return (
     <li class={kind}>
-      <span class="line-number">{number}</span>
+      <span class="line-number">{number || ""}</span>
       <span class="sign" aria-hidden="true">
         {sign}
       </span>
