@@ -50,7 +50,7 @@ describe("the first screen", () => {
     await page.goto(ORACLE);
     const written = await seen(page.locator("#page"));
     await plain.close();
-    expect(written).toContain("Find your program's bug, or learn how Raft works");
+    expect(written).toContain("Two programs should do exactly the same");
     expect(written).toContain("Nobody leads yet.");
     const scripted = await open();
     await settled(scripted);
@@ -100,15 +100,6 @@ describe("the first screen", () => {
     await page.close();
   });
 
-  test("has an example of two files with a layout, which shows what it promises", async () => {
-    const page = await open();
-    const example = page.getByRole("button", { name: "Example Two files" });
-    const said = await seen(example.locator("b"));
-    await example.click();
-    await page.getByRole("heading", { name: said }).waitFor();
-    await page.getByRole("button", { name: "Edit race.ksy" }).waitFor();
-  });
-
   test("has two doors: one takes files, the other plays an election and leads to it", async () => {
     const page = await open();
     const main = page.locator("#content");
@@ -116,8 +107,8 @@ describe("the first screen", () => {
       "Check what your program wrote",
       "See how Raft elects a leader",
     ]);
-    // Nothing competes with them: the files, their specification, two examples, the pause and the run.
-    expect(await main.locator("a, button, input, select").count()).toBe(6);
+    // Nothing competes with them: the files, their specification, the example, the pause and the run.
+    expect(await main.locator("a, button, input, select").count()).toBe(5);
     const election = page.locator(".election");
     const height = await election.evaluate((part) => part.clientHeight);
     const timers = () => election.locator(".timer").first().getAttribute("stroke-dasharray");
@@ -201,9 +192,7 @@ describe("a dropped file", () => {
     await page.getByLabel("Scenario").selectOption("A");
     await page.getByText("Checked as Raft, scenario A").waitFor();
     await page.getByRole("link", { name: "Assay", exact: true }).click();
-    await page
-      .getByRole("heading", { name: "Find your program's bug, or learn how Raft works" })
-      .waitFor();
+    await page.getByRole("heading", { name: "Two programs should do exactly the same" }).waitFor();
     await page.close();
   });
 

@@ -128,7 +128,7 @@ export function VerifyView({
       <div class="welcome">
         <h1 class="unseen">Verify a dump</h1>
         <FileDoor
-          labs={labs}
+          name={lab.name}
           title={`Check a dump of ${lab.name}`}
           fault={wrong}
           before={
