@@ -142,7 +142,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     const rows = page.getByRole("treeitem");
     await expect
       .poll(() => rows.allTextContents())
-      .toEqual(["is_ontrue", "modesteady (1) → blinking (2)≠ differs", "level258"]);
+      .toEqual(["is_ontrue", "modeblinking (2), expected steady (1)≠ differs", "level258"]);
     const selected = page.locator(".item.selected .name");
     expect([await textOf(selected), await textOf(page.locator(".current .path"))]).toEqual([
       "mode",

@@ -359,6 +359,12 @@ test("a dump is checked against its own lab, and a match links to the next scena
   await page.getByText("Checked as Raft").waitFor();
 });
 
+test("a dump that ends early is called so before the page asks for its run", async () => {
+  const page = await open();
+  await dropFile(page, "cut.bin", WRONG.with(20, 9).subarray(0, 100));
+  await page.getByRole("heading", { name: "This dump ends early" }).waitFor();
+});
+
 test("a link that was cut short says so, and the dump can be dropped instead", async () => {
   const cut = Buffer.from(WRONG).toString("base64url").slice(0, -200);
   const page = await open(`#verify?lab=raft&scenario=B&dump_bytes=${WRONG.length}&dump=${cut}`);
@@ -375,6 +381,8 @@ test("the page says that it is still searching for the cause, and a saved report
   const page = await open(`#verify?lab=raft&scenario=B&dump=${dump}`);
   const search = page.getByText("Still searching for the exact cause…");
   await search.waitFor();
+  // A hint for the field would point away from the cause that is about to be found.
+  expect(await page.locator(".causes:has(.searching) > .hint").count()).toBe(0);
   const saved = page.waitForEvent("download");
   await page.getByText("Files, commands and background").click();
   await page.getByRole("button", { name: "Report (JSON)" }).click();

@@ -260,8 +260,8 @@ function Item({
       <span class={`swatch tint${leaf.index % 8}`} aria-hidden="true" />
       <span class="name">{bit?.name ?? nameInGroup(sides.fields, field)}</span>
       <span class="value">
-        {!isEmpty && value("expected")}
-        {differs && !difference.is_missing && ` → ${value("actual")}`}
+        {differs && !difference.is_missing && `${value("actual")}, expected `}
+        {isEmpty ? differs && !difference.is_missing && "nothing" : value("expected")}
       </span>
       {differs && (
         <span class="badge">

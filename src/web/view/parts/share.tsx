@@ -41,6 +41,7 @@ export function Share({
       {link !== null && <CopyButton text={link}>Copy link</CopyButton>}
       {children}
       <span class="hint">
+        {report !== null && "Send the saved report: it opens anywhere. "}
         {link === null
           ? holds
           : `The link holds ${holds}. ${IS_LOCAL ? LOCAL : "No server gets it."}`}

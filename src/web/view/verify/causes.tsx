@@ -35,7 +35,7 @@ export function Causes({
         </details>
       )}
       {isWorking && <p class="searching">Still searching for the exact cause…</p>}
-      {hint !== null && <p class="hint">{hint}</p>}
+      {hint !== null && !isWorking && <p class="hint">{hint}</p>}
     </section>
   );
 }

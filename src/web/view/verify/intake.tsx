@@ -104,12 +104,21 @@ export const QUESTION = "question";
 /** Asks for parameters that only the user knows. The form is below. */
 export function Question({ what, recognised }: Pick<HandedOver, "recognised"> & { what: string }) {
   const { shown = [], fault = null } = recognised === "unknown" ? {} : (recognised ?? {});
+  const isCut = fault?.endsWith("reaches beyond the dump");
   return (
     <div class="question">
       <h2 id={QUESTION} class="verdict asking">
-        No known scenario gives this {what}. Which parameters did you run?
+        {isCut
+          ? "This dump ends early, or a length in it is wrong."
+          : `No known scenario gives this ${what}. Which parameters did you run?`}
       </h2>
-      {fault !== null && <p>Part of it is missing or wrong: {fault}.</p>}
+      {fault !== null && (
+        <p>
+          {isCut
+            ? `${fault}. Check that your program flushes its output, and that the whole file was copied. To compare the part that is here, enter the parameters that you ran.`
+            : `Part of it is missing or wrong: ${fault}.`}
+        </p>
+      )}
       {shown.length > 0 && (
         <p class="hint">
           Your {what} shows {shownInWords(shown)}. Add the rest, or paste the command.

@@ -2,12 +2,14 @@ import type { ComponentChildren } from "preact";
 import { skippedInWords, toldOf } from "../../../report/files/alignment_words.ts";
 import type { Report } from "../../../report/schema.ts";
 import { impossibleInWords, violationsInWords } from "../../../report/sentence.ts";
+import { unbroken } from "../parts/rule_text.tsx";
 
 /** The heading of a result: the verdict and its sentence. */
 export function Verdict({ verdict, children }: { verdict: string; children: ComponentChildren }) {
   return (
     <h2 class={`verdict ${verdict}`}>
-      <span class="mark">{verdict.toUpperCase()}</span> <span class="sentence">{children}</span>
+      <span class="mark">{verdict.toUpperCase()}</span>{" "}
+      <span class="sentence">{unbroken(children)}</span>
     </h2>
   );
 }
@@ -38,11 +40,13 @@ export function Alignment({ report }: { report: Report }) {
     return skipped === null ? null : <p class="note hint">{skipped}</p>;
   }
   const told = toldOf(alignment);
-  const [first = "", ...others] = told.slice(0, TOLD_EDITS);
+  if (told.length < 2) return <p class="note alignment">{told[0]}</p>;
   const hidden = told.length - TOLD_EDITS;
-  if (others.length === 0) return <p class="note alignment">{first}</p>;
-  const rest = hidden > 0 ? [...others, `and ${hidden} more, in the report`] : others;
-  return folded("alignment", first, `and ${told.length - 1} more`, rest);
+  const more = hidden > 0 ? [`and ${hidden} more, in the report`] : [];
+  return folded("alignment", "All differences in words", "", [
+    ...told.slice(0, TOLD_EDITS),
+    ...more,
+  ]);
 }
 
 /** Says how many invariants the dump breaks, and opens to a line for each. */
@@ -80,7 +84,7 @@ export function Rows({
     <dl class={`chain ${kind}`}>
       {rows.flatMap(([label, text], i) => [
         <dt key={`${i} label`}>{label}</dt>,
-        <dd key={i}>{text}</dd>,
+        <dd key={i}>{unbroken(text)}</dd>,
       ])}
     </dl>
   );

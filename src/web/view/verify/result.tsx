@@ -189,6 +189,7 @@ export function ResultBody({
   complete,
   onSelect,
   onForget,
+  children,
 }: {
   verified: Verified;
   at: string | null;
@@ -200,6 +201,8 @@ export function ResultBody({
   onSelect(at: string): void;
   /** Deletes the dump from the browser's storage; null if it isn't there. */
   onForget: (() => void) | null;
+  /** The buttons that share the result. */
+  children: ComponentChild;
 }) {
   const { actual, provenance, diagnosis, lab, scenario } = report;
   const name = `${lab}-${scenario ?? "scenario"}`;
@@ -224,6 +227,7 @@ export function ResultBody({
           />
         )
       )}
+      {children}
       {report.verdict !== "match" && (
         <div class="evidence">
           <Violations report={report} />

@@ -215,18 +215,6 @@ export function VerifyView({
         <ShareListing {...{ ...shared, listing }} told={told.told} left={told.left} />
       )}
       {verified !== null && isShown && (
-        <ShareDump
-          {...{ ...shared, held, verified, lab, link, left }}
-          explained={verification.complete}
-        >
-          {isFolded && verified.sides !== null && (
-            <button type="button" onClick={() => showBytesOf(given)}>
-              Show the bytes
-            </button>
-          )}
-        </ShareDump>
-      )}
-      {verified !== null && isShown && (
         <ResultBody
           {...{ verified, complete }}
           at={state.at}
@@ -236,7 +224,18 @@ export function VerifyView({
           onForget={
             held !== null && held.dump.length > LIMITS.linked_dump_bytes ? submission.forget : null
           }
-        />
+        >
+          <ShareDump
+            {...{ ...shared, held, verified, lab, link, left }}
+            explained={verification.complete}
+          >
+            {isFolded && verified.sides !== null && (
+              <button type="button" onClick={() => showBytesOf(given)}>
+                Show the bytes
+              </button>
+            )}
+          </ShareDump>
+        </ResultBody>
       )}
     </div>
   );
