@@ -115,7 +115,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     effect: "Followers commit entries that the leader doesn't.",
     cause: "The partition is checked for each follower, but not for the leader.",
     runbook: "commit_index",
-    fix: "A partitioned leader sends nothing, so acks stays 0.",
+    fix: "A partitioned leader sends nothing, so it counts no acknowledgements.",
     readings: but({ cutLeaderIsSilent: false }),
   },
   {

@@ -63,7 +63,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "ballot-rounds-only",
     title: "Ballots compare by round only",
     description:
-      "Prepare, Accept and Heartbeat check b >= promised, but only compare the rounds. promised is still set to b, which can lower it.",
+      "Prepare, Accept and Heartbeat check b >= promised, but only compare the rounds. The promised ballot is still set to b, which can lower it.",
     unsafe: "a node can promise two candidates of the same round.",
     cause: "The proposer was treated as a label, not as a part of the ballot.",
     runbook: "promised",
@@ -72,10 +72,10 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "round-from-own",
-    title: "The next round ignores promised",
+    title: "The next round ignores the promised ballot",
     description:
-      "start_election sets round = my_ballot.round + 1 without checking promised, and then promised = my_ballot.",
-    effect: "Other nodes refuse the candidate's ballot, and its own promised goes down.",
+      "start_election sets round = my_ballot.round + 1 without checking the promised ballot, and then sets promised = my_ballot.",
+    effect: "Other nodes refuse the candidate's ballot, and its own promised ballot goes down.",
     cause: "The round only counts the node's own elections.",
     runbook: "my_ballot",
     fix: "round = max(my_ballot.round, promised.round) + 1.",
@@ -85,8 +85,8 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "candidate-not-promising",
     title: "A candidate does not promise its own ballot",
     description:
-      "start_election doesn't set promised, but the candidate still counts its own promise.",
-    unsafe: "a candidate can still grant a lower ballot. A leader's promised is too low.",
+      "start_election doesn't set the promised ballot, but the candidate still counts its own promise.",
+    unsafe: "a candidate can still grant a lower ballot. A leader's promised ballot is too low.",
     cause: "The node's proposer and acceptor have separate states.",
     runbook: "promised",
     fix: "Set promised = my_ballot in start_election.",
@@ -106,7 +106,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   {
     id: "promise-not-recorded",
     title: "A promise is not recorded",
-    description: "A granted Prepare doesn't set promised. Role and timer are right.",
+    description: "A granted Prepare doesn't set the promised ballot. Role and timer are right.",
     unsafe: "an acceptor that has promised still accepts values with a lower ballot.",
     cause: "The answer was implemented, but not the change of the state.",
     runbook: "promised",
@@ -115,11 +115,11 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "accept-lower-ballot",
-    title: "An Accept below promised is accepted",
+    title: "An Accept below the promised ballot is accepted",
     description:
-      "An Accept with b < promised sets accepts[slot] = (b, v) and is answered with Accepted instead of Nack. promised, role and timer don't change.",
+      "An Accept with b < promised sets accepts[slot] = (b, v) and is answered with Accepted instead of Nack. The promised ballot, the role and the timer don't change.",
     unsafe: "a deposed leader can still decide values.",
-    cause: "Only Prepare compares with promised.",
+    cause: "Only Prepare compares with the promised ballot.",
     runbook: "accept-ballot",
     fix: "Refuse an Accept with b < promised.",
     readings: but({ lowerAcceptIsRefused: false }),
@@ -139,7 +139,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   {
     id: "recovery-own-accepts",
     title: "A new leader only uses its own accepts",
-    description: "A Promise counts, but its accepts aren't added to merged.",
+    description: "A Promise counts, but the candidate doesn't collect the accepted values in it.",
     unsafe: "slots that were decided without the new leader get another value.",
     cause: "The accepts in a Promise are ignored.",
     runbook: "accept-value",
@@ -149,28 +149,30 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   {
     id: "recovery-first-promise",
     title: "A new leader takes the first value that it receives",
-    description: "A Promise only adds missing slots to merged and never replaces one.",
+    description:
+      "A Promise only fills slots for which the candidate has collected no value. It never replaces one.",
     unsafe: "a value with a lower ballot can replace a decided one.",
     cause: "putIfAbsent, setdefault or or_insert: ballots are not compared.",
     runbook: "accept-value",
-    fix: "Replace a slot of merged if the promise has a higher ballot for it.",
+    fix: "Replace the collected value of a slot if the promise has a higher ballot for it.",
     readings: but({ recovers: "first" }),
   },
   {
     id: "recovery-last-promise",
     title: "A new leader takes the last value that it receives",
-    description: "A Promise puts all its accepts into merged, whatever their ballots.",
+    description:
+      "The accepted values in a Promise always replace those that the candidate has collected, whatever their ballots.",
     unsafe: "a value with a lower ballot can replace a decided one.",
     cause: "A map's insert or update: ballots are not compared.",
     runbook: "accept-value",
-    fix: "Only replace a slot of merged if the promise has a higher ballot for it.",
+    fix: "Only replace the collected value of a slot if the promise has a higher ballot for it.",
     readings: but({ recovers: "last" }),
   },
   {
     id: "recovery-longest-log",
     title: "A new leader takes the longest log",
     description:
-      "If a Promise has a higher slot than merged, its accepts replace merged as a whole. Otherwise it changes nothing.",
+      "If a Promise has a higher slot than the candidate has collected so far, its accepted values replace all collected ones. Otherwise it changes nothing.",
     unsafe: "a long log with a lower ballot can replace decided values.",
     cause: "Raft and ZAB compare logs by their ends.",
     runbook: "accept-value",
@@ -180,7 +182,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   {
     id: "recovery-none",
     title: "A new leader proposes nothing again",
-    description: "win sets next_slot correctly, but proposes nothing for the slots below it.",
+    description: "win() sets next_slot correctly, but proposes nothing for the slots below it.",
     effect:
       "Values that were accepted but not decided under the old leader stay undecided forever.",
     cause: "Recovered values were assumed to be decided.",
@@ -191,28 +193,28 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   {
     id: "no-gap-fill",
     title: "A new leader leaves gaps",
-    description: "win skips the slots that merged doesn't have.",
+    description: "win() skips the slots for which the candidate has collected no value.",
     effect: "A slot that is in no promise is never decided, and nothing above it can be applied.",
     cause: "In the published text, a new leader only proposes recovered values.",
     runbook: "slot",
-    fix: "Propose a no-op for each slot below next_slot that merged doesn't have.",
+    fix: "Propose a no-op for each slot below next_slot that has no collected value.",
     readings: but({ gapsAreFilled: false }),
   },
   {
     id: "next-slot-from-learned",
     title: "New values go directly after the learned slots",
     description:
-      "win sets next_slot = 1 + the highest slot in learned (0 if there is none). It still proposes all slots up to the highest in merged.",
+      "win() sets next_slot = 1 + the highest learned slot (0 if there is none). It still proposes all slots up to the highest collected one.",
     unsafe: "a new value is proposed for a slot with a recovered value, with the same ballot.",
     cause: "The learned log was confused with the accepted log.",
     runbook: "accepts-more",
-    fix: "next_slot = 1 + the highest slot in merged.",
+    fix: "next_slot = 1 + the highest slot collected from the promises.",
     readings: but({ nextSlotAboveAccepted: false }),
   },
   {
     id: "leader-not-accepting",
     title: "The leader does not accept its own proposals",
-    description: "propose_at doesn't set accepts, but the leader still counts itself.",
+    description: "propose_at doesn't set accepts[slot], but the leader still counts itself.",
     unsafe: "a quorum of acceptors is one node short. The leader's accepts are empty.",
     cause: "The proposer counts itself, but its own acceptor doesn't get the proposal.",
     runbook: "len-fewer",
@@ -223,7 +225,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "votes-kept",
     title: "Acceptors of an earlier ballot still count",
     description:
-      "win doesn't clear proposals. If propose_at is called for one of their slots, it keeps the acceptors and adds the leader's id.",
+      "win() doesn't clear the earlier proposals. If propose_at is called for one of their slots, it keeps the acceptors and adds the leader's id.",
     effect: "A node that leads again considers a slot decided before a quorum has accepted it.",
     cause: "Acceptors are stored by slot instead of by ballot and slot.",
     runbook: "learned-value",
@@ -245,7 +247,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "decide-on-first-accepted",
     title: "The first Accepted decides",
     description:
-      "Any Accepted for a slot that isn't in learned decides it, whatever the number of acceptors. try_decide in propose_at is right.",
+      "Any Accepted for a slot that isn't learned yet decides it, whatever the number of acceptors. try_decide in propose_at is right.",
     effect:
       "Unsafe if a quorum is more than two: a value is decided although too few nodes have accepted it.",
     cause: "The check of the quorum is missing.",
@@ -343,7 +345,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     effect: "A node with a gap asks for slots above it, so the gap stays.",
     cause: "The learned log was assumed to have no gaps.",
     runbook: "learned_len",
-    fix: "first_unlearned is the lowest slot that isn't in learned.",
+    fix: "first_unlearned is the lowest slot that isn't learned yet.",
     readings: but({ firstUnlearnedIsGap: false }),
   },
   {
@@ -353,7 +355,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     effect: "If the Accepts for a slot are lost, it stays undecided under this leader.",
     cause: "The published text sends each Accept once.",
     runbook: "learned_len",
-    fix: "With every heartbeat, broadcast the Accepts again for all proposals that aren't in learned.",
+    fix: "With every heartbeat, broadcast the Accepts again for all proposals that aren't learned yet.",
     readings: but({ acceptsAreRepeated: false }),
   },
   {
@@ -363,13 +365,13 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     effect: "A deposed leader continues to lead, and a refused candidate waits for its timer.",
     cause: "An empty handler.",
     runbook: "role",
-    fix: "On a Nack of my_ballot, raise promised, become a Follower and reset the timer.",
+    fix: "On a Nack of my_ballot, raise the promised ballot, become a Follower and reset the timer.",
     readings: but({ nackStepsDown: false }),
   },
   {
     id: "nack-ballot-ignored",
-    title: "Nack does not raise promised",
-    description: "Nack doesn't change promised.",
+    title: "Nack does not raise the promised ballot",
+    description: "Nack doesn't change the promised ballot.",
     effect: "The next round is too low and is refused again.",
     cause: "In the published text, a refusal doesn't contain the promised ballot.",
     runbook: "promised",

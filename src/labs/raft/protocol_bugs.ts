@@ -221,11 +221,11 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   {
     id: "propose-no-advance",
     title: "propose does not call advance_commit",
-    description: "propose doesn't end with advance_commit.",
+    description: "propose() doesn't end with advance_commit().",
     effect: "A single node never commits: it gets no replies, so it never checks the quorum.",
     cause: "The quorum is only checked when a reply arrives.",
     runbook: "commit_index",
-    fix: "Call advance_commit at the end of propose: the leader alone may be a quorum.",
+    fix: "Call advance_commit at the end of propose(): the leader alone may be a quorum.",
     readings: but({ proposeAdvancesCommit: false }),
   },
   {
@@ -270,7 +270,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     unsafe: "entries that are still under way or lost count as stored.",
     cause: "The reply was assumed to be for the last AppendEntries.",
     runbook: "commit_index",
-    fix: "match_index[f] = max(match_index[f], match), with match from the reply.",
+    fix: "match_index[f] = max(match_index[f], match), where match is the number in the reply.",
     readings: but({ matchIs: "own-length" }),
   },
   {

@@ -200,7 +200,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   {
     id: "counter-from-zero",
     title: "Counters begin at 0",
-    description: "propose uses next_counter - 1 as the counter, so the first one is 0.",
+    description: "propose() uses next_counter - 1 as the counter, so the first one is 0.",
     effect: "Every counter is one too low.",
     cause: "next_counter++ instead of ++next_counter.",
     runbook: "last_zxid",
@@ -210,12 +210,12 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   {
     id: "propose-no-try-commit",
     title: "propose() does not call try_commit()",
-    description: "propose doesn't end with try_commit.",
+    description: "propose() doesn't end with try_commit().",
     effect:
       "A single node never commits: it gets no acknowledgements, so it never checks the quorum.",
     cause: "The quorum is only checked when an Ack arrives.",
     runbook: "last_committed",
-    fix: "Call try_commit at the end of propose: the leader alone may be a quorum.",
+    fix: "Call try_commit at the end of propose(): the leader alone may be a quorum.",
     readings: but({ proposeTriesCommit: false }),
   },
   {
