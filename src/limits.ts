@@ -192,7 +192,7 @@ export const LIMITS = {
   listed_elements: 20,
   /** Ignored fields that differ, in files of your own program. All are counted. */
   listed_ignored: 1000,
-  /** Characters of a field's value, and bytes of the field. A field may be as long as its dump, and stands in a report several times. */
+  /** Characters of a value, and bytes of a field, that a report shows. A field can fill a whole dump, and a report repeats it several times. */
   listed_value: 8192,
   /** Bytes shown of an edit. */
   edit_bytes: 32,

@@ -142,7 +142,7 @@ class LinesOfFile {
       throw new UsageError(
         isLong(name)
           ? `${name} has more than ${LIMITS.file_bytes} bytes; expected at most that, or text`
-          : `${name} is no text, and the other file has more than ${LIMITS.file_bytes} bytes; expected two texts`,
+          : `${name} isn't text, and the other file has more than ${LIMITS.file_bytes} bytes; expected two texts`,
       );
     }
   }

@@ -56,7 +56,7 @@ const SHARE = 1 / 100;
 
 /**
  * The id of the listed scenario whose dump tells the most causes apart, known bugs before all others; null if none tells any apart.
- * The page and every command ask this. `rivals` has the likeliest first, and `seen` the scenarios that were run.
+ * The page and every command ask this. `all` has the likeliest first, and `seen` the scenarios that were run.
  */
 export async function bestScenario(
   lab: Lab,
@@ -69,7 +69,7 @@ export async function bestScenario(
     ...known,
     ...all.filter((one) => !isKnownBug(one)).slice(0, LIMITS.listed_classes),
   ];
-  // If every unknown dump differs from all others, a scenario is as good as it can be.
+  // An upper bound for each scenario: assume that every unknown dump differs from all others.
   const hopeful = listedScenarios(lab)
     .filter(({ id }) => !seen.has(id))
     .map((listed) => {

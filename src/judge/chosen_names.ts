@@ -7,7 +7,7 @@ import { readJsonPath } from "../text/json_choice.ts";
 /** What a user lets differ, and what alone is compared, as it was typed. */
 export type Chosen = Readonly<Record<"ignore" | "only", readonly string[]>>;
 
-/** Throws a shell's error on one of these. `fault` completes a sentence about it; it is null if nothing in the files has a name. */
+/** Throws the caller's error for a bad name. `fault` completes a sentence about that name; it is null if nothing in the files has a name. */
 type RefuseName = (option: keyof Chosen, text: string, fault: string | null) => never;
 
 /** Reads ranges of bytes FROM..TO, and names: fields of the layout or, without one, members of JSON in the `dumps`. */

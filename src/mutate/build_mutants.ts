@@ -97,7 +97,7 @@ export async function instrumentLab(lab: string, read = readSource): Promise<Ins
   const renamings = new Map(kernel.flatMap(({ shared }) => shared));
   const renamingsIn = (path: string) =>
     new Map([...renamings, ...(kernel.find((one) => one.path === `src/${path}`)?.renamed ?? [])]);
-  // Its lists may have either name.
+  // The lab's declaration may list a kernel name in its published or its current form.
   const simulation: SimulationSources = JSON.parse(
     JSON.stringify(await declarationOf(lab)).replace(
       /(?<=")\w+(?=")(?!":)/g,

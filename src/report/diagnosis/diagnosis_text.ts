@@ -210,7 +210,7 @@ export function nextStep({
   const known = findings.filter((one) => isReproducing(one) && one.bug !== null);
   const isDone = known.length === 1 && shared.classes === 1 && next?.ask !== "events";
   if (isDone) return null;
-  // Older saved reports have only the second.
+  // A saved report may have `told_apart_by` without `decided_by`.
   const id = decided_by ?? told_apart_by[0];
   return id === undefined ? next : { ask: "scenario", id, why: runToTellApart(id) };
 }

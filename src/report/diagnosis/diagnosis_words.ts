@@ -287,7 +287,8 @@ const REASONS: Readonly<Record<Reason, string>> = {
   "large-run": "the run is too long",
   "small-budget":
     "this oracle allows little work for a diagnosis; assay verify and the page in your browser try more",
-  "not-closer": "the search only adds to changes that come closer to your program's output",
+  "not-closer":
+    "the search extends a set of changes only while it gets closer to your program's output",
   ended: "it was stopped early",
 };
 

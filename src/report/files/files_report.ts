@@ -85,7 +85,9 @@ export function reportOfFiles(
       notes: [
         ...textNotes(text),
         ...(findings.ignores_nothing
-          ? ["all fields were compared: the layout doesn't fit, so ignored ones may hide others"]
+          ? [
+              "ignored fields were compared too: the layout doesn't fit, so they may cover bytes of other fields",
+            ]
           : []),
         ...(findings.uncompared ?? []).map(
           (name) => `--only ${name} compares nothing: neither file has it, or it is ignored`,

@@ -141,7 +141,7 @@ export function textNotes(text: TextDifferences | null): string[] {
 function noteInWords(note: TextNote): string {
   switch (note.why) {
     case "no-json":
-      return `${note.name} was not applied: not both files are JSON. To ignore a line of text, name it like line[3]`;
+      return `${note.name} was not applied: at least one file isn't JSON. To ignore a line of text, name it like line[3]`;
     case "only-json":
       return `all lines were compared: --only ${note.name} needs two files of JSON`;
     case "spans":
