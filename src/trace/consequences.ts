@@ -1,6 +1,6 @@
 import type { Scenario } from "../labs/lab.ts";
 import { capital } from "../labs/parts/narration.ts";
-import { toldEvents } from "./told_events.ts";
+import { type ToldEvent, toldEvents } from "./told_events.ts";
 
 /** Two runs that part in a step. */
 interface PartingRuns {
@@ -52,15 +52,31 @@ function consequences({ right, other, step, field, called }: PartingRuns): Conse
   return last === null || last.step <= step ? deeds : [...deeds, last];
 }
 
+/** Whether the event is a vote that never arrives. It doesn't explain the election after it. */
+export function isUnheard(
+  { lab }: Scenario,
+  { kind, step, nodes }: ToldEvent,
+  events: readonly ToldEvent[],
+): boolean {
+  return (
+    kind === lab.telling?.request &&
+    events.some(
+      ({ messages: [one] }) => one?.kind === "lost" && one.from === nodes[0] && one.sent === step,
+    )
+  );
+}
+
 /** What nodes do from a step on, without messages and timers: they win an election, append an entry, or drop one. */
 function deedsOf(scenario: Scenario, from: number) {
   const { events, until } = toldEvents(scenario, from);
   const row = capital(scenario.lab.scope.row_name);
-  const deeds = events.flatMap(({ step, kind, sentence, messages, effects }) => [
-    ...(messages.length > 0 || ["timer", "Follower"].includes(kind)
-      ? []
-      : [{ step, kind, sentence }]),
-    ...effects.flatMap(({ step: at, node, replaces }) =>
+  const isDeed = (event: ToldEvent) =>
+    event.messages.length === 0 &&
+    !["timer", "Follower"].includes(event.kind) &&
+    !isUnheard(scenario, event, events);
+  const deeds = events.flatMap((event) => [
+    ...(isDeed(event) ? [event] : []),
+    ...event.effects.flatMap(({ step: at, node, replaces }) =>
       replaces === null
         ? []
         : [{ step: at, kind: "replaces", sentence: `${row} ${node} ${replaces}.` }],

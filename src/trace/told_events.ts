@@ -322,9 +322,11 @@ class Teller {
       if (together.step === tick) this.tellers.set(caused, together);
       return;
     }
-    const say = (others: string): string => `${scope.row_name} ${from} ${wordsTo(others)}`;
+    // A wrong decision was told when it was made. The same words again would read like a second one.
+    const arrival = (decided && telling?.arrival?.(message, decided)) ?? null;
+    const say = (others: string) => arrival ?? `${scope.row_name} ${from} ${wordsTo(others)}`;
     const outcome = outcomeOf(caused);
-    const isOld = (this.moved.get(from) ?? -1) > sent;
+    const isOld = arrival === null && (this.moved.get(from) ?? -1) > sent;
     const origin = isOld ? `Message from ${this.lab.step_name} ${sent}: ` : "";
     const told = { sentence: "", say, origin, outcome, isWaiting: caused.isWaiting };
     const made = { step: tick, kind: type, nodes: [from], messages: [message], effects, ...told };

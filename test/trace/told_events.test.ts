@@ -190,15 +190,20 @@ test("a refused vote has the reason that the program had, and a wrong vote says 
   const told = async (bug: string | null, from = 249) => {
     const scenario = bug === null ? right : (await changedScenarios(right, bug))[0].scenario;
     return toldEvents(scenario, from)
-      .events.filter(({ step, sentence }) => step < 253 && /Node [23] .* vote/.test(sentence))
+      .events.filter(({ step, sentence }) => step < 253 && /Node [23]\b.* vote/.test(sentence))
       .map(({ step, sentence }) => `${step} ${sentence}`);
   };
-  const behind = "251 Node 3 refuses node 0 its vote: node 0's log is behind.";
+  const behind =
+    "251 Node 3 refuses node 0 its vote: node 0's log is behind (it is empty, node 3's ends in term 1).";
   const voted = "252 Node 2 refuses node 0 its vote: it has voted for node 1.";
   expect(await told(null)).toEqual([behind, voted]);
   expect(await told(null, 251)).toEqual([behind, voted]);
   const twice = "Node 2 votes for node 0, though it has already voted for node 1 in term 1.";
-  expect(await told("vote-ignores-voted-for")).toEqual([`249 ${twice}`, behind, `252 ${twice}`]);
+  expect(await told("vote-ignores-voted-for")).toEqual([
+    `249 ${twice}`,
+    behind,
+    "252 Node 2's vote from tick 249 reaches node 0.",
+  ]);
   expect(await told("vote-ignores-log")).toEqual([
     "251 Node 3 refuses node 0 its vote: it has voted for node 1.",
     voted,

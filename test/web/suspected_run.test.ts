@@ -3,7 +3,7 @@ import { LABS } from "../../src/labs/index.ts";
 import { bugsOf } from "../../src/labs/parts/bug.ts";
 import { failingOf, isKnownTo } from "../../src/labs/parts/suite.ts";
 import { ruleOfBugIn, rulesIn } from "../../src/report/diagnosis/specification_rules.ts";
-import { departureOfBug } from "../../src/web/engine/suspected_run.ts";
+import { comparedStep, departureOfBug } from "../../src/web/engine/suspected_run.ts";
 import { filesUnder } from "../support/files.ts";
 
 /** Finds the first step in which the run with a bug differs from the right one. */
@@ -88,7 +88,7 @@ describe("the first event that differs", () => {
       field: null,
     });
     expect(chain.slice(0, 2)).toEqual([
-      ["Tick 715", `${said[0]} ${said[2]}`],
+      ["Tick 715", `${said[0]} With the bug: ${said[2]}`],
       ["Right run", said[1]],
     ]);
   });
@@ -135,7 +135,45 @@ describe("the first event that differs", () => {
   );
 });
 
+describe("a vote against the rules", () => {
+  const subject = { lab: "raft", scenario: "K02", parameters: {}, after: null };
+  const bug = "vote-ignores-log:0";
+
+  test("stands beside the right refusal and its reason, and arrives in other words", async () => {
+    const { sides, reason } = await comparedStep({ subject, bug, step: 1277 });
+    const behind = "node 0's log is behind (it ends in term 1, node 1's in term 3).";
+    expect(sides.map(({ sentence }) => sentence)).toEqual([
+      `Node 1 refuses node 0 its vote: ${behind}`,
+      `Node 1 votes for node 0 in term 4, though ${behind}`,
+    ]);
+    const arrival = await comparedStep({ subject, bug, step: 1280 });
+    expect(arrival.sides[1].sentence).toBe("Node 1's vote from tick 1277 reaches node 0.");
+    expect(reason?.why).toMatch(/which node 0 could erase as the leader/);
+    expect(arrival.reason).toEqual(reason);
+  });
+
+  test("is a step to the wrong field only if it arrives", async () => {
+    const { chain } = await departureOfBug({ subject, bug, sha256: null, field: null });
+    const vote = "Node 4 votes for node 0 in term 4";
+    expect(chain[4]).toEqual(["Tick 1276", expect.stringContaining(vote)]);
+    expect((await comparedStep({ subject, bug, step: 1276 })).sides[1].sentence).toContain(vote);
+  });
+});
+
+test("a value that is proposed again has the ballots as its reason", async () => {
+  const { reason } = await parting("paxos", "K05", "recovery-longest-log");
+  expect(reason?.why).toMatch(
+    /val-2 under ballot 2\.1, and node 2 val-1 under the lower ballot 1\.2/,
+  );
+});
+
 describe("the harm of a bug", () => {
+  test("names a missing entry as missing, and says that the damage isn't reached", async () => {
+    const { unbroken, end } = await parting("raft", "K02", "commit-any-term");
+    expect(unbroken).toMatch(/^This scenario doesn't go as far as the damage/);
+    expect(end).toMatch(/^At the end, node 0's log lacks 1 entry;/);
+  });
+
   test("is the first invariant that breaks, and the command that is committed wrongly", async () => {
     const { broken, end } = await parting("paxos", "K05", "recovery-first-promise");
     expect(broken).toEqual({

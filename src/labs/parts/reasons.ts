@@ -1,4 +1,5 @@
 import type { MessageArrival, MessageSending, RunEvent } from "./events.ts";
+import type { LogEntry } from "./log_entry.ts";
 
 /** A node's columns of the lab's scope by name, including the hidden ones. */
 export type NodeValues = Readonly<Record<string, number | string>>;
@@ -15,6 +16,8 @@ export interface EventFacts {
   readonly before: NodeValues;
   readonly after: NodeValues;
   readonly all: readonly NodeValues[];
+  /** All logs before it acts. Only known where two runs are compared. */
+  readonly logs?: readonly (readonly LogEntry[])[] | undefined;
 }
 
 /**
@@ -29,8 +32,8 @@ export type EventReason = readonly [
 
 /**
  * The key is the kind of an event, the type of a message, or the state that a node enters. A second word names an effect: a column,
- * `replaces`, `waiting`, or `not-ok` if the message says so. The first key that fits decides. `lost` is for all messages that don't
- * arrive. The specification has the rules too, under "In words".
+ * `replaces`, `waiting`, `not-ok` if the message says so, or `elected` if its sender has just won. The first key that fits decides.
+ * `lost` is for all messages that don't arrive. The specification has the rules too, under "In words".
  */
 export type Reasons = Readonly<Record<string, EventReason>>;
 

@@ -55,6 +55,8 @@ export interface Telling {
     decided: DecidedRequest,
     changes: readonly { readonly name: string; readonly after: number | string }[],
   ): string | null;
+  /** The answer to such a request as it arrives or is lost, with its sender. Null of other answers. */
+  arrival?(answer: MessageArrival, decided: DecidedRequest): string | null;
   /** The entries of the sender's log that a message is about, if it still has them. */
   about?(message: MessageArrival, sender: Row, receiver: Row): readonly EntryRange[];
   /**

@@ -1,12 +1,31 @@
 import { LOST, nodesIn, putOff, quorumOf, unheard } from "../cluster/cluster_reasons.ts";
-import { type EventReason, partsOf, type Reasons } from "../parts/reasons.ts";
-import { type Ballot, ballotText } from "./telling.ts";
+import { compareNumbers } from "../cluster/elections_in_words.ts";
+import { type EventFacts, type EventReason, partsOf, type Reasons } from "../parts/reasons.ts";
+import { type Ballot, ballotText, shown } from "./telling.ts";
 
 const STEPS_DOWN: EventReason = [
   ({ node, after: { promised, my_ballot } }) =>
     `Node ${node} has learned of ballot ${promised}, which is higher than its own ballot ${my_ballot}.`,
   "A leader or candidate that learns of a higher ballot becomes a follower.",
 ];
+
+/** Why a new leader proposes this value again: the ballots under which the nodes that promised have accepted one. */
+function recovered({ event, after: { promises }, logs = [] }: EventFacts): string {
+  const { slot, value } = partsOf<{ proposal: { slot: number; value: string } }>(event).proposal;
+  const accepted = String(promises)
+    .split(" ")
+    .flatMap((node) => {
+      const entry = logs[Number(node)]?.find(({ id }) => id === String(slot));
+      return entry?.reign ? { node, ...entry } : [];
+    })
+    .sort((a, b) => compareNumbers(b.reign, a.reign));
+  const [best, rival] = [accepted[0], accepted.find(({ command }) => command !== value)];
+  if (best?.command !== value) return `An earlier leader may have decided slot ${slot} already.`;
+  const has = `In slot ${slot}, node ${best.node} has accepted ${shown(value)} under ballot ${best.reign}`;
+  return rival === undefined
+    ? `${has}, so it may be decided already.`
+    : `${has}, and node ${rival.node} ${shown(rival.command)} under the lower ballot ${rival.reign}, so only ${shown(value)} may be decided already.`;
+}
 
 export const reasons: Reasons = {
   timer: [
@@ -50,6 +69,10 @@ export const reasons: Reasons = {
     ({ event }) =>
       `No promise has a value for slot ${partsOf<{ slot: number }>(event).slot}, and the slots after it must not wait forever.`,
     "A new leader proposes an empty value for each slot without a known value, if a later slot has one.",
+  ],
+  "Accept elected": [
+    recovered,
+    "For each slot, a new leader proposes the value with the highest ballot in the promises.",
   ],
   Accept: [
     (known) => `A value counts only if ${quorumOf(known)} accept it.`,

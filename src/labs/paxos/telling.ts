@@ -7,7 +7,7 @@ export interface Ballot {
 }
 
 export const ballotText = ({ round, proposer }: Ballot): string => `${round}.${proposer}`;
-const shown = (value: string): string => (value === "" ? "a no-op" : value);
+export const shown = (value: string): string => (value === "" ? "a no-op" : value);
 
 /** Whether a message sets the election timer of a node with this row anew, as only a leader's do. */
 export const isLeader: IsLeader = ({ type, contents }, [, promised]) => {

@@ -71,7 +71,7 @@ export const reasons: Reasons = {
         last_index === log_len && last_term === own
           ? `${logOf(log_len, own)}, like its own`
           : `${logOf(last_index, last_term)}, so it is ahead of its own`;
-      return `Node ${node} still had its vote of term ${term}, and node ${from}'s log ${logs}.`;
+      return `Node ${node} had not voted in term ${term} yet, and node ${from}'s log ${logs}.`;
     },
     "A node gives its vote to the first candidate of a term that asks, unless the candidate's log is behind its own.",
   ],

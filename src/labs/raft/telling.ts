@@ -28,8 +28,14 @@ function objectionsTo({ request, row }: DecidedRequest) {
   const ahead = Number(own_last_term) - Number(last_term) || Number(length) - Number(last_index);
   const isOther = voted_for !== "none" && voted_for !== String(request.from);
   const voted = voted_for === String(request.to) ? "itself" : `node ${voted_for}`;
+  const ends =
+    last_index === 0
+      ? `it is empty, node ${request.to}'s ends in term ${own_last_term}`
+      : last_term === own_last_term
+        ? `it ends in term ${last_term} like node ${request.to}'s, but is shorter`
+        : `it ends in term ${last_term}, node ${request.to}'s in term ${own_last_term}`;
   return {
-    log: ahead > 0 ? `node ${request.from}'s log is behind` : null,
+    log: ahead > 0 ? `node ${request.from}'s log is behind (${ends})` : null,
     vote: current_term === term && isOther ? voted : null,
   };
 }
@@ -68,6 +74,12 @@ export const telling: Telling = {
     const candidate = String(decided.request.from);
     const isGranted = changes.some((one) => one.name === "voted_for" && one.after === candidate);
     return isGranted ? wrongVote(decided) : null;
+  },
+  arrival({ kind, from, to, sent, contents }, decided) {
+    if (contents["granted"] !== true || wrongVote(decided) === null) return null;
+    return kind === "lost"
+      ? `node ${from} sent node ${to} its vote in tick ${sent}`
+      : `node ${from}'s vote from tick ${sent} reaches node ${to}`;
   },
   message({ type, contents }, to, { receiver: [role, known], commands, decided }) {
     const { term, granted, entries, ok, match } = contents as Record<string, number>;

@@ -8,7 +8,7 @@ import {
   type MessageSending,
   type RunEvent,
 } from "../../labs/parts/events.ts";
-import type { EventReason, NodeValues } from "../../labs/parts/reasons.ts";
+import type { EventFacts, EventReason, NodeValues } from "../../labs/parts/reasons.ts";
 import { WATCHED_NODES } from "../../trace/causes.ts";
 import type { ToldReason } from "./protocol.ts";
 
@@ -102,13 +102,14 @@ export function toldReason(
   [why, rule]: EventReason,
   act: Act | undefined,
   event: RunEvent | Deed | null,
+  logs?: EventFacts["logs"],
 ): ToldReason {
   if (typeof why === "string") return { why, rule };
   const [before, after] = [act?.before[act.node], act?.after[act.node]];
   if (act === undefined || before === undefined || after === undefined) return { why: null, rule };
   const { node, step } = act;
   return {
-    why: why({ node, step, event, cause: messageOf(act), before, after, all: act.after }),
+    why: why({ node, step, event, cause: messageOf(act), before, after, all: act.after, logs }),
     rule,
   };
 }

@@ -6,12 +6,14 @@ import { withStatesWhenTold } from "../model/story.ts";
 import { type Act, actsOfStep, type Deed, refusalsIn, toldReason } from "./acts.ts";
 import type { ExplainedStory, ToldReason } from "./protocol.ts";
 
-/** The events of a right run from a step on, each with the reason that holds in it. */
-export function explainedStory(scenario: Scenario, from: number): ExplainedStory {
+/** The events of a right run from a step on, each with the reason that holds in it. Those after `last` get none. */
+export function explainedStory(scenario: Scenario, from: number, last = Infinity): ExplainedStory {
   const { lab } = scenario;
   const story = withStatesWhenTold(toldEvents(scenario, from), lab.scope.state);
   const reasons = story.events.map((): ToldReason | null => null);
-  const asked = story.events.flatMap((event, index) => questionOf(lab, event, index) ?? []);
+  const asked = story.events.flatMap(
+    (event, index) => (event.step <= last && questionOf(lab, event, index)) || [],
+  );
   const run = scenario.start();
   let acts: readonly Act[] = [];
   /** A step may have several events of a kind, which are told in their order. */

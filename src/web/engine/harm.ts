@@ -5,8 +5,10 @@ import { inStep } from "./acts.ts";
 import type { Harm } from "./protocol.ts";
 import { differingValues, type Snapshot, snapshotOf } from "./snapshots.ts";
 
-/** Runs both to their ends, and tells what the difference between them leads to. */
-export function harmIn(right: Scenario, other: Scenario): Harm {
+export const SPARED = "This scenario doesn't go as far as the damage that the bug can do.";
+
+/** Runs both to their ends, and tells what the difference between them leads to. `bug` is null if only the scenarios differ. */
+export function harmIn(right: Scenario, other: Scenario, bug: string | null): Harm {
   const { lab } = right;
   let broken: Harm["broken"] = null;
   const ours = inStep(right, right.steps, (run) => snapshotOf(run, lab));
@@ -23,14 +25,20 @@ export function harmIn(right: Scenario, other: Scenario): Harm {
   });
   const found = [...inLogs(lab, ours, theirs), ...inValues(lab, ours, theirs)];
   const same = "both pictures are the same again";
-  return { broken, end: `At the end, ${found.join("; ") || same}.` };
+  const isUnsafe = lab.bugs.some(({ id, unsafe }) => unsafe && id === bug?.replace(/:\d+$/, ""));
+  const unbroken = isUnsafe ? SPARED : "It breaks no rule that must always hold.";
+  return {
+    broken,
+    unbroken: broken === null && bug !== null ? unbroken : null,
+    end: `At the end, ${found.join("; ") || same}.`,
+  };
 }
 
 function inValues(lab: Lab, ours: Snapshot, theirs: Snapshot): string[] {
   const [first, ...rest] = differingValues(lab, theirs, ours);
   if (first === undefined) return [];
   const { node, name, value } = first;
-  const more = rest.length === 0 ? "" : ` (one of ${rest.length + 1} values that differ)`;
+  const more = rest.length === 0 ? "" : ", and other values differ too";
   return [
     `${lab.scope.row_name} ${node}'s ${name} is ${value} instead of ${ours.values[node]?.[name]}${more}`,
   ];
@@ -56,5 +64,11 @@ function inLogs({ scope: { row_name } }: Lab, ours: Snapshot, theirs: Snapshot):
   const text = (log: Snapshot["logs"][number] = []) =>
     log.map(({ reign, command }) => `${reign} ${command}`).join();
   const node = theirs.logs.findIndex((log, id) => text(log) !== text(ours.logs[id]));
-  return node < 0 ? [] : [`${row_name} ${node} has other entries in its log`];
+  if (node < 0) return [];
+  const [own = [], twin = []] = [theirs.logs[node], ours.logs[node]];
+  const more = own.length - twin.length;
+  const isBeginning = text(own.slice(0, twin.length)) === text(twin.slice(0, own.length));
+  const entries = Math.abs(more) === 1 ? "1 entry" : `${Math.abs(more)} entries`;
+  const length = more < 0 ? `lacks ${entries}` : `has ${entries} too many`;
+  return [`${row_name} ${node}'s log ${isBeginning ? length : "has other entries"}`];
 }

@@ -28,12 +28,42 @@ export function partingIn(right: Scenario, other: Scenario, step: number): Compa
   };
   const [own, twin] = [stopOf(right, ours, theirs), stopOf(other, theirs, ours)];
   const isShared = own.act !== undefined && same(own.act.cause, twin.act?.cause);
-  const said = [saidOf(lab, own, twin, isShared), saidOf(lab, twin, own, isShared)] as const;
-  const sides = sidesOf(lab, [own, twin], said);
+  const compared = comparedAt(lab, step, own, twin, isShared);
+  const { sides } = compared;
   if (sides[0].sentence === sides[1].sentence) {
     Object.assign(sides[0], { sentence: "Its dump is the right one." });
     Object.assign(sides[1], { sentence: differingStep(right, other, step).sentence });
   }
+  return compared;
+}
+
+/** Shows how a node answers the same request in both runs; null if only one of them has it in this step. */
+export function answersIn(right: Scenario, other: Scenario, step: number, node: number) {
+  const { lab } = right;
+  const [own, twin] = [right, other].map((scenario) => {
+    const acts = inStep(scenario, step, (run) => actsOfStep(run, lab));
+    const at = acts.findIndex(
+      (act) =>
+        act.node === node &&
+        act.cause?.kind === "delivered" &&
+        messageOf(act)?.type === lab.telling?.request,
+    );
+    return at < 0 ? null : inStep(scenario, step, (run) => stopAt(run, lab, at, acts[at]));
+  });
+  if (!own || !twin || own.cause !== twin.cause) return null;
+  const compared = comparedAt(lab, step, own, twin, true);
+  return compared.reason === null ? null : compared;
+}
+
+function comparedAt(
+  lab: Lab,
+  step: number,
+  own: Stop,
+  twin: Stop,
+  isShared: boolean,
+): ComparedStep {
+  const said = [saidOf(lab, own, twin, isShared), saidOf(lab, twin, own, isShared)] as const;
+  const sides = sidesOf(lab, [own, twin], said);
   const [cause, handled] = isShared ? [own.cause, messageOf(own.act)] : [null, null];
   return { step, cause, handled, sides, reason: reasonFor(lab, own, twin, isShared) };
 }
@@ -41,9 +71,11 @@ export function partingIn(right: Scenario, other: Scenario, step: number): Compa
 /** Makes a step, and looks at the run after its act with this index. */
 function stopAt(run: Run, lab: Lab, index: number, act: Act | undefined): Stop {
   let cause: string | null = null;
+  let earlier: Stop["earlier"] = [];
   let stop: Stop | undefined;
   actsOfStep(run, lab, (ended) => {
     if (ended === index - 1 && act?.cause) cause = `${inWords(lab, act.cause, { run })}.`;
+    if (ended === index - 1) earlier = snapshotOf(run, lab).logs;
     if (ended !== index) return;
     const node = act?.node ?? -1;
     const after = rowOf(lab, act?.after[node]);
@@ -51,7 +83,7 @@ function stopAt(run: Run, lab: Lab, index: number, act: Act | undefined): Stop {
     const older = waitingEntries(run, lab, node, after);
     const commits = range ? committedInWords(run, lab, node, after, range) : null;
     const waits = older && waitingInWords(run, lab, node, older);
-    stop = { ...snapshotOf(run, lab), act, cause, commits, waits };
+    stop = { ...snapshotOf(run, lab), act, cause, commits, waits, earlier };
   });
   return stop as Stop;
 }

@@ -18,6 +18,8 @@ export interface Stop extends Snapshot {
   readonly cause: string | null;
   readonly commits: string | null;
   readonly waits: string | null;
+  /** The logs before the act. */
+  readonly earlier: Snapshot["logs"];
 }
 
 /** An event in words. `run` knows the commands that a message is about, and `act` the request that it answers. */
@@ -135,7 +137,7 @@ export function reasonFor(
     const reason = reasonOf(reasons, { kind, columns: columns ?? [] });
     if (reason === null || (columns && reason === reasons[kind])) return null;
     return (reason[2] === "receiver") === (event !== null && event === handled)
-      ? toldReason(reason, act, event)
+      ? toldReason(reason, act, event, right.earlier)
       : null;
   };
   if (!act?.cause) return null;
@@ -158,5 +160,7 @@ export function reasonFor(
   }
   const kindOf = (one: Deed) => (isSent(one) ? one.type : one.kind);
   const isInBoth = other.act?.deeds.some((one) => kindOf(one) === kindOf(deed));
-  return find(deed, kindOf(deed), isInBoth ? refusalsIn(deed) : undefined);
+  const won = act.deeds.some(({ kind }) => kind === "elected") ? ["elected"] : [];
+  const own = find(deed, kindOf(deed), [...refusalsIn(deed), ...won]);
+  return own ?? (isInBoth ? null : find(deed, kindOf(deed)));
 }

@@ -10,12 +10,13 @@ import { runOf } from "../../oracle/expected.ts";
 import type { AnswerRow } from "../../report/diagnosis/dump_answer.ts";
 import { ruleOfEvent } from "../../report/diagnosis/sought_rule.ts";
 import { eventsReport, ruleOf } from "../../report/runs/events_report.ts";
-import { chainOf } from "../../trace/consequences.ts";
-import { toldEvents } from "../../trace/told_events.ts";
+import { chainOf, isUnheard } from "../../trace/consequences.ts";
+import { type ToldEvents, toldEvents } from "../../trace/told_events.ts";
 import { versionsOf } from "../../version.ts";
 import { inStep } from "./acts.ts";
-import { harmIn } from "./harm.ts";
-import { partingIn } from "./parting.ts";
+import { explainedStory } from "./explained_story.ts";
+import { harmIn, SPARED } from "./harm.ts";
+import { answersIn, partingIn } from "./parting.ts";
 import type { ComparedStep, Departure, Jobs, Said } from "./protocol.ts";
 import { sidesOf, snapshotOf } from "./snapshots.ts";
 import { scenarioOfSubject } from "./subject.ts";
@@ -37,21 +38,26 @@ export async function departureOfBug({
   if (step === null) return { ...found, rule: null, parting: null, chain: [] };
   const { rule, timer } = await firstWrongEvent(scenario, simulated, step);
   const shown = partingIn(scenario, simulated, step);
-  const parting = { ...shown, reason: shown.reason ?? timer, ...harmIn(scenario, simulated) };
+  const harm = harmIn(scenario, simulated, kind === "run" ? name : null);
+  const parting = { ...shown, reason: shown.reason ?? timer, ...harm };
   if (field === undefined) return { ...found, rule, parting, chain: [] };
-  const { cause, sides, reason, broken } = parting;
+  const { cause, sides, reason, broken, unbroken } = parting;
   const called = kind === "scenario" ? "in that run" : "with the bug";
-  const sentence = [cause, sides[1].sentence].filter(Boolean).join(" ");
+  const sentence = [cause, `${capital(called)}:`, sides[1].sentence].filter(Boolean).join(" ");
   const chain: AnswerRow[] = [
     [`${capital(scenario.lab.step_name)} ${step}`, sentence],
     ["Right run", sides[0].sentence],
   ];
+  if (reason?.why) chain.push(["Why", reason.why]);
   if (reason?.rule) chain.push(["The rule", reason.rule]);
   chain.push(...chainOf({ right: scenario, other: simulated, step, field, called }));
   if (broken !== null) {
     const when = `${scenario.lab.step_name} ${broken.step}`;
-    chain.push(["The harm", `This invariant breaks in ${when}: ${broken.statement}`]);
-  }
+    chain.push([
+      "The harm",
+      `In ${when} it breaks a rule that must always hold: ${broken.statement}`,
+    ]);
+  } else if (unbroken === SPARED) chain.push(["The harm", SPARED]);
   return { ...found, rule, parting, chain };
 }
 
@@ -116,9 +122,17 @@ export async function comparedStep({
   const { lab } = right;
   const snapshot = (scenario: Scenario) =>
     inStep(scenario, step + 1, (run) => snapshotOf(run, lab));
-  const told = (scenario: Scenario) =>
-    toldEvents(scenario, step).events.filter((event) => event.step === step);
-  const [ours, theirs] = [told(right), told(simulated)];
+  const story = explainedStory(right, step, step);
+  const inThis = ({ events }: ToldEvents) => events.filter((event) => event.step === step);
+  const other = toldEvents(simulated, step);
+  const [ours, theirs] = [inThis(story), inThis(other)];
+  // A vote against the rules is told when it is given. The right run's refusal belongs beside it.
+  const votes = theirs.filter(
+    ({ kind, messages }) => kind === lab.telling?.request && messages.length === 0,
+  );
+  const vote = votes.find((one) => !isUnheard(simulated, one, other.events)) ?? votes[0];
+  const answers = vote && answersIn(right, simulated, step, vote.nodes[0] ?? -1);
+  if (answers) return answers;
   const said = (own: typeof ours, others: typeof ours, { steps }: Scenario): Said => {
     const event =
       own.find(({ sentence }) => !others.some((one) => one.sentence === sentence)) ??
@@ -127,10 +141,8 @@ export async function comparedStep({
     const sentence = step < steps ? `Nothing new in this ${lab.step_name}.` : "This run is over.";
     return event ?? { sentence, nodes: [], messages: [] };
   };
-  const sides = sidesOf(
-    lab,
-    [snapshot(right), snapshot(simulated)],
-    [said(ours, theirs, right), said(theirs, ours, simulated)],
-  );
-  return { step, cause: null, handled: null, sides, reason: null };
+  const both = [said(ours, theirs, right), said(theirs, ours, simulated)] as const;
+  const sides = sidesOf(lab, [snapshot(right), snapshot(simulated)], both);
+  const reason = story.reasons.find((_, i) => story.events[i] === both[0]) ?? null;
+  return { step, cause: null, handled: null, sides, reason };
 }
