@@ -29,6 +29,11 @@ export function NextStep({ onSubject, ...all }: Diagnosed & { onSubject(subject:
   const way = wayOf(all.report, elsewhere.length > 0, result);
   const tick = result?.step ?? null;
   const state = { ...EMPTY_STATE, tab: "explore" as const, subject: { ...subject, after: null } };
+  const linked = (label: string) => {
+    const [, step] = label.split(`${capital(lab.step_name)} `);
+    if (result === null || tick === null || !/^\d+$/.test(step ?? "")) return label;
+    return <a href={fragmentOf({ ...state, tick: Number(step), bug: result.bug })}>{label}</a>;
+  };
   return (
     <>
       {asked !== null && result === null && <p class="steps hint">Comparing both runs…</p>}
@@ -45,7 +50,7 @@ export function NextStep({ onSubject, ...all }: Diagnosed & { onSubject(subject:
               See both runs in {lab.step_name} {tick}
             </a>
           )}
-          <Rows rows={way.rows} />
+          <Rows rows={way.rows.map(([label, text]) => [linked(label), text])} />
         </div>
       )}
       <Next action={nextOf(all)} isPrimary={tick === null}>

@@ -77,7 +77,7 @@ export function Rows({
   rows,
   kind = "",
 }: {
-  rows: readonly (readonly [label: string, text: ComponentChildren])[];
+  rows: readonly (readonly [label: ComponentChildren, text: ComponentChildren])[];
   kind?: string;
 }) {
   return rows.length === 0 ? null : (
