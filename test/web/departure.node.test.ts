@@ -83,7 +83,9 @@ describe("from the verdict to the run", () => {
     const cut = (all: Element[]) => all.filter((one) => one.scrollWidth > one.clientWidth).length;
     expect(await page.locator(".logs .entry").evaluateAll(cut)).toBe(0);
     await page
-      .getByText("No invariant breaks. At the end, node 3's commit_index is 25 instead of 24.")
+      .getByText(
+        "the damage that the bug can do. At the end, node 3's commit_index is 25 instead of 24.",
+      )
       .waitFor();
     for (const part of [wrong, page.locator(".because"), page.locator(".harm")]) {
       expect(await isInView(part)).toBe(true);
@@ -95,7 +97,7 @@ describe("from the verdict to the run", () => {
 
   test("a broken invariant leads to its tick", { tags: "deep" }, async () => {
     const page = await open("#explore?lab=paxos&scenario=K05&bug=recovery-first-promise");
-    await page.getByText("In tick 651 it breaks an invariant").waitFor();
+    await page.getByText("In tick 651 it breaks a rule that must always hold").waitFor();
     await page.getByRole("button", { name: "Show tick 651" }).click();
     await side(page, "With the bug").getByText("Node 2 decides val-1 for slot 1").waitFor();
     await page.getByText("Both runs from start to end").click();
@@ -118,6 +120,8 @@ describe("from the verdict to the run", () => {
     expect(await page.locator(".next", { has: way }).textContent()).toMatch(
       new RegExp(`cause gives your dump.*Tick ${tick}.*[Nn]ode 0`),
     );
+    const step = page.getByRole("link", { name: `Tick ${tick}`, exact: true });
+    expect(await step.getAttribute("href")).toBe(await way.getAttribute("href"));
     await way.click();
     await page
       .getByRole("heading", { name: `With this bug the run goes wrong in tick ${tick}` })

@@ -16,7 +16,7 @@ test("the logs show which entries an event appends, commits and drops", () => {
     const logs = drawnLogs(story, step, at, true);
     const changed = logs.map((log) => [...log.entries, ...log.dropped]);
     return [
-      logs.map(logInWords),
+      logs.map((log) => logInWords(log)),
       changed.map((all) =>
         all.flatMap(({ command, change }) => (change ? [`${command} ${change}`] : [])),
       ),

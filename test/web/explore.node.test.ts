@@ -3,7 +3,7 @@ import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { testRows } from "../support/deep.ts";
 import { violations } from "./axe.ts";
-import { playOn, settled } from "./page_clock.ts";
+import { playOn, settled, timersOf } from "./page_clock.ts";
 import { ORACLE, open as openPage } from "./pages.ts";
 
 /** The Explore tab in a real browser. */
@@ -467,7 +467,7 @@ describe("a run", () => {
     const logs = page.getByRole("list", { name: "The logs after tick 300" });
     await expect
       .poll(() => logs.getByRole("listitem").allTextContents())
-      .toEqual([0, 1, 2].map((id) => `node ${id}: cmd-0, committed${id}cmd-0`));
+      .toEqual([0, 1, 2].map((id) => `node ${id}: cmd-0 of term 1, committed${id}cmd-0`));
     expect(await violations(page)).toEqual([]);
   });
 
@@ -535,6 +535,31 @@ describe("a run", () => {
     }
   });
 
+  test("as a lesson, waits for the user to unplug the leader and to plug it in", {
+    tags: "deep",
+  }, async () => {
+    const page = await open("#explore?lab=raft&scenario=A&play=1");
+    const playUntil = async (turn: string) => {
+      for (await settled(page); (await page.locator(".turn").count()) === 0; await settled(page)) {
+        await playOn(page);
+      }
+      expect(await textOf(caption(page))).toContain(turn);
+      await page.getByRole("button", { name: "Play" }).waitFor();
+      expect(await timersOf(page)).toBe(0);
+    };
+    await page.getByText("node 1's is the first, in tick 235.").waitFor();
+    // An open menu holds the run.
+    await node(page, 0).press("Enter");
+    await expect.poll(() => timersOf(page)).toBe(0);
+    await page.keyboard.press("Escape");
+    await playUntil("Your turn: click the leader, and unplug it.");
+    await act(page, 1, "Unplug it");
+    await playUntil("Your turn: click node 1, and plug it in again.");
+    await act(page, 1, "Plug it in");
+    await page.getByRole("button", { name: "Pause" }).waitFor();
+    expect(await page.locator(".turn").count()).toBe(0);
+  });
+
   test("is changed in its picture: a node is unplugged, its timer ends, a link is cut", async () => {
     const page = await open("#explore?lab=raft&scenario=A&tick=300");
     await page.emulateMedia({ reducedMotion: "reduce" });
@@ -553,6 +578,7 @@ describe("a run", () => {
     await expect
       .poll(() => textOf(caption(page)))
       .toBe("Node 1 sends all others cmd-1, but the messages are lost.");
+    await page.getByText("Node 1 is unplugged, so all its links are cut.").waitFor();
     expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
     await page.waitForFunction(() => location.hash.includes("tick=334"));
     // The link shows the changed run. A cut begins after the shown event, so that it still happens.

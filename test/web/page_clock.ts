@@ -75,6 +75,9 @@ export async function playOn(page: Page): Promise<void> {
   });
 }
 
+/** How many long timers wait for {@link playOn}. */
+export const timersOf = (page: Page): Promise<number> => page.evaluate(() => held.long.size);
+
 /** Presses a button, and returns what it copies. */
 export async function copiedBy(button: Locator): Promise<string> {
   const page = button.page();

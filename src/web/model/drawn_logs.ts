@@ -126,19 +126,27 @@ function logsAt(story: Story, at: number, hasMessages: boolean): Logs {
   return logs;
 }
 
-/** `cmd-0, committed; cmd-1 and cmd-2, not committed; drops cmd-3`. */
-export function logInWords({ before, entries, after = 0, dropped }: DrawnLog): string {
-  const names = (all: readonly DrawnEntry[]) => listed(all.map(({ command }) => shown(command)));
+/** `cmd-0 of term 1, committed; cmd-1 of term 2, not committed; drops cmd-3 of term 1`. `word` is `term` here. */
+export function logInWords(
+  { before, entries, after = 0, dropped }: DrawnLog,
+  word?: string,
+): string {
+  const names = (all: readonly DrawnEntry[]) =>
+    listed(
+      all.map(
+        ({ command, reign }) => shown(command) + (word && reign ? ` of ${word} ${reign}` : ""),
+      ),
+    );
   const parts = [
     [entries.filter((entry) => entry.isCommitted), "committed"] as const,
     [entries.filter((entry) => !entry.isCommitted), "not committed"] as const,
   ]
     .filter(([all]) => all.length > 0)
-    .map(([all, word]) => `${names(all)}, ${word}`);
+    .map(([all, state]) => `${names(all)}, ${state}`);
   if (before > 0) parts.unshift(`${before} before`);
   if (after > 0) parts.push(`${after} after`);
   const differing = entries.filter(({ change }) => change === "differs");
-  if (differing.length > 0) parts.push(`different in the other run: ${names(differing)}`);
+  if (differing.length > 0) parts.push(`this run differs from the other at ${names(differing)}`);
   if (dropped.length > 0) parts.push(`drops ${names(dropped)}`);
   return parts.length === 0 ? "empty" : parts.join("; ");
 }

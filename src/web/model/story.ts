@@ -3,6 +3,7 @@ import type { PlannedCut } from "../../labs/parts/cut_plan.ts";
 import { capital, named } from "../../labs/parts/narration.ts";
 import type { ToldEvent, ToldEvents } from "../../trace/told_events.ts";
 import type { LabSummary } from "../engine/protocol.ts";
+import type { DrawnLog } from "./drawn_logs.ts";
 import { type Timeline, valueAt } from "./timeline.ts";
 
 /** The selected event, by its index in its step. */
@@ -80,11 +81,65 @@ export function waitIn(
   if (timer === undefined || valueAt(timer, step) !== end) return null;
   const set = Math.max(0, timer.steps.findLast((one) => one <= step) ?? 0);
   const who = `${scope.row_name} ${node}`;
+  const isRace = timers.every(({ steps }) => steps.every((one) => one <= 0 || one > step));
   return {
-    sentence: `Nothing new happens: ${who} waits until its timer, the ring around it, runs out in ${step_name} ${end}.`,
+    sentence: isRace
+      ? `Nobody leads yet. Each node waits until its timer, the ring around it, runs out: ${who}'s is the first, in ${step_name} ${end}.`
+      : `Nothing new happens: ${who} waits until its timer, the ring around it, runs out in ${step_name} ${end}.`,
     why: `${capital(who)} can't tell whether the others are gone or only slow, so it waits a random time: ${end - set} ${step_name}s from ${step_name} ${set} on.`,
     until,
   };
+}
+
+/** How long the player shows these texts, in milliseconds. */
+export function readingTime(...texts: readonly (string | null)[]): number {
+  return 1200 + 45 * texts.join("").length;
+}
+
+/** Why the messages of an event are lost; null unless that takes more than one cut link to say. */
+export function lossIn(
+  { step, messages }: ToldEvent,
+  planned: readonly PlannedCut[],
+): string | null {
+  const [first] = messages;
+  if (first?.kind !== "lost") return null;
+  const [off, to] = [
+    unpluggedIn(planned, step),
+    messages.map((one) => one.to).sort((a, b) => a - b),
+  ];
+  const node = [first.from, ...(to.length === 1 ? to : [])].find((one) => off.has(one));
+  if (node !== undefined) return `Node ${node} is unplugged, so all its links are cut.`;
+  if (to.length === 1) return null;
+  return `The links from node ${first.from} to ${named("node", to)} are cut when the messages would arrive.`;
+}
+
+/** What the lesson asks for next. */
+export type Lesson = "unplug" | "plug";
+
+/** What the lesson asks for at an event; null if the run plays on. */
+export function turnIn(
+  lesson: Lesson | null,
+  events: readonly ToldEvent[],
+  at: number,
+  logs: readonly DrawnLog[],
+  planned: readonly PlannedCut[],
+): string | null {
+  const { step, parts } = events[at] as ToldEvent;
+  const cut = planned.find(
+    ({ from, until, unplugged }) => unplugged.length > 0 && from <= step && step < until,
+  );
+  if (cut === undefined) {
+    const isCalm = logs.every(({ entries }) => entries.some(({ isCommitted }) => isCommitted));
+    return lesson === "unplug" && isCalm ? "Your turn: click the leader, and unplug it." : null;
+  }
+  // Waits for the new leader's first commit, if there is one: then the logs differ.
+  const isReplaced = events.some(
+    (one, i) => one.kind === "elected" && one.step > cut.from && i <= at,
+  );
+  const isDue = parts !== undefined || !events.slice(at).some((one) => one.parts);
+  return lesson === "plug" && isReplaced && isDue
+    ? `Your turn: click node ${cut.unplugged[0]}, and plug it in again.`
+    : null;
 }
 
 /** How many effects of an event are listed. The others are counted. */

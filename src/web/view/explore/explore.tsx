@@ -131,7 +131,11 @@ function Run({
   const { steps } = timeline;
   const departure = suspected?.departure ?? null;
   const other = suspected?.timeline ?? null;
-  const first = useMemo(() => departure?.step ?? firstStepOf(timeline), [timeline, departure]);
+  // The lesson begins with the race of the timers.
+  const first = useMemo(
+    () => departure?.step ?? (state.play ? 0 : firstStepOf(timeline)),
+    [timeline, departure],
+  );
   const open = openParts(state);
   const hasWindow = other === null && open.has("messages");
   const [moment, setMoment] = useMoment(timeline, first, isStale, hasWindow, { state, change });

@@ -3,7 +3,7 @@ import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import { capital } from "../../../labs/parts/narration.ts";
 import type { ComparedSide, ComparedStep, Departure, Harm } from "../../engine/protocol.ts";
 import { changesOf } from "../../model/moment.ts";
-import { cutLinks } from "../../model/story.ts";
+import { cutLinks, readingTime } from "../../model/story.ts";
 import type { Timeline } from "../../model/timeline.ts";
 import type { RunProps, ViewProps } from "../parts/props.ts";
 import { calledIn } from "./explore_departure.tsx";
@@ -13,8 +13,8 @@ import { Playback, Player } from "./explore_player.tsx";
 import { Stage } from "./explore_stage.tsx";
 import { Why } from "./explore_story.tsx";
 
-/** How long the player shows a step, and how long a message moves, in milliseconds. */
-const [TIME, FLIGHT] = [3000, 900];
+/** How long a message moves, in milliseconds. */
+const FLIGHT = 900;
 
 /** Shows the right run and the run with the bug side by side, at the same moment. */
 export function BothRuns({
@@ -55,16 +55,16 @@ export function BothRuns({
       <div class="bar play">
         <Player
           {...{ state, tick }}
-          isStale={false}
+          isHeld={false}
           isWaiting={shown.step !== tick}
           hasBefore={before !== undefined}
           hasNext={tick < timeline.steps - 1}
           at={null}
-          time={TIME}
+          time={readingTime(shown.cause, ...shown.sides.map(({ sentence }) => sentence))}
           go={(direction) => goTo((direction === 1 ? next : before) ?? tick)}
           onRestart={() => goTo(parting.step)}
         />
-        <Playback {...run} />
+        <Playback {...run} mark={parting.step} />
       </div>
       <h2 id="moment" aria-live="polite">
         {capital(lab.step_name)} {shown.step}
@@ -85,9 +85,7 @@ export function BothRuns({
         side={shown.sides[1]}
         planned={departure.planned}
       />
-      {shown.reason !== null && (
-        <Why lab={lab} reason={shown.reason} title="Why the right run does that" />
-      )}
+      <Why lab={lab} reason={shown.reason} title="Why the right run does that" />
       <LeadsTo {...run} {...parting} hasBug={departure.kind === "run"} />
     </section>
   );
@@ -148,6 +146,7 @@ function LeadsTo({
   tick,
   goTo,
   broken,
+  unbroken,
   end,
   hasBug,
 }: RunProps & Harm & { readonly hasBug: boolean }) {
@@ -162,14 +161,13 @@ function LeadsTo({
       {broken !== null && (
         <p>
           <b>
-            In {step_name} {broken.step} it breaks an invariant
+            In {step_name} {broken.step} it breaks a rule that must always hold
           </b>{" "}
           ({broken.where}): <q>{broken.statement}</q>
         </p>
       )}
       <p>
-        {broken === null && hasBug && "No invariant breaks. "}
-        {end}
+        {unbroken} {end}
       </p>
       <p class="actions">
         {broken !== null && way(broken.step, `Show ${step_name} ${broken.step}`)}

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import type { CutSwitch } from "../../../labs/parts/cut_plan.ts";
 import { capital, named } from "../../../labs/parts/narration.ts";
 import type { ToldEvent } from "../../../trace/told_events.ts";
@@ -22,6 +22,8 @@ export function Cluster({
   duration,
   goTo,
   onChanged,
+  chosen,
+  setChosen,
 }: Pick<RunProps, "timeline" | "lab" | "tick" | "goTo"> & {
   events: readonly ToldEvent[];
   /** The index of the shown event; null if the step has none. */
@@ -35,11 +37,13 @@ export function Cluster({
   duration: number;
   /** Called with the step that the changed run opens at. A run that plays goes on from there. */
   onChanged(step: number): void;
+  /** The node whose menu is open. */
+  chosen: number | null;
+  setChosen(node: number | null): void;
 }) {
   const { scope } = lab;
   const { steps, tracks, timers, marks } = timeline;
   const nodes = tracks.length;
-  const [chosen, setChosen] = useState<number | null>(null);
   const stage = useRef<HTMLDivElement>(null);
   const planned = cuts?.planned ?? [];
   const [cut, unplugged] = [cutLinks(planned, tick), unpluggedIn(planned, tick)];

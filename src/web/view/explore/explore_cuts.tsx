@@ -99,7 +99,8 @@ export function Cuts({
         title="The scenario"
         hint={
           <>
-            {steps} {lab.step_name}s{messages > 0 && `, ${messages} messages, ${lost} of them lost`}
+            {steps} {lab.step_name}s{lab.step_name === "tick" && " (rounds)"}
+            {messages > 0 && `, ${messages} messages, ${lost} of them lost`}
             {cut.length > 0 && `; ${cut[0]}`}
             {cut.length > 1 && `, and ${cut.length - 1} more cut${cut.length > 2 ? "s" : ""}`}
             {isStale && ". Simulating…"}

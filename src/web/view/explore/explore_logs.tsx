@@ -36,9 +36,6 @@ export function Logs({
   const most = isHalf ? Math.ceil(full / 2) : full;
   const logs = all.length > ROWS ? chosen(all, about) : all;
   const room = logs.some(({ before }) => before > 0) ? (isHalf ? "2rem" : "2.75rem") : "0";
-  const reigns = [...new Set(logs.flatMap(({ entries }) => entries.map((entry) => entry.reign)))]
-    .filter((one) => one !== "")
-    .sort((a, b) => Number.parseFloat(a) - Number.parseFloat(b));
   return (
     <div
       class={`logs${reign === undefined ? "" : " of-reigns"}`}
@@ -48,29 +45,45 @@ export function Logs({
         {logs.map((log) => (
           <li key={log.node}>
             <span class="unseen">
-              {row_name} {log.node}: {logInWords(log)}
+              {row_name} {log.node}: {logInWords(log, reign?.word)}
             </span>
-            <LogRow log={log} />
+            <LogRow log={log} word={reign?.word} />
           </li>
         ))}
       </ul>
       <p class="hint" aria-hidden="true">
-        {reigns.map((one) => (
-          <span key={one} class={`reign${colourOf(one)}`}>
-            <i /> {reign?.word} {one}{" "}
-          </span>
-        ))}
-        {logs.some(({ entries }) => entries.length > 0) && (
-          <span>
-            <i class="committed" /> committed <i /> not yet
-          </span>
-        )}
+        {logs.some(({ entries }) => entries.length > 0) && "Filled boxes are committed."}
       </p>
     </div>
   );
 }
 
-function LogRow({ log: { node, before, entries, after = 0, dropped } }: { log: DrawnLog }) {
+function LogRow({
+  log: { node, before, entries, after = 0, dropped },
+  word,
+}: {
+  log: DrawnLog;
+  word: string | undefined;
+}) {
+  // The first box of each term has its name above it.
+  const boxOf = (entry: DrawnEntry, i: number, all: readonly DrawnEntry[]) => {
+    const { id, command, reign, isCommitted, change } = entry;
+    const [committed, gone] = [
+      isCommitted ? " committed" : "",
+      change === "dropped" ? " dropped" : "",
+    ];
+    return (
+      <span
+        key={`${id} ${command}${gone}`}
+        class={`entry reign${colourOf(reign)}${committed}${gone}`}
+        data-change={change}
+        data-reign={word && reign && reign !== all[i - 1]?.reign ? `${word} ${reign}` : null}
+        title={shown(command)}
+      >
+        {shown(command)}
+      </span>
+    );
+  };
   return (
     <span class="row" aria-hidden="true">
       <b>{node}</b>
@@ -78,26 +91,9 @@ function LogRow({ log: { node, before, entries, after = 0, dropped } }: { log: D
       {before + entries.length + after + dropped.length === 0 && (
         <span class="before">its log is empty</span>
       )}
-      {entries.map((entry) => (
-        <Entry key={`${entry.id} ${entry.command}`} entry={entry} />
-      ))}
+      {entries.map(boxOf)}
       {after > 0 && <span class="before after">+{after}</span>}
-      {dropped.map((entry) => (
-        <Entry key={`${entry.id} ${entry.command} dropped`} entry={entry} />
-      ))}
-    </span>
-  );
-}
-
-function Entry({ entry: { command, reign, isCommitted, change } }: { entry: DrawnEntry }) {
-  const committed = isCommitted ? " committed" : "";
-  return (
-    <span
-      class={`entry reign${colourOf(reign)}${committed}${change === "dropped" ? " dropped" : ""}`}
-      data-change={change}
-      title={shown(command)}
-    >
-      {shown(command)}
+      {dropped.map(boxOf)}
     </span>
   );
 }

@@ -4,8 +4,10 @@ import type { RunProps, ViewProps } from "../parts/props.ts";
 
 interface PlayerProps {
   readonly state: Pick<ViewProps["state"], "play">;
-  /** Whether the run of another scenario is being simulated. */
-  readonly isStale: boolean;
+  /** Whether the user is changing the run, or the changed run is being simulated. A run that plays goes on afterwards. */
+  readonly isHeld: boolean;
+  /** Set while the run waits for the user. Play calls it, and goes on. */
+  readonly onSkip?: (() => void) | undefined;
   /** Whether the next events are being loaded. */
   readonly isWaiting: boolean;
   readonly hasBefore: boolean;
@@ -22,8 +24,9 @@ interface PlayerProps {
 
 /** Plays a run event by event. Has buttons and keys. */
 export function Player(props: PlayerProps) {
-  const { state, hasBefore, hasNext, go, onRestart } = props;
-  const { isPlaying, setPlaying } = usePlaying(props);
+  const { state, hasBefore, hasNext, go, onRestart, onSkip } = props;
+  const { isPlaying: isOn, setPlaying } = usePlaying(props);
+  const isPlaying = isOn && onSkip === undefined;
   const playButton = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     if (state.play !== true) return;
@@ -33,6 +36,7 @@ export function Player(props: PlayerProps) {
   }, [state.play]);
   const play = () => {
     if (!isPlaying && !hasNext) onRestart();
+    onSkip?.();
     setPlaying(!isPlaying);
   };
   const step = (direction: 1 | -1) => {
@@ -58,7 +62,7 @@ export function Player(props: PlayerProps) {
 }
 
 /** Goes from event to event until the run ends or the user selects a step. */
-function usePlaying({ isStale, isWaiting, hasNext, time, tick, at, go }: PlayerProps) {
+function usePlaying({ isHeld, isWaiting, hasNext, time, tick, at, go }: PlayerProps) {
   const [isPlaying, setPlaying] = useState(false);
   /** Whether the player, not the user, has changed the step last. */
   const isOwn = useRef(true);
@@ -69,7 +73,7 @@ function usePlaying({ isStale, isWaiting, hasNext, time, tick, at, go }: PlayerP
   // A layout effect stops the timer at once. A later effect could leave the step that the user has just selected.
   useLayoutEffect(() => {
     if (!isPlaying) return;
-    if (isStale) {
+    if (isHeld) {
       isRerun.current = true;
       return;
     }
@@ -83,7 +87,7 @@ function usePlaying({ isStale, isWaiting, hasNext, time, tick, at, go }: PlayerP
       next.current(1);
     }, time);
     return () => clearTimeout(timer);
-  }, [isPlaying, isStale, isWaiting, tick, at]);
+  }, [isPlaying, isHeld, isWaiting, tick, at]);
   return {
     isPlaying,
     setPlaying: (plays: boolean) => {
@@ -122,8 +126,14 @@ function usesKey(target: EventTarget | null, key: string): boolean {
   );
 }
 
-/** Selects a step by its number or with a slider. */
-export function Playback({ timeline, lab: { step_name }, tick, goTo }: RunProps) {
+/** Selects a step by its number or with a slider. `mark` is the step in which two runs part. */
+export function Playback({
+  timeline,
+  lab: { step_name },
+  tick,
+  goTo,
+  mark,
+}: RunProps & { mark?: number }) {
   return (
     <div class="scrubber">
       <StepNumber name={step_name} tick={tick} goTo={goTo} />
@@ -136,6 +146,7 @@ export function Playback({ timeline, lab: { step_name }, tick, goTo }: RunProps)
         onInput={({ currentTarget }) => goTo(Number(currentTarget.value))}
         onPointerUp={focusPlayer}
       />
+      {mark !== undefined && <i style={{ "--at": mark / Math.max(1, timeline.steps - 1) }} />}
     </div>
   );
 }

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useMemo, useState } from "preact/hooks";
 import { capital } from "../../../labs/parts/narration.ts";
 import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
 import type { ToldEvent } from "../../../trace/told_events.ts";
@@ -8,9 +8,13 @@ import { drawnLogs } from "../../model/drawn_logs.ts";
 import {
   eventBeside,
   eventIn,
+  type Lesson,
+  lossIn,
   newWordsIn,
   placeOf,
+  readingTime,
   type StoryPlace,
+  turnIn,
   waitIn,
 } from "../../model/story.ts";
 import "../../style/story.css";
@@ -21,8 +25,6 @@ import { SETTLED, useSettled } from "./explore_hooks.ts";
 import { Logs } from "./explore_logs.tsx";
 import { Player } from "./explore_player.tsx";
 
-/** How long an event is shown, in milliseconds: a minimum, plus the time to read each character of its sentence. */
-const [SHORTEST, A_CHARACTER] = [1100, 32];
 /** So many steps without an event are a long wait. */
 const LONG_WAIT = 40;
 
@@ -50,6 +52,9 @@ export function Story({
   const { timeline, lab, tick } = run;
   const { story, fault } = useStory(run);
   const [gone, setGone] = useState<StoryPlace | null>(null);
+  const [chosen, setChosen] = useState<number | null>(null);
+  const [lesson, setLesson] = useState<Lesson | null>(state.play && "unplug");
+  const planned = cuts?.planned ?? [];
   const events = story?.events ?? [];
   const at = eventIn(events, tick, gone?.step === tick ? gone : linkedPlace(state));
   const event = at === null ? null : (events[at] as ToldEvent);
@@ -72,7 +77,7 @@ export function Story({
     else if (story !== null) run.goTo(story.from - 1);
   };
   const wait = at === null ? waitIn(events, tick, timeline, lab) : null;
-  const begun = (cuts?.planned ?? [])
+  const begun = planned
     .filter(({ from }) => from === tick)
     .map(({ words }) => `From here on, ${words}.`);
   const hasNext = tick < timeline.steps - 1;
@@ -82,12 +87,12 @@ export function Story({
   const nothing = hasNext
     ? [...begun, wait?.sentence ?? `${quiet}${next}`.trim()].join(" ")
     : "The run ends here.";
-  const reason =
-    wait === null
-      ? story?.reasons[at ?? -1]
-      : { why: wait.why, rule: story?.reasons[wait.until]?.rule ?? null };
+  const known = story?.reasons[wait?.until ?? at ?? -1] ?? null;
+  const why = wait?.why ?? (event && lossIn(event, planned));
+  const reason = why ? { why, rule: known?.rule ?? null } : known;
   const hasBefore = eventBeside(events, tick, at, -1) !== null || (story?.from ?? 0) > 0;
-  const time = SHORTEST + A_CHARACTER * ((event ?? wait)?.sentence.length ?? 0);
+  const words = useNewWords(event, run);
+  const time = readingTime(sentence ?? nothing, ...words.flat());
   useEffect(() => onEvent(event), [event]);
   const place = at === null ? 0 : placeOf(events, at).place;
   useEffect(() => {
@@ -97,14 +102,20 @@ export function Story({
   }, [tick, place, isStale, story === null]);
   const logs = story === null ? [] : drawnLogs(story, tick, at, lab.scope.message_types.length > 0);
   const about = event === null ? [] : [...event.nodes, ...event.messages.map(({ to }) => to)];
+  const turn =
+    cuts?.of === "links" && at !== null ? turnIn(lesson, events, at, logs, planned) : null;
+  const onSkip = turn === null ? undefined : () => setLesson(lesson === "unplug" ? "plug" : null);
+  const isHeld = isStale || chosen !== null || turn !== null;
   return (
     <section class="story" aria-labelledby="story">
       <div>
         <Cluster
-          {...{ timeline, lab, tick, events, at, cuts, editor, isStale }}
+          {...{ timeline, lab, tick, events, at, cuts, editor, isStale, chosen, setChosen }}
           goTo={run.goTo}
           duration={Math.min(900, time / 2)}
           onChanged={(step) => {
+            if (lesson === "unplug") setLesson("plug");
+            else onSkip?.();
             // The address still names an event of the previous step.
             if (step !== tick) setGone({ step, place: 0 });
           }}
@@ -117,7 +128,7 @@ export function Story({
         </h2>
         <div class="bar play">
           <Player
-            {...{ state, isStale, hasBefore, hasNext, tick, at, time, go }}
+            {...{ state, isHeld, hasBefore, hasNext, tick, at, time, go, onSkip }}
             isWaiting={story === null}
             onRestart={() => run.goTo(0)}
           />
@@ -126,25 +137,36 @@ export function Story({
         <div class="said">
           <p class="caption" aria-live="polite">
             {fault ?? sentence ?? nothing}
+            {turn !== null && <b class="turn"> {turn}</b>}
           </p>
-          <NewWord key={JSON.stringify(run.subject)} {...{ event, lab }} />
+          <NewWords {...{ event, lab, words }} />
         </div>
-        <Why lab={lab} reason={reason ?? null} message={event?.messages[0]?.type} />
+        <Why lab={lab} reason={reason} message={event?.messages[0]?.type} />
       </div>
     </section>
   );
 }
 
-/** Says which entries a node gives up. Explains a word of the field at the first event that is shown with it. */
-function NewWord({ event, lab }: { event: ToldEvent | null; lab: LabSummary }) {
-  const { scope } = lab;
+/** The words of the field that are first shown with this event, with their meanings. */
+function useNewWords(event: ToldEvent | null, { lab, subject }: Pick<RunProps, "lab" | "subject">) {
   /** By word: the event at which it is explained. */
-  const explained = useRef(new Map<string, ToldEvent>());
-  const words = event === null ? [] : newWordsIn(event, lab);
-  for (const [word] of words) {
-    if (event !== null && !explained.current.has(word)) explained.current.set(word, event);
-  }
-  const shown = words.filter(([word]) => explained.current.get(word) === event);
+  const explained = useMemo(() => new Map<string, ToldEvent>(), [subject]);
+  if (event === null) return [];
+  const words = newWordsIn(event, lab);
+  for (const [word] of words) if (!explained.has(word)) explained.set(word, event);
+  return words.filter(([word]) => explained.get(word) === event);
+}
+
+/** Says which entries a node gives up, and explains new words. */
+function NewWords({
+  event,
+  lab: { scope },
+  words,
+}: {
+  event: ToldEvent | null;
+  lab: LabSummary;
+  words: ReturnType<typeof newWordsIn>;
+}) {
   const replaced = event?.effects.filter(({ replaces }) => replaces !== null) ?? [];
   return (
     <p class="hint new-word">
@@ -153,7 +175,7 @@ function NewWord({ event, lab }: { event: ToldEvent | null; lab: LabSummary }) {
           {capital(scope.row_name)} {node} {replaces}.{" "}
         </span>
       ))}
-      {shown.map(([word, meaning]) => (
+      {words.map(([word, meaning]) => (
         <span key={word}>
           <dfn>{capital(word)}</dfn>: {meaning}{" "}
         </span>
