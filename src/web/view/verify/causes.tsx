@@ -42,7 +42,7 @@ export function Causes({
 
 /** A cause, what it does, and how to check it. */
 export function CauseToCheck({
-  cause: { label, title, rows, finding },
+  cause: { label, title, name, rows, finding },
   lab,
 }: {
   cause: CauseInWords;
@@ -53,6 +53,7 @@ export function CauseToCheck({
       <h3>
         {label !== null && <span class="certainty">{label} </span>}
         {rows.length === 0 ? title : <b>{title}</b>}
+        {name !== null && <code class="hint"> {name}</code>}
       </h3>
       {rows.map(([own, text]) => (
         <p key={text}>
