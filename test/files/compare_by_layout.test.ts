@@ -269,7 +269,7 @@ describe("an ignored field hides nothing where the layout doesn't fit", () => {
     const found = await judged(listOf(type), expected, actual);
     const { verdict, files } = reportOfFiles(found, NAMES, "");
     expect(verdict).toBe("mismatch");
-    expect(files?.notes[0]).toMatch(/^all fields were compared/);
+    expect(files?.notes[0]).toMatch(/^ignored fields were compared too/);
     const layout = readLayout("t.ksy", `meta: {id: t, endian: le}\n${listOf(type)}`, () => null);
     expect(haveSameValues(layout, fromHex(expected), fromHex(actual))).toBe(false);
   });

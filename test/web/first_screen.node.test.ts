@@ -184,7 +184,7 @@ describe("a dropped file", () => {
     await page.getByText("Recognised: Raft, probably scenario B").waitFor();
     await page.getByText("An empty AppendEntries does not commit").first().waitFor();
     // The id is what `assay bugs` and `assay mutant` take.
-    await page.locator(".finding h3").getByText("heartbeat-no-commit").waitFor();
+    await page.locator(".finding").getByText("heartbeat-no-commit").waitFor();
     // The first difference is told before the search for a cause ends.
     expect(await results()).toContainEqual(
       expect.stringMatching(/commit_index is.*Still searching for the exact/s),

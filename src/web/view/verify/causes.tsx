@@ -53,7 +53,6 @@ export function CauseToCheck({
       <h3>
         {label !== null && <span class="certainty">{label} </span>}
         {rows.length === 0 ? title : <b>{title}</b>}
-        {name !== null && <code class="hint"> {name}</code>}
       </h3>
       {rows.map(([own, text]) => (
         <p key={text}>
@@ -61,6 +60,7 @@ export function CauseToCheck({
           <RuleText>{text}</RuleText>
         </p>
       ))}
+      {name !== null && <code class="hint bug-id">{name}</code>}
       {finding !== null && <ReadRule {...{ lab, finding }} />}
     </li>
   );
