@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { parseExpression } from "../../src/layout_language/expressions/parse_expression.ts";
 import { readLayout } from "../../src/layout_language/layout/read_layout.ts";
 import { DumpWalk } from "../../src/layout_language/walk/walk_dump.ts";
 
@@ -76,4 +77,13 @@ test("reading pauses, also within a list of empty structures", () => {
   }).toThrow(/layout_steps/);
   expect(new Set(reached)).toEqual(new Set(["pause"]));
   expect(reached.length).toBeGreaterThan(20);
+});
+
+test("an expression isn't blamed if the stack is full while it is parsed", () => {
+  const source = `${"(".repeat(50)}1${")".repeat(50)}`;
+  const deeper = (): never => {
+    parseExpression(source, { file: "t.ksy", line: 1 });
+    return [0].map(deeper)[0] as never;
+  };
+  expect(deeper).toThrow(RangeError);
 });

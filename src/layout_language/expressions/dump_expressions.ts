@@ -7,6 +7,7 @@ import { compareValues, isWhole, kindOf, truth } from "./arithmetic.ts";
 import { type ExpressionHost, type ExpressionScope, evaluate, spendOn } from "./evaluate.ts";
 import { ByteRange, EnumValue, type LayoutValue, pathIn, type ReadStruct } from "./layout_value.ts";
 import type { Expression } from "./parse_expression.ts";
+import { isStackFull } from "./parse_expression.ts";
 
 /** The dump can't be read any further. */
 export class DumpFault extends Error {
@@ -212,8 +213,7 @@ export class DumpExpressions implements ExpressionHost {
 function faultOfLayout(error: unknown): string | null {
   if (error instanceof DumpFault || !(error instanceof Error)) return null;
   if (error instanceof LayoutError || error.name === "Error") return error.message;
-  const isDeep = error instanceof RangeError && /call stack/.test(error.message);
-  return isDeep ? "too many operators and instances need each other" : null;
+  return isStackFull(error) ? "too many operators and instances need each other" : null;
 }
 
 /** Where an instance with a position begins, and what it may read. */

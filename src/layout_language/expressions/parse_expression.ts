@@ -28,9 +28,16 @@ export function parseExpression(source: string, place: SourcePlace): Expression 
   try {
     return new Parser(source).whole();
   } catch (error) {
+    // Instances are parsed when others need them. Then the stack may be full through no fault of this expression.
+    if (isStackFull(error as Error)) throw error;
     const { message } = error as Error;
     return refuse(place, `the expression ${JSON.stringify(source)} can't be read: ${message}`);
   }
+}
+
+/** Whether the engine has run out of stack. It throws a SyntaxError if that happens in a regular expression. */
+export function isStackFull({ name, message }: Error): boolean {
+  return name !== "Error" && /call stack|stack overflow/i.test(message);
 }
 
 /** A number where that is exact, else the bigint. */
