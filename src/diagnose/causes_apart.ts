@@ -109,7 +109,7 @@ function lettersOf(rivals: readonly Rival[], letter: (one: Hypothesis) => string
   return rivals.map((rival) => (rival.length === 0 ? [SURVIVES] : rival.map(letter)));
 }
 
-/** Counts the pairs of causes that can't give the same dump. A pair with one of the first `known` outweighs all without. */
+/** Scores the pairs of causes that can't give the same dump. A pair with one of the first `known` outweighs all without. */
 function pairsApart(letters: readonly (readonly string[])[], known: number): number {
   let pairs = 0;
   for (const [i, own] of letters.entries()) {
@@ -120,7 +120,7 @@ function pairsApart(letters: readonly (readonly string[])[], known: number): num
     }
   }
   // Of equally good scenarios, one that shows the likeliest cause is better: a wrong dump says more than a right one.
-  return pairs > 0 && !letters[0]?.includes(SURVIVES) ? pairs + 0.5 : pairs;
+  return pairs > 0 && !letters[0]?.includes(SURVIVES) ? 2 * pairs + 1 : 2 * pairs;
 }
 
 /** The letter of its dump in the tables (mutant_table.ts); null if they lack it. */
