@@ -87,13 +87,13 @@ export function committedInWords(
   const all = entryNames(run, node, range);
   if (all === null) return null;
   const older = lastOlder(run, node, range, lab.telling?.ownTerm?.(row)?.term ?? null);
-  const committed = (names: EntryNames): string =>
-    `${names.first} ${are(names)} committed: ${holdersInWords(run, lab, node, range.last)} ${them(names)}`;
+  const committed = (names: EntryNames, least = ""): string =>
+    `${names.first} ${are(names)} committed: ${least}${holdersInWords(run, lab, node, range.last)} ${them(names)}`;
   if (older === null) return committed(all);
   const left = { ...range, last: older };
   // Only a wrong program does that.
   if (older === range.last) {
-    return `${committed(all)}, though ${all.isOne ? "it is" : "they are"} ${ofTerms(run, lab, node, left)}`;
+    return `${committed(all, "at least ")}, though ${all.isOne ? "it is" : "they are"} ${ofTerms(run, lab, node, left)}`;
   }
   const [own, before] = [
     entryNames(run, node, { after: older, last: range.last }),

@@ -42,7 +42,7 @@ const finding = (more: Partial<FindingDocument>): FindingDocument => ({
 });
 
 test.each([
-  ["a-bug", true, "found", "No other cause that was tried does."],
+  ["a-bug", true, "found", "No other cause that was tried fits."],
   ["a-bug", false, "likely", "Other causes may do so too."],
   [null, true, "likely", "It is no known bug, so a similar mistake may do so too."],
 ])("a cause says why it is found or likely: %s, %s", (bug, isOnly, label, reason) => {

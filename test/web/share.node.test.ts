@@ -31,7 +31,7 @@ const log = ["tick 1", "tick 2", "hp 40", "tick 3"];
 testRows<[string, string, () => Promise<Files>, string]>(1, [
   [
     "a dump that a link can only hold packed",
-    "The link holds your dump. It opens only on this computer.",
+    "The link holds your dump. A click opens it only on this computer.",
     async () => {
       // A known bug, so that the report needn't wait for a long search.
       const bug = { bug: "role-from-one", variant: 0 };

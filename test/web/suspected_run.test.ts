@@ -66,7 +66,7 @@ describe("the first event that differs", () => {
     expect(said).toEqual([
       "Node 0 tells node 1 that it has cmd-24.",
       expect.stringMatching(/^Node 1 knows that 4 of 7 nodes have cmd-24, but can't commit it yet/),
-      "cmd-24 is committed: 4 of 7 nodes have it, though it is of term 1.",
+      "cmd-24 is committed: at least 4 of 7 nodes have it, though it is of term 1.",
     ]);
     expect(sides.map(({ values }) => values)).toEqual(
       [24, 25].map((value) => [{ node: 1, name: "commit_index", value }]),
@@ -170,7 +170,7 @@ test("a value that is proposed again has the ballots as its reason", async () =>
 describe("the harm of a bug", () => {
   test("names a missing entry as missing, and says that the damage isn't reached", async () => {
     const { unbroken, end } = await parting("raft", "K02", "commit-any-term");
-    expect(unbroken).toMatch(/^This scenario doesn't go as far as the damage/);
+    expect(unbroken).toMatch(/^In this scenario the bug breaks no rule .* In others it may/);
     expect(end).toMatch(/^At the end, node 0's log lacks 1 entry;/);
   });
 

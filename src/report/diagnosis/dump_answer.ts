@@ -118,7 +118,7 @@ function whySoSure({ certainty, bug }: DumpCause["finding"], isOnly: boolean): s
   if (!isOnly) return " Other causes may do so too.";
   return bug === null
     ? " It is no known bug, so a similar mistake may do so too."
-    : " No other cause that was tried does.";
+    : " No other cause that was tried fits.";
 }
 
 /** What to do after a wrong dump. `scenario` is the id of another one to run. */

@@ -5,7 +5,8 @@ import { inStep } from "./acts.ts";
 import type { Harm } from "./protocol.ts";
 import { differingValues, type Snapshot, snapshotOf } from "./snapshots.ts";
 
-export const SPARED = "This scenario doesn't go as far as the damage that the bug can do.";
+export const SPARED =
+  "In this scenario the bug breaks no rule that must always hold. In others it may.";
 
 /** Runs both to their ends, and tells what the difference between them leads to. `bug` is null if only the scenarios differ. */
 export function harmIn(right: Scenario, other: Scenario, bug: string | null): Harm {
