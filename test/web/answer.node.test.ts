@@ -140,8 +140,9 @@ test("a command in UTF-16 names the run; on a phone, the link to a rule stands c
   const gap = await page
     .locator(".finding:has(.read-rule)")
     .first()
-    .evaluate(({ children }) => {
-      const [text, rule] = [...children].slice(-2).map((one) => one.getBoundingClientRect());
+    .evaluate((finding) => {
+      const parts = [...finding.querySelectorAll(":scope > p, :scope > .read-rule")];
+      const [text, rule] = parts.slice(-2).map((one) => one.getBoundingClientRect());
       return (rule?.top ?? 0) - (text?.bottom ?? 0);
     });
   expect(gap).toBeGreaterThanOrEqual(4);

@@ -83,9 +83,7 @@ describe("from the verdict to the run", () => {
     const cut = (all: Element[]) => all.filter((one) => one.scrollWidth > one.clientWidth).length;
     expect(await page.locator(".logs .entry").evaluateAll(cut)).toBe(0);
     await page
-      .getByText(
-        "the damage that the bug can do. At the end, node 3's commit_index is 25 instead of 24.",
-      )
+      .getByText("In others it may. At the end, node 3's commit_index is 25 instead of 24.")
       .waitFor();
     for (const part of [wrong, page.locator(".because"), page.locator(".harm")]) {
       expect(await isInView(part)).toBe(true);
