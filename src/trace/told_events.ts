@@ -51,18 +51,21 @@ export interface ToldEvents {
 
 /** What decides the reason for an event. */
 export function askedOf({ kind, messages, effects, isWaiting }: ToldEvent): AskedEvent {
-  const refused = Object.entries(messages[0]?.contents ?? {}).filter(
-    ([, value]) => value === false,
-  );
   const columns = [
     ...(isWaiting ? ["waiting"] : []),
-    ...refused.map(([name]) => `not-${name}`),
+    ...refusalsIn(messages[0] ?? {}),
     ...effects.flatMap(({ replaces, changes }) => [
       ...(replaces === null ? [] : ["replaces"]),
       ...changes.map(({ name }) => name),
     ]),
   ];
   return { kind: messages[0]?.kind === "lost" ? "lost" : kind, columns };
+}
+
+/** Lists the flags that are false in a message: `ok` gives `not-ok`. */
+export function refusalsIn(message: object): string[] {
+  const { contents = {} } = message as Partial<MessageArrival>;
+  return Object.keys(contents).flatMap((name) => (contents[name] === false ? `not-${name}` : []));
 }
 
 /** A message that is repeated within this many steps isn't told again. Leaders send heartbeats every 50 ticks. */

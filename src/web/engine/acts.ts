@@ -15,7 +15,7 @@ import type { ToldReason } from "./protocol.ts";
 /** A message that a node sends, or another event that it causes. */
 export type Deed = MessageSending | LabEvent;
 
-/** What a node does about one message, timer or command. */
+/** A node's reaction to one message, timer or command. */
 export interface Act {
   readonly step: number;
   /** -1 for the act that every step begins with. In a lab without messages, that is the whole step. */
@@ -89,12 +89,6 @@ export function actsOfStep(run: Run, lab: Lab, onEnd?: (index: number) => void):
 /** The message that a node handles; null if its act has another cause. */
 export function messageOf(act: Act | undefined): MessageArrival | null {
   return act?.cause && isMessage(act.cause) ? act.cause : null;
-}
-
-/** `not-ok` for a message that says so. */
-export function refusalsIn(message: object): string[] {
-  const { contents = {} } = message as Partial<MessageArrival>;
-  return Object.keys(contents).flatMap((name) => (contents[name] === false ? `not-${name}` : []));
 }
 
 /** A reason with the values of an act of a right run. Only its rule, if the values aren't known. */

@@ -1,9 +1,9 @@
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { RunEvent } from "../../labs/parts/events.ts";
 import { reasonOf } from "../../labs/parts/reasons.ts";
-import { askedOf, type ToldEvent, toldEvents } from "../../trace/told_events.ts";
+import { askedOf, refusalsIn, type ToldEvent, toldEvents } from "../../trace/told_events.ts";
 import { withStatesWhenTold } from "../model/story.ts";
-import { type Act, actsOfStep, type Deed, refusalsIn, toldReason } from "./acts.ts";
+import { type Act, actsOfStep, type Deed, toldReason } from "./acts.ts";
 import type { ExplainedStory, ToldReason } from "./protocol.ts";
 
 /** The events of a right run from a step on, each with the reason that holds in it. Those after `last` get none. */

@@ -6,7 +6,8 @@ import { reasonOf } from "../../labs/parts/reasons.ts";
 import { deedOf } from "../../report/runs/deed_words.ts";
 import { plural } from "../../report/words/plural.ts";
 import { entryNames } from "../../trace/committed_entries.ts";
-import { type Act, type Deed, isSent, messageOf, refusalsIn, rowOf, toldReason } from "./acts.ts";
+import { refusalsIn } from "../../trace/told_events.ts";
+import { type Act, type Deed, isSent, messageOf, rowOf, toldReason } from "./acts.ts";
 import type { Said, ToldReason } from "./protocol.ts";
 import { differingValues, type Snapshot } from "./snapshots.ts";
 
