@@ -8,6 +8,7 @@ import {
   isKnownTo,
   type ListedSuite,
 } from "../../labs/parts/suite.ts";
+import { columnLines } from "../words/labelled.ts";
 import { plural } from "../words/plural.ts";
 
 /** Of an entry in a list of suites. */
@@ -74,12 +75,7 @@ export function bugListText(lab: Lab | null, bugs: readonly Bug[]): string {
       ? `every lab: ${plural(bugs.length, "way")} a right dump is changed before it arrives`
       : `${lab.id}: ${plural(bugs.length, "known bug")}`;
   const rows = bugs.map((bug) => [bug.id, bug.title, lab ? shownBy(lab, bug) : ""]);
-  const width = (column: number): number =>
-    Math.max(...rows.map((row) => (row[column] as string).length));
-  const [ids, titles] = [width(0), width(1)];
-  const lines = rows.map(([id = "", what = "", shown]) =>
-    `  ${id.padEnd(ids)}  ${what.padEnd(titles)}  ${shown}`.trimEnd(),
-  );
+  const lines = columnLines(rows).map((line) => `  ${line}`);
   return `${title}\n${lines.join("\n")}\n`;
 }
 
