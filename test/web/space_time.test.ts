@@ -1,12 +1,6 @@
 import { describe, expect, test } from "vitest";
-import {
-  arrowOf,
-  frameOf,
-  numberedSteps,
-  stepAt,
-  xOf,
-  yOf,
-} from "../../src/web/model/space_time.ts";
+import { arrowOf, numberedSteps, xOf, yOf } from "../../src/report/runs/plot.ts";
+import { frameOf, stepAt } from "../../src/web/model/space_time.ts";
 
 const WINDOW = { from: 840, until: 880 };
 

@@ -1,8 +1,6 @@
 import type { Plot } from "../../report/runs/plot.ts";
 import type { Span } from "./timeline.ts";
 
-export { arrowOf, numberedSteps, xOf, yOf } from "../../report/runs/plot.ts";
-
 /** Fits a drawing of a window into the page. With many nodes, the lines move closer together. */
 
 /** Margins: for the names of the nodes, after the last step, for the numbers of the steps, and below the last line. */

@@ -1,9 +1,10 @@
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import { colourOfState, DASHES, MESSAGE_COLOURS, STAR } from "../../../report/runs/palette.ts";
+import { arrowOf, numberedSteps, xOf, yOf } from "../../../report/runs/plot.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import type { Item } from "../../model/drawn_items.ts";
 import type { DrawnWindow } from "../../model/drawn_window.ts";
-import { arrowOf, type Frame, numberedSteps, xOf, yOf } from "../../model/space_time.ts";
+import type { Frame } from "../../model/space_time.ts";
 import { changesAt, type Timeline } from "../../model/timeline.ts";
 
 /** The distance between arrows that would otherwise cover each other, in pixels. */

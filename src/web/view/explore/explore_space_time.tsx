@@ -1,10 +1,11 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
+import { xOf, yOf } from "../../../report/runs/plot.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { type Item, tickOf } from "../../model/drawn_items.ts";
 import type { DrawnWindow } from "../../model/drawn_window.ts";
 import { goneTo, type Moment, panned, zoomed } from "../../model/moment.ts";
-import { frameOf, stepAt, xOf, yOf } from "../../model/space_time.ts";
+import { frameOf, stepAt } from "../../model/space_time.ts";
 import type { Timeline } from "../../model/timeline.ts";
 import { sized, useView } from "../parts/virtual.ts";
 import { Arrows, Chosen, Lanes, Markers, Marks, PlannedCuts, Steps } from "./explore_figures.tsx";
