@@ -56,7 +56,7 @@ const SHARE = 1 / 100;
 
 /**
  * The id of the listed scenario whose dump tells the most causes apart, known bugs before all others; null if none tells any apart.
- * The page and every command ask this. `all` has the likeliest first, and `seen` the scenarios that were run.
+ * The page and the reports ask this. `all` has the likeliest first, and `seen` the scenarios that were run.
  */
 export async function bestScenario(
   lab: Lab,

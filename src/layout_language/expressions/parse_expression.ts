@@ -35,7 +35,7 @@ export function parseExpression(source: string, place: SourcePlace): Expression 
   }
 }
 
-/** Whether the engine has run out of stack. It throws a SyntaxError if that happens in a regular expression. */
+/** Whether the engine has run out of stack. The error's class isn't checked: in a regular expression it may be a SyntaxError. */
 export function isStackFull({ name, message }: Error): boolean {
   return name !== "Error" && /call stack|stack overflow/i.test(message);
 }

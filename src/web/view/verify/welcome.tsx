@@ -89,7 +89,7 @@ export function FileDoor({
         </p>
         <p>
           <b>One dump</b>, the saved state of your {name} or{" "}
-          <a href={SPECIFICATION}>another known protocol</a>: see its bug.
+          <a href={SPECIFICATION}>another known protocol</a>: see what is wrong in it.
         </p>
         <p class="hint">Your files stay in your browser.</p>
       </div>
