@@ -17,7 +17,7 @@ const PIECE_BYTES = 1024 * 1024;
 const LINE_BYTES = 16 * PIECE_BYTES;
 /** How many lines after the first difference are compared, to see whether one was inserted or lost. */
 const LINES_AFTER = 20;
-/** The same with empty ones. */
+/** The most lines that are read after the difference, empty ones included. */
 const MOST_LINES = 1000;
 const SHOWN_CHARACTERS = 200;
 

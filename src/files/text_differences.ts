@@ -13,7 +13,7 @@ export type TextNote =
   | { readonly why: "no-json"; readonly name: string }
   /** Everything was compared, because only parts of JSON can be chosen. */
   | { readonly why: "only-json"; readonly name: string }
-  /** The actual text was read with the expected bytes in place of ignored ones. */
+  /** Assay replaced the ignored bytes with the expected ones before it read the actual text. */
   | { readonly why: "spans" }
   /** Neither file has a value of this name. */
   | { readonly why: "not-found"; readonly name: string }

@@ -4,7 +4,7 @@ import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
 import { isWithin, unfitForOnly, unknownField } from "../layout_language/naming/named_field.ts";
 import { readJsonPath } from "../text/json_choice.ts";
 
-/** What a user lets differ, and what alone is compared, as it was typed. */
+/** The values of --ignore and --only, as the user typed them. */
 export type Chosen = Readonly<Record<"ignore" | "only", readonly string[]>>;
 
 /** Throws the caller's error for a bad name. `fault` completes a sentence about that name; it is null if nothing in the files has a name. */

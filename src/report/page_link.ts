@@ -46,7 +46,7 @@ export function pageUrl(
   return `${origin}/${fragmentOf(state)}`;
 }
 
-/** What a report found first, as a link to the page has it; null where it names no place. */
+/** Turns a report's first difference into the form that links use; null if there is none. */
 export function linkedFinding(first: Report["first_divergence"]): LinkedFinding | null {
   if (first === null) return null;
   const { offset, field, type, expected_value, expected_bytes, actual_value, actual_bytes } = first;

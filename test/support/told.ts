@@ -3,7 +3,7 @@ import { judgeFiles } from "../../src/files/judge_files.ts";
 import { reportOfFiles } from "../../src/report/files/files_report.ts";
 import { renderText } from "../../src/report/text.ts";
 
-/** What a report says of two texts without a layout: the first line without the verdict, and the findings below it. */
+/** Compares two texts without a layout. Returns the report's first line without the verdict, and the findings below it. */
 export async function told(
   expected: string,
   actual: string | Uint8Array,

@@ -19,7 +19,7 @@ async function open(fragment: string): Promise<Page> {
 // biome-ignore lint/performance/useDomNodeTextContent: textContent would include hidden text
 const textOf = (part: Locator): Promise<string> => part.innerText();
 const drawing = (page: Page) => page.locator(".space-time svg");
-const details = (page: Page) => page.getByRole("region", { name: "What is pointed at" });
+const details = (page: Page) => page.getByRole("region", { name: "The chosen arrow or mark" });
 const heading = (page: Page, name: string | RegExp) => page.getByRole("heading", { name });
 const type = (page: Page, name: string) =>
   page.getByRole("checkbox", { name: new RegExp(`^${name} `) });
@@ -183,7 +183,7 @@ describe("the drawing of a window", () => {
     await details(page).getByText("Propose from node 2 to node").waitFor();
     const text = await textOf(details(page));
     expect(text).toContain("zxid (epoch 1, counter 1), payload zab-0");
-    expect(text).toMatch(/In tick \d+ node \d changes: last_zxid 0.0 → 1.1, history_len 0 → 1/);
+    expect(text).toMatch(/In tick \d+, node \d changes: last_zxid 0.0 → 1.1, history_len 0 → 1/);
     await page.mouse.move(0, 0);
     await details(page).getByText("Choose an arrow or a mark").waitFor();
     await propose.locator(".hit").click();

@@ -33,7 +33,7 @@ export function unheard({ node, step, all }: EventFacts, deadline: string): stri
   return `No leader reached node ${node} while its timer ran${others}.`;
 }
 
-/** What a leader's regular message does for its receiver; null if it leaves its timer as it is. */
+/** Says that a leader's message restarts the receiver's timer; null if the timer doesn't change. */
 export function putOff({ node, before, after }: EventFacts, deadline: string): string | null {
   if (before[deadline] === after[deadline]) return null;
   return `Without it, node ${node}'s timer would run out in tick ${before[deadline]} and start an election.`;

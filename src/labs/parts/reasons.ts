@@ -4,7 +4,7 @@ import type { LogEntry } from "./log_entry.ts";
 /** A node's columns of the lab's scope by name, including the hidden ones. */
 export type NodeValues = Readonly<Record<string, number | string>>;
 
-/** What is known of an event of a right run, and of the node that acts in it. */
+/** The facts that a reason can use: an event of a right run, and the node that acts in it. */
 export interface EventFacts {
   readonly node: number;
   readonly step: number;

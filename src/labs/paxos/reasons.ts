@@ -85,7 +85,7 @@ export const reasons: Reasons = {
   ],
   decided: [
     (known) =>
-      `Every later leader needs promises of ${quorumOf(known)}, so one of them will tell it this value.`,
+      `Every later leader needs promises of ${quorumOf(known)}, and at least one of those nodes has accepted this value.`,
     "A value is decided for its slot once a quorum has accepted it.",
   ],
   Decided: [

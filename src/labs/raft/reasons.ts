@@ -69,8 +69,8 @@ export const reasons: Reasons = {
       const { from, term, last_index, last_term } = partsOf<Request>(cause);
       const logs =
         last_index === log_len && last_term === own
-          ? `${logOf(log_len, own)}, like its own`
-          : `${logOf(last_index, last_term)}, so it is ahead of its own`;
+          ? `${logOf(log_len, own)}, like node ${node}'s`
+          : `${logOf(last_index, last_term)}, so it is ahead of node ${node}'s`;
       return `Node ${node} had not voted in term ${term} yet, and node ${from}'s log ${logs}.`;
     },
     "A node gives its vote to the first candidate of a term that asks, unless the candidate's log is behind its own.",

@@ -100,7 +100,7 @@ export const telling: Telling = {
         const { index } = contents["prev"] as { index: number };
         const last = index + (entries as number);
         const numbers = entries === 1 ? `entry ${last}` : `entries ${index + 1} to ${last}`;
-        // Many entries are counted, and their number must not follow that of a node.
+        // "a batch of" keeps the count apart from the node's id, which stands right before it.
         const sent =
           commands[0] == null
             ? numbers

@@ -4,7 +4,7 @@ import { type Zxid, zxidText } from "./telling.ts";
 
 const DEADLINE = "election_deadline";
 
-/** What a node tells of its epochs and its history. */
+/** The sender's epochs and last transaction, as a message carries them. */
 interface Standing {
   readonly epoch: number;
   readonly current_epoch: number;

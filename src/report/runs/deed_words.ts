@@ -3,7 +3,7 @@ import type { Lab } from "../../labs/lab.ts";
 import type { MessageArrival } from "../../labs/parts/events.ts";
 import { recordInWords } from "./events_words.ts";
 
-/** Who does what: `node 1 sends node 3 entries 1 to 21`. */
+/** Describes an event: `node 1 sends node 3 entries 1 to 21`. */
 export function deedOf(lab: Lab, event: EventRecord): string {
   const { row_name } = lab.scope;
   const { kind, from, to, type, tick } = event;

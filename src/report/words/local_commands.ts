@@ -37,7 +37,7 @@ export function dumpingLine(command: string, after: number | null): string {
   return `${command} ${after === null ? "--dump" : `--dump-after ${after}`}`;
 }
 
-/** What a report says of the program's command line. */
+/** The members `program` and `command` of a report's `reproduce`. */
 export function programLines(command: string, after: number | null) {
   return { program: `${dumpingLine(command, after)} > dump.bin`, command };
 }

@@ -22,7 +22,7 @@ export function pairInWords(actual: string, expected: string): string {
   const [theirs, ours] = [[...actual], [...expected]];
   const differing = theirs.findIndex((character, i) => character !== ours[i]);
   const isLong = theirs.length > SHOWN || ours.length > SHOWN;
-  // Of a beginning, the rest is missing.
+  // If the actual value is a prefix of the expected one, they differ at its end.
   const at = differing < 0 ? theirs.length : differing;
   const from = isLong ? Math.max(0, at - BEFORE) : 0;
   const part = (characters: readonly string[]): string => {

@@ -17,14 +17,14 @@ export function Details({
 }) {
   if (item === null) {
     return (
-      <section class="details" aria-label="What is pointed at">
+      <section class="details" aria-label="The chosen arrow or mark">
         <p class="hint">Choose an arrow or a mark to see what it holds and what it changes.</p>
       </section>
     );
   }
   const about = aboutOf(item);
   return (
-    <section class="details" aria-label="What is pointed at" aria-live="polite">
+    <section class="details" aria-label="The chosen arrow or mark" aria-live="polite">
       {"message" in item ? (
         <MessageDetails message={item.message} {...{ timeline, lab }} />
       ) : (
@@ -83,8 +83,9 @@ function MessageDetails({
         </p>
       ) : (
         <p>
-          In {step} {row_name} {to} changes: <b>{changes.join(", ") || "none of its fields"}</b>.
-          {changes.length > 0 && ` Other messages of that ${lab.step_name} may have a part in it.`}
+          In {step}, {row_name} {to} changes: <b>{changes.join(", ") || "none of its fields"}</b>.
+          {changes.length > 0 &&
+            ` Other messages of that ${lab.step_name} may have caused some of these changes.`}
         </p>
       )}
     </>

@@ -25,7 +25,7 @@ import { SETTLED, useSettled } from "./explore_hooks.ts";
 import { Logs } from "./explore_logs.tsx";
 import { Player } from "./explore_player.tsx";
 
-/** So many steps without an event are a long wait. */
+/** A wait is long if this many steps pass without an event. */
 const LONG_WAIT = 40;
 
 /** Tells the run event by event. Skips steps in which nothing new happens. */

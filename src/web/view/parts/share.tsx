@@ -5,7 +5,7 @@ import { CopyButton, CopyLine, DownloadButton, IS_LOCAL } from "./copy.tsx";
 
 /** A link holds all of its state, so any other Assay can show it. */
 const LOCAL =
-  "A click opens it only on this computer. Others open their own Assay page and press Ctrl+V.";
+  "A click opens it only on this computer. Others can paste it into their own Assay page.";
 
 /** The buttons below every result that save or copy its report, and copy its link. */
 export function Share({
