@@ -94,7 +94,7 @@ function* fieldsIn(fields: ReadFields, [from, until]: FieldRange, around: readon
     while (inside.length > around.length && fields.next(inside.at(-1) as number) <= at)
       inside.pop();
     const kind = fields.kind(at);
-    if (kind.ignored !== null) at = fields.next(at);
+    if (kind.ignored !== null || kind.isUnused) at = fields.next(at);
     else if (kind.leaf === null) inside.push(at++);
     else {
       yield { at, kind, offset: fields.start(at) >>> 3, path: fields.path(at, inside) };

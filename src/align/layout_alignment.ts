@@ -1,4 +1,4 @@
-import { haveSameBytes } from "../compare/same_values.ts";
+import { haveSameBytes, isComparedLeaf } from "../compare/same_values.ts";
 import { concatenated, countDifferences } from "../dump/bytes.ts";
 import { Pieces, type Work } from "../kernel/work.ts";
 import { LayoutFields } from "../layout_language/layout/layout_fields.ts";
@@ -60,8 +60,7 @@ function countFields(
 ): Pick<Alignment, "root_fields" | "knock_on_fields"> {
   let [root_fields, knock_on_fields, next, shift] = [0, 0, 0, 0];
   for (let at = 0; at < ours.size; at++) {
-    const { leaf, ignored } = ours.kind(at);
-    if (leaf === null || ignored !== null) continue;
+    if (!isComparedLeaf(ours.kind(at))) continue;
     const [start, end] = [ours.start(at) >>> 3, (ours.start(at + 1) + 7) >>> 3];
     for (let change = changes[next]; change && endOf(change) <= start; change = changes[++next]) {
       shift += change.actual_size - change.expected_size;

@@ -29,7 +29,7 @@ export function byteChanges(differences: LayoutDifferences): Change[] | null {
     (a, b) => a.ours[0] - b.ours[0] || a.theirs[0] - b.theirs[0],
   );
   const changes: Change[] = [];
-  const between = new EqualParts(ours, theirs);
+  const between = new EqualParts(ours, theirs, areAllKept ? changes : null);
   for (const span of spans) {
     const isLone = span.ours[0] === span.ours[1] || span.theirs[0] === span.theirs[1];
     const [from, until] = rangeOf(ours, span.ours, isLone);
@@ -52,9 +52,12 @@ class EqualParts {
   other = 0;
   private readonly ours: ReadFields;
   private readonly theirs: ReadFields;
+  private readonly changes: Change[] | null;
   private field = 0;
 
-  constructor(ours: ReadFields, theirs: ReadFields) {
+  /** `changes` takes the bytes that differ in between: one dump may have a bit field where the other has unused bits. */
+  constructor(ours: ReadFields, theirs: ReadFields, changes: Change[] | null) {
+    this.changes = changes;
     this.ours = ours;
     this.theirs = theirs;
   }
@@ -63,7 +66,11 @@ class EqualParts {
     const { at, other, ours, theirs } = this;
     [this.at, this.other] = [start, otherStart];
     const [one, two] = [ours.dump.subarray(at, start), theirs.dump.subarray(other, otherStart)];
-    return areEqual(one, two) || (one.length === two.length && this.isIgnored(at, start, other));
+    if (areEqual(one, two)) return true;
+    if (one.length !== two.length || !this.isIgnored(at, start, other)) return false;
+    if (this.changes === null) return true;
+    for (const change of changesBetween(one, two, at, other)) this.changes.push(change);
+    return true;
   }
 
   /** Whether only ignored fields differ in a part of the expected dump. */

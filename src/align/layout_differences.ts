@@ -1,4 +1,5 @@
 import { areBlocks, differingRuns } from "../compare/block_parts.ts";
+import { isComparedLeaf } from "../compare/same_values.ts";
 import { countDifferences } from "../dump/bytes.ts";
 import type { FieldKind } from "../layout_language/layout/field_kinds.ts";
 import type { ReadFields } from "../layout_language/walk/read_fields.ts";
@@ -124,9 +125,7 @@ export class LayoutDifferences {
 
   private countAll(fields: ReadFields, [from, until]: FieldRange): void {
     for (let at = from; at < until; at++) {
-      const { ignored, leaf } = fields.kind(at);
-      if (ignored !== null) at = fields.next(at) - 1;
-      else if (leaf !== null) this.count(fields, at, fields.bytes(at).length);
+      if (isComparedLeaf(fields.kind(at))) this.count(fields, at, fields.bytes(at).length);
     }
   }
 

@@ -1,5 +1,10 @@
 import { isRising } from "../compare/pairing.ts";
-import { type FieldPair, haveSameBytes, SameValues } from "../compare/same_values.ts";
+import {
+  areComparable,
+  type FieldPair,
+  haveSameBytes,
+  SameValues,
+} from "../compare/same_values.ts";
 import { UNITS_OF_A_FIELD } from "../dump/field_source.ts";
 import { releaseLarge } from "../kernel/memory.ts";
 import { Pieces, type Work } from "../kernel/work.ts";
@@ -77,15 +82,13 @@ class LayoutPairs {
     if (this.pieces.isFull(UNITS_OF_A_FIELD)) yield;
     const [kind, other] = [ours.kind(i), theirs.kind(j)];
     const mayDiffer = (kind.ignored !== null || other.ignored !== null) && !isLopsided(kind, other);
+    const isAlike = areComparable(ours, i, theirs, j);
+    if (kind.isUnused && other.isUnused && !isAlike) return;
     if (mayDiffer && areIgnored(kind, other)) {
       if (!haveSameBytes(ours, i, theirs, j)) {
         this.found.ignore(way, [i, ours.next(i)], [j, theirs.next(j)]);
       }
-    } else if (
-      mayDiffer ||
-      kind.same !== other.same ||
-      (kind.leaf === null) !== (other.leaf === null)
-    ) {
+    } else if (mayDiffer || !isAlike) {
       this.add("missing", [i, ours.next(i)], [j, j], key, before);
       this.add("added", [i, i], [j, theirs.next(j)], key, before);
     } else if (kind.leaf !== null) {
@@ -128,7 +131,8 @@ class LayoutPairs {
         else yield* this.lists([i, until], [j, otherUntil], inside);
         if (!isAlike && known !== null) known = undefined;
       }
-      [i, j, before] = [until, otherUntil, last];
+      if (last >= 0 && !ours.kind(last).isUnused) before = last;
+      [i, j] = [until, otherUntil];
     }
   }
 
@@ -265,12 +269,15 @@ class LayoutPairs {
     key: string | null,
     before: number,
   ): void {
-    if (isNothing(this.ours, ours) || isNothing(this.theirs, theirs)) return;
+    const isLone = what !== "different";
+    if (isLone && (isNothing(this.ours, ours) || isNothing(this.theirs, theirs))) return;
     // What follows an unreadable place isn't missing.
     if (what === "missing" && this.theirs.isUnread(theirs[0])) return;
     if (what === "added" && this.ours.isUnread(ours[0])) return;
     const isCompared =
-      this.values.isCompared(this.ours, ours) || this.values.isCompared(this.theirs, theirs);
+      !isLone ||
+      this.values.isCompared(this.ours, ours) ||
+      this.values.isCompared(this.theirs, theirs);
     if (isCompared) this.found.add({ what, way: this.way, ours, theirs, key, before });
     else this.found.ignore(this.way, ours, theirs);
   }
@@ -317,9 +324,11 @@ function isFollowedBy({ outer, place }: FieldKind, name: string): boolean {
   return fields.findIndex(({ id }) => id === name) > place;
 }
 
-/** Whether there is only a field without bytes: no case of its switch matches. */
+/** Whether there are only unused bits, or a field without bytes: no case of its switch matches. */
 function isNothing(fields: ReadFields, [from, until]: FieldRange): boolean {
-  return from + 1 === until && fields.kind(from).ignored === IS_NOTHING;
+  if (from + 1 !== until) return false;
+  const { ignored, isUnused } = fields.kind(from);
+  return isUnused || ignored === IS_NOTHING;
 }
 
 /** Whether two fields at the same place may differ. Those of different types are different fields, and each may differ or not. */

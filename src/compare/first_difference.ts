@@ -154,7 +154,7 @@ function orderInStructure(ours: ReadFields, i: number, theirs: ReadFields, j: nu
 /** The first field in a structure that is compared, or the field itself. */
 function firstLeaf(fields: ReadFields, from: number): number {
   let at = from;
-  while (fields.kind(at).leaf === null || fields.kind(at).ignored !== null) {
+  while (!fields.kind(from).isUnused && !isComparedLeaf(fields.kind(at))) {
     at = fields.kind(at).ignored === null ? at + 1 : fields.next(at);
   }
   return at;

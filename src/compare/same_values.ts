@@ -38,24 +38,35 @@ export class SameValues {
     const { ours, theirs } = this;
     const [end, otherEnd] = [ours.next(a), theirs.next(b)];
     let [i, j] = [this.skipIgnored(ours, a, end), this.skipIgnored(theirs, b, otherEnd)];
-    for (let count = 1; i < end && j < otherEnd; count++) {
+    for (let count = 1; i < end || j < otherEnd; count++) {
       if (count % FIELDS_OF_A_PIECE === 0) yield;
-      const [kind, other] = [ours.kind(i), theirs.kind(j)];
-      const isSame =
-        kind.same === other.same &&
-        (kind.leaf === null) === (other.leaf === null) &&
+      const isPair =
+        i < end &&
+        j < otherEnd &&
         (i === a || ours.index(i) === theirs.index(j)) &&
-        (kind.leaf === null || haveSameBytes(ours, i, theirs, j));
-      if (!isSame) return { ours: i, theirs: j };
-      i = this.skipIgnored(ours, i + 1, end);
-      j = this.skipIgnored(theirs, j + 1, otherEnd);
+        areComparable(ours, i, theirs, j);
+      if (isPair) {
+        const isSame = ours.kind(i).leaf === null || haveSameBytes(ours, i, theirs, j);
+        if (!isSame) return { ours: i, theirs: j };
+        i = this.skipIgnored(ours, i + 1, end);
+        j = this.skipIgnored(theirs, j + 1, otherEnd);
+      } else if (this.isUnused(ours, i, end)) i = this.skipIgnored(ours, ours.next(i), end);
+      else if (!this.isUnused(theirs, j, otherEnd)) return { ours: i, theirs: j };
+      else j = this.skipIgnored(theirs, theirs.next(j), otherEnd);
     }
-    return i < end || j < otherEnd ? { ours: i, theirs: j } : null;
+    return null;
   }
 
-  /** Whether some fields have any that may not differ. */
+  /** Whether a field or structure has nothing to compare but unused bits. */
+  private isUnused(fields: ReadFields, at: number, end: number): boolean {
+    return at < end && !this.isCompared(fields, [at, fields.next(at)]);
+  }
+
+  /** Whether some fields have any that may not differ. Unused bits don't count: one dump may lack them. */
   isCompared(fields: ReadFields, [from, until]: readonly [number, number]): boolean {
-    return this.skipIgnored(fields, from, until) < until;
+    let at = from;
+    while (at < until && !isComparedLeaf(fields.kind(at))) at++;
+    return at < until;
   }
 
   /** The first field from `at` on that is compared, or a structure that has one; `end` if there is none. */
@@ -72,6 +83,13 @@ export class SameValues {
     while (found < first && fields.next(found) <= first) found = fields.next(found);
     return found;
   }
+}
+
+/** Whether two fields or structures are of one kind. Unused bits must be equally many: otherwise the fields before them differ. */
+export function areComparable(ours: ReadFields, i: number, theirs: ReadFields, j: number): boolean {
+  const [kind, other] = [ours.kind(i), theirs.kind(j)];
+  if (kind.same !== other.same || (kind.leaf === null) !== (other.leaf === null)) return false;
+  return !kind.isUnused || kind.type === other.type;
 }
 
 /** Whether two fields have the same bytes, or the same bits. */
@@ -117,6 +135,7 @@ export function haveSameUnread(ours: ReadFields, theirs: ReadFields): boolean {
   return one == null || other == null ? one === other : areEqual(one, other);
 }
 
-export function isComparedLeaf({ leaf, ignored }: FieldKind): boolean {
-  return leaf !== null && ignored === null;
+/** Whether it is a field that may not differ, and no unused bits. */
+export function isComparedLeaf({ leaf, ignored, isUnused }: FieldKind): boolean {
+  return leaf !== null && ignored === null && !isUnused;
 }

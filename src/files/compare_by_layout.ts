@@ -11,7 +11,7 @@ import {
   findingDifference,
   firstWrong,
 } from "../compare/first_difference.ts";
-import { haveSameUnread, isComparedLeaf, SameValues } from "../compare/same_values.ts";
+import { haveSameUnread, SameValues } from "../compare/same_values.ts";
 import { areEqual, countDifferences } from "../dump/bytes.ts";
 import type { Work } from "../kernel/work.ts";
 import type { FilesCause } from "../layout_language/causes/files_cause.ts";
@@ -122,7 +122,7 @@ function* withoutMisread(
 function isCompared(name: string, { all }: FieldKinds): boolean {
   // The paths of a very large tree are cut short.
   const mayBe = (path: string) => isWithin(path, name) || path.startsWith(ANYWHERE);
-  return all.some((kind) => isComparedLeaf(kind) && mayBe(kind.path));
+  return all.some((kind) => kind.leaf !== null && kind.ignored === null && mayBe(kind.path));
 }
 
 /** A field that is `beside` the chosen ones may differ because of --only. */

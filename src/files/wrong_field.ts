@@ -8,7 +8,7 @@ import {
 } from "../compare/block_parts.ts";
 import { contextRows, type Divergence, END_OF_DUMP } from "../compare/comparator.ts";
 import type { FirstDifference } from "../compare/first_difference.ts";
-import type { SameValues } from "../compare/same_values.ts";
+import { isComparedLeaf, type SameValues } from "../compare/same_values.ts";
 import { unnamedPath } from "../dump/unnamed_bytes.ts";
 import { hex } from "../dump/value.ts";
 import type { Leaf } from "../dump/walk.ts";
@@ -131,8 +131,7 @@ function sideOf(fields: ReadFields, at: number | null) {
 /** The path of the last field before `at` that is compared. */
 function pathBefore(fields: ReadFields, at: number): string | null {
   for (let before = at - 1; before > 0; before--) {
-    const { leaf, ignored } = fields.kind(before);
-    if (leaf !== null && ignored === null) return fields.path(before);
+    if (isComparedLeaf(fields.kind(before))) return fields.path(before);
   }
   return null;
 }

@@ -144,6 +144,23 @@ test("an ignored bit field doesn't hide the other bits of its byte", async () =>
   );
 });
 
+test.each([
+  [["--ignore", "level"], 1],
+  [["--ignore", "unused_bits_after_level"], 0],
+  [["--only", "level"], 0],
+  [["--only", "unused_bits_after_level"], 1],
+])("other unused bits with %j give exit code %i", async (options, exit) => {
+  const bits = write(folder, "bits.ksy", "meta: {id: t}\nseq: [{id: level, type: b3}]");
+  const { code } = await diff(
+    Uint8Array.of(0xa0),
+    Uint8Array.of(0xa1),
+    "--layout",
+    bits,
+    ...options,
+  );
+  expect(code).toBe(exit);
+});
+
 describe("assay diff without a layout", () => {
   const TEXT = "one\ntwo\nthree\n";
   test.each([

@@ -118,6 +118,50 @@ describe("the first line has values as each file has them", () => {
   });
 });
 
+describe("unused bits are no part of the bit field before them", () => {
+  const LEVEL = "seq: [{id: level, type: b3}, {id: hp, type: u1}]";
+  const LOW = "seq: [{id: level, type: b3le}, {id: rank, type: b2be}]";
+  const INNER = `seq: [{id: units, type: unit, size: 1, repeat: eos}]
+types: {unit: {seq: [{id: level, type: b7}]}}`;
+  const PACKED = `seq:
+  - {id: n, type: u1, -assay-ignore: x}
+  - {id: marks, type: mark, repeat: expr, repeat-expr: n}
+  - {id: hp, type: u1}
+types: {mark: {seq: [{id: bits, type: b3}]}}`;
+  const UNUSED = "byte 0: unused_bits_after_level is 0b00001, expected 0b00000";
+  const ELEMENT = "byte 1: units[1].unused_bits_after_level is 0b1, expected 0b0";
+
+  test.each([
+    ["they have a name", LEVEL, "a007", "a107", [], UNUSED],
+    ["an ignored field doesn't hide them", LEVEL, "a007", "c107", ["level"], UNUSED],
+    ["they don't show an ignored field", LEVEL, "a007", "c007", ["level"], "match"],
+    ["they can be ignored", LEVEL, "a007", "a107", ["unused_bits_after_level"], "match"],
+    ["before a field that is cut off", LEVEL, "a007", "a1", [], UNUSED],
+    ["before another order of bits", LOW, "0540", "0d40", [], UNUSED],
+    ["at the end of a part", INNER, "0202", "0203", [], ELEMENT],
+    ["an ignored structure hides them", INNER, "0202", "0203", ["units[1]"], "match"],
+    ["in one element", INNER, "0202", "0303", ["units[0].unused_bits_after_level"], ELEMENT],
+    [
+      "a longer list",
+      PACKED,
+      "01a007",
+      "02a407",
+      [],
+      "byte 1: marks[1].bits is there, but not expected",
+    ],
+    ["an ignored one", PACKED, "01a007", "02a407", ["marks[].bits"], "match"],
+  ])("%s", async (_, fields, expected, actual, ignored, line) => {
+    expect(await told(fields, expected, actual, ignored)).toBe(line);
+  });
+
+  test("a field is not wrong because fewer bits follow it", async () => {
+    const { comparison } = await judged(PACKED, "01a007", "02a407");
+    expect(comparison.groups.flatMap(({ fields }) => fields)).toMatchObject([
+      { path: "marks[1].bits", expected_value: null, actual_value: "1" },
+    ]);
+  });
+});
+
 /** A list of tagged values: both cases call theirs `value`. */
 function tagged(one: string, other: string): string {
   return `seq: [{id: items, type: item, repeat: eos}]

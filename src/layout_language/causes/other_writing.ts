@@ -61,6 +61,7 @@ export function* findingByteOrder(ours: ReadFields, actual: Uint8Array): Work<st
   if (ours.dump.length !== actual.length) return null;
   const pieces = new Pieces();
   const reversed = new Set<FieldKind>();
+  const theirs = ours.in(actual);
   // The second time, all fields of the kinds that were found must be reversed.
   for (const isFirst of [true, false]) {
     for (let at = 0; at < ours.size; at++) {
@@ -71,6 +72,8 @@ export function* findingByteOrder(ours: ReadFields, actual: Uint8Array): Work<st
       let same = start;
       while (same < end && ours.dump[same] === actual[same]) same++;
       if (same === end && (isFirst || !reversed.has(kind))) continue;
+      // The bit field before them may be ignored.
+      if (kind.isUnused && ours.shown(at) === theirs.shown(at)) continue;
       const [right, wrong] = [ours.dump.subarray(start, end), actual.subarray(start, end)];
       const isNumber = /^[usf][248][lb]e$/.test(kind.leaf.label ?? "");
       if (!isNumber || !areEqual(Uint8Array.from(right).reverse(), wrong)) return null;

@@ -43,6 +43,8 @@ export class FieldKind {
   readonly repeats: readonly string[];
   /** Its place among the fields of its structure. Unread bytes come last. */
   readonly place: number;
+  /** Whether it is the unused bits after a bit field. */
+  readonly isUnused: boolean;
   /** Why it may differ: the reason for it, or for a structure around it; null if it may not. */
   readonly ignored: string | null;
   /** The layout's hint at the cause of a mismatch: its own, or that of the nearest structure around it. */
@@ -75,10 +77,12 @@ export class FieldKind {
     this.same = paths.get(this.path) ?? id;
     paths.set(this.path, this.same);
     this.repeats = isElement ? [...repeats, path] : repeats;
+    this.isUnused = field?.after !== undefined;
     this.place =
       field === null
         ? Number.MAX_SAFE_INTEGER
-        : ((outer as FieldKind).type as LayoutType).fields.indexOf(field);
+        : ((outer as FieldKind).type as LayoutType).fields.indexOf(field.after ?? field) +
+          (this.isUnused ? 0.5 : 0);
     this.ignored = ignored;
     this.culprit = field?.culprit ?? outer?.culprit ?? null;
   }

@@ -79,6 +79,8 @@ export interface LayoutField extends SourcePlace {
   readonly key: string | null;
   /** The layout's hint at the cause of a first mismatch here (-assay-culprit). */
   readonly culprit: string | null;
+  /** Only for unused bits, which the layout doesn't list: the bit field before them. */
+  readonly after?: LayoutField;
 }
 
 export interface LayoutInstance extends SourcePlace {

@@ -84,8 +84,9 @@ class LayoutSteps extends FieldSteps {
     // Bit fields that begin inside a byte share it with the one before.
     let after = this.at + 1;
     for (; after < read.size && (read.start(after) & 7) !== 0; after++) {
-      const { leaf: other, field } = read.kind(after);
-      if (other !== null && field !== null && !this.ids.includes(field.id)) this.ids.push(field.id);
+      const { leaf: other, field, isUnused } = read.kind(after);
+      const isNamed = other !== null && field !== null && !isUnused;
+      if (isNamed && !this.ids.includes(field.id)) this.ids.push(field.id);
     }
     this.size = ((read.start(after) + 7) >>> 3) - start;
     this.leaf =

@@ -21,8 +21,9 @@ export class FieldHashes {
     // Backwards, so that the parts of a structure come first.
     for (let at = until - 1; at >= from; at--) {
       if (this.pieces.isFull(1)) yield;
-      const { ignored, leaf, same } = fields.kind(at);
-      if (ignored !== null || all[at] !== NOTHING) continue;
+      const { ignored, isUnused, leaf, same } = fields.kind(at);
+      // An equal element may lack the unused bits.
+      if (ignored !== null || isUnused || all[at] !== NOTHING) continue;
       if (leaf !== null) all[at] = hashOfBytes(fields, at, same);
       else {
         let hash = NOTHING;

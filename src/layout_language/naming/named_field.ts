@@ -2,6 +2,7 @@ import { didYouMean } from "../../text/near_names.ts";
 import type { FieldType, LayoutField, LayoutType } from "../layout/field_type.ts";
 import type { LayoutNames } from "../layout/layout_names.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
+import { withUnused } from "../layout/unused_bits.ts";
 
 /** How many names a mistyped one is compared with. */
 const MOST_NAMES = 2000;
@@ -24,7 +25,9 @@ export function unfitForOnly(layout: LayoutFile, name: string): string | null {
 export function fieldsBeside({ main, names }: LayoutFile, chosen: readonly string[]): string[] {
   const beside: string[] = [];
   const add = (types: Iterable<LayoutType>, prefix: string): void => {
-    const fields = [...types].flatMap((type) => type.fields.map((field) => ({ field, type })));
+    const fields = [...types].flatMap((type) =>
+      withUnused(type.fields).map((field) => ({ field, type })),
+    );
     // The cases of a switch may share a name.
     for (const [id, all] of Map.groupBy(fields, ({ field }) => field.id)) {
       const forms = [`${prefix}${id}`, `${prefix}${id}[]`];
@@ -59,7 +62,7 @@ function typesAlong({ main, names }: LayoutFile, name: string): readonly LayoutT
     const fits = ({ repeat }: LayoutField) =>
       index === undefined ? repeat === null || isLast : repeat !== null;
     const found = types.flatMap((type) =>
-      type.fields
+      withUnused(type.fields)
         .filter((field) => field.id === id && fits(field))
         .map((field) => ({ field, type })),
     );

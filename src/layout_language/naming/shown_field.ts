@@ -28,6 +28,9 @@ export function shownField(value: LayoutValue): string {
 
 /** The value of a field that was found, for people to read. Bytes that aren't valid UTF-8 are shown as the dump has them. */
 export function shownFound(found: FoundField): string {
+  const { field, type, bits } = found;
+  // Unused bits are no number.
+  if (field?.after && type.kind === "bits") return `0b${bits.toString(2).padStart(type.bits, "0")}`;
   const bytes = found.utf8();
   return bytes === null ? shownField(found.value()) : utf8Text(bytes);
 }

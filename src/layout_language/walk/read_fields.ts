@@ -7,6 +7,7 @@ import type { LayoutValue, ReadStruct } from "../expressions/layout_value.ts";
 import { type FieldKind, FieldKinds, type LayoutLeaf, leafFrom } from "../layout/field_kinds.ts";
 import type { FieldExtent, LayoutField } from "../layout/field_type.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
+import { unusedAfter, unusedType } from "../layout/unused_bits.ts";
 import type { FoundField } from "./found_field.ts";
 import { DumpWalk, type LayoutBreach } from "./walk_dump.ts";
 
@@ -34,8 +35,8 @@ const STRUCT = 1 << 30;
 
 /**
  * The fields and structures of a dump, numbered from 0 in its order: a structure comes before its parts. They cover the dump up to
- * byte `end`, because bytes without a name are fields too. Twelve bytes for each, since a dump may have millions. Positions are in
- * bits.
+ * byte `end`, because unused bits and bytes without a name are fields too. Twelve bytes for each, since a dump may have millions.
+ * Positions are in bits.
  */
 export class ReadFields {
   readonly dump: Uint8Array;
@@ -61,6 +62,8 @@ export class ReadFields {
   /** Where a field starts; for a structure, the number after its last part. */
   private places = new Uint32Array(FIRST_SIZE);
   private endBit = 0;
+  /** The structure that has the last field. */
+  private holder: ReadStruct | null = null;
   private readonly counts: number[] = [];
   private readonly open: OpenStruct[] = [];
 
@@ -237,6 +240,7 @@ export class ReadFields {
     if ("extent" in type && type.extent.terminator !== null && type.extent.size !== null) {
       this.addLeftover(at, found, type.extent);
     }
+    this.holder = holder;
     this.end = Math.max(this.end, found.end);
     this.endBit = type.kind === "bits" ? start + type.bits : 8 * found.end;
   }
@@ -258,14 +262,14 @@ export class ReadFields {
   /** Adds all that can't be read as one field: the one at which the reading stopped. */
   private addUnread(place: DumpFault["place"]): void {
     if (place !== null) this.endParts(place.holder);
-    const { kinds, endBit } = this;
+    const { kinds } = this;
     if (place === null) {
       while (this.open.length > 1) this.leave();
-      this.unread = this.add(kinds.unnamed, -1, endBit);
+      this.unread = this.add(kinds.unnamed, -1, this.endBit);
     } else {
+      if (place.field.type.kind !== "bits") this.skipTo(this.end);
       const { kind } = this.enter(place.holder);
-      const start = place.field.type.kind === "bits" ? endBit : 8 * this.end;
-      this.unread = this.add(kinds.unreadable(kind, place.field), place.index, start);
+      this.unread = this.add(kinds.unreadable(kind, place.field), place.index, this.endBit);
     }
   }
 
@@ -276,9 +280,7 @@ export class ReadFields {
     const { struct: part = null } =
       this.open.find(({ struct }) => !around.has(struct) && struct?.io !== struct?.holder?.io) ??
       {};
-    if (part === null || part.io.end <= this.end) return;
-    this.skipTo(part.io.end);
-    this.endBit = 8 * this.end;
+    if (part !== null) this.skipTo(part.io.end);
   }
 
   private add(kind: FieldKind, index: number, place: number): number {
@@ -324,8 +326,10 @@ export class ReadFields {
     if (struct !== undefined) this.places[struct.at] = this.size;
   }
 
-  /** Adds the bytes before byte `offset` that no field has. They belong to the structure whose size includes them. */
+  /** Adds the bits and bytes before byte `offset` that no field has. They belong to the structure whose size includes them. */
   private skipTo(offset: number): void {
+    if (8 * offset < this.endBit) return;
+    if ((this.endBit & 7) !== 0) this.addUnused();
     while (this.end < offset) {
       const { struct } = this.open.at(-1) as OpenStruct;
       const isSized = struct !== null && struct.io !== struct.holder?.io;
@@ -335,6 +339,16 @@ export class ReadFields {
         this.end = until;
       } else this.leave();
     }
+    this.endBit = 8 * this.end;
+  }
+
+  /** Adds the rest of the byte in which the last field ends. */
+  private addUnused(): void {
+    const { field, type } = this.kind(this.size - 1);
+    const { kind: outer } = this.open.at(-1) as OpenStruct;
+    const unused = unusedAfter(field as LayoutField);
+    const bits = unusedType(-this.endBit & 7, "isLittleEndian" in type && type.isLittleEndian);
+    this.add(this.kinds.of(outer, unused, bits, this.holder as ReadStruct, -1), -1, this.endBit);
   }
 }
 

@@ -87,7 +87,7 @@ export function widthsDocument({
       offset: value.offset,
       description:
         actual_value === expected_value
-          ? `${path} is followed by other bits`
+          ? `${path} has the same value in other bytes`
           : `${path} is ${actual_value}, expected ${expected_value}`,
     })),
   ].sort((a, b) => a.offset - b.offset);

@@ -38,7 +38,7 @@ const FORMS: readonly Reader[] = [
   ],
   // The widths are checked as data.
   [
-    /^.+ (is|are) written as \w+, not as \w+$|is followed by other bits$/,
+    /^.+ (is|are) written as \w+, not as \w+$|has the same value in other bytes$/,
     () => ({ what: "recurring" }),
   ],
   // What `text` reports of lines is checked as data.

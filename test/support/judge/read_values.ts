@@ -10,6 +10,8 @@ interface Place {
   readonly order: readonly number[];
   /** Why it may differ: its own mark, or that of a structure around it. */
   readonly ignored: string | null;
+  /** The mark of a structure around it. */
+  readonly outerIgnored?: string | null;
   /** The type of the structure that has the field. */
   readonly holder: string;
   /** The path of the structure that has bytes without a name. */
@@ -22,6 +24,8 @@ export interface Leaf extends Place {
   readonly kind: Kind | null;
   /** Hex digits, or single bits for bit fields: two leaves are equal if these are. */
   readonly raw: string;
+  /** Whether it is the bits between a bit field and the next byte. */
+  readonly isUnused?: boolean;
   readonly start: number;
   readonly end: number;
   readonly value: bigint | number | string | Uint8Array | boolean;
@@ -106,6 +110,7 @@ class Reader {
         path: outer.path === "" ? id : `${outer.path}.${id}`,
         order: [...outer.order, i],
         ignored: outer.ignored ?? field.ignored,
+        outerIgnored: outer.ignored,
         holder: name,
       };
       if (repeat === null) this.value(kind, place, known);
@@ -275,11 +280,22 @@ class Reader {
     this.leaves.push({ ...place, kind, raw: bits.join(""), start, end: this.at, value });
   }
 
-  /** Bits before the next whole byte belong to the last bit field. */
+  /** Bits before the next whole byte are a leaf of their own. */
   skipBits(): void {
     if (this.bits.length === 0) return;
-    const last = this.leaves.pop() as Leaf;
-    this.leaves.push({ ...last, raw: `${last.raw} ${this.bits.join("")}` });
+    const { path, order, holder, outerIgnored = null } = this.leaves.at(-1) as Leaf;
+    this.leaves.push({
+      path: path?.replace(/(\w+)(\[\d+\])?$/, "unused_bits_after_$1") ?? null,
+      order: [...order, Number.POSITIVE_INFINITY],
+      ignored: outerIgnored,
+      holder,
+      isUnused: true,
+      kind: { is: "bits", bits: this.bits.length },
+      raw: this.bits.join(""),
+      start: this.at - 1,
+      end: this.at,
+      value: `0b${(this.areBitsLittle ? this.bits.toReversed() : this.bits).join("")}`,
+    });
     this.bits = [];
   }
 

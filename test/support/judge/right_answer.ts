@@ -37,8 +37,11 @@ export function rightAnswer(
     Reading,
   ];
   const mayDiffer = (leaf: Leaf) => leaf.ignored !== null;
+  // Unused bits are only compared with equally many at the same place.
+  const isLone = ({ isUnused, path, raw }: Leaf) =>
+    isUnused && readings.some((one) => leafAt(one, path ?? "")?.raw.length !== raw.length);
   const [ours, theirs] = readings.map(({ leaves }) =>
-    leaves.filter((leaf) => !mayDiffer(leaf)),
+    leaves.filter((leaf) => !mayDiffer(leaf) && !isLone(leaf)),
   ) as [Leaf[], Leaf[]];
   let at = 0;
   while (at < ours.length && isSame(ours[at], theirs[at])) at++;

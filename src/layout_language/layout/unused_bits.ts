@@ -1,0 +1,39 @@
+import type { FieldType, LayoutField } from "./field_type.ts";
+
+type BitsType = Extract<FieldType, { kind: "bits" }>;
+
+/** By bit order and width. Kinds of fields tell types apart by their identity. */
+const TYPES = [false, true].map((isLittleEndian) =>
+  Array.from({ length: 8 }, (_, bits): BitsType => {
+    return { kind: "bits", label: `b${bits}`, bits, isLittleEndian };
+  }),
+);
+
+export function unusedType(bits: number, isLittleEndian: boolean): BitsType {
+  return TYPES[Number(isLittleEndian)]?.[bits] as BitsType;
+}
+
+const FIELDS = new WeakMap<LayoutField, LayoutField>();
+
+/** The bits between a bit field and the next whole byte, as a field. Its width depends on the dump. */
+export function unusedAfter(field: LayoutField): LayoutField {
+  const unused = FIELDS.get(field) ?? {
+    ...field,
+    id: `unused_bits_after_${field.id}`,
+    type: unusedType(0, false),
+    after: field,
+    ...{ enum: null, repeat: null, doc: null, ignored: null, key: null, culprit: null },
+  };
+  FIELDS.set(field, unused);
+  return unused;
+}
+
+/** Some fields, and the unused bits that may follow them. */
+export function withUnused(fields: readonly LayoutField[]): LayoutField[] {
+  return fields.flatMap((field) => (mayBeBits(field.type) ? [field, unusedAfter(field)] : field));
+}
+
+function mayBeBits(type: FieldType | null): boolean {
+  if (type?.kind !== "switch") return type?.kind === "bits";
+  return mayBeBits(type.other) || type.cases.some(([, one]) => mayBeBits(one));
+}
