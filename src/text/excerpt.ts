@@ -5,11 +5,16 @@ const SHOWN_BYTES = 4096;
 /** How many equal bytes are kept before the first difference. */
 const BEFORE = 64;
 
+/** Where the character with this byte begins. In UTF-8, that is at most three bytes earlier. */
+export function characterStart(bytes: Uint8Array, offset: number): number {
+  let at = offset;
+  while (at > Math.max(0, offset - 3) && ((bytes[at] ?? 0) & 0xc0) === 0x80) at--;
+  return at;
+}
+
 /** The text of some bytes, from `from` on; `…` stands for what is cut off. */
 export function excerpt(bytes: Uint8Array, from = 0): string {
-  let start = bytes.length <= SHOWN_BYTES ? 0 : from;
-  // Not in the middle of a character.
-  while (start > 0 && ((bytes[start] as number) & 0xc0) === 0x80) start--;
+  const start = bytes.length <= SHOWN_BYTES ? 0 : characterStart(bytes, from);
   const end = Math.min(bytes.length, start + SHOWN_BYTES);
   const text = new TextDecoder("utf-8", { fatal: false, ignoreBOM: true }).decode(
     bytes.subarray(start, end),

@@ -337,12 +337,12 @@ enums: { mode: { 1: steady, 2: blinking } }`;
       ...(await coloursOf(page, ".panes .expected .bytes .differs")).slice(0, 1),
       ...(await coloursOf(page, ".panes .actual .bytes .differs")).slice(0, 1),
     ];
-    const log = ["tick 1", "tick 2", "hp 40", "tick 3"];
+    const log = ["tick 1", "tick 2", "hp 387", "tick 3"];
     await dropFiles(page, {
       "a.log": bytes(log.join("\n")),
-      "b.log": bytes(log.with(2, "hp 39").join("\n")),
+      "b.log": bytes(log.with(2, "hp 381").join("\n")),
     });
-    await expect.poll(() => page.locator(".lines mark").allInnerTexts()).toEqual(["40", "39"]);
+    await expect.poll(() => page.locator(".lines mark").allInnerTexts()).toEqual(["387", "381"]);
     expect(await textOf(page.locator(".lines .legend"))).toBe("A a.log (expected) B b.log");
     expect(await coloursOf(page, ".lines mark")).toEqual(inBytes);
     // Noise can't be compressed.

@@ -124,8 +124,8 @@ test("several wrong bytes without a name don't look like one number", async () =
 });
 
 const changedIn = ({ lines }: ComparedFiles) =>
-  lines?.stretches.flat().flatMap(({ expected, actual, marked }) => {
-    if (expected === null) return actual?.text.slice(marked?.from, marked?.until);
+  lines?.stretches.flat().flatMap(({ expected, actual, parts }) => {
+    if (expected === null) return parts?.[1] ?? actual?.text;
     return actual === null ? expected.text : [];
   });
 

@@ -37,10 +37,37 @@ test("differing lines are shown with three lines around them, and their changed 
       " 18 line 18",
     ],
   ]);
-  expect(stretches[0]?.find(({ actual }) => actual?.text === "line three")?.marked).toEqual({
-    from: 5,
-    until: 10,
-  });
+  expect(stretches[0]?.[3]?.parts).toEqual(["line ", "three", ""]);
+});
+
+test.each([
+  ["bytes=387 ok", "bytes=381 ok", "bytes=[387] ok", "bytes=[381] ok"],
+  ["n 10", "n 100", "n [10]", "n [100]"],
+  ["x=-1.25e-7.", "x=-1.35e-7.", "x=[-1.25e-7].", "x=[-1.35e-7]."],
+  ["hp 1", "hp -1", "hp [1]", "hp [-1]"],
+  ["node-3 up", "node-4 up", "node-[3] up", "node-[4] up"],
+  ["die Größe ist", "die Grüße ist", "die [Größe] ist", "die [Grüße] ist"],
+  ["订单已发货", "订单未发货", "订单[已]发货", "订单[未]发货"],
+  ["8,4,12.50,50.00,n", "8,5,12.50,62.50,n", "8,[4],12.50,[50.00],n", "8,[5],12.50,[62.50],n"],
+  ["it was started", "it was not restarted", "it was [started]", "it was [not restarted]"],
+  ["a red fox ran", "a big dog ran", "a [red fox] ran", "a [big dog] ran"],
+])("whole numbers and words are marked: %s and %s", (a, b, ...marked) => {
+  const rows = diff(a, b).stretches.flat();
+  const bracketed = rows.map(({ parts }) => parts?.map((one, i) => (i % 2 ? `[${one}]` : one)));
+  expect(bracketed.map((parts) => parts?.join(""))).toEqual(marked);
+});
+
+test("the parts of a changed line give the line, and the unmarked ones are the same in both", () => {
+  const line = fc.string({ unit: fc.constantFrom(..."ab1.- =ä订😀"), minLength: 1, maxLength: 12 });
+  fc.assert(
+    fc.property(line, line, (a, b) => {
+      fc.pre(a !== b);
+      const rows = diff(`${a}\n`, `${b}\n`).stretches.flat();
+      expect(rows.map(({ parts }) => parts?.join(""))).toEqual([a, b]);
+      const [ours, theirs] = rows.map(({ parts }) => parts?.filter((_, i) => i % 2 === 0));
+      expect(ours).toEqual(theirs);
+    }),
+  );
 });
 
 test("an inserted or lost line is one row", () => {
@@ -78,8 +105,7 @@ test("the rows hold all differing lines of both texts, and pair only equal ones"
   );
 });
 
-const markedIn = ({ expected, actual, marked }: LineRow) =>
-  (expected ?? actual)?.text.slice(marked?.from, marked?.until);
+const markedIn = ({ parts }: LineRow) => parts?.[1];
 
 test("a long line is cut around its first difference, and every cut has a mark", () => {
   const [head, tail] = ["é".repeat(3000), "z".repeat(3000)];
@@ -91,6 +117,10 @@ test("a long line is cut around its first difference, and every cut has a mark",
     `+2 …${"é".repeat(50)}ö${"z".repeat(100)}…`,
   ]);
   expect(changed.slice(1).map(markedIn)).toEqual(["ä", "ö"]);
+  expect(rows(`${tail} n=387 ${tail}`, `${tail} n=397 ${tail}`).map(markedIn)).toEqual([
+    "387",
+    "397",
+  ]);
   expect(rows(`${head}end`, head).map(markedIn)).toEqual(["end", ""]);
   expect(rows(`${head}a${tail}a`, `${head}b${tail}b`).map(markedIn)).toEqual(
     ["a", "b"].map((first) => `${first}${"z".repeat(299)}…`),

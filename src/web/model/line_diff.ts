@@ -1,7 +1,8 @@
-import { equalEnds } from "../../align/edit_script.ts";
+import { changedPart, changedWords } from "../../files/changed_words.ts";
 import type { TwoFiles } from "../../files/files_findings.ts";
 import type { LineDifferences, MovedLines } from "../../files/line_differences.ts";
 import { plural } from "../../report/words/plural.ts";
+import { characterStart } from "../../text/excerpt.ts";
 import type { LineMask } from "../../text/line_mask.ts";
 
 /** A line, with its number from 1; 0 for a remark. */
@@ -14,8 +15,8 @@ interface NumberedLine {
 export interface LineRow {
   readonly expected: NumberedLine | null;
   readonly actual: NumberedLine | null;
-  /** The changed characters of a line, without `until`; null if the line isn't changed. */
-  readonly marked: { readonly from: number; readonly until: number } | null;
+  /** The text of a changed line in parts: every second one differs. */
+  readonly parts?: readonly string[];
 }
 
 /** The lines that differ between two texts, with some equal ones around them. */
@@ -52,7 +53,7 @@ export function lineDiffOf(
     for (let n = 0; n < count; n++) {
       const [one, other] = [ours.line(i++), theirs.line(j++)];
       if (one === null || other === null) return;
-      stretches.at(-1)?.push({ expected: one, actual: other, marked: null });
+      stretches.at(-1)?.push({ expected: one, actual: other });
     }
   };
   const shown = moved === null ? differences : inAnotherOrder(moved);
@@ -77,12 +78,8 @@ export function lineDiffOf(
       ourLine && theirLine
         ? changedRows([ours.bytesOf(i), theirs.bytesOf(j)], [i, j], mask)
         : [
-            ...ours
-              .lines(i, removed)
-              .map((line) => ({ expected: line, actual: null, marked: null })),
-            ...theirs
-              .lines(j, added)
-              .map((line) => ({ expected: null, actual: line, marked: null })),
+            ...ours.lines(i, removed).map((line) => ({ expected: line, actual: null })),
+            ...theirs.lines(j, added).map((line) => ({ expected: null, actual: line })),
           ];
     stretches.at(-1)?.push(...own);
     [i, j, rows] = [i + removed, j + added, rows + after + before + own.length];
@@ -104,44 +101,28 @@ function inAnotherOrder({ first, count, expected_count }: MovedLines) {
 /** Two versions of a line with their changed parts. Long ones are cut around the first difference. */
 function changedRows(lines: TwoFiles, numbers: readonly number[], mask?: LineMask): LineRow[] {
   const [one, other] = mask ? [mask.over(lines[0]), mask.over(lines[1])] : lines;
-  const ends = equalEnds(one, other);
-  const prefix = Math.min(startOf(one, ends.prefix), startOf(other, ends.prefix));
-  let { suffix } = ends;
-  while (suffix > 0 && isInCharacter(one, one.length - suffix)) suffix--;
   const isLong = lines.some(({ length }) => length > LINE);
-  const most = isLong ? 3 * NEAR : LINE;
+  const edges = isLong ? changedPart(one, other) : changedWords(one, other);
   return lines.map((line, i) => {
-    const inLine = (offset: number) => mask?.offsetIn(line, offset) ?? offset;
-    const [from, until] = [inLine(prefix), inLine((i === 0 ? one : other).length - suffix)];
-    const start = isLong ? startOf(line, Math.max(0, from - NEAR)) : 0;
-    const head = (start > 0 ? "…" : "") + cut(line.subarray(start, from), LINE);
-    const changed = cut(line.subarray(from, until), most);
-    const tail = until - from > most ? "" : cut(line.subarray(until), isLong ? NEAR : LINE);
-    const marked =
-      prefix + suffix > 0 ? { from: head.length, until: head.length + changed.length } : null;
-    const shown = { number: numbers[i] ?? 0, text: head + changed + tail };
-    return { expected: i === 0 ? shown : null, actual: i === 0 ? null : shown, marked };
+    const offsets = edges[i]?.map((offset) => mask?.offsetIn(line, offset) ?? offset) ?? [];
+    const start = isLong ? characterStart(line, Math.max(0, (offsets[0] ?? 0) - NEAR)) : 0;
+    const parts = [start, ...offsets].map((from, n) =>
+      cut(line.subarray(from, offsets[n]), isLong && n > 0 ? (n === 1 ? 3 : 1) * NEAR : LINE),
+    );
+    if (start > 0) parts[0] = `…${parts[0]}`;
+    if (isLong && (offsets[1] ?? 0) - (offsets[0] ?? 0) > 3 * NEAR) parts.pop();
+    const shown = { number: numbers[i] ?? 0, text: parts.join("") };
+    return { expected: i === 0 ? shown : null, actual: i === 0 ? null : shown, parts };
   });
 }
 
 /** The text of the first bytes, with `…` if there are more. */
 function cut(bytes: Uint8Array, most: number): string {
-  const end = bytes.length > most ? startOf(bytes, most) : bytes.length;
+  const end = bytes.length > most ? characterStart(bytes, most) : bytes.length;
   const text = new TextDecoder("utf-8", { fatal: false, ignoreBOM: true }).decode(
     bytes.subarray(0, end),
   );
   return end < bytes.length ? `${text}…` : text;
-}
-
-/** Where the character with this byte begins. In UTF-8, that is at most three bytes earlier. */
-function startOf(bytes: Uint8Array, offset: number): number {
-  let at = offset;
-  while (at > Math.max(0, offset - 3) && isInCharacter(bytes, at)) at--;
-  return at;
-}
-
-function isInCharacter(bytes: Uint8Array, at: number): boolean {
-  return ((bytes[at] ?? 0) & 0xc0) === 0x80;
 }
 
 /** Reads lines by their numbers, which must ascend. */

@@ -106,21 +106,20 @@ export function JsonTable({
   );
 }
 
-function Line({ expected, actual, marked, isCurrent }: LineRow & { isCurrent: boolean }) {
+function Line({ expected, actual, parts, isCurrent }: LineRow & { isCurrent: boolean }) {
   const line = expected ?? actual;
   if (line === null) return null;
   const { number, text } = line;
   const [kind, sign] = actual === null ? ["removed", "A"] : expected === null ? ["added", "B"] : [];
-  const { from, until } = marked ?? { from: 0, until: 0 };
   return (
     <li class={kind} aria-current={isCurrent || undefined}>
       <span class="line-number">{number || ""}</span>
       <b aria-hidden="true">{sign}</b>
       <span class="line-text">
         {sign && <span class="unseen">in {sign}: </span>}
-        {shown(text.slice(0, from))}
-        {until > from && <mark>{shown(text.slice(from, until))}</mark>}
-        {shown(text.slice(until))}
+        {(parts ?? [text])
+          .map(shown)
+          .map((part, i) => (i % 2 && part ? <mark key={i}>{part}</mark> : part))}
       </span>
     </li>
   );
