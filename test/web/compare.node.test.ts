@@ -143,35 +143,64 @@ describe("two files", () => {
     await said(other, "MISMATCH b.json, byte 7: at is 5, expected 1");
   });
 
-  test("of logs lead past their timestamps, and count the differences that the notes leave out", {
-    tags: "deep",
-  }, async () => {
+  const served = (run: number, size: number, path = "/orders") =>
+    bytes(
+      Array.from({ length: 60 }, (_, i) => {
+        const sent = i === 40 || i === 55 ? size : 100;
+        return `${run}:00:00 pid=${run} GET ${path}/${i} bytes=${sent} ok\n`;
+      }).join(""),
+    );
+
+  test("of logs show the real difference first, and say what is left out; a click counts that too, also in the link", async () => {
     const page = await openCompare();
-    const log = (hour: number, hp: number) =>
-      bytes(
-        Array.from({ length: 60 }, (_, i) => `${hour}:00:00 #${i} ${i % 2 ? hp : 0}\n`).join(""),
-      );
-    await dropFiles(page, { "a.log": log(10, 7), "b.log": log(11, 8) });
-    await page.getByText("Apart from timestamps, the first difference is in line 2.").waitFor();
-    await page.getByText("and 26 more", { exact: true }).waitFor();
-    await page.getByRole("button", { name: "Ignore timestamps" }).click();
-    await said(page, 'MISMATCH b.log, byte 26: line 2 is "<time> #1 8", expected "<time> #1 7"');
+    await dropFiles(page, { "a.log": served(10, 387), "b.log": served(11, 381) });
+    await said(page, 'MISMATCH b.log: line 41 has "bytes=381", expected "bytes=387"');
+    expect(await page.locator(".result .note").allInnerTexts()).toEqual([
+      "Also different, but left out: timestamps, pid= values. Count them",
+    ]);
+    expect(await page.locator(".lines mark").allInnerTexts()).toEqual(["387", "381", "387", "381"]);
     await page.getByRole("button", { name: "Previous difference" }).click();
-    await page.locator(".lines [aria-current]").getByText("#59").waitFor();
-    await page.getByRole("button", { name: "Stop ignoring timestamps" }).waitFor();
+    await page.locator(".lines [aria-current]").getByText("/55").waitFor();
     expect(await violations(page)).toEqual([]);
+    await page.waitForFunction(() => location.hash.includes("files="));
+    const { hash } = new URL(page.url());
+    await page.getByRole("button", { name: "Count them" }).click();
+    await verdict(page).getByText("line 1 and 57 more lines differ").waitFor();
+    await page.waitForFunction((before) => location.hash !== before, hash);
+    const other = await open(new URL(page.url()).hash);
+    await other.getByText("pid= values, the first difference is in line 41.").waitFor();
   });
 
-  test("of logs have a button for each part that varies", { tags: "deep" }, async () => {
+  test("of logs that differ only in noise don't match until it is ignored", async () => {
     const page = await openCompare();
-    const log = (n: number) =>
-      bytes([..."abcdefgh"].map((one) => `${n}:00:00 pid=${n} ${one}\n`).join(""));
-    await dropFiles(page, { "a.log": log(10), "b.log": log(11) });
+    await dropFiles(page, { "a.log": served(10, 387), "b.log": served(11, 387) });
+    await said(page, "MISMATCH b.log: the lines differ only in timestamps and pid= values");
     await page.getByRole("button", { name: "Ignore pid=" }).click();
-    await page.getByText("Apart from timestamps, the compared lines are the same.").waitFor();
+    await said(page, "MISMATCH b.log: the lines differ only in timestamps");
     await page.getByRole("button", { name: "Ignore timestamps" }).click();
     await verdict(page).getByText("everything that is compared agrees").waitFor();
     await page.getByRole("button", { name: "Stop ignoring pid=" }).waitFor();
+  });
+
+  test("of logs with long lines show both values on a phone's first screen, above the buttons that share them", async () => {
+    const page = await openCompare();
+    await page.setViewportSize({ width: 390, height: 844 });
+    const path = "/orders".repeat(30);
+    await dropFiles(page, { "a.log": served(10, 387, path), "b.log": served(11, 381, path) });
+    const wrong = page.locator(".lines .added mark").first();
+    await wrong.waitFor();
+    await settled(page);
+    const [mark, share] = [await wrong.boundingBox(), await page.locator(".share").boundingBox()];
+    expect((mark?.y ?? 844) + (mark?.height ?? 0)).toBeLessThan(Math.min(844, share?.y ?? 0));
+    expect(await isWide(page)).toBe(false);
+  });
+
+  test("of text count the differences that the notes leave out", { tags: "deep" }, async () => {
+    const page = await openCompare();
+    const text = (hp: number, end: string) =>
+      bytes(Array.from({ length: 60 }, (_, i) => `#${i} ${i % 2 ? hp : 0}${end}`).join(""));
+    await dropFiles(page, { "a.log": text(7, "\n"), "b.log": text(8, "\r\n") });
+    await page.getByText("and 26 more", { exact: true }).waitFor();
   });
 
   test("of JSON say where one is invalid, and that only the order differs, which can be ignored", {
@@ -366,6 +395,8 @@ test("inserted bytes are told once, and a changed line isn't read out as only in
   await dropFiles(page, { "a.bin": right, "b.bin": wrong });
   await verdict(page).getByText("were inserted").waitFor();
   expect(await page.locator(".result").getByText("were inserted").count()).toBe(1);
+  // Inserted bytes have no number to be compared with.
+  expect(await page.locator(".inspector").isVisible()).toBe(false);
   await dropFiles(page, { "a.txt": bytes("hp 1\n"), "b.txt": bytes("hp 2\n") });
   const lines = page.locator(".line-text");
   await expect.poll(() => lines.allTextContents()).toEqual(["in A: hp 1", "in B: hp 2"]);

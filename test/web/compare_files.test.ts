@@ -69,18 +69,21 @@ types:
   );
 });
 
-function comparedTexts(one: string, other: string, ignore: string[] = []) {
+function comparedTexts(one: string, other: string, ignore: string[] = [], rules = {}) {
   const [a, b] = [one, other].map((text) => Uint8Array.from(text, (one) => one.charCodeAt(0)));
   const file = (name: string, bytes = new Uint8Array()) => ({ name, bytes });
-  return comparedFiles({ files: [file("a", a), file("b", b)], layouts: [], ignore });
+  return comparedFiles({ files: [file("a", a), file("b", b)], layouts: [], ignore, ...rules });
 }
 
+const STRICT = { is_strict: true };
 const tableOf = ({ values }: ComparedFiles) => values?.rows.map((row) => Object.values(row));
 
 test("JSON is shown as a table of its values, however the files are formatted", async () => {
   const found = await comparedTexts(
     '{"v":1,"u":[{"r":1.0,"t":1},{"r":1.0,"t":2}],"z":{\n  "k": 3\n}}',
     '{\n "u": [{"r": 1, "t": 5}, {"r": 1, "t": 6}],\n "v": 15,\n "n": ""\n}',
+    [],
+    STRICT,
   );
   expect(tableOf(found)).toEqual([
     ["v", "1", "15", ""],
@@ -105,15 +108,79 @@ test("the page lists more differences than a report, and counts the rest", async
   expect((changedIn(spaced)?.length ?? 0) / 2 + (spaced.lines?.more ?? 0)).toBe(numbers.length);
 });
 
-test("of logs, the first other timestamp is shown, and then what differs apart from timestamps", async () => {
+test("if timestamps count, the first other one is shown, and then what differs apart from timestamps", async () => {
   const logs = [
     "9:00:01 a\n9:00:02 b\n9:00:03 hp=7 at 9:00:04\n",
     "10:00:01 a\n10:00:02 b\n10:00:03 hp=12 at 10:00:04\n",
   ] as const;
-  const found = await comparedTexts(...logs);
+  const found = await comparedTexts(...logs, [], STRICT);
   expect(changedIn(found)).toEqual(["9:00:01 a", "10", "9:00:03 hp=7 at 9:00:04", "12"]);
-  const rest = await comparedTexts(...logs, ["timestamps"]);
-  expect([changedIn(rest)?.slice(1), rest.lines?.varying]).toEqual([["12"], "timestamps"]);
+  expect(changedIn(await comparedTexts(...logs))?.slice(1)).toEqual(["12"]);
+});
+
+/** Twenty lines of each of two runs. Line 16 of the second is wrong if `isWrong`. */
+function runs(line: (run: number, i: number, hp: number) => string, isWrong = true) {
+  const text = (run: number) =>
+    Array.from({ length: 20 }, (_, i) => `${line(run, i, isWrong && i === 15 ? run : 1)}\n`);
+  return [text(1).join(""), text(2).join("")] as const;
+}
+
+test.each<[string, Parameters<typeof runs>[0]]>([
+  ["timestamps", (run, i, hp) => `1${run}:00:00 #${i} hp ${hp}`],
+  ["pid= values", (run, i, hp) => `pid=${run} #${i} hp ${hp}`],
+  ["line[].at", (run, i, hp) => JSON.stringify({ at: `2026-01-0${run}T10:00:00Z`, i, hp })],
+  ["line[].time, line[].pid", (run, i, hp) => JSON.stringify({ time: run, pid: run, i, hp })],
+  ["line[].op (only in B)", (run, i, hp) => JSON.stringify({ i, hp, ...(run > 1 && { op: 0 }) })],
+  ["member order", (run, i, hp) => JSON.stringify(run > 1 ? { hp, i } : { i, hp })],
+])("noise is left out only if something else differs too: %s", async (parts, line) => {
+  const { headline, left_out, report } = await comparedTexts(...runs(line));
+  expect(headline).toMatch(/^b: line.16\b/);
+  expect(left_out).toBe(`Also different, but left out: ${parts}.`);
+  expect(report?.reproduce.program).toContain("--ignore");
+  const alone = await comparedTexts(...runs(line, false));
+  expect([alone.report?.verdict, alone.left_out]).toEqual(["mismatch", undefined]);
+  expect((await comparedTexts(...runs(line), [], STRICT)).left_out).toBeUndefined();
+});
+
+test.each<[string, Parameters<typeof runs>[0]]>([
+  ["a sum that goes wrong in line 2", (run, i, hp) => `#${i} sum=${i && run * 100 + i} hp ${hp}`],
+  ["one wrong time", (run, i, hp) => JSON.stringify({ i, due: `1${i === 1 ? run : 0}:00:00`, hp })],
+  ["a number that is always wrong", (run, i, hp) => JSON.stringify({ i, gas: run, hp })],
+])("a likely bug isn't left out as noise: %s", async (_, line) => {
+  const { headline, left_out } = await comparedTexts(...runs(line));
+  expect([headline, left_out]).toEqual([
+    expect.stringMatching(/^b: (line.2\b|gas is 2)/),
+    undefined,
+  ]);
+});
+
+const SENT = "the server has sent its answer";
+test.each([
+  ["hp 40", "hp 39", 'b: line 1 is "hp 39", expected "hp 40"'],
+  [
+    `${SENT} after 387 ms`,
+    `${SENT} after 381 ms`,
+    'b: line 1 has "after 381", expected "after 387"',
+  ],
+  [`${SENT} to us`, `${SENT} late to us`, 'b: line 1 has "answer late to", expected "answer to"'],
+  [`${SENT} n=1\n`, `${SENT} n=1 \n`, 'b: line 1 has "n=1 ", expected "n=1"'],
+  [
+    "id,n,sum\n1,4,8\n",
+    "id,n,sum\n1,5,9\n",
+    'b: in line 2, n is "5", expected "4"; sum differs too',
+  ],
+  [
+    '"id";"to";n\r\n1;"a;b";4\r\n',
+    '"id";"to";n\r\n1;"a;b";\r\n',
+    'b: in line 2, n is "", expected "4"',
+  ],
+  // The first line has no names, and then a row has another number of cells.
+  ["1,2\n3,4\n", "1,2\n3,5\n", 'b: line 2 is "3,5", expected "3,4"'],
+  ["x,y\n3,4\n", "x,y\n3,4,5\n", 'b: line 2 is "3,4,5", expected "3,4"'],
+  ['{\n"a":1,\n"b":2}', '{\n"a":1,\n"b":7}', "b, line 3: b is 7, expected 2"],
+  ["[1]\n[2]\n[3]\n", "[1]\n[3]\n", "b: line[2] is missing"],
+])("the headline has the place and what differs there: %j", async (a, b, headline) => {
+  expect((await comparedTexts(a, b)).headline).toBe(headline);
 });
 
 test("several wrong bytes without a name don't look like one number", async () => {
@@ -265,6 +332,6 @@ test.each([300, 9000])(
 );
 
 test("a link keeps what is ignored", async () => {
-  const set = { ...NO_FILES, ignore: ["u[].t"] };
+  const set = { ...NO_FILES, ignore: ["u[].t"], is_strict: true as const };
   expect(await unpackFiles((await packFiles(set)) ?? "")).toEqual(set);
 });

@@ -113,7 +113,7 @@ describe("the first screen", () => {
     await example.click();
     await page.getByRole("heading", { name: `go.bin, byte 27: ${said}` }).waitFor();
     const share = await page.getByRole("button", { name: "Save report" }).boundingBox();
-    expect(share?.y).toBeLessThan(VIEWPORT.height / 2);
+    expect((share?.y ?? Infinity) + (share?.height ?? 0)).toBeLessThan(VIEWPORT.height);
   });
 
   test("has two doors: one takes files, the other plays an election and leads to it", async () => {

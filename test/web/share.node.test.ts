@@ -55,7 +55,7 @@ testRows<[string, string, () => Promise<Files>, string]>(1, [
       "a.log": Buffer.from(log.join("\n")),
       "b.log": Buffer.from(log.with(2, "hp 39").join("\n")),
     }),
-    'MISMATCH b.log, byte 17: line 3 is "hp 39", expected "hp 40"',
+    'line 3 is "hp 39", expected "hp 40"',
   ],
 ])(
   "the link and the saved report show others the same result: %s",

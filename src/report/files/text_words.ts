@@ -58,11 +58,16 @@ function varyingDocument({ lines, isPart }: TextDifferences): Pick<Files, "varyi
 export function varyingInWords({ files }: Pick<Report, "files">): string | null {
   if (files?.varying === undefined) return null;
   const { names, lines, first_other_line: line } = files.varying;
-  const parts = names.map((name) => (name === TIMESTAMPS ? name : `${name} values`)).join(" and ");
+  const parts = partsInWords(names);
   if (line !== null) return `Apart from ${parts}, the first difference is in line ${line}.`;
   return lines === null
     ? `The ${parts} differ.`
     : `Apart from ${parts}, the compared lines are the same.`;
+}
+
+/** Names for --ignore in a sentence: `timestamps and pid= values`. */
+export function partsInWords(names: readonly string[]): string {
+  return names.map((name) => (name.endsWith("=") ? `${name} values` : name)).join(" and ");
 }
 
 /** The first `most` of the other differences, and how many more there are. */
@@ -73,7 +78,7 @@ export function shownBesides({ besides = [], besides_total = 0 }: Files, most: n
 }
 
 /** Invalid JSON is the finding, unless a line says more: one that was inserted or lost, or an earlier step of a trace. */
-function leadingFault({ broken, lines }: TextDifferences): BrokenJson | null {
+export function leadingFault({ broken, lines }: TextDifferences): BrokenJson | null {
   const [first] = lines?.differences ?? [];
   if (!broken?.isBegun || first?.what !== "changed" || lines?.moved !== null) return null;
   return broken.isLines && (first[broken.file]?.number ?? 0) < broken.line ? null : broken;
@@ -138,7 +143,7 @@ function quoted(text: string): string {
 }
 
 /** Two versions of a line in quotes. Long ones are cut around their first difference. */
-function quotedLines(texts: readonly string[]): string[] {
+export function quotedLines(texts: readonly string[]): string[] {
   const [one = [], other = []] = texts.map((text) => [...text]);
   const differing = one.findIndex((character, i) => character !== other[i]);
   const isLong = Math.max(one.length, other.length) > SHOWN_CHARACTERS;

@@ -24,8 +24,8 @@ export interface LineDiff {
   readonly stretches: readonly (readonly LineRow[])[];
   /** How many more differences there are. */
   readonly more: number;
-  /** The names of the parts in which the lines around differences may differ. */
-  readonly varying: string;
+  /** Whether the rows show what differs. They can't for the ends of lines, or among lines in another order. */
+  readonly is_plain: boolean;
 }
 
 /** How many equal lines are shown around differences. */
@@ -86,7 +86,8 @@ export function lineDiffOf(
   }
   // The next lines may be among the differences that are only counted.
   if (more === 0) addEqual(AROUND);
-  return { stretches, more, varying: [...(varying?.counts.keys() ?? [])].join(" and ") };
+  const is_plain = moved === null && differences.every(({ what }) => what !== "end");
+  return { stretches, more, is_plain };
 }
 
 /** Lines in another order, as all of one text and then all of the other: none has a partner after the one before it. */

@@ -10,24 +10,24 @@ export interface FileSet {
   readonly layouts: readonly GivenLayout[];
   /** Names of fields or members that may differ, as for --ignore. */
   readonly ignore?: readonly string[];
+  /** Whether noise such as timestamps counts like any other difference. */
+  readonly is_strict?: true;
 }
 
 export const NO_FILES: FileSet = { files: [null, null], layouts: [] };
 
 /** The header before the bytes: JSON on one line. */
-interface Head {
+interface Head extends Pick<FileSet, "ignore" | "is_strict"> {
   /** The version of this format. */
   readonly assay: 1;
   readonly files: readonly (readonly [name: string, size: number] | null)[];
   readonly layouts: readonly (readonly [name: string, size: number])[];
-  /** Missing if nothing is ignored. */
-  readonly ignore?: readonly string[];
   /** Whether the second file is stored as its XOR with the first: mostly zeros, which compress well. */
   readonly is_second_xored: boolean;
 }
 
 /** Packs the files into text for a link; null if it would be too long. */
-export async function packFiles({ files, layouts, ignore = [] }: FileSet): Promise<string | null> {
+export async function packFiles({ files, layouts, ...rules }: FileSet): Promise<string | null> {
   const [a, b] = files;
   if ((a?.bytes.length ?? 0) + (b?.bytes.length ?? 0) > LIMITS.shown_dump_bytes) return null;
   const texts = layouts.map(({ name, text }) => ({ name, bytes: utf8Bytes(text) }));
@@ -38,7 +38,7 @@ export async function packFiles({ files, layouts, ignore = [] }: FileSet): Promi
         assay: 1,
         files: files.map((file) => file && sized(file)),
         layouts: texts.map(sized),
-        ...(ignore.length > 0 && { ignore }),
+        ...rules,
         is_second_xored,
       };
       const second = b && (is_second_xored ? xored(b.bytes, a?.bytes) : b.bytes);
@@ -75,7 +75,8 @@ export async function unpackFiles(text: string): Promise<FileSet> {
     const { name, bytes } = take(layout);
     return { name, text: new TextDecoder().decode(bytes) };
   });
-  return { files: [a, b], layouts, ...(head.ignore && { ignore: head.ignore.map(String) }) };
+  const ignore = head.ignore && { ignore: head.ignore.map(String) };
+  return { files: [a, b], layouts, ...ignore, ...(head.is_strict && { is_strict: true }) };
 }
 
 function xored(bytes: Uint8Array, other: Uint8Array = new Uint8Array()): Uint8Array {

@@ -129,7 +129,7 @@ export function DumpBrowser({
         <p class="hint">Too large to show whole. This part begins at byte {startOf(fields, 0)}.</p>
       )}
       {selection !== null && (
-        <details class="inspect" open={!isNamed}>
+        <details class="inspect" open={!isNamed && selection.field !== null}>
           <summary>The selected bytes as numbers</summary>
           <Inspector {...browsing} />
         </details>

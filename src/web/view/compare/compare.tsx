@@ -221,7 +221,6 @@ function useCompared(set: FileSet): Compared {
     const [first = null, second = null] = set.files.filter((file) => file !== null);
     if (first === null) return;
     const files = [first, second] as const;
-    const { ignore } = set;
     const isLarge = second !== null && first.bytes.length > LARGE && set.layouts.length > 0;
     let [isWanted, isDone] = [true, false];
     const compare = async () => {
@@ -231,7 +230,7 @@ function useCompared(set: FileSet): Compared {
         if (isWanted && isLarge) setFound({ of: set, compared: plain, percent, fault: null });
       };
       tell(0);
-      const next = await ask("compare", { files, layouts: set.layouts, ignore }, tell);
+      const next = await ask("compare", { ...set, files }, tell);
       if (!isWanted) return;
       setFound(({ of, compared: before }) => {
         // The fields keep their names while the layout that the user types has an error.

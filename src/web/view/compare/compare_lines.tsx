@@ -11,19 +11,19 @@ const differs = (row?: LineRow) => row?.expected === null || row?.actual === nul
 
 /** Shows differing lines below each other, so that both fit on a phone's screen. */
 export function LineDiffView({ diff, names }: { diff: LineDiff; names: readonly string[] }) {
-  const { stretches, more, varying } = diff;
+  const { stretches, more } = diff;
   const [chosen, choose] = useState<LineRow | null>(null);
   const view = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    if (chosen !== null)
-      view.current?.querySelector("[aria-current]")?.scrollIntoView({ block: "center" });
-  }, [chosen]);
+    const row = view.current?.querySelector<HTMLElement>("[aria-current]");
+    const box = row?.closest(".lines");
+    if (row && box) box.scrollTop = row.offsetTop - box.clientHeight / 3;
+  }, [chosen, diff]);
   const starts = stretches.flatMap((rows) =>
     rows.filter((row, i) => differs(row) && !differs(rows[i - 1])),
   );
   const at = Math.max(0, starts.indexOf(chosen as LineRow));
   const go = (by: number) => choose(starts.at((at + by) % starts.length) ?? null);
-  const current = starts.length > 1 ? starts[at] : null;
   return (
     <div ref={view}>
       {starts.length > 1 && (
@@ -34,7 +34,7 @@ export function LineDiffView({ diff, names }: { diff: LineDiff; names: readonly 
           </span>
         </div>
       )}
-      <Scroll label="Differing lines" kind="lines">
+      <Scroll label="Differing lines" kind="scroll lines">
         {/* Git's − and + would come with the opposite colours. */}
         <p class="legend">
           <span class="removed">
@@ -43,14 +43,11 @@ export function LineDiffView({ diff, names }: { diff: LineDiff; names: readonly 
           <span class="added">
             <b>B</b> {names[1]}
           </span>
-          {varying && (
-            <span class="hint"> Uncoloured lines are from A; B's {varying} may differ.</span>
-          )}
         </p>
         {stretches.map((rows, i) => (
           <ol key={i}>
             {rows.map((row, n) => (
-              <Line key={n} {...row} isCurrent={row === current} />
+              <Line key={n} {...row} isCurrent={row === starts[at]} />
             ))}
           </ol>
         ))}
@@ -65,21 +62,15 @@ function More({ count }: { count: number }) {
   return count > 0 ? <p class="hint">{text}</p> : null;
 }
 
-/** The values that differ in two files of JSON. `offer` gives the button that ignores one. */
-export function JsonTable({
-  values: { rows, more },
-  names,
-  offer,
-}: {
-  values: JsonRows;
-  names: readonly string[];
-  offer(index: number): ComponentChildren;
-}) {
+type Table = JsonRows & { names: readonly string[]; offers: readonly ComponentChildren[] };
+
+/** The values that differ in two files of JSON. `offers` has the buttons that ignore them. */
+export function JsonTable({ rows, more, names, offers }: Table) {
   const cell = (value: string | null, kind: string) =>
     value === null ? <td class="hint">absent</td> : <td class={kind}>{visible(value)}</td>;
   return (
-    <div>
-      <table class="lines json-values" aria-label="Differing values">
+    <Scroll label="Differing values" kind="scroll lines">
+      <table class="json-values">
         <thead>
           <tr>
             <th>Path</th>
@@ -95,14 +86,14 @@ export function JsonTable({
               {cell(expected, "removed")}
               {cell(actual, "added")}
               <td>
-                {visible(remark)} {offer(i)}
+                {visible(remark)} {offers[i]}
               </td>
             </tr>
           ))}
         </tbody>
       </table>
       <More count={more} />
-    </div>
+    </Scroll>
   );
 }
 

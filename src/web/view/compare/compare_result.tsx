@@ -16,6 +16,7 @@ import { renderText } from "../../../report/text.ts";
 import { plural } from "../../../report/words/plural.ts";
 import { ask } from "../../engine/client.ts";
 import type { ComparedFiles, GivenFile } from "../../engine/protocol.ts";
+import type { FileSet } from "../../model/packed_files.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import type { ViewProps } from "../parts/props.ts";
 import { Background, Share, withLink } from "../parts/share.tsx";
@@ -37,11 +38,12 @@ export function ComparedResult({
   compared: ComparedFiles | null;
   children: ComponentChildren;
 }) {
-  const { state, change } = view;
+  const { change } = view;
+  const [at, onSelect] = [view.state.at, (at: string) => change({ at })];
   const given = set.files.filter((file) => file !== null);
   const files = compared?.isSwapped ? given.toReversed() : given;
   const [first = "", second = ""] = files.map(({ name }) => name);
-  const actual = files[1];
+  const [names, actual] = [[first, second] as const, files[1]];
   const report = compared?.report ?? null;
   const cause = report && causeOf(report);
   const known = report?.verdict === "match" ? null : (compared?.lab?.scenario ?? null);
@@ -53,22 +55,29 @@ export function ComparedResult({
     return withLink((await ask("explain", { subject, submission, origin: null })).report, link);
   };
   const result = useRef<HTMLDivElement>(null);
-  const onIgnore = (name: string, isIgnored: boolean) => {
+  const choose = (rules: Pick<FileSet, "ignore" | "is_strict">) => {
     // The button that has the focus goes away.
     result.current?.focus({ preventScroll: true });
-    put((before) => {
-      const others = (before.ignore ?? []).filter((one) => one !== name);
-      return { ...before, ignore: isIgnored ? [...others, name] : others };
-    });
+    put((before) => ({ ...before, ...rules }));
   };
+  const onIgnore: OnIgnore = (name, isIgnored) => {
+    const others = (set.ignore ?? []).filter((one) => one !== name);
+    choose({ ignore: isIgnored ? [...others, name] : others });
+  };
+  const offers = (compared?.ignorable ?? []).map((name) => offer(name, onIgnore));
+  const sentence = report && (compared?.headline ?? inWords(report, first, second));
   if (compared?.labs_apart != null) {
     return <LabsApart {...{ files, change }} labs={compared.labs_apart} />;
   }
   return (
     <>
       <Announcement
-        verdict={report && `${capital(report.verdict)}. ${inWords(report, first, second)}`}
-        cause={known === null && cause ? `${capital(cause.label)}: ${cause.title}` : null}
+        verdict={report && `${capital(report.verdict)}. ${sentence}`}
+        cause={
+          known === null && cause
+            ? `${capital(cause.label)}: ${cause.title}`
+            : (compared?.left_out ?? null)
+        }
       />
       <div class="result" ref={result} tabIndex={-1}>
         {compared !== null && (
@@ -76,7 +85,15 @@ export function ComparedResult({
             {report === null ? (
               <Alone {...view} {...{ compared }} name={first} />
             ) : (
-              <Verdict verdict={report.verdict}>{inWords(report, first, second)}</Verdict>
+              <Verdict verdict={report.verdict}>{sentence}</Verdict>
+            )}
+            {compared.left_out !== undefined && (
+              <p class="note">
+                {compared.left_out}{" "}
+                <button type="button" onClick={() => choose({ is_strict: true })}>
+                  Count them
+                </button>
+              </p>
             )}
             {known !== null && actual !== undefined && report !== null && (
               <>
@@ -106,12 +123,20 @@ export function ComparedResult({
               </ul>
             )}
             <Notes {...{ compared, onIgnore }} />
-            {report !== null &&
-              (report.files === undefined ||
-                (compared.read_as !== "text" && addsToVerdict(report))) && (
-                <Alignment report={report} />
-              )}
+            {report !== null && compared.read_as !== "text" && addsToVerdict(report) && (
+              <Alignment report={report} />
+            )}
           </>
+        )}
+      </div>
+      <div class="work">
+        {children}
+        {compared?.values != null && <JsonTable {...compared.values} {...{ names, offers }} />}
+        {compared?.lines != null && <LineDiffView diff={compared.lines} names={names} />}
+        {compared?.sides != null && (
+          <div>
+            <DumpBrowser sides={compared.sides} {...{ names, at, onSelect }} />
+          </div>
         )}
       </div>
       {report !== null && (
@@ -137,27 +162,6 @@ export function ComparedResult({
           }}
         />
       )}
-      <div class="work">
-        {children}
-        {compared?.values != null && (
-          <JsonTable
-            values={compared.values}
-            names={[first, second]}
-            offer={(i) => offering("", compared.ignorable?.[i], onIgnore)}
-          />
-        )}
-        {compared?.lines != null && <LineDiffView diff={compared.lines} names={[first, second]} />}
-        {compared?.sides != null && (
-          <div>
-            <DumpBrowser
-              sides={compared.sides}
-              names={[first, second]}
-              at={state.at}
-              onSelect={(at) => change({ at })}
-            />
-          </div>
-        )}
-      </div>
       {report !== null && (
         <Background {...{ report }} complete={async () => withLink(report, link)} name="diff" />
       )}
@@ -206,6 +210,7 @@ function inWords(report: Report, first: string, second: string): string {
 /** Whether the edits between two files say more than the verdict, which may be the only edit. */
 function addsToVerdict(report: Report): boolean {
   const { alignment, first_divergence: first } = report;
+  if (report.files === undefined) return true;
   const inVerdict = first && wrongInFiles(report, first);
   return alignment !== null && toldOf(alignment).some((edit) => edit !== inVerdict);
 }
@@ -222,37 +227,32 @@ function causeOf(report: Report): (CauseInWords & { label: string }) | null {
 
 type OnIgnore = (name: string, isIgnored: boolean) => void;
 
-/** A text, and the button that ignores `name` if there is one. */
-function offering(text: ComponentChildren, name: string | null | undefined, onIgnore: OnIgnore) {
-  if (name == null) return text;
-  return (
-    <>
-      {text}{" "}
-      <button type="button" onClick={() => onIgnore(name, true)}>
-        Ignore <code>{name}</code>
-      </button>
-    </>
+/** The button that ignores `name`, if there is one. */
+function offer(name: string | null | undefined, onIgnore: OnIgnore) {
+  return name == null ? null : (
+    <button key={name} type="button" onClick={() => onIgnore(name, true)}>
+      Ignore <code>{name}</code>
+    </button>
   );
 }
 
 /** Lists further findings. */
 function Notes({ compared, onIgnore }: { compared: ComparedFiles; onIgnore: OnIgnore }) {
-  const { report, notes = [], ignorable = [], ignored = [], values } = compared;
+  const { report, notes = [], ignorable = [], ignored = [], values, lines } = compared;
   const files = report?.files;
   const skipped = files === undefined ? null : skippedInWords(report?.alignment_skipped ?? null);
   const isBare = compared.layout_fault !== undefined && compared.read_as !== "layout";
-  const first = values === undefined ? ignorable[0] : null;
-  const hint = report && varyingInWords(report);
-  const offer = (text: ComponentChildren, name: string) => offering(text, name, onIgnore);
+  const names = files?.varying?.names ?? (values ? [] : ignorable.slice(0, 1));
+  const buttons = names.flatMap((name) => offer(name, onIgnore) ?? []);
+  const hint = report && files?.varying?.first_other_line ? varyingInWords(report) : null;
   // The table of JSON has the first differences.
-  const besides = !files
-    ? []
-    : values
-      ? (files.besides ?? []).slice(values.rows.length - 1)
-      : [...elementsInWords(files), ...shownBesides(files, SHOWN_BESIDES)];
+  const besides =
+    !files || lines?.is_plain
+      ? []
+      : values
+        ? (files.besides ?? []).slice(values.rows.length - 1)
+        : [...elementsInWords(files), ...shownBesides(files, SHOWN_BESIDES)];
   const rows: (readonly [label: string, text: ComponentChildren])[] = [
-    ["first", first && offering(report?.first_divergence?.field || "the file", first, onIgnore)],
-    ["hint", files?.varying?.names.reduce(offer, hint)],
     ...besides.map((text) => ["also", text] as const),
     ["field", files?.doc],
     ...[
@@ -283,7 +283,16 @@ function Notes({ compared, onIgnore }: { compared: ComparedFiles; onIgnore: OnIg
     );
     return ["ignored", text] as const;
   });
-  return <Rows kind="note" rows={[...told.slice(0, SHOWN_NOTES), ...more, ...chosen]} />;
+  return (
+    <>
+      {buttons.length > 0 && (
+        <p class="note">
+          {hint} {buttons}
+        </p>
+      )}
+      <Rows kind="note" rows={[...told.slice(0, SHOWN_NOTES), ...more, ...chosen]} />
+    </>
+  );
 }
 
 const SHOWN_BESIDES = 4;

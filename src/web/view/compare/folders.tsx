@@ -133,14 +133,12 @@ async function findingIn(
   layouts: readonly GivenLayout[],
 ): Promise<string> {
   if (a === null || b === null) return `is only in ${names[a === null ? 1 : 0]}`;
-  const given = async (file: File) => ({
-    name: file.name,
-    bytes: new Uint8Array(await file.arrayBuffer()),
-  });
   try {
-    const { report } = await ask("compare", { files: [await given(a), await given(b)], layouts });
+    const files = await Promise.all([readGiven(a), readGiven(b)]);
+    const { report, headline, left_out } = await ask("compare", { files, layouts });
     if (report === undefined) return "is from another lab";
-    return report.verdict === "match" ? SAME : filesSentence(report);
+    if (report.verdict === "match") return SAME;
+    return (headline ?? filesSentence(report)) + (left_out ? `. ${left_out}` : "");
   } catch (error) {
     return (error as Error).message;
   }

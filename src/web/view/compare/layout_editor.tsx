@@ -31,12 +31,9 @@ export function LayoutButtons({
     onEdit(FIRST);
   };
   return layouts.length === 0 ? (
-    <>
-      <span class="hint">A layout names the fields.</span>
-      <button type="button" onClick={begin}>
-        Write a layout
-      </button>
-    </>
+    <button type="button" onClick={begin}>
+      Write a layout
+    </button>
   ) : (
     layouts.map(({ name }) => (
       <button
