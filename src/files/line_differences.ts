@@ -68,6 +68,8 @@ export interface LineDifferences {
   /** The first of them, in the order of the actual file. */
   readonly differences: readonly LineDifference[];
   readonly total: number;
+  /** The numbers of the ignored lines that differ. One that the other file lacks is among the differences instead. */
+  readonly ignored: readonly number[];
   /** Lines in another order: the number of the first, and how many there are; null if there are none. */
   readonly moved: MovedLines | null;
   /** null if no parts of lines are masked or grouped. */
@@ -139,11 +141,13 @@ export function* lineDifferences(
     endOf(ours, i) === endOf(theirs, j) &&
     !isIgnored(i, j) &&
     (mask === null || areEqual(textOf(ours, i), textOf(theirs, j)));
+  const hidden: number[] = [];
   for (const [i, j, next] of differingPairs(pairing, theirs.numbers.length, isSame)) {
     if (pieces.isFull(1)) yield;
     // The bytes of ignored lines shift those after them.
     found.change(i, j, next);
     if (!isIgnored(i, j)) found.add(i, j, next);
+    else if (!areEqual(bytesOf(ours, i), bytesOf(theirs, j))) hidden.push(before + i + 1);
   }
   const { differences, total, changes } = found;
   const [one] = differences;
@@ -164,6 +168,7 @@ export function* lineDifferences(
   return {
     differences,
     total,
+    ignored: hidden,
     moved: pairing.isMoved ? moved : null,
     varying,
     isGivenUp: pairing.isGivenUp,

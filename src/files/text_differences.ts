@@ -1,5 +1,4 @@
 import { equalEnds } from "../align/edit_script.ts";
-import { areEqual } from "../dump/bytes.ts";
 import { Pieces } from "../kernel/work.ts";
 import { LIMITS } from "../limits.ts";
 import { type Pace, paced } from "../oracle/pace.ts";
@@ -130,7 +129,7 @@ export async function textDifferences(
     utf16,
     marked,
     ignored: json?.ignored ?? [
-      ...differingLines([expected, actual], ignoredLines, start.line),
+      ...(lines?.ignored ?? []).map((number) => `line[${number}]`),
       ...[...new Set(masked)].filter((name) => lines?.varying?.counts.has(name)).map(maskedField),
     ],
     notes,
@@ -142,29 +141,6 @@ export async function textDifferences(
 /** Names an ignored part of lines in a report. */
 export function maskedField(name: string): string {
   return name === TIMESTAMPS ? "the time in timestamps" : `the value after ${name}`;
-}
-
-/** The names of those of the given lines that differ. `before` lines come before the texts. */
-function differingLines(
-  texts: readonly [Uint8Array, Uint8Array],
-  numbers: ReadonlySet<number>,
-  before: number,
-): string[] {
-  const [expected, actual] = texts;
-  const endOf = (text: Uint8Array, at: number) => text.indexOf(0x0a, at) + 1 || text.length;
-  const names: string[] = [];
-  const last = Math.max(0, ...numbers);
-  let [ours, theirs] = [0, 0];
-  for (let number = before + 1; number <= last; number++) {
-    if (ours === expected.length && theirs === actual.length) break;
-    const [ourEnd, theirEnd] = [endOf(expected, ours), endOf(actual, theirs)];
-    const isDifferent =
-      numbers.has(number) &&
-      !areEqual(expected.subarray(ours, ourEnd), actual.subarray(theirs, theirEnd));
-    if (isDifferent) names.push(`line[${number}]`);
-    [ours, theirs] = [ourEnd, theirEnd];
-  }
-  return names;
 }
 
 /** The number of the line that a name such as `line[3]` stands for; null for other names. */

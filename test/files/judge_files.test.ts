@@ -95,6 +95,22 @@ describe("names of lines in plain text", () => {
     expect(found.ignored.map(({ path }) => path)).toEqual(["line[2]"]);
   });
 
+  test.each([
+    ["at the end", "a\nb\n", "a\n"],
+    ["in the middle", "a\nb\nc\n", "a\nc\n"],
+    ["before other differences", "a\nb\nc\nd\n", "a\nc\nd\ne\n"],
+  ])("a line that only one file has is not both wrong and ignored: %s", async (_, one, other) => {
+    const files = [Buffer.from(one), Buffer.from(other)] as const;
+    for (const pair of [files, [files[1], files[0]] as const]) {
+      const found = await judgeFiles(pair, null, { fields: ["line[2]"], spans: [] });
+      const isWrong = found.text?.lines?.differences.some(
+        ({ expected, actual }) => (actual ?? expected)?.number === 2,
+      );
+      expect(found.comparison.verdict).not.toBe("match");
+      expect(found.ignored.length).toBe(isWrong ? 0 : 1);
+    }
+  });
+
   test("in a long trace, equal lines that aren't JSON are equal", () => {
     const choice = new LineChoice({ fields: ["line[].gas"] });
     const [heading, other] = [Buffer.from("# run 1\n"), Buffer.from("# run 2\n")];
