@@ -9,7 +9,7 @@ import { type Pace, paced } from "../oracle/pace.ts";
 import { THE_REST } from "../text/json_choice.ts";
 import { comparingByLayout } from "./compare_by_layout.ts";
 import { compareRaw } from "./compare_raw.ts";
-import type { ByteSpan, FilesFindings, Ignoring, TwoFiles } from "./files_findings.ts";
+import type { ByteSpan, Compared, FilesFindings, Ignoring, TwoFiles } from "./files_findings.ts";
 
 /** Compares two files of any program, with a layout if there is one. The time is proportional to their sizes. */
 export async function judgeFiles(
@@ -28,7 +28,16 @@ export async function judgeFiles(
   const compared = [expected, spans.actual] as const;
   // Equal files need no names of fields, and have no ignored differences.
   if (layout === null || areEqual(...compared)) {
-    const found = await compareRaw(compared, ignoring, pace);
+    let found = await compareRaw(compared, ignoring, pace);
+    // The expected bytes may have broken the JSON, or moved its fault.
+    if (spans.differing.length > 0 && isTakenForNoJson(found)) {
+      const whole = await judgeFiles(files, null, { ...ignoring, spans: [] }, pace);
+      const { text } = whole;
+      if (text?.json) {
+        return { ...whole, text: { ...text, notes: [...text.notes, { why: "spans-break-json" }] } };
+      }
+      found = { ...found, text: found.text && { ...found.text, broken: text?.broken ?? null } };
+    }
     const comparison = inGivenBytes(found.comparison, found.base - before, actual);
     const named = (found.text?.ignored ?? []).map((path) => ({
       path,
@@ -49,6 +58,15 @@ export async function judgeFiles(
     ignored_total: spans.differing.length + found.ignored_total,
     has_ignored: spans.differing.length > 0 || found.has_ignored === true,
   };
+}
+
+/** Whether the report would say that the actual file may be no JSON. */
+function isTakenForNoJson({ text }: Compared): boolean {
+  if (text === null || text.isSame) return false;
+  return (
+    text.broken?.file === "actual" ||
+    text.notes.some(({ why }) => why === "no-json" || why === "only-json")
+  );
 }
 
 /** Shows the file's real bytes. For the comparison, ignored ones were replaced with the expected ones. */

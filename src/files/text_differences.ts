@@ -19,6 +19,8 @@ export type TextNote =
   | { readonly why: "only-json"; readonly name: string }
   /** Assay replaced the ignored bytes with the expected ones before it read the actual text. */
   | { readonly why: "spans" }
+  /** The ignored bytes were compared, because the actual text is no JSON with the expected ones in their place. */
+  | { readonly why: "spans-break-json" }
   /** Neither file has a value of this name. */
   | { readonly why: "not-found"; readonly name: string }
   /** The JSON is nested too deep, so that it was compared line by line. */

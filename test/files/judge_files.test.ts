@@ -125,6 +125,30 @@ test("a line that is shown with other bytes than its ignored ones has a note", a
   expect(found.text?.notes).toEqual([{ why: "spans" }]);
 });
 
+describe("ignored bytes don't make JSON look invalid", () => {
+  async function told(actual: string, fields: string[] = []) {
+    const texts = [Buffer.from('{"t":"12","x":1}'), Buffer.from(actual)] as const;
+    const found = await judgeFiles(texts, null, { fields, spans: [{ from: 6, until: 9 }] });
+    return reportOfFiles(found, { expected: "a", actual: "b", layout: null }, "").files;
+  }
+
+  test("valid JSON is compared as it is, and a note says so", async () => {
+    expect(await told('{"t":"1234","x":1}')).toMatchObject({
+      finding: 't is "1234", expected "12"',
+      ignored: [],
+      notes: [expect.stringContaining("the ranges of bytes were not ignored")],
+    });
+  });
+
+  test("names of members still apply", async () => {
+    expect((await told('{"t":"1234","x":2}', ["t"]))?.finding).toBe("x is 2, expected 1");
+  });
+
+  test("invalid JSON is told with its own fault", async () => {
+    expect((await told('{"t":"1234","x":}'))?.finding).toMatch(/unexpected "}" .* column 17$/);
+  });
+});
+
 const LONG = "x".repeat(2000);
 test.each([
   ["end", `a\n1${LONG}\n`, `b\n${"y".repeat(500)}\n2${LONG}\n`],

@@ -221,6 +221,8 @@ function noteInWords(note: TextNote): string {
       return `all lines were compared: --only ${note.name} needs two files of JSON`;
     case "spans":
       return "your text was read with the expected bytes in place of the ignored ones";
+    case "spans-break-json":
+      return "the ranges of bytes were not ignored, because they cover different parts of the JSON in the two files; ignore members by name instead";
     case "not-found":
       return note.name === TIMESTAMPS
         ? `neither file has a member ${TIMESTAMPS}; in JSON, name the member with the time, such as line[].time`
