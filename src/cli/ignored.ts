@@ -4,8 +4,9 @@ import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
 import type { CommandLine } from "./options.ts";
 import { UsageError } from "./usage.ts";
 
-const UNNAMED =
-  "needs --layout, which names the bytes of a dump; expected FROM..TO, such as 16..23, or texts in UTF-8";
+const NO_NAMES =
+  "needs --layout: a file is binary or not UTF-8, so its parts have no names; add --layout LAYOUT.ksy";
+const UNNAMED = { ignore: `${NO_NAMES}, or give bytes such as 16..23`, only: NO_NAMES };
 
 export function chosenIn(line: CommandLine): Chosen {
   return { ignore: line.texts("ignore"), only: line.texts("only") };
@@ -17,8 +18,8 @@ export function ignoredOf(
   layout: LayoutFile | null,
   dumps?: readonly Uint8Array[],
 ): Ignoring {
-  const refuse = (option: string, text: string, fault: string | null): never => {
-    throw new UsageError(`--${option} ${text} ${fault ?? UNNAMED}`);
+  const refuse = (option: keyof Chosen, text: string, fault: string | null): never => {
+    throw new UsageError(`--${option} ${text} ${fault ?? UNNAMED[option]}`);
   };
   return ignoringOf(chosenIn(line), layout, refuse, dumps);
 }

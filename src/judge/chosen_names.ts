@@ -30,10 +30,11 @@ export function ignoringOf(
   const check = (option: keyof Chosen, text: string): void => {
     if (layout !== null) {
       const fault = (option === "only" ? unfitForOnly : unknownField)(layout, text);
-      if (fault !== null) refuse(option, text, fault);
+      if (fault !== null) refuse(option, text, rangeFault(option, text) ?? keyFault(text) ?? fault);
     } else if (readJsonPath(text) === null) {
-      refuse(option, text, "is no name of a member; expected one such as line[].gas");
-    } else if (!dumps.every((dump) => isText(dump))) refuse(option, text, null);
+      const fault = "is no name of a member; expected one such as line[].gas";
+      refuse(option, text, rangeFault(option, text) ?? keyFault(text) ?? fault);
+    } else if (!dumps.every((dump) => isText(dump))) refuse(option, text, rangeFault(option, text));
   };
   for (const text of fields) check("ignore", text);
   for (const text of only) check("only", text);
@@ -42,6 +43,25 @@ export function ignoringOf(
     refuse("only", first, "is also ignored, so nothing would be compared; expected another name");
   }
   return { fields, only, spans };
+}
+
+/** What is wrong with a text that names nothing and seems to mean bytes; null if it doesn't. */
+function rangeFault(option: keyof Chosen, text: string): string | null {
+  if (!/^(\.\.)?(0x[0-9a-f]+|\d+)($|\s*(\.\.|[-:,]))/i.test(text)) return null;
+  if (option === "only") return "means bytes, and bytes can only be ignored; expected a name";
+  const fault = text.endsWith("..")
+    ? "has no last byte"
+    : text.startsWith("..")
+      ? "has no first byte"
+      : "is no range of bytes";
+  return `${fault}; expected FROM..TO, such as 16..23. TO may lie beyond the end of the file`;
+}
+
+/** The same for a path with a key, as reports show it: `units[id=7].hp`. */
+function keyFault(text: string): string | null {
+  const all = text.replaceAll(/\[[^\]=]+=("([^"\\]|\\.)*"|[^\]]*)\]/g, "[]");
+  if (all === text) return null;
+  return `chooses an element by its key, and keys can't be given; expected ${all} for all elements`;
 }
 
 /** A file, or some whole lines of one. */

@@ -91,7 +91,8 @@ function refuse(parameter: string, detail: string): never {
 }
 
 function refuseName(parameter: string, text: string, fault: string | null): never {
-  const unnamed = "but there is no layout; expected a layout, or bytes such as 16..23";
+  const bytes = parameter === "ignore" ? ", or bytes such as 16..23" : "";
+  const unnamed = `but there is no layout; expected a layout${bytes}`;
   const what = fault === null ? unnamed : `which ${fault}`;
   refuse(parameter, `${parameter} is ${JSON.stringify(text.slice(0, 80))}, ${what}`);
 }

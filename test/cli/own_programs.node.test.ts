@@ -161,6 +161,42 @@ test.each([
   expect(code).toBe(exit);
 });
 
+test.each([
+  [
+    GAME,
+    ["--ignore", "2.."],
+    "has no last byte; expected FROM..TO, such as 16..23. TO may lie beyond the end of the file",
+  ],
+  ["[1]", ["--ignore", "0x2.."], "has no last byte; expected FROM..TO"],
+  [GAME, ["--ignore", "..2", "--layout", layout], "has no first byte; expected FROM..TO"],
+  [GAME, ["--ignore", "2-5"], "is no range of bytes; expected FROM..TO"],
+  [GAME, ["--only", "2..5"], "means bytes, and bytes can only be ignored; expected a name"],
+  [
+    GAME,
+    ["--only", "x"],
+    "needs --layout: a file is binary or not UTF-8, so its parts have no names; add --layout LAYOUT.ksy\n",
+  ],
+  [
+    GAME,
+    ["--ignore", "units[id=1].hp", "--layout", layout],
+    "chooses an element by its key, and keys can't be given; expected units[].hp for all elements",
+  ],
+  [
+    GAME,
+    ["--only", "units[id=archer (1)]", "--layout", layout],
+    "chooses an element by its key, and keys can't be given; expected units[] for",
+  ],
+  [
+    "[1]",
+    ["--ignore", 'units[name="a]b"].hp'],
+    "chooses an element by its key, and keys can't be given; expected units[].hp for",
+  ],
+])("a refused name is told with its cause and what to write: %#", async (file, options, fault) => {
+  const { code, stderr } = await diff(file, file, ...options);
+  expect(code).toBe(2);
+  expect(stderr).toContain(`${options[0]} ${options[1]} ${fault}`);
+});
+
 describe("assay diff without a layout", () => {
   const TEXT = "one\ntwo\nthree\n";
   test.each([
