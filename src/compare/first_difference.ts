@@ -53,7 +53,14 @@ export function firstWrong(values: SameValues, found: FieldPair): FirstDifferenc
     expected_offset: (ours.start(one ?? placeOfLacking(ours, i, theirs, other ?? j)) >>> 3) + equal,
     actual_offset: (theirs.start(other ?? placeOfLacking(theirs, j, ours, one ?? i)) >>> 3) + equal,
   };
-  return { ...first, verdict: verdictOf(ours, theirs, first) };
+  // An ignored length lets the last field be longer or shorter.
+  const isResized = ours.kinds.hasIgnored && one !== null && other !== null && hasSize(ours, one);
+  return { ...first, verdict: isResized ? "mismatch" : verdictOf(ours, theirs, first) };
+}
+
+function hasSize(fields: ReadFields, at: number): boolean {
+  const { type } = fields.kind(at);
+  return "extent" in type && type.extent.size !== null;
 }
 
 /**

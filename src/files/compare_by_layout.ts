@@ -1,8 +1,9 @@
 import type { Alignment, NoAlignment } from "../align/align.ts";
 import { groupsOf } from "../align/differing_values.ts";
 import type { AlignmentLimits } from "../align/edit_script.ts";
+import { elementsIn } from "../align/field_paths.ts";
 import { aligningByLayout, aligningMisread } from "../align/layout_alignment.ts";
-import { byteChanges } from "../align/layout_changes.ts";
+import { byteChanges, rangeOf } from "../align/layout_changes.ts";
 import type { IgnoredField, LayoutDifferences } from "../align/layout_differences.ts";
 import { comparingFields } from "../align/layout_pairs.ts";
 import type { Comparison } from "../compare/comparator.ts";
@@ -20,6 +21,7 @@ import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
 import { fieldsBeside, isWithin } from "../layout_language/naming/named_field.ts";
 import { ReadFields } from "../layout_language/walk/read_fields.ts";
 import { LIMITS } from "../limits.ts";
+import { isText } from "./compare_raw.ts";
 import type { FilesFindings, Ignoring, LayoutReading, TwoFiles } from "./files_findings.ts";
 import { type DifferentWidths, explainingFiles } from "./written_otherwise.ts";
 import { wrongField } from "./wrong_field.ts";
@@ -53,7 +55,7 @@ export function* comparingByLayout(
     return { ...found, ignores_nothing: true };
   }
   const differences = yield* comparingFields(ours, theirs, difference);
-  const first = difference && firstWrong(values, difference);
+  const first = difference && withWholeEnd(firstWrong(values, difference), differences);
   const isFit = fitsAlike(ours, theirs);
   const left = differingLeftovers([ours, expected], [theirs, actual]);
   const shown = { ours: ours.in(expected), theirs: theirs.in(given) };
@@ -87,6 +89,7 @@ export function* comparingByLayout(
     // The hint is for a wrong field, not for one that was moved or lost.
     wrong: wrong && { ...wrong, culprit: isShifted(alignment) ? null : wrong.culprit },
     ...explained,
+    extra: first?.verdict === "trailing-bytes" && isFit ? extraFields(differences) : null,
     has_ignored: kinds.hasIgnored,
     uncompared: (ignoring.only ?? []).filter((name) => !isCompared(name, kinds)),
     by_index: [...differences.byIndex],
@@ -102,6 +105,34 @@ export function* comparingByLayout(
     one?.release();
   }
   return found;
+}
+
+/** What only one dump has at its end may begin with ignored fields. Their bytes are missing or too many as well. */
+function withWholeEnd(
+  first: FirstDifference,
+  { ours, theirs, kept: [end] }: LayoutDifferences,
+): FirstDifference {
+  const isLonger = first.verdict === "trailing-bytes" && end?.what === "added";
+  const isShorter = first.verdict === "truncated" && end?.what === "missing";
+  if (!(isLonger || isShorter) || !ours.kinds.hasIgnored || ours.fault !== null) return first;
+  const [fields, range] = isLonger ? [theirs, end.theirs] : [ours, end.ours];
+  if (fields.kind(range[0]).ignored !== null) return first;
+  const side = isLonger ? "actual_offset" : "expected_offset";
+  return { ...first, [side]: Math.min(rangeOf(fields, range, true)[0], first[side]) };
+}
+
+/** The fields or elements that only the actual dump has at its end. */
+function extraFields({
+  theirs,
+  kept: [end],
+}: LayoutDifferences): NonNullable<Found["extra"]> | null {
+  if (end?.what !== "added") return null;
+  const { field } = theirs.kind(end.theirs[0]);
+  const bytes = theirs.bytes(...end.theirs);
+  // A list without a count takes a printed line for elements too.
+  const isPrinted = field?.repeat?.kind === "to-end" && bytes.at(-1) === 0x0a && isText(bytes);
+  if (field === null || isPrinted) return null;
+  return { path: theirs.path(end.theirs[0]), count: elementsIn(theirs, end.theirs).length };
 }
 
 /**

@@ -54,6 +54,8 @@ export interface FilesFindings extends Omit<WrittenOtherwise, "moved"> {
   readonly wrong: WrongField | null;
   /** The parts at the first difference that are only in another order; null if something else differs there. */
   readonly moved: ReorderedList | MovedBytes | null;
+  /** The fields or elements that the layout reads after the expected end; null if those bytes may be other output. */
+  readonly extra?: { readonly path: string; readonly count: number } | null;
   /** Without a layout: the fixed distance at which bytes differ, if there is one. */
   readonly recurring?: RecurringBytes | null;
   /** Numbers of another width; then `comparison` lists what differs apart from that. */

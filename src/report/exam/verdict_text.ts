@@ -87,7 +87,7 @@ export function wrongInFiles(report: Located, first: First): string {
 /** What says more than the two values; null if nothing does. After inserted or lost bytes, values mean nothing. */
 function foundInFiles(report: Located, first: First): string | null {
   const { verdict, files, alignment } = report;
-  if (files?.finding !== undefined && verdict === "mismatch") return files.finding;
+  if (files?.finding !== undefined) return files.finding;
   if (files?.order && verdict === "mismatch") return files.order.description;
   if (files?.is_misfit === true) {
     return `the layout doesn't fit ${files.expected}; read by it, ${first.field}${wrongInWords(report)}`;

@@ -12,6 +12,7 @@ import {
   differenceInWords,
   widthsDocument,
 } from "./files_cause_words.ts";
+import { jsonInWords } from "./json_words.ts";
 import { orderDocument } from "./order_words.ts";
 import { textDocument, textNotes, textPlace } from "./text_words.ts";
 
@@ -79,6 +80,7 @@ export function reportOfFiles(
       order: orderDocument(findings),
       ...textDocument(text, comparison.verdict),
       ...widthsDocument(findings),
+      ...extraDocument(findings),
       ignored: ignored.map(({ path, reason }) => ({ field: path, reason })),
       ignored_total: findings.ignored_total,
       is_misfit: isMisread(readings?.[0].unread ?? null, first),
@@ -124,6 +126,21 @@ function isMisread(unread: string | null, first: Report["first_divergence"]): bo
   const text = typeof expected_value === "string" ? expected_value : "";
   const isNoText = text.includes("\\x00") || [...text].some((character) => character < "\t");
   return field.startsWith("@") || isSame || isNoText;
+}
+
+/** Names the records that follow the expected end, unless their keys do. */
+function extraDocument({ comparison, text, extra, keyed }: FilesFindings): { finding?: string } {
+  if (comparison.verdict !== "trailing-bytes") return {};
+  const [ofJson] = text?.json ? jsonInWords(text.json) : [];
+  if (ofJson !== undefined) return { finding: ofJson };
+  if (extra == null || keyed?.total) return {};
+  const { path, count } = extra;
+  return {
+    finding:
+      count === 1
+        ? `${path} is there, but not expected`
+        : `${count} elements are there, but not expected; the first is ${path}`,
+  };
 }
 
 /** Says that bytes differ at a fixed distance, unless they were only moved. */

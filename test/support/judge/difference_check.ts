@@ -35,6 +35,7 @@ export function checkDifferences(
   }
   const [ours, theirs] = [expected, actual].map(fieldsByKind) as [Kinds, Kinds];
   const listed = new Map(groups.map((group) => [group.kind, group.fields]));
+  const hasLone = [...listed.values()].flat().some((one) => one.actual_value === null);
   for (const kind of new Set([...ours.keys(), ...theirs.keys(), ...listed.keys()])) {
     const [one, other] = [ours.get(kind) ?? [], theirs.get(kind) ?? []];
     const found = listed.get(kind) ?? [];
@@ -51,7 +52,7 @@ export function checkDifferences(
     );
     doubts.check("values of differing fields", areThere, told);
     const widthsOf = (leaves: readonly Leaf[]) => String(leaves.map(({ raw }) => raw.length));
-    if (isUnused && widthsOf(one) !== widthsOf(other)) continue;
+    if (isUnused && (hasLone || widthsOf(one) !== widthsOf(other))) continue;
     doubts.check("differences left out", countOther(one, other) <= found.length, told);
   }
 }

@@ -86,6 +86,10 @@ export function isPlace(
     (leaf) => leaf.ignored === null && leaf.end <= (actual?.start ?? right),
   );
   const from = isOther ? (before?.end ?? 0) : first.from;
+  // An element after the expected end may begin with ignored fields.
+  const skipped = leaves.filter(({ start }) => offset <= start && start < right);
+  const isWhole = skipped[0]?.start === offset && skipped.every(({ ignored }) => ignored !== null);
+  if (expected === null && isWhole) return true;
   if (actual?.kind?.is === "bits") return actual.start <= offset && offset < actual.end;
   const isUnreadable = actual?.kind === null && actual.path !== null;
   // A bit field that can't be read begins in the byte of the one before it.
