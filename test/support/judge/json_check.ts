@@ -18,9 +18,9 @@ type Two = readonly [expected: Json, actual: Json];
 export async function checkJson({ areLines, values, files }: JsonPair): Promise<Falsehood[]> {
   const texts = files.map(({ text }) => new TextEncoder().encode(text)) as [Uint8Array, Uint8Array];
   const { findings, report, line } = await examined(texts);
-  // Members that only the actual file has are told last.
+  // Members that only the actual file has are told after other values, but before the order of members.
   const shared = withoutExtra(values[1], values[0]);
-  const theirs = spelled(shared) === spelled(values[0]) ? values[1] : shared;
+  const theirs = firstIn(values[0], shared, "") === null ? values[1] : shared;
   const firsts = [firstIn(values[0], theirs, ""), firstIn(theirs, values[0], "")];
   const doubts = new Doubts(line, `the first value that differs: ${firsts.join(" or ")}`);
   doubts.check("verdict", (files[0].text === files[1].text) === (report.verdict === "match"));
