@@ -260,6 +260,8 @@ function reportOnField(report: Report, isBehind: FieldTest): Report | null {
   if (isBehind(first.field)) return report;
   const found = differences?.groups
     .flatMap(({ node, fields }) => (node === first.node ? fields : []))
+    // The list also has fields that were only shifted.
+    .filter(({ actual_value: value, expected_value }) => value !== null && value !== expected_value)
     .find((one) => isBehind(one.field));
   if (found === undefined) return null;
   const shown = { ...first, ...found, expected_bytes: "", actual_bytes: "" };
