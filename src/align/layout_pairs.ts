@@ -321,7 +321,7 @@ function orderByName(one: FieldKind, other: FieldKind): number {
 /** Whether the type around a field has a later field of this name. */
 function isFollowedBy({ outer, place }: FieldKind, name: string): boolean {
   const fields = outer !== null && "fields" in outer.type ? outer.type.fields : [];
-  return fields.findIndex(({ id }) => id === name) > place;
+  return 2 * fields.findIndex(({ id }) => id === name) > place;
 }
 
 /** Whether there are only unused bits, or a field without bytes: no case of its switch matches. */

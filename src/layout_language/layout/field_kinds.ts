@@ -41,7 +41,7 @@ export class FieldKind {
   readonly path: string;
   /** The lists around it, `units`, and its own if it is an element. */
   readonly repeats: readonly string[];
-  /** Its place among the fields of its structure. Unread bytes come last. */
+  /** Twice its index in its structure, plus 1 for the unused bits after it. Unread bytes come last. */
   readonly place: number;
   /** Whether it is the unused bits after a bit field. */
   readonly isUnused: boolean;
@@ -81,8 +81,8 @@ export class FieldKind {
     this.place =
       field === null
         ? Number.MAX_SAFE_INTEGER
-        : ((outer as FieldKind).type as LayoutType).fields.indexOf(field.after ?? field) +
-          (this.isUnused ? 0.5 : 0);
+        : 2 * ((outer as FieldKind).type as LayoutType).fields.indexOf(field.after ?? field) +
+          Number(this.isUnused);
     this.ignored = ignored;
     this.culprit = field?.culprit ?? outer?.culprit ?? null;
   }
