@@ -401,3 +401,10 @@ test("inserted bytes are told once, and a changed line isn't read out as only in
   const lines = page.locator(".line-text");
   await expect.poll(() => lines.allTextContents()).toEqual(["in A: hp 1", "in B: hp 2"]);
 });
+
+test("after an inserted line, each line has its number in both files", async () => {
+  const page = await openCompare();
+  await dropFiles(page, { "a.txt": bytes("a\nb\n"), "b.txt": bytes("a\nx\nb\n") });
+  const numbers = page.locator(".line-number");
+  await expect.poll(() => numbers.allTextContents()).toEqual(["1 1", "  2", "2 3"]);
+});

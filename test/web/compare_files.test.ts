@@ -178,6 +178,8 @@ test.each([
   ["1,2\n3,4\n", "1,2\n3,5\n", 'b: line 2 is "3,5", expected "3,4"'],
   ["x,y\n3,4\n", "x,y\n3,4,5\n", 'b: line 2 is "3,4,5", expected "3,4"'],
   ['{\n"a":1,\n"b":2}', '{\n"a":1,\n"b":7}', "b, line 3: b is 7, expected 2"],
+  ["a\nb\n", "a\n[2026-01-01 10:00:00] retry\nb\n", 'b: line 2 was inserted: "retry"'],
+  ["a\nb\nc\nd\n", "a\nd\n", "b: 2 lines are missing from line 2 on"],
   ["[1]\n[2]\n[3]\n", "[1]\n[3]\n", "b: line[2] is missing"],
 ])("the headline has the place and what differs there: %j", async (a, b, headline) => {
   expect((await comparedTexts(a, b)).headline).toBe(headline);

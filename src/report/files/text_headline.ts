@@ -3,9 +3,10 @@ import type { FilesFindings } from "../../files/files_findings.ts";
 import type { LineDifference } from "../../files/line_differences.ts";
 import { excerpt } from "../../text/excerpt.ts";
 import { countLines } from "../../text/given_text.ts";
+import { TIMESTAMP } from "../../text/timestamps.ts";
 import type { Report } from "../schema.ts";
-import { visible } from "../words/visible.ts";
-import { leadingFault, partsInWords, quotedLines } from "./text_words.ts";
+import { shorten, visible } from "../words/visible.ts";
+import { leadingFault, partsInWords, quoted, quotedLines, SHOWN_CHARACTERS } from "./text_words.ts";
 
 /**
  * The page's verdict on two texts. The lines stand right below it, so it has no offset, and quotes only what differs. Null if the sentence of
@@ -31,9 +32,20 @@ export function textHeadline(findings: FilesFindings, report: Report): string | 
   if (one.what === "varying" && text.lines?.total === 1 && files.varying) {
     return said(`the lines differ only in ${partsInWords(files.varying.names)}`);
   }
+  if (one.what === "inserted" || one.what === "missing") return said(loneInWords(one));
   if (one.what !== "changed") return said(files.finding);
   const [head = ""] = excerpt(actual.bytes).split(/\r?\n/, 1);
   return said(columnInWords(one, head) ?? changeInWords(one) ?? files.finding);
+}
+
+const FIRST_TIME = new RegExp(String.raw`^\[?${TIMESTAMP}\]?\s+`);
+
+/** Lines that only one file has. A single one is quoted, without the timestamp at its start. */
+function loneInWords({ expected, actual, count }: LineDifference): string {
+  const { number, text = "" } = actual ?? expected ?? {};
+  const [one, many] = actual ? ["was inserted", "were inserted"] : ["is missing", "are missing"];
+  if (count > 1) return `${count} lines ${many} from line ${number} on`;
+  return `line ${number} ${one}: ${quoted(shorten(text.replace(FIRST_TIME, ""), SHOWN_CHARACTERS))}`;
 }
 
 function textsOf({ apart, expected, actual }: LineDifference): readonly [string, string] {

@@ -132,11 +132,11 @@ function movedInWords({ first, count }: MovedLines, isSame: boolean): string {
 }
 
 /** Characters of a line that stand in a sentence, and those before the first difference. */
-const SHOWN_CHARACTERS = 60;
+export const SHOWN_CHARACTERS = 60;
 const BEFORE = 8;
 
 /** A text with double quotes in it gets single ones, so that they need no backslashes. */
-function quoted(text: string): string {
+export function quoted(text: string): string {
   const double = JSON.stringify(text);
   if (!text.includes('"') || text.includes("'")) return double;
   return `'${double.slice(1, -1).replaceAll('\\"', '"')}'`;

@@ -19,6 +19,15 @@ export function LineDiffView({ diff, names }: { diff: LineDiff; names: readonly 
     const box = row?.closest(".lines");
     if (row && box) box.scrollTop = row.offsetTop - box.clientHeight / 3;
   }, [chosen, diff]);
+  const all = stretches.flat();
+  const last = Math.max(
+    ...all.flatMap((row) => [row.expected?.number ?? 0, row.actual?.number ?? 0]),
+  );
+  const isShifted = all.some((row) => !differs(row) && row.expected?.number !== row.actual?.number);
+  const numbersOf = ({ expected, actual }: LineRow) =>
+    (isShifted ? [expected, actual] : [expected ?? actual])
+      .map((line) => `${line?.number || ""}`.padStart(`${last}`.length))
+      .join(" ");
   const starts = stretches.flatMap((rows) =>
     rows.filter((row, i) => differs(row) && !differs(rows[i - 1])),
   );
@@ -30,7 +39,8 @@ export function LineDiffView({ diff, names }: { diff: LineDiff; names: readonly 
         <div class="actions toolbar line-steps">
           <Steps go={go} />
           <span class="count" role="status">
-            {at + 1} of {starts.length} shown
+            {at + 1} of {starts.length}
+            {more > 0 && " shown"}
           </span>
         </div>
       )}
@@ -47,7 +57,7 @@ export function LineDiffView({ diff, names }: { diff: LineDiff; names: readonly 
         {stretches.map((rows, i) => (
           <ol key={i}>
             {rows.map((row, n) => (
-              <Line key={n} {...row} isCurrent={row === starts[at]} />
+              <Line key={n} {...row} numbers={numbersOf(row)} isCurrent={row === starts[at]} />
             ))}
           </ol>
         ))}
@@ -97,20 +107,16 @@ export function JsonTable({ rows, more, names, offers }: Table) {
   );
 }
 
-function Line({ expected, actual, parts, isCurrent }: LineRow & { isCurrent: boolean }) {
-  const line = expected ?? actual;
-  if (line === null) return null;
-  const { number, text } = line;
+function Line(row: LineRow & { numbers: string; isCurrent: boolean }) {
+  const { expected, actual, parts = [(expected ?? actual)?.text ?? ""], numbers, isCurrent } = row;
   const [kind, sign] = actual === null ? ["removed", "A"] : expected === null ? ["added", "B"] : [];
   return (
     <li class={kind} aria-current={isCurrent || undefined}>
-      <span class="line-number">{number || ""}</span>
+      <span class="line-number">{numbers}</span>
       <b aria-hidden="true">{sign}</b>
       <span class="line-text">
         {sign && <span class="unseen">in {sign}: </span>}
-        {(parts ?? [text])
-          .map(shown)
-          .map((part, i) => (i % 2 && part ? <mark key={i}>{part}</mark> : part))}
+        {parts.map(shown).map((part, i) => (i % 2 && part ? <mark key={i}>{part}</mark> : part))}
       </span>
     </li>
   );
