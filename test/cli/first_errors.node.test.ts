@@ -35,3 +35,12 @@ test.each([
 ])("assay %j says: %s", async (args, advice) => {
   expect(await within(args)).toMatchObject({ code: 2, stderr: expect.stringContaining(advice) });
 });
+
+test("a list that is too long is refused with its length", async () => {
+  const run = "expected --lab raft --seed 1 --nodes 3 --rounds 20 --proposals 1".split(" ");
+  const { code, stderr } = await within([...run, "--request", Array(1001).fill(5).join()]);
+  expect([code, stderr]).toEqual([
+    2,
+    "assay expected: request has 1001 entries; expected at most 1000\n",
+  ]);
+});

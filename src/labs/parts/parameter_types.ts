@@ -21,6 +21,8 @@ export interface ParameterType<T> {
   /** For a list of groups: the names of the numbers in a group. */
   readonly members?: readonly string[];
   parse(text: string): T | null;
+  /** For a list: says that it is too long, which its beginning doesn't show; null if it isn't. It follows the parameter's name. */
+  excess?(text: string): string | null;
   format(value: T): string;
   /** The value as JSON. A u64 becomes a decimal string, so that readers don't round it. */
   toJson(value: T): unknown;
@@ -121,13 +123,18 @@ export function tuples<const Name extends string>(
   const number = u32(0, maximum);
   const size = names.length;
   const shape = names.length === 1 ? `${names[0]},${names[0]},…` : `${names.join(",")},…`;
+  const unit = size > 1 ? "groups" : "entries";
   return {
     name: size === 1 ? "u32 list" : `list of (${names.join(", ")})`,
     expected:
       `a list ${shape} of decimal integers 0 .. ${maximum}` +
-      `${size > 1 ? `, its length a multiple of ${size}` : ""}, of 1 .. ${largest} ${size > 1 ? "groups" : "entries"}`,
+      `${size > 1 ? `, its length a multiple of ${size}` : ""}, of 1 .. ${largest} ${unit}`,
     pattern: "^[0-9]+(,[0-9]+)*$",
     members: names,
+    excess(text) {
+      const count = Math.floor(text.split(",").length / size);
+      return count > largest ? `has ${count} ${unit}; expected at most ${largest}` : null;
+    },
     parse(text) {
       const numbers = text.split(",").map((word) => number.parse(word));
       if (numbers.length % size !== 0 || numbers.length / size > largest) return null;
@@ -182,7 +189,9 @@ export function readParameters<D extends Declaration>(
       continue;
     }
     const value = parameter.type.parse(text);
-    if (value === null) problems.push(unacceptable(name, text, parameter.type.expected));
+    const excess = value === null && parameter.type.excess?.(text);
+    if (excess) problems.push({ parameter: name, detail: `${name} ${excess}` });
+    else if (value === null) problems.push(unacceptable(name, text, parameter.type.expected));
     values[name] = value;
   }
   if (problems.length > 0) throw new Problem("invalid-parameters", problems);
