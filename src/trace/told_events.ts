@@ -46,6 +46,10 @@ export interface ToldEvent {
   readonly isStale?: boolean;
   /** The place in the log that a message or its outcome is about. */
   readonly place?: number | null;
+  /** The message that makes a node change its state, if an earlier event tells it. */
+  readonly causes?: readonly MessageArrival[];
+  /** Whether it tells what the event before does to the logs. */
+  readonly isSequel?: boolean;
 }
 
 /** The events in the steps from <= step < until. */

@@ -6,6 +6,7 @@ import { reasonOf } from "../../src/labs/parts/reasons.ts";
 import { askedOf, toldEvents } from "../../src/trace/told_events.ts";
 import { inStep } from "../../src/web/engine/acts.ts";
 import { explainedStory } from "../../src/web/engine/explained_story.ts";
+import { drawnLogs } from "../../src/web/model/drawn_logs.ts";
 import { published } from "../support/scenarios.ts";
 
 test.each(LABS)("every event that is told of a run of $id has a reason", (lab) => {
@@ -29,30 +30,36 @@ test.each([
     "K02",
     796,
     "refuses",
-    "Node 2 has one vote in term 2, and has already given it to node 4.",
+    "Node 2 has one vote in term 2, and had already given it to node 4.",
   ],
   [
     "raft",
     "K02",
     781,
     "refuses",
-    "Node 4's log is empty, but node 0's ends with entry 1 of term 1, which node 4 could erase as the leader.",
+    "Node 4's log was empty, but node 0's ended with entry 1 of term 1, which node 4 could erase as the leader.",
   ],
   [
     "raft",
     "K02",
     1462,
     "refuses",
-    "Node 2's message continues after entry 1 of term 3, but node 0's entry 1 is of another term.",
+    "Node 2's message continues after entry 1 of term 3, but node 0's entry 1 was of another term.",
   ],
   [
     "raft",
     "A",
     239,
     "vote from",
-    "Term 1 isn't older than node 0's term 0. Node 0 had voted for nobody else in term 1. Node 1's log is empty, like node 0's.",
+    "When the request arrived, node 0 had voted for nobody else in term 1.",
   ],
-  ["raft", "K02", 779, "follower", "Node 4's message is of term 2, so node 0's term 1 is over."],
+  [
+    "raft",
+    "K02",
+    779,
+    "steps down",
+    expect.stringMatching(/^Node 0 led term 1, but node 4's message is of the newer term 2/),
+  ],
   [
     "raft",
     "E",
@@ -65,21 +72,21 @@ test.each([
     "K04",
     206,
     "Node 2 refuses",
-    "Node 2 has promised to obey no ballot below 1.4, and 1.3 is lower.",
+    "Node 2 had promised to obey no ballot below 1.4, and 1.3 is lower.",
   ],
   [
     "zab",
     "K04",
     1999,
     "Node 0 refuses",
-    "Node 0 has already given epoch 4 to node 2, so node 1 can't have it.",
+    "Node 0 had already given epoch 4 to node 2, so node 1 can't have it.",
   ],
   [
     "zab",
     "K04",
     958,
     "Node 3 refuses",
-    "Node 4's message is of epoch 1, but node 3 has accepted epoch 2 already.",
+    "Node 4's message is of epoch 1, but node 3 had accepted epoch 2 already.",
   ],
 ])(
   "the reason is the one that holds, with its values: %s %s, tick %i",
@@ -93,13 +100,13 @@ test.each([
     "raft",
     334,
     670,
-    "The leader's entries follow entry 1 of term 1 (prev), and node 1 has that one. But node 1's entry 2 is of term 1 and the leader's of term 2, so it drops its log from there on.",
+    "Node 1's entry 2 was of term 1, but the leader's is of term 2, so it drops its log from there on. That is safe: a leader has every entry that was committed before its term.",
   ],
   [
     "paxos",
     336,
     850,
-    "Node 1 had only accepted its value in slot 2, under ballot 1.1. The new value is decided.",
+    "Node 1 had only accepted its value in slot 2, under ballot 1.1. The new value is decided, and a slot has only one decision.",
   ],
 ])("a node of %s drops an entry because of the first conflict", (lab, from, until, why) => {
   const outage = ["1,0", "0,1", "1,2", "2,1"].map((link) => `${from},${until},${link}`).join();
@@ -107,6 +114,47 @@ test.each([
   const { events, reasons } = explainedStory(scenarioOfFlags(findLab(lab), flags), until);
   const at = events.findIndex(({ effects }) => effects.some(({ replaces }) => replaces));
   expect(reasons[at]?.why).toBe(why);
+});
+
+test("an old leader steps down in one event, and drops its entries in the next", () => {
+  const outage = ["1,0", "0,1", "1,2", "2,1"].map((link) => `240,504,${link}`).join();
+  const flags = `--seed 42 --nodes 3 --rounds 1000 --proposals 5 --outage ${outage}`;
+  const story = explainedStory(scenarioOfFlags(findLab("raft"), flags), 532);
+  const beats = [1, 2].map((at) => ({
+    sentence: story.events[at]?.sentence,
+    why: story.reasons[at]?.why,
+    fields: story.events[at]?.effects.flatMap(({ changes }) => changes.map(({ name }) => name)),
+    log: drawnLogs(story, 532, at, true)[1]?.entries.map(({ command }) => command),
+  }));
+  expect(beats).toEqual([
+    {
+      sentence: "Node 1 steps down, because it learns of term 2.",
+      why: "Node 1 led term 1, but node 0's message is of the newer term 2. A leader must then give way: nodes in term 2 refuse its entries, and may have a new leader.",
+      fields: ["role", "current_term", "voted_for", "votes"],
+      log: ["cmd-0", "cmd-1"],
+    },
+    {
+      sentence: "Node 1 drops cmd-0 and cmd-1, which were never committed, and takes cmd-2.",
+      why: expect.stringMatching(/^Node 1's entry 1 was of term 1, but .* That is safe: /),
+      fields: ["log_len", "last_term", "commit_index"],
+      log: ["cmd-2"],
+    },
+  ]);
+});
+
+test.each(["raft", "paxos", "zab"])("%s says why it is safe to drop an entry", (id) => {
+  const lab = findLab(id);
+  const whys = ["0", "1", "2"]
+    .flatMap((node) => {
+      const links = ["1,0", "0,1", "1,2", "2,1", "0,2", "2,0"].filter((one) => one.includes(node));
+      const flags = `--seed 42 --nodes 3 --rounds 1000 --proposals 19 --outage ${links.map((link) => `300,800,${link}`)}`;
+      const { events, reasons } = explainedStory(scenarioOfFlags(lab, flags), 0);
+      return reasons.filter((_, i) => events[i]?.effects.some(({ replaces }) => replaces));
+    })
+    .map((reason) => reason?.why);
+  expect(whys.length).toBeGreaterThan(0);
+  expect(whys.filter((why) => !/That is safe: |only one decision/.test(why ?? ""))).toEqual([]);
+  expect(whys.join()).not.toContain("undefined");
 });
 
 test("an old leader's message is explained as refused, not as a heartbeat", () => {

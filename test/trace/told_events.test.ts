@@ -96,7 +96,7 @@ describe("each change belongs to the event that causes it", () => {
 test("a returning leader learns of the new term and loses its uncommitted entries", () => {
   const told = toldIn("raft", `${THREE_NODES}&outage=${cutOff(1, 333, 669)}`, 691, 706);
   expect(told.map(([sentence]) => sentence)).toContain(
-    "Node 1 is a follower now, because it learns of term 2.",
+    "Node 1 steps down, because it learns of term 2.",
   );
   expect(told.at(-1)).toEqual([
     "Node 0 sends cmd-3 to node 1, marked as committed.",
@@ -160,7 +160,7 @@ test("a leader steps down right after the answer that tells it of a newer term",
   const told = toldIn("raft", `${THREE_NODES}&outage=${cutOff(1, 350, 700)}`, 742, 743);
   expect(told.map(([sentence]) => sentence)).toEqual([
     "Node 0 refuses what node 1 sent: node 0 is in term 2 already.",
-    "Node 1 is a follower now, because it learns of term 2.",
+    "Node 1 steps down, because it learns of term 2.",
     "Node 0 sends cmd-3 to node 1, marked as committed.",
   ]);
 });

@@ -589,9 +589,7 @@ describe("a run", () => {
     expect(await textOf(caption(page))).toBe("Node 1 is plugged in again.");
     await settled(page);
     await playOn(page);
-    await caption(page)
-      .getByText("Node 1 is a follower now, because it learns of term 2.")
-      .waitFor();
+    await caption(page).getByText("Node 1 steps down, because it learns of term 2.").waitFor();
   });
 
   test("is changed in its picture: a node is unplugged, its timer ends, a link is cut", async () => {
@@ -697,7 +695,12 @@ test("the picture changes with its sentence, and an old leader is explained, all
   await page.locator(".caption", { hasText: "Node 2 sends cmd-3 to node 1" }).waitFor();
   expect(await page.locator(".logs .dropped").count()).toBe(0);
   await next.click();
-  await page.locator(".caption", { hasText: /is a follower now.*drops cmd-2/ }).waitFor();
+  await page.locator(".caption", { hasText: "Node 1 steps down" }).waitFor();
+  expect(await page.locator(".logs .dropped").count()).toBe(0);
+  expect(await page.locator(".stage .flight").count()).toBe(1);
+  await next.click();
+  await page.locator(".caption", { hasText: /^Node 1 drops cmd-2/ }).waitFor();
+  await page.locator(".logs .dropped").waitFor();
 });
 
 test("the player stops in a long wait for a timer, and explains it", async () => {

@@ -1,14 +1,9 @@
 import { expect, test } from "vitest";
 import { scenarioById } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
+import { withStatesWhenTold } from "../../src/trace/told_beats.ts";
 import { toldEvents } from "../../src/trace/told_events.ts";
-import {
-  cutStep,
-  drawnAt,
-  pressedOf,
-  votesAt,
-  withStatesWhenTold,
-} from "../../src/web/model/story.ts";
+import { cutStep, drawnAt, pressedOf, votesAt } from "../../src/web/model/story.ts";
 import { timelineOf, valueAt } from "../../src/web/model/timeline.ts";
 
 test("a leader that is unplugged after its election stays elected", () => {

@@ -39,7 +39,7 @@ export function putOff({ node, before, after }: EventFacts, deadline: string): s
   if (String(before["role"]).startsWith("Lead")) {
     return `Node ${node} gives way to a newer leader, so its timer starts again.`;
   }
-  return `Without it, node ${node}'s timer would run out in tick ${before[deadline]} and start an election.`;
+  return `Without it, node ${node}'s timer would have run out in tick ${before[deadline]} and started an election.`;
 }
 
 /** Why two runs must have the same timing. */

@@ -80,6 +80,8 @@ export interface Telling {
     decided: DecidedRequest,
     changes: readonly { readonly name: string; readonly after: number | string }[],
   ): string | null;
+  /** The columns of the scope that describe a node's log. */
+  readonly of_log?: readonly string[];
   /** A vote as it arrives or is lost, with its sender and the step in which it was given. Null of other messages. */
   arrival?(answer: MessageArrival): string | null;
   /** The column of the scope that says how far a node has committed. */

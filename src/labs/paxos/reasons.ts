@@ -7,7 +7,7 @@ const REFUSES = "A node refuses messages with a lower ballot than the one it has
 
 const STEPS_DOWN: EventReason = [
   ({ node, after: { promised, my_ballot } }) =>
-    `Node ${node} has learned of ballot ${promised}, which is higher than its own ballot ${my_ballot}.`,
+    `Nodes that have promised ballot ${promised} refuse node ${node}'s lower ballot ${my_ballot}, and may have a new leader, so it must give way.`,
   "A leader or candidate that learns of a higher ballot becomes a follower.",
 ];
 
@@ -23,7 +23,7 @@ function recovered({ event, after: { promises }, logs = [] }: EventFacts): strin
     .sort((a, b) => compareNumbers(b.reign, a.reign));
   const [best, rival] = [accepted[0], accepted.find(({ command }) => command !== value)];
   if (best?.command !== value) return `An earlier leader may have decided slot ${slot} already.`;
-  const has = `In slot ${slot}, node ${best.node} has accepted ${shown(value)} under ballot ${best.reign}`;
+  const has = `In slot ${slot}, node ${best.node} had accepted ${shown(value)} under ballot ${best.reign}`;
   return rival === undefined
     ? `${has}, so it may be decided already.`
     : `${has}, and node ${rival.node} ${shown(rival.command)} under the lower ballot ${rival.reign}, so only ${shown(value)} may be decided already.`;
@@ -40,14 +40,17 @@ export const reasons: Reasons = {
   ],
   Prepare: [
     (known) =>
-      `Node ${known.node} can only lead with the promises of ${quorumOf(known)}, and has only its own so far.`,
+      `Node ${known.node} can only lead with the promises of ${quorumOf(known)}, and had only its own when it asked.`,
     "A candidate asks all others to promise its ballot.",
   ],
   Promise: [
-    ({ node, before: { promised }, after }) =>
-      promised === "0.0"
-        ? `Node ${node} had promised no ballot yet.`
-        : `Node ${node} had promised ballot ${promised}, which isn't higher than ${after["promised"]}.`,
+    ({ node, before: { promised }, after }) => {
+      const had =
+        promised === after["promised"]
+          ? "this ballot already"
+          : `only the lower ballot ${promised}`;
+      return `When the request arrived, node ${node} had promised ${promised === "0.0" ? "no ballot yet" : had}.`;
+    },
     "A node that promises a ballot obeys no lower one, and sends all values that it has accepted.",
   ],
   elected: [
@@ -59,7 +62,7 @@ export const reasons: Reasons = {
   Follower: STEPS_DOWN,
   Nack: [
     ({ node, event, before: { promised } }) =>
-      `Node ${node} has promised to obey no ballot below ${promised}, and ${ballotText(partsOf<{ ballot: Ballot }>(event).ballot)} is lower.`,
+      `Node ${node} had promised to obey no ballot below ${promised}, and ${ballotText(partsOf<{ ballot: Ballot }>(event).ballot)} is lower.`,
     REFUSES,
   ],
   injected: [
@@ -74,7 +77,7 @@ export const reasons: Reasons = {
   ],
   "Accept replaces": [
     ({ node, cause, conflict: [own, taken] = [] }) =>
-      `Node ${node} had only accepted its value in slot ${own?.id}, under ballot ${own?.reign}. ${cause?.type === "Decided" ? "The new value is decided" : `The new value has the higher ballot ${taken?.reign}`}.`,
+      `Node ${node} had only accepted its value in slot ${own?.id}, under ballot ${own?.reign}. ${cause?.type === "Decided" ? "The new value is decided, and a slot has only one decision" : `The new value has the higher ballot ${taken?.reign}. That is safe: if a lower ballot had decided a value, the leader would propose that one`}.`,
     "An accepted value gives way to one with a higher ballot, and to the decided one.",
     "receiver",
   ],
@@ -88,7 +91,7 @@ export const reasons: Reasons = {
   ],
   Accepted: [
     ({ node, after: { promised } }) =>
-      `Node ${node} has promised no ballot above ${promised}, and the leader counts who accepts.`,
+      `Node ${node} had promised no ballot above ${promised}, and the leader counts who accepts.`,
     "A node accepts a value unless it has promised a higher ballot, and tells the leader.",
   ],
   decided: [
@@ -102,7 +105,7 @@ export const reasons: Reasons = {
   ],
   CatchUp: [
     ({ node, cause, before }) =>
-      `The leader knows the decisions of all slots before ${partsOf<{ first_unlearned: number }>(cause).first_unlearned}, but node ${node} lacks that of slot ${before["first_unlearned"]}.`,
+      `The leader knew the decisions of all slots before ${partsOf<{ first_unlearned: number }>(cause).first_unlearned}, but node ${node} lacked that of slot ${before["first_unlearned"]}.`,
     "A node that has fewer decisions than its leader asks for the others.",
   ],
   "Heartbeat stale": [

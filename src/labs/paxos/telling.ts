@@ -66,6 +66,7 @@ export const telling: Telling = {
   },
   losses: { agreement: "replaces", "learned-stays": "replaces" },
   committed: "learned_len",
+  of_log: ["accepts_len", "learned_len", "first_unlearned", "learned_no_ops"],
   support: {
     word: "promises",
     of: (_, [role], own) => (role === "Follower" ? "" : String(own[PROMISES])),

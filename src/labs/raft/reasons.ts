@@ -17,14 +17,14 @@ interface Append {
 }
 
 function logOf(length: unknown, term: unknown): string {
-  return length === 0 ? "is empty" : `ends with entry ${length} of term ${term}`;
+  return length === 0 ? "was empty" : `ended with entry ${length} of term ${term}`;
 }
 
 /** Why a node refuses a message of an older term; null if the term isn't older. */
 function outdated({ node, cause, before: { current_term } }: EventFacts): string | null {
   const { from, term } = partsOf<{ term: number }>(cause);
   if (term >= Number(current_term)) return null;
-  return `Node ${from}'s message is of term ${term}, but node ${node} is in term ${current_term} already.`;
+  return `Node ${from}'s message is of term ${term}, but node ${node} was in term ${current_term} already.`;
 }
 
 function refusedVote({ node, cause, before }: EventFacts): string {
@@ -34,7 +34,7 @@ function refusedVote({ node, cause, before }: EventFacts): string {
     return `Node ${from}'s log ${logOf(last_index, last_term)}, but node ${node}'s ${logOf(log_len, own)}, which node ${from} could erase as the leader.`;
   }
   const whom = voted_for === String(node) ? "itself" : `node ${voted_for}`;
-  return `Node ${node} has one vote in term ${term}, and has already given it to ${whom}.`;
+  return `Node ${node} has one vote in term ${term}, and had already given it to ${whom}.`;
 }
 
 function refusedEntries({ node, cause, before: { log_len, last_term } }: EventFacts): string {
@@ -42,16 +42,8 @@ function refusedEntries({ node, cause, before: { log_len, last_term } }: EventFa
   const own =
     prev.index > Number(log_len)
       ? `log ${logOf(log_len, last_term)}`
-      : `entry ${prev.index} is of another term`;
+      : `entry ${prev.index} was of another term`;
   return `Node ${from}'s message continues after entry ${prev.index} of term ${prev.term}, but node ${node}'s ${own}.`;
-}
-
-/** The check of the entry before the new ones, which a follower has passed. */
-function continued({ node, cause }: EventFacts): string {
-  const { index, term } = partsOf<Append>(cause).prev;
-  if (index === 0)
-    return "The leader's entries begin at index 1, so they need no entry before them.";
-  return `The leader's entries follow entry ${index} of term ${term} (prev), and node ${node} has that one.`;
 }
 
 /** Explains a node that has committed more than the leader, after a full stop; null if there is none. */
@@ -88,7 +80,7 @@ export const reasons: Reasons = {
   ],
   RequestVote: [
     (known) =>
-      `Node ${known.node} can only lead with the votes of ${quorumOf(known)}, and has only its own so far.`,
+      `Node ${known.node} can only lead with the votes of ${quorumOf(known)}, and had only its own when it asked.`,
     "A candidate votes for itself, and asks all others for their votes.",
   ],
   "RequestVoteReply not-granted": [
@@ -96,13 +88,13 @@ export const reasons: Reasons = {
     "A node refuses its vote to a candidate of an older term, to a second one of the same term, and to one whose log is behind its own.",
   ],
   RequestVoteReply: [
-    ({ node, cause, before: { current_term, log_len, last_term: own } }) => {
+    ({ node, cause, before: { log_len, last_term: own } }) => {
       const { from, term, last_index, last_term } = partsOf<Request>(cause);
-      const logs =
-        last_index === log_len && last_term === own
-          ? `${logOf(log_len, own)}, like node ${node}'s`
-          : `${logOf(last_index, last_term)}, so it is ahead of node ${node}'s`;
-      return `Term ${term} isn't older than node ${node}'s term ${current_term}. Node ${node} had voted for nobody else in term ${term}. Node ${from}'s log ${logs}.`;
+      const free = `When the request arrived, node ${node} had voted for nobody else in term ${term}.`;
+      // No log is behind an empty one.
+      if (log_len === 0) return free;
+      const how = last_index === log_len && last_term === own ? "like" : "so it was ahead of";
+      return `${free} Node ${from}'s log ${logOf(last_index, last_term)}, ${how} node ${node}'s.`;
     },
     "A node gives its vote if the candidate's term isn't older, it has voted for nobody else in that term, and the candidate's log is at least as new as its own.",
   ],
@@ -124,13 +116,20 @@ export const reasons: Reasons = {
   "AppendEntries replaces": [
     (known) => {
       const [own, taken] = known.conflict ?? [];
-      return `${continued(known)} But node ${known.node}'s entry ${own?.id} is of term ${own?.reign} and the leader's of term ${taken?.reign}, so it drops its log from there on.`;
+      return `Node ${known.node}'s entry ${own?.id} was of term ${own?.reign}, but the leader's is of term ${taken?.reign}, so it drops its log from there on. That is safe: a leader has every entry that was committed before its term.`;
     },
     DROPS,
     "receiver",
   ],
   "AppendEntries log_len": [
-    (known) => `${continued(known)} Node ${known.node} lacked entry ${known.after["log_len"]}.`,
+    ({ node, cause, after: { log_len } }) => {
+      const { index, term } = partsOf<Append>(cause).prev;
+      const fits =
+        index === 0
+          ? "and every log must become like the leader's"
+          : `and had the one that the leader's entries follow: entry ${index} of term ${term} (prev)`;
+      return `Node ${node} lacked entry ${log_len}, ${fits}.`;
+    },
     "A follower appends the leader's entries only if it has the entry before them, with the same term. Both logs are then equal up to there.",
     "receiver",
   ],
@@ -151,7 +150,7 @@ export const reasons: Reasons = {
   "AppendEntries entries": [
     ({ node, cause }) => {
       const { from, prev, entries } = partsOf<Append>(cause);
-      return `Node ${from} doesn't know yet whether node ${node} has entry ${prev.index + entries}.`;
+      return `Node ${from} didn't know yet whether node ${node} had entry ${prev.index + entries}.`;
     },
     SENDS,
     "receiver",
@@ -195,11 +194,14 @@ export const reasons: Reasons = {
     "A follower answers how much of the leader's log it has.",
   ],
   Follower: [
-    ({ node, cause, before: { current_term } }) => {
+    ({ node, cause, before: { role, current_term } }) => {
       const { from, term } = partsOf<{ term: number }>(cause);
-      return term === current_term
-        ? `Node ${from} has won term ${term}, so node ${node} can't win it any more.`
-        : `Node ${from}'s message is of term ${term}, so node ${node}'s term ${current_term} is over.`;
+      if (term === current_term)
+        return `Node ${from} has won term ${term}, so node ${node} can't win it any more.`;
+      const newer = `node ${from}'s message is of the newer term ${term}`;
+      return role === "Leader"
+        ? `Node ${node} led term ${current_term}, but ${newer}. A leader must then give way: nodes in term ${term} refuse its entries, and may have a new leader.`
+        : `Node ${node} was in term ${current_term}, and ${newer}.`;
     },
     "A node that learns of a later term, or of the leader of its own term, becomes a follower.",
   ],

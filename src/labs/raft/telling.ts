@@ -116,6 +116,7 @@ export const telling: Telling = {
     return null;
   },
   committed: "commit_index",
+  of_log: ["log_len", "last_term", "commit_index"],
   support: {
     word: "votes",
     of: (_, [role], own) => (role === "Follower" ? "" : String(own[VOTERS])),
@@ -223,7 +224,7 @@ export const telling: Telling = {
     Leader: ["leads now", "lead now"],
   },
   became({ cause, before, after: [role] }) {
-    const [, term] = before;
+    const [was, term] = before;
     if (cause === null || !isMessage(cause) || role !== "Follower") return null;
     const own = cause.contents["term"] as number;
     // A right node becomes a follower only on a newer term, or on a message from its term's leader.
@@ -233,6 +234,7 @@ export const telling: Telling = {
       own > Number(term)
         ? [`it learns of term ${own}`, `they learn of term ${own}`]
         : [leads, leads];
+    if (was === "Leader") return [`steps down, because ${one}`, `step down, because ${several}`];
     return [`is a follower now, because ${one}`, `are followers now, because ${several}`];
   },
   commits([, , , , , , before], [role, , , , , , after]) {

@@ -26,7 +26,7 @@ function whyFollowing(known: EventFacts): string {
   const { node, cause, after } = known;
   if (cause === null || cause.type === "Vote" || cause.type === "LookForLeader")
     return votesIn(known);
-  return `Node ${cause.from} leads epoch ${after["accepted_epoch"]}, and node ${node} has accepted no higher one.`;
+  return `Node ${cause.from} leads epoch ${after["accepted_epoch"]}, and node ${node} had accepted no higher one.`;
 }
 
 function whyLooking({ node, cause, before }: EventFacts): string {
@@ -37,7 +37,7 @@ function whyLooking({ node, cause, before }: EventFacts): string {
   const own = `node ${node}'s (epoch ${before["current_epoch"]}, up to ${before["last_zxid"]})`;
   const other = `node ${from}'s (epoch ${current_epoch}, up to ${zxidText(last_zxid)})`;
   const [older, newer] = cause?.type === "NewEpoch" ? [other, own] : [own, other];
-  return `A leader must have the newest history, but ${older} is older than ${newer}.`;
+  return `A leader must have the newest history, but ${older} was older than ${newer}.`;
 }
 
 function whyHeartbeat(known: EventFacts): string {
@@ -93,13 +93,13 @@ export const reasons: Reasons = {
         zxid: Zxid;
       }>(event);
       const history = zxid.counter === 0 ? "an empty history" : `a history up to ${zxidText(zxid)}`;
-      return `Node ${from} knows no better candidate than ${candidate === from ? "itself" : `node ${candidate}`}, with ${history} in epoch ${epoch}.`;
+      return `Node ${from} knew no better candidate than ${candidate === from ? "itself" : `node ${candidate}`}, with ${history} in epoch ${epoch}.`;
     },
     "A node that looks for a leader sends its vote to all others in each tick.",
   ],
   Vote: [
     ({ node, event, after: { leader } }) =>
-      `Node ${partsOf(event).to} was looking for a leader, and node ${node} already knows one: ${leader === String(node) ? "itself" : `node ${leader}`}.`,
+      `Node ${partsOf(event).to} was looking for a leader, and node ${node} already knew one: ${leader === String(node) ? "itself" : `node ${leader}`}.`,
     "A node that has a leader answers a vote with the id of that leader.",
   ],
   Leading: [votesIn, "A node with the votes of a quorum leads."],
@@ -119,20 +119,29 @@ export const reasons: Reasons = {
     "receiver",
   ],
   AckEpoch: [
-    ({ node, cause, before, after: { accepted_epoch } }) =>
-      cause?.type === "NewEpoch"
-        ? `Node ${node} had accepted epoch ${before["accepted_epoch"]}, which isn't higher than ${accepted_epoch}.`
-        : `Node ${node} has missed something from the leader of epoch ${accepted_epoch}, and this message asks for its whole history.`,
+    ({ node, cause, before: { accepted_epoch: own }, after: { accepted_epoch } }) => {
+      if (cause?.type !== "NewEpoch") {
+        return `Node ${node} had missed something from the leader of epoch ${accepted_epoch}, and this message asks for its whole history.`;
+      }
+      const had = own === accepted_epoch ? "this epoch already" : `only the lower epoch ${own}`;
+      return `When the request arrived, node ${node} had accepted ${own === 0 ? "no epoch yet" : had}.`;
+    },
     "A node accepts each epoch that is higher than the last one it accepted.",
   ],
   RejectEpoch: [
     ({ node, cause, before: { accepted_epoch, accepted_from } }) => {
       const { from, epoch } = partsOf<Standing>(cause);
       return epoch === accepted_epoch
-        ? `Node ${node} has already given epoch ${epoch} to ${accepted_from === String(node) ? "itself" : `node ${accepted_from}`}, so node ${from} can't have it.`
-        : `Node ${from}'s message is of epoch ${epoch}, but node ${node} has accepted epoch ${accepted_epoch} already.`;
+        ? `Node ${node} had already given epoch ${epoch} to ${accepted_from === String(node) ? "itself" : `node ${accepted_from}`}, so node ${from} can't have it.`
+        : `Node ${from}'s message is of epoch ${epoch}, but node ${node} had accepted epoch ${accepted_epoch} already.`;
     },
     "A node never accepts an older epoch, nor the same epoch of two leaders.",
+  ],
+  "NewLeader replaces": [
+    ({ node }) =>
+      `Node ${node}'s history differed from the leader's, and all nodes must begin the epoch with the same one. That is safe: a leader has every transaction that was committed before its epoch.`,
+    "A follower enters an epoch when it takes over the leader's history, in place of its own.",
+    "receiver",
   ],
   NewLeader: SAME_HISTORY,
   "AckLeader last_committed": COMMITTED,

@@ -92,6 +92,7 @@ export const telling: Telling = {
   },
   losses: { "committed-prefixes-agree": "replaces" },
   committed: "last_committed",
+  of_log: ["current_epoch", "last_zxid", "last_committed", "history_len"],
   support: {
     word: "votes",
     of(node, [role], own) {

@@ -4,16 +4,20 @@ import type { LogEntry } from "../../labs/parts/log_entry.ts";
 import { reasonOf } from "../../labs/parts/reasons.ts";
 import { keptEntries } from "../../trace/log_tails.ts";
 import { entryAt } from "../../trace/replaced_entries.ts";
+import { beatsOf, withStatesWhenTold } from "../../trace/told_beats.ts";
 import { askedOf, refusalsIn, type ToldEvent, toldEvents } from "../../trace/told_events.ts";
 import { MOST_COLUMNS, type ShownEvent } from "../model/drawn_logs.ts";
-import { withStatesWhenTold } from "../model/story.ts";
 import { type Act, actsOfStep, type Deed, inStep, toldReason } from "./acts.ts";
 import type { ExplainedStory, ToldReason } from "./protocol.ts";
 
-/** The events of a right run from a step on, each with the reason that holds in it. With `last`, those after it get none, and repeated messages are told again. */
+/** The events of a right run from a step on, each with the reason that holds in it. With `last`, those after it get none, and the events are as `toldEvents` tells them. */
 export function explainedStory(scenario: Scenario, from: number, last = Infinity): ExplainedStory {
   const { lab } = scenario;
-  const story = withStatesWhenTold(toldEvents(scenario, from, last === Infinity), lab.scope.state);
+  const isPlayed = last === Infinity;
+  const told = withStatesWhenTold(toldEvents(scenario, from, isPlayed), lab.scope.state);
+  const story = isPlayed
+    ? { ...told, events: told.events.flatMap((one) => beatsOf(one, lab)) }
+    : told;
   const reasons = story.events.map((): ToldReason | null => null);
   const asked = story.events.flatMap(
     (event, index) => (event.step <= last && questionOf(lab, event, index)) || [],
@@ -39,7 +43,7 @@ export function explainedStory(scenario: Scenario, from: number, last = Infinity
     }
     const own = acts.filter((act) => act.node === node);
     const isIt = (one: RunEvent | Deed | null) => {
-      if (one === null || used.has(one)) return false;
+      if (one === null || (used.has(one) && !story.events[index]?.isSequel)) return false;
       if (message !== undefined) return "seq" in one && one.seq === message.seq;
       return one.kind === kind && (!("timer" in one) || one.timer === "election");
     };

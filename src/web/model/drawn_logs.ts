@@ -168,8 +168,8 @@ function logsAt(story: Story, at: number, hasMessages: boolean) {
   const step = events[at]?.step ?? 0;
   if (!hasMessages || events[at + 1]?.step !== step) return logsAfter(story, step);
   const logs = logsAfter(story, step - 1);
-  for (const event of events.slice(0, at + 1)) {
-    if (event.step !== step) continue;
+  for (const [i, event] of events.slice(0, at + 1).entries()) {
+    if (event.step !== step || events[i + 1]?.isSequel) continue;
     for (const effect of event.effects) {
       if (effect.step === step) logs.set(effect.node, effect);
     }

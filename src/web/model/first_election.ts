@@ -1,7 +1,8 @@
 import type { Scenario, Scope } from "../../labs/lab.ts";
 import type { MessageArrival } from "../../labs/parts/events.ts";
+import { withStatesWhenTold } from "../../trace/told_beats.ts";
 import { type ToldEvent, toldEvents } from "../../trace/told_events.ts";
-import { drawnAt, withStatesWhenTold } from "./story.ts";
+import { drawnAt } from "./story.ts";
 import { leadingOf, type Timeline, type Track, timelineOf } from "./timeline.ts";
 
 /** A picture of the election, and its sentence. */

@@ -2,7 +2,7 @@ import type { Scope } from "../../labs/lab.ts";
 import type { PlannedCut } from "../../labs/parts/cut_plan.ts";
 import { capital, named } from "../../labs/parts/narration.ts";
 import type { ColumnChange, Effect } from "../../trace/causes.ts";
-import type { ToldEvent, ToldEvents } from "../../trace/told_events.ts";
+import type { ToldEvent } from "../../trace/told_events.ts";
 import type { LabSummary } from "../engine/protocol.ts";
 import { leadingOf, type Timeline, type Track, valueAt } from "./timeline.ts";
 
@@ -11,28 +11,6 @@ export function eventIn(events: readonly ToldEvent[], step: number, place: numbe
   const first = events.findIndex((event) => event.step === step);
   if (first < 0) return null;
   return events[first + place]?.step === step ? first + place : first;
-}
-
-/** A message may change a node's state, which a later event tells. The picture then changes with that event, and not before. */
-export function withStatesWhenTold(story: ToldEvents, state: string): ToldEvents {
-  const events = story.events.map((event) => ({ ...event, effects: [...event.effects] }));
-  for (const [i, event] of events.entries()) {
-    if (event.messages.length === 0) continue;
-    event.effects = event.effects.filter((effect) => {
-      if (!effect.changes.some(({ name }) => name === state)) return true;
-      const telling = events.find(
-        ({ step, kind, nodes, messages }, j) =>
-          j > i &&
-          step === effect.step &&
-          kind !== "timer" &&
-          messages.length === 0 &&
-          nodes.includes(effect.node),
-      );
-      telling?.effects.unshift(effect);
-      return telling === undefined;
-    });
-  }
-  return { ...story, events };
 }
 
 /** The next or previous event; null at the ends of the story. */

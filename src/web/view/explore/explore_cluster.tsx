@@ -43,6 +43,7 @@ export function Cluster({
   const planned = cuts?.planned ?? [];
   const [cut, unplugged] = [cutLinks(planned, tick), unpluggedIn(planned, tick)];
   const drawn = at === null ? { step: tick, moved: null } : drawnAt(events, at, scope);
+  const event = events[at ?? -1];
   const hasMessages = scope.message_types.length > 0;
   // A cut begins after the events of this step. In a lab without messages, it already affects the operation of this step.
   const next = cutStep(tick, steps, at !== null && hasMessages);
@@ -118,7 +119,7 @@ export function Cluster({
         {...{ timeline, lab, cut }}
         duration={FLIGHT}
         {...drawn}
-        event={at === null ? null : (events[at] as ToldEvent)}
+        event={event ? { ...event, messages: event.causes ?? event.messages } : null}
         controls={
           canCut
             ? {

@@ -148,10 +148,6 @@ export function Story({
           aria-live="polite"
         >
           {fault ?? sentence ?? nothing}
-          {event?.effects.map(
-            ({ node, replaces }) =>
-              replaces && ` ${capital(lab.scope.row_name)} ${node} ${replaces}.`,
-          )}
           {turn !== null && <b class="turn"> {turn}</b>}
         </p>
         {due >= 0 && (
