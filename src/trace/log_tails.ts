@@ -46,7 +46,9 @@ export class LogTails {
   look(run: Run, lab: Lab, step: number): void {
     for (const [node, row] of run.scope().entries()) {
       const { log, committed } = tailOf(run, lab, node, row);
-      const text = log.map((one) => `${one.id} ${one.reign} ${one.command} ${one.isCommitted}`);
+      const text = log.map(
+        (one) => `${one.id} ${one.reign} ${one.command} ${one.isCommitted} ${one.accepted?.reign}`,
+      );
       if (`${text} ${committed}` === this.latest[node]) continue;
       this.latest[node] = `${text} ${committed}`;
       this.changes.push({ step, node, log, committed });

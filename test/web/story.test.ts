@@ -3,6 +3,8 @@ import { scenarioById } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { withStatesWhenTold } from "../../src/trace/told_beats.ts";
 import { toldEvents } from "../../src/trace/told_events.ts";
+import { explainedStory } from "../../src/web/engine/explained_story.ts";
+import { drawnLogs, logInWords } from "../../src/web/model/drawn_logs.ts";
 import { cutStep, drawnAt, pressedOf, votesAt } from "../../src/web/model/story.ts";
 import { timelineOf, valueAt } from "../../src/web/model/timeline.ts";
 
@@ -66,3 +68,16 @@ test.each(["raft", "paxos", "zab"])(
     expect(votes.at(-1)).toBeGreaterThan(tracks.length / 2);
   },
 );
+
+test("Multi-Paxos shows what a promise carries, and what a node has accepted beside a learned value", () => {
+  const story = explainedStory(scenarioById(findLab("paxos"), "K06"), 0);
+  const promise = story.events.find(({ step, kind }) => step === 1106 && kind === "Promise");
+  expect(promise?.sentence).toContain("Node 1's promise");
+  expect(promise?.messages[0]?.contents["accepts"]).toMatch(
+    /; slot 3: val-3, ballot 1\.1; slot 6: val-7, ballot 2\.2]$/,
+  );
+  const [, log] = drawnLogs(story, 1106, null, true);
+  expect(log && logInWords(log, "ballot")).toContain(
+    "val-4 (accepted val-3 under 1.1), val-5 (accepted nothing)",
+  );
+});

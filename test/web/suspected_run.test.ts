@@ -262,8 +262,15 @@ test("a value that is proposed again has the ballots as its reason", async () =>
 test("an entry that differs only in the accepted value shows that value", async () => {
   const { sides } = await parting("paxos", "K06", "recovery-longest-log");
   expect(sides.map(({ logs }) => logs[0]?.entries.filter(({ change }) => change))).toMatchObject(
-    ["val-4", "val-3"].map((value) => [{ command: "val-4", note: `accepted ${value}` }]),
+    ["val-4", "val-3"].map((value) => [
+      { command: "val-4", note: expect.stringContaining(`accepted ${value} under `) },
+    ]),
   );
+});
+
+test("a promise names its values in both runs", async () => {
+  const { handled } = await parting("paxos", "K06", "recovery-without-own");
+  expect(handled?.contents["accepts"]).toMatch(/^\[slot 0: val-0, ballot 1\.1; /);
 });
 
 async function chainOf(lab: string, scenario: string, bug: string) {

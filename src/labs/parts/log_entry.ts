@@ -12,8 +12,8 @@ export interface LogEntry {
   readonly reign: string;
   /** Whether the node knows that it is committed. */
   readonly isCommitted: boolean;
-  /** Another command that the node has accepted for this place, beside the committed one. */
-  readonly accepted?: string;
+  /** Another command that the node has accepted for this place, beside the committed one, and under which ballot. */
+  readonly accepted?: { readonly command: string; readonly reign: string };
 }
 
 /** A range of entries in a node's log. */

@@ -1,6 +1,6 @@
 import type { BugVariant } from "./bug.ts";
 import type { LabEvent, MessageArrival, RunEvent, TimerExpiry } from "./events.ts";
-import type { EntryRange } from "./log_entry.ts";
+import type { EntryRange, LogEntry } from "./log_entry.ts";
 import type { EventFacts, NodeValues } from "./reasons.ts";
 
 /** By column of the lab's scope: what a node has in it. */
@@ -80,6 +80,12 @@ export interface Telling {
     decided: DecidedRequest,
     changes: readonly { readonly name: string; readonly after: number | string }[],
   ): string | null;
+  /** A member of a message that only counts its sender's entries, and these entries in words. `log` goes from the last one back. */
+  readonly carried?: {
+    readonly type: string;
+    readonly member: string;
+    words(log: Iterable<LogEntry>): string;
+  };
   /** The columns of the scope that describe a node's log. */
   readonly of_log?: readonly string[];
   /** A vote as it arrives or is lost, with its sender and the step in which it was given. Null of other messages. */

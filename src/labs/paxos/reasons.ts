@@ -18,7 +18,8 @@ function recovered({ event, after: { promises }, logs = [] }: EventFacts): strin
     .split(" ")
     .flatMap((node) => {
       const entry = logs[Number(node)]?.find(({ id }) => id === String(slot));
-      return entry?.reign ? { node, ...entry } : [];
+      const own = entry?.accepted ?? entry;
+      return own?.reign ? { node, ...own } : [];
     })
     .sort((a, b) => compareNumbers(b.reign, a.reign));
   const [best, rival] = [accepted[0], accepted.find(({ command }) => command !== value)];

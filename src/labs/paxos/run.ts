@@ -57,18 +57,18 @@ function* entriesOf(
     }
     const value = isCommitted ? pvalues.valueOf(choice) : pvalues.value(pvalue);
     const isAccepted = pvalue !== NONE && pvalues.value(pvalue) === value;
-    const ballot = isAccepted ? pvalues.ballot(pvalue) : null;
+    const ballot = pvalue === NONE ? null : pvalues.ballot(pvalue);
     const reign = ballot === null ? "" : `${ballots.round(ballot)}.${ballots.proposer(ballot)}`;
     const entry = {
       id: String(slot),
       place: slot + 1,
       command: valueText(value),
-      reign,
+      reign: isAccepted ? reign : "",
       isCommitted,
     };
     yield isAccepted || pvalue === NONE
       ? entry
-      : { ...entry, accepted: valueText(pvalues.value(pvalue)) };
+      : { ...entry, accepted: { command: valueText(pvalues.value(pvalue)), reign } };
   }
 }
 

@@ -4,6 +4,8 @@ import { counted, type Telling } from "../parts/telling.ts";
 import { hidden } from "./scope.ts";
 
 const PROMISES = hidden.findIndex(({ name }) => name === "promises");
+/** How many values of a promise are named. */
+const LISTED = 5;
 
 export interface Ballot {
   readonly round: number;
@@ -70,6 +72,18 @@ export const telling: Telling = {
   support: {
     word: "promises",
     of: (_, [role], own) => (role === "Follower" ? "" : String(own[PROMISES])),
+  },
+  carried: {
+    type: "Promise",
+    member: "accepts",
+    words(log) {
+      const all = [...log].flatMap((entry) => {
+        const { command, reign } = entry.accepted ?? entry;
+        return reign === "" ? [] : `slot ${entry.id}: ${shown(command)}, ballot ${reign}`;
+      });
+      const earlier = all.length > LISTED ? [`${all.length - LISTED} earlier`] : [];
+      return `[${[...earlier, ...all.slice(0, LISTED).reverse()].join("; ")}]`;
+    },
   },
   arrival({ kind, type, from, to, sent, contents }) {
     if (type !== "Promise" || kind === "lost") return null;

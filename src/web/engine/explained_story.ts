@@ -2,6 +2,7 @@ import type { Lab, Run, Scenario } from "../../labs/lab.ts";
 import type { RunEvent } from "../../labs/parts/events.ts";
 import type { LogEntry } from "../../labs/parts/log_entry.ts";
 import { reasonOf } from "../../labs/parts/reasons.ts";
+import { carriedEntries } from "../../trace/carried_entries.ts";
 import { keptEntries } from "../../trace/log_tails.ts";
 import { entryAt } from "../../trace/replaced_entries.ts";
 import { beatsOf, withStatesWhenTold } from "../../trace/told_beats.ts";
@@ -59,9 +60,15 @@ export function explainedStory(scenario: Scenario, from: number, last = Infinity
     reasons[index] = toldReason(lab, reason, act, message ?? event, { conflict });
   }
   run.release?.();
+  const named = carriedEntries(
+    scenario,
+    isPlayed ? story.events.flatMap((one) => one.messages) : [],
+  );
   const events = inStep(scenario, 0, (again) =>
     story.events.map((one, i) =>
-      one.step > last ? one : withEntries(again, one, reasons[i]?.ids),
+      one.step > last
+        ? one
+        : withEntries(again, { ...one, messages: one.messages.map(named) }, reasons[i]?.ids),
     ),
   );
   return { ...story, events, reasons };

@@ -1,12 +1,13 @@
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
 import { reasonOf } from "../../labs/parts/reasons.ts";
+import { carriedEntries } from "../../trace/carried_entries.ts";
 import { WATCHED_NODES } from "../../trace/causes.ts";
 import { committedInWords, waitingEntries, waitingInWords } from "../../trace/committed_entries.ts";
 import { differingStep } from "../../trace/differing_step.ts";
 import { deadlineOf } from "../model/timeline.ts";
 import { type Act, actsOfStep, inStep, messageOf, rowOf, toldReason } from "./acts.ts";
 import { hiddenValue, inWords, reasonFor, type Stop, saidOf } from "./parting_words.ts";
-import type { ComparedStep } from "./protocol.ts";
+import type { ComparedSide, ComparedStep } from "./protocol.ts";
 import { sidesOf, snapshotOf } from "./snapshots.ts";
 
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
@@ -37,7 +38,18 @@ export function partingIn(right: Scenario, other: Scenario, step: number): Compa
     Object.assign(sides[0], { sentence: "Its dump is the right one." });
     Object.assign(sides[1], { sentence: differingStep(right, other, step).sentence });
   }
-  return compared;
+  return withCarried(compared, right, other);
+}
+
+/** Names the entries that the messages of both runs carry. */
+export function withCarried(shown: ComparedStep, right: Scenario, other: Scenario): ComparedStep {
+  const { handled, sides } = shown;
+  const of = (scenario: Scenario, side: ComparedSide) => ({
+    ...side,
+    messages: side.messages.map(carriedEntries(scenario, side.messages)),
+  });
+  const named = handled && carriedEntries(right, [handled])(handled);
+  return { ...shown, handled: named, sides: [of(right, sides[0]), of(other, sides[1])] };
 }
 
 /** Shows how a node answers the same request in both runs; null if only one of them has it in this step. */

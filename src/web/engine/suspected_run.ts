@@ -23,7 +23,7 @@ import { versionsOf } from "../../version.ts";
 import { inStep } from "./acts.ts";
 import { explainedStory } from "./explained_story.ts";
 import { endIn, harmIn } from "./harm.ts";
-import { answersIn, hiddenParting, partingIn } from "./parting.ts";
+import { answersIn, hiddenParting, partingIn, withCarried } from "./parting.ts";
 import type { About, ComparedStep, Departure, Said } from "./protocol.ts";
 import { differingValues, sidesOf, snapshotOf } from "./snapshots.ts";
 import { scenarioOfSubject } from "./subject.ts";
@@ -224,5 +224,6 @@ export async function comparedStep(given: AtStep): Promise<ComparedStep> {
     [place ?? told[0]?.event?.place ?? []].flat(),
     reason?.ids,
   );
-  return { step, cause: null, handled: null, sides, isWithin: false, reason };
+  const shown = { step, cause: null, handled: null, sides, isWithin: false, reason };
+  return withCarried(shown, right, simulated);
 }

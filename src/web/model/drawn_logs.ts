@@ -120,13 +120,21 @@ function compared(entry: LogEntry, twin: LogEntry | undefined): DrawnEntry {
   const { id, command, reign, isCommitted, accepted } = entry;
   const differs = (note = "") => ({ ...entry, change: "differs" as const, note });
   if (twin?.command !== command) return differs();
-  if (accepted !== twin.accepted) {
-    const value = accepted ?? (reign ? command : null);
-    return differs(`accepted ${value === null ? "nothing" : shown(value)}`);
+  if (JSON.stringify(accepted) !== JSON.stringify(twin.accepted)) {
+    return differs(acceptedInWords(accepted ?? entry));
   }
   if (isCommitted !== twin.isCommitted) return differs(isCommitted ? "committed" : "pending");
   if (reign !== twin.reign) return differs(reign ? "" : "accepted nothing");
   return id === twin.id ? { ...entry, change: null } : differs(`at ${id}`);
+}
+
+/** `accepted val-3 under 1.1`. */
+const acceptedInWords = ({ command, reign }: Pick<LogEntry, "command" | "reign">) =>
+  reign === "" ? "accepted nothing" : `accepted ${shown(command)} under ${reign}`;
+
+/** What an entry's command and term don't say: how it differs from another run, or that its node accepted another value. */
+export function noteOn({ note, accepted, reign }: DrawnEntry, word?: string): string {
+  return note || (word && reign === "" ? acceptedInWords(accepted ?? { command: "", reign }) : "");
 }
 
 /** How many entries of each log are drawn: fewer if a command or a term is long. */
@@ -181,12 +189,10 @@ function logsAt(story: Story, at: number, hasMessages: boolean) {
 export function logInWords({ entries, dropped, last }: DrawnLog, word?: string): string {
   const names = (all: readonly DrawnEntry[]) =>
     listed(
-      all.map(
-        ({ command, reign, note }) =>
-          shown(command) +
-          (word && reign ? ` of ${word} ${reign}` : "") +
-          (note ? ` (${note})` : ""),
-      ),
+      all.map((entry) => {
+        const [{ command, reign }, note] = [entry, noteOn(entry, word)];
+        return `${shown(command)}${word && reign ? ` of ${word} ${reign}` : ""}${note && ` (${note})`}`;
+      }),
     );
   const parts = [
     [entries.filter((entry) => entry.isCommitted), "committed"] as const,

@@ -1,5 +1,5 @@
 import type { Harm, LabSummary } from "../../engine/protocol.ts";
-import { type DrawnLog, endInWords, logInWords, shown } from "../../model/drawn_logs.ts";
+import { type DrawnLog, endInWords, logInWords, noteOn, shown } from "../../model/drawn_logs.ts";
 
 /** How many logs are drawn. In a larger cluster, the event decides which ones. */
 const ROWS = 7;
@@ -74,7 +74,7 @@ export function Logs({
 
 /** Says what the parts of the picture and of the logs mean. `isCompared` is for two runs, and `isWithin` for those that stop within a step. */
 export function PictureKey({
-  lab: { scope, step_name },
+  lab: { scope, step_name, tracked_by },
   isCompared = false,
   isWithin = false,
 }: {
@@ -82,10 +82,14 @@ export function PictureKey({
   isCompared?: boolean;
   isWithin?: boolean;
 }) {
+  const [entry, committed] =
+    tracked_by === "slot"
+      ? ["accepted value", "learned: the node knows that it is decided"]
+      : ["log entry", "committed"];
   const signs = [
     ...(scope.message_types.length === 0 ? [] : [["ring", "election timer"]]),
-    ["box", scope.reign ? `log entry, coloured by ${scope.reign.word}` : "log entry"],
-    ["box full", "committed"],
+    ["box", scope.reign ? `${entry}, coloured by ${scope.reign.word}` : entry],
+    ["box full", committed],
     ["cut", "cut link: messages toward the dashed end are lost"],
     ...(isCompared ? [["outlined", "differs from the other run"]] : []),
   ];
@@ -121,7 +125,8 @@ function LogRow({ log, lab, harmed }: { log: DrawnLog; lab: LabSummary; harmed: 
         </span>
       );
     }
-    const { command, reign, isCommitted, change, note } = entry;
+    const { command, reign, isCommitted, change } = entry;
+    const note = noteOn(entry, word);
     const state = kept === undefined ? " dropped" : isCommitted ? " committed" : "";
     return (
       <span
