@@ -376,15 +376,17 @@ describe("a run", () => {
     const page = await open(ELECTION + UNFOLDED);
     const list = episodes(page);
     await list.getByRole("button", { name: /Epoch 2:/ }).waitFor();
+    expect(await textOf(list)).toContain("Node 4 is cut off from all others");
+    // Only the current episode shows its text.
+    expect(await list.locator("li p").count()).toBe(1);
+    await list.getByRole("button", { name: /Epoch 2:/ }).click();
     const told = await textOf(list);
-    expect(told).toContain("Node 4 is cut off from all others");
     expect(told).toContain(
       "Node 2 has heard from no leader since tick 697: 4 messages from node 4 were lost, because the link is cut in ticks 700 to 1499.",
     );
     expect(told).toContain(
       "Nodes 0 and 2 vote for node 3. Node 3 now has 3 of 5 votes, including its own, so it leads epoch 2 from tick 931 on.",
     );
-    await list.getByRole("button", { name: /Epoch 2:/ }).click();
     const moment = await momentShown(page);
     expect(moment.drawing?.[0]).toBeLessThanOrEqual(859);
     await page.waitForFunction(() => /tick=859/.test(location.hash));
@@ -511,7 +513,7 @@ describe("a run", () => {
     await page.getByText("No leader reached node 1 while its timer ran;").waitFor();
     await page.getByRole("button", { name: "node 1, Candidate, term 1" }).waitFor();
     const rule = page.locator(".because blockquote");
-    expect(await textOf(rule)).toMatch(/^A node that hears from no leader until [^`]*\./);
+    expect(await textOf(rule)).toMatch(/^Rule: A node that hears from no leader until [^`]*\./);
     expect(await rule.getByRole("link").getAttribute("href")).toBe("/specification/raft#in-words");
     const places = () =>
       page.evaluate(() =>
@@ -574,11 +576,7 @@ describe("a run", () => {
     await page.keyboard.press("Escape");
     await playUntil("Your turn: click the leader, and unplug it.");
     await act(page, 1, "Unplug it");
-    await page
-      .getByText("Node 1 is unplugged")
-      .or(page.getByText("plug it in again"))
-      .first()
-      .waitFor();
+    await page.locator(".lesson [aria-current]", { hasText: "New leader" }).waitFor();
     await settled(page);
     await page.getByRole("button", { name: "Skip to the new election" }).click();
     await caption(page).getByText("stands for election").waitFor();

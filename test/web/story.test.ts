@@ -1,10 +1,12 @@
 import { expect, test } from "vitest";
-import { scenarioById } from "../../src/labs/define.ts";
+import { scenarioById, scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
+import { recapOf } from "../../src/report/runs/recap.ts";
 import { withStatesWhenTold } from "../../src/trace/told_beats.ts";
 import { toldEvents } from "../../src/trace/told_events.ts";
 import { explainedStory } from "../../src/web/engine/explained_story.ts";
 import { drawnLogs, logInWords } from "../../src/web/model/drawn_logs.ts";
+import { lessonOf } from "../../src/web/model/lesson.ts";
 import { cutStep, drawnAt, pressedOf, votesAt } from "../../src/web/model/story.ts";
 import { timelineOf, valueAt } from "../../src/web/model/timeline.ts";
 
@@ -80,4 +82,84 @@ test("Multi-Paxos shows what a promise carries, and what a node has accepted bes
   expect(log && logInWords(log, "ballot")).toContain(
     "val-4 (accepted val-3 under 1.1), val-5 (accepted nothing)",
   );
+});
+
+/** The lesson in a run like A, whose first leader is unplugged from `from` to `until`. */
+function lessonIn(id: string, node: number, from: number, until: number) {
+  const lab = findLab(id);
+  const others = [0, 1, 2].filter((other) => other !== node);
+  const links = others.flatMap((other) => [`${node},${other}`, `${other},${node}`]);
+  const outage = links.map((link) => `${from},${until},${link}`);
+  const scenario = scenarioOfFlags(lab, `${scenarioById(lab, "A").flags} --outage ${outage}`);
+  const cut = { from, until, nodes: [node], links: [], unplugged: [node], words: "" };
+  const story = explainedStory(scenario, 0);
+  return { ...story, lesson: lessonOf(story, timelineOf(scenario), [cut], lab, until, 0) };
+}
+
+test.each([
+  [
+    "raft",
+    1,
+    240,
+    504,
+    [
+      "Node 1 was elected for term 1 with 2 of 3 votes.",
+      "You unplugged it in tick 240. Alone, it could commit nothing: that takes 2 of the 3 nodes.",
+      "The others went on without it: node 0 was elected for term 2 with 2 of 3 votes.",
+      "You plugged node 1 in again in tick 504, and it stepped down in tick 532.",
+      "While unplugged, node 1 took cmd-0 and cmd-1. It dropped them uncommitted in tick 532, so a client must send them again.",
+    ],
+  ],
+  [
+    "raft",
+    1,
+    240,
+    335,
+    [
+      "The others elected nobody while it was unplugged.",
+      "You plugged node 1 in again in tick 335, and it went on leading.",
+      expect.stringMatching(/took cmd-0 and cmd-1. They were committed in tick 3\d\d.$/),
+    ],
+  ],
+  [
+    "paxos",
+    1,
+    241,
+    503,
+    [
+      "The others went on without it: node 0 was elected for ballot 2.0 with 2 of 3 promises.",
+      expect.stringContaining("took val-0 and val-1. It dropped them uncommitted by tick 667"),
+    ],
+  ],
+  [
+    "zab",
+    2,
+    5,
+    277,
+    [
+      expect.stringMatching(/elected for epoch 1 .* It hadn't heard of node 2's epoch 1.$/),
+      "Node 2 stepped down by itself in tick 269.",
+      "Node 2 got no command while it was unplugged.",
+    ],
+  ],
+])(
+  "the recap of %s is made from the run: node %i is away from %i to %i",
+  (id, node, from, until, said) => {
+    const { lesson } = lessonIn(id, node, from, until);
+    expect(lesson && recapOf(lesson.facts())).toEqual(expect.arrayContaining(said));
+  },
+);
+
+test("the lesson tells one lost message, and ends with two beats", () => {
+  const { events, lesson } = lessonIn("raft", 1, 240, 504);
+  const told = events.filter((one) => !lesson?.isPassed(one));
+  expect(told.filter(({ sentence }) => sentence.includes("lost")).length).toBe(1);
+  expect(lesson?.beats.map((at) => events[at]?.sentence.slice(0, 12))).toEqual([
+    "Node 1 steps",
+    "Node 1 drops",
+  ]);
+});
+
+test("there is no lesson if a follower is unplugged", () => {
+  expect(lessonIn("raft", 0, 240, 504).lesson).toBeNull();
 });

@@ -121,20 +121,19 @@ function compared(entry: LogEntry, twin: LogEntry | undefined): DrawnEntry {
   const differs = (note = "") => ({ ...entry, change: "differs" as const, note });
   if (twin?.command !== command) return differs();
   if (JSON.stringify(accepted) !== JSON.stringify(twin.accepted)) {
-    return differs(acceptedInWords(accepted ?? entry));
+    return differs(reign ? `accepted ${shown(command)}` : acceptedInWords(accepted));
   }
   if (isCommitted !== twin.isCommitted) return differs(isCommitted ? "committed" : "pending");
   if (reign !== twin.reign) return differs(reign ? "" : "accepted nothing");
   return id === twin.id ? { ...entry, change: null } : differs(`at ${id}`);
 }
 
-/** `accepted val-3 under 1.1`. */
-const acceptedInWords = ({ command, reign }: Pick<LogEntry, "command" | "reign">) =>
-  reign === "" ? "accepted nothing" : `accepted ${shown(command)} under ${reign}`;
+const acceptedInWords = (accepted: LogEntry["accepted"]) =>
+  `accepted ${accepted ? `${shown(accepted.command)} under ${accepted.reign}` : "nothing"}`;
 
 /** What an entry's command and term don't say: how it differs from another run, or that its node accepted another value. */
 export function noteOn({ note, accepted, reign }: DrawnEntry, word?: string): string {
-  return note || (word && reign === "" ? acceptedInWords(accepted ?? { command: "", reign }) : "");
+  return note || (word && reign === "" ? acceptedInWords(accepted) : "");
 }
 
 /** How many entries of each log are drawn: fewer if a command or a term is long. */

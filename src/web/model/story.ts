@@ -1,7 +1,7 @@
 import type { Scope } from "../../labs/lab.ts";
 import type { PlannedCut } from "../../labs/parts/cut_plan.ts";
 import { capital, named } from "../../labs/parts/narration.ts";
-import type { ColumnChange, Effect } from "../../trace/causes.ts";
+import type { ColumnChange } from "../../trace/causes.ts";
 import type { ToldEvent } from "../../trace/told_events.ts";
 import type { LabSummary } from "../engine/protocol.ts";
 import { leadingOf, type Timeline, type Track, valueAt } from "./timeline.ts";
@@ -13,20 +13,18 @@ export function eventIn(events: readonly ToldEvent[], step: number, place: numbe
   return events[first + place]?.step === step ? first + place : first;
 }
 
-/** The next or previous event; null at the ends of the story. */
+/** The next or previous event that isn't passed over; null at the ends of the story. */
 export function eventBeside(
   events: readonly ToldEvent[],
   step: number,
   at: number | null,
   direction: 1 | -1,
+  isPassed?: (event: ToldEvent) => boolean,
 ): number | null {
-  const found =
-    at !== null
-      ? at + direction
-      : direction === 1
-        ? events.findIndex((event) => event.step > step)
-        : events.findLastIndex((event) => event.step < step);
-  return events[found] === undefined ? null : found;
+  const fits = (event: ToldEvent, i: number) =>
+    (at === null ? event.step - step : i - at) * direction > 0 && !isPassed?.(event);
+  const found = direction === 1 ? events.findIndex(fits) : events.findLastIndex(fits);
+  return found < 0 ? null : found;
 }
 
 /** Explains a step without events in which the next timer to run out is already running; else null. `until` is the index of that event. */
@@ -77,55 +75,6 @@ export function lossIn(
   if (node !== undefined) return `Node ${node} is unplugged, so all its links are cut.`;
   if (to.length === 1) return null;
   return `The links from node ${first.from} to ${named("node", to)} are cut when the messages would arrive.`;
-}
-
-/** What the lesson asks for next. */
-export type Lesson = "unplug" | "plug";
-
-/** What the lesson asks for at an event; null if the run plays on. */
-export function turnIn(
-  lesson: Lesson | null,
-  events: readonly ToldEvent[],
-  at: number,
-  planned: readonly PlannedCut[],
-): string | null {
-  const { step, parts } = events[at] as ToldEvent;
-  const cut = unpluggingIn(planned, step);
-  const isLed = events.some(
-    (one, i) =>
-      i <= at && one.step > (cut?.from ?? -1) && ["elected", "Leading"].includes(one.kind),
-  );
-  if (!isLed || lesson !== (cut ? "plug" : "unplug")) return null;
-  if (cut === undefined) return "Your turn: click the leader, and unplug it.";
-  // Waits for the new leader's first commit, if there is one: then the logs differ.
-  const isDue = parts !== undefined || !events.slice(at).some((one) => one.parts);
-  return isDue ? `Your turn: click node ${cut.unplugged[0]}, and plug it in again.` : null;
-}
-
-/** The index of the event that begins the first election after a node is unplugged; -1 if it isn't after `step`. */
-export function electionIn(
-  events: readonly ToldEvent[],
-  step: number,
-  planned: readonly PlannedCut[],
-): number {
-  const from = unpluggingIn(planned, step)?.from ?? Number.POSITIVE_INFINITY;
-  const isCandidacy = ({ changes }: Effect) => changes.some(({ after }) => after === "Candidate");
-  const first = events.findIndex((one) => one.step >= from && one.effects.some(isCandidacy));
-  return (events[first]?.step ?? -1) > step ? first : -1;
-}
-
-/** The node that is plugged in again in a step, and the index of the event in which it next changes its state, or -1. */
-export function returnIn(
-  events: readonly ToldEvent[],
-  step: number,
-  planned: readonly PlannedCut[],
-  state: string,
-) {
-  const [node] = planned.flatMap(({ until, unplugged }) => (until === step ? unplugged : []));
-  const isNews = (one: Effect) =>
-    one.node === node && one.changes.some(({ name }) => name === state);
-  const learns = events.findIndex((one) => one.step >= step && one.effects.some(isNews));
-  return node === undefined ? null : { sentence: `Node ${node} is plugged in again.`, learns };
 }
 
 /** `log_len 0 → 1, last_term 0 → 1`. */
@@ -204,10 +153,6 @@ export function newWordsIn({ kind, effects }: ToldEvent, lab: LabSummary): Expla
 const cutsIn = (planned: readonly PlannedCut[], step: number) =>
   planned.filter(({ from, until }) => from <= step && step < until);
 
-/** The cut that unplugs a node in a step. */
-const unpluggingIn = (planned: readonly PlannedCut[], step: number) =>
-  cutsIn(planned, step).find(({ unplugged }) => unplugged.length > 0);
-
 /** The links that are cut in a step, each as `FROM TO`. */
 export function cutLinks(planned: readonly PlannedCut[], step: number): ReadonlySet<string> {
   const links = cutsIn(planned, step).flatMap(({ links }) => links);
@@ -265,10 +210,11 @@ export function drawnAt(
 }
 
 /** How many votes a node has for itself at a moment. `voters` is its track of `Timeline.support`. */
-export function votesAt(voters: Track, node: number, { step, heard }: DrawnMoment): number {
+export function votesAt(voters: Track, node: number, { step, heard, moved }: DrawnMoment): number {
   const after = (one: number) => String(valueAt(voters, one)).split(" ").filter(Boolean);
   const got = heard?.get(node);
   if (got === undefined) return after(heard === undefined ? step : step + 1).length;
+  if (moved?.has(node) && after(step + 1).length === 0) return 0;
   return new Set([...after(step), ...after(step + 1).filter((id) => got.includes(id))]).size;
 }
 

@@ -19,6 +19,7 @@ export function Cluster({
   cuts,
   editor,
   isStale,
+  isQuiet,
   onChanged,
   chosen,
   setChosen,
@@ -31,6 +32,8 @@ export function Cluster({
   editor: CutEditor;
   /** Whether the run of another scenario is being simulated. */
   isStale: boolean;
+  /** Whether the lesson says what to try. */
+  isQuiet: boolean;
   onChanged(): void;
   /** The node whose menu is open. */
   chosen: number | null;
@@ -49,11 +52,12 @@ export function Cluster({
   const next = cutStep(tick, steps, at !== null && hasMessages);
   const pressed = (node: number, other: number | null) =>
     pressedOf(cut, unplugged, nodes, node, other);
-  const switchTo = (change: CutSwitch) => {
+  const changing = (change: () => void) => () => {
     if (isStale) return;
     onChanged();
-    editor.turn(change);
+    change();
   };
+  const switchTo = (change: CutSwitch) => changing(() => editor.turn(change))();
   const turn = (node: number, other: number | null) => {
     const isCut = pressed(node, other) !== true;
     switchTo({ node, other, isCut, at: isCut ? next : tick });
@@ -78,6 +82,7 @@ export function Cluster({
     if (old !== undefined && current !== undefined) {
       return `${capital(row_name)} ${old} doesn't know that ${row_name} ${current} replaced it. That is safe: no quorum accepts its new commands.`;
     }
+    if (isQuiet) return "";
     if (off !== undefined) {
       return `Play on, and see what the others do. Click ${row_name} ${off} to plug it in again.`;
     }
@@ -99,16 +104,11 @@ export function Cluster({
       actions.push([split, () => switchTo({ side, at: next })]);
     }
     if (isLeading && tick + 1 < steps && cuts !== null && valueAt(cuts.recipients, tick) === node) {
-      actions.push(["Send it a request", () => isStale || editor.request(tick + 1)]);
+      actions.push(["Send it a request", changing(() => editor.request(tick + 1))]);
     }
     if (!isLeading && deadline > next && deadline < steps && cuts?.of === "links") {
-      actions.push([
-        "Let its timer run out, without messages",
-        () => {
-          onChanged();
-          editor.silence(node, { from: next, until: deadline });
-        },
-      ]);
+      const silence = () => editor.silence(node, { from: next, until: deadline });
+      actions.push(["Let its timer run out, without messages", changing(silence)]);
     }
     return actions;
   };

@@ -6,14 +6,12 @@ import type { RunProps } from "../parts/props.ts";
 import { useSettled } from "./explore_hooks.ts";
 import { focusPlayer } from "./explore_player.tsx";
 
-/** Up to this many episodes all show their text, except cuts. Otherwise only the current one does. */
-const MOST_IN_FULL = 6;
 /** More cuts than this are folded, because they would crowd out the elections. */
 const MOST_CUTS = 2;
 /** How many episodes are listed until the user asks for all. */
 const MOST_LISTED = 24;
 
-/** Tells the run as a list of episodes. */
+/** Tells the run as a list of episodes. Only the current one shows its text. */
 export function EpisodeList(props: RunProps & { onOpen(span: Span): void }) {
   const { timeline, lab, subject, tick, onOpen } = props;
   const { result, fault } = useSettled("episodes", { subject });
@@ -38,11 +36,9 @@ export function EpisodeList(props: RunProps & { onOpen(span: Span): void }) {
     result.listed.find((one) => one === clicked),
   );
   const more = result.total - result.listed.length;
-  const isInFull = listed.length <= MOST_IN_FULL;
   const shown = listed.filter((episode, i) => isWhole || i < MOST_LISTED || episode === current);
   const itemOf = (episode: Episode) => {
     const { from, until, kind, title, sentences } = episode;
-    const isOpen = episode === current || (isInFull && kind !== "cut");
     return (
       <li key={`${from} ${title}`} class={`episode of-${kind}`}>
         <button
@@ -57,7 +53,7 @@ export function EpisodeList(props: RunProps & { onOpen(span: Span): void }) {
         >
           <span class="when">{spanned(lab.step_name, from, until)}</span> <b>{title}</b>
         </button>
-        {isOpen && sentences.map((sentence, i) => <p key={`${i} ${sentence}`}>{sentence} </p>)}
+        {episode === current && <p>{sentences.join(" ")}</p>}
       </li>
     );
   };

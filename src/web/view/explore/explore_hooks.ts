@@ -86,7 +86,8 @@ export function useAnswer<T>(key: string | null, find: () => Promise<T>, delay =
 /** Runs a job once its input has stayed the same for a moment. */
 export function useSettled<N extends JobName>(name: N, given: Given<N> | null) {
   const key = given === null ? null : JSON.stringify([name, given]);
-  return useAnswer(key, () => ask(name, given as Given<N>), SETTLED);
+  const answer = useAnswer(key, () => ask(name, given as Given<N>), SETTLED);
+  return { ...answer, isFresh: answer.key === key };
 }
 
 /**

@@ -54,13 +54,13 @@ export function Player(props: PlayerProps) {
   usePlayerKeys({ " ": play, ArrowLeft: () => step(-1), ArrowRight: () => step(1) });
   return (
     <>
-      <button type="button" aria-disabled={!hasBefore} onClick={() => step(-1)}>
+      <button type="button" title="Key: ←" aria-disabled={!hasBefore} onClick={() => step(-1)}>
         ◂ Previous<span class="unseen"> event</span>
       </button>
-      <button ref={playButton} type="button" class="primary" onClick={play}>
+      <button ref={playButton} type="button" class="primary" title="Key: Space" onClick={play}>
         {isPlaying ? "❚❚ Pause" : "▶ Play"}
       </button>
-      <button type="button" aria-disabled={!hasNext} onClick={() => step(1)}>
+      <button type="button" title="Key: →" aria-disabled={!hasNext} onClick={() => step(1)}>
         Next<span class="unseen"> event</span> ▸
       </button>
       <label class="speed">
@@ -78,9 +78,6 @@ export function Player(props: PlayerProps) {
           ))}
         </select>
       </label>
-      <span class="hint keys">
-        <kbd>Space</kbd> plays and pauses, <kbd>←</kbd> <kbd>→</kbd> go event by event.
-      </span>
     </>
   );
 }

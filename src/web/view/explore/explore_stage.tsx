@@ -9,7 +9,7 @@ const LOST = 0.55;
 /** The colour of a leader in palette.ts. */
 const LEADER = 2;
 /** The height of a line of text. */
-const LINE = 14;
+const LINE = 15;
 /** How many ticks a full ring around a node stands for. No election timer runs longer. */
 const LONGEST_TIMER = 300;
 
@@ -70,6 +70,7 @@ export function Stage({
     node,
     ...shownOf(timeline, lab, node, moment),
   }));
+  const isCrowded = nodes.length > ROOMY;
   const leaders = nodes.filter(({ isLeading }) => isLeading);
   const parts = nodes.map(({ state, isLeading, reign, node }) => {
     const own = scope.leader === node ? `leader, ${state}` : state;
@@ -90,7 +91,7 @@ export function Stage({
   const [nameAt, below] = nodes.length === 3 ? [height * 0.66, 0] : [height + 14, 18];
   return (
     <svg
-      class={nodes.length > ROOMY ? "stage crowded" : "stage"}
+      class={isCrowded ? "stage crowded" : "stage"}
       viewBox={`0 0 ${width} ${height + (isNamed ? below : 0)}`}
       role={controls === null ? "img" : "group"}
       aria-label={controls === null ? told : "The cluster"}
@@ -112,10 +113,10 @@ export function Stage({
         const isOff = scope.leader === undefined && pressed === true;
         const name = `${scope.row_name} ${node}, ${labels[node]}${isOff ? ", unplugged" : ""}`;
         const [own = "", term = ""] = parts[node] ?? [];
-        // At the sides of the ring, one long line would reach the next node or its arrows.
-        const isStacked = term !== "" && Math.abs(x - width / 2) > width * 0.32;
+        // In a crowd and at the sides of the ring, one long line would reach the next node or its arrows.
+        const isStacked = term !== "" && (isCrowded || Math.abs(x - width / 2) > width * 0.32);
         const lines = [isStacked && reign, votes].filter(Boolean);
-        const outwards = nodes.length > ROOMY && !isStacked ? Math.sign(x - width / 2) * 10 : 0;
+        const outwards = isCrowded ? Math.sign(x - width / 2) * 14 : 0;
         const middle = inside(x + outwards, isStacked ? own : (titles[node] ?? ""), width);
         // A leader looks alike in all labs, also where nobody is elected.
         const colour = scope.leader === node ? LEADER : colourOfState(scope, state);
@@ -229,7 +230,8 @@ export function shownOf(
   };
   const state = moved?.get(node) ?? shownIn(scope.state) ?? "";
   const timer = timers[node];
-  const left = timer === undefined ? null : (Number(valueAt(timer, step)) - step) / LONGEST_TIMER;
+  const due = timer && Number(valueAt(timer, moved?.has(node) ? step + 1 : step));
+  const left = due === undefined ? null : (due - step) / LONGEST_TIMER;
   const leading = leadingOf(scope);
   // A leader shows its votes only in the step in which it wins.
   const hasLed =
@@ -351,7 +353,7 @@ interface StagePlaces {
   readonly isFew: boolean;
 }
 
-const [WIDTH, HEIGHT] = [360, 280];
+const WIDTH = 360;
 /** Up to so many nodes, there is room for their links and states, for their terms, and for large nodes. */
 const [FEW, TERMS, ROOMY] = [9, 7, 5];
 
@@ -360,7 +362,10 @@ export function placesOf(nodes: number): StagePlaces {
   const isFew = nodes <= FEW;
   const radius =
     nodes <= ROOMY ? 24 : isFew ? 17 : Math.max(5, Math.min(14, Math.floor(260 / nodes)));
+  const height = nodes > ROOMY && nodes <= TERMS ? 340 : 280;
   const margin = isFew ? radius + 38 : radius + 10;
+  // Labels of several lines need room above and below the ring.
+  const above = height > 280 ? margin + LINE : margin;
   const ring = Array.from({ length: nodes }, (_, node) => {
     const angle = (2 * Math.PI * node) / nodes - Math.PI / 2;
     return nodes === 1 ? { x: 0, y: 0 } : { x: Math.cos(angle), y: Math.sin(angle) };
@@ -369,10 +374,9 @@ export function placesOf(nodes: number): StagePlaces {
   const [top, bottom] = [Math.min(...heights), Math.max(...heights)];
   const placeOf = ({ x, y }: Point) => ({
     x: Math.round(WIDTH / 2 + x * (WIDTH / 2 - margin)),
-    y:
-      top === bottom
-        ? HEIGHT / 2
-        : Math.round(margin + ((y - top) / (bottom - top)) * (HEIGHT - 2 * margin)),
+    y: Math.round(
+      top === bottom ? height / 2 : above + ((y - top) / (bottom - top)) * (height - 2 * above),
+    ),
   });
-  return { places: ring.map(placeOf), width: WIDTH, height: HEIGHT, radius, isFew };
+  return { places: ring.map(placeOf), width: WIDTH, height, radius, isFew };
 }

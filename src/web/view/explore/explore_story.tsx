@@ -1,24 +1,21 @@
 import type { ComponentChildren } from "preact";
-import { useEffect, useMemo, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { capital } from "../../../labs/parts/narration.ts";
 import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
 import type { ToldEvent } from "../../../trace/told_events.ts";
 import type { Result } from "../../engine/client.ts";
-import type { ExplainedStory, LabSummary, Said, ToldReason } from "../../engine/protocol.ts";
+import type { LabSummary, Said, ToldReason } from "../../engine/protocol.ts";
 import { contentsInWords } from "../../model/drawn_items.ts";
 import { drawnLogs } from "../../model/drawn_logs.ts";
+import { CHAPTERS, lessonOf } from "../../model/lesson.ts";
 import {
   type ExplainedWord,
   effectsInWords,
-  electionIn,
   eventBeside,
   eventIn,
   explained,
-  type Lesson,
   lossIn,
   newWordsIn,
-  returnIn,
-  turnIn,
   waitIn,
 } from "../../model/story.ts";
 import "../../style/story.css";
@@ -26,11 +23,13 @@ import type { RunProps, ViewProps } from "../parts/props.ts";
 import { Cluster } from "./explore_cluster.tsx";
 import type { CutEditor } from "./explore_cuts.tsx";
 import { useSettled } from "./explore_hooks.ts";
+import { Chapters, Recap } from "./explore_lesson.tsx";
 import { Logs, PictureKey } from "./explore_logs.tsx";
 import { Player } from "./explore_player.tsx";
 
 /** A wait is long if this many steps pass without an event. */
 const LONG_WAIT = 40;
+const NO_STORY = { from: 0, until: 0, events: [], logs: [] };
 
 /** Tells the run event by event. Skips steps in which nothing new happens. */
 export function Story({
@@ -56,28 +55,47 @@ export function Story({
     onEvent(event: ToldEvent | null): void;
   }) {
   const { timeline, lab, tick } = run;
-  const { story, fault } = useStory(run);
+  const { story, fault, isFresh } = useStory(run);
   const [chosen, setChosen] = useState<number | null>(null);
-  const [lesson, setLesson] = useState<Lesson | null>(state.play && "unplug");
+  const [isLesson, setLesson] = useState(state.play === true);
+  /** The chapter in which the user has played on instead of taking the turn, and the step at which the recap is shown. */
+  const [[passed, recapAt], setProgress] = useState([-1, -1]);
+  /** Whether the next scenario comes from a click in the picture. Any other one ends the lesson. */
+  const isOwn = useRef(true);
+  useLayoutEffect(() => {
+    if (!isOwn.current) setLesson(false);
+    isOwn.current = false;
+  }, [run.subject]);
   const planned = cuts?.planned ?? [];
   const events = story?.events ?? [];
-  const back = lesson === "plug" ? returnIn(events, tick, planned, lab.scope.state) : null;
-  const at = back ? null : eventIn(events, tick, place);
+  const selected = eventIn(events, tick, place);
+  const here = selected ?? events.findLastIndex(({ step }) => step < tick);
+  const lesson = isLesson ? lessonOf(story ?? NO_STORY, timeline, planned, lab, tick, here) : null;
+  const isRecap = lesson !== null && story !== null && tick === recapAt && tick >= lesson.back;
+  const isBack = tick === lesson?.back && place === 0 && !lesson.beats.includes(here);
+  const at = isBack ? null : selected;
   const event = at === null ? null : (events[at] as ToldEvent);
-  const sentence = (back ?? event)?.sentence ?? (story === null ? "Loading the events…" : null);
+  const told = isBack ? `Node ${lesson.old} is plugged in again.` : event?.sentence;
+  const sentence = told ?? (story === null ? "Loading the events…" : null);
   const goTo = (index: number) => {
     const { step } = events[index] as ToldEvent;
     run.goTo(step, index - (eventIn(events, step, 0) ?? index));
   };
-  const coming = events[eventBeside(events, tick, at, 1) ?? -1];
+  const coming = events[eventBeside(events, tick, at, 1, lesson?.isPassed) ?? -1];
   const go = (direction: 1 | -1) => {
-    const next = eventBeside(events, tick, at, direction);
+    const next = eventBeside(events, tick, at, direction, lesson?.isPassed);
     // The player stops in the middle of a long wait, so that it is explained.
     const middle = (tick + (coming?.step ?? tick)) >> 1;
     const isLong = direction === 1 && at !== null && middle - tick >= LONG_WAIT / 2;
-    if (back) setLesson(null);
-    if (back && direction === 1 && back.learns >= 0) goTo(back.learns);
-    else if (isLong && waitIn(events, middle, timeline, lab) !== null) run.goTo(middle);
+    const isExplained = isLong && (lesson === null || coming?.kind === "timer");
+    if (lesson !== null && !isFresh) return;
+    if (isRecap && direction === -1) return setProgress([passed, -1]);
+    if (isRecap) setLesson(false);
+    else if (lesson !== null && tick >= lesson.back && direction === 1) {
+      const beat = lesson.beats.find((one) => one > here);
+      return beat === undefined ? setProgress([passed, tick]) : goTo(beat);
+    }
+    if (isExplained && waitIn(events, middle, timeline, lab) !== null) run.goTo(middle);
     else if (next !== null) goTo(next);
     // A long run is loaded in parts. Going to a step outside the loaded part loads the next one.
     else if (direction === 1) run.goTo(Math.min(story?.until ?? tick, timeline.steps - 1));
@@ -98,30 +116,42 @@ export function Story({
   const why = wait?.why ?? (event && lossIn(event, planned));
   const reason = why ? { why, rule: known?.rule ?? null } : known;
   const hasBefore = eventBeside(events, tick, at, -1) !== null || (story?.from ?? 0) > 0;
+  const chapter = isRecap ? CHAPTERS.length - 1 : (lesson?.chapter ?? -1);
   // The lesson doesn't wait for the meanings of words, but keeps them until the user's turn.
-  const words = useNewWords(event, run, lesson === "unplug");
-  // After the first turn, the lesson doesn't wait for reasons either: most repeat those of the first election.
-  const read = (lesson !== "plug" && event && reason?.why) || null;
+  const words = useNewWords(event, lab, isLesson || run.subject, chapter === 0 || chapter === 1);
+  // In the second election, it doesn't wait for reasons either: most repeat those of the first.
+  const read = (chapter !== 2 && event && reason?.why) || null;
   const texts = [sentence ?? nothing, read, ...(lesson ? [] : words.flat())];
   useEffect(() => onEvent(event), [event]);
   const hasMessages = lab.scope.message_types.length > 0;
   const logs = story ? drawnLogs(story, tick, at, hasMessages, slider ? 3 : undefined) : [];
   const about = event === null ? [] : [...event.nodes, ...event.messages.map(({ to }) => to)];
-  const turnAt = (index: number) =>
-    lesson && cuts?.of === "links" ? turnIn(lesson, events, index, planned) : null;
-  const turn = at === null ? null : turnAt(at);
-  const due = turn === null ? events.findIndex(({ step }, i) => step >= tick && turnAt(i)) : -1;
-  const election = lesson === "plug" ? electionIn(events, tick, planned) : -1;
-  const onSkip = turn === null ? undefined : () => setLesson(lesson === "unplug" ? "plug" : null);
+  const { turn = null, skip = null } = lesson ?? {};
+  const onTurn = turn !== null && passed !== chapter ? () => setProgress([chapter, -1]) : undefined;
+  const onSkip = isRecap ? () => go(1) : onTurn;
   const sent = event?.messages[0]?.sent;
   const ofTick = events.filter(({ step }) => step === tick);
-  const isHeld = isStale || chosen !== null || turn !== null;
+  const isHeld = isStale || chosen !== null || onSkip !== undefined;
+  const facts = (
+    <div class="event-facts">
+      <MessageLine message={event?.messages[0]} />
+      <p>
+        {sent !== undefined && `Sent in ${lab.step_name} ${sent}. `}
+        {event && effectsInWords(event, lab)}
+      </p>
+    </div>
+  );
+  const named = explained(lab, [event?.messages[0]?.type]);
   return (
     <section class="story" aria-labelledby="story">
+      {lesson && <Chapters chapter={chapter} onLeave={() => setLesson(false)} />}
       <div>
         <Cluster
           {...{ timeline, lab, tick, events, at, cuts, editor, isStale, chosen, setChosen }}
-          onChanged={() => setLesson(lesson && "plug")}
+          isQuiet={lesson !== null}
+          onChanged={() => {
+            isOwn.current = true;
+          }}
         />
         <Logs {...{ logs, lab, tick, about }} nodes={timeline.tracks.length} />
       </div>
@@ -129,7 +159,7 @@ export function Story({
       <div class="telling">
         <h2 id="story">
           {capital(lab.step_name)} {tick}
-          {at !== null && ofTick.length > 1 && (
+          {at !== null && !lesson && ofTick.length > 1 && (
             <span class="hint">
               , after event {ofTick.indexOf(event as ToldEvent) + 1} of {ofTick.length}
             </span>
@@ -137,33 +167,38 @@ export function Story({
         </h2>
         <div class="bar play">
           <Player
-            {...{ state, isHeld, hasBefore, hasNext, tick, at, texts, go, onSkip }}
-            isWaiting={story === null}
+            hasNext={hasNext || tick >= (lesson?.back ?? Infinity)}
+            {...{ state, isHeld, hasBefore, tick, at, texts, go, onSkip }}
+            isWaiting={story === null || !isFresh}
             onRestart={() => run.goTo(0)}
           />
+          {skip !== null && (
+            <button type="button" class="quiet" onClick={() => goTo(skip.to)}>
+              Skip to {skip.words}
+            </button>
+          )}
         </div>
         {slider}
         <p
           class={story === null && fault === null ? "caption hint working" : "caption"}
           aria-live="polite"
         >
-          {fault ?? sentence ?? nothing}
+          {fault ?? (isRecap ? "That is the lesson. In this run:" : (sentence ?? nothing))}
           {turn !== null && <b class="turn"> {turn}</b>}
         </p>
-        {due >= 0 && (
-          <button type="button" class="quiet" onClick={() => goTo(election < 0 ? due : election)}>
-            Skip to {election < 0 ? "your turn" : "the new election"}
-          </button>
+        {isRecap && <Recap lesson={lesson} />}
+        {lesson === null && <Why {...{ lab, reason }} words={[...words, ...named]} />}
+        {lesson === null && facts}
+        {lesson !== null && !isRecap && (
+          <Why {...{ lab, words }} reason={reason && { ...reason, rule: null }}>
+            <details class="hint" hidden={event === null}>
+              <summary>Rule, message and fields</summary>
+              <Rule lab={lab} rule={reason?.rule} />
+              <Words lab={lab} words={named} />
+              {facts}
+            </details>
+          </Why>
         )}
-        {hasMessages && <MessageLine message={event?.messages[0]} />}
-        <p class="hint effects">
-          {sent !== undefined && `Sent in ${lab.step_name} ${sent}. `}
-          {event && effectsInWords(event, lab)}
-        </p>
-        <Why
-          {...{ lab, reason }}
-          words={[...words, ...explained(lab, [event?.messages[0]?.type])]}
-        />
       </div>
     </section>
   );
@@ -195,13 +230,9 @@ export function MessageLine({
 }
 
 /** The words of the field that are first shown with this event, with their meanings. If `isKept`, also those of all events shown before. */
-function useNewWords(
-  event: ToldEvent | null,
-  { lab, subject }: Pick<RunProps, "lab" | "subject">,
-  isKept: boolean,
-) {
+function useNewWords(event: ToldEvent | null, lab: LabSummary, run: unknown, isKept: boolean) {
   /** By word: the event at which it is explained. */
-  const first = useMemo(() => new Map<string, ToldEvent>(), [subject]);
+  const first = useMemo(() => new Map<string, ToldEvent>(), [run]);
   if (event === null) return [];
   for (const [word] of newWordsIn(event, lab)) if (!first.has(word)) first.set(word, event);
   return explained(
@@ -211,16 +242,9 @@ function useNewWords(
 }
 
 /** The events around the selected step; null until the engine has answered. */
-function useStory({
-  subject,
-  tick,
-  timeline: { tracks },
-}: Pick<RunProps, "subject" | "tick" | "timeline">): {
-  story: ExplainedStory | null;
-  fault: string | null;
-} {
+function useStory({ subject, tick, timeline: { tracks } }: RunProps) {
   const [from, setFrom] = useState(0);
-  const { result, fault } = useSettled("story", { subject, from });
+  const { result, fault, isFresh } = useSettled("story", { subject, from });
   // Until the engine has answered, `result` may be from a scenario with more or fewer nodes.
   const nodes = new Set(result?.logs.map(({ node }) => node)).size;
   const isOfRun = result !== null && nodes === tracks.length;
@@ -230,7 +254,7 @@ function useStory({
     const size = result.until - result.from;
     setFrom(tick >= result.until ? tick : Math.max(0, tick - size + 1));
   }, [result, isOfRun, isThere]);
-  return { story: isThere ? result : null, fault };
+  return { story: isThere ? result : null, fault, isFresh };
 }
 
 /** Says why an event happens, and quotes the rule behind it; the user may fold both. Then explains words. */
@@ -239,30 +263,39 @@ export function Why({
   reason,
   words,
   title = "Why?",
+  children,
 }: {
   lab: LabSummary;
   reason: ToldReason | null;
   /** The words to explain, and the name of the message in the picture. */
   words: readonly ExplainedWord[];
   title?: string;
+  children?: ComponentChildren;
 }) {
   return (
     <div class="because">
       <details hidden={reason === null} open>
         <summary>{title}</summary>
         <p>{reason?.why}</p>
-        {reason?.rule && (
-          <blockquote>
-            {reason.rule} <a href={specificationOf(lab.id, "In words")}>All rules</a>
-          </blockquote>
-        )}
+        <Rule lab={lab} rule={reason?.rule} />
       </details>
-      {words.map(([word, meaning]) => (
-        <p key={word} class="hint">
-          {lab.scope.message_types.includes(word) && "The message "}
-          <dfn>{capital(word)}</dfn>: {meaning}
-        </p>
-      ))}
+      <Words {...{ lab, words }} />
+      {children}
     </div>
   );
 }
+
+const Rule = ({ lab, rule }: { lab: LabSummary; rule: string | null | undefined }) =>
+  rule ? (
+    <blockquote class="hint">
+      <dfn>Rule</dfn>: {rule} <a href={specificationOf(lab.id, "In words")}>All rules</a>
+    </blockquote>
+  ) : null;
+
+const Words = ({ lab, words }: { lab: LabSummary; words: readonly ExplainedWord[] }) =>
+  words.map(([word, meaning]) => (
+    <p key={word} class="hint">
+      {lab.scope.message_types.includes(word) && "The message "}
+      <dfn>{capital(word)}</dfn>: {meaning}
+    </p>
+  ));

@@ -1,0 +1,115 @@
+import type { PlannedCut } from "../../labs/parts/cut_plan.ts";
+import type { Election, Fate, Unplugging } from "../../report/runs/recap.ts";
+import type { LogChange } from "../../trace/log_tails.ts";
+import type { ToldEvent, ToldEvents } from "../../trace/told_events.ts";
+import type { LabSummary } from "../engine/protocol.ts";
+import { drawnAt, votesAt } from "./story.ts";
+import { leadingOf, type Timeline, type Track, valueAt } from "./timeline.ts";
+
+export const CHAPTERS = ["Election", "Unplug", "New leader", "Plug in", "Recap"] as const;
+
+export type Lesson = NonNullable<ReturnType<typeof lessonOf>>;
+
+const isWin = ({ kind }: ToldEvent) => kind === "elected" || kind === "Leading";
+const isLost = ({ messages }: ToldEvent) => messages[0]?.kind === "lost";
+
+/**
+ * The lesson in a run, at the event with the index `here`. Null if the run doesn't fit: the only cut must unplug its leader.
+ * Events are named by their indexes, or by -1.
+ */
+export function lessonOf(
+  { events, logs, until }: ToldEvents,
+  { steps, tracks, support, marks }: Timeline,
+  [cut, ...others]: readonly PlannedCut[],
+  { scope }: Pick<LabSummary, "scope">,
+  tick: number,
+  here: number,
+) {
+  const { from = steps, until: back = steps, unplugged: [old = -1] = [] } = cut ?? {};
+  const trackOf = (node: number, column?: string) =>
+    tracks[node]?.[scope.columns.findIndex(({ name }) => name === column)] as Track;
+  const states = trackOf(old, scope.state);
+  const isOfLeader = cut?.unplugged.length === 1 && valueAt(states, from - 1) === leadingOf(scope);
+  if (!support || tracks.length < 3 || others.length > 0 || (cut && !isOfLeader)) return null;
+  const during = (is: (one: ToldEvent, i: number) => unknown) =>
+    events.findIndex((one, i) => one.step >= from && one.step <= back && is(one, i));
+  const first = cut
+    ? events.findLastIndex((one) => isWin(one) && one.step < from && one.nodes[0] === old)
+    : events.findIndex(isWin);
+  const candidacy = during(({ kind, nodes }) => kind === "timer" && nodes[0] !== old);
+  const second = during((one) => isWin(one) && one.nodes[0] !== old);
+  // Waits for the new leader's first commit, if there is one: then the logs differ.
+  const commit = during(
+    (one, i) => second >= 0 && i > second && (one.parts || one.kind === "decided"),
+  );
+  const due = cut ? Math.max(second, commit) : first;
+  const taken = marks.filter(
+    (one) => one.node === old && one.proposal && one.step >= from && one.step < back,
+  );
+  const dropOf = (command: string) =>
+    events.findIndex(({ effects }) =>
+      effects.some((one) => one.node === old && one.replaced?.gone.includes(command)),
+    );
+  const learns = events.findIndex(
+    ({ step, effects }) =>
+      step >= back &&
+      effects.some(
+        ({ node, changes }) => node === old && changes.some(({ name }) => name === scope.state),
+      ),
+  );
+  const electionAt = (at: number): Election => {
+    const {
+      step,
+      nodes: [node = -1],
+    } = events[at] as ToldEvent;
+    const votes = votesAt(support.tracks[node] as Track, node, drawnAt(events, at, scope));
+    const reign = `${scope.reign?.word} ${valueAt(trackOf(node, scope.reign?.column), step)}`;
+    return { node, step, votes, reign };
+  };
+  const fateOf = ({ text: command }: { text: string }): Fate => {
+    const entryIn = (one?: LogChange) => one?.log.find((entry) => entry.command === command);
+    const committed = logs.find((one) => entryIn(one)?.isCommitted);
+    const step = (committed ?? events[dropOf(command)])?.step;
+    if (step !== undefined) return { command, step, kind: committed ? "committed" : "dropped" };
+    const isKept = entryIn(logs.findLast(({ node }) => node === old));
+    return { command, step: until - 1, kind: isKept ? "open" : "unknown" };
+  };
+  const isDue = due >= 0 && here >= due;
+  const chapter =
+    tick < from
+      ? Number(isDue || (cut !== undefined && here >= first))
+      : isDue || tick >= back
+        ? 3
+        : 2;
+  const turn = cut ? `click node ${old}, and plug it in again` : "click the leader, and unplug it";
+  const loss = during(isLost);
+  // A long run is loaded in parts, and the lesson needs its beginning.
+  if (cut && first < 0 && events.length > 0) return null;
+  return {
+    chapter,
+    old,
+    /** The step in which the old leader is plugged in again; the end of the run until then. */
+    back,
+    turn: isDue && back >= steps ? `Your turn: ${turn}.` : null,
+    /** Where a button skips to. */
+    skip:
+      here < candidacy
+        ? { to: candidacy, words: "the new election" }
+        : !isDue && due >= 0 && tick < back
+          ? { to: due, words: "your turn" }
+          : null,
+    /** Only the first lost message is told. */
+    isPassed: (event: ToldEvent) => isLost(event) && event !== events[loss],
+    /** What is told after `back`: the old leader changes its state, and drops its commands. */
+    beats: [...new Set([learns, ...taken.map(({ text }) => dropOf(text))])]
+      .filter((at) => at >= 0)
+      .sort((a, b) => a - b),
+    facts: (): Unplugging => ({
+      ...{ nodes: tracks.length, support: support.word, from, until: back },
+      old: electionAt(first),
+      next: second < 0 ? null : electionAt(second),
+      down: states.steps.find((step) => step >= from) ?? null,
+      fates: taken.map(fateOf),
+    }),
+  };
+}
