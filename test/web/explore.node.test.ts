@@ -588,7 +588,58 @@ describe("a run", () => {
     await settled(page);
     await playOn(page);
     await caption(page).getByText("Node 1 steps down, because it learns of term 2.").waitFor();
+    await page.getByRole("button", { name: "node 1, Follower, term 2", exact: true }).waitFor();
+    await settled(page);
+    await playOn(page);
+    await caption(page).getByText("Node 1 drops cmd-0 and cmd-1").waitFor();
+    await settled(page);
+    await playOn(page);
+    await page.locator(".recap").getByText("node 1 took cmd-0 and cmd-1").waitFor();
+    await page.getByRole("link", { name: "check your own dump" }).waitFor();
+    await expect.poll(() => timersOf(page)).toBe(0);
+    expect(await violations(page)).toEqual([]);
+    await page.getByRole("button", { name: "Play" }).click();
+    await caption(page).getByText("Node 0 tells node 2").waitFor();
+    await page.getByRole("button", { name: "Pause" }).waitFor();
+    expect(await page.locator(".lesson").count()).toBe(0);
   });
+
+  test.each([
+    [
+      "another scenario",
+      (page: Page) => page.getByRole("combobox", { name: "Scenario" }).selectOption("C"),
+    ],
+    [
+      "another lab",
+      (page: Page) => page.getByRole("combobox", { name: "Lab" }).selectOption("paxos"),
+    ],
+    ["its button", (page: Page) => page.getByRole("button", { name: "Leave the lesson" }).click()],
+  ])("as a lesson, folds the fields, and ends with %s", async (_, leave) => {
+    const page = await open("#explore?lab=raft&scenario=A&play=1");
+    await page.getByRole("button", { name: "Skip to your turn" }).click();
+    await page.locator(".turn").waitFor();
+    expect(await page.locator(".event-facts:visible, .episodes:visible").count()).toBe(0);
+    await leave(page);
+    await episodes(page).waitFor();
+    await page.getByRole("slider").fill("300");
+    await settled(page);
+    expect(await page.locator(".turn, .lesson").count()).toBe(0);
+  });
+
+  test.each([6, 7])(
+    "has labels of %i nodes that are legible and apart on a phone",
+    async (nodes) => {
+      const page = await open(`#explore?lab=paxos&seed=3&nodes=${nodes}&rounds=400&proposals=5`);
+      await page.setViewportSize({ width: 390, height: 844 });
+      await page.locator(".stage .votes").waitFor();
+      const boxes = await page
+        .locator(".stage .node text:not(.id)")
+        .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON() as DOMRect));
+      const overlaps = (a: DOMRect, b: DOMRect) =>
+        a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+      expect(boxes.filter((a) => a.height < 28 || boxes.some((b) => overlaps(a, b)))).toEqual([]);
+    },
+  );
 
   test("is changed in its picture: a node is unplugged, its timer ends, a link is cut", async () => {
     const page = await open("#explore?lab=raft&scenario=A&tick=300");
