@@ -2,7 +2,6 @@ import { capital, listed } from "../../labs/parts/narration.ts";
 
 export interface Election {
   readonly node: number;
-  readonly step: number;
   /** For example `term 2`. */
   readonly reign: string;
   readonly votes: number;

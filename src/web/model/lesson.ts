@@ -1,5 +1,6 @@
 import type { PlannedCut } from "../../labs/parts/cut_plan.ts";
 import type { Election, Fate, Unplugging } from "../../report/runs/recap.ts";
+import type { Effect } from "../../trace/causes.ts";
 import type { LogChange } from "../../trace/log_tails.ts";
 import type { ToldEvent, ToldEvents } from "../../trace/told_events.ts";
 import type { LabSummary } from "../engine/protocol.ts";
@@ -28,7 +29,8 @@ export function lessonOf(
   const { from = steps, until: back = steps, unplugged: [old = -1] = [] } = cut ?? {};
   const trackOf = (node: number, column?: string) =>
     tracks[node]?.[scope.columns.findIndex(({ name }) => name === column)] as Track;
-  const states = trackOf(old, scope.state);
+  const { state, reign } = scope;
+  const states = trackOf(old, state);
   const isOfLeader = cut?.unplugged.length === 1 && valueAt(states, from - 1) === leadingOf(scope);
   if (!support || tracks.length < 3 || others.length > 0 || (cut && !isOfLeader)) return null;
   const during = (is: (one: ToldEvent, i: number) => unknown) =>
@@ -46,25 +48,14 @@ export function lessonOf(
   const taken = marks.filter(
     (one) => one.node === old && one.proposal && one.step >= from && one.step < back,
   );
-  const dropOf = (command: string) =>
-    events.findIndex(({ effects }) =>
-      effects.some((one) => one.node === old && one.replaced?.gone.includes(command)),
-    );
-  const learns = events.findIndex(
-    ({ step, effects }) =>
-      step >= back &&
-      effects.some(
-        ({ node, changes }) => node === old && changes.some(({ name }) => name === scope.state),
-      ),
-  );
+  const ofOld = (is: (effect: Effect) => unknown) =>
+    events.findIndex(({ effects }) => effects.some((one) => one.node === old && is(one)));
+  const dropOf = (command: string) => ofOld(({ replaced }) => replaced?.gone.includes(command));
+  const learns = ofOld((one) => one.step >= back && one.changes.some(({ name }) => name === state));
   const electionAt = (at: number): Election => {
-    const {
-      step,
-      nodes: [node = -1],
-    } = events[at] as ToldEvent;
+    const [node = -1, step = 0] = [events[at]?.nodes[0], events[at]?.step];
     const votes = votesAt(support.tracks[node] as Track, node, drawnAt(events, at, scope));
-    const reign = `${scope.reign?.word} ${valueAt(trackOf(node, scope.reign?.column), step)}`;
-    return { node, step, votes, reign };
+    return { node, votes, reign: `${reign?.word} ${valueAt(trackOf(node, reign?.column), step)}` };
   };
   const fateOf = ({ text: command }: { text: string }): Fate => {
     const entryIn = (one?: LogChange) => one?.log.find((entry) => entry.command === command);
@@ -76,11 +67,8 @@ export function lessonOf(
   };
   const isDue = due >= 0 && here >= due;
   const chapter =
-    tick < from
-      ? Number(isDue || (cut !== undefined && here >= first))
-      : isDue || tick >= back
-        ? 3
-        : 2;
+    [here >= first && first >= 0, tick >= from, (cut && isDue) || tick >= back].lastIndexOf(true) +
+    1;
   const turn = cut ? `click node ${old}, and plug it in again` : "click the leader, and unplug it";
   const loss = during(isLost);
   // A long run is loaded in parts, and the lesson needs its beginning.
@@ -92,12 +80,10 @@ export function lessonOf(
     back,
     turn: isDue && back >= steps ? `Your turn: ${turn}.` : null,
     /** Where a button skips to. */
-    skip:
-      here < candidacy
-        ? { to: candidacy, words: "the new election" }
-        : !isDue && due >= 0 && tick < back
-          ? { to: due, words: "your turn" }
-          : null,
+    skip: [
+      { to: candidacy, words: "the new election" },
+      { to: due, words: "your turn" },
+    ].find(({ to }) => here < to && tick < back),
     /** Only the first lost message is told. */
     isPassed: (event: ToldEvent) => isLost(event) && event !== events[loss],
     /** What is told after `back`: the old leader changes its state, and drops its commands. */

@@ -1,14 +1,13 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
 import type { Subject } from "../../../report/page_url.ts";
 import type { ToldEvent } from "../../../trace/told_events.ts";
-import type { LabSummary } from "../../engine/protocol.ts";
 import { beginning, firstStepOf, goneTo, shown } from "../../model/moment.ts";
 import "../../style/explore.css";
 import { CopyLink } from "../parts/copy.tsx";
 import type { ViewProps } from "../parts/props.ts";
 import { SubjectForm } from "../parts/subject_form.tsx";
 import { BothRuns } from "./explore_both.tsx";
-import { Cuts, NO_MOMENT, useCutEditor } from "./explore_cuts.tsx";
+import { type CutProps, Cuts, NO_MOMENT, useCutEditor } from "./explore_cuts.tsx";
 import {
   calledIn,
   DepartureHead,
@@ -88,26 +87,18 @@ export function ExploreView({ labs, lab, state, subject: given, change }: ViewPr
   );
 }
 
+interface ShownRun
+  extends RunOf,
+    Pick<ViewProps, "lab" | "state" | "change">,
+    Pick<CutProps, "isStale"> {
+  /** The run with the bug that the address names; null if it names none. */
+  suspected: SuspectedRun | null;
+  setFolded(isFolded: boolean): void;
+}
+
 /** All parts of the page, which show the same moment of the run. */
-function Run({
-  timeline,
-  cuts,
-  lab,
-  subject,
-  state,
-  change,
-  isStale,
-  suspected,
-  setFolded,
-}: Pick<ViewProps, "state" | "change"> &
-  RunOf & {
-    lab: LabSummary;
-    /** The run with the bug that the address names; null if it names none. */
-    suspected: SuspectedRun | null;
-    /** Whether the run of another scenario is being simulated. */
-    isStale: boolean;
-    setFolded(isFolded: boolean): void;
-  }) {
+function Run(props: ShownRun) {
+  const { timeline, cuts, lab, subject, state, change, isStale, suspected, setFolded } = props;
   const { steps } = timeline;
   const departure = suspected?.departure ?? null;
   const other = suspected?.timeline ?? null;

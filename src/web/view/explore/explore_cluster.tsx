@@ -2,43 +2,27 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import type { CutSwitch } from "../../../labs/parts/cut_plan.ts";
 import { capital, named } from "../../../labs/parts/narration.ts";
 import type { ToldEvent } from "../../../trace/told_events.ts";
-import type { Result } from "../../engine/client.ts";
 import { cutLinks, cutStep, drawnAt, FLIGHT, pressedOf, unpluggedIn } from "../../model/story.ts";
 import { valueAt } from "../../model/timeline.ts";
 import type { RunProps } from "../parts/props.ts";
-import type { CutEditor } from "./explore_cuts.tsx";
+import type { CutProps } from "./explore_cuts.tsx";
 import { placesOf, Stage, shownOf } from "./explore_stage.tsx";
 
-/** The cluster of a run. Its nodes and links are the controls: a click changes the run from the shown event on. */
-export function Cluster({
-  timeline,
-  lab,
-  tick,
-  events,
-  at,
-  cuts,
-  editor,
-  isStale,
-  isQuiet,
-  onChanged,
-  chosen,
-  setChosen,
-}: Pick<RunProps, "timeline" | "lab" | "tick"> & {
+interface ClusterProps extends CutProps, Pick<RunProps, "timeline" | "lab" | "tick"> {
   events: readonly ToldEvent[];
   /** The index of the shown event; null if the step has none. */
   at: number | null;
-  /** The cuts of the scenario; null if they can't be read. */
-  cuts: Result<"cuts"> | null;
-  editor: CutEditor;
-  /** Whether the run of another scenario is being simulated. */
-  isStale: boolean;
   /** Whether the lesson says what to try. */
   isQuiet: boolean;
   onChanged(): void;
   /** The node whose menu is open. */
   chosen: number | null;
   setChosen(node: number | null): void;
-}) {
+}
+
+/** The cluster of a run. Its nodes and links are the controls: a click changes the run from the shown event on. */
+export function Cluster(props: ClusterProps) {
+  const { timeline, lab, tick, events, at, cuts, editor, isStale, chosen, setChosen } = props;
   const { scope } = lab;
   const { steps, tracks, timers } = timeline;
   const nodes = tracks.length;
@@ -54,7 +38,7 @@ export function Cluster({
     pressedOf(cut, unplugged, nodes, node, other);
   const changing = (change: () => void) => () => {
     if (isStale) return;
-    onChanged();
+    props.onChanged();
     change();
   };
   const switchTo = (change: CutSwitch) => changing(() => editor.turn(change))();
@@ -82,7 +66,7 @@ export function Cluster({
     if (old !== undefined && current !== undefined) {
       return `${capital(row_name)} ${old} doesn't know that ${row_name} ${current} replaced it. That is safe: no quorum accepts its new commands.`;
     }
-    if (isQuiet) return "";
+    if (props.isQuiet) return "";
     if (off !== undefined) {
       return `Play on, and see what the others do. Click ${row_name} ${off} to plug it in again.`;
     }
@@ -113,23 +97,15 @@ export function Cluster({
     return actions;
   };
   const canCut = cuts !== null && cuts.of !== null;
+  const onNode = (node: number) => setChosen(chosen === node ? null : node);
+  const onLink = cuts?.of === "links" ? turn : null;
   return (
     <div class="cluster" ref={stage}>
       <Stage
-        {...{ timeline, lab, cut }}
+        {...{ timeline, lab, cut, ...drawn }}
         duration={FLIGHT}
-        {...drawn}
         event={event ? { ...event, messages: event.causes ?? event.messages } : null}
-        controls={
-          canCut
-            ? {
-                chosen,
-                pressed,
-                onNode: (node) => setChosen(chosen === node ? null : node),
-                onLink: cuts.of === "links" ? turn : null,
-              }
-            : null
-        }
+        controls={canCut ? { chosen, pressed, onNode, onLink } : null}
       />
       {chosen !== null && canCut && (
         <NodeMenu
@@ -152,21 +128,17 @@ function sideOf(node: number, nodes: number): readonly number[] {
 
 type Action = readonly [words: string, act: () => void];
 
-/** What can be done with a node, beside it. */
-function NodeMenu({
-  nodes,
-  node,
-  name,
-  actions,
-  close,
-}: {
+interface MenuProps {
   nodes: number;
   node: number;
   name: string;
   actions: readonly Action[];
   /** Closes the menu. `isBack` gives the focus back to its node. */
   close(isBack: boolean): void;
-}) {
+}
+
+/** What can be done with a node, beside it. */
+function NodeMenu({ nodes, node, name, actions, close }: MenuProps) {
   const menu = useRef<HTMLFieldSetElement>(null);
   const { places, width, height, radius } = placesOf(nodes);
   const { x, y } = places[node] as { x: number; y: number };

@@ -37,6 +37,14 @@ export interface CutEditor {
   readonly fault: string | null;
 }
 
+export interface CutProps {
+  /** The cuts of the scenario; null if they can't be read. */
+  readonly cuts: PlannedCuts | null;
+  readonly editor: CutEditor;
+  /** Whether the run of another scenario is being simulated. */
+  readonly isStale: boolean;
+}
+
 export function useCutEditor(
   subject: Subject,
   unplugged: string | null,
@@ -83,23 +91,8 @@ export function useCutEditor(
 }
 
 /** Sums up the scenario in one line, which opens to its command and its cuts. */
-export function Cuts({
-  timeline,
-  lab,
-  tick,
-  goTo,
-  cuts,
-  editor,
-  isStale,
-  fold,
-}: RunProps & {
-  /** Null if they can't be read. */
-  readonly cuts: PlannedCuts | null;
-  readonly editor: CutEditor;
-  /** Whether the run of another scenario is being simulated. */
-  readonly isStale: boolean;
-  readonly fold: Fold;
-}) {
+export function Cuts(props: RunProps & CutProps & { readonly fold: Fold }) {
+  const { timeline, lab, tick, goTo, cuts, editor, isStale, fold } = props;
   if (cuts === null) return null;
   const { planned, command } = cuts;
   const { steps, messages, lost } = timeline;

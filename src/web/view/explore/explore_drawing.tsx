@@ -1,41 +1,30 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
-import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import { capital } from "../../../labs/parts/narration.ts";
 import type { ToldEvent } from "../../../trace/told_events.ts";
 import { ask } from "../../engine/client.ts";
-import type { LabSummary } from "../../engine/protocol.ts";
 import { aboutOf, type Item, itemsOf, tickOf } from "../../model/drawn_items.ts";
 import type { TypeChoices } from "../../model/drawn_window.ts";
-import { goneTo, type Moment } from "../../model/moment.ts";
+import { goneTo } from "../../model/moment.ts";
 import { commandOf, type Span } from "../../model/timeline.ts";
 import { DownloadButton } from "../parts/copy.tsx";
 import type { RunProps } from "../parts/props.ts";
 import { Details } from "./explore_details.tsx";
 import { MessageFilter } from "./explore_filter.tsx";
 import { useSettled } from "./explore_hooks.ts";
-import { SpaceTime, WindowButtons } from "./explore_space_time.tsx";
+import { SpaceTime, type SpaceTimeProps, WindowButtons } from "./explore_space_time.tsx";
 
-/** Draws the steps around the selected one, with messages as arrows. */
-export function Drawing({
-  timeline,
-  lab,
-  subject,
-  moment,
-  planned,
-  played,
-  followed,
-  setFollowed,
-  onMoment,
-}: RunProps & {
+interface DrawingProps
+  extends RunProps,
+    Pick<SpaceTimeProps, "moment" | "planned" | "followed" | "onMoment"> {
   /** The current event of the player. Its messages stand out. */
   readonly played: ToldEvent | null;
-  /** The proposal that the user follows. */
-  readonly followed: string | null;
   setFollowed(proposal: string | null): void;
-  readonly moment: Moment;
-  readonly planned: readonly PlannedCut[];
-  onMoment(moment: Moment): void;
-}) {
+}
+
+/** Draws the steps around the selected one, with messages as arrows. */
+export function Drawing(props: DrawingProps) {
+  const { timeline, lab, subject, moment, planned, played, followed, setFollowed, onMoment } =
+    props;
   const { tick, from, until } = moment;
   const [choices, setChoices] = useState<TypeChoices>({});
   const [chosen, setChosen] = useState<string | null>(null);
@@ -83,9 +72,7 @@ export function Drawing({
       {fault !== null && <p class="fault">{fault}</p>}
       {followed !== null && drawn !== null && (
         <FollowedProposal
-          {...{ followed, items, lab, subject, drawn }}
-          command={commandOf(timeline, followed)}
-          onStep={(step) => onMoment(goneTo(moment, step, timeline.steps))}
+          {...{ ...props, followed, items, drawn }}
           onChoose={choose}
           onEnd={() => setFollowed(null)}
         />
@@ -111,29 +98,17 @@ export function Drawing({
   );
 }
 
-/** Shows the way of a proposal from node to node, and its messages in the window. */
-function FollowedProposal({
-  followed,
-  items,
-  lab,
-  subject,
-  drawn,
-  command,
-  onStep,
-  onChoose,
-  onEnd,
-}: Pick<RunProps, "subject"> & {
+interface FollowedProps extends RunProps, Pick<SpaceTimeProps, "items" | "onChoose"> {
   followed: string;
-  items: readonly Item[];
-  lab: LabSummary;
   /** The window that the items belong to. */
   drawn: Span;
-  /** The proposed command; null if it isn't known. */
-  command: string | null;
-  onStep(step: number): void;
-  onChoose(item: Item): void;
   onEnd(): void;
-}) {
+}
+
+/** Shows the way of a proposal from node to node, and its messages in the window. */
+function FollowedProposal(props: FollowedProps) {
+  const { followed, items, lab, subject, drawn, onChoose } = props;
+  const command = commandOf(props.timeline, followed);
   const { step_name, scope } = lab;
   const { result: way, fault } = useSettled("way", { subject, proposal: followed });
   const named = `${lab.tracked_by} ${followed}`;
@@ -152,13 +127,15 @@ function FollowedProposal({
         <h3 id="followed">
           {command === null ? `${capital(named)}: ${commands}` : `${command} (${named})`}
         </h3>
-        <button type="button" class="quiet" onClick={onEnd}>
+        <button type="button" class="quiet" onClick={props.onEnd}>
           Stop following
         </button>
       </div>
       {fault !== null && <p class="fault">{fault}</p>}
       <ol aria-label="Its way">
-        {way?.steps.map(({ step, words }) => itemOf(step + words, step, words, () => onStep(step)))}
+        {way?.steps.map(({ step, words }) =>
+          itemOf(step + words, step, words, () => props.goTo(step)),
+        )}
       </ol>
       {way?.open && <p>{way.open}</p>}
       {scope.message_types.length > 0 && (

@@ -31,6 +31,8 @@ interface Figure {
   readonly followed: string | null;
 }
 
+type Items = { readonly items: readonly Item[] };
+
 export function Markers() {
   return (
     <defs>
@@ -46,7 +48,7 @@ export function Markers() {
           markerUnits="userSpaceOnUse"
           orient="auto"
         >
-          <path class={`tip message${i}`} d="M0 0L8 4L0 8z" />
+          <path class="tip" style={colourOf(i)} d="M0 0L8 4L0 8z" />
         </marker>
       ))}
     </defs>
@@ -130,6 +132,9 @@ export function Lanes({ frame, timeline, lab }: Omit<Figure, "followed">) {
   );
 }
 
+export const colourOf = (type: number) =>
+  `--message: var(--message${type % MESSAGE_COLOURS.length})`;
+
 export function dashOf(type: number): string {
   const dash = Math.floor(type / MESSAGE_COLOURS.length) % DASHES.length;
   return dash === 0 ? "" : ` dash${dash}`;
@@ -140,12 +145,8 @@ function backOf(about: readonly string[], followed: string | null): string {
   return followed !== null && !about.includes(followed) ? " aside" : "";
 }
 
-export function Arrows({
-  frame,
-  drawn,
-  lab,
-  followed,
-}: Omit<Figure, "timeline"> & { drawn: DrawnWindow }) {
+export function Arrows(props: Omit<Figure, "timeline"> & { drawn: DrawnWindow }) {
+  const { frame, drawn, lab, followed } = props;
   const before = new Map<string, number>();
   return (
     <g>
@@ -158,7 +159,7 @@ export function Arrows({
         before.set(link, shift + PARALLEL);
         const { x1, y1, x2, y2 } = arrowOf(frame, message, shift);
         const line = `M${x1} ${y1}L${x2} ${y2}`;
-        const classes = `arrow message${colour}${dashOf(number)}${kind === "lost" ? " lost" : ""}${backOf(message.about, followed)}`;
+        const classes = `arrow${dashOf(number)}${kind === "lost" ? " lost" : ""}${backOf(message.about, followed)}`;
         return (
           // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a group of lines, which no one can focus
           <g
@@ -168,6 +169,7 @@ export function Arrows({
             role="img"
             aria-label={message.words}
             class={classes}
+            style={colourOf(number)}
           >
             <path d={line} marker-end={kind === "lost" ? undefined : `url(#drawn-tip${colour})`} />
             {kind === "lost" && <path class="cross" d={`M${x2 - 4} ${y2 - 4}l8 8m0 -8l-8 8`} />}
@@ -180,13 +182,7 @@ export function Arrows({
 }
 
 /** Marks the changes of each node, and what it does by itself. */
-export function Marks({
-  frame,
-  timeline,
-  lab,
-  followed,
-  items,
-}: Figure & { items: readonly Item[] }) {
+export function Marks({ frame, timeline, lab, followed, items }: Figure & Items) {
   const { row_name, columns } = lab.scope;
   const changes = timeline.tracks.flatMap((row, node) => {
     const steps = new Set(row.flatMap((track) => track.steps));
@@ -244,15 +240,8 @@ export function Marks({
 }
 
 /** Highlights the items with these keys, on top of all others. */
-export function Chosen({
-  frame,
-  items,
-  keys,
-}: {
-  frame: Frame;
-  items: readonly Item[];
-  keys: readonly (string | null)[];
-}) {
+export function Chosen(props: Items & { frame: Frame; keys: readonly (string | null)[] }) {
+  const { frame, items, keys } = props;
   return (
     <g class="chosen" clip-path="url(#drawn-steps)">
       {items

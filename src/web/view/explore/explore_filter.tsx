@@ -1,7 +1,6 @@
-import { MESSAGE_COLOURS } from "../../../report/runs/palette.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import type { DrawnWindow, TypeChoices } from "../../model/drawn_window.ts";
-import { dashOf } from "./explore_figures.tsx";
+import { colourOf, dashOf } from "./explore_figures.tsx";
 
 /** Chooses the message types to draw, and names those that are left out because there are too many. */
 export function MessageFilter({
@@ -39,10 +38,7 @@ export function MessageFilter({
                 }
               />
               <svg class="sample" width="22" height="8" aria-hidden="true">
-                <path
-                  class={`arrow message${i % MESSAGE_COLOURS.length}${dashOf(i)}`}
-                  d="M0 4H22"
-                />
+                <path class={`arrow${dashOf(i)}`} style={colourOf(i)} d="M0 4H22" />
               </svg>
               {type} <span class="number">{known?.count ?? ""}</span>
             </label>

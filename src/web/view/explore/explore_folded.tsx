@@ -1,4 +1,4 @@
-import type { ComponentChildren } from "preact";
+import type { ComponentChildren, RenderableProps } from "preact";
 import type { PageState } from "../../../report/page_url.ts";
 import type { Moment } from "../../model/moment.ts";
 
@@ -53,18 +53,8 @@ export interface Fold {
 }
 
 /** A part that can be folded. Its content is only rendered while it is open. */
-export function Folded({
-  part,
-  isOpen,
-  onOpen,
-  title,
-  hint,
-  children,
-}: Fold & {
-  title: string;
-  hint: ComponentChildren;
-  children: ComponentChildren;
-}) {
+export function Folded(props: RenderableProps<Fold & { title: string; hint: ComponentChildren }>) {
+  const { part, isOpen, onOpen, title, hint, children } = props;
   return (
     <section class="openable" aria-labelledby={part}>
       <details

@@ -23,14 +23,9 @@ export interface RunOf {
  * The run of a subject, or why there is none. Until the engine has answered, returns the previous run if it is from the same
  * lab, so that the controls on the page stay in place.
  */
-export function useTimeline(
-  subject: Subject,
-  unplugged: string | null,
-): { run: RunOf | null; fault: JobFault | null } {
-  const [found, setFound] = useState<{ run: RunOf | null; fault: JobFault | null }>({
-    run: null,
-    fault: null,
-  });
+export function useTimeline(subject: Subject, unplugged: string | null) {
+  type Found = { run: RunOf | null; fault: JobFault | null };
+  const [found, setFound] = useState<Found>({ run: null, fault: null });
   useEffect(() => {
     let isWanted = true;
     let isDone = false;

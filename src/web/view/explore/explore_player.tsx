@@ -154,13 +154,8 @@ function usesKey(target: EventTarget | null, key: string): boolean {
 }
 
 /** Selects a step by its number or with a slider. `mark` is the step in which two runs part. */
-export function Playback({
-  timeline,
-  lab: { step_name },
-  tick,
-  goTo,
-  mark,
-}: RunProps & { mark?: number }) {
+export function Playback({ timeline, lab, tick, goTo, mark }: RunProps & { mark?: number }) {
+  const { step_name } = lab;
   return (
     <div class="scrubber">
       <StepNumber name={step_name} tick={tick} goTo={goTo} />

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useMemo, useRef, useState } from "preact/hooks";
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import { xOf, yOf } from "../../../report/runs/plot.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
@@ -54,7 +54,8 @@ export function SpaceTime(props: SpaceTimeProps) {
   const [isDragged, setDragged] = useState(false);
   const placeOf = (event: MouseEvent): number =>
     (event.clientX - (ref.current as HTMLElement).getBoundingClientRect().left) / scale;
-  useWheel(ref, (event) => {
+  /** Returns false if the wheel should scroll the page. */
+  const wheeled = (event: WheelEvent): boolean => {
     if (event.ctrlKey || event.metaKey) {
       const at = (placeOf(event) - frame.left) / (frame.width - frame.left);
       const factor = Math.exp(event.deltaY * ZOOM);
@@ -65,7 +66,7 @@ export function SpaceTime(props: SpaceTimeProps) {
     if (by === 0 || Math.abs(by) < Math.abs(event.deltaY) / 2) return false;
     onMoment(panned(moment, Math.sign(by) * Math.max(1, Math.abs(by) / frame.pitch), steps));
     return true;
-  });
+  };
   const lanes = useMemo(() => <Lanes {...{ frame, timeline, lab }} />, [frame, timeline, lab]);
   const arrows = useMemo(
     () => drawn && <Arrows {...{ frame, drawn, lab, followed }} />,
@@ -91,6 +92,7 @@ export function SpaceTime(props: SpaceTimeProps) {
         aria-describedby="drawing-keys"
         aria-activedescendant={isThere ? `drawn-${chosen}` : undefined}
         onKeyDown={(event) => keyed(event, props) && event.preventDefault()}
+        onWheel={(event) => wheeled(event) && event.preventDefault()}
         onPointerDown={(event) => {
           if (event.button !== 0) return;
           event.currentTarget.setPointerCapture(event.pointerId);
@@ -160,22 +162,6 @@ function keyAt({ target }: Event): string | null {
   return item?.getAttribute("data-key") ?? null;
 }
 
-/** Listens to the wheel. If `onWheel` returns true, the page doesn't scroll, which Preact's own listeners can't prevent. */
-function useWheel(
-  ref: { readonly current: HTMLElement | null },
-  onWheel: (event: WheelEvent) => boolean,
-): void {
-  const latest = useRef(onWheel);
-  latest.current = onWheel;
-  useEffect(() => {
-    const element = ref.current;
-    if (element === null) return;
-    const listen = (event: WheelEvent) => latest.current(event) && event.preventDefault();
-    element.addEventListener("wheel", listen, { passive: false });
-    return () => element.removeEventListener("wheel", listen);
-  }, [ref]);
-}
-
 /** Handles a key of the drawing. Returns false for any other key. */
 function keyed(
   { key, shiftKey, altKey, ctrlKey, metaKey }: KeyboardEvent,
@@ -206,11 +192,8 @@ function keyed(
 }
 
 /** Move and zoom the drawn window. */
-export function WindowButtons({
-  moment,
-  timeline: { steps },
-  onMoment,
-}: Pick<SpaceTimeProps, "moment" | "timeline" | "onMoment">) {
+export function WindowButtons(props: Pick<SpaceTimeProps, "moment" | "timeline" | "onMoment">) {
+  const [{ moment, onMoment }, { steps }] = [props, props.timeline];
   const half = Math.max(1, (moment.until - moment.from) >> 1);
   const windows = {
     "◂ Earlier": panned(moment, -half, steps),

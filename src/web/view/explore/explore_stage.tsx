@@ -249,15 +249,12 @@ export function shownOf(
 }
 
 /** A line between every two nodes. Each half shows whether its node receives messages, because a link may be cut in one direction only. */
-function Links({
-  stage: { places, radius },
-  cut,
-  controls,
-}: {
+function Links(props: {
   stage: StagePlaces;
   cut: ReadonlySet<string>;
   controls: StageControls | null;
 }) {
+  const [{ cut, controls }, { places, radius }] = [props, props.stage];
   const onLink = controls?.onLink ?? null;
   const pairs = places.flatMap((one, a) =>
     places.slice(a + 1).map((other, i) => ({ one, other, a, b: a + 1 + i })),
@@ -297,22 +294,12 @@ function between(from: Point, to: Point, distance: number): Point {
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
 
+type FlightProps = Record<"from" | "to", Point> &
+  Record<"duration" | "radius", number> &
+  Record<"isLost" | "isShared", boolean>;
+
 /** An arrow to the receiver of a message, or to where it is lost. A dot moves along it, unless motion is reduced. */
-function Flight({
-  from,
-  to,
-  isLost,
-  isShared,
-  duration,
-  radius,
-}: {
-  from: Point;
-  to: Point;
-  isLost: boolean;
-  isShared: boolean;
-  duration: number;
-  radius: number;
-}) {
+function Flight({ from, to, isLost, isShared, duration, radius }: FlightProps) {
   const ref = useRef<SVGGElement>(null);
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const { x, y } = between(from, to, isLost ? length * LOST : length - radius - 20);
@@ -343,22 +330,14 @@ function Flight({
   );
 }
 
-/** Where the nodes of a cluster are in its picture. */
-interface StagePlaces {
-  readonly places: readonly Point[];
-  readonly width: number;
-  readonly height: number;
-  readonly radius: number;
-  /** Whether there is room for the links, and for the state of each node. */
-  readonly isFew: boolean;
-}
+type StagePlaces = ReturnType<typeof placesOf>;
 
 const WIDTH = 360;
 /** Up to so many nodes, there is room for their links and states, for their terms, and for large nodes. */
 const [FEW, TERMS, ROOMY] = [9, 7, 5];
 
 /** Places the nodes in a ring, the first one at the top. The ring fills the height, even if there are only three. */
-export function placesOf(nodes: number): StagePlaces {
+export function placesOf(nodes: number) {
   const isFew = nodes <= FEW;
   const radius =
     nodes <= ROOMY ? 24 : isFew ? 17 : Math.max(5, Math.min(14, Math.floor(260 / nodes)));

@@ -3,7 +3,6 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/ho
 import { capital } from "../../../labs/parts/narration.ts";
 import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
 import type { ToldEvent } from "../../../trace/told_events.ts";
-import type { Result } from "../../engine/client.ts";
 import type { LabSummary, Said, ToldReason } from "../../engine/protocol.ts";
 import { contentsInWords } from "../../model/drawn_items.ts";
 import { drawnLogs } from "../../model/drawn_logs.ts";
@@ -21,7 +20,7 @@ import {
 import "../../style/story.css";
 import type { RunProps, ViewProps } from "../parts/props.ts";
 import { Cluster } from "./explore_cluster.tsx";
-import type { CutEditor } from "./explore_cuts.tsx";
+import type { CutProps } from "./explore_cuts.tsx";
 import { useSettled } from "./explore_hooks.ts";
 import { Chapters, Recap } from "./explore_lesson.tsx";
 import { Logs, PictureKey } from "./explore_logs.tsx";
@@ -31,29 +30,17 @@ import { Player } from "./explore_player.tsx";
 const LONG_WAIT = 40;
 const NO_STORY = { from: 0, until: 0, events: [], logs: [] };
 
+interface StoryProps extends RunProps, CutProps, Pick<ViewProps, "state"> {
+  /** The selected event's place in its step. */
+  place: number;
+  /** In a narrow window: the slider that selects the step. */
+  slider: ComponentChildren;
+  onEvent(event: ToldEvent | null): void;
+}
+
 /** Tells the run event by event. Skips steps in which nothing new happens. */
-export function Story({
-  slider,
-  cuts,
-  editor,
-  isStale,
-  state,
-  place,
-  onEvent,
-  ...run
-}: RunProps &
-  Pick<ViewProps, "state"> & {
-    /** The selected event's place in its step. */
-    place: number;
-    /** In a narrow window: the slider that selects the step. */
-    slider: ComponentChildren;
-    /** The cuts of the scenario; null if they can't be read. */
-    cuts: Result<"cuts"> | null;
-    editor: CutEditor;
-    /** Whether the run of another scenario is being simulated. */
-    isStale: boolean;
-    onEvent(event: ToldEvent | null): void;
-  }) {
+export function Story(props: StoryProps) {
+  const { slider, cuts, editor, isStale, state, place, onEvent, ...run } = props;
   const { timeline, lab, tick } = run;
   const { story, fault, isFresh } = useStory(run);
   const [chosen, setChosen] = useState<number | null>(null);
@@ -204,16 +191,10 @@ export function Story({
   );
 }
 
-type Message = Said["messages"][number];
+type Message = Said["messages"][number] | undefined;
 
 /** A message as the specification writes it: its name and its values. Marks those that differ in the other run's message. */
-export function MessageLine({
-  message,
-  other,
-}: {
-  message: Message | undefined;
-  other?: Message | undefined;
-}) {
+export function MessageLine({ message, other }: { message: Message; other?: Message }) {
   if (message === undefined) return <p class="message-line" />;
   const { type, from, to, contents } = message;
   const isTwin = other?.type === type && other.from === from && other.to === to;

@@ -105,12 +105,12 @@ export function Overview({
           <line class="now" x1={x(tick + 1)} x2={x(tick + 1)} y1={TOP - 6} y2={height} />
         </svg>
       </div>
-      {hasLegend && (
-        <Legend {...{ lab, timeline }} hasCuts={planned.length > 0} hasRival={!!rival} />
-      )}
+      {hasLegend && <Legend {...{ lab, timeline, rival }} hasCuts={planned.length > 0} />}
     </>
   );
 }
+
+type Run = Pick<RunProps, "timeline" | "lab"> & { rival: Timeline | undefined };
 
 /** The steps where a drag began and where it is. */
 type Drag = Readonly<{ from: number; to: number }>;
@@ -171,14 +171,7 @@ function Axis({ steps, plot, height, x }: Scale & { steps: number; height: numbe
 }
 
 /** Draws the state and the proposals of one node, and where it differs from another run. */
-function Lane({
-  timeline,
-  lab,
-  node,
-  plot,
-  rival,
-  x,
-}: Scale & Pick<RunProps, "timeline" | "lab"> & { node: number; rival: Timeline | undefined }) {
+function Lane({ timeline, lab, node, plot, rival, x }: Scale & Run & { node: number }) {
   const { scope } = lab;
   const { steps, tracks } = timeline;
   const row = tracks[node] ?? [];
@@ -233,16 +226,11 @@ function proposalsIn({ marks }: Timeline, { scope }: Pick<LabSummary, "scope">) 
 }
 
 /** Explains the colours and marks. */
-function Legend({
-  lab: { scope },
-  timeline,
-  hasCuts,
-  hasRival,
-}: Pick<RunProps, "lab" | "timeline"> & { hasCuts: boolean; hasRival: boolean }) {
+function Legend({ lab: { scope }, timeline, rival, hasCuts }: Run & { hasCuts: boolean }) {
   const states = scope.columns.find(({ name }) => name === scope.state)?.values ?? [];
   const blocks = states.map((state) => [`state${colourOfState(scope, state)}`, state]);
   if (hasCuts) blocks.push(["planned", "cut off; a thin line if only one link is cut"]);
-  if (hasRival) blocks.push(["apart", "its fields differ from the other run; ▼ first difference"]);
+  if (rival) blocks.push(["apart", "its fields differ from the other run; ▼ first difference"]);
   return (
     <ul class="key legend" aria-label="What the colours and marks mean">
       {blocks.map(([name, words]) => (
