@@ -69,7 +69,12 @@ export interface Recognised {
   readonly is_right: boolean;
   /** Whether it may as well be the right dump of a run with other parameters. */
   readonly is_guess: boolean;
-  /** More scenarios in which a known bug gives this dump, or one that begins with it. Only the user knows which one was run. */
+  /**
+   * Whether a bug gives exactly this dump in the guessed scenario. So many were tried that one may give the right dump of another seed
+   * by chance.
+   */
+  readonly is_fitting?: boolean;
+  /** More scenarios in which a bug gives this dump, or one that begins with it. Only the user knows which one was run. */
   readonly others?: readonly SuiteScenario[];
   /** What it shows of its run's parameters. */
   readonly shown: readonly ShownValue[];
@@ -178,7 +183,11 @@ async function inLab(
   if (whole !== null) return { ...found, scenario: whole, is_right: false, is_guess: false };
   const similar = await mostSimilar(lab, possible, dump, isCut ? null : shown, pace);
   const fitting: SuiteScenario[] = [];
-  if (is_certain && pace?.diagnosis_work === undefined && dump.length <= MOST_BYTES) {
+  if (
+    is_certain &&
+    pace?.diagnosis_work === undefined &&
+    dump.length <= LIMITS.weighed_dump_bytes
+  ) {
     // A bug may make a dump unlike its right one, so published scenarios are always tried. They come first, as more people run them.
     const tried = possible.filter((one) => similar.includes(one) || lab.scenarios.includes(one));
     const isWhole = (own: Uint8Array) => areEqual(own, dump);
@@ -188,6 +197,15 @@ async function inLab(
     for (const fits of isCut ? [isWhole, isBegun] : [isWhole]) {
       for (const one of tried) if (await isGivenByBug(lab, one, fits, pace)) fitting.push(one);
       if (fitting.length > 0) break;
+    }
+    if (fitting.length === 0 && possible.length > 0) {
+      const { fittingScenarios } = await import("./fitting_scenarios.ts");
+      const likeliest = [...new Set([...similar, ...possible])];
+      const far = await fittingScenarios(lab, likeliest, tried, { dump, sha256 }, pace);
+      const [scenario, ...others] = possible.filter((one) => far.includes(one));
+      if (scenario !== undefined) {
+        return { ...found, scenario, others, is_right: false, is_guess: true, is_fitting: true };
+      }
     }
   }
   const [scenario = similar[0] ?? null, ...others] = fitting;

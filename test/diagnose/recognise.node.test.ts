@@ -13,6 +13,7 @@ import { REGISTRY } from "../../src/labs/registry.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { simulate } from "../../src/oracle/expected.ts";
 import { dumpWith } from "../support/bugs.ts";
+import { changedDump } from "../support/changed_dump.ts";
 import { expectedOf, ofDump } from "../support/diagnoses.ts";
 import { published } from "../support/scenarios.ts";
 
@@ -83,6 +84,17 @@ test("a scenario in which a known bug gives the dump wins over a more similar on
     others: [{ id: "T17" }],
     is_guess: false,
   });
+});
+
+test.each([
+  ["raft", "K02", "simulation", /votes\.clear/],
+  ["raft", "K04", "simulation", /commit_index/],
+  ["paxos", "K05", "misreading", /timer/],
+] as const)("%s %s is found by a single change: %s", async (id, listed, of, sentence) => {
+  const scenario = scenarioById(id === "raft" ? raft : paxos, listed);
+  const found = await recognise(await changedDump(scenario, of, sentence), REGISTRY);
+  expect(found).toMatchObject({ is_fitting: true, is_guess: true });
+  expect([found?.scenario, ...(found?.others ?? [])]).toContain(scenario.listed);
 });
 
 test("a published scenario is named even if the bug loses all of its commands", async () => {

@@ -223,7 +223,7 @@ test("an impossible count is called so in the text and the report too", async ()
 });
 
 test("a right dump of other parameters never looks like a mismatch", { tags: "deep" }, async () => {
-  const own = { seed: "777", nodes: "3", rounds: "1000", proposals: "5" };
+  const own = { seed: "5", nodes: "5", rounds: "1200", proposals: "8" };
   const page = await open();
   const results = await recorded(page, ".result");
   const lines = await recorded(page, ".asked summary");
@@ -233,6 +233,22 @@ test("a right dump of other parameters never looks like a mismatch", { tags: "de
   expect(all).toContain("No verdict yet");
   expect(all).not.toContain("MISMATCH");
   expect([all, ...(await lines())].join("\n")).not.toContain("scenario");
+});
+
+test("the page asks before its verdict if a single change gives a dump that may be right", {
+  tags: "deep",
+}, async () => {
+  const own = { seed: "777", nodes: "3", rounds: "1000", proposals: "5" };
+  const page = await open();
+  const results = await recorded(page, ".result");
+  await dropFile(page, "dump.bin", dumpWith(raft.scenario(new Map(Object.entries(own)))));
+  await page.getByRole("heading", { name: "Did you run scenario A?" }).waitFor();
+  await page.getByRole("button", { name: "more possible scenarios" }).click();
+  await page.getByRole("button", { name: "It was scenario T07" }).waitFor();
+  expect(await violations(page)).toEqual([]);
+  expect((await results()).join("\n")).not.toContain("MISMATCH");
+  await page.getByRole("button", { name: "It was scenario A" }).click();
+  await page.getByText("MISMATCH", { exact: true }).waitFor();
 });
 
 async function listingOf(scenario: Scenario): Promise<Uint8Array> {

@@ -222,7 +222,7 @@ describe("a dropped file", () => {
     const field = (name: string) => page.getByRole("textbox", { name, exact: true });
     const isFocused = (of: Locator) => of.evaluate((one) => one === document.activeElement);
     await dropFile(page, "own.bin", dumpWith(raft.scenario(new Map(Object.entries(own)))));
-    await page.getByText("Which run wrote this dump?").waitFor();
+    await page.getByRole("heading", { name: "Did you run scenario" }).waitFor();
     await page.waitForFunction(() => !location.hash.includes("scenario="));
     const command = page.getByLabel("Paste the command you ran");
     await expect.poll(() => isFocused(command)).toBe(true);

@@ -18,7 +18,7 @@ export function shownInWords(shown: readonly ShownValue[]): string {
 
 /** Says that the scenario of a dump is one of several. */
 export function alsoFitsInWords(others: readonly string[]): string {
-  return `A known bug gives the same dump in scenario${others.length === 1 ? "" : "s"} ${listed(others)} too.`;
+  return `A bug gives the same dump in scenario${others.length === 1 ? "" : "s"} ${listed(others)} too.`;
 }
 
 /** The flags of a run: `--seed SEED --nodes 5`. Users must fill in the values that the dump doesn't show for certain. */

@@ -17,24 +17,19 @@ interface Given extends Submitted {
   readonly awaited?: string | null;
 }
 
-/** More scenarios of the suites than this are no help in choosing one. */
-const OFFERED = 5;
-
 /** The lab and the likeliest scenario of a submission; null if it fits no lab. */
 export async function recognisedRun(given: Given): Promise<RecognisedSubject | null> {
   const found = await recognisedIn(given);
   if (found === null) return null;
   const { lab, scenario, others = [], ...rest } = (await asAwaited(found, given)) ?? found;
-  const [published = [], listed = []] = [lab.scenarios, listedScenarios(lab)].map((all) =>
-    all.filter((one) => isPossible(one, found.shown)).map(({ id }) => id),
-  );
+  const possible = listedScenarios(lab).filter((one) => isPossible(one, found.shown));
   return {
     ...rest,
     subject: { ...firstOf(lab.id), scenario: scenario?.id ?? null },
     fault: given.dump && readingFault(lab.field_map, given.dump),
     isCut: given.dump !== null && endsEarly(lab.field_map, given.dump),
     others: others.map(({ id }) => id),
-    possible: published.length > 0 || listed.length > OFFERED ? published : listed,
+    possible: possible.map(({ id }) => id),
   };
 }
 
@@ -57,14 +52,17 @@ async function asAwaited(found: Recognised, { dump, likely, awaited }: Given) {
   const { lab, shown, others = [] } = found;
   const scenario = listedScenarios(lab).find(({ id }) => id === awaited);
   if (dump === null || likely?.lab !== lab.id || scenario === undefined) return null;
-  if (others.includes(scenario) && found.scenario !== null) {
-    return { ...found, scenario, others: others.with(others.indexOf(scenario), found.scenario) };
-  }
-  if (!found.is_guess || !isPossible(scenario, shown)) return null;
+  const swapped =
+    others.includes(scenario) && found.scenario !== null
+      ? others.with(others.indexOf(scenario), found.scenario)
+      : null;
+  if (!found.is_guess) return swapped && { ...found, scenario, others: swapped };
+  if (!isPossible(scenario, shown)) return null;
   // The user may have mended the program, and run the same scenario again.
   const isAgain =
     likely.scenario === null
       ? areEqual(runOf(await scenarioOfSubject(likely)).dump(), dump)
-      : found.scenario?.id === likely.scenario;
-  return isAgain ? null : { ...found, scenario, is_guess: false };
+      : swapped === null && found.scenario?.id === likely.scenario;
+  const rest = swapped ?? (found.scenario === scenario ? others : []);
+  return isAgain ? null : { ...found, scenario, others: rest, is_guess: false, is_fitting: false };
 }

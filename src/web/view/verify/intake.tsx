@@ -1,11 +1,12 @@
 import type { ComponentChildren } from "preact";
-import { useLayoutEffect, useRef } from "preact/hooks";
-import type { GuessedScenario, Subject } from "../../../report/page_url.ts";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { firstOf, type GuessedScenario, type Subject } from "../../../report/page_url.ts";
 import { alsoFitsInWords, isCloseGuess, shownInWords } from "../../../report/runs/asked_run.ts";
 import type { Report } from "../../../report/schema.ts";
 import { wrongFieldIn } from "../../../report/sentence.ts";
+import { plural } from "../../../report/words/plural.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
-import type { RunOrigin } from "../../model/unknown_run.ts";
+import { isFitting, isOfNone, type RunOrigin } from "../../model/unknown_run.ts";
 import { isFocusFree } from "../parts/view_focus.ts";
 import { Violations } from "./report.tsx";
 import type { HandedOver } from "./submission.ts";
@@ -139,11 +140,27 @@ export function Question({ what, recognised }: Pick<HandedOver, "recognised"> & 
     fault = null,
     isCut = false,
   } = recognised === "unknown" ? {} : (recognised ?? {});
+  const question = isFitting(recognised)
+    ? `Did you run scenario ${recognised.subject.scenario}?`
+    : `Which run wrote this ${what}? Assay can't tell.`;
   return (
     <div class="question">
       <h2 id={QUESTION} class="verdict asking">
-        {isCut ? ENDS_EARLY : `Which run wrote this ${what}? Assay can't tell.`}
+        {isCut ? ENDS_EARLY : question}
       </h2>
+      {isFitting(recognised) && (
+        <p>
+          If so, this dump is wrong, and Assay found a bug that gives exactly its bytes. It may also
+          be the right dump of other parameters.
+        </p>
+      )}
+      {what === "hash" && (
+        <p>
+          It is not the right hash of any listed scenario. Run the same command with{" "}
+          <code>--dump &gt; dump.bin</code>, and drop that file on the page: a dump shows where it
+          is wrong. To check only the hash, paste the command.
+        </p>
+      )}
       {fault !== null && (
         <p>
           {isCut
@@ -160,7 +177,10 @@ export function Question({ what, recognised }: Pick<HandedOver, "recognised"> & 
   );
 }
 
-/** Offers the scenarios that the submission may be from: published ones, and the most similar one with its first difference. */
+/**
+ * Offers every listed scenario that the submission may be from. Those in which a bug gives the dump come first, or else the most similar
+ * one. The large suite is folded, and so are all others if a bug fits.
+ */
 export function Offered({
   lab,
   subject,
@@ -175,24 +195,44 @@ export function Offered({
   report: Report | null;
   onSubject(subject: Subject): void;
 }) {
-  const possible = recognised === "unknown" ? [] : (recognised?.possible ?? []);
-  const closest = report === null || isCloseGuess(report) ? subject.scenario : null;
+  const { possible = [], others = [] } = recognised === "unknown" ? {} : (recognised ?? {});
+  const fitting = isFitting(recognised) ? [subject.scenario, ...others] : [];
+  const isClose = !isOfNone(recognised) && (report === null || isCloseGuess(report));
+  const closest = isClose && fitting.length === 0 ? subject.scenario : null;
   const wrong = report && wrongFieldIn(report);
-  const offered = lab.scenarios.filter(({ id }) => id === closest || possible.includes(id));
-  return (
-    <ul class="offered" aria-label="Scenarios that it may be from">
-      {offered.map(({ id }) => (
+  const first = lab.scenarios.filter(({ id }) => id === closest || fitting.includes(id));
+  const rest = lab.scenarios.filter((one) => possible.includes(one.id) && !first.includes(one));
+  const folded = rest.filter(({ suite }) => fitting.length > 0 || suite === "thorough");
+  const shown = [...first, ...rest.filter((one) => !folded.includes(one))];
+  const [isOpen, setOpen] = useState(false);
+  const list = (scenarios: typeof shown, label: string) => (
+    <ul class="offered" aria-label={label}>
+      {scenarios.map(({ id }) => (
         <li key={id}>
-          <button type="button" onClick={() => onSubject({ ...subject, scenario: id })}>
+          <button type="button" onClick={() => onSubject({ ...firstOf(lab.id), scenario: id })}>
             It was scenario {id}
           </button>
           <div>
             <Command {...{ lab, id }} />
             {id === closest && <p class="hint">Most similar{wrong && `. If so: ${wrong.text}`}.</p>}
+            {fitting.includes(id) && <p class="hint">A bug gives exactly your dump.</p>}
           </div>
         </li>
       ))}
     </ul>
+  );
+  return (
+    <>
+      {shown.length > 0 && list(shown, "Scenarios that it may be from")}
+      {folded.length > 0 && (
+        <p class="actions">
+          <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+            {plural(folded.length, `${shown.length > 0 ? "more " : ""}possible scenario`)}
+          </button>
+        </p>
+      )}
+      {isOpen && list(folded, "More scenarios that it may be from")}
+    </>
   );
 }
 

@@ -207,7 +207,7 @@ export function VerifyView({
         >
           {isAsking && <Question {...{ what, recognised }} />}
           {form}
-          {isAsking && isCompared && !isChecking && !isOfNone(recognised) && (
+          {isAsking && !isChecking && (isCompared || isOfNone(recognised)) && (
             <Offered {...{ lab, report, subject, recognised }} onSubject={choose} />
           )}
         </SubjectLine>

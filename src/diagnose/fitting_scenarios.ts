@@ -1,0 +1,108 @@
+import { areEqual } from "../dump/bytes.ts";
+import { WorkLimitError } from "../errors.ts";
+import { unitsOfDump } from "../kernel/work.ts";
+import { scenarioOfSuite } from "../labs/define.ts";
+import type { Lab, Run, Scenario } from "../labs/lab.ts";
+import { isKnownToPass, type SuiteScenario } from "../labs/parts/suite.ts";
+import { LIMITS } from "../limits.ts";
+import { DEARER, MutantEnded } from "../mutants/run.ts";
+import { running, workOf } from "../oracle/expected.ts";
+import { type Pace, paced } from "../oracle/pace.ts";
+import { limitedBy } from "./changed_runs.ts";
+import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
+
+/**
+ * The scenarios in which a known bug or a single change gives exactly a wrong dump. The budget may end early, so put the likeliest
+ * scenarios first. Known bugs aren't tried again in those of `tried`.
+ */
+export async function fittingScenarios(
+  lab: Lab,
+  scenarios: readonly SuiteScenario[],
+  tried: readonly SuiteScenario[],
+  { dump, sha256 }: { readonly dump: Uint8Array; readonly sha256: string },
+  pace: Pace | undefined,
+): Promise<SuiteScenario[]> {
+  const { bugs, changes } = await hypothesesOf(lab);
+  // The tables leave few changes of the simulation to run, so they come first. Nothing is recorded of the last kind.
+  const kinds = [
+    ({ id }: SuiteScenario) => changes.filter((one) => one.mayGive?.(id, sha256)),
+    (listed: SuiteScenario) =>
+      bugs.filter(
+        ({ part }) =>
+          !tried.includes(listed) &&
+          !("reading" in part && isKnownToPass(lab.suites, listed.id, part.reading)),
+      ),
+    () => changes.filter((one) => one.mayGive === undefined),
+  ];
+  const search = new Search(dump, pace);
+  const found: SuiteScenario[] = [];
+  for (const hypothesesIn of kinds) {
+    for (const listed of scenarios.filter((one) => !found.includes(one))) {
+      if (await search.isGiven(scenarioOfSuite(lab, listed), hypothesesIn(listed))) {
+        found.push(listed);
+      }
+    }
+  }
+  return found;
+}
+
+/** Runs hypotheses and compares their dumps with a given one, until the budget is spent. */
+class Search {
+  private readonly dump: Uint8Array;
+  private readonly pace: Pace | undefined;
+  private left: number = LIMITS.recognition_work;
+
+  constructor(dump: Uint8Array, pace: Pace | undefined) {
+    this.dump = dump;
+    this.pace = pace;
+  }
+
+  async isGiven(scenario: Scenario, hypotheses: readonly Hypothesis[]): Promise<boolean> {
+    if (this.left <= 0 || hypotheses.length === 0) return false;
+    const right = await paced(running(scenario), this.pace);
+    try {
+      this.left -= workOf(right);
+      for (const one of hypotheses) {
+        if (this.left <= 0) return false;
+        const dump = await this.dumpOf(one, scenario, right);
+        if (dump === null) continue;
+        if (areEqual(dump, this.dump)) return true;
+        if (this.spend(unitsOfDump(dump.length))) await this.pace?.pause();
+      }
+      return false;
+    } finally {
+      right.release?.();
+    }
+  }
+
+  /** Null if the run would be right, or doesn't end. */
+  private async dumpOf(one: Hypothesis, scenario: Scenario, right: Run) {
+    const { part } = one;
+    if (part.of === "layout") return right.dump(part.change);
+    if (part.of === "encoding") return right.dump(part.reading);
+    await one.prepare?.(scenario, this.pace);
+    let run: Run | null = null;
+    try {
+      run = one.start(scenario, limitedBy(workOf(right), 1));
+      if (run === null) return null;
+      while (run.step_index < run.steps) {
+        const before = workOf(run);
+        run.step();
+        const units = (workOf(run) - before) * (part.of === "simulation" ? DEARER : 1);
+        if (this.spend(units)) await this.pace?.pause();
+      }
+      return run.dump();
+    } catch (error) {
+      if (error instanceof MutantEnded || error instanceof WorkLimitError) return null;
+      throw error;
+    } finally {
+      run?.release?.();
+    }
+  }
+
+  /** Returns whether a pause is due. */
+  private spend(units: number): boolean {
+    this.left -= units;
+    return this.pace?.pieces.isFull(units) === true;
+  }
+}

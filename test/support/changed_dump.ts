@@ -1,0 +1,23 @@
+import { hypothesesOf, type SingleChange } from "../../src/diagnose/hypotheses.ts";
+import { areEqual } from "../../src/dump/bytes.ts";
+import type { Scenario } from "../../src/labs/lab.ts";
+import { dumpWith } from "./bugs.ts";
+
+/** The wrong dump of the first single change of a kind whose sentence matches. The change is no known bug. */
+export async function changedDump(
+  scenario: Scenario,
+  of: SingleChange["of"],
+  sentence: RegExp,
+): Promise<Uint8Array> {
+  const right = dumpWith(scenario);
+  for (const change of (await hypothesesOf(scenario.lab)).changes) {
+    if (change.part.of !== of || change.bugs.length > 0) continue;
+    if (of === "simulation" && change.tabled(scenario.listed?.id ?? "") !== "d") continue;
+    if (!(await change.inWords()).some((one) => sentence.test(one.sentence))) continue;
+    const run = change.start(scenario);
+    if (run === null) continue;
+    while (run.step_index < run.steps) run.step();
+    if (!areEqual(run.dump(), right)) return run.dump();
+  }
+  throw new Error(`no change of the ${of} matches ${sentence}`);
+}
