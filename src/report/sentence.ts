@@ -20,7 +20,7 @@ export function sentenceOf(report: Report, { actual: name, right }: Naming): str
       : `${name} is ${right}: all ${size} agree.`;
   }
   if (first === null) {
-    return "This hash is wrong. Submit the dump itself to see where it differs.";
+    return "This hash is wrong. To see where, run the same command with --dump and submit that file.";
   }
   const place = `byte ${first.offset} (${hexOffset(first.offset)})`;
   if (verdict === "truncated") {

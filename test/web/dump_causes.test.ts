@@ -70,6 +70,15 @@ test("the step after a fix has a command, and names no scenario that has failed 
   expect(unsure.text).toContain("run scenario K02 before any fix");
 });
 
+test("the step after an unexplained hash is to send the dump of the same run", async () => {
+  const submission = { dump: null, sha256: "0".repeat(64) };
+  const { report } = await HANDLERS.verify({ subject, submission, origin: null });
+  expect(nextAction(report, whyOf(report), [])).toEqual({
+    text: expect.stringMatching(/^Run the same command with --dump, and drop the file/),
+    command: `${scenario.command} --dump > dump.bin`,
+  });
+});
+
 test("no listing is promised to narrow down causes that no scenario tells apart", async () => {
   const dump = await HANDLERS.example({ subject });
   const submission = { dump, sha256: null };

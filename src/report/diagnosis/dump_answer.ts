@@ -158,6 +158,11 @@ export function nextAction(
   const { diagnosis, first_divergence: first, after } = report;
   const { command } = report.reproduce;
   const again = command === undefined ? askedCommand(report) : dumpFileLine(command, after);
+  if (report.actual.size_bytes === null && !(isExplained && causes.length === 1)) {
+    const text =
+      "Run the same command with --dump, and drop the file on the page. A hash can't show what is wrong.";
+    return { text, command: again };
+  }
   // A dump that is wrong from its first field on isn't from this run, whatever the step.
   const isOfRun = command !== undefined && after === null && (first?.field_offset ?? 0) > 0;
   const isOfProtocol = causes.some(({ finding }) => finding.kind === "protocol");
