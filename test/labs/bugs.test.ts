@@ -1,6 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { sha256Hex } from "../../src/dump/sha256.ts";
+import { scenarioOfSuite } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
+import { STAYS_SAFE, variantsOf } from "../../src/labs/parts/bug.ts";
+import { suiteById } from "../../src/labs/parts/suite.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { FIXTURES } from "../support/files.ts";
 import { scenarioOfArguments } from "../support/scenarios.ts";
@@ -47,5 +50,22 @@ describe("the catalogue of bugs", () => {
       expect(bug.title).not.toMatch(/\.$/);
       if (bug.runbook !== null) expect(rows).toContain(bug.runbook);
     }
+  });
+
+  test.each(LABS)("of $id only calls a bug safe if it breaks no invariant", (lab) => {
+    const safe = lab.bugs.filter(({ effect }) => effect.endsWith(STAYS_SAFE));
+    expect(safe.length).toBeGreaterThan(0);
+    const { scenarios = [] } = suiteById(lab.suites, "catalogue") ?? {};
+    const broken = safe.flatMap(variantsOf).filter((reading) =>
+      scenarios.some((listed) => {
+        const run = scenarioOfSuite(lab, listed).start({ bugs: [reading] });
+        while (run.step_index < run.steps) {
+          run.step();
+          if (run.violations().length > 0) return true;
+        }
+        return false;
+      }),
+    );
+    expect(broken).toEqual([]);
   });
 });

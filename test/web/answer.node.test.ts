@@ -108,7 +108,7 @@ test("the page, its text and its report agree, and the next dump narrows the cau
   expect(said).toContain("How the first cause would give your dump");
   // Without unfolding anything: one cause, its way to the wrong value, one step, and the first fields that differ.
   expect(await page.locator(".finding > [open] h3").allTextContents()).toEqual([
-    "likely Entries of earlier terms commit by counting",
+    "likely Entries of earlier terms wrongly commit by counting",
   ]);
   expect(await page.locator(".finding h3:visible").count()).toBe(5);
   expect(await page.locator(".chain dt:visible").allTextContents()).toEqual([
@@ -274,7 +274,9 @@ test("a listing without a right line is checked with the guessed scenario of the
   await dropFile(page, "digests.txt", await listingOf(scenario));
   await page.getByRole("heading", { name: "the first wrong line is line 1" }).waitFor();
   await page.getByText("Did you run scenario A?").waitFor();
-  await page.getByRole("heading", { name: "Counters begin at 0 + The role is a u32" }).waitFor();
+  await page
+    .getByRole("heading", { name: "Counters begin at 0 instead of 1 + The role is a u32" })
+    .waitFor();
   await page.getByRole("link", { name: "Back to dump.bin" }).click();
   await headline.waitFor();
 });

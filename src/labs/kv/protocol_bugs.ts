@@ -1,5 +1,5 @@
 import { VIGNA_MULTIPLIER_LOW } from "../../kernel/splitmix64.ts";
-import { type BugWith, withChanges } from "../parts/bug.ts";
+import { type BugWith, STAYS_SAFE, withChanges } from "../parts/bug.ts";
 import { RIGHT, type Rules } from "./rules.ts";
 
 const but = withChanges(RIGHT);
@@ -8,9 +8,9 @@ const but = withChanges(RIGHT);
 export const protocolBugs: readonly BugWith<Rules>[] = [
   {
     id: "vigna-constant",
-    title: "splitmix64 has Vigna's own multiplier",
+    title: "splitmix64 has Vigna's multiplier, not the labs' own",
     description: "The first multiplier of splitmix64 is 0xBF58476D1CE4E5B9, as Vigna published it.",
-    effect: "Every operation differs.",
+    effect: `Every operation differs. ${STAYS_SAFE}`,
     cause: "splitmix64 was taken from a library or from the original paper.",
     runbook: "keys",
     fix: "The labs' first multiplier is 0xBF58476D1CE4E7B5.",
@@ -18,10 +18,10 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "generator-mix-first",
-    title: "The generator mixes before it adds",
+    title: "The generator mixes before it adds, instead of after",
     description:
       "next() returns mix(state) and adds gamma afterwards: the first output is mix(seed) instead of mix(seed + gamma), which is splitmix64(seed).",
-    effect: "Every draw comes one too late, so every operation differs.",
+    effect: `Every draw comes one too late, so every operation differs. ${STAYS_SAFE}`,
     cause: "The state is returned before it advances, like i++.",
     runbook: "keys",
     fix: "state = state + gamma, then return mix(state): the i-th output is splitmix64(seed + i * gamma).",
@@ -29,9 +29,10 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "draws-on-demand",
-    title: "A Del draws no value",
-    description: "A Del draws only r1 and r2.",
-    effect: "All operations after the first Del differ.",
+    title: "A Del skips its third draw",
+    description:
+      "A Del draws only r1 and r2, so the next operation begins with the draw that was meant as r3.",
+    effect: `All operations after the first Del differ. ${STAYS_SAFE}`,
     cause: "The value is only drawn when it is used.",
     runbook: "keys",
     fix: "Always draw three times, whatever the operation.",
@@ -39,9 +40,9 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "kind-low-bits",
-    title: "The kind comes from the low bits",
+    title: "The kind comes from the low bits instead of the high ones",
     description: "kind = r1 & 3 instead of (r1 >> 62) & 3.",
-    effect: "Put and Del are mixed up.",
+    effect: `Other operations are Dels, so other keys are live. ${STAYS_SAFE}`,
     cause: "Using the low bits is a habit.",
     runbook: "keys",
     fix: "kind = (r1 >> 62) & 3.",
@@ -49,9 +50,9 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "kind-two-deletes",
-    title: "Two kinds delete",
-    description: "Kinds 2 and 3 are Del.",
-    effect: "Too few keys are live.",
+    title: "Kind 2 deletes instead of putting",
+    description: "Kinds 2 and 3 are Del, so half of all operations delete instead of a quarter.",
+    effect: `Too few keys are live. ${STAYS_SAFE}`,
     cause: "Put and Del were assumed to be equally likely.",
     runbook: "keys",
     fix: "Only kind 3 is Del; 0, 1 and 2 are Put.",
@@ -59,9 +60,9 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "value-unreduced",
-    title: "Values are not reduced",
+    title: "Values are not reduced modulo 10000",
     description: "The value is r3 instead of r3 % 10000.",
-    effect: "Every value uses all of its eight bytes.",
+    effect: `Every value uses all of its eight bytes. ${STAYS_SAFE}`,
     cause: "The modulus was overlooked.",
     runbook: "value",
     fix: "value = r3 % 10000.",
@@ -71,7 +72,8 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "commit-late",
     title: "Entries commit one proposal late",
     description: "An entry commits only when the next one is proposed: commit_to(entry.idx - 1).",
-    effect: "commit_index is one too low, and the last operation is missing.",
+    effect:
+      "The last write is never applied, although a quorum has it, and commit_index is one too low.",
     cause: "The commit travels with the next message, as in Raft's AppendEntries.",
     runbook: "commit_index",
     fix: "When a quorum has acknowledged an entry, commit_to(entry.idx) in the same proposal.",
@@ -81,7 +83,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "no-commit-count",
     title: "commit_index stays 0",
     description: "commit_index is 0 in the snapshot, though entries are applied.",
-    effect: "commit_index is 0, and everything else is right.",
+    effect: "A snapshot doesn't say which entries it contains. Its keys and values are right.",
     cause: "Entries are applied when they arrive, but not counted.",
     runbook: "commit_index",
     fix: "Count the entries as they are applied.",
@@ -101,7 +103,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "partition-acks",
     title: "Followers that are cut off still acknowledge",
     description: "Partitioned followers still append and acknowledge.",
-    effect: "Entries commit without a quorum.",
+    effect: "Entries commit although no quorum can be reached, so a partition doesn't stop writes.",
     cause: "The partition is checked when committing, not when sending.",
     runbook: "commit_index",
     fix: "Send only to followers that are not partitioned.",
@@ -112,7 +114,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     title: "A leader that is cut off still sends",
     description:
       "A partitioned leader still sends to the followers that are not cut off, and counts them, though not itself.",
-    effect: "Followers commit entries that the leader doesn't.",
+    effect: "Followers commit entries that the leader doesn't, so the replicas disagree.",
     cause: "The partition is checked for each follower, but not for the leader.",
     runbook: "commit_index",
     fix: "A partitioned leader sends nothing, so it counts no acknowledgements.",

@@ -5,10 +5,11 @@ import { capital } from "./narration.ts";
 export interface BugText {
   /** Never rename or reuse an id. */
   readonly id: string;
+  /** Stands above a wrong dump, so it must not read like the right rule. */
   readonly title: string;
   /** One sentence: what exactly the program does wrong. */
   readonly description: string;
-  /** The effect that a developer would notice in a run or a dump. */
+  /** What a developer would notice. For a protocol bug: the harm, or {@link STAYS_SAFE} if it does none. */
   readonly effect: string;
   /** How it breaks what the protocol promises, if it always does. The effect then says the same. */
   readonly unsafe?: string;
@@ -21,6 +22,9 @@ export interface BugText {
   /** Where to look, and what is right. */
   readonly fix: string;
 }
+
+/** Ends the effect of a bug that does no harm. */
+export const STAYS_SAFE = "The protocol stays safe: only the bytes differ.";
 
 /**
  * `protocol`: the program breaks a rule of the simulation. `encoding`: it writes a right state wrongly. `transport`: the dump or its

@@ -1,5 +1,5 @@
 import { VIGNA_MULTIPLIER_LOW } from "../../kernel/splitmix64.ts";
-import { type BugWith, withChanges } from "../parts/bug.ts";
+import { type BugWith, STAYS_SAFE, withChanges } from "../parts/bug.ts";
 import { RIGHT, type Rules } from "./rules.ts";
 
 const but = withChanges(RIGHT);
@@ -8,10 +8,10 @@ const but = withChanges(RIGHT);
 export const protocolBugs: readonly BugWith<Rules>[] = [
   {
     id: "vigna-constant",
-    title: "splitmix64 has Vigna's own multiplier",
+    title: "splitmix64 has Vigna's multiplier, not the labs' own",
     description:
       "The first multiplier of splitmix64 is 0xBF58476D1CE4E5B9, as Vigna published it, in all uses.",
-    effect: "Delays and election timers differ, so the run differs from the first message on.",
+    effect: `Delays and election timers differ, so the run differs from the first message on. ${STAYS_SAFE}`,
     cause: "splitmix64 was taken from a library or from the original paper.",
     runbook: "ballot-rounds",
     fix: "The labs' first multiplier is 0xBF58476D1CE4E7B5.",
@@ -19,9 +19,9 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "delay-by-tick",
-    title: "Delays are drawn by tick",
+    title: "Delays are drawn by tick instead of by seq",
     description: "The key of a message's delay contains the tick instead of the message's seq.",
-    effect: "All messages sent on a link in the same tick have the same delay.",
+    effect: `Messages get other delays, so they arrive in other ticks. ${STAYS_SAFE}`,
     cause: "The seq was left out of the key because it looks like bookkeeping.",
     runbook: null,
     fix: "delay = splitmix64(seed ^ src ^ dst ^ seq) % 3, with the global seq of the message.",
@@ -29,10 +29,10 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "links-fifo",
-    title: "Messages do not overtake each other",
+    title: "Messages are wrongly kept in order",
     description:
-      "Links are FIFO: at = max(at, the final at of the previous message from src to dst, lost or not).",
-    effect: "Some messages arrive a tick or two later than they should.",
+      "A message waits for earlier ones on its link: at = max(at, the final at of the previous message from src to dst, lost or not). In this lab, it must be able to overtake them.",
+    effect: `Some messages arrive a tick or two late, and your handlers are never tested with another order. ${STAYS_SAFE}`,
     cause: "The network was copied from another lab with FIFO links.",
     runbook: null,
     fix: "In this lab, a message arrives at t + 1 + delay, regardless of earlier messages.",
@@ -40,9 +40,9 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "peers-descending",
-    title: "Broadcasts go in descending order",
+    title: "Broadcasts go in descending order instead of ascending",
     description: "A broadcast begins with the peer that has the highest id.",
-    effect: "Messages get wrong sequence numbers, and so wrong delays.",
+    effect: `Messages get other sequence numbers, and so other delays. ${STAYS_SAFE}`,
     cause: "A loop counts down, or a map has another order.",
     runbook: null,
     fix: "Send to the peers in ascending id order.",
@@ -61,7 +61,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "ballot-rounds-only",
-    title: "Ballots compare by round only",
+    title: "Ballots compare by round only, without the proposer",
     description:
       "Prepare, Accept and Heartbeat check b >= promised, but only compare the rounds. The promised ballot is still set to b, which can lower it.",
     unsafe: "a node can promise two candidates of the same round.",
@@ -75,7 +75,8 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     title: "The next round ignores the promised ballot",
     description:
       "start_election sets round = my_ballot.round + 1 without checking the promised ballot, and then sets promised = my_ballot.",
-    effect: "Other nodes refuse the candidate's ballot, and its own promised ballot goes down.",
+    effect:
+      "Other nodes refuse the candidate's ballot, so the election fails. Its own promised ballot goes down, which takes back a promise.",
     cause: "The round only counts the node's own elections.",
     runbook: "my_ballot",
     fix: "round = max(my_ballot.round, promised.round) + 1.",
@@ -132,7 +133,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     description:
       "A granted Prepare, Accept or Heartbeat of another ballot doesn't change the role.",
     effect:
-      "A deposed leader continues to lead, and a candidate starts a new election although there is a leader.",
+      "A deposed leader still acts as the leader, and a candidate starts a new election that deposes a working one.",
     cause: "The acceptor's handler doesn't change the proposer's state.",
     runbook: "role",
     fix: "Set role = Follower when a ballot other than my_ballot is granted.",
@@ -163,7 +164,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "recovery-first-promise",
-    title: "A new leader takes the first value that it receives",
+    title: "A new leader takes the first value, whatever its ballot",
     description:
       "A Promise only fills slots for which the candidate has collected no value. It never replaces one.",
     unsafe: "a value with a lower ballot can replace a decided one.",
@@ -174,7 +175,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "recovery-last-promise",
-    title: "A new leader takes the last value that it receives",
+    title: "A new leader takes the last value, whatever its ballot",
     description:
       "The accepted values in a Promise always replace those that the candidate has collected, whatever their ballots.",
     unsafe: "a value with a lower ballot can replace a decided one.",
@@ -185,7 +186,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "recovery-longest-log",
-    title: "A new leader takes the longest log",
+    title: "A new leader takes the longest log, whatever its ballots",
     description:
       "If a Promise has a higher slot than the candidate has collected so far, its accepted values replace all collected ones. Otherwise it changes nothing.",
     unsafe: "a long log with a lower ballot can replace decided values.",
@@ -196,7 +197,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "recovery-none",
-    title: "A new leader proposes nothing again",
+    title: "A new leader doesn't propose recovered values again",
     description: "win() sets next_slot correctly, but proposes nothing for the slots below it.",
     effect:
       "Values that were accepted but not decided under the old leader stay undecided forever.",
@@ -217,7 +218,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "next-slot-from-learned",
-    title: "New values go directly after the learned slots",
+    title: "New values take slots that hold recovered ones",
     description:
       "win() sets next_slot = 1 + the highest learned slot (0 if there is none). It still proposes all slots up to the highest collected one.",
     unsafe: "a new value is proposed for a slot with a recovered value, with the same ballot.",
@@ -249,7 +250,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "accepted-duplicates",
-    title: "Accepted is counted twice",
+    title: "A repeated Accepted is counted twice",
     description:
       "Acceptors are only counted: propose_at sets a slot's count to 1, and each Accepted that isn't ignored adds 1.",
     unsafe: "a single node's answers to a repeated Accept can make a quorum.",
@@ -260,7 +261,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "decide-on-first-accepted",
-    title: "The first Accepted decides",
+    title: "The first Accepted decides, even without a quorum",
     description:
       "Any Accepted for a slot that isn't learned yet decides it, whatever the number of acceptors. try_decide in propose_at is right.",
     effect:
@@ -272,7 +273,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "learn-on-accept",
-    title: "An acceptor learns what it accepts",
+    title: "An acceptor learns a value before it is decided",
     description:
       "An Accept with b >= promised also makes the node learn the value, after accepts[slot] is set. The leader doesn't learn its own proposals this way.",
     unsafe: "a follower learns values too early, even some that are never decided.",
@@ -285,7 +286,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "no-decided-broadcast",
     title: "Decisions are not broadcast",
     description: "try_decide learns the value, but doesn't broadcast it.",
-    effect: "Followers only learn values after the next heartbeat, through CatchUp.",
+    effect: "Followers learn values late: only after the next heartbeat, through CatchUp.",
     cause: "CatchUp also carries the decisions, so the missing broadcast isn't noticed.",
     runbook: "learned_len",
     fix: "Broadcast Decided{slot, value} in try_decide.",
@@ -293,7 +294,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "decided-appended",
-    title: "Decided is appended",
+    title: "A decided value is appended instead of put in its slot",
     description:
       "Decided calls learn(k, v) with the number of learned slots as k, instead of its own slot.",
     unsafe: "if decisions arrive in another order, their values get the wrong slots.",
@@ -304,7 +305,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "decided-resets-timer",
-    title: "Decided resets the timer",
+    title: "Decided wrongly resets the timer",
     description: "Decided also calls reset_timer(t).",
     effect: "Elections come too late, because decisions of a deposed leader reset the timers.",
     cause: "In the published text, every message of a leader is a sign of life.",
@@ -316,7 +317,8 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "heartbeat-no-reset",
     title: "Heartbeats do not reset the timer",
     description: "A granted Heartbeat does not reset the election timer.",
-    effect: "Followers start an election every 150 to 299 ticks although there is a leader.",
+    effect:
+      "Followers start an election every 150 to 299 ticks, and so keep deposing a working leader.",
     cause: "Only Prepare and Accept count as signs of life.",
     runbook: "ballot-rounds",
     fix: "Call reset_timer(t) on a Heartbeat with b >= promised.",
@@ -324,7 +326,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "heartbeat-lower-resets",
-    title: "A deposed leader's heartbeat resets the timer",
+    title: "A deposed leader's heartbeat wrongly resets the timer",
     description: "A Heartbeat with b < promised also calls reset_timer(t), before the Nack.",
     effect: "Elections come too late while a deposed leader sends heartbeats.",
     cause: "The timer is reset before the ballot is checked.",
@@ -336,7 +338,8 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "heartbeat-unanswered",
     title: "A deposed leader's heartbeat is not answered",
     description: "A Heartbeat with b < promised is ignored.",
-    effect: "A leader that was cut off continues to lead until another message deposes it.",
+    effect:
+      "A leader that was cut off doesn't learn from its heartbeats that it is deposed. Two nodes claim to lead until another message tells it.",
     cause: "The published text ignores such a heartbeat.",
     runbook: "two-leaders",
     fix: "Answer Nack{b, promised}.",
@@ -354,7 +357,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "catch-up-by-count",
-    title: "CatchUp uses the number of learned slots",
+    title: "CatchUp counts the learned slots and misses gaps",
     description:
       "first_unlearned is the number of learned slots, in the Heartbeat and for CatchUp.",
     effect: "A node with a gap asks for slots above it, so the gap stays.",
@@ -365,7 +368,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "no-retransmit",
-    title: "Accepts are sent once",
+    title: "Lost Accepts are never sent again",
     description: "A leader's heartbeat doesn't repeat Accepts.",
     effect: "If the Accepts for a slot are lost, it stays undecided under this leader.",
     cause: "The published text sends each Accept once.",
@@ -377,7 +380,8 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "nack-ignored",
     title: "Nack is ignored",
     description: "Nack changes nothing.",
-    effect: "A deposed leader continues to lead, and a refused candidate waits for its timer.",
+    effect:
+      "A deposed leader continues to send proposals that are refused, and a refused candidate doesn't learn which ballot to beat.",
     cause: "An empty handler.",
     runbook: "role",
     fix: "On a Nack of my_ballot, raise the promised ballot, become a Follower and reset the timer.",
@@ -387,7 +391,8 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "nack-ballot-ignored",
     title: "Nack does not raise the promised ballot",
     description: "Nack doesn't change the promised ballot.",
-    effect: "The next round is too low and is refused again.",
+    effect:
+      "The node's next round may be too low and be refused again, so the cluster stays without a leader for longer.",
     cause: "In the published text, a refusal doesn't contain the promised ballot.",
     runbook: "promised",
     fix: "Set promised = max(promised, p) on a Nack of my_ballot.",
@@ -406,8 +411,9 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "inject-lowest-id",
-    title: "Values go to the leader with the lowest id",
-    description: "Step 2 of a tick takes the Leader with the lowest id.",
+    title: "Values go to the leader with the lowest id, not the highest ballot",
+    description:
+      "If several nodes are Leader, step 2 of a tick takes the one with the lowest id, even if it is deposed.",
     effect: "Values are lost at a leader that is cut off.",
     cause: "The published text takes the first leader that a loop finds.",
     runbook: "accept-value",
@@ -426,7 +432,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "promises-of-other-ballots",
-    title: "Promises of other ballots count",
+    title: "Promises of other ballots wrongly count",
     description: "Promise doesn't check that b == my_ballot.",
     effect:
       "None: a Promise arrives within six ticks of its Prepare, and a node starts its next election at least 150 ticks later.",
@@ -438,7 +444,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "accepted-of-other-ballots",
-    title: "Accepted of other ballots count",
+    title: "An Accepted of another ballot wrongly counts",
     description: "Accepted doesn't check that b == my_ballot.",
     effect:
       "None: an Accepted arrives within six ticks of its Accept, and a node leads again at least 150 ticks later.",

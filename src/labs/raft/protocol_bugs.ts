@@ -1,5 +1,5 @@
 import { VIGNA_MULTIPLIER_LOW } from "../../kernel/splitmix64.ts";
-import { type BugWith, withChanges } from "../parts/bug.ts";
+import { type BugWith, STAYS_SAFE, withChanges } from "../parts/bug.ts";
 import { RIGHT, type Rules } from "./rules.ts";
 
 const but = withChanges(RIGHT);
@@ -8,10 +8,10 @@ const but = withChanges(RIGHT);
 export const protocolBugs: readonly BugWith<Rules>[] = [
   {
     id: "vigna-constant",
-    title: "splitmix64 has Vigna's own multiplier",
+    title: "splitmix64 has Vigna's multiplier, not the labs' own",
     description:
       "The first multiplier of splitmix64 is 0xBF58476D1CE4E5B9, as Vigna published it, in all uses.",
-    effect: "Election timers and delays differ, so another node leads, at another time.",
+    effect: `Election timers and delays differ, so another node may lead, at another time. ${STAYS_SAFE}`,
     cause:
       "splitmix64 comes from a library, or was checked with the published unit test, which is for Vigna's generator.",
     runbook: "current_term",
@@ -20,9 +20,9 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "delay-by-seq",
-    title: "Delays are drawn by seq",
+    title: "Delays are drawn by seq instead of by tick",
     description: "The key of a message's delay contains the message's seq instead of the tick.",
-    effect: "Two messages sent on a link in the same tick have different delays.",
+    effect: `Messages get other delays, so they arrive in other ticks. ${STAYS_SAFE}`,
     cause: "The key was copied from another lab.",
     runbook: null,
     fix: "delay = splitmix64(seed ^ src ^ dst ^ t) % 3, with the tick in which the message is sent.",
@@ -30,10 +30,10 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "links-fifo",
-    title: "Messages do not overtake each other",
+    title: "Messages are wrongly kept in order",
     description:
-      "A message can't arrive before an earlier one on its link, as in labs with the rule at = max(at, previous at).",
-    effect: "AppendEntries and their replies arrive in the order in which they were sent.",
+      "A message waits for earlier ones on its link, by the rule at = max(at, previous at). In this lab, it must be able to overtake them.",
+    effect: `Some messages arrive a tick or two late, and your handlers are never tested with another order. ${STAYS_SAFE}`,
     cause: "The network was copied from another lab, or links were assumed to be like TCP.",
     runbook: null,
     fix: "A message arrives at t + 1 + delay, regardless of earlier messages.",
@@ -41,10 +41,10 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "payload-two-digits",
-    title: "Payloads are p00, p01, …",
+    title: "Payloads are p00, p01, … instead of cmd-0, cmd-1, …",
     description:
       'The payload of command i is "p" and i in decimal digits, with a leading zero where there is only one.',
-    effect: "Every payload and payload_len differs, except those of no-ops.",
+    effect: `Every payload and payload_len differs, except those of no-ops. ${STAYS_SAFE}`,
     cause: "The published page says so, but the published hashes need cmd-<i>.",
     runbook: "entry-payload",
     fix: "The payload of command 3 is cmd-3, five bytes.",
@@ -56,7 +56,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     title: "A granted vote does not reset the timer",
     description: "RequestVote doesn't reset the election timer when it grants the vote.",
     effect:
-      "A node that learned of the term before the request came can become a candidate too early.",
+      "A node that learned of the term before the request came can start an election too early, and depose the leader that it just voted for.",
     cause: "A request with a higher term resets the timer anyway, which hides the missing reset.",
     runbook: "current_term",
     fix: "In RequestVote, call reset_timer(t) whenever the vote is granted.",
@@ -75,9 +75,9 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   // Before vote-ignores-log: if both fit a dump, the first is named first, and this one claims less.
   {
     id: "vote-by-length",
-    title: "A long log gets the vote, whatever its last term",
+    title: "Votes go by the log's length instead of its last term",
     description:
-      "RequestVote treats a candidate's log as up to date if it is at least as long as the node's own, even if its last term is lower.",
+      "RequestVote grants the vote to a log that is at least as long as the node's own, even if its last term is lower. If only the lengths are compared, it also refuses a shorter log with a higher last term.",
     unsafe: "a candidate with many stale entries can win and erase committed ones.",
     cause:
       "Only the lengths are compared, or the vote is granted if either the term or the length is high enough.",
@@ -145,9 +145,10 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "vote-kept-on-new-term",
-    title: "The vote is kept in a new term",
+    title: "The vote is not cleared in a new term",
     description: "become_follower doesn't clear voted_for.",
-    effect: "A node that has voted once votes for nobody else in later terms.",
+    effect:
+      "A node that has voted refuses all other candidates in later terms, so elections fail and the cluster may stay without a leader.",
     cause: "voted_for is never cleared, or only when an election begins.",
     runbook: "voted_for",
     fix: "On a higher term set voted_for = none.",
@@ -155,7 +156,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "vote-cleared-on-append",
-    title: "An AppendEntries clears the vote",
+    title: "An AppendEntries wrongly clears the vote",
     description:
       "AppendEntries of the node's own term also sets voted_for = none, whatever its role.",
     unsafe: "a node may vote twice in a term. Dumps show voted_for -1 although there is a leader.",
@@ -177,10 +178,11 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "denied-vote-resets",
-    title: "A denied vote resets the timer",
+    title: "A denied vote wrongly resets the timer",
     description:
       "RequestVote resets the election timer even if the vote isn't granted, whatever the role and the term.",
-    effect: "A candidate that can't win prevents others from becoming candidates.",
+    effect:
+      "A candidate that can't win keeps others from becoming candidates, so the cluster stays without a leader for longer.",
     cause: "The handler begins by resetting the timer.",
     runbook: "current_term",
     fix: "In RequestVote, reset the timer only if the vote is granted.",
@@ -190,7 +192,8 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "append-no-reset",
     title: "An AppendEntries does not reset the timer",
     description: "An AppendEntries from the current leader doesn't reset the election timer.",
-    effect: "Followers begin an election every 150 to 299 ticks although there is a leader.",
+    effect:
+      "Followers begin an election every 150 to 299 ticks, and so keep deposing a working leader.",
     cause: "Only a vote counts as a reason to wait.",
     runbook: "current_term",
     fix: "Call reset_timer(t) on every AppendEntries whose term isn't below the node's own.",
@@ -200,7 +203,8 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "step-down-no-reset",
     title: "Stepping down does not reset the timer",
     description: "become_follower doesn't reset the election timer.",
-    effect: "After learning of a higher term, a node becomes a candidate too early.",
+    effect:
+      "After learning of a higher term, a node becomes a candidate too early, and may disturb the election of that term.",
     cause: "The Raft paper only resets the timer for a vote and for a leader.",
     runbook: "current_term",
     fix: "Call reset_timer(t) in become_follower.",
@@ -218,10 +222,10 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "candidate-ignores-append",
-    title: "A candidate does not follow",
+    title: "A candidate does not follow the leader of its term",
     description: "An AppendEntries of the node's own term doesn't change its role.",
     effect:
-      "A candidate that has lost stays a Candidate, although it accepts the leader's entries.",
+      "A candidate that has lost stays a Candidate, although it accepts the leader's entries, so it reports a wrong role.",
     cause: "The role only changes on a higher term.",
     runbook: "role",
     fix: "Set role = Follower on every AppendEntries whose term isn't below the node's own.",
@@ -254,7 +258,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "truncate-always",
-    title: "The log is always cut off at prev_index",
+    title: "The log is cut off even without a conflict",
     description:
       "AppendEntries first removes all of the node's entries after prev_index, even if it carries none.",
     unsafe: "a delayed AppendEntries removes the entries that a later one had brought.",
@@ -278,7 +282,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "commit-any-term",
-    title: "Entries of earlier terms commit by counting",
+    title: "Entries of earlier terms wrongly commit by counting",
     description: "advance_commit doesn't check whether the entry is of the current term.",
     unsafe: "a committed entry can be overwritten (figure 8 of the Raft paper).",
     unsafe_in:
@@ -292,7 +296,8 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "commit-excludes-leader",
     title: "The leader does not count itself",
     description: "advance_commit only counts the peers, not the leader itself.",
-    effect: "A commit needs one more follower, and a single node never commits.",
+    effect:
+      "A commit needs one more follower, so a bare majority commits nothing, and neither does a single node.",
     cause: "match_index has no entry for the leader itself.",
     runbook: "commit_index",
     fix: "Count the leader too: 1 + |{peer p : match_index[p] >= N}| >= quorum.",
@@ -333,7 +338,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "heartbeat-empty",
-    title: "Heartbeats carry no entries",
+    title: "Heartbeats leave out the entries that a follower lacks",
     description:
       "The AppendEntries that on_tick sends carry no entries, even right after a no-op. prev_index is still next_index.",
     effect: "A follower that lost a proposal stays behind until the next proposal.",
@@ -344,11 +349,11 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "next-index-plus-one",
-    title: "next_index becomes match_index + 1",
+    title: "next_index is one too high after a reply",
     description:
       "AppendReply, ok: next_index[f] = match_index[f] + 1. prev_index is next_index, but at most the leader's length.",
     effect:
-      "An AppendEntries begins one entry too late, so it is refused or an entry is missing at first.",
+      "An AppendEntries begins one entry too late, so it is refused or lacks an entry, and followers get entries late.",
     cause:
       "The published text says so, because its indexes count from 1. Here, next_index is a number of entries.",
     runbook: "log_len",
@@ -357,7 +362,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "match-from-length",
-    title: "A reply acknowledges later entries too",
+    title: "A reply wrongly acknowledges later entries too",
     description:
       "AppendReply, ok: match_index[f] = max(match_index[f], the leader's length), whatever the reply acknowledges.",
     unsafe: "entries that are still under way or lost count as stored.",
@@ -371,7 +376,8 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "match-not-max",
     title: "match_index can go down",
     description: "AppendReply, ok: match_index[f] = match, even if that is less than before.",
-    effect: "A late reply makes the leader forget which entries a follower has.",
+    effect:
+      "A late reply makes the leader forget which entries a follower has, so it sends them again and may commit later.",
     cause: "The published text says so. It makes no difference if replies arrive in order.",
     runbook: "commit_index",
     fix: "match_index[f] = max(match_index[f], match).",
@@ -381,7 +387,8 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "reject-no-retry",
     title: "A refused AppendEntries isn't retried at once",
     description: "AppendReply, not ok: next_index[f] goes down, but nothing is sent.",
-    effect: "A follower that is behind only gains one entry with each heartbeat or proposal.",
+    effect:
+      "A follower that is behind catches up slowly: the leader only goes back one entry with each heartbeat or proposal.",
     cause: "In the published text, the next heartbeat retries.",
     runbook: "log_len",
     fix: "After a refusal, immediately send the entries after the new next_index.",
@@ -400,10 +407,10 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "noop-always",
-    title: "Every leader begins with a no-op",
+    title: "Every leader begins with a no-op, even if none is needed",
     description:
       "become_leader appends an empty entry after setting next_index and match_index, before it replicates. on_tick still appends no-ops too.",
-    effect: "Every log begins with an entry whose payload_len is 0.",
+    effect: `Logs have an extra entry with payload_len 0 for each leader. ${STAYS_SAFE}`,
     cause: "Section 8 of the Raft paper and many implementations do so.",
     runbook: "log_len",
     fix: "Only append a no-op at a heartbeat, and only if it is needed.",
@@ -434,7 +441,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "peers-descending",
-    title: "Broadcasts go in descending order",
+    title: "Broadcasts go in descending order instead of ascending",
     description: "A broadcast begins with the peer that has the highest id.",
     effect:
       "None known: delays don't depend on seq, which only orders the messages of one sender. No tested run had a different dump or digest.",
@@ -458,7 +465,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "commit-beyond-last-new",
-    title: "Followers commit up to their own length",
+    title: "Followers commit beyond the entries that were checked",
     description: "AppendEntries: commit_index = max(commit_index, min(commit, length)).",
     effect:
       "None known: an AppendEntries carries the leader's whole log after prev_index, so it contains all entries that it commits. No tested run had a different dump or digest.",
