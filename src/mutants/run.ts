@@ -9,6 +9,8 @@ import type {
 } from "../labs/lab.ts";
 import type { Encoding } from "../labs/parts/bug.ts";
 import type { Observer, SendObserver } from "../labs/parts/events.ts";
+import type { LogEntry } from "../labs/parts/log_entry.ts";
+import { LIMITS } from "../limits.ts";
 import type { InstrumentedLab } from "./generated/index.js";
 import { OutOfFuel } from "./switch.ts";
 
@@ -114,6 +116,26 @@ export class MutantRun implements Run {
 
   scope(): readonly (readonly ScopeValue[])[] {
     return this.within(this.total, () => this.run.scope());
+  }
+
+  hidden(): readonly (readonly ScopeValue[])[] {
+    return this.within(this.total, () => this.run.hidden?.() ?? []);
+  }
+
+  *log(node: number, last: string | null): Iterable<LogEntry> {
+    const entries = this.within(this.total, () => this.run.log?.(node, last) ?? []);
+    const reading = entries[Symbol.iterator]();
+    // A changed log may have no end.
+    for (let count = 0; count < LIMITS.messages; count++) {
+      const { done, value } = this.within(this.total, () => reading.next());
+      if (done) return;
+      yield value;
+    }
+    throw new MutantEnded(new OutOfFuel());
+  }
+
+  holders(node: number, last: string): number {
+    return this.within(this.total, () => this.run.holders?.(node, last) ?? 0);
   }
 
   /** Always empty: checking invariants has no fuel limit and relies on a right history. */

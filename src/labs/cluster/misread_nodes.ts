@@ -24,7 +24,6 @@ export interface MisreadableNode {
   readonly timer_start: number;
   resetTimer(tick: number): void;
   isTimerExpired(tick: number): boolean;
-  hidden(): { readonly deadline: number };
 }
 
 /** Makes new nodes misread the specification. */
@@ -38,15 +37,12 @@ export function misread(
   for (const node of nodes) {
     if (quorum !== undefined) node.quorum = quorum(nodes.length);
     if (spread === undefined) continue;
-    const deadline = (): number => {
+    node.isTimerExpired = (tick) => {
       const { timer_start: start } = node;
       splitmix64(seed.hi, seed.lo ^ node.id ^ start, halves, firstMultiplierLow);
       const more = spread(halves[HI] as number, halves[LO] as number, ELECTION_TICKS);
-      return start + ELECTION_TICKS + more;
+      return tick >= start + ELECTION_TICKS + more;
     };
-    const { hidden } = node;
-    node.isTimerExpired = (tick) => tick >= deadline();
-    node.hidden = () => ({ ...hidden.call(node), deadline: deadline() });
   }
 }
 

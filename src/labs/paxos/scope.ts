@@ -1,3 +1,4 @@
+import { electionDeadline } from "../cluster/election_deadline.ts";
 import type { Scope, ScopeColumn, ScopeValue } from "../lab.ts";
 import { idsOf, integerColumn, textColumn } from "../parts/hidden_words.ts";
 import type { Ballots } from "./ballots.ts";
@@ -29,7 +30,7 @@ export function hiddenRowOf(
 ): readonly ScopeValue[] {
   const state = node.hidden();
   return [
-    state.deadline,
+    electionDeadline(node),
     state.heartbeat_due,
     idsOf(state.promises, nodes.length),
     undecided(node),

@@ -2,6 +2,7 @@ import { clusterSources } from "../cluster/cluster_sources.ts";
 
 export const simulation = clusterSources("paxos", {
   except: [
+    "hidden",
     ...["FOLLOWER", "CANDIDATE", "LEADER", "UNKNOWN", "NO_OP", "BITS", "valueText", "inOrder"],
     ...["releaseProposals", "releaseLatest", "trim", "trimmed", "withRoom", "grow"],
     ...["tell", "roundOf", "campaigned", "promiseCounted", "elected"],

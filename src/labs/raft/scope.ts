@@ -1,3 +1,4 @@
+import { electionDeadline } from "../cluster/election_deadline.ts";
 import type { Scope, ScopeColumn, ScopeValue } from "../lab.ts";
 import {
   byNode,
@@ -41,7 +42,7 @@ export function hiddenRowOf(node: Node, waiting: number): readonly ScopeValue[] 
         )
       : "none";
   return [
-    state.deadline,
+    electionDeadline(node),
     state.heartbeat_due,
     idsOf(state.votes, nodes),
     ofPeers(state.next_index),

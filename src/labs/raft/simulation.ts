@@ -2,6 +2,7 @@ import { clusterSources } from "../cluster/cluster_sources.ts";
 
 export const simulation = clusterSources("raft", {
   except: [
+    "hidden",
     ...["ROOT", "releaseJumps", "NO_OP", "FOLLOWER", "CANDIDATE", "LEADER"],
     ...["elected", "noOpAppended", "payload"],
     ...["voteWithoutReset", "resumeCandidacy", "lowerCommit"],

@@ -1,3 +1,4 @@
+import { electionDeadline } from "../cluster/election_deadline.ts";
 import type { Scope, ScopeColumn, ScopeValue } from "../lab.ts";
 import {
   byNode,
@@ -47,7 +48,7 @@ export function hiddenRowOf(
     byNode(node.vote_view, (candidate) => (candidate < 0 ? null : String(candidate))),
     idOf(node.leader),
     flag(node.synced),
-    node.hidden().deadline,
+    electionDeadline(node),
     node.heartbeat_due,
     node.new_epoch,
     idsOf(node.epoch_acks, nodes),

@@ -1,0 +1,22 @@
+/** A node with an election timer. */
+export interface TimedNode {
+  isTimerExpired(tick: number): boolean;
+}
+
+/** No run has so many ticks. */
+const NEVER = 2 ** 30;
+
+/**
+ * The first tick in which a node's election timer has run out. The node's own rule decides, so this also holds for a wrong one. A copy is
+ * asked, because the rule stores what it computes.
+ */
+export function electionDeadline(node: TimedNode): number {
+  const copy: TimedNode = Object.assign(Object.create(Object.getPrototypeOf(node)), node);
+  let [early, late] = [-1, NEVER];
+  while (late - early > 1) {
+    const middle = (early + late) >> 1;
+    if (copy.isTimerExpired(middle)) late = middle;
+    else early = middle;
+  }
+  return late;
+}
