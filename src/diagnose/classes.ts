@@ -2,7 +2,7 @@ import type { Lab } from "../labs/lab.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { bySmallSuites, failingOf } from "../labs/parts/suite.ts";
 import { LIMITS } from "../limits.ts";
-import type { Finding, Shared } from "./findings.ts";
+import type { Certainty, Finding, Ground, Shared } from "./findings.ts";
 import type { Hypothesis, SingleChange } from "./hypotheses.ts";
 
 /** Hypotheses that are equivalent in all scenarios of the suites: a known bug with its changes, or unnamed changes. */
@@ -47,6 +47,29 @@ export function sharedOf(classes: readonly ChangeClass[]): Shared {
     changes: hypotheses.reduce((sum, { changes }) => sum + changes, 0),
     classes: classes.length,
   };
+}
+
+/** A finding for each known bug of these classes, and for the first classes without one. `seen` has scenarios that needn't confirm it. */
+export async function findingsOfClasses(
+  lab: Lab,
+  classes: readonly ChangeClass[],
+  certainty: Certainty,
+  ground: Ground,
+  seen: ReadonlySet<string> = new Set(),
+): Promise<Finding[]> {
+  const findings: Finding[] = [];
+  let unnamed = 0;
+  for (const one of classes) {
+    const changes = await inWords(one);
+    if (one.bugs.length === 0 && unnamed++ < LIMITS.listed_classes) {
+      findings.push({ certainty, bugs: [], ...changes, ground, confirm: [] });
+    }
+    for (const bug of one.bugs) {
+      const confirm = failedBy(lab, bug).filter((id) => !seen.has(id));
+      findings.push({ certainty, bugs: [bug], ...changes, ground, confirm });
+    }
+  }
+  return findings;
 }
 
 /** The first changes of a class in words. */

@@ -1,8 +1,7 @@
 import type { Bug } from "../labs/parts/bug.ts";
 import { tellingApart } from "../labs/parts/suite.ts";
-import { LIMITS } from "../limits.ts";
 import { bestScenario } from "./causes_apart.ts";
-import { type ChangeClass, classesOf, failedBy, inWords, sharedOf } from "./classes.ts";
+import { type ChangeClass, classesOf, findingsOfClasses, sharedOf } from "./classes.ts";
 import { type Evidence, extentOf, isDecisive, isSuiteSeen, isWhole, isWrong } from "./evidence.ts";
 import type { Certainty, Diagnosis, Finding, Foretold, NextObservation } from "./findings.ts";
 import { foretoldBy } from "./fresh.ts";
@@ -79,29 +78,14 @@ async function similar(
   };
 }
 
-async function findingsOf(
+function findingsOf(
   evidence: Evidence,
   classes: readonly ChangeClass[],
   certainty: Certainty,
   seen: number,
 ): Promise<Finding[]> {
   const ground = { kind: "evidence", extent: extentOf(evidence), seen } as const;
-  const known = seenScenarios(evidence);
-  const findings: Finding[] = [];
-  let unnamed = 0;
-  for (const one of classes) {
-    const changes = await inWords(one);
-    if (one.bugs.length === 0) {
-      if (unnamed++ < LIMITS.listed_classes) {
-        findings.push({ certainty, bugs: [], ...changes, ground, confirm: [] });
-      }
-    }
-    for (const bug of one.bugs) {
-      const confirm = failedBy(evidence.lab, bug).filter((id) => !known.has(id));
-      findings.push({ certainty, bugs: [bug], ...changes, ground, confirm });
-    }
-  }
-  return findings;
+  return findingsOfClasses(evidence.lab, classes, certainty, ground, seenScenarios(evidence));
 }
 
 function seenScenarios({ cases }: Evidence): Set<string> {

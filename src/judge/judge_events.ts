@@ -48,7 +48,10 @@ export async function judgeEvents(
 ): Promise<EventsFindings> {
   const watch =
     range.from === 0 ? scenario.lab.event_rules.foundation?.(scenario.values) : undefined;
-  const onEvent = (event: EventRecord): void => watch?.take(event);
+  const onEvent = (event: EventRecord): void => {
+    watch?.take(event);
+    options.onEvent?.(event);
+  };
   const comparator = new EventComparator(scenario, range, { ...options, onEvent });
   const comparison = await comparisonBy(comparator, feed);
   const { difference } = comparison;

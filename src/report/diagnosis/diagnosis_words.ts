@@ -35,7 +35,7 @@ export function diagnosisDocument(
   };
 }
 
-function findingDocument(lab: Lab, finding: Finding, program?: string): FindingDocument {
+export function findingDocument(lab: Lab, finding: Finding, program?: string): FindingDocument {
   const { certainty, bugs, changes, changes_total, ground, confirm } = finding;
   return {
     certainty,
@@ -67,6 +67,8 @@ function givenBy(ground: Ground): FindingDocument["gives"] {
       return "hash";
     case "evidence":
       return "output";
+    case "listing":
+      return ground.until === null ? "output" : "part";
     case "partial":
       return "part";
     default:
@@ -226,6 +228,10 @@ function groundInWords(lab: Lab, ground: Ground): string {
       return `it is the state ${stepsInWords(ground.found, lab.step_name, ground.total)} of the run`;
     case "evidence":
       return extentInWords(ground, lab.step_name);
+    case "listing":
+      return ground.until === null
+        ? "gives every line of your listing"
+        : `gives your listing before ${lab.step_name} ${ground.until}, including its first wrong line, but not the rest`;
     case "partial":
       return explanationInWords(ground.explanation);
     case "shape":
