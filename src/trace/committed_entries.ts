@@ -42,23 +42,26 @@ type Row = readonly ScopeValue[];
 /** How many entries to search for those that can't be committed yet. */
 const WAITING = 100;
 
-/** For example `2 of 3 nodes have`, according to the leader `node`. If fewer have the entry, it says whose count that is. */
+/** For example `2 of 3 nodes have`, according to the leader `node`. If fewer have the entry, or if `isCounted`, it says whose count that is. */
 export function holdersInWords(
   run: Run,
   { scope }: Lab,
   node: number,
   entry: string,
   least = "",
+  isCounted = false,
 ): string {
   const count = run.holders?.(node, entry);
-  // A run with a single change doesn't show the count, and that may be no quorum.
   if (count === undefined)
     return `by ${scope.row_name} ${node}'s count, enough ${scope.row_name}s have`;
   const nodes = run.scope().length;
   const all = `${nodes} ${scope.row_name}${nodes === 1 ? "" : "s"}`;
   const own = entryAt(run, node, entry)?.command;
   const real = [...run.scope().keys()].filter((id) => entryAt(run, id, entry)?.command === own);
-  const whose = real.length < count ? `by ${scope.row_name} ${node}'s count, ` : "";
+  const whose =
+    real.length < count || (isCounted && real.length > count)
+      ? `by ${scope.row_name} ${node}'s count, `
+      : "";
   return `${whose}${least}${count} of ${all} ${count === 1 ? "has" : "have"}`;
 }
 
@@ -88,19 +91,20 @@ export function waitingInWords(run: Run, lab: Lab, node: number, range: EntryRan
   return `${capital(row_name)} ${node} knows that ${have}, but can't commit ${them(names)} yet: ${they} ${ofTerms(run, lab, node, range)}, and a leader counts only entries of its own ${reign?.word}`;
 }
 
-/** Says what a leader has just committed, and why. Sentences without the last full stop. */
+/** Says what a leader has just committed, and why. Sentences without the last full stop. `isCounted`: its exact count matters. */
 export function committedInWords(
   run: Run,
   lab: Lab,
   node: number,
   row: Row,
   range: EntryRange,
+  isCounted = false,
 ): string | null {
   const all = entryNames(run, node, range);
   if (all === null) return null;
   const older = lastOlder(run, node, range, lab.telling?.ownTerm?.(row)?.term ?? null);
   const committed = (names: EntryNames, least = ""): string =>
-    `${names.first} ${are(names)} committed: ${holdersInWords(run, lab, node, range.last, least)} ${them(names)}`;
+    `${names.first} ${are(names)} committed: ${holdersInWords(run, lab, node, range.last, least, isCounted && least === "")} ${them(names)}`;
   if (older === null) return committed(all);
   const left = { ...range, last: older };
   // Only a wrong program does that.

@@ -58,7 +58,10 @@ export interface ClusterView {
 export interface Telling {
   /** What the lab's own words and the names of its messages mean. */
   readonly glossary?: Readonly<Record<string, string>>;
-  /** By column of the scope: what its value says about a node, for example `has committed 2 entries`. */
+  /**
+   * By column of the scope: what its value says about a node, for example `has committed 2 entries`. A hidden column that is here is
+   * told where two runs differ in it. If it has a value for each peer, it gets one of them, as `peer:value`.
+   */
   readonly values?: Readonly<Record<string, (value: number | string) => string>>;
   /** By invariant: what has happened if it is broken, as a sentence. */
   readonly broken?: Readonly<Record<string, string>>;

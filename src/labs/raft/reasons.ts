@@ -220,6 +220,10 @@ export const reasons: Reasons = {
   ],
   "differs AppendEntries.last_term": KEEPS,
   "differs AppendEntries.log_len": KEEPS,
+  "differs match_index": [
+    "The leader commits by these notes. If one is too high, it counts copies that don't exist; if too low, it waits in vain.",
+    "A leader notes for each follower the most entries that this follower has confirmed in its term, and nothing else.",
+  ],
   "differs commit_index": [
     "A commit is final, so a quorum must have the entry first. After that, clients shouldn't wait.",
     "A leader commits an entry of its own term as soon as it knows that a quorum has it, itself included. A follower commits only what its leader has.",

@@ -87,10 +87,14 @@ export const telling: Telling = {
     role: (role) => `is a ${String(role).toLowerCase()}`,
     current_term: (term) => `is in term ${term}`,
     voted_for: (id) => (id === "none" ? "is free to vote" : `has given its vote to node ${id}`),
-    votes: (votes) => `counts ${counted(votes, "vote", "votes")} for itself`,
+    votes: (votes) => `counts ${counted(votes, "vote", "votes")} in its favour`,
     log_len: (count) => `has ${counted(count)} in its log`,
     last_term: (term) => (term === 0 ? "has an empty log" : `has a log that ends in term ${term}`),
     commit_index: (count) => `has committed ${counted(count)}`,
+    match_index(value) {
+      const [peer, count = ""] = String(value).split(":");
+      return `notes that node ${peer} has ${counted(Number(count))}`;
+    },
   },
   broken: {
     "one-leader-per-term": "Two nodes have led the same term.",

@@ -202,6 +202,10 @@ export const reasons: Reasons = {
     "A node that forgot an epoch could give it to a second leader.",
     "A node remembers the highest epoch that it has accepted, also its own.",
   ],
+  "differs acked": [
+    "The leader commits by these notes. If one is too high, it counts copies that don't exist; if too low, it waits in vain.",
+    "A leader notes for each follower the last transaction that this follower has acknowledged.",
+  ],
   "differs last_committed": [
     "A commit is final, so a quorum must have the transaction first. After that, clients shouldn't wait.",
     "A leader commits a transaction as soon as it knows that a quorum has it, itself included. A follower commits only what its leader has.",

@@ -81,6 +81,10 @@ export const telling: Telling = {
     last_zxid: (zxid) => `has ${upTo(zxid)}`,
     last_committed: (zxid) => `has committed ${upTo(zxid)}`,
     history_len: (count) => `has ${counted(count, "transaction", "transactions")}`,
+    acked(value) {
+      const [peer, zxid = ""] = String(value).split(":");
+      return `notes that node ${peer} has ${upTo(zxid)}`;
+    },
   },
   broken: {
     "one-leader-per-epoch": "Two nodes have led the same epoch.",

@@ -1,4 +1,5 @@
 import { changedScenarios } from "../../diagnose/changed_scenario.ts";
+import { violationsOf } from "../../judge/judge.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { capital } from "../../labs/parts/narration.ts";
@@ -56,7 +57,11 @@ function brokenIn(scenario: Scenario) {
         }),
       };
     }
-    return null;
+    // Some rules are only checked in dumps, and a run with a single change checks none.
+    const [broken] = violationsOf(scenario.lab, run.dump());
+    if (broken === undefined) return null;
+    const words = `The final state breaks this rule: ${broken.statement} Where: ${broken.details[0]}.`;
+    return { tick: run.steps - 1, words, entry: null, steps: [] };
   });
 }
 

@@ -4,7 +4,7 @@ import { carriedEntries } from "../../trace/carried_entries.ts";
 import { WATCHED_NODES } from "../../trace/causes.ts";
 import { committedInWords, waitingEntries, waitingInWords } from "../../trace/committed_entries.ts";
 import { differingStep } from "../../trace/differing_step.ts";
-import { deadlineOf } from "../model/timeline.ts";
+import { deadlineOf, leadingOf } from "../model/timeline.ts";
 import { type Act, actsOfStep, inStep, messageOf, rowOf, toldReason } from "./acts.ts";
 import { hiddenValue, inWords, reasonFor, type Stop, saidOf } from "./parting_words.ts";
 import type { ComparedSide, ComparedStep } from "./protocol.ts";
@@ -92,7 +92,12 @@ export function hiddenParting(
       }),
     ),
   );
-  const column = hidden.findIndex((_, i) => ours.at(-1)?.[i] !== theirs.at(-1)?.[i]);
+  const apart = [...hidden.keys()].filter((i) => ours.at(-1)?.[i] !== theirs.at(-1)?.[i]);
+  // The lab has words for the columns from which others follow.
+  const [column = -1] = [
+    ...apart.filter((i) => lab.telling?.values?.[hidden[i]?.name ?? ""]),
+    ...apart,
+  ];
   const name = hidden[column]?.name;
   const agreed = ours.findLastIndex((row, i) => row[column] === theirs[i]?.[column]);
   if (name === undefined || agreed < 0) return null;
@@ -109,14 +114,17 @@ export function hiddenParting(
   const [own, twin] = both.map(({ scenario, acts }) =>
     inStep(scenario, step, (run) => stopAt(run, lab, at, acts[at])),
   ) as [Stop, Stop];
-  const said = [hiddenValue(lab, own, node, name), hiddenValue(lab, twin, node, name)] as const;
+  const said = [
+    hiddenValue(lab, own, twin, node, name),
+    hiddenValue(lab, twin, own, node, name),
+  ] as const;
   const sides = sidesOf(lab, [own, twin], said);
   const [cause, handled] = own.act?.node === node ? [own.cause, messageOf(own.act)] : [null, null];
   const isMissed =
     handled !== null && lab.telling?.isLeader?.(handled, rowOf(lab, own.act?.before[node]));
   const unchanged = isMissed ? ["restart"] : ["kept", "timer"];
   const ofTimer = said[1].isChanged ? ["timer"] : unchanged;
-  const columns = name === deadlineOf(lab) ? ofTimer : [];
+  const columns = name === deadlineOf(lab) ? ofTimer : [name];
   const reason = reasonOf(lab.reasons ?? {}, { kind: "differs", columns });
   const told = reason && toldReason(lab, reason, own.act, null);
   return { step, cause, handled, sides, isWithin: true, reason: told };
@@ -149,9 +157,24 @@ function stopAt(run: Run, lab: Lab, index: number, act: Act | undefined): Stop {
     const after = rowOf(lab, act?.after[node]);
     const range = lab.telling?.commits?.(rowOf(lab, act?.before[node]), after);
     const older = waitingEntries(run, lab, node, after);
-    const commits = range ? committedInWords(run, lab, node, after, range) : null;
+    const commits = range ? committedInWords(run, lab, node, after, range, true) : null;
     const waits = older && waitingInWords(run, lab, node, older);
-    stop = { ...snapshotOf(run, lab), act, cause, commits, waits, earlier };
+    const snapshot = snapshotOf(run, lab);
+    const isLeading = act?.after[node]?.[lab.scope.state] === leadingOf(lab.scope);
+    const open = snapshot.logs[node]?.filter(({ isCommitted }) => isLeading && !isCommitted) ?? [];
+    const copies = new Map(
+      open.flatMap(({ id }) => (run.holders ? [[id, run.holders(node, id)]] : [])),
+    );
+    stop = {
+      ...snapshot,
+      act,
+      cause,
+      commits,
+      waits,
+      committed: range?.last ?? null,
+      copies,
+      earlier,
+    };
   });
   return stop as Stop;
 }

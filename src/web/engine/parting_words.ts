@@ -12,7 +12,7 @@ import { refusalsIn } from "../../trace/told_events.ts";
 import { deadlineOf, leadingOf } from "../model/timeline.ts";
 import { type Act, type Deed, isSent, messageOf, rowOf, toldReason } from "./acts.ts";
 import type { NodeValue, Said, ToldReason } from "./protocol.ts";
-import { differingValues, type Snapshot } from "./snapshots.ts";
+import { differingValues, hiddenApart, type Snapshot } from "./snapshots.ts";
 
 /** One of two runs after the first act that differs. */
 export interface Stop extends Snapshot {
@@ -22,6 +22,9 @@ export interface Stop extends Snapshot {
   readonly cause: string | null;
   readonly commits: string | null;
   readonly waits: string | null;
+  /** For a leader: the last entry that it commits in the act, and by id how many nodes it knows to have an uncommitted one. */
+  readonly committed: string | null;
+  readonly copies: ReadonlyMap<string, number>;
   /** The logs before the act. */
   readonly earlier: Snapshot["logs"];
 }
@@ -70,8 +73,30 @@ function newRole(lab: Lab, own: Stop, other: Stop): NodeValue | undefined {
   );
 }
 
+/** The hidden value that an act sets differently in two runs, as a sentence; else null. What else differs follows from it. */
+function notedIn(lab: Lab, own: Stop, other: Stop): string | null {
+  const noted = hiddenApart(lab, own, other, own.act?.node ?? -1);
+  return noted && `${valueInWords(lab, noted)} (${noted.field} is ${noted.shown}).`;
+}
+
+/** Says that a leader doesn't commit what the other run's does, with the copies that it knows of; null if it has no such entry. */
+function uncommitted({ scope }: Lab, { act, logs, copies, values }: Stop, { committed }: Stop) {
+  const entry = logs[act?.node ?? -1]?.find(({ id }) => id === committed);
+  const count = copies.get(committed ?? "");
+  if (entry === undefined || count === undefined) return null;
+  const have = `${count} of ${plural(values.length, scope.row_name)} ${count === 1 ? "has" : "have"}`;
+  const then = 2 * count > values.length ? "That is a quorum, but it" : "That is no quorum, so it";
+  return `${capital(scope.row_name)} ${act?.node} knows that ${have} ${entry.command || "the no-op"}, itself included. ${then} doesn't commit it`;
+}
+
 /** What one run does and the other doesn't. `isShared` says that both act on the same cause. */
 export function saidOf(lab: Lab, own: Stop, other: Stop, isShared: boolean): Said {
+  const said = deedSaid(lab, own, other, isShared);
+  const noted = isShared ? notedIn(lab, own, other) : null;
+  return noted === null ? said : { ...said, sentence: `${noted} ${said.sentence}` };
+}
+
+function deedSaid(lab: Lab, own: Stop, other: Stop, isShared: boolean): Said {
   const { step_name, scope } = lab;
   const { act } = own;
   const [deeds, [twin]] = [ownDeeds(own, other), ownDeeds(other, own)];
@@ -87,7 +112,15 @@ export function saidOf(lab: Lab, own: Stop, other: Stop, isShared: boolean): Sai
     const before = act?.before[value.node]?.[value.name];
     const verb = before === undefined ? "is" : before === value.value ? "stays" : "becomes";
     const how = fallen(lab, own, value) ? `goes down from ${before} to` : verb;
-    return `${valueInWords(lab, value)} (${value.name} ${how} ${value.value})`;
+    const { column = "", word } = scope.reign ?? {};
+    const [was, is, theirs] = [act?.before, own.values, other.values].map(
+      (all) => all?.[value.node]?.[column],
+    );
+    const entering =
+      is === theirs && was !== undefined && was !== is
+        ? `${who(value.node)} enters ${word} ${is}. `
+        : "";
+    return `${entering}${valueInWords(lab, value)} (${value.name} ${how} ${value.value})`;
   };
   /** Tells an event. If the other run's has the same words, adds the value that differs. */
   const apart = (one: RunEvent | Deed, two: RunEvent | Deed | null | undefined) => {
@@ -122,7 +155,10 @@ export function saidOf(lab: Lab, own: Stop, other: Stop, isShared: boolean): Sai
   if (missed) return say(`${who()} doesn't do that in this ${step_name}`);
   const lower = values.find((one) => fallen(lab, own, one) ?? fallen(lab, other, one));
   if (lower) return say(changed(lower));
-  const outcome = own.commits === other.commits ? null : (own.commits ?? own.waits);
+  const outcome =
+    own.commits === other.commits
+      ? null
+      : (own.commits ?? own.waits ?? uncommitted(lab, own, other));
   if (outcome !== null) return say(outcome);
   // Messages only follow from a new role. An event of the node's own, such as its election, tells more.
   const role = newRole(lab, own, other);
@@ -148,7 +184,8 @@ export function saidOf(lab: Lab, own: Stop, other: Stop, isShared: boolean): Sai
 }
 
 /** Says whether an act changes a node's hidden field. */
-export function hiddenValue(lab: Lab, { act, values }: Stop, node: number, name: string) {
+export function hiddenValue(lab: Lab, own: Stop, other: Stop, node: number, name: string) {
+  const { act, values } = own;
   const [who, value] = [capital(`${lab.scope.row_name} ${node}`), values[node]?.[name]];
   const isChanged = value !== act?.before[node]?.[name];
   const timer = isChanged
@@ -157,7 +194,8 @@ export function hiddenValue(lab: Lab, { act, values }: Stop, node: number, name:
   const sentence =
     name === deadlineOf(lab)
       ? `${who} ${timer} until ${lab.step_name} ${value}.`
-      : `${who}'s hidden field ${name} ${isChanged ? "becomes" : "stays"} ${value}.`;
+      : (notedIn(lab, own, other) ??
+        `${who}'s hidden field ${name} ${isChanged ? "becomes" : "stays"} ${value}.`);
   return { sentence, nodes: [node], messages: [], isChanged };
 }
 
@@ -167,6 +205,9 @@ export function reasonFor(lab: Lab, right: Stop, other: Stop, isShared: boolean)
     .map((one) => fallen(lab, other, one))
     .find(Boolean);
   if (lower && isShared) return toldReason(lab, lower, right.act, null);
+  const noted = isShared && hiddenApart(lab, right, other, right.act?.node ?? -1);
+  const first = noted && lab.reasons?.[`differs ${noted.name}`];
+  if (first) return toldReason(lab, first, right.act, null);
   const columns = differences(lab, right, other, isShared);
   const reason = reasonOf(lab.reasons ?? {}, { kind: "differs", columns });
   return (

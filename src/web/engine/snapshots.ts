@@ -32,6 +32,31 @@ export function differingValues({ scope }: Lab, own: Snapshot, other: Snapshot):
   );
 }
 
+/** The hidden value of a node that the lab has words for, if it differs from the other run; else null. Of values by peer, the first that does. */
+export function hiddenApart(
+  { scope, telling }: Lab,
+  own: Snapshot,
+  other: Snapshot,
+  node: number,
+): (NodeValue & { readonly field: string; readonly shown: string }) | null {
+  const [ours, theirs] = [own.values[node], other.values[node]];
+  // With another role, all hidden values mean something else.
+  if (!ours || !theirs || ours[scope.state] !== theirs[scope.state]) return null;
+  for (const { name } of (scope.hidden ?? []).filter((one) => telling?.values?.[one.name])) {
+    const twins = new Map(
+      String(theirs[name])
+        .split(" ")
+        .map((one) => [one.split(":")[0], one]),
+    );
+    for (const value of String(ours[name]).split(" ")) {
+      const [peer, shown] = value.split(":");
+      if (shown === undefined || (twins.get(peer) ?? value) === value) continue;
+      return { node, name, value, field: `${name}[${peer}]`, shown };
+    }
+  }
+  return null;
+}
+
 /** The pictures of two runs, with their differences marked. The words are about the places `focus` and the entries `ids`. */
 export function sidesOf(
   lab: Lab,
