@@ -16,7 +16,7 @@ export function bitFieldsOf(
   const found = new Map<number, BitField[]>();
   const left = { same: MOST, differing: MOST };
   for (let at = 0; at < read.size; at++) {
-    const { leaf, type } = read.kind(at);
+    const { leaf, type, isUnused } = read.kind(at);
     if (leaf === null || !("kind" in type) || type.kind !== "bits") continue;
     const bit = read.start(at);
     const field = fieldAt(fields, bit >>> 3);
@@ -29,6 +29,7 @@ export function bitFieldsOf(
         ? null
         : besides(columns, actual, bit >>> 3, endOf(fields, field));
     const other = theirs && leafFrom(leaf, bit & 7).shown?.(theirs);
+    if (isUnused && (other ?? expected) === expected) continue;
     const all = found.get(field) ?? [];
     all.push({ name: read.name(at), expected, actual: other ?? expected });
     found.set(field, all);
