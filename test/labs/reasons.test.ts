@@ -231,7 +231,10 @@ test.each(LABS)(
     const { glossary = {}, values = {}, broken = {} } = telling ?? {};
     const words = [...scope.message_types, ...(scope.reign ? [scope.reign.word] : [])];
     expect(words.filter((word) => !(word in glossary))).toEqual([]);
-    expect(Object.keys(values)).toEqual(scope.columns.map(({ name }) => name));
+    const hidden = (scope.hidden ?? []).map(({ name }) => name);
+    expect(Object.keys(values).filter((name) => !hidden.includes(name))).toEqual(
+      scope.columns.map(({ name }) => name),
+    );
     expect(Object.keys(broken)).toEqual(invariants.map(({ id }) => id));
   },
 );

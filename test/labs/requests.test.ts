@@ -96,7 +96,7 @@ describe.each([zab, raft, paxos])("a request in $id", (lab) => {
     const three = of(BASE.replace("--proposals 2", "--proposals 3"));
     expect(of(`${BASE} --request 7`).weight).toBe(three.weight);
     const many = Array(LIMITS.request_ticks + 1).fill(7);
-    expect(() => of(`${BASE} --request ${many}`)).toThrow(`1 .. ${LIMITS.request_ticks} entries`);
+    expect(() => of(`${BASE} --request ${many}`)).toThrow(`at most ${LIMITS.request_ticks}`);
   });
 
   test("appears nowhere unless it is given", () => {

@@ -74,7 +74,6 @@ test("a dump that fits two scenarios offers both, and no candidate cause is a fa
   await dropFile(page, "dump.bin", dumpOf("K02", "vote-by-length"));
   await page.getByText("Did you run scenario K02?").waitFor();
   await page.getByText("a candidate with many stale entries can win").waitFor();
-  await page.getByText("The rest of the run").click();
   await page.getByText("Only with the bug: Node 0 is elected in term 4").waitFor();
   expect(await page.locator("a.way").getAttribute("href")).toContain("tick=1275");
   const harm = await page.getByRole("link", { name: "The harm" }).getAttribute("href");
@@ -103,32 +102,22 @@ test("the page, its text and its report agree, and the next dump narrows the cau
   const page = await open("#verify?lab=raft&scenario=K02");
   await dropFile(page, "dump.bin", dumpOf("K02", "commit-any-term"));
   await page.locator("a.way").waitFor();
-  const parts = ".finding h3 b, .next > p > b, .chain dd, .next-step > p";
-  const said = await page.locator(".why").locator(parts).allTextContents();
+  const parts = ".finding h3 b, #replay, .does p, .chain dd, .next-step > p";
+  const said = await page.locator(".result").locator(parts).allTextContents();
   expect(said).toContain("How the first cause would give your dump");
   // Without unfolding anything: one cause, its way to the wrong value, one step, and the first fields that differ.
   expect(await page.locator(".finding > [open] h3").allTextContents()).toEqual([
     "likely Entries of earlier terms wrongly commit by counting",
   ]);
   expect(await page.locator(".finding h3:visible").count()).toBe(5);
-  expect(await page.locator(".chain dt:visible").allTextContents()).toEqual([
-    "Tick 1462",
-    "With the bug",
-    "Right run",
-    "The rule",
-    "The harm",
-  ]);
+  expect(await page.locator(".replay .moment").textContent()).toMatch(/^Tick 1462, in both runs/);
+  expect(await page.locator(".chain dt:visible").last().textContent()).toBe("The harm");
   await page.getByRole("row", { name: "First 5 of 20 differences Expected Yours" }).waitFor();
   await page.getByRole("row", { name: "nodes[0].commit_index 2 1" }).waitFor();
   const before = await page.locator(".finding h3 b").allTextContents();
-  await page.getByText("What the words mean").click();
-  expect(await page.locator(".why dfn:visible").allTextContents()).toEqual([
-    "Scenario",
-    "Tick",
-    "Term",
-    "Quorum",
-    "Committed",
-  ]);
+  expect(await page.locator(".replay dfn").allTextContents()).toEqual(
+    expect.arrayContaining(["Term", "Quorum", "Committed"]),
+  );
   expect(said.join(" ")).toMatch(
     /Only in the right run: Node 2 appends a no-op.*stays 1 to the end/,
   );
@@ -144,19 +133,19 @@ test("the page, its text and its report agree, and the next dump narrows the cau
   const [, id = ""] = /Run scenario (\w+)/.exec(said.join(" ")) ?? [];
   await dropFile(page, "next.bin", dumpOf(id, "commit-any-term"));
   const left = page.getByRole("region", { name: "The causes of your earlier dump" });
-  await left.getByText(/this dump leaves 1 cause of your dump of scenario K02/).waitFor();
-  // Each cause keeps its name, and has one label.
-  await left.getByText(`Left: ${before[0]}.`).waitFor();
-  await left
-    .getByText(`Doesn't fit in the forms that were tested: ${before.slice(1).join("; ")}.`)
-    .waitFor();
+  const narrowing = "If your program is unchanged, your dump of K02 leaves only this cause.";
+  await left.getByText(narrowing).waitFor();
+  await left.getByText("Doesn't fit in the forms that were tested").click();
+  await left.getByText(before[1]).waitFor();
   expect(await page.locator(".finding h3").allTextContents()).toEqual([`found ${before[0]}.`]);
+  // The page has asked for this scenario.
+  expect(await page.getByText("Did you run scenario").count()).toBe(0);
   expect(await violations(page)).toEqual([]);
-  const earlier = await left.locator("> p > b, h3 b").allTextContents();
-  for (const text of await sharedBy(page)) {
-    expect(earlier.filter((one) => !text.includes(one))).toEqual([]);
-    expect(text).toMatch(/fits both: Entries of earlier terms/i);
-  }
+  for (const text of await sharedBy(page)) expect(text).toContain(narrowing);
+  await page.locator("a.way").click();
+  await page.locator("#departure").waitFor();
+  await page.goBack();
+  await left.getByText(narrowing).waitFor();
 });
 
 test("a right dump counts against an unsure cause, whether it comes before or after the wrong one", {
@@ -168,14 +157,11 @@ test("a right dump counts against an unsure cause, whether it comes before or af
   await dropFile(page, "right.bin", right);
   await page.getByText("assay exam --lab raft --program ./raftctl --suite thorough").waitFor();
   await dropFile(page, "wrong.bin", wrong);
-  await left.getByText(/your right dump of scenario K03 .* of this dump/).waitFor();
-  await left
-    .getByText(/Doesn't fit in the forms that were tested: Entries of earlier terms/)
-    .waitFor();
+  await left.getByText(/your dump of K03 leaves only/).waitFor();
+  await left.getByText("Doesn't fit in the forms that were tested").click();
+  await left.getByText(/Entries of earlier terms/).waitFor();
   expect(await page.locator(".next-step").textContent()).not.toContain("K03");
-  await page
-    .getByRole("heading", { name: /^doesn't fit your earlier right dump Entries of earlier/i })
-    .waitFor();
+  expect(await page.locator(".finding", { hasText: "Entries of earlier" }).count()).toBe(0);
   await dropFile(page, "right.bin", right);
   await left.getByText(/of your dump of scenario K02/).waitFor();
 });

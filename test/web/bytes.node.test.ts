@@ -182,7 +182,7 @@ describe("the bytes", () => {
     // This dump breaks two invariants.
     ["A", 257, 0],
   ])(
-    "are in view without scrolling, in line with their headings, and never move: scenario %s",
+    "are in view after one click, in line with their headings, and never move: scenario %s",
     async (scenario, at, value) => {
       const page = await open(`#verify?lab=zab&scenario=${scenario}`);
       await watchShifts(page);
@@ -192,6 +192,7 @@ describe("the bytes", () => {
       await page.locator(".why[aria-busy=false]").waitFor();
       await page.getByText("Comparing both runs…").waitFor({ state: "detached" });
       const marked = page.locator(".panes .actual .differs");
+      await page.getByRole("button", { name: "Show the bytes" }).click();
       expect((await marked.boundingBox())?.y).toBeLessThan(700);
       const left = async (selector: string) =>
         (await page.locator(selector).first().boundingBox())?.x;

@@ -55,7 +55,8 @@ test("each cause quotes its rule, and a listing narrows the causes down", {
   await expect
     .poll(() => page.locator(".causes-left").textContent())
     .toMatch(/^This listing leaves 1 cause of your dump\./);
-  await page.locator(".finding", { hasText: "gives everything your program printed" }).waitFor();
+  await page.locator(".finding", { hasText: "The quorum is one too small" }).waitFor();
+  await page.getByRole("heading", { name: "What this cause does to the run" }).waitFor();
   await page.close();
 });
 
@@ -187,11 +188,9 @@ describe("from the verdict to the run", () => {
     await way.waitFor();
     const tick = Number((await way.textContent())?.match(/\d+/)?.[0]);
     // The verdict says what happens there.
-    expect(await page.locator(".next", { has: way }).textContent()).toMatch(
+    expect(await page.locator(".replay", { has: way }).textContent()).toMatch(
       new RegExp(`cause would give your dump.*Tick ${tick}.*[Nn]ode 0`),
     );
-    const step = page.getByRole("link", { name: `Tick ${tick}`, exact: true });
-    expect(await step.getAttribute("href")).toBe(await way.getAttribute("href"));
     await way.click();
     await page.getByRole("heading", { name: `The bug first shows in tick ${tick}` }).waitFor();
     await expect.poll(() => page.evaluate(() => document.activeElement?.id)).toBe("departure");

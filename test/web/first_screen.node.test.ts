@@ -53,7 +53,8 @@ describe("the first screen", () => {
     const unfolded = await seen(page.locator(".dropzone"));
     await plain.close();
     expect(written).not.toContain("raftctl");
-    expect(written).toContain("Your program must follow our specification");
+    expect(written).toContain("Is the hash of your Raft wrong? Run it with --dump");
+    expect(unfolded).toContain("Your program must follow our specification of ZAB");
     expect(written).toContain("Find where your program goes wrong");
     expect(unfolded).toMatch(/raftctl stands for your own program.\s+raftctl --seed .* > dump.bin/);
     expect(written).toContain("Nobody leads yet.");
@@ -90,7 +91,7 @@ describe("the first screen", () => {
     const { page, run } = await openWaiting();
     const example = page.getByRole("button", { name: "Example A Raft dump" });
     const said = await seen(example.locator("b"));
-    const cause = await seen(example.locator("b ~ span"));
+    const cause = await seen(example.locator("b + span"));
     await example.click();
     run();
     await page.getByText("example.bin, 213 bytes").waitFor();
@@ -99,11 +100,24 @@ describe("the first screen", () => {
     await page.locator(".finding.reproduces h3", { hasText: cause }).first().waitFor();
     expect(await violations(page)).toEqual([]);
     expect(await isWide(page)).toBe(false);
-    // The wrong byte and its field are in the window, although they are near the end of the dump.
-    for (const part of [".actual .differs", ".item.selected"]) {
-      expect((await page.locator(part).boundingBox())?.y).toBeLessThan(VIEWPORT.height - 24);
+    // The replay is in the window, and has the log that the example has drawn.
+    for (const [run, note] of Object.entries({ right: "committed", wrong: "pending" })) {
+      const entry = page.locator(`.replay .${run} [data-change=differs]`);
+      expect(await seen(entry)).toMatch(new RegExp(`cmd-2.*${note}`, "s"));
+      expect((await entry.boundingBox())?.y).toBeLessThan(VIEWPORT.height - 24);
     }
+    expect(await violations(page)).toEqual([]);
     await page.close();
+  });
+
+  test("on a phone, leads to the lesson without scrolling", async () => {
+    const page = await open();
+    await page.setViewportSize({ width: 390, height: 844 });
+    const link = page.getByRole("link", { name: "New to Raft?" });
+    expect((await link.boundingBox())?.y).toBeLessThan(400);
+    expect(await isWide(page)).toBe(false);
+    await link.click();
+    await page.locator(".story").waitFor();
   });
 
   test("has an example with two files, whose buttons to share it are in view", async () => {
@@ -124,7 +138,7 @@ describe("the first screen", () => {
       "See how Raft elects a leader",
     ]);
     // Nothing competes with them: the files, their specification, two examples, the pause and the run.
-    expect(await main.locator("a, button, input, select").count()).toBe(6);
+    expect(await main.locator(":is(a, button, input, select):visible").count()).toBe(6);
     const election = page.locator(".election");
     const height = await election.evaluate((part) => part.clientHeight);
     const timers = () => election.locator(".timer").first().getAttribute("stroke-dasharray");

@@ -1,7 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { LABS } from "../../src/labs/index.ts";
+import { findLab, LABS } from "../../src/labs/index.ts";
 import { bugsOf } from "../../src/labs/parts/bug.ts";
 import { failingOf, isKnownTo } from "../../src/labs/parts/suite.ts";
+import { mutantsOf } from "../../src/mutants/index.ts";
 import { ruleOfBugIn, rulesIn } from "../../src/report/diagnosis/specification_rules.ts";
 import { comparedStep, departureOfBug } from "../../src/web/engine/suspected_run.ts";
 import type { DrawnEntry } from "../../src/web/model/drawn_logs.ts";
@@ -203,7 +204,7 @@ describe("a single change", () => {
       rule: "A leader must step down if it has heard from no quorum when its timer runs out. Otherwise it restarts the timer.",
     });
     expect(parting?.later.map(({ sentence }) => sentence)).toContain(
-      "Only with the bug: Node 0 has enough votes for a leader and follows it now.",
+      "Only with the bug: Node 2 proposes zab-2.",
     );
   });
 
@@ -245,9 +246,9 @@ describe("a vote against the rules", () => {
     const vote = "Node 2 votes for node 0 in term 4";
     const moment = (tick: number) => ({ subject, bug, tick });
     expect(chain[1]).toEqual(["With the bug", expect.stringContaining(vote)]);
-    const [parts, earlier] = chain.filter(([, , at]) => at !== undefined);
+    const [parts, next] = chain.filter(([, , at]) => at !== undefined);
     expect(parts?.[2]).toEqual(moment(1275));
-    expect(earlier).toEqual(["Tick 779", expect.stringContaining("agree again"), moment(779)]);
+    expect(next?.[2]).toEqual(moment(1276));
     expect(chain.map(([, text]) => text).join()).toContain("Node 4 votes for node 0 in term 4");
   });
 });
@@ -395,5 +396,46 @@ describe("the harm of a bug", () => {
       const { sides } = await comparedStep({ subject, bug, step, told });
       expect(sides[isRight ? 0 : 1].sentence).toContain(event?.sentence);
     }
+  });
+});
+
+describe("the mechanism of a bug", () => {
+  test("begins with the hidden value that is set wrongly, and has its rule", async () => {
+    const { sides, reason } = (await parting("raft", "K03", "match-from-length")).decisive;
+    expect(sides.map(({ sentence }) => sentence.split(". ")[0])).toEqual([
+      "Node 1 notes that node 0 has 25 entries (match_index[0] is 25)",
+      "Node 1 notes that node 0 has 38 entries (match_index[0] is 38)",
+    ]);
+    expect(reason?.rule).toMatch(/^A leader notes for each follower/);
+  });
+
+  test("has the copies that a leader knows of, if only one run commits", async () => {
+    const { sides } = await parting("raft", "E", "commit-excludes-leader");
+    expect(sides[1].sentence).toBe(
+      "Node 1 knows that 2 of 3 nodes have cmd-0, itself included. That is a quorum, but it doesn't commit it.",
+    );
+  });
+
+  test("has the votes of a candidate that only wins in the other run", async () => {
+    const { later } = await parting("raft", "K03", "vote-kept-on-new-term");
+    expect(later.map(({ sentence }) => sentence).join()).toMatch(
+      /is elected in term \d with 4 of 7 votes. With the bug, it has only [123] of 7 votes then/,
+    );
+  });
+
+  test("does its harm in this run if the final dump is impossible", async () => {
+    const { harm } = await parting("paxos", "K06", "recovery-without-own");
+    expect(harm).toMatchObject({ isHere: true, words: expect.stringMatching(/^The final state/) });
+  });
+
+  test("is drawn with logs and with the timers of a single change", async () => {
+    const changes = (await (await mutantsOf(findLab("raft")))?.inWords()) ?? [];
+    const { id } = changes.find(({ sentence }) => sentence.includes("`id` is left out of `seed"));
+    const { sides } = await parting("raft", "A", id);
+    const deadlines = sides.map(
+      ({ timers }) => new Set(timers.map(({ values }) => values[0])).size,
+    );
+    expect(deadlines).toEqual([3, 1]);
+    expect(sides[1].logs).toHaveLength(3);
   });
 });

@@ -8,6 +8,7 @@ import { plural } from "../words/plural.ts";
 import { bugOf, nextStep, sureness } from "./diagnosis_text.ts";
 import {
   type CausesLeft,
+  causeOf,
   type DumpCause,
   isDamagedOnly,
   leftInWords,
@@ -30,12 +31,12 @@ export interface CauseInWords {
   /** How sure it is, or that it is a known bug; null if there is nothing to say. */
   readonly label: string | null;
   readonly title: string;
-  /** Whether other evidence speaks against it. */
-  readonly isOut?: boolean;
   /** The id of a known bug. */
   readonly name: string | null;
   /** What it is, what harm it does, and last how to check it. Code stands between backticks. */
   readonly rows: readonly AnswerRow[];
+  /** For a cause that is no known bug: changes of Assay's simulation that give the same, in the words of its code. */
+  readonly edits?: readonly string[];
   /** null if it is no finding of the diagnosis. */
   readonly finding: DumpCause["finding"] | null;
 }
@@ -54,12 +55,10 @@ export interface BesideReport {
   readonly effects?: Readonly<Record<string, AnswerRow>>;
   /** Whether the first wrong number contradicts the rest of the dump. No run gives that, whatever its parameters. */
   readonly isImpossible?: boolean;
-  /** What the right dumps before it say of its causes. */
-  readonly left?: CausesLeft | null;
 }
 
 export function answerOf(report: Report, beside: BesideReport = {}): Answer {
-  const { effects, isImpossible, left } = beside;
+  const { effects, isImpossible } = beside;
   const { causes, isExplained, isOnly, hint } = whyOf(report);
   const first = report.first_divergence;
   const plain = { label: null, name: null, finding: null };
@@ -74,22 +73,9 @@ export function answerOf(report: Report, beside: BesideReport = {}): Answer {
   }
   const isOneOfSeveral = isExplained && causes.length > 1;
   const isCause = hint !== null && !isOnlyHint(hint);
-  // Of causes that fit equally well, one is only called likely if it is the one known bug.
-  const known = causes.filter(
-    ({ finding }) => finding.bug !== null && finding.kind !== "transport",
-  );
-  const isFavourite = isOneOfSeveral && known.length === 1 && known[0] === causes[0];
   const all = [
     ...(isCause ? [{ ...plain, label: "likely", title: hint.text, rows: [] }] : []),
-    ...causes.map((cause, i) => ({
-      ...causeInRows(cause, { isOnly, isOneOfSeveral, effects }),
-      ...(isFavourite && i === 0 && { label: "likely" }),
-      ...(left?.passed.length &&
-        left.out.includes(cause.title) && {
-          label: "doesn't fit your earlier right dump",
-          isOut: true,
-        }),
-    })),
+    ...causesInRows(causes, { isOnly, isOneOfSeveral, effects }),
   ];
   const none = all.length === 0 ? NOTHING_FITS : null;
   return {
@@ -99,8 +85,38 @@ export function answerOf(report: Report, beside: BesideReport = {}): Answer {
   };
 }
 
+function causesInRows(
+  causes: readonly DumpCause[],
+  told: Parameters<typeof causeInRows>[1],
+): CauseInWords[] {
+  // Of causes that fit equally well, one is only called likely if it is the one known bug.
+  const known = causes.filter(
+    ({ finding }) => finding.bug !== null && finding.kind !== "transport",
+  );
+  const isFavourite = told.isOneOfSeveral && known.length === 1 && known[0] === causes[0];
+  return causes.map((cause, i) => ({
+    ...causeInRows(cause, told),
+    ...(isFavourite && i === 0 && { label: "likely" }),
+  }));
+}
+
+/** Why a listing is wrong: the causes that give all of it, else one that gives its beginning. */
+export function listingAnswer(
+  told: Pick<Why, "causes" | "isOnly"> & { readonly partial: DumpCause["finding"] | null },
+  effects: BesideReport["effects"],
+): Answer {
+  const { causes, isOnly, partial } = told;
+  const isOneOfSeveral = causes.length > 1;
+  const some = partial && { ...causeInRows(causeOf(partial), { isOnly: false }), label: "in part" };
+  return {
+    heading: isOneOfSeveral ? `${severalInWords(causes, "listing")}.` : null,
+    causes: some ? [some] : causesInRows(causes, { isOnly, isOneOfSeveral, effects }),
+    hint: null,
+  };
+}
+
 export function causeInRows(
-  { title, finding, example }: DumpCause,
+  { title, finding, findings, example }: DumpCause,
   told: {
     readonly isOnly: boolean;
     readonly isOneOfSeveral?: boolean;
@@ -126,8 +142,23 @@ export function causeInRows(
       ...(effect === undefined ? [] : [effect]),
       [bug === null ? "" : isOnly && !isOneOfSeveral ? "Fix" : "Check", fix],
     ],
+    edits: bug === null ? editsOf(findings) : [],
     finding,
   };
+}
+
+/** How many changes of the simulation a cause lists. */
+const EDITS = 5;
+
+/** The first change of each finding comes first, because those of one finding are much alike. */
+function editsOf(findings: DumpCause["findings"]): string[] {
+  const ranked = findings
+    .flatMap(({ changes }) => [...changes.entries()])
+    .sort(([a], [b]) => a - b);
+  return ranked
+    .filter(([, { of }]) => of === "simulation")
+    .slice(0, EDITS)
+    .map(([, change]) => change.sentence);
 }
 
 /** Why a cause that gives the dump is called found, or only likely. */
@@ -229,6 +260,12 @@ interface WayToDump {
   readonly rows: readonly AnswerRow[];
 }
 
+/** Names one of so many causes by its index. */
+export function causeNamed(count: number, chosen: number): string {
+  if (count <= 1) return "this cause";
+  return chosen === 0 ? "the first cause" : `cause ${chosen + 1}`;
+}
+
 /** Tells what the chosen cause does to the run. It only says "your run" if no other cause is possible. */
 export function wayOf(
   report: Report,
@@ -245,8 +282,7 @@ export function wayOf(
   const { causes, isExplained, isOnly } = whyOf(report);
   const finding = causes[chosen]?.finding;
   if (finding === undefined) return null;
-  const named = chosen === 0 ? "the first cause" : `cause ${chosen + 1}`;
-  const which = causes.length === 1 ? "this cause" : named;
+  const which = causeNamed(causes.length, chosen);
   const given = isOnly && causes.length === 1 ? "Your run" : `With ${which}, the run`;
   if (!isOtherRun && (finding.kind === "encoding" || isDamagedOnly(finding))) {
     const fault =
@@ -327,7 +363,17 @@ export function earlierAnswer(
   effects?: BesideReport["effects"],
   isAlone = verdict === "match",
 ): EarlierAnswer {
-  const { left, out, earlier } = found;
+  const { left, out, earlier, passed } = found;
+  // The dump's own causes are listed already.
+  if (passed.length > 0) {
+    return {
+      heading: leftInWords(found),
+      causes: [],
+      out: left.length > 0 ? out : [],
+      hint: null,
+      next: null,
+    };
+  }
   // A wrong dump has its own next step.
   const next = isAlone || verdict === null ? found.next : null;
   const isUndecided = next === null && left.length > 1 && verdict === null;

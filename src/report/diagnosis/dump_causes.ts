@@ -83,9 +83,12 @@ export function causeInWords(report: Report, isImpossible = false): string | nul
 }
 
 /** `5 or more causes give exactly this dump`: the search ends after some. */
-export function severalInWords(causes: readonly DumpCause[]): string {
-  const isCut = causes.flatMap(({ names }) => names).length >= LIMITS.listed_classes;
-  return `${causes.length}${isCut ? " or more" : ""} causes give exactly this dump`;
+export function severalInWords(causes: readonly DumpCause[], what = "dump"): string {
+  return `${causes.length}${isCutShort(causes) ? " or more" : ""} causes give exactly this ${what}`;
+}
+
+function isCutShort(causes: readonly DumpCause[]): boolean {
+  return causes.flatMap(({ names }) => names).length >= LIMITS.listed_classes;
 }
 
 /** Whether the program's dump was right before it was damaged on its way. */
@@ -120,23 +123,50 @@ export interface CausesLeft {
   readonly out: readonly string[];
   /** The run of the wrong dump, if the evidence is a later dump: `scenario K02`. */
   readonly earlier: string | null;
-  /** The scenarios whose dumps were right before, if these are the evidence. */
-  readonly passed: readonly string[];
+  /** The scenarios of the dumps that were checked before, if these are the evidence; null for a run with other flags. */
+  readonly passed: readonly (string | null)[];
   /** The command of the wrong dump. */
   readonly command: string;
   /** The scenario that tells the remaining causes apart; null if none does. */
   readonly next: { readonly id: string; readonly command: string } | null;
 }
 
+/** The report with only the causes that also give the dumps before it; the report itself if there are none. */
+export function narrowed(report: Report, found: CausesLeft | null): Report {
+  const { diagnosis } = report;
+  if (diagnosis === null || !found?.passed.length || found.left.length === 0) return report;
+  const { left, next } = found;
+  // Causes that the search has left out may fit as well.
+  const unlisted = isCutShort(dumpCauses(diagnosis)) ? 1 : 0;
+  return {
+    ...report,
+    diagnosis: {
+      ...diagnosis,
+      findings: left.flatMap(({ findings }) => findings),
+      shared: { ...diagnosis.shared, classes: left.length + unlisted },
+      told_apart_by: [],
+      decided_by: next?.id ?? null,
+      next: null,
+    },
+  };
+}
+
 /** Says how many causes are left. One that is left may be narrower than any before, so the numbers need not add up. */
 export function leftInWords({ left, out, earlier, passed }: CausesLeft): string {
   const unchanged = "If your program is unchanged,";
+  if (passed.length > 0) {
+    const runs = [...new Set(passed.map((id) => id ?? "your own flags"))];
+    const dumps = `your ${passed.length === 1 ? "dump" : "dumps"} of ${listed(runs)}`;
+    if (out.length === 0)
+      return `${left.length === 1 ? "This cause also gives" : "These causes also give"} ${dumps}.`;
+    if (left.length === 0)
+      return `No cause of this dump also gives ${dumps}. Has your program changed?`;
+    return `${unchanged} ${dumps} ${passed.length === 1 ? "leaves" : "leave"} only ${left.length === 1 ? "this cause" : "these causes"}.`;
+  }
   const [by, dump] =
-    passed.length > 0
-      ? [`${unchanged} your right dump of scenario ${listed(passed)}`, "this dump"]
-      : earlier === null
-        ? ["This listing", "your dump"]
-        : [`${unchanged} this dump`, `your dump of ${earlier}`];
+    earlier === null
+      ? ["This listing", "your dump"]
+      : [`${unchanged} this dump`, `your dump of ${earlier}`];
   if (left.length > 0 && out.length > 0)
     return `${by} leaves ${plural(left.length, "cause")} of ${dump}.`;
   const [of, fits] = [left.length + out.length, left.length > 0];

@@ -12,12 +12,12 @@ import type { EarlierCauses, HeldListing, SeenDump } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
 /** The files are on the user's own machine, so their size is the only limit. */
-const UNBOUNDED = Number.POSITIVE_INFINITY;
+export const UNBOUNDED = Number.POSITIVE_INFINITY;
 
 /** The number of a variant in the name of a known bug (changed_scenario.ts). */
 const VARIANT = /:\d+(?=\+|$)/g;
 
-/** A listing of the same run, a later dump of another run, or earlier dumps that were right. */
+/** A listing of the same run, a later dump of another run, or earlier dumps. */
 type Evidence =
   | Pick<HeldListing, "of" | "listing">
   | { readonly later: SeenDump }
@@ -74,7 +74,14 @@ export async function causesLeft(given: EarlierCauses & Evidence): Promise<Cause
   const next = id === null ? null : { id, command: scenarioById(lab, id).command };
   const run = scenario.listed === null ? "the earlier run" : `scenario ${scenario.listed.id}`;
   const earlier = "later" in given ? run : null;
-  return { left, out, earlier, passed: idsOf(passed), command: scenario.command, next };
+  return {
+    left,
+    out,
+    earlier,
+    passed: passed.map(({ subject }) => subject.scenario),
+    command: scenario.command,
+    next,
+  };
 }
 
 /** Each change of the simulation that a finding stands for, as a finding of its own. */

@@ -15,7 +15,7 @@ import type { Report } from "../../report/schema.ts";
 import { versionsOf } from "../../version.ts";
 import type { TypeChoices } from "../model/drawn_window.ts";
 import type { Span } from "../model/timeline.ts";
-import type { About, Submitted, Suspected, Tell, ToldListing, Verified } from "./protocol.ts";
+import type { About, Submitted, Suspected, Tell, Verified } from "./protocol.ts";
 import { labOf, scenarioOfRun, scenarioOfSubject } from "./subject.ts";
 import { labSummary, suiteSummary } from "./summaries.ts";
 
@@ -27,7 +27,6 @@ interface Checked extends About {
   readonly origin: string | null;
 }
 
-type Listed = About & { readonly listing: Uint8Array };
 type WithCuts = About & { readonly unplugged: string | null };
 
 interface Drawn extends About, Span {
@@ -142,55 +141,9 @@ export const HANDLERS = {
     };
   },
 
-  async events({ subject, listing }: Listed): Promise<ToldListing> {
-    const scenario = await scenarioOfSubject(subject);
-    const [{ judgeEvents }, { eventsReport, eventsTold, renderEventsReport }] = await Promise.all([
-      import("../../judge/judge_events.ts"),
-      import("../../report/runs/events_report.ts"),
-    ]);
-    const range = { from: 0, until: scenario.steps };
-    // The file is on the user's own machine, so its size is the only limit.
-    const mostLines = Number.POSITIVE_INFINITY;
-    const findings = await judgeEvents(scenario, range, (push) => push(listing), { mostLines });
-    const report = eventsReport(findings, await versionsOf(scenario.lab), null);
-    const { verdict, first_difference: first } = report;
-    const tick = first?.tick ?? null;
-    const text = renderEventsReport(scenario, report);
-    const told = eventsTold(scenario, report);
-    const run = runInWords(scenario);
-    return { verdict, tick, run, ...told, finding: null, isOnly: false, report: text };
-  },
+  events: loaded(async () => (await import("./told_listing.ts")).toldEventListing),
 
-  async digests(given: Listed & { readonly diagnoses: boolean }): Promise<ToldListing> {
-    const { subject, listing, diagnoses } = given;
-    const scenario = await scenarioOfSubject(subject);
-    const [{ judgeListing }, { listingReport, listingTold, renderListingReport }, { wholeRun }] =
-      await Promise.all([
-        import("../../judge/judge_listing.ts"),
-        import("../../report/runs/listing_report.ts"),
-        import("../../digests/listing_comparator.ts"),
-      ]);
-    // As for events, the file's size is the only limit.
-    const limits = { lines: Number.POSITIVE_INFINITY, hashed_bytes: Number.POSITIVE_INFINITY };
-    const part = wholeRun(scenario);
-    const options = { limits, diagnoses };
-    const findings = await judgeListing(scenario, part, (push) => push(listing), options);
-    const report = listingReport(findings, await versionsOf(scenario.lab), null);
-    const { verdict, first_divergence: first, diagnosis } = report;
-    // If only the numbers of the lines differ, no step is wrong.
-    const tick = first === null || first.shift?.cause === "numbering" ? null : first.step;
-    const finding = diagnosis?.findings.find(({ certainty }) => certainty === "reproduces") ?? null;
-    const { isOnlyCause } = await import("../../report/diagnosis/diagnosis_text.ts");
-    const isOnly = diagnosis !== null && isOnlyCause(diagnosis);
-    const text = renderListingReport(scenario, report);
-    const run = runInWords(scenario);
-    const { partialCause, rightStep } = await import("./wrong_step.ts");
-    const right = findings.account && rightStep(scenario, findings.account);
-    const isOpen = diagnosis !== null && finding === null && first !== null;
-    const partial = isOpen ? await partialCause(scenario, listing, first) : null;
-    const told = listingTold(scenario, report);
-    return { verdict, tick, run, finding, isOnly, right, partial, ...told, report: text };
-  },
+  digests: loaded(async () => (await import("./told_listing.ts")).toldDigests),
 
   causes_left: loaded(async () => (await import("./causes_left.ts")).causesLeft),
 

@@ -34,16 +34,20 @@ interface WithBug extends About {
   readonly sha256: string | null;
   /** The first wrong field of the dump; null if only its hash is known. */
   readonly field?: string | null;
+  /** Whether the first difference is wanted even if it leaves no trace, as for a listing, which shows it. */
+  readonly isFirst?: boolean;
 }
 
 /** Where the run of a program with a bug first differs from the right one. */
-export async function departureOfBug({ subject, bug, sha256, field }: WithBug): Promise<Departure> {
+export async function departureOfBug(given: WithBug): Promise<Departure> {
+  const { subject, bug, sha256, field, isFirst = false } = given;
   const scenario = await scenarioOfSubject(subject);
   const readings = await changedScenarios(scenario, bug);
   const [reading, step] =
     (await givingDump(scenario, readings, sha256)) ?? firstShown(scenario, readings);
   const { name, kind, simulated } = reading;
-  const planned = scenario.lab.cuts?.cutsIn(simulated) ?? [];
+  const cutsOf = (one: Scenario) => scenario.lab.cuts?.cutsIn(one) ?? [];
+  const planned = [cutsOf(scenario), cutsOf(simulated)] as const;
   const hasOwnLength = simulated.steps !== scenario.steps;
   const steps = hasOwnLength ? { right: scenario.steps, other: simulated.steps } : null;
   const found = { bug: name, ...(await wordsOf(reading)), kind, step, steps, planned };
@@ -54,13 +58,15 @@ export async function departureOfBug({ subject, bug, sha256, field }: WithBug): 
   const [node = -1] = shown.sides[1].nodes;
   const decisive =
     kind === "run"
-      ? (laterParting(scenario, simulated, step) ?? hiddenParting(scenario, simulated, step, node))
+      ? ((isFirst ? null : laterParting(scenario, simulated, step)) ??
+        hiddenParting(scenario, simulated, step, node))
       : null;
   const first = decisive?.step ?? step;
   const last = Math.max(first, step);
   const ending = endIn(scenario, simulated, called);
   const wrong = field === undefined ? ending.wrong : valueIn(field);
-  const later = consequences({ right: scenario, other: simulated, step: last, wrong, called });
+  const runs = { right: scenario, other: simulated, step: last, wrong, called };
+  const later = consequences(runs).map((one) => withVotes(one, runs));
   const whole = { ...subject, after: null };
   const harm = kind === "run" ? await harmIn(whole, name) : null;
   const [ours, theirs] = shown.sides.map(({ sentence }) => sentence);
@@ -85,11 +91,35 @@ export async function departureOfBug({ subject, bug, sha256, field }: WithBug): 
     ["Right run", reason?.why ? `${sides[0].sentence} ${reason.why}` : sides[0].sentence],
   ];
   if (reason?.rule) chain.push(["The rule", reason.rule]);
-  if (first !== step) chain.push(at(step, aside));
+  if (first < step) chain.push(at(step, aside));
   chain.push(...later.map((one) => at(one.step, one.sentence)));
   if (harm)
     chain.push(["The harm", harm.sentence, { subject: harm.subject, bug: name, tick: harm.tick }]);
   return { ...found, rule, parting, chain };
+}
+
+/** Adds to an election that only one run has how many votes its winner has in the other. */
+function withVotes(
+  told: Consequence,
+  { right, other, called }: { right: Scenario; other: Scenario; called: string },
+): Consequence {
+  const { lab } = right;
+  const support = lab.telling?.support;
+  const [node] = told.event?.kind === "elected" ? told.event.nodes : [];
+  if (node === undefined || support === undefined) return told;
+  const [rows, hidden] = inStep(
+    told.isRight ? other : right,
+    told.step + 1,
+    (run) => [run.scope(), run.hidden?.() ?? []] as const,
+  );
+  const voters = support
+    .of(node, rows[node] ?? [], hidden[node] ?? [])
+    .split(" ")
+    .filter(Boolean);
+  if (voters.length === 0 || 2 * voters.length > rows.length) return told;
+  const run = told.isRight ? called : "in the right run";
+  const has = `${capital(run)}, it has only ${voters.length} of ${rows.length} ${support.word} then.`;
+  return { ...told, sentence: `${told.sentence} ${has}` };
 }
 
 /** A single change of the simulation is explained in plain words. Its title has our own code. */

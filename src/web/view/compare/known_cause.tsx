@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
+import { answerOf } from "../../../report/diagnosis/dump_answer.ts";
 import { causeInWords } from "../../../report/diagnosis/dump_causes.ts";
 import { EMPTY_STATE, firstOf, type Subject } from "../../../report/page_url.ts";
 import { ask } from "../../engine/client.ts";
@@ -29,14 +30,22 @@ export function KnownCause({
   const { report } = verified;
   const onSubject = (other: Subject) => checkAlone(file, change, other);
   return (
-    <div class="why" aria-busy={isDiagnosing}>
-      <Announcement verdict={null} cause={isDiagnosing ? null : causeInWords(report)} />
-      <div>
-        <Causes report={report} effects={lab.effects} isWorking={isDiagnosing} />
-        {!isDiagnosing && <NextStep {...{ report, subject, lab, elsewhere, onSubject }} />}
+    <>
+      <div class="why" aria-busy={isDiagnosing}>
+        <Announcement verdict={null} cause={isDiagnosing ? null : causeInWords(report)} />
+        <div>
+          <Causes
+            answer={answerOf(report, { effects: lab.effects })}
+            lab={id}
+            isWorking={isDiagnosing}
+          />
+        </div>
+        <div>
+          {!isDiagnosing && <NextStep {...{ report, subject, lab, elsewhere, onSubject }} />}
+        </div>
       </div>
-      <div>{!isDiagnosing && <Way {...{ report, subject, lab, elsewhere }} />}</div>
-    </div>
+      {!isDiagnosing && <Way {...{ report, subject, lab, elsewhere }} />}
+    </>
   );
 }
 

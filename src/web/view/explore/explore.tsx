@@ -6,14 +6,10 @@ import "../../style/explore.css";
 import { CopyLink } from "../parts/copy.tsx";
 import type { ViewProps } from "../parts/props.ts";
 import { SubjectForm } from "../parts/subject_form.tsx";
+import { calledIn } from "./both_sides.tsx";
 import { BothRuns } from "./explore_both.tsx";
 import { type CutProps, Cuts, NO_MOMENT, useCutEditor } from "./explore_cuts.tsx";
-import {
-  calledIn,
-  DepartureHead,
-  type SuspectedRun,
-  useSuspectedRun,
-} from "./explore_departure.tsx";
+import { DepartureHead, type SuspectedRun, useSuspectedRun } from "./explore_departure.tsx";
 import { Drawing } from "./explore_drawing.tsx";
 import { DumpOfStep } from "./explore_dump.tsx";
 import { EpisodeList } from "./explore_episodes.tsx";
@@ -168,7 +164,7 @@ function Run(props: ShownRun) {
     return (
       <>
         {head}
-        <BothRuns {...run} {...{ other, departure, planned, state }} parting={departure.parting} />
+        <BothRuns {...run} {...{ other, departure, state }} parting={departure.parting} />
         <Folded
           {...foldOf("runs")}
           title="Both runs from start to end"
@@ -177,7 +173,7 @@ function Run(props: ShownRun) {
           <h3>The right run</h3>
           <Overview {...lanes} {...{ timeline, planned }} rival={other} hasLegend={false} />
           <h3>{calledIn(departure)}</h3>
-          <Overview {...lanes} timeline={other} planned={departure.planned} rival={timeline} />
+          <Overview {...lanes} timeline={other} planned={departure.planned[1]} rival={timeline} />
         </Folded>
         {dump}
         {scenario}

@@ -1,29 +1,19 @@
 import { useMemo, useRef } from "preact/hooks";
-import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import { capital } from "../../../labs/parts/narration.ts";
 import { EMPTY_STATE, fragmentOf } from "../../../report/page_url.ts";
-import { plural } from "../../../report/words/plural.ts";
-import type { ComparedStep, Departure, Harm, Parting } from "../../engine/protocol.ts";
+import type { ComparedStep, Departure, Parting } from "../../engine/protocol.ts";
 import { changesOf } from "../../model/moment.ts";
-import { cutLinks, explained, FLIGHT } from "../../model/story.ts";
 import type { Timeline } from "../../model/timeline.ts";
 import type { RunProps, ViewProps } from "../parts/props.ts";
-import { calledIn } from "./explore_departure.tsx";
+import { BothSides, calledIn } from "./both_sides.tsx";
 import { useSettled } from "./explore_hooks.ts";
-import { Logs, PictureKey } from "./explore_logs.tsx";
 import { Playback, Player } from "./explore_player.tsx";
-import { Stage } from "./explore_stage.tsx";
-import { MessageLine, Why } from "./explore_story.tsx";
-
-/** How many differing values are told at once, each of another node. The others are folded. */
-const VALUES = 3;
 
 /** Shows the right run and the run with the bug side by side, at the same moment. */
 export function BothRuns({
   other,
   departure,
   parting,
-  planned,
   state,
   ...run
 }: RunProps &
@@ -32,7 +22,6 @@ export function BothRuns({
     readonly other: Timeline;
     readonly departure: Departure;
     readonly parting: Parting;
-    readonly planned: readonly PlannedCut[];
   }) {
   const { subject, lab, timeline, tick, goTo } = run;
   const { decisive, harm } = parting;
@@ -53,9 +42,6 @@ export function BothRuns({
     return [...changesOf(timeline), ...changesOf(other), ...own].sort((a, b) => a - b);
   }, [timeline, other, parting]);
   const [before, next] = [stops.findLast((step) => step < tick), stops.find((step) => step > tick)];
-  const sent = [shown.handled, ...shown.sides.map(({ messages }) => messages[0])].map(
-    (one) => one?.type,
-  );
   return (
     <section class="both" aria-labelledby="moment" aria-busy={shown.step !== tick}>
       <div class="bar play">
@@ -87,89 +73,8 @@ export function BothRuns({
         )}
       </h2>
       {fault !== null && !known && <p class="fault">{fault}</p>}
-      <Side {...{ lab, shown, planned }} name="right" title="The right run" />
-      <Side
-        {...{ lab, shown }}
-        name="wrong"
-        title={calledIn(departure)}
-        planned={departure.planned}
-        harmed={harm?.isHere && harm.tick === shown.step ? harm.entry : null}
-      />
-      <PictureKey lab={lab} isCompared isWithin={shown.isWithin} />
-      <Why
-        lab={lab}
-        reason={shown.reason}
-        title="Why the right run does that"
-        words={explained(lab, [lab.scope.reign?.word, "quorum", "committed", ...sent])}
-      />
+      <BothSides {...{ lab, shown, departure }} />
       <LeadsTo {...run} {...{ parting, departure }} />
-    </section>
-  );
-}
-
-/** One of the two runs: what it does, its cluster and its logs. */
-function Side({
-  name,
-  title,
-  lab,
-  shown: { step, handled, sides },
-  planned,
-  harmed = null,
-}: Pick<RunProps, "lab"> & {
-  readonly harmed?: Harm["entry"];
-  readonly name: "right" | "wrong";
-  readonly title: string;
-  readonly shown: ComparedStep;
-  readonly planned: readonly PlannedCut[];
-}) {
-  const [side, twin] = name === "right" ? sides : [sides[1], sides[0]];
-  const { sentence, nodes, messages, values, logs } = side;
-  const cut = cutLinks(planned, step);
-  const about = [...nodes, ...values.map(({ node }) => node)];
-  const firsts = values.filter(({ node }, i) => node !== values[i - 1]?.node).slice(0, VALUES);
-  const more = values.filter((one) => !firsts.includes(one));
-  const [message, other] = [side, twin].map((one) => one.messages[0] ?? handled ?? undefined);
-  const listOf = (some: typeof values) => (
-    <ul aria-label="Values that differ from the other run">
-      {some.map(({ node, name, words }) => (
-        <li key={`${node} ${name}`}>
-          {words} (<code>{name}</code>).
-        </li>
-      ))}
-    </ul>
-  );
-  return (
-    <section class={`side-of-run ${name}`} aria-labelledby={`${name}-run`}>
-      <div class="does">
-        <h3>
-          <span id={`${name}-run`}>{title}</span>
-          {name === "wrong" && <span class="hint"> (simulated, not your program)</span>}
-        </h3>
-        <p aria-live="polite">{sentence}</p>
-      </div>
-      <div class="pictured">
-        <Stage
-          {...{ lab, step, cut }}
-          timeline={side}
-          event={{ nodes, messages: handled === null ? messages : [handled, ...messages] }}
-          marks={{ values, shared: handled?.seq ?? null }}
-          duration={FLIGHT}
-        />
-        {logs.length === 0 && <p class="hint logs">Assay can't draw the logs of this run.</p>}
-        {logs.length > 0 && (
-          <Logs {...{ lab, logs, about, harmed }} tick={step} nodes={logs.length} />
-        )}
-        <MessageLine {...{ message, other }} />
-      </div>
-      <div class="differing">
-        {listOf(firsts)}
-        {more.length > 0 && (
-          <details>
-            <summary>and {plural(more.length, "more difference")}</summary>
-            {listOf(more)}
-          </details>
-        )}
-      </div>
     </section>
   );
 }

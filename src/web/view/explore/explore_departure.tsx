@@ -28,11 +28,6 @@ export function useSuspectedRun(subject: Subject, bug: string | null) {
   return key === asked ? { run: result, fault } : { run: null, fault: null };
 }
 
-/** The heading of the run beside the right one. */
-export function calledIn({ kind }: Departure): string {
-  return kind === "scenario" ? "The other scenario" : "With the bug";
-}
-
 function inWords({ kind, step, steps, parting }: Departure, step_name: string): string {
   const run = kind === "scenario" ? "The run of the other scenario" : "With this bug the run";
   if (step !== null) {

@@ -2,7 +2,7 @@ import type { Departure } from "../../engine/protocol.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import { CopyButton, DownloadButton } from "../parts/copy.tsx";
 import type { RunProps, ViewProps } from "../parts/props.ts";
-import { calledIn } from "./explore_departure.tsx";
+import { calledIn } from "./both_sides.tsx";
 import { useSettled } from "./explore_hooks.ts";
 
 type DumpProps = RunProps &

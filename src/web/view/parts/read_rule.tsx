@@ -73,9 +73,15 @@ export async function ruleOf(
     bug === null && named !== null ? named.page.replace(/\.md$/, "") : lab,
   );
   const own = rules.filter(({ section }) => section === named?.section);
+  const has = (rule: RuleText | undefined, text = "") => rule?.lines.join().includes(text);
+  // A message may be sent by a procedure that the section calls.
+  const isSent = change?.word.endsWith("{") && !has(own[0], change.word);
+  const sender = rules.find(
+    (one) => isSent && has(own[0], `\`${one.name}`) && has(one, change?.word),
+  );
   const rule =
     bug === null
-      ? (own.find(({ name }) => name === change?.word) ?? own[0])
+      ? (own.find(({ name }) => name === change?.word) ?? sender ?? own[0])
       : (ruleOfBugIn(rules, lab, bug) ?? (await ruleOfBug(lab, bug)));
   return rule
     ? quoteOf(rule, rule.page === rules[0]?.page ? rules : [], bug && `#${lab}-${bug})`)

@@ -1,27 +1,29 @@
 import { capital } from "../../../labs/parts/narration.ts";
 import {
-  answerOf,
-  type BesideReport,
+  type Answer,
   type CauseInWords,
   type EarlierAnswer,
   NO_LONGER,
 } from "../../../report/diagnosis/dump_answer.ts";
-import type { Report } from "../../../report/schema.ts";
-import type { PartialCause } from "../../engine/protocol.ts";
+import { plural } from "../../../report/words/plural.ts";
 import { ReadRule } from "../parts/read_rule.tsx";
 import { RuleText } from "../parts/rule_text.tsx";
 import { Next } from "./next_step.tsx";
 
-export const UNKNOWN = "Your program may have several bugs, or one that Assay doesn't know.";
+const UNKNOWN = "Your program may have several bugs, or one that Assay doesn't know.";
 
-/** Why the dump is wrong: one list of causes, each with how to check it. */
+/** Why a dump or a listing is wrong: one list of causes, each with how to check it. */
 export function Causes({
-  report,
+  answer: { heading, causes, hint },
+  lab,
   isWorking,
   onChosen,
-  ...beside
-}: BesideReport & { report: Report; isWorking: boolean; onChosen?(cause: number): void }) {
-  const { heading, causes, hint } = answerOf(report, beside);
+}: {
+  answer: Answer;
+  lab: string;
+  isWorking: boolean;
+  onChosen?(cause: number): void;
+}) {
   const found = causes.filter(({ finding }) => finding !== null);
   return (
     <section class="causes" aria-label="Why">
@@ -31,7 +33,7 @@ export function Causes({
         {causes.map((cause) => (
           <CauseToCheck
             key={cause.title}
-            {...{ cause, lab: report.lab }}
+            {...{ cause, lab }}
             isOpen={cause === found[0]}
             onOpen={
               heading === null || cause.finding === null
@@ -54,7 +56,7 @@ export function Causes({
 
 /** A cause, what it does, and how to check it. */
 export function CauseToCheck({
-  cause: { label, title, name, rows, finding, isOut },
+  cause: { label, title, name, rows, edits = [], finding },
   lab,
   onOpen = null,
   isOpen = false,
@@ -81,10 +83,20 @@ export function CauseToCheck({
       ))}
       {name !== null && <code class="hint bug-id">{name}</code>}
       {finding !== null && <ReadRule {...{ lab, finding }} />}
+      {edits.length > 0 && (
+        <details class="read-rule">
+          <summary>What Assay changed in its own code to get this</summary>
+          {edits.map((text) => (
+            <p key={text}>
+              <RuleText>{text}</RuleText>
+            </p>
+          ))}
+        </details>
+      )}
     </>
   );
   return (
-    <li class={`finding ${isOut ? "out" : (finding?.certainty ?? "likely")}`}>
+    <li class={`finding ${finding?.certainty ?? "likely"}`}>
       {onOpen ? (
         <details
           name="cause"
@@ -122,27 +134,14 @@ export function Left({
           ))}
         </ul>
       )}
-      {out.length > 0 && <p class="hint">{`${capital(NO_LONGER)}: ${out.join("; ")}.`}</p>}
+      {out.length > 0 && (
+        <details class="hint">
+          <summary>{`${capital(NO_LONGER)}: ${plural(out.length, "cause")}`}</summary>
+          {out.join("; ")}.
+        </details>
+      )}
       {hint !== null && <p>{hint}</p>}
       {next !== null && <Next action={next} />}
     </section>
   );
-}
-
-/** A known bug that explains the beginning of a listing. */
-export function partialInRows(
-  { id, title, description, fix, until }: PartialCause,
-  step_name: string,
-): CauseInWords {
-  const evidence = `With this bug, a listing equals yours before ${step_name} ${until}, including your first wrong line. It doesn't explain the rest.`;
-  return {
-    label: "in part",
-    title: `${title}.`,
-    name: id,
-    rows: [
-      ["", `${description} ${evidence}`],
-      ["Check", fix],
-    ],
-    finding: null,
-  };
 }

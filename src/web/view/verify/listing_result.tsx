@@ -1,18 +1,20 @@
 import type { ComponentChild } from "preact";
+import { useState } from "preact/hooks";
 import { capital } from "../../../labs/parts/narration.ts";
 import {
   afterRightListing,
-  causeInRows,
+  causeNamed,
   earlierAnswer,
+  listingAnswer,
 } from "../../../report/diagnosis/dump_answer.ts";
-import { type CausesLeft, causeOf, runnableIn } from "../../../report/diagnosis/dump_causes.ts";
+import { type CausesLeft, runnableIn } from "../../../report/diagnosis/dump_causes.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { plural } from "../../../report/words/plural.ts";
 import type { HeldListing, LabSummary, RightStep, ToldListing } from "../../engine/protocol.ts";
 import { ReadRule } from "../parts/read_rule.tsx";
 import { SectionLink } from "../parts/rule_text.tsx";
-import { CauseToCheck, Left, partialInRows, UNKNOWN } from "./causes.tsx";
-import { Explain, Next } from "./next_step.tsx";
+import { Causes, Left } from "./causes.tsx";
+import { Explain, Next, RunOfCause } from "./next_step.tsx";
 import { Rows, ValueTable, Verdict } from "./report.tsx";
 import type { EarlierDump } from "./verification.ts";
 
@@ -27,15 +29,17 @@ export function ListingResult({
     reason = null,
     rows,
     tick,
-    finding,
+    causes,
     isOnly,
     right = null,
-    partial = null,
+    partial,
+    word = "",
   },
   left,
   dump,
   isDiagnosing,
   question,
+  children,
 }: {
   lab: LabSummary;
   subject: Subject;
@@ -46,17 +50,21 @@ export function ListingResult({
   dump: EarlierDump | null;
   isDiagnosing: boolean;
   question: ComponentChild;
+  /** The buttons that share the result. */
+  children: ComponentChild;
 }) {
+  const [chosen, setChosen] = useState(0);
   const [earlier] = left?.left ?? [];
-  // A listing of events is never diagnosed, so only a dump checked before can name the bug.
-  const bug = finding === null ? (earlier?.names[0] ?? partial?.run ?? null) : runnableIn(finding);
-  const state = { ...EMPTY_STATE, subject, tick, bug, open: "messages" };
-  const isOpen = tick !== null && !isDiagnosing && finding === null && earlier === undefined;
-  const cause =
-    finding !== null
-      ? causeInRows(causeOf(finding), { isOnly, effects: lab.effects })
-      : isOpen && partial !== null && partialInRows(partial, lab.step_name);
-  const isAlone = finding === null && !isDiagnosing;
+  // Causes that also give the dump come first, unless the listing alone is sure.
+  const isOwn = isOnly || earlier === undefined;
+  const answer = listingAnswer({ causes, isOnly, partial }, lab.effects);
+  const own = answer.causes[chosen]?.finding ?? null;
+  const bug = isOwn ? own && runnableIn(own) : (earlier?.names[0] ?? null);
+  const isDone = tick !== null && !isDiagnosing;
+  const asked =
+    bug === null || !isDone ? null : { subject, bug, sha256: null, field: null, isFirst: true };
+  const isOpen = isDone && causes.length === 0 && earlier === undefined;
+  const rivals = isOwn ? causes : (left?.left ?? []);
   // A wrong event comes with its rule. The rows after that are background.
   const ruled = rows.findIndex(({ isSection }) => isSection);
   const section = rows[ruled]?.text;
@@ -69,31 +77,69 @@ export function ListingResult({
       ])}
     />
   );
-  const button = tick !== null && (
-    <a class="button primary" href={fragmentOf({ ...state, tab: "explore" })}>
-      See {bug === null ? "the right run" : "both runs"} in {lab.step_name} {tick}
+  const state = { ...EMPTY_STATE, tab: "explore", subject, tick, open: "messages" } as const;
+  const button = tick !== null && asked === null && !isDiagnosing && (
+    <a class="button primary" href={fragmentOf(state)}>
+      See the right run in {lab.step_name} {tick}
     </a>
   );
   const why = (
-    <>
-      {isDiagnosing && <p class="hint working">Looking for the cause…</p>}
-      {cause && (
-        <ul class="causes">
-          <CauseToCheck cause={cause} lab={lab.id} />
-        </ul>
+    <div>
+      {isOwn && tick !== null && (
+        <Causes
+          answer={
+            isOpen && partial === null ? { ...answer, heading: "No cause was found." } : answer
+          }
+          lab={lab.id}
+          isWorking={isDiagnosing}
+          onChosen={setChosen}
+        />
       )}
       {left !== null && (
-        <Left answer={earlierAnswer(left, null, lab.effects, isAlone)} lab={lab.id} />
+        <Left
+          answer={earlierAnswer(left, null, lab.effects, !isOwn || causes.length === 0)}
+          lab={lab.id}
+        />
       )}
-      {isOpen && !cause && right !== null && (
-        <p>
-          <b>No cause was found.</b> {UNKNOWN} Compare what it does in {lab.step_name} {tick} with
-          the right run.
-        </p>
+      {isOpen && partial === null && section !== undefined && (
+        <ReadRule
+          key={section}
+          isOpen
+          lab={lab.id}
+          finding={{ kind: "protocol", bug: null, changes: [{ section, word }] }}
+        />
       )}
       {isOpen && <Explain lab={lab} label="Next" />}
-    </>
+    </div>
   );
+  const wrongLines =
+    right === null ? (
+      <div>
+        {linesOf(section === undefined ? rows : rows.slice(0, ruled + 1))}
+        {section !== undefined && (
+          <details>
+            <summary>The state and the events before</summary>
+            {linesOf(rows.slice(ruled + 1))}
+          </details>
+        )}
+        {button && <p>{button}</p>}
+        {children}
+      </div>
+    ) : (
+      <div>
+        <RightRun right={right} step={`${lab.step_name} ${tick}`}>
+          {button}
+        </RightRun>
+        {tick === 0 && right.changes_total === 0 && (
+          <p>Check how your program sets up its state, and how it writes it.</p>
+        )}
+        <details>
+          <summary>The wrong lines</summary>
+          {linesOf(rows)}
+        </details>
+        {children}
+      </div>
+    );
   return (
     <>
       <Verdict verdict={verdict}>{sentence}</Verdict>
@@ -101,48 +147,28 @@ export function ListingResult({
         {reason !== null && <b>{capital(reason)}.</b>}
         {question}
       </div>
-      {section !== undefined ? (
-        <div class="why">
-          <div>
-            {linesOf(rows.slice(0, ruled + 1))}
-            <details>
-              <summary>The state and the events before</summary>
-              {linesOf(rows.slice(ruled + 1))}
-            </details>
-            {why}
-          </div>
-          <div>
-            <p>{button}</p>
-            <ReadRule
-              key={section}
-              isOpen
-              lab={lab.id}
-              finding={{ kind: "protocol", bug: null, changes: [{ section, word: "" }] }}
-            />
-          </div>
+      {tick !== null ? (
+        <div class="why" aria-busy={isDiagnosing}>
+          {why}
+          {wrongLines}
         </div>
-      ) : right === null ? (
+      ) : (
         <>
           {linesOf(rows)}
-          {why}
-          {button && <p>{button}</p>}
+          {left !== null && why}
+          {children}
         </>
-      ) : (
-        <div class="why">
-          <div>{why}</div>
-          <div>
-            <RightRun right={right} step={`${lab.step_name} ${tick}`}>
-              {button}
-            </RightRun>
-            {tick === 0 && right.changes_total === 0 && (
-              <p>Check how your program sets up its state, and how it writes it.</p>
-            )}
-            <details>
-              <summary>The wrong lines</summary>
-              {linesOf(rows)}
-            </details>
-          </div>
-        </div>
+      )}
+      {asked !== null && (
+        <RunOfCause
+          key={bug}
+          {...{ lab, asked }}
+          headingOf={(found) =>
+            found?.parting
+              ? `What ${causeNamed(rivals.length, isOwn ? chosen : 0)} does to the run`
+              : null
+          }
+        />
       )}
       {verdict === "match" && dump?.isRight === false && (
         <Next action={afterRightListing(of, dump.command)} />

@@ -1,20 +1,15 @@
 import type { ComponentChild } from "preact";
-import { capital } from "../../../labs/parts/narration.ts";
-import {
-  type AnswerRow,
-  type NextAction,
-  nextAction,
-  wayOf,
-} from "../../../report/diagnosis/dump_answer.ts";
+import { useState } from "preact/hooks";
+import { type NextAction, nextAction, wayOf } from "../../../report/diagnosis/dump_answer.ts";
 import { runnableIn, whyOf } from "../../../report/diagnosis/dump_causes.ts";
-import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
+import type { Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import type { Given } from "../../engine/client.ts";
 import type { Elsewhere } from "../../engine/elsewhere.ts";
-import type { LabSummary } from "../../engine/protocol.ts";
+import type { Departure, LabSummary } from "../../engine/protocol.ts";
 import { useSettled } from "../explore/explore_hooks.ts";
 import { CopyLine } from "../parts/copy.tsx";
-import { Rows } from "./report.tsx";
+import { useLoaded } from "../parts/lazy.ts";
 import { useAwaitedScenario } from "./submission.ts";
 import { seenScenarios } from "./verification.ts";
 
@@ -29,60 +24,41 @@ export interface Diagnosed {
   readonly chosen?: number;
 }
 
-/** What the chosen cause does to the run: the step in which the runs begin to differ, the harm, and folded, the other steps. */
+const loadReplay = () => import("./replay.tsx");
+
+/** What the chosen cause of a dump does to the run. */
 export function Way(all: Diagnosed) {
-  const { lab, elsewhere } = all;
+  const { report, lab, elsewhere, chosen } = all;
   const asked = askedRun(all);
-  const { result } = useSettled("departure", asked);
-  const way = wayOf(all.report, elsewhere.length > 0, result, all.chosen);
-  if (asked !== null && result === null && way === null) {
-    return <p class="steps hint">Comparing both runs…</p>;
+  const headingOf = (found: Departure | null) =>
+    wayOf(report, elsewhere.length > 0, found, chosen)?.heading ?? null;
+  return <RunOfCause key={JSON.stringify(asked)} {...{ lab, asked, headingOf }} />;
+}
+
+/** What a cause does to the run. `headingOf` gets null until both runs are compared; if it returns null, there is nothing to tell. */
+export function RunOfCause({
+  lab,
+  asked,
+  headingOf,
+}: {
+  lab: LabSummary;
+  asked: Given<"departure"> | null;
+  headingOf(departure: Departure | null): string | null;
+}) {
+  const [unloaded, setUnloaded] = useState<string | null>(null);
+  const { result, fault } = useSettled("departure", asked);
+  const Loaded = useLoaded(asked !== null, loadReplay, setUnloaded);
+  const heading = headingOf(result);
+  if ((fault ?? unloaded) !== null) return <p class="fault">{fault ?? unloaded}</p>;
+  if (asked !== null && (result === null || Loaded === null)) {
+    return <p class="replay hint working">Comparing both runs…</p>;
   }
-  if (way === null) return null;
-  const first = way.rows[0]?.[2];
-  const linkTo = (moment: AnswerRow[2]) =>
-    fragmentOf({ ...EMPTY_STATE, tab: "explore", ...moment });
-  const rows = way.rows.map(([label, text, moment]) => {
-    const link = moment && (
-      <a key={label} href={linkTo(moment)}>
-        {label}
-      </a>
-    );
-    return [link ?? label, text] as const;
-  });
-  const second = way.rows.findIndex(([, , moment], i) => i > 0 && moment !== undefined);
-  // The harm is the last row.
-  const end = rows.length - (result?.parting?.harm ? 1 : 0);
-  const folded = second < 0 ? [] : rows.slice(second, end);
+  if (heading === null) return null;
+  if (result?.parting && Loaded) return <Loaded.Replay {...{ lab, heading }} departure={result} />;
   return (
-    <div class="next steps">
-      <p>
-        <b>{way.heading}</b>
-      </p>
-      {first !== undefined && (
-        <a class={`way button${elsewhere.length === 0 ? " primary" : ""}`} href={linkTo(first)}>
-          See both runs in {lab.step_name} {first.tick}
-        </a>
-      )}
-      <Rows rows={rows.filter((row) => !folded.includes(row))} />
-      {folded.length > 0 && (
-        <details>
-          <summary>The rest of the run</summary>
-          <Rows rows={folded} />
-        </details>
-      )}
-      {first !== undefined && lab.scope.reign !== undefined && (
-        <details>
-          <summary>What the words mean</summary>
-          <p class="words">
-            <dfn>Scenario</dfn>: the flags of a run. <dfn>{capital(lab.step_name)}</dfn>: one step
-            of it. <dfn>{capital(lab.scope.reign.word)}</dfn>: each election begins a new one.{" "}
-            <dfn>Quorum</dfn>: more than half of the nodes. <dfn>Committed</dfn>: no later leader
-            may replace it.
-          </p>
-        </details>
-      )}
-    </div>
+    <p class="steps">
+      <b>{heading}</b>
+    </p>
   );
 }
 

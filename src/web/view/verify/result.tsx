@@ -3,11 +3,11 @@ import { useMemo, useState } from "preact/hooks";
 import { decodeValue, hex, hexOffset } from "../../../dump/value.ts";
 import { dumpFileLine } from "../../../labs/parts/dumping_line.ts";
 import { triedInWords } from "../../../report/diagnosis/diagnosis_text.ts";
-import { earlierAnswer, type NextAction } from "../../../report/diagnosis/dump_answer.ts";
+import { answerOf, earlierAnswer, type NextAction } from "../../../report/diagnosis/dump_answer.ts";
 import {
   type CausesLeft,
-  dumpCauses,
   isDamagedOnly,
+  narrowed,
   whyOf,
 } from "../../../report/diagnosis/dump_causes.ts";
 import { linkedValue } from "../../../report/page_link.ts";
@@ -47,6 +47,7 @@ export function ResultHead({
   question,
   left,
   onSubject,
+  children,
 }: {
   verified: Verified;
   subject: Subject;
@@ -60,8 +61,11 @@ export function ResultHead({
   /** What this dump says of the causes of an earlier one. */
   left: CausesLeft | null;
   onSubject(subject: Subject): void;
+  /** The buttons that share the result. */
+  children: ComponentChild;
 }) {
-  const report = fittingFirst(given, left);
+  const report = narrowed(given, left);
+  const isNarrowed = report !== given;
   const [chosen, setChosen] = useState(0);
   const isDamaged = wasDamaged(report);
   const wrong = isDamaged ? null : wrongFieldIn(report);
@@ -108,7 +112,7 @@ export function ResultHead({
         )}
         {question}
       </div>
-      {earlier}
+      {!isNarrowed && earlier}
       {report.verdict === "match" ? (
         <p class="note">
           {`This is the dump of ${subject.scenario === null ? "your run" : `scenario ${subject.scenario}`}: ${run}. `}
@@ -121,20 +125,24 @@ export function ResultHead({
         <div class="why" aria-busy={isDiagnosing}>
           <div>
             <Causes
-              {...{ report, isImpossible, left }}
-              effects={lab.effects}
+              answer={answerOf(report, { isImpossible, effects: lab.effects })}
+              lab={lab.id}
               onChosen={setChosen}
               isWorking={isDiagnosing && !isUnreadable}
             />
-            {isDone && <NextStep {...{ report, subject, lab, elsewhere, onSubject }} />}
+            {isNarrowed && earlier}
           </div>
           <div>
-            {isDone && <Way key={chosen} {...{ report, subject, lab, elsewhere, chosen }} />}
             {report.verdict === "mismatch" && !isDamaged && sides !== null && (
               <DifferingFields sides={sides} />
             )}
+            {isDone && <NextStep {...{ report, subject, lab, elsewhere, onSubject }} />}
+            {children}
           </div>
         </div>
+      )}
+      {report.verdict !== "match" && isDone && (
+        <Way {...{ report, subject, lab, elsewhere, chosen }} />
       )}
       {more !== null && (
         <Next action={more} isPrimary={false}>
@@ -151,6 +159,7 @@ export function ResultHead({
           )}
         </Next>
       )}
+      {report.verdict === "match" && children}
     </>
   );
 }
@@ -212,17 +221,6 @@ function afterMatch(
   };
 }
 
-/** The report with the causes last that don't fit the right dumps before it. */
-function fittingFirst(report: Report, left: CausesLeft | null): Report {
-  const { diagnosis } = report;
-  if (diagnosis === null || !left?.passed.length) return report;
-  const out = dumpCauses(diagnosis)
-    .filter(({ title }) => left.out.includes(title))
-    .flatMap(({ findings }) => findings);
-  const findings = [...diagnosis.findings.filter((one) => !out.includes(one)), ...out];
-  return { ...report, diagnosis: { ...diagnosis, findings } };
-}
-
 /** Checks a link without its dump: says whether the right dump has the expected value that the link names. */
 function checkedInWords(sides: Sides | null, expected: Uint8Array, finding: LinkedFinding): string {
   const ask = "Drop the dump to see its bytes.";
@@ -253,7 +251,6 @@ export function ResultBody({
   complete,
   onSelect,
   onForget,
-  children,
 }: {
   verified: Verified;
   at: string | null;
@@ -265,8 +262,6 @@ export function ResultBody({
   onSelect(at: string): void;
   /** Deletes the dump from the browser's storage; null if it isn't there. */
   onForget: (() => void) | null;
-  /** The buttons that share the result. */
-  children: ComponentChild;
 }) {
   const { actual, provenance, diagnosis, lab, scenario } = report;
   const name = `${lab}-${scenario ?? "scenario"}`;
@@ -279,7 +274,6 @@ export function ResultBody({
   ] as const;
   return (
     <>
-      {children}
       {sides === null ? (
         <p class="hint">These dumps are too large to be shown byte by byte.</p>
       ) : (

@@ -4,14 +4,14 @@ import {
   answerLines,
   answerOf,
   type BesideReport,
-  causeLines,
   circumstanceLines,
   earlierAnswer,
+  listingAnswer,
   scenarioAsKnown,
   type WholeAnswer,
   wayOf,
 } from "../../../report/diagnosis/dump_answer.ts";
-import { type CausesLeft, whyOf } from "../../../report/diagnosis/dump_causes.ts";
+import { type CausesLeft, narrowed, whyOf } from "../../../report/diagnosis/dump_causes.ts";
 import { renderVerdict } from "../../../report/exam/verdict_text.ts";
 import { linkedFinding, pageUrl } from "../../../report/page_link.ts";
 import {
@@ -30,7 +30,6 @@ import { IS_LOCAL } from "../parts/copy.tsx";
 import type { HeldDump } from "../parts/props.ts";
 import { ruleOf } from "../parts/read_rule.tsx";
 import { Share, withLink } from "../parts/share.tsx";
-import { partialInRows } from "./causes.tsx";
 import { askedRun, type Diagnosed, nextOf } from "./next_step.tsx";
 import type { Explained } from "./verification.ts";
 
@@ -100,7 +99,10 @@ export function ShareDump({
   const answerTo = async (found: Report) => {
     const [{ subject }, { elsewhere }] = [checked, await explained];
     if (subject === null || found.verdict === "match") return null;
-    return wholeAnswer({ report: found, subject, lab: summary, elsewhere }, { isImpossible, left });
+    return wholeAnswer(
+      { report: narrowed(found, left), subject, lab: summary, elsewhere },
+      { isImpossible },
+    );
   };
   const text = async () => {
     const found = await complete();
@@ -170,15 +172,22 @@ function heldInWords(held: HeldDump | null, { state, isTooLarge }: Checked): str
 
 export function ShareListing({
   listing,
-  told: { verdict, sentence, report, rows, finding, partial },
+  told: { verdict, sentence, report, rows, causes, isOnly, partial },
   lab,
   ...checked
 }: Checked & { lab: Diagnosed["lab"]; listing: HeldListing; told: ToldListing }) {
   const { subject, state, isTooLarge, left } = checked;
   const guess = guessIn(state);
+  const isOwn = isOnly || !left?.left.length;
+  // The report on digests has its causes already.
+  const isListed = isOwn && (listing.of === "events" || partial !== null);
+  const answer = listingAnswer({ causes, isOnly, partial }, lab.effects);
+  const earlier = left && earlierAnswer(left, null, {}, !isOwn || causes.length === 0);
   const beside = blocksOf([
-    circumstanceLines({ guess, earlier: left && earlierAnswer(left, null, {}, finding === null) }),
-    partial && !left?.left.length ? causeLines(partialInRows(partial, lab.step_name)) : [],
+    circumstanceLines({ guess, earlier }),
+    isListed && answer.causes.length > 0
+      ? answerLines({ ...answer, way: null, rule: null, next: null })
+      : [],
   ]);
   const below = report.indexOf("\n") + 1;
   const text = report.slice(0, below) + beside + report.slice(below);
@@ -188,7 +197,7 @@ export function ShareListing({
     const { htmlOfListing } = await import("../../../report/formats/html.ts");
     const page = IS_LOCAL ? null : link;
     const ofEvent = rows.filter((row) => row.isSection).map((row) => row.text);
-    const sections = [...ofEvent, finding?.changes[0]?.section ?? null];
+    const sections = [...ofEvent, causes[0]?.finding.changes[0]?.section ?? null];
     return htmlOfListing({ verdict, sentence, text, page, sections }, listing.name);
   };
   return (

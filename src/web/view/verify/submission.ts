@@ -181,7 +181,10 @@ export function useSubmission(
         setRecognised(found ?? "unknown");
         // Unknown hashes and listings are checked against the default subject.
         const id = found?.is_right ? null : found?.subject.scenario;
-        const guess = id == null ? null : { id, others: found?.others ?? [] };
+        const others = found?.others ?? [];
+        // The user has just been asked for the dump of this scenario.
+        const isAskedFor = held !== null && id === before.awaited && others.length === 0;
+        const guess = id == null || isAskedFor ? null : { id, others };
         change({ subject: found?.subject ?? shown, guess });
       },
       ({ message }: EngineError) => isWanted && setFault(message),

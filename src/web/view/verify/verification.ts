@@ -1,5 +1,11 @@
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
-import { type CausesLeft, dumpCauses, whyOf } from "../../../report/diagnosis/dump_causes.ts";
+import {
+  type CausesLeft,
+  type DumpCause,
+  dumpCauses,
+  nameIn,
+  whyOf,
+} from "../../../report/diagnosis/dump_causes.ts";
 import type { Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import type { Result } from "../../engine/client.ts";
@@ -9,7 +15,6 @@ import type {
   EarlierCauses,
   HeldListing,
   JobFault,
-  SeenDump,
   ToldListing,
   Verified,
 } from "../../engine/protocol.ts";
@@ -62,7 +67,7 @@ export function useVerification(
       const given = {
         subject,
         submission: { dump, sha256 },
-        passed: passesBeside(subject).flatMap((one) => one.subject.scenario ?? []),
+        passed: seenBeside(subject).flatMap((one) => (one.isRight && one.subject.scenario) || []),
         origin: IS_LOCAL ? null : location.origin,
       };
       const verified = await ask("verify", given);
@@ -87,7 +92,7 @@ export function useVerification(
 }
 
 /** The causes of the last wrong dump. Kept outside the view, which is created again while a file is recognised. */
-let last: (EarlierCauses & { readonly isOnly: boolean }) | null = null;
+let last: CheckedDump | null = null;
 
 /** The last dump that got a verdict, for the listing that follows it. */
 export interface EarlierDump {
@@ -109,30 +114,66 @@ export function useEarlierDump(subject: Subject, shown: EarlierDump | null): Ear
   return lastDump !== null && isSame(lastDump.subject, subject) ? lastDump : null;
 }
 
-/** The last dump of each listed scenario so far, the newest first. */
-let seen: readonly (SeenDump & { readonly isRight: boolean })[] = [];
+interface CheckedDump extends EarlierCauses {
+  readonly isRight: boolean;
+  /** Whether its cause was sure. The user has then been told to fix it. */
+  readonly isOnly: boolean;
+}
+
+/** The last dump of each run so far that is right or has causes, the newest first. */
+let seen: readonly CheckedDump[] = [];
 
 export function seenScenarios(lab: string): string[] {
   return seen.flatMap(({ subject }) => (subject.lab === lab && subject.scenario) || []);
 }
 
-function passesBeside(subject: Subject): readonly SeenDump[] {
-  const others = seen.filter((one) => one.isRight && !isSame(one.subject, subject));
-  return others.filter((one) => one.subject.lab === subject.lab);
+/** The dumps of the lab's other runs. */
+function seenBeside(subject: Subject): CheckedDump[] {
+  return seen.filter((one) => one.subject.lab === subject.lab && !isSame(one.subject, subject));
 }
 
-/** How many right dumps the causes of a wrong one are tried with. */
-const PASSES = 6;
+/** How many earlier dumps the causes of a wrong one are tried with. */
+const EARLIER = 6;
 
 /** The causes of the last wrong dump if it has this subject. A listing may rule some of them out. */
 export function earlierCauses(subject: Subject): EarlierCauses | null {
   return last !== null && isSame(last.subject, subject) ? last : null;
 }
 
-/**
- * Remembers the causes of a dump. If a dump of another run had unsure causes before, says which of those are left. Otherwise it says
- * which of its own don't fit the right dumps before it.
- */
+/** Finds the causes that give a dump and all earlier ones. If there are none, those that fit the dump before, or the right ones. */
+async function causesBeside(
+  own: CheckedDump,
+  earlier: CheckedDump | null,
+): Promise<CausesLeft | null> {
+  const others = seenBeside(own.subject)
+    .filter(({ isOnly }) => !isOnly)
+    .slice(0, EARLIER);
+  const passed = others.filter(({ isRight }) => isRight);
+  if (own.causes.length > 0 && others.length > passed.length) {
+    // The search for causes ends after some, so an earlier dump may have one that this dump's list lacks.
+    const all = [own, ...others].flatMap(({ causes }) => causes);
+    const causes = [...Map.groupBy(all, ({ title }) => title).values()].map((alike) => ({
+      ...(alike[0] as DumpCause),
+      names: [...new Set(alike.flatMap(({ names }) => names))],
+      findings: [
+        ...new Map(
+          alike
+            .toReversed()
+            .flatMap(({ findings }) => findings)
+            .map((one) => [nameIn(one), one]),
+        ).values(),
+      ],
+    }));
+    const found = await ask("causes_left", { ...own, causes, passed: others });
+    if (found.left.length > 0) return found;
+  }
+  if (earlier !== null) return ask("causes_left", { ...earlier, later: own });
+  if (own.causes.length === 0 || passed.length === 0) return null;
+  const found = await ask("causes_left", { ...own, passed });
+  return found.out.length > 0 ? found : null;
+}
+
+/** Remembers a dump and its causes, and compares them with what the earlier dumps say. */
 export function useCausesLeft(
   subject: Subject,
   { verified, isDiagnosing }: Verification,
@@ -141,35 +182,32 @@ export function useCausesLeft(
   const [found, setFound] = useState<{ of: Report; left: CausesLeft } | null>(null);
   useEffect(() => {
     if (report === undefined) return;
-    const [earlier, { sha256 }] = [last, report.actual];
+    const { sha256 } = report.actual;
     const causes = dumpCauses(report.diagnosis ?? { findings: [] }).filter(
       ({ names }) => names.length > 0,
     );
+    const [isRight, { isExplained, isOnly }] = [report.verdict === "match", whyOf(report)];
     // A dump that is right for another scenario says nothing yet: the user is asked to check it there.
-    if (causes.length === 0 && report.verdict !== "match" && whyOf(report).isExplained) return;
-    // After a sure cause, the user has been told to fix it.
+    if (causes.length === 0 && !isRight && isExplained) return;
     const isLater =
-      earlier?.subject.lab === subject.lab &&
-      !earlier.isOnly &&
-      earlier.sha256 !== sha256 &&
-      !isSame(earlier.subject, subject);
-    const isRight = report.verdict === "match";
-    seen = seen.filter((one) => !isSame(one.subject, subject));
-    const passed = passesBeside(subject);
-    if (subject.scenario !== null && subject.after === null && (isRight || causes.length > 0)) {
-      seen = [{ subject, sha256, isRight }, ...seen];
-    }
-    last = causes.length === 0 ? null : { subject, causes, sha256, isOnly: whyOf(report).isOnly };
-    const given = isLater
-      ? { ...earlier, later: { subject, sha256 } }
-      : last !== null && passed.length > 0 && { ...last, passed: passed.slice(0, PASSES) };
-    if (given === false) return;
-    ask("causes_left", given).then(
+      last?.subject.lab === subject.lab &&
+      !last.isOnly &&
+      last.sha256 !== sha256 &&
+      !isSame(last.subject, subject);
+    const [earlier, own] = [isLater ? last : null, { subject, sha256, causes, isRight, isOnly }];
+    const again = seen.find((one) => isSame(one.subject, subject));
+    // Another dump of the same run is from a changed program, so its wrong dumps so far no longer count.
+    if (again !== undefined && again.sha256 !== sha256) seen = seen.filter((one) => one.isRight);
+    seen = seen.filter((one) => one !== again);
+    if (subject.after === null && (isRight || causes.length > 0)) seen = [own, ...seen];
+    last = causes.length === 0 ? null : own;
+    causesBeside(own, earlier).then(
       (left) => {
+        if (left === null) return;
         if (left.left.length > 0 && isRight) last ??= earlier && { ...earlier, causes: left.left };
-        else if (left.left.length > 0 && !isLater && last?.sha256 === sha256)
-          last = { ...last, causes: left.left };
-        if (isLater || left.out.length > 0) setFound({ of: report, left });
+        else if (left.left.length > 0 && left.passed.length > 0 && last === own)
+          last = { ...own, causes: left.left };
+        setFound({ of: report, left });
       },
       // Another dump is checked now.
       () => undefined,
@@ -186,7 +224,7 @@ interface ToldOfListing {
   readonly fault: JobFault | null;
 }
 
-/** Compares a listing whenever it or the subject changes. Then diagnoses it if it is a wrong listing of digests. */
+/** Compares a listing whenever it or the subject changes. Then diagnoses it if it is wrong. */
 export function useListing(
   subject: Subject,
   held: HeldListing | null,
@@ -203,18 +241,15 @@ export function useListing(
     };
     const compare = async ({ of, listing }: HeldListing) => {
       const given = { subject, listing };
-      const isDigests = of === "digests";
-      const first = await (isDigests
-        ? ask("digests", { ...given, diagnoses: false })
-        : ask("events", given));
+      const first = await ask(of, { ...given, diagnoses: false });
       setIfWanted(first);
       if (isWanted) setDiagnosing(true);
       if (isWanted && earlier !== null) {
         const found = await ask("causes_left", { ...earlier, of, listing });
         if (isWanted) setLeft(found);
       }
-      if (!isWanted || first.tick === null || !isDigests) return;
-      setIfWanted(await ask("digests", { ...given, diagnoses: true }));
+      if (!isWanted || first.tick === null) return;
+      setIfWanted(await ask(of, { ...given, diagnoses: true }));
     };
     setTold(null);
     setLeft(null);

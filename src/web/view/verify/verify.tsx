@@ -237,19 +237,29 @@ export function VerifyView({
             {...{ verified, elsewhere, subject, lab, isDiagnosing, left, question }}
             finding={claim}
             onSubject={choose}
-          />
+          >
+            <ShareDump
+              {...{ ...shared, held, verified, lab, link, left }}
+              explained={verification.complete}
+            >
+              {verified.sides !== null && (isFolded || report?.verdict !== "match") && (
+                <button type="button" onClick={() => (isFolded ? showBytesOf(given) : goToBytes())}>
+                  Show the bytes
+                </button>
+              )}
+            </ShareDump>
+          </ResultHead>
         )}
         {isTold && isShown && listing !== null && (
           <Told.ListingResult
             {...{ lab, subject, question, dump, ...told }}
             of={listing.of}
             told={told.told}
-          />
+          >
+            <ShareListing {...{ ...shared, lab, listing }} told={told.told} left={told.left} />
+          </Told.ListingResult>
         )}
       </div>
-      {isTold && isShown && listing !== null && (
-        <ShareListing {...{ ...shared, lab, listing }} told={told.told} left={told.left} />
-      )}
       {verified !== null && isShown && (
         <ResultBody
           {...{ verified, complete }}
@@ -260,21 +270,15 @@ export function VerifyView({
           onForget={
             held !== null && held.dump.length > LIMITS.linked_dump_bytes ? submission.forget : null
           }
-        >
-          <ShareDump
-            {...{ ...shared, held, verified, lab, link, left }}
-            explained={verification.complete}
-          >
-            {isFolded && verified.sides !== null && (
-              <button type="button" onClick={() => showBytesOf(given)}>
-                Show the bytes
-              </button>
-            )}
-          </ShareDump>
-        </ResultBody>
+        />
       )}
     </div>
   );
+}
+
+function goToBytes(): void {
+  document.querySelector(".browser")?.scrollIntoView({ block: "center" });
+  document.querySelector<HTMLElement>(".panes")?.focus({ preventScroll: true });
 }
 
 const labelOf = (verdict: string): string => `${capital(verdict).replaceAll("-", " ")}.`;
@@ -286,8 +290,8 @@ function saidOf(
   { told, isDiagnosing: isSearching }: ReturnType<typeof useListing>,
 ): ComponentProps<typeof Announcement> {
   if (told !== null) {
-    const { verdict, sentence, finding } = told;
-    const cause = isSearching || finding === null ? null : `${finding.title}.`;
+    const { verdict, sentence, causes } = told;
+    const cause = isSearching || causes[0] === undefined ? null : `${causes[0].title}.`;
     return { verdict: `${labelOf(verdict)} ${sentence}`, cause };
   }
   if (verified === null) return NOTHING;

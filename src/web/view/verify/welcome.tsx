@@ -27,18 +27,27 @@ export function Welcome({
   const subject = shownFirst(labs);
   const lab = labs.find(({ id }) => id === subject.lab);
   const name = lab?.name ?? "";
+  const lesson = fragmentOf({ ...EMPTY_STATE, tab: "explore", subject, play: true });
   return (
     <div class="welcome">
       <h1>Find where your program goes wrong</h1>
       <p>
-        Assay names the first value in which two outputs differ. If your program follows one of its
-        specifications, such as {name}, it can often name your bug and replay it.
+        Assay names the first value in which two outputs differ. If your program follows one of its{" "}
+        <a href={SPECIFICATION}>specifications</a>, such as {name}, it can often name your bug and
+        replay it.
       </p>
+      <a class="to-lesson" href={lesson}>
+        New to {name}? See how it works
+      </a>
       <div class="doors">
         <FileDoor {...{ labs, fault, onFiles }} title="Check what your program wrote" shown={lab}>
           <Example onClick={onExample}>
             A {name} dump with a bug: <b>node 2, commit_index is 2, expected 3</b>
-            Likely cause: <span>An empty AppendEntries does not commit</span>
+            Cause: <span>An empty AppendEntries does not commit</span>
+            <span class="replayed" aria-hidden="true">
+              <ExampleLog run="Right run" last="committed" />
+              <ExampleLog run="With the bug" last="pending" />
+            </span>
           </Example>
           <TwoFilesExample onClick={onTwoFiles} />
         </FileDoor>
@@ -49,15 +58,24 @@ export function Welcome({
             dump with a right run like this one.
           </p>
           {election}
-          <a
-            class="button primary"
-            href={fragmentOf({ ...EMPTY_STATE, tab: "explore", subject, play: true })}
-          >
+          <a class="button primary" href={lesson}>
             Play it, and unplug the leader
           </a>
         </section>
       </div>
     </div>
+  );
+}
+
+/** The log of the example's node 2, as its replay shows it. */
+function ExampleLog({ run, last }: { run: string; last: "committed" | "pending" }) {
+  return (
+    <>
+      {run}
+      <i>cmd-0</i>
+      <i>cmd-1</i>
+      <i class={last}>cmd-2 {last}</i>
+    </>
   );
 }
 
@@ -120,13 +138,8 @@ export function FileDoor({
           </p>
         )}
         <p>
-          <b>One dump</b>, the saved state of your{" "}
-          {listed(
-            labs.map(({ name }) => name),
-            "or",
-          )}
-          : see what is wrong, and why. Your program must follow{" "}
-          <a href={SPECIFICATION}>our specification</a>.
+          <b>Is the hash of your {shown?.name} wrong?</b> Run it with <code>--dump</code>, which
+          saves its final state, and drop that file.
         </p>
         <p>
           <b>Two files</b> of any program (binary, JSON or logs): see where they differ.
@@ -134,8 +147,13 @@ export function FileDoor({
         <details>
           <summary>How do I write a dump?</summary>
           <p>
-            The specification defines the bytes of a dump, and also the random numbers of a run.
-            Assay's folder <code>conformance/ports</code> has right programs in Go, Rust and C++.
+            Your program must follow our specification of{" "}
+            {listed(
+              labs.map(({ name }) => name),
+              "or",
+            )}
+            . It defines the bytes of a dump, and also the random numbers of a run. Assay's folder{" "}
+            <code>conformance/ports</code> has right programs in Go, Rust and C++.
           </p>
           {shown?.scenarios[0] !== undefined && (
             <p>

@@ -1,0 +1,151 @@
+import { changedScenarios } from "../../diagnose/changed_scenario.ts";
+import { diagnoseEvents, type SeenEvents } from "../../diagnose/diagnose_events.ts";
+import { digestsOf } from "../../digests/digests.ts";
+import { wholeRun } from "../../digests/listing_comparator.ts";
+import { WorkLimitError } from "../../errors.ts";
+import type { EventRecord } from "../../events/event_lines.ts";
+import { judgeEvents } from "../../judge/judge_events.ts";
+import { judgeListing } from "../../judge/judge_listing.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import type { Bug } from "../../labs/parts/bug.ts";
+import { isOnlyCause } from "../../report/diagnosis/diagnosis_text.ts";
+import { diagnosisDocument, findingDocument } from "../../report/diagnosis/diagnosis_words.ts";
+import { dumpCauses } from "../../report/diagnosis/dump_causes.ts";
+import { runInWords } from "../../report/runs/asked_run.ts";
+import { eventsReport, eventsTold, renderEventsReport } from "../../report/runs/events_report.ts";
+import {
+  listingReport,
+  listingTold,
+  renderListingReport,
+} from "../../report/runs/listing_report.ts";
+import { eventInWords } from "../../report/runs/trace_words.ts";
+import type { DiagnosisDocument, FindingDocument } from "../../report/schema.ts";
+import type { Account } from "../../trace/account.ts";
+import { versionsOf } from "../../version.ts";
+import { firstWrongStep, UNBOUNDED } from "./causes_left.ts";
+import { explainedStory } from "./explained_story.ts";
+import type { About, RightStep, ToldListing } from "./protocol.ts";
+import { scenarioOfSubject } from "./subject.ts";
+
+interface Listed extends About {
+  readonly listing: Uint8Array;
+  /** Whether to search for the cause, which takes longer. */
+  readonly diagnoses: boolean;
+}
+
+export async function toldEventListing({
+  subject,
+  listing,
+  diagnoses,
+}: Listed): Promise<ToldListing> {
+  const scenario = await scenarioOfSubject(subject);
+  const lines: SeenEvents["lines"][number][] = [];
+  const onEvent = (event: EventRecord) => {
+    if (diagnoses) lines.push([JSON.stringify(event), Number(event["tick"])]);
+  };
+  const options = { mostLines: UNBOUNDED, onEvent };
+  const findings = await judgeEvents(
+    scenario,
+    wholeRun(scenario),
+    (push) => push(listing),
+    options,
+  );
+  const report = eventsReport(findings, await versionsOf(scenario.lab), null);
+  const { verdict, first_difference: first } = report;
+  const tick = first?.tick ?? null;
+  const isSought = diagnoses && verdict === "mismatch" && tick !== null;
+  const found = isSought ? await diagnoseEvents(scenario, { lines, wrong: tick }) : null;
+  return {
+    ...{ verdict, tick, run: runInWords(scenario), report: renderEventsReport(scenario, report) },
+    ...eventsTold(scenario, report),
+    word:
+      first?.members[0] && first.expected?.["kind"] === "sent" ? `${first.expected["type"]}{` : "",
+    ...causeIn(found && diagnosisDocument(scenario.lab, found)),
+  };
+}
+
+export async function toldDigests({ subject, listing, diagnoses }: Listed): Promise<ToldListing> {
+  const scenario = await scenarioOfSubject(subject);
+  const options = { limits: { lines: UNBOUNDED, hashed_bytes: UNBOUNDED }, diagnoses };
+  const findings = await judgeListing(
+    scenario,
+    wholeRun(scenario),
+    (push) => push(listing),
+    options,
+  );
+  const report = listingReport(findings, await versionsOf(scenario.lab), null);
+  const { verdict, first_divergence: first, diagnosis } = report;
+  // If only the numbers of the lines differ, no step is wrong.
+  const tick = first === null || first.shift?.cause === "numbering" ? null : first.step;
+  const cause = causeIn(diagnosis);
+  const isOpen = diagnosis !== null && cause.causes.length === 0 && first !== null;
+  return {
+    ...{ verdict, tick, run: runInWords(scenario), report: renderListingReport(scenario, report) },
+    ...listingTold(scenario, report),
+    ...cause,
+    right: findings.account && rightStep(scenario, findings.account),
+    partial: isOpen ? await partialCause(scenario, listing, first) : null,
+  };
+}
+
+function causeIn(diagnosis: DiagnosisDocument | null) {
+  const causes = dumpCauses(diagnosis ?? { findings: [] });
+  return {
+    causes,
+    partial: diagnosis?.findings.find(({ gives }) => gives === "part") ?? null,
+    isOnly: causes.length > 0 && diagnosis !== null && isOnlyCause(diagnosis),
+  };
+}
+
+/** More events are in Explore. */
+const TOLD_EVENTS = 4;
+
+/** What the right run does in a step, and by which rules. */
+function rightStep(scenario: Scenario, account: Account): RightStep {
+  const { step, changes, changes_total } = account;
+  const story = explainedStory(scenario, step, step);
+  const told = story.events.flatMap(({ step: own, sentence }, i) =>
+    own === step ? [{ sentence, rule: story.reasons[i]?.rule ?? null }] : [],
+  );
+  // The story leaves out plain answers, and tells a message in the step in which it first arrives.
+  const listed = account.events.map((event) => ({
+    sentence: eventInWords(scenario.lab, event),
+    rule: null,
+  }));
+  const [events, total] = told.length > 0 ? [told, told.length] : [listed, account.events_total];
+  const shown = events.slice(0, TOLD_EVENTS);
+  return { events: shown, more_events: total - shown.length, changes, changes_total };
+}
+
+/** The known bug that gives the most lines of a listing, if these include its first wrong one. */
+async function partialCause(
+  scenario: Scenario,
+  listing: Uint8Array,
+  { step, actual_sha256 }: { readonly step: number; readonly actual_sha256: string },
+): Promise<FindingDocument | null> {
+  let [best, most]: [Bug | null, number] = [null, step];
+  for (const bug of scenario.lab.bugs) {
+    if (bug.kind === "transport") continue;
+    for (const { scenario: changed } of await changedScenarios(scenario, bug.id)) {
+      try {
+        // One line is much quicker to compare than all.
+        if ((await digestIn(changed, step)) !== actual_sha256) continue;
+        const until = (await firstWrongStep(changed, listing)) ?? scenario.steps;
+        if (until > most) [best, most] = [bug, until];
+      } catch (error) {
+        if (!(error instanceof WorkLimitError)) throw error;
+      }
+    }
+  }
+  if (best === null) return null;
+  const ground = { kind: "listing", until: most } as const;
+  const rest = { changes: [], changes_total: 0, confirm: [] };
+  return findingDocument(scenario.lab, { certainty: "consistent", bugs: [best], ground, ...rest });
+}
+
+async function digestIn(scenario: Scenario, step: number): Promise<string | null> {
+  for await (const { sha256 } of digestsOf(scenario, { from: step, until: step + 1, stride: 1 })) {
+    return sha256;
+  }
+  return null;
+}

@@ -1,0 +1,82 @@
+import { describe, expect, test } from "vitest";
+import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
+import { digestsOf } from "../../src/digests/digests.ts";
+import { wholeRun } from "../../src/digests/listing_comparator.ts";
+import { utf8Bytes } from "../../src/dump/utf8_bytes.ts";
+import { listedEvents } from "../../src/events/events_of_run.ts";
+import { findLab } from "../../src/labs/index.ts";
+import { mutantsOf } from "../../src/mutants/index.ts";
+import { scenarioOfSubject } from "../../src/web/engine/subject.ts";
+import { toldDigests, toldEventListing } from "../../src/web/engine/told_listing.ts";
+
+const parameters = { seed: "42", nodes: "3", rounds: "300", proposals: "2" };
+const subject = { lab: "raft", scenario: null, parameters, after: null };
+const right = await scenarioOfSubject(subject);
+const withBug = async (bug: string) => (await changedScenarios(right, bug))[0].scenario;
+
+describe("a listing of digests", () => {
+  /** What is told of a run's listing, in which all lines from a step on are damaged. */
+  async function told(run: typeof right, damaged: number, of: object = subject) {
+    let text = "";
+    for await (const { step, sha256 } of digestsOf(run, { ...wholeRun(run), until: 300 })) {
+      text += `${step} ${step < damaged ? sha256 : "0".repeat(64)}\n`;
+    }
+    return toldDigests({ subject: of, listing: utf8Bytes(text), diagnoses: of === subject });
+  }
+
+  test("has a known bug as a partial cause only if that gives the first wrong line", async () => {
+    expect((await told(await withBug("quorum-minus-one"), 250)).partial).toMatchObject({
+      bug: "quorum-minus-one",
+      evidence: expect.stringContaining("before tick 250"),
+    });
+    expect((await told(right, 250)).partial).toBeNull();
+  });
+
+  test("tells the events of its first wrong step", async () => {
+    const { right: step } = await told(right, 239, { ...subject });
+    expect(step?.events.map(({ sentence }) => sentence).join()).toContain("Node 1 is elected");
+  });
+});
+
+describe("a listing of events", () => {
+  const linesOf = (run: typeof right) => [...listedEvents(run, wholeRun(run))].join("");
+  const told = (text: string) =>
+    toldEventListing({ subject, listing: utf8Bytes(text), diagnoses: true });
+
+  test("names the known bug that gives all of its lines", async () => {
+    const { causes, partial } = await told(linesOf(await withBug("noop-always")));
+    expect(causes[0]?.finding).toMatchObject({
+      bug: "noop-always",
+      evidence: "gives every line of your listing",
+    });
+    expect(partial).toBeNull();
+  });
+
+  test("names a single change, and each cause really gives the listing", async () => {
+    const changes = (await (await mutantsOf(findLab("raft")))?.inWords()) ?? [];
+    const { id } = changes.find(({ sentence }) => sentence.includes("`id` is left out of `seed"));
+    const text = linesOf(await withBug(id));
+    const { causes } = await told(text);
+    expect(causes[0]?.title).toBe("The election timer runs out in the wrong tick");
+    for (const name of causes.flatMap(({ names }) => names)) {
+      expect(linesOf(await withBug(name))).toBe(text);
+    }
+  });
+
+  test("has only a partial cause if a later line is missing", async () => {
+    const lines = linesOf(await withBug("noop-always")).split(/(?<=\n)/);
+    const at = lines.findIndex((line) => JSON.parse(line).tick > 280);
+    const { causes, partial } = await told(lines.toSpliced(at, 1).join(""));
+    expect(causes).toEqual([]);
+    expect(partial?.bug).toBe("noop-always");
+    expect(partial?.evidence).toContain(`before tick ${JSON.parse(lines[at]).tick},`);
+  });
+
+  test("has no cause if no change gives its first wrong line, and none if it only ends early", async () => {
+    const text = linesOf(right);
+    const wrong = await told(text.replace('"last_index":0', '"last_index":77'));
+    expect(wrong).toMatchObject({ causes: [], partial: null, word: "RequestVote{" });
+    const cut = await told(text.slice(0, text.indexOf("\n", 500) + 1));
+    expect(cut).toMatchObject({ verdict: "truncated", causes: [], partial: null });
+  });
+});
