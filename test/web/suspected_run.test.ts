@@ -417,7 +417,8 @@ describe("the mechanism of a bug", () => {
   });
 
   test("has the votes of a candidate that only wins in the other run", async () => {
-    const { later } = await parting("raft", "K03", "vote-kept-on-new-term");
+    const { later, sides } = await parting("raft", "K03", "vote-kept-on-new-term");
+    expect(sides[1].sentence).toMatch(/enters term 2, but still has given its vote to node 0/);
     expect(later.map(({ sentence }) => sentence).join()).toMatch(
       /is elected in term \d with 4 of 7 votes. With the bug, it has only [123] of 7 votes then/,
     );

@@ -116,11 +116,12 @@ function deedSaid(lab: Lab, own: Stop, other: Stop, isShared: boolean): Said {
     const [was, is, theirs] = [act?.before, own.values, other.values].map(
       (all) => all?.[value.node]?.[column],
     );
-    const entering =
-      is === theirs && was !== undefined && was !== is
-        ? `${who(value.node)} enters ${word} ${is}. `
-        : "";
-    return `${entering}${valueInWords(lab, value)} (${value.name} ${how} ${value.value})`;
+    const kept = lab.telling?.values?.[value.name]?.(value.value);
+    const isCarried = verb === "stays" && kept !== undefined && is === theirs && was !== is;
+    const words = isCarried
+      ? `${who(value.node)} enters ${word} ${is}, but still ${kept}`
+      : valueInWords(lab, value);
+    return `${words} (${value.name} ${how} ${value.value})`;
   };
   /** Tells an event. If the other run's has the same words, adds the value that differs. */
   const apart = (one: RunEvent | Deed, two: RunEvent | Deed | null | undefined) => {
