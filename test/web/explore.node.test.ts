@@ -377,8 +377,6 @@ describe("a run", () => {
     const list = episodes(page);
     await list.getByRole("button", { name: /Epoch 2:/ }).waitFor();
     expect(await textOf(list)).toContain("Node 4 is cut off from all others");
-    // Only the current episode shows its text.
-    expect(await list.locator("li p").count()).toBe(1);
     await list.getByRole("button", { name: /Epoch 2:/ }).click();
     const told = await textOf(list);
     expect(told).toContain(

@@ -4,9 +4,9 @@ import type { ComparedStep, Departure, Harm } from "../../engine/protocol.ts";
 import { cutLinks, explained, FLIGHT } from "../../model/story.ts";
 import "../../style/both.css";
 import type { RunProps } from "../parts/props.ts";
+import { MessageLine, Why } from "./event_words.tsx";
 import { Logs, PictureKey } from "./explore_logs.tsx";
 import { Stage } from "./explore_stage.tsx";
-import { MessageLine, Why } from "./explore_story.tsx";
 
 /** How many differing values are told at once, each of another node. The others are folded. */
 const VALUES = 3;

@@ -3,6 +3,7 @@ import type { Subject } from "../../../report/page_url.ts";
 import type { ToldEvent } from "../../../trace/told_events.ts";
 import { beginning, firstStepOf, goneTo, shown } from "../../model/moment.ts";
 import "../../style/explore.css";
+import "../../style/story.css";
 import { CopyLink } from "../parts/copy.tsx";
 import type { ViewProps } from "../parts/props.ts";
 import { SubjectForm } from "../parts/subject_form.tsx";

@@ -11,7 +11,7 @@ const MOST_CUTS = 2;
 /** How many episodes are listed until the user asks for all. */
 const MOST_LISTED = 24;
 
-/** Tells the run as a list of episodes. Only the current one shows its text. */
+/** Tells the run as a list of episodes. */
 export function EpisodeList(props: RunProps & { onOpen(span: Span): void }) {
   const { timeline, lab, subject, tick, onOpen } = props;
   const { result, fault } = useSettled("episodes", { subject });
@@ -53,7 +53,7 @@ export function EpisodeList(props: RunProps & { onOpen(span: Span): void }) {
         >
           <span class="when">{spanned(lab.step_name, from, until)}</span> <b>{title}</b>
         </button>
-        {episode === current && <p>{sentences.join(" ")}</p>}
+        <p>{sentences.join(" ")}</p>
       </li>
     );
   };

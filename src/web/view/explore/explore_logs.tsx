@@ -1,5 +1,6 @@
 import type { Harm, LabSummary } from "../../engine/protocol.ts";
 import { type DrawnLog, endInWords, logInWords, noteOn, shown } from "../../model/drawn_logs.ts";
+import "../../style/logs.css";
 
 /** How many logs are drawn. In a larger cluster, the event decides which ones. */
 const ROWS = 7;

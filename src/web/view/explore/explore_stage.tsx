@@ -88,7 +88,7 @@ export function Stage({
   const told = labels.map((label, node) => `${scope.row_name} ${node}: ${label}`).join(", ");
   const isNamed = controls !== null && scope.message_types.length > 0;
   // Only a triangle has room for the name of a message between its arrows.
-  const [nameAt, below] = nodes.length === 3 ? [height * 0.66, 0] : [height + 14, 18];
+  const [nameAt, below] = nodes.length === 3 ? [height * 0.58, 0] : [height + 14, 18];
   return (
     <svg
       class={isCrowded ? "stage crowded" : "stage"}

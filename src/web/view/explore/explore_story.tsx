@@ -1,14 +1,11 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { capital } from "../../../labs/parts/narration.ts";
-import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
 import type { ToldEvent } from "../../../trace/told_events.ts";
-import type { LabSummary, Said, ToldReason } from "../../engine/protocol.ts";
-import { contentsInWords } from "../../model/drawn_items.ts";
+import type { LabSummary } from "../../engine/protocol.ts";
 import { drawnLogs } from "../../model/drawn_logs.ts";
 import { CHAPTERS, lessonOf } from "../../model/lesson.ts";
 import {
-  type ExplainedWord,
   effectsInWords,
   eventBeside,
   eventIn,
@@ -17,8 +14,8 @@ import {
   newWordsIn,
   waitIn,
 } from "../../model/story.ts";
-import "../../style/story.css";
 import type { RunProps, ViewProps } from "../parts/props.ts";
+import { MessageLine, Rule, Why, Words } from "./event_words.tsx";
 import { Cluster } from "./explore_cluster.tsx";
 import type { CutProps } from "./explore_cuts.tsx";
 import { useSettled } from "./explore_hooks.ts";
@@ -191,25 +188,6 @@ export function Story(props: StoryProps) {
   );
 }
 
-type Message = Said["messages"][number] | undefined;
-
-/** A message as the specification writes it: its name and its values. Marks those that differ in the other run's message. */
-export function MessageLine({ message, other }: { message: Message; other?: Message }) {
-  if (message === undefined) return <p class="message-line" />;
-  const { type, from, to, contents } = message;
-  const isTwin = other?.type === type && other.from === from && other.to === to;
-  const twins = new Map(contentsInWords(isTwin ? other : message));
-  const values = contentsInWords(message).map(([name, text], i) => {
-    const words = typeof contents[name] === "object" ? `${name} (${text})` : `${name} ${text}`;
-    return [i > 0 && ", ", twins.get(name) === text ? words : <mark key={name}>{words}</mark>];
-  });
-  return (
-    <p class="message-line">
-      <b>{type}</b> {from} → {to}: {values}
-    </p>
-  );
-}
-
 /** The words of the field that are first shown with this event, with their meanings. If `isKept`, also those of all events shown before. */
 function useNewWords(event: ToldEvent | null, lab: LabSummary, run: unknown, isKept: boolean) {
   /** By word: the event at which it is explained. */
@@ -237,46 +215,3 @@ function useStory({ subject, tick, timeline: { tracks } }: RunProps) {
   }, [result, isOfRun, isThere]);
   return { story: isThere ? result : null, fault, isFresh };
 }
-
-/** Says why an event happens, and quotes the rule behind it; the user may fold both. Then explains words. */
-export function Why({
-  lab,
-  reason,
-  words,
-  title = "Why?",
-  children,
-}: {
-  lab: LabSummary;
-  reason: ToldReason | null;
-  /** The words to explain, and the name of the message in the picture. */
-  words: readonly ExplainedWord[];
-  title?: string;
-  children?: ComponentChildren;
-}) {
-  return (
-    <div class="because">
-      <details hidden={reason === null} open>
-        <summary>{title}</summary>
-        <p>{reason?.why}</p>
-        <Rule lab={lab} rule={reason?.rule} />
-      </details>
-      <Words {...{ lab, words }} />
-      {children}
-    </div>
-  );
-}
-
-const Rule = ({ lab, rule }: { lab: LabSummary; rule: string | null | undefined }) =>
-  rule ? (
-    <blockquote class="hint">
-      <dfn>Rule</dfn>: {rule} <a href={specificationOf(lab.id, "In words")}>All rules</a>
-    </blockquote>
-  ) : null;
-
-const Words = ({ lab, words }: { lab: LabSummary; words: readonly ExplainedWord[] }) =>
-  words.map(([word, meaning]) => (
-    <p key={word} class="hint">
-      {lab.scope.message_types.includes(word) && "The message "}
-      <dfn>{capital(word)}</dfn>: {meaning}
-    </p>
-  ));
