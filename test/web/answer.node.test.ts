@@ -102,7 +102,7 @@ test("the page, its text and its report agree, and the next dump narrows the cau
   const page = await open("#verify?lab=raft&scenario=K02");
   await dropFile(page, "dump.bin", dumpOf("K02", "commit-any-term"));
   await page.locator("a.way").waitFor();
-  const parts = ".finding h3 b, #replay, .does p, .chain dd, .next-step > p";
+  const parts = ".finding h3 b, #replay, .does p, .chain dd, .next-step p";
   const said = await page.locator(".result").locator(parts).allTextContents();
   expect(said).toContain("How the first cause would give your dump");
   // Without unfolding anything: one cause, its way to the wrong value, one step, and the first fields that differ.

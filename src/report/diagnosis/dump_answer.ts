@@ -142,7 +142,7 @@ export function causeInRows(
       ...(effect === undefined ? [] : [effect]),
       [bug === null ? "" : isOnly && !isOneOfSeveral ? "Fix" : "Check", fix],
     ],
-    edits: bug === null ? editsOf(findings) : [],
+    edits: bug === null ? editsOf(findings).filter((edit) => edit !== explanation) : [],
     finding,
   };
 }

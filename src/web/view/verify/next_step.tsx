@@ -122,11 +122,12 @@ export function Next({
       {children}
       {command !== null && <CopyLine text={command} label="the command" {...{ isPrimary }} />}
       {or && (
-        <p>
-          <b>Or:</b> {or.text}
-        </p>
+        <details class="or">
+          <summary>Another way</summary>
+          <p>{or.text}</p>
+          {or.command && <CopyLine text={or.command} label="the other command" />}
+        </details>
       )}
-      {or?.command && <CopyLine text={or.command} label="the other command" />}
     </div>
   );
 }

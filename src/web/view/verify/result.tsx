@@ -74,6 +74,13 @@ export function ResultHead({
   const column = lab.scope.columns.find((one) => one.name === name && one.values === undefined);
   const isUnreadable = isImpossible && !whyOf(report).isExplained;
   const isDone = !isDiagnosing && !isUnreadable;
+  const answer = answerOf(report, { isImpossible, effects: lab.effects });
+  const differences = useMemo(() => (sides === null ? [] : differencesOf(sides)), [sides]);
+  // The verdict already names a single field.
+  const hasTable = report.verdict === "mismatch" && !isDamaged && differences.length > 1;
+  // The next step goes into the shorter column.
+  const isNextLeft = hasTable && answer.causes.length < 3;
+  const next = isDone && <NextStep {...{ report, subject, lab, elsewhere, onSubject }} />;
   const earlier = left !== null && (
     <Left answer={earlierAnswer(left, report.verdict, lab.effects)} lab={lab.id} />
   );
@@ -125,18 +132,17 @@ export function ResultHead({
         <div class="why" aria-busy={isDiagnosing}>
           <div>
             <Causes
-              answer={answerOf(report, { isImpossible, effects: lab.effects })}
+              answer={answer}
               lab={lab.id}
               onChosen={setChosen}
               isWorking={isDiagnosing && !isUnreadable}
             />
             {isNarrowed && earlier}
+            {isNextLeft && next}
           </div>
           <div>
-            {report.verdict === "mismatch" && !isDamaged && sides !== null && (
-              <DifferingFields sides={sides} />
-            )}
-            {isDone && <NextStep {...{ report, subject, lab, elsewhere, onSubject }} />}
+            {sides !== null && hasTable && <DifferingFields sides={sides} all={differences} />}
+            {!isNextLeft && next}
             {children}
           </div>
         </div>
@@ -167,10 +173,8 @@ export function ResultHead({
 /** Rows of the table; the tree below has all fields. */
 const SHOWN_FIELDS = 5;
 
-/** The first fields that differ. The verdict already names a single one. */
-function DifferingFields({ sides }: { sides: Sides }) {
-  const all = useMemo(() => differencesOf(sides), [sides]);
-  if (all.length < 2) return null;
+/** The first fields that differ. */
+function DifferingFields({ sides, all }: { sides: Sides; all: ReturnType<typeof differencesOf> }) {
   const total = all.length;
   const shown = all.slice(0, SHOWN_FIELDS).map((one) => differenceInWords(one, sides));
   return (
