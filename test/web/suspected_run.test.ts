@@ -402,11 +402,24 @@ describe("the harm of a bug", () => {
 describe("the mechanism of a bug", () => {
   test("begins with the hidden value that is set wrongly, and has its rule", async () => {
     const { sides, reason } = (await parting("raft", "K03", "match-from-length")).decisive;
-    expect(sides.map(({ sentence }) => sentence.split(". ")[0])).toEqual([
-      "Node 1 notes that node 0 has 25 entries (match_index[0] is 25)",
-      "Node 1 notes that node 0 has 38 entries (match_index[0] is 38)",
+    expect(sides.map(({ sentence }) => sentence)).toEqual([
+      "Node 1 notes that node 2 has 25 entries (match_index[2] is 25).",
+      "Node 1 notes that node 2 has 38 entries (match_index[2] is 38).",
     ]);
     expect(reason?.rule).toMatch(/^A leader notes for each follower/);
+  });
+
+  test.each([
+    ["A", "quorum-minus-one", /^Node 1 needs the votes of 2 of the 3 nodes, and has 1\./],
+    ["K03", "late-vote-elects-again", /leads term 1 already/],
+    ["K02", "refusals-counted", /^Any other count/],
+    ["K02", "denied-vote-resets", /^This event leaves the timer alone/],
+    ["T14", "vote-needs-length-too", /The later term counts, not the length/],
+    ["A", "noop-always", /^A leader needs a no-op only/],
+    ["A", "drop-when-leaderless", /the command would be lost/],
+  ])("has the reason for what the right run doesn't do: %s, %s", async (scenario, bug, why) => {
+    const found = await parting("raft", scenario, bug);
+    expect((found.decisive ?? found).reason?.why).toMatch(why);
   });
 
   test("has the copies that a leader knows of, if only one run commits", async () => {

@@ -56,6 +56,14 @@ export const TIMING: Reasons = {
     "Each message of the leader restarts the timer. Otherwise the node would stand for election while its leader is alive.",
     "A leader regularly sends a message to all others, which resets their election timers.",
   ],
+  "differs waiting": [
+    "Otherwise the command would be lost, and all later ones would get other places in the log.",
+    "A command that is due while nobody leads waits for the next leader.",
+  ],
+  "differs unrestarted": [
+    "This event leaves the timer alone. Otherwise the node could wait too long before it stands for election.",
+    "A node restarts its election timer only at the events for which a rule says so.",
+  ],
   "differs timer": [
     "In all right programs, a timer restarts at the same events and then runs equally long.",
     "The seed decides how long an election timer runs after each restart.",

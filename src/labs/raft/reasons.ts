@@ -93,6 +93,9 @@ export const reasons: Reasons = {
       const free = `When the request arrived, node ${node} had voted for nobody else in term ${term}.`;
       // No log is behind an empty one.
       if (log_len === 0) return free;
+      if (last_term > Number(own) && last_index < Number(log_len)) {
+        return `${free} Node ${from}'s log ${logOf(last_index, last_term)}, and node ${node}'s ${logOf(log_len, own)}. The later term counts, not the length.`;
+      }
       const how = last_index === log_len && last_term === own ? "like" : "so it was ahead of";
       return `${free} Node ${from}'s log ${logOf(last_index, last_term)}, ${how} node ${node}'s.`;
     },
@@ -220,6 +223,23 @@ export const reasons: Reasons = {
   ],
   "differs AppendEntries.last_term": KEEPS,
   "differs AppendEntries.log_len": KEEPS,
+  "differs not-elected": [
+    (known) => {
+      const { role, votes, current_term } = known.after;
+      return role === "Leader"
+        ? `Node ${known.node} leads term ${current_term} already, so more votes change nothing.`
+        : `Node ${known.node} needs the votes of ${quorumOf(known)}, and has ${votes}. With fewer, two nodes could win the same term.`;
+    },
+    "A candidate with the votes of a quorum leads the term.",
+  ],
+  "differs not-no_op": [
+    "A leader needs a no-op only to commit what older leaders left, or to remove entries that a follower has beyond its log.",
+    "A leader appends an empty entry when it needs one of its own term to commit what older leaders left.",
+  ],
+  "differs votes": [
+    "Any other count could elect a node that no quorum wants, or fail to elect one that it wants.",
+    "A candidate counts only the votes that it is granted in its current term, beginning with its own.",
+  ],
   "differs match_index": [
     "The leader commits by these notes. If one is too high, it counts copies that don't exist; if too low, it waits in vain.",
     "A leader notes for each follower the most entries that this follower has confirmed in its term, and nothing else.",

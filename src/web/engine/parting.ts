@@ -123,7 +123,7 @@ export function hiddenParting(
   const isMissed =
     handled !== null && lab.telling?.isLeader?.(handled, rowOf(lab, own.act?.before[node]));
   const unchanged = isMissed ? ["restart"] : ["kept", "timer"];
-  const ofTimer = said[1].isChanged ? ["timer"] : unchanged;
+  const ofTimer = said[1].isChanged ? [said[0].isChanged ? "timer" : "unrestarted"] : unchanged;
   const columns = name === deadlineOf(lab) ? ofTimer : [name];
   const reason = reasonOf(lab.reasons ?? {}, { kind: "differs", columns });
   const told = reason && toldReason(lab, reason, own.act, null);

@@ -207,7 +207,12 @@ export function reasonFor(lab: Lab, right: Stop, other: Stop, isShared: boolean)
     .find(Boolean);
   if (lower && isShared) return toldReason(lab, lower, right.act, null);
   const noted = isShared && hiddenApart(lab, right, other, right.act?.node ?? -1);
-  const first = noted && lab.reasons?.[`differs ${noted.name}`];
+  const kinds = new Set(right.act?.deeds.map(kindOfDeed));
+  const extra = ownDeeds(other, right)
+    .map(kindOfDeed)
+    .filter((kind) => isShared && !kinds.has(kind));
+  const names = [...(noted ? [noted.name] : []), ...extra.map((kind) => `not-${kind}`)];
+  const first = names.map((name) => lab.reasons?.[`differs ${name}`]).find(Boolean);
   if (first) return toldReason(lab, first, right.act, null);
   const columns = differences(lab, right, other, isShared);
   const reason = reasonOf(lab.reasons ?? {}, { kind: "differs", columns });

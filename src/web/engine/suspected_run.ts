@@ -55,14 +55,13 @@ export async function departureOfBug(given: WithBug): Promise<Departure> {
   const { rule, timer } = await firstWrongEvent(scenario, simulated, step);
   const shown = partingIn(scenario, simulated, step);
   const called = kind === "scenario" ? "in that run" : "with the bug";
-  const [node = -1] = shown.sides[1].nodes;
-  const decisive =
-    kind === "run"
-      ? ((isFirst ? null : laterParting(scenario, simulated, step)) ??
-        hiddenParting(scenario, simulated, step, node))
-      : null;
+  const lasting = kind === "run" && !isFirst ? laterParting(scenario, simulated, step) : null;
+  const visible = lasting ?? shown;
+  const [node = -1] = visible.sides[1].nodes;
+  const hidden = kind === "run" ? hiddenParting(scenario, simulated, visible.step, node) : null;
+  const decisive = hidden ?? lasting;
   const first = decisive?.step ?? step;
-  const last = Math.max(first, step);
+  const last = visible.step;
   const ending = endIn(scenario, simulated, called);
   const wrong = field === undefined ? ending.wrong : valueIn(field);
   const runs = { right: scenario, other: simulated, step: last, wrong, called };
