@@ -439,7 +439,10 @@ describe("the mechanism of a bug", () => {
 
   test("does its harm in this run if the final dump is impossible", async () => {
     const { harm } = await parting("paxos", "K06", "recovery-without-own");
-    expect(harm).toMatchObject({ isHere: true, words: expect.stringMatching(/^The final state/) });
+    expect(harm).toMatchObject({
+      isHere: true,
+      words: expect.stringMatching(/ends in an impossible state/),
+    });
   });
 
   test("is drawn with logs and with the timers of a single change", async () => {

@@ -60,7 +60,7 @@ function brokenIn(scenario: Scenario) {
     // Some rules are only checked in dumps, and a run with a single change checks none.
     const [broken] = violationsOf(scenario.lab, run.dump());
     if (broken === undefined) return null;
-    const words = `The final state breaks this rule: ${broken.statement} Where: ${broken.details[0]}.`;
+    const words = `The run ends in an impossible state (${broken.details[0]}).`;
     return { tick: run.steps - 1, words, entry: null, steps: [] };
   });
 }

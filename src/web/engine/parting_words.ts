@@ -75,7 +75,7 @@ function newRole(lab: Lab, own: Stop, other: Stop): NodeValue | undefined {
 
 /** The hidden value that an act sets differently in two runs, as a sentence; else null. What else differs follows from it. */
 function notedIn(lab: Lab, own: Stop, other: Stop): string | null {
-  const noted = hiddenApart(lab, own, other, own.act?.node ?? -1);
+  const noted = hiddenApart(lab, own, other);
   return noted && `${valueInWords(lab, noted)} (${noted.field} is ${noted.shown}).`;
 }
 
@@ -206,7 +206,7 @@ export function reasonFor(lab: Lab, right: Stop, other: Stop, isShared: boolean)
     .map((one) => fallen(lab, other, one))
     .find(Boolean);
   if (lower && isShared) return toldReason(lab, lower, right.act, null);
-  const noted = isShared && hiddenApart(lab, right, other, right.act?.node ?? -1);
+  const noted = isShared && hiddenApart(lab, right, other);
   const kinds = new Set(right.act?.deeds.map(kindOfDeed));
   const extra = ownDeeds(other, right)
     .map(kindOfDeed)

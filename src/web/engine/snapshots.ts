@@ -4,7 +4,7 @@ import type { NodeValues } from "../../labs/parts/reasons.ts";
 import { valueInWords } from "../../trace/consequences.ts";
 import { comparedLogs } from "../model/drawn_logs.ts";
 import { deadlineOf } from "../model/timeline.ts";
-import { rowOf, valuesIn } from "./acts.ts";
+import { type Act, rowOf, valuesIn } from "./acts.ts";
 import type { ComparedStep, NodeValue, Said } from "./protocol.ts";
 
 /** All nodes of a run at one moment. */
@@ -32,13 +32,13 @@ export function differingValues({ scope }: Lab, own: Snapshot, other: Snapshot):
   );
 }
 
-/** The hidden value of a node that the lab has words for, if it differs from the other run; else null. Of values by peer, the first that does. */
+/** A hidden value for a peer that an act sets differently in two runs; null if there is none that the lab has words for. */
 export function hiddenApart(
   { scope, telling }: Lab,
-  own: Snapshot,
-  other: Snapshot,
-  node: number,
+  own: Snapshot & { readonly act: Act | undefined },
+  other: Snapshot & { readonly act: Act | undefined },
 ): (NodeValue & { readonly field: string; readonly shown: string }) | null {
+  const node = own.act?.node ?? -1;
   const [ours, theirs] = [own.values[node], other.values[node]];
   // With another role, all hidden values mean something else.
   if (!ours || !theirs || ours[scope.state] !== theirs[scope.state]) return null;
@@ -51,6 +51,9 @@ export function hiddenApart(
     for (const value of String(ours[name]).split(" ")) {
       const [peer, shown] = value.split(":");
       if (shown === undefined || (twins.get(peer) ?? value) === value) continue;
+      const had = ({ act }: typeof own, one = "") =>
+        String(act?.before[node]?.[name]).split(" ").includes(one);
+      if (had(own, value) && had(other, twins.get(peer))) continue;
       return { node, name, value, field: `${name}[${peer}]`, shown };
     }
   }

@@ -21,6 +21,7 @@ export function Replay({
   if (parting === null) return null;
   const shown = parting.decisive ?? parting;
   const [first, ...rest] = chain.filter(([, , moment]) => moment !== undefined);
+  const isLater = !parting.harm?.isHere || parting.harm.tick >= shown.step;
   const rows = rest.map(([label, text, moment]) => {
     const link = (
       <a key={label} href={linkTo(moment)}>
@@ -48,7 +49,7 @@ export function Replay({
         <BothSides {...{ lab, shown, departure }} />
         {rows.length > 0 && (
           <div class="steps">
-            <b>What follows</b>
+            <b>{isLater ? "What follows" : "What else the bug does"}</b>
             <Rows rows={rows} />
           </div>
         )}
