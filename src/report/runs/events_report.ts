@@ -276,7 +276,7 @@ export function eventsTold(
   const values = message ? [{ label: "message", text: recordInWords(lab, handled) }] : [];
   const reason =
     first.timer && first.foundation === null
-      ? `about this timer: ${timerInWords(lab, first.timer)}`
+      ? `the timer is wrong: ${timerInWords(lab, first.timer)}`
       : null;
   return { sentence, reason, rows: [...wrong, ...values, rule, ...around] };
 }
@@ -371,7 +371,7 @@ function stateRows(
   const words = (columns: readonly ScopeColumn[]): string =>
     columns.map(({ name }) => `${name} ${row[name]}`).join(", ");
   const { row_name, columns, hidden = [] } = scope;
-  const whose = `${row_name} ${row[row_name]} before ${step_name} ${tick}`;
+  const whose = `${row_name} ${row[row_name]} before ${step_name} ${tick} of a right run`;
   return [
     { label: "state", text: `${whose}: ${words(columns)}` },
     ...(hidden.length === 0 ? [] : [{ label: "hidden", text: words(hidden) }]),
