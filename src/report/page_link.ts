@@ -30,14 +30,16 @@ export function pageUrl(
     readonly finding?: LinkedFinding | null;
     readonly at?: string | null;
     readonly guess?: GuessedScenario | null;
+    readonly beside?: string | null;
   },
 ): string {
-  const { sha256, dump, finding = null, at = null, guess = null } = submission;
+  const { sha256, dump, finding = null, at = null, guess = null, beside = null } = submission;
   const isLinked = dump !== null && dump.length <= LIMITS.linked_dump_bytes;
   const state = {
     ...EMPTY_STATE,
     subject,
     guess,
+    beside,
     sha256,
     dump: isLinked ? dump : null,
     finding:

@@ -19,6 +19,7 @@ export const PAGE_PARAMETERS = [
   "dump",
   "dump_b",
   "files",
+  "beside",
   "finding",
   "at",
   "tick",
@@ -83,6 +84,8 @@ export interface PageState {
   readonly dump_b: Uint8Array | null;
   /** Files that are compared, packed by the page. */
   readonly files: string | null;
+  /** The same program's dumps of other scenarios: `A` for a right one, `K03:SHA256` for a wrong one, with commas between them. */
+  readonly beside: string | null;
   /** What was found in a submission whose dump is not here: the link's word, and no verdict. */
   readonly finding: LinkedFinding | null;
   /** The selection: `29` for a byte of the expected dump, `+29` for one that only the other dump has. */
@@ -115,6 +118,7 @@ export const EMPTY_STATE: PageState = {
   dump: null,
   dump_b: null,
   files: null,
+  beside: null,
   finding: null,
   at: null,
   tick: null,
@@ -131,7 +135,7 @@ export const EMPTY_STATE: PageState = {
 
 /** The fragment of a state, with its `#`. What is null is left out. */
 export function fragmentOf(state: PageState): string {
-  const { tab, subject, sha256, dump, dump_b, files, finding, at } = state;
+  const { tab, subject, sha256, dump, dump_b, files, beside, finding, at } = state;
   const { tick, event, from, until, play, bug, open, unplugged, follow } = state;
   const pairs: [string, string | null][] = [];
   if (subject !== null) {
@@ -142,6 +146,7 @@ export function fragmentOf(state: PageState): string {
   }
   pairs.push(
     ["sha256", dump === null ? sha256 : null],
+    ["beside", beside],
     // Before the dump, so that a link that is cut short still has it.
     ["dump_bytes", dump === null ? null : String(dump.length)],
     ["dump", dump === null ? null : toBase64Url(dump)],
@@ -215,6 +220,11 @@ export function stateOf(fragment: string): PageState {
     dump: cut === null ? read("dump", fromBase64Url, "bytes in base64url") : null,
     dump_b: read("dump_b", fromBase64Url, "bytes in base64url"),
     files: read("files", (text) => (/^[\w-]+$/.test(text) ? text : null), "packed files"),
+    beside: read(
+      "beside",
+      (text) => (BESIDE.test(text) ? text : null),
+      "scenarios, such as A,K03:SHA256",
+    ),
     finding: read("finding", findingOf, "OFFSET:FIELD:EXPECTED:ACTUAL"),
     at: read("at", (text) => (/^\+?[0-9]{1,10}$/.test(text) ? text : null), "a byte, such as 29"),
     ...(read("tick", momentIn, "a whole number") ?? { tick: null, event: null }),
@@ -227,6 +237,23 @@ export function stateOf(fragment: string): PageState {
     follow: given.get("follow") ?? null,
     faults,
   };
+}
+
+const BESIDE = /^\w+(:[0-9a-f]{64})?(,\w+(:[0-9a-f]{64})?)*$/;
+
+/** Dumps as {@link PageState.beside} has them. Those of runs that aren't listed are left out. */
+export function besideOf(
+  dumps: readonly {
+    readonly scenario: string | null;
+    readonly sha256: string;
+    readonly isRight: boolean;
+  }[],
+): string | null {
+  const listed = dumps.filter(({ scenario }) => scenario !== null);
+  return (
+    listed.map((one) => (one.isRight ? one.scenario : `${one.scenario}:${one.sha256}`)).join() ||
+    null
+  );
 }
 
 /** Says that a link doesn't hold its dump whole; null if it does, or if it doesn't tell the size. */

@@ -102,7 +102,7 @@ test("the page, its text and its report agree, and the next dump narrows the cau
   const page = await open("#verify?lab=raft&scenario=K02");
   await dropFile(page, "dump.bin", dumpOf("K02", "commit-any-term"));
   await page.locator("a.way").waitFor();
-  const parts = ".finding h3 b, #replay, .does p, .chain dd, .next-step p";
+  const parts = ".finding h3 b, #replay, .does p, .chain dd, .next-step p:not(.all-scenarios)";
   const said = await page.locator(".result").locator(parts).allTextContents();
   expect(said).toContain("How the first cause would give your dump");
   // Without unfolding anything: one cause, its way to the wrong value, one step, and the first fields that differ.
@@ -133,7 +133,8 @@ test("the page, its text and its report agree, and the next dump narrows the cau
   const [, id = ""] = /Run scenario (\w+)/.exec(said.join(" ")) ?? [];
   await dropFile(page, "next.bin", dumpOf(id, "commit-any-term"));
   const left = page.getByRole("region", { name: "The causes of your earlier dump" });
-  const narrowing = "If your program is unchanged, your dump of K02 leaves only this cause.";
+  const narrowing =
+    "If your program is unchanged, this dump and that of K02 together leave 1 cause.";
   await left.getByText(narrowing).waitFor();
   await left.getByText("Doesn't fit in the forms that were tested").click();
   await left.getByText(before[1]).waitFor();
@@ -142,6 +143,8 @@ test("the page, its text and its report agree, and the next dump narrows the cau
   expect(await page.getByText("Did you run scenario").count()).toBe(0);
   expect(await violations(page)).toEqual([]);
   for (const text of await sharedBy(page)) expect(text).toContain(narrowing);
+  await page.getByText("No other cause that was tried fits all your dumps.").waitFor();
+  expect(await page.locator("[aria-live]").first().textContent()).toContain(`Found: ${before[0]}`);
   await page.locator("a.way").click();
   await page.locator("#departure").waitFor();
   await page.goBack();
@@ -155,9 +158,10 @@ test("a right dump counts against an unsure cause, whether it comes before or af
   const page = await open();
   const left = page.getByRole("region", { name: "The causes of your earlier dump" });
   await dropFile(page, "right.bin", right);
+  await page.getByText("Another way").click();
   await page.getByText("assay exam --lab raft --program ./raftctl --suite thorough").waitFor();
   await dropFile(page, "wrong.bin", wrong);
-  await left.getByText(/your dump of K03 leaves only/).waitFor();
+  await left.getByText(/this dump and that of K03 together leave/).waitFor();
   await left.getByText("Doesn't fit in the forms that were tested").click();
   await left.getByText(/Entries of earlier terms/).waitFor();
   expect(await page.locator(".next-step").textContent()).not.toContain("K03");
@@ -256,6 +260,7 @@ test("a listing without a right line is checked with the guessed scenario of the
   await dropFile(page, "dump.bin", dumpWith(scenario));
   const headline = page.getByRole("heading", { name: "node 0, role is 4 bytes wide, expected 1" });
   await headline.waitFor();
+  await page.getByText("Another way").click();
   await page.getByText("use --digests").waitFor();
   await dropFile(page, "digests.txt", await listingOf(scenario));
   await page.getByRole("heading", { name: "the first wrong line is line 1" }).waitFor();

@@ -90,7 +90,7 @@ test("no listing is promised to narrow down causes that no scenario tells apart"
     [],
   );
   expect(text).toMatch(/^Check each cause in your code: /);
-  expect(or?.text).toMatch(/^To see your first wrong event/);
+  expect(or?.text).toMatch(/^To look for a wrong event/);
 });
 
 test("changes that break the same rule count as one cause", () => {

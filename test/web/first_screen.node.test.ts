@@ -49,14 +49,11 @@ describe("the first screen", () => {
     const page = await plain.newPage();
     await page.goto(ORACLE);
     const written = await seen(page.locator("#page"));
-    await page.getByText("How do I write a dump?").click();
-    const unfolded = await seen(page.locator(".dropzone"));
     await plain.close();
     expect(written).not.toContain("raftctl");
-    expect(written).toContain("Is the hash of your Raft wrong? Run it with --dump");
-    expect(unfolded).toContain("Your program must follow our specification of ZAB");
+    expect(written).toContain("Is the hash of your Raft wrong? If it follows our specification");
     expect(written).toContain("Find where your program goes wrong");
-    expect(unfolded).toMatch(/raftctl stands for your own program.\s+raftctl --seed .* > dump.bin/);
+    expect(written).toMatch(/\.\/your-program --seed .* --dump > dump.bin/);
     expect(written).toContain("Nobody leads yet.");
     const scripted = await open();
     await settled(scripted);
@@ -123,9 +120,8 @@ describe("the first screen", () => {
   test("has an example with two files, whose buttons to share it are in view", async () => {
     const page = await open();
     const example = page.getByRole("button", { name: "Example Two files" });
-    const said = await seen(example.locator("b"));
     await example.click();
-    await page.getByRole("heading", { name: `go.bin, byte 27: ${said}` }).waitFor();
+    await page.getByRole("heading", { name: "go.bin, byte 27: cars[1].fuel is 386" }).waitFor();
     const share = await page.getByRole("button", { name: "Save report" }).boundingBox();
     expect((share?.y ?? Infinity) + (share?.height ?? 0)).toBeLessThan(VIEWPORT.height);
   });
@@ -137,8 +133,8 @@ describe("the first screen", () => {
       "Check what your program wrote",
       "See how Raft elects a leader",
     ]);
-    // Nothing competes with them: the files, their specification, two examples, the pause and the run.
-    expect(await main.locator(":is(a, button, input, select):visible").count()).toBe(6);
+    // Nothing competes with them: the files, two links to specifications, two examples, the pause and the run.
+    expect(await main.locator(":is(a, button, input, select):visible").count()).toBe(7);
     const election = page.locator(".election");
     const height = await election.evaluate((part) => part.clientHeight);
     const timers = () => election.locator(".timer").first().getAttribute("stroke-dasharray");

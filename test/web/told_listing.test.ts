@@ -80,3 +80,17 @@ describe("a listing of events", () => {
     expect(cut).toMatchObject({ verdict: "truncated", causes: [], partial: null });
   });
 });
+
+test("a timer that isn't reset leads to the message that should have reset it", async () => {
+  const long = { ...subject, parameters: { ...parameters, rounds: "600" } };
+  const [{ scenario }] = await changedScenarios(await scenarioOfSubject(long), "append-no-reset");
+  const listing = utf8Bytes([...listedEvents(scenario, wholeRun(scenario))].join(""));
+  const { act, tick, reason } = await toldEventListing({
+    subject: long,
+    listing,
+    diagnoses: false,
+  });
+  expect(act?.tick).toBeLessThan(tick - 100);
+  expect(reason).toContain(`did not reset it in tick ${act?.tick}`);
+  expect(act?.words).toMatch(/^Node 1 .*\. Node 0 sends node 1/);
+});

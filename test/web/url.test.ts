@@ -79,6 +79,7 @@ const state: fc.Arbitrary<PageState> = fc
     play: fc.constantFrom(null, true as const),
     bug: fc.option(text),
     open: fc.constantFrom(null, "messages", "fields,dump"),
+    beside: fc.constantFrom(null, "A", `A,K03:${"0".repeat(64)}`),
     unplugged: fc.constantFrom(null, "300,1,300,2"),
     follow: fc.option(text),
     faults: fc.constant([]),

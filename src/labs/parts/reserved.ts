@@ -27,6 +27,7 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "dump_b",
   "dump_bytes",
   "files",
+  "beside",
   "finding",
   "at",
   "tick",

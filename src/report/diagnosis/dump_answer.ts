@@ -1,4 +1,5 @@
 import { dumpFileLine } from "../../labs/parts/dumping_line.ts";
+import { capital } from "../../labs/parts/narration.ts";
 import type { GuessedScenario, PageState } from "../page_url.ts";
 import { alsoFitsInWords } from "../runs/asked_run.ts";
 import type { Report } from "../schema.ts";
@@ -55,10 +56,14 @@ export interface BesideReport {
   readonly effects?: Readonly<Record<string, AnswerRow>>;
   /** Whether the first wrong number contradicts the rest of the dump. No run gives that, whatever its parameters. */
   readonly isImpossible?: boolean;
+  /** Whether the report has only the causes that also give the user's other dumps. */
+  readonly isNarrowed?: boolean;
 }
 
+const UNDECIDED = "Any of them may be your bug.";
+
 export function answerOf(report: Report, beside: BesideReport = {}): Answer {
-  const { effects, isImpossible } = beside;
+  const { effects, isImpossible, isNarrowed = false } = beside;
   const { causes, isExplained, isOnly, hint } = whyOf(report);
   const first = report.first_divergence;
   const plain = { label: null, name: null, finding: null };
@@ -75,11 +80,13 @@ export function answerOf(report: Report, beside: BesideReport = {}): Answer {
   const isCause = hint !== null && !isOnlyHint(hint);
   const all = [
     ...(isCause ? [{ ...plain, label: "likely", title: hint.text, rows: [] }] : []),
-    ...causesInRows(causes, { isOnly, isOneOfSeveral, effects }),
+    ...causesInRows(causes, { isOnly, isOneOfSeveral, isNarrowed, effects }),
   ];
   const none = all.length === 0 ? NOTHING_FITS : null;
   return {
-    heading: isOneOfSeveral ? `${severalInWords(causes)}.` : none,
+    heading: isOneOfSeveral
+      ? `${severalInWords(causes, isNarrowed ? "your dumps" : undefined)}. ${UNDECIDED}`
+      : none,
     causes: all,
     hint: hint === null || isCause ? null : `${USUALLY} ${hint.text}`,
   };
@@ -109,10 +116,25 @@ export function listingAnswer(
   const isOneOfSeveral = causes.length > 1;
   const some = partial && { ...causeInRows(causeOf(partial), { isOnly: false }), label: "in part" };
   return {
-    heading: isOneOfSeveral ? `${severalInWords(causes, "listing")}.` : null,
+    heading: isOneOfSeveral ? `${severalInWords(causes, "this listing")}.` : null,
     causes: some ? [some] : causesInRows(causes, { isOnly, isOneOfSeveral, effects }),
     hint: null,
   };
+}
+
+/** What a listing shows by itself if no cause gives it. `reason` is about a timer, and `act` is what a right run does then. */
+export function unknownAnswer(
+  reason: string | null,
+  act: { readonly tick: number; readonly words: string } | null,
+  step_name: string,
+): Answer {
+  if (reason === null) return { heading: "No cause was found.", causes: [], hint: null };
+  const rows: AnswerRow[] = act?.words
+    ? [[`A right run in ${step_name} ${act.tick}`, act.words]]
+    : [];
+  rows.push(["", "The listing itself shows this; no known bug gives it."]);
+  const cause = { label: "likely", title: `${capital(reason)}.`, name: null, rows, finding: null };
+  return { heading: null, causes: [cause], hint: null };
 }
 
 export function causeInRows(
@@ -120,6 +142,7 @@ export function causeInRows(
   told: {
     readonly isOnly: boolean;
     readonly isOneOfSeveral?: boolean;
+    readonly isNarrowed?: boolean;
     readonly effects?: BesideReport["effects"] | undefined;
   },
 ): CauseInWords {
@@ -130,7 +153,7 @@ export function causeInRows(
     ? bug !== null
       ? explanation
       : example && `${finding.detail === title ? "Or" : "For example"}: ${example}.`
-    : `${explanation} ${finding.gives === null ? "Evidence:" : "This"} ${evidence}.${whySoSure(finding, isOnly)}`;
+    : `${explanation} ${finding.gives === null ? "Evidence:" : "This"} ${evidence}.${whySoSure(finding, isOnly, told.isNarrowed)}`;
   return {
     label: isOneOfSeveral
       ? bug && (finding.kind === "transport" ? null : "known bug")
@@ -162,12 +185,16 @@ function editsOf(findings: DumpCause["findings"]): string[] {
 }
 
 /** Why a cause that gives the dump is called found, or only likely. */
-function whySoSure({ certainty, bug }: DumpCause["finding"], isOnly: boolean): string {
+function whySoSure(
+  { certainty, bug }: DumpCause["finding"],
+  isOnly: boolean,
+  isNarrowed = false,
+): string {
   if (certainty !== "reproduces") return "";
   if (!isOnly) return " Other causes may do so too.";
   return bug === null
     ? " It is no known bug, so a similar mistake may do so too."
-    : " No other cause that was tried fits.";
+    : ` No other cause that was tried fits${isNarrowed ? " all your dumps" : ""}.`;
 }
 
 /** What to do after a wrong dump. `scenario` is the id of another one to run. */
@@ -233,7 +260,7 @@ export function nextAction(
 /** Asks for the listing of a run, which shows what the program does and not only how it ends. */
 function eventsAction(command: string): NextAction {
   return {
-    text: "To see your first wrong event and its rule, run this and drop the file on the page. If your program has no --events, use --digests.",
+    text: "To look for a wrong event and its rule, run this and drop the file on the page. If your program has no --events, use --digests.",
     command: `${command} --events > listing.txt`,
   };
 }

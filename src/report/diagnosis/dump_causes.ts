@@ -83,8 +83,8 @@ export function causeInWords(report: Report, isImpossible = false): string | nul
 }
 
 /** `5 or more causes give exactly this dump`: the search ends after some. */
-export function severalInWords(causes: readonly DumpCause[], what = "dump"): string {
-  return `${causes.length}${isCutShort(causes) ? " or more" : ""} causes give exactly this ${what}`;
+export function severalInWords(causes: readonly DumpCause[], what = "this dump"): string {
+  return `${causes.length}${isCutShort(causes) ? " or more" : ""} causes give exactly ${what}`;
 }
 
 function isCutShort(causes: readonly DumpCause[]): boolean {
@@ -125,16 +125,23 @@ export interface CausesLeft {
   readonly earlier: string | null;
   /** The scenarios of the dumps that were checked before, if these are the evidence; null for a run with other flags. */
   readonly passed: readonly (string | null)[];
+  /** How many different bugs and changes fit, if all were tried. */
+  readonly classes?: number;
   /** The command of the wrong dump. */
   readonly command: string;
   /** The scenario that tells the remaining causes apart; null if none does. */
   readonly next: { readonly id: string; readonly command: string } | null;
 }
 
+/** Whether these are the causes of a dump that also give the dumps before it. */
+export function isNarrowing(found: CausesLeft | null): found is CausesLeft {
+  return found !== null && found.passed.length > 0 && found.left.length > 0;
+}
+
 /** The report with only the causes that also give the dumps before it; the report itself if there are none. */
 export function narrowed(report: Report, found: CausesLeft | null): Report {
   const { diagnosis } = report;
-  if (diagnosis === null || !found?.passed.length || found.left.length === 0) return report;
+  if (diagnosis === null || !isNarrowing(found)) return report;
   const { left, next } = found;
   // Causes that the search has left out may fit as well.
   const unlisted = isCutShort(dumpCauses(diagnosis)) ? 1 : 0;
@@ -143,7 +150,7 @@ export function narrowed(report: Report, found: CausesLeft | null): Report {
     diagnosis: {
       ...diagnosis,
       findings: left.flatMap(({ findings }) => findings),
-      shared: { ...diagnosis.shared, classes: left.length + unlisted },
+      shared: { ...diagnosis.shared, classes: found.classes ?? left.length + unlisted },
       told_apart_by: [],
       decided_by: next?.id ?? null,
       next: null,
@@ -151,17 +158,20 @@ export function narrowed(report: Report, found: CausesLeft | null): Report {
   };
 }
 
+/** More dumps than this are only counted. */
+const NAMED_DUMPS = 3;
+
 /** Says how many causes are left. One that is left may be narrower than any before, so the numbers need not add up. */
 export function leftInWords({ left, out, earlier, passed }: CausesLeft): string {
   const unchanged = "If your program is unchanged,";
   if (passed.length > 0) {
     const runs = [...new Set(passed.map((id) => id ?? "your own flags"))];
-    const dumps = `your ${passed.length === 1 ? "dump" : "dumps"} of ${listed(runs)}`;
-    if (out.length === 0)
-      return `${left.length === 1 ? "This cause also gives" : "These causes also give"} ${dumps}.`;
-    if (left.length === 0)
-      return `No cause of this dump also gives ${dumps}. Has your program changed?`;
-    return `${unchanged} ${dumps} ${passed.length === 1 ? "leaves" : "leave"} only ${left.length === 1 ? "this cause" : "these causes"}.`;
+    const those = passed.length === 1 ? "that" : "those";
+    const others =
+      runs.length > NAMED_DUMPS ? `${passed.length} others` : `${those} of ${listed(runs)}`;
+    return left.length === 0
+      ? `No cause that was found gives both this dump and ${others}. Has your program changed?`
+      : `${unchanged} this dump and ${others} together leave ${plural(left.length, "cause")}.`;
   }
   const [by, dump] =
     earlier === null

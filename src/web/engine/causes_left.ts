@@ -3,9 +3,12 @@ import { ChangedRuns } from "../../diagnose/changed_runs.ts";
 import { comparisonBy } from "../../digests/feed.ts";
 import { ListingComparator, wholeRun } from "../../digests/listing_comparator.ts";
 import { EventComparator } from "../../events/event_comparator.ts";
+import { judgeProgram } from "../../judge/judge_program.ts";
 import { scenarioById } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
+import { LIMITS } from "../../limits.ts";
 import { brokenBy, changeInWords } from "../../report/diagnosis/change_words.ts";
+import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import { type CausesLeft, dumpCauses, nameIn } from "../../report/diagnosis/dump_causes.ts";
 import type { FindingDocument } from "../../report/schema.ts";
 import type { EarlierCauses, HeldListing, SeenDump } from "./protocol.ts";
@@ -17,7 +20,7 @@ export const UNBOUNDED = Number.POSITIVE_INFINITY;
 /** The number of a variant in the name of a known bug (changed_scenario.ts). */
 const VARIANT = /:\d+(?=\+|$)/g;
 
-/** A listing of the same run, a later dump of another run, or earlier dumps. */
+/** A listing of the same run, a later dump of another run, or earlier dumps that were right. */
 type Evidence =
   | Pick<HeldListing, "of" | "listing">
   | { readonly later: SeenDump }
@@ -81,6 +84,39 @@ export async function causesLeft(given: EarlierCauses & Evidence): Promise<Cause
     passed: passed.map(({ subject }) => subject.scenario),
     command: scenario.command,
     next,
+  };
+}
+
+/** Searches for the causes that give a wrong dump and all others, as an exam does; null if it finds none, or can't try everything. */
+export async function causesOfAll(given: {
+  readonly own: EarlierCauses & { readonly isRight: boolean };
+  readonly others: readonly (SeenDump & { readonly isRight: boolean })[];
+}): Promise<CausesLeft | null> {
+  const { own, others } = given;
+  const cases = await Promise.all(
+    [own, ...others].map(async ({ subject, sha256, isRight }) => ({
+      scenario: await scenarioOfSubject(subject),
+      final: { sha256, agrees: isRight },
+      listing: null,
+      states: [],
+    })),
+  );
+  const { lab, command } = await scenarioOfSubject(own.subject);
+  const found = await judgeProgram({ lab, cases }, { work: LIMITS.exam_work });
+  if (found === null || found.findings.length === 0 || found.left_out.length > 0) return null;
+  const diagnosis = diagnosisDocument(lab, found);
+  const left = dumpCauses(diagnosis);
+  const id = diagnosis.decided_by ?? null;
+  return {
+    left,
+    out: own.causes
+      .map(({ title }) => title)
+      .filter((title) => !left.some((one) => one.title === title)),
+    earlier: null,
+    passed: others.map(({ subject }) => subject.scenario),
+    command,
+    next: id === null ? null : { id, command: scenarioById(lab, id).command },
+    classes: diagnosis.shared.classes,
   };
 }
 

@@ -105,6 +105,8 @@ export const HANDLERS = {
 
   recognise: loaded(async () => (await import("./recognised_run.ts")).recognisedRun),
 
+  dump_set: loaded(async () => (await import("./dump_set.ts")).dumpSet),
+
   /** The report without its diagnosis, which takes longer. */
   async verify(given: Checked): Promise<Verified> {
     const findings = await findingsOf(given, "alignment");
@@ -146,6 +148,8 @@ export const HANDLERS = {
   digests: loaded(async () => (await import("./told_listing.ts")).toldDigests),
 
   causes_left: loaded(async () => (await import("./causes_left.ts")).causesLeft),
+
+  causes_of_all: loaded(async () => (await import("./causes_left.ts")).causesOfAll),
 
   /** A wrong dump of the scenario, as a program with a known bug writes it. */
   async example({ subject }: About) {

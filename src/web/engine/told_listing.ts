@@ -12,7 +12,12 @@ import { isOnlyCause } from "../../report/diagnosis/diagnosis_text.ts";
 import { diagnosisDocument, findingDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import { dumpCauses } from "../../report/diagnosis/dump_causes.ts";
 import { runInWords } from "../../report/runs/asked_run.ts";
-import { eventsReport, eventsTold, renderEventsReport } from "../../report/runs/events_report.ts";
+import {
+  type EventDifferenceDocument,
+  eventsReport,
+  eventsTold,
+  renderEventsReport,
+} from "../../report/runs/events_report.ts";
 import {
   listingReport,
   listingTold,
@@ -22,8 +27,10 @@ import { eventInWords } from "../../report/runs/trace_words.ts";
 import type { DiagnosisDocument, FindingDocument } from "../../report/schema.ts";
 import type { Account } from "../../trace/account.ts";
 import { versionsOf } from "../../version.ts";
+import { actsOfStep, inStep, messageOf } from "./acts.ts";
 import { firstWrongStep, UNBOUNDED } from "./causes_left.ts";
 import { explainedStory } from "./explained_story.ts";
+import { inWords } from "./parting_words.ts";
 import type { About, RightStep, ToldListing } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
@@ -58,6 +65,7 @@ export async function toldEventListing({
   return {
     ...{ verdict, tick, run: runInWords(scenario), report: renderEventsReport(scenario, report) },
     ...eventsTold(scenario, report),
+    act: first && rightAct(scenario, first),
     word:
       first?.members[0] && first.expected?.["kind"] === "sent" ? `${first.expected["type"]}{` : "",
     ...causeIn(found && diagnosisDocument(scenario.lab, found)),
@@ -85,6 +93,29 @@ export async function toldDigests({ subject, listing, diagnoses }: Listed): Prom
     ...cause,
     right: findings.account && rightStep(scenario, findings.account),
     partial: isOpen ? await partialCause(scenario, listing, first) : null,
+  };
+}
+
+/** What a right run does with the message that the program handles wrongly. For a timer, that may be long before it runs out. */
+function rightAct(
+  scenario: Scenario,
+  first: EventDifferenceDocument,
+): NonNullable<ToldListing["act"]> | null {
+  const { lab } = scenario;
+  const { by, event } = (first.foundation === null && first.timer?.cause) || first.cause;
+  if (by !== "message" || event === null) return null;
+  const tick = Number(event["tick"]);
+  const acts = inStep(scenario, tick, (run) => actsOfStep(run, lab));
+  const act = acts.find((one) => messageOf(one)?.seq === event["seq"]);
+  if (act === undefined) return null;
+  const told = explainedStory(scenario, tick, tick).events.filter(({ step }) => step === tick);
+  const at = told.findIndex(({ messages }) => messages.some(({ seq }) => seq === event["seq"]));
+  const [deed] = act.deeds;
+  const answer = deed === undefined ? [] : `${inWords(lab, deed, { act })}.`;
+  return {
+    tick,
+    event: at > 0 ? at : null,
+    words: [told[at]?.sentence ?? [], answer].flat().join(" "),
   };
 }
 

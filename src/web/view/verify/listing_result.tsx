@@ -1,11 +1,11 @@
 import type { ComponentChild } from "preact";
 import { useState } from "preact/hooks";
-import { capital } from "../../../labs/parts/narration.ts";
 import {
   afterRightListing,
   causeNamed,
   earlierAnswer,
   listingAnswer,
+  unknownAnswer,
 } from "../../../report/diagnosis/dump_answer.ts";
 import { type CausesLeft, runnableIn } from "../../../report/diagnosis/dump_causes.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
@@ -34,6 +34,7 @@ export function ListingResult({
     right = null,
     partial,
     word = "",
+    act = null,
   },
   left,
   dump,
@@ -77,19 +78,24 @@ export function ListingResult({
       ])}
     />
   );
-  const state = { ...EMPTY_STATE, tab: "explore", subject, tick, open: "messages" } as const;
+  const state = {
+    ...EMPTY_STATE,
+    tab: "explore",
+    subject,
+    tick: act?.tick ?? tick,
+    event: act?.event ?? null,
+    open: "messages",
+  } as const;
   const button = tick !== null && asked === null && !isDiagnosing && (
     <a class="button primary" href={fragmentOf(state)}>
-      See the right run in {lab.step_name} {tick}
+      See the right run in {lab.step_name} {state.tick}
     </a>
   );
   const why = (
     <div>
       {isOwn && tick !== null && (
         <Causes
-          answer={
-            isOpen && partial === null ? { ...answer, heading: "No cause was found." } : answer
-          }
+          answer={isOpen && partial === null ? unknownAnswer(reason, act, lab.step_name) : answer}
           lab={lab.id}
           isWorking={isDiagnosing}
           onChosen={setChosen}
@@ -143,10 +149,7 @@ export function ListingResult({
   return (
     <>
       <Verdict verdict={verdict}>{sentence}</Verdict>
-      <div class="note meaning">
-        {reason !== null && <b>{capital(reason)}.</b>}
-        {question}
-      </div>
+      <div class="note meaning">{question}</div>
       {tick !== null ? (
         <div class="why" aria-busy={isDiagnosing}>
           {why}

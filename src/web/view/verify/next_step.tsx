@@ -63,14 +63,18 @@ export function RunOfCause({
 }
 
 /** What to do next: one step, with its command or its buttons. */
-export function NextStep({ onSubject, ...all }: Diagnosed & { onSubject(subject: Subject): void }) {
+export function NextStep({
+  onSubject,
+  children,
+  ...all
+}: Diagnosed & { onSubject(subject: Subject): void; children?: ComponentChild }) {
   const { report, lab, elsewhere } = all;
   const { causes, isExplained } = whyOf(report);
   // A cause that is only likely comes from the look of the bytes, and has its own advice.
   const isOpen = !isExplained && causes.every(({ finding }) => finding.certainty !== "likely");
   return (
     <>
-      <Next action={nextOf(all)} isPrimary={askedRun(all) === null}>
+      <Next action={nextOf(all)} isPrimary={askedRun(all) === null} other={children}>
         {elsewhere.length > 0 && (
           <div class="actions">
             {elsewhere.map(({ subject: other, title }, i) => (
@@ -103,14 +107,16 @@ export function Explain({ lab: { id, program }, label }: { lab: LabSummary; labe
   );
 }
 
-/** One step, with its command. `children` are buttons. */
+/** One step, with its command. `children` are buttons, and `other` does the same in another way. */
 export function Next({
   action: { text, command, scenario, or },
   isPrimary = true,
+  other,
   children,
 }: {
   action: NextAction;
   isPrimary?: boolean;
+  other?: ComponentChild;
   children?: ComponentChild;
 }) {
   useAwaitedScenario(scenario ?? null);
@@ -121,6 +127,7 @@ export function Next({
       </p>
       {children}
       {command !== null && <CopyLine text={command} label="the command" {...{ isPrimary }} />}
+      {other}
       {or && (
         <details class="or">
           <summary>Another way</summary>

@@ -35,6 +35,7 @@ import { Causes, Left } from "./causes.tsx";
 import { ENDS_EARLY, openRun } from "./intake.tsx";
 import { Next, NextStep, Way } from "./next_step.tsx";
 import { Alignment, ValueTable, Verdict, Violations } from "./report.tsx";
+import { AllScenarios } from "./several_dumps.tsx";
 
 /** The answer: right or wrong, the first wrong field, why, and what to do next. */
 export function ResultHead({
@@ -45,6 +46,7 @@ export function ResultHead({
   finding,
   isDiagnosing,
   question,
+  hasSet,
   left,
   onSubject,
   children,
@@ -58,6 +60,8 @@ export function ResultHead({
   isDiagnosing: boolean;
   /** Asks about the scenario if it is a guess; else null. */
   question: ComponentChild;
+  /** Whether it came with dumps of other scenarios. */
+  hasSet: boolean;
   /** What this dump says of the causes of an earlier one. */
   left: CausesLeft | null;
   onSubject(subject: Subject): void;
@@ -74,13 +78,18 @@ export function ResultHead({
   const column = lab.scope.columns.find((one) => one.name === name && one.values === undefined);
   const isUnreadable = isImpossible && !whyOf(report).isExplained;
   const isDone = !isDiagnosing && !isUnreadable;
-  const answer = answerOf(report, { isImpossible, effects: lab.effects });
+  const answer = answerOf(report, { isImpossible, isNarrowed, effects: lab.effects });
   const differences = useMemo(() => (sides === null ? [] : differencesOf(sides)), [sides]);
   // The verdict already names a single field.
   const hasTable = report.verdict === "mismatch" && !isDamaged && differences.length > 1;
   // The next step goes into the shorter column.
   const isNextLeft = hasTable && answer.causes.length < 3;
-  const next = isDone && <NextStep {...{ report, subject, lab, elsewhere, onSubject }} />;
+  const isUndecided = !hasSet && elsewhere.length === 0 && answer.causes.length > 1;
+  const next = isDone && (
+    <NextStep {...{ report, subject, lab, elsewhere, onSubject }}>
+      {isUndecided && <AllScenarios lab={lab} />}
+    </NextStep>
+  );
   const earlier = left !== null && (
     <Left answer={earlierAnswer(left, report.verdict, lab.effects)} lab={lab.id} />
   );
@@ -151,7 +160,7 @@ export function ResultHead({
         <Way {...{ report, subject, lab, elsewhere, chosen }} />
       )}
       {more !== null && (
-        <Next action={more} isPrimary={false}>
+        <Next action={more} isPrimary={false} other={more.scenario && <AllScenarios lab={lab} />}>
           {more.scenario && (
             <a
               class="button primary"

@@ -11,7 +11,12 @@ import {
   type WholeAnswer,
   wayOf,
 } from "../../../report/diagnosis/dump_answer.ts";
-import { type CausesLeft, narrowed, whyOf } from "../../../report/diagnosis/dump_causes.ts";
+import {
+  type CausesLeft,
+  isNarrowing,
+  narrowed,
+  whyOf,
+} from "../../../report/diagnosis/dump_causes.ts";
 import { renderVerdict } from "../../../report/exam/verdict_text.ts";
 import { linkedFinding, pageUrl } from "../../../report/page_link.ts";
 import {
@@ -52,8 +57,9 @@ export function linkOfChecked(
   { subject, state: { files, at, guess } }: Pick<Checked, "subject" | "state">,
   held: HeldDump | null,
   report: Report,
+  beside: string | null,
 ): string {
-  if (files !== null) return addressOf({ ...EMPTY_STATE, subject, files, at, guess });
+  if (files !== null) return addressOf({ ...EMPTY_STATE, subject, files, at, guess, beside });
   if (subject === null) {
     const dump = held !== null && isShort(held) ? held.dump : null;
     return addressOf({ ...EMPTY_STATE, sha256: report.actual.sha256, dump });
@@ -64,6 +70,7 @@ export function linkOfChecked(
     finding: linkedFinding(report.first_divergence),
     at,
     guess,
+    beside,
   });
 }
 
@@ -89,7 +96,9 @@ export function ShareDump({
   const { lab, scenario } = report;
   const run = scenario ?? parametersInWords(report);
   const [guess, { left }] = [guessIn(checked.state), checked];
-  const earlier = left && earlierAnswer(left, report.verdict, summary.effects);
+  const said = left && earlierAnswer(left, report.verdict, summary.effects);
+  // This stands above the causes, where those that don't fit would look like the answer.
+  const earlier = said && left.passed.length > 0 ? { ...said, out: [] } : said;
   const named = scenarioAsKnown(scenario, guess);
   const complete = async () => {
     const found = withLink((await explained).report, link);
@@ -101,7 +110,7 @@ export function ShareDump({
     if (subject === null || found.verdict === "match") return null;
     return wholeAnswer(
       { report: narrowed(found, left), subject, lab: summary, elsewhere },
-      { isImpossible },
+      { isImpossible, isNarrowed: isNarrowing(left) },
     );
   };
   const text = async () => {

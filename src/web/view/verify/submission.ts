@@ -4,7 +4,9 @@ import { HASH_EXPECTED, hashInText } from "../../../dump/hash_text.ts";
 import { LIMITS } from "../../../limits.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
 import {
+  besideOf,
   EMPTY_STATE,
+  firstOf,
   guessIn,
   type PageState,
   type Subject,
@@ -13,16 +15,22 @@ import {
 import { ask, type EngineError } from "../../engine/client.ts";
 import { keepFiles } from "../../engine/early.ts";
 import { forgetDumps, keepDump, keptDump } from "../../engine/kept_dumps.ts";
-import type { GivenFile, HeldListing, RecognisedSubject } from "../../engine/protocol.ts";
+import type { GivenFile, HeldListing, RecognisedSubject, SetDump } from "../../engine/protocol.ts";
 import { labRunBy } from "../../model/run_command.ts";
-import { take } from "../parts/drop.tsx";
+import { pathOf, take } from "../parts/drop.tsx";
 import type { ChangeState, HeldDump } from "../parts/props.ts";
 import { useLinkedFile } from "./linked_file.ts";
+
+type HeldInSet = SetDump & { readonly lab: string; readonly dump: Uint8Array };
 
 /** The dump, hash or listing that is checked, what Assay recognised it as, and how to replace it. */
 export interface HandedOver {
   readonly held: HeldDump | null;
   readonly listing: HeldListing | null;
+  /** Dumps of several scenarios that came together; empty if there are none. */
+  readonly set: readonly HeldInSet[];
+  /** Checks one of them. */
+  open(one: HeldInSet): void;
   /** Whether there is a dump, a listing or a hash. */
   readonly isThere: boolean;
   /** False while the file of a link is unpacked, or the browser's storage is searched for it. */
@@ -54,7 +62,15 @@ export interface HandedOverProps {
   readonly submission: HandedOver;
 }
 
-const NO_DUMP = { dump: null, files: null, at: null, finding: null, guess: null, faults: [] };
+const NO_DUMP = {
+  dump: null,
+  files: null,
+  beside: null,
+  at: null,
+  finding: null,
+  guess: null,
+  faults: [],
+};
 
 /** `shown` is the default subject of the first screen. */
 export function useSubmission(
@@ -67,6 +83,7 @@ export function useSubmission(
   const [listing, setListing] = useState<HeldListing | null>(null);
   const [recognised, setRecognised] = useState<HandedOver["recognised"]>(null);
   const [fault, setFault] = useState<string | null>(null);
+  const [set, setSet] = useState<readonly HeldInSet[]>([]);
   /** The subject that the user or a link has chosen. New dumps are checked against it, unless they are from another lab. */
   const chosen = useRef(state.guess === null ? state.subject : null);
   /** The scenario that the page was asking for when the dump came. */
@@ -90,6 +107,7 @@ export function useSubmission(
     (dump: HeldDump | null, other: HeldListing | null, address: Partial<PageState>) => {
       setFault(null);
       setRecognised(null);
+      setSet((before) => (before.some((one) => one.dump === dump?.dump) ? before : []));
       setHeld(dump);
       last = dump ?? last;
       setListing(other);
@@ -147,6 +165,19 @@ export function useSubmission(
     },
     [labs, own, put, takeHash],
   );
+  const open = useCallback(
+    ({ name, dump, lab, scenario, isSure }: HeldInSet, all: readonly HeldInSet[]) => {
+      chosen.current = isSure ? { ...firstOf(lab), scenario } : null;
+      asked.current = null;
+      const beside = besideOf(all.filter((one) => one.dump !== dump && one.dump.length > 0));
+      put({ name, dump, sha256: null }, null, {
+        subject: chosen.current,
+        dump: linked(dump),
+        beside,
+      });
+    },
+    [put],
+  );
   const takeFiles = useCallback(
     async (files: readonly File[]) => {
       const texts = await Promise.all(files.map(shortText));
@@ -159,12 +190,20 @@ export function useSubmission(
       } else if (files.length === 1 && file !== undefined && !/\.ksy$/i.test(file.name)) {
         await takeFile(file);
       } else {
-        // Several files belong in Compare, and so does a layout.
+        const all = await setOf(files, labs);
+        const first = all.find(
+          ({ isRight, scenario, dump }) => !isRight && scenario && dump.length > 0,
+        );
+        if (all[0] !== undefined) {
+          setSet(all);
+          return open(first ?? all.find(({ isRight }) => !isRight) ?? all[0], all);
+        }
+        // Other files belong in Compare, and so does a layout.
         keepFiles(files);
         change({ ...EMPTY_STATE, tab: "compare" }, "push");
       }
     },
-    [labs, takeFile, takeCommand, change],
+    [labs, takeFile, takeCommand, open, change],
   );
 
   // A submission without a subject has to be recognised.
@@ -197,6 +236,8 @@ export function useSubmission(
   return {
     held,
     listing,
+    set,
+    open: (one) => open(one, set),
     isThere,
     isRestored: isRestored && !packed.isComing,
     isTooLarge: packed.isTooLarge,
@@ -315,6 +356,32 @@ export async function compareExample(change: ChangeState): Promise<void> {
   ]);
   compareNext(exampleFiles());
   change({ ...EMPTY_STATE, tab: "compare" }, "push");
+}
+
+/** No lab has more scenarios. */
+const MOST_DUMPS = 100;
+
+/** The files as dumps of several scenarios of one lab, in the order of their names; none if they are anything else. */
+async function setOf(files: readonly File[], labs: readonly FirstLab[]): Promise<HeldInSet[]> {
+  const folders = new Set(files.map((file) => pathOf(file).slice(0, -file.name.length)));
+  const isLarge =
+    files.length > MOST_DUMPS || files.some(({ size }) => size > LIMITS.diagnosed_dump_bytes);
+  if (folders.size > 1 || isLarge) return [];
+  const given: GivenFile[] = [];
+  for (const file of files.toSorted((a, b) => a.name.localeCompare(b.name))) {
+    const taken = await take(file);
+    if (!("dump" in taken)) return [];
+    given.push({ name: taken.name, bytes: taken.dump });
+  }
+  const { id: lab } =
+    labs.find(({ id, magic }) =>
+      given.some((one) => begins(one.bytes, magic) || one.name.startsWith(`${id}-`)),
+    ) ?? {};
+  const found =
+    lab === undefined ? null : await ask("dump_set", { lab, files: given }).catch(() => null);
+  return (
+    found?.map((one, i) => ({ ...one, lab: lab ?? "", dump: (given[i] as GivenFile).bytes })) ?? []
+  );
 }
 
 /** Commands are short. */

@@ -1,12 +1,6 @@
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
-import {
-  type CausesLeft,
-  type DumpCause,
-  dumpCauses,
-  nameIn,
-  whyOf,
-} from "../../../report/diagnosis/dump_causes.ts";
-import type { Subject } from "../../../report/page_url.ts";
+import { type CausesLeft, dumpCauses, whyOf } from "../../../report/diagnosis/dump_causes.ts";
+import { besideOf, firstOf, type Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import type { Result } from "../../engine/client.ts";
 import { abandon, ask, type EngineError } from "../../engine/client.ts";
@@ -15,6 +9,7 @@ import type {
   EarlierCauses,
   HeldListing,
   JobFault,
+  LabSummary,
   ToldListing,
   Verified,
 } from "../../engine/protocol.ts";
@@ -132,8 +127,26 @@ function seenBeside(subject: Subject): CheckedDump[] {
   return seen.filter((one) => one.subject.lab === subject.lab && !isSame(one.subject, subject));
 }
 
-/** How many earlier dumps the causes of a wrong one are tried with. */
-const EARLIER = 6;
+/** The same for a link. */
+export function dumpsBeside(subject: Subject): string | null {
+  const others = seenBeside(subject).filter(({ isOnly }) => !isOnly);
+  return besideOf(others.map((one) => ({ ...one, scenario: one.subject.scenario })));
+}
+
+/** The dumps that the address names take the place of all earlier ones. */
+export function useDumpsBeside({ id: lab, scenarios }: LabSummary, beside: string | null): void {
+  useLayoutEffect(() => {
+    if (beside === null) return;
+    last = null;
+    seen = beside.split(",").flatMap((one) => {
+      const [scenario = "", given] = one.split(":");
+      const right = scenarios.find(({ id }) => id === scenario)?.sha256;
+      if (right === undefined) return [];
+      const [subject, sha256] = [{ ...firstOf(lab), scenario }, given ?? right];
+      return { subject, sha256, causes: [], isRight: sha256 === right, isOnly: false };
+    });
+  }, [beside]);
+}
 
 /** The causes of the last wrong dump if it has this subject. A listing may rule some of them out. */
 export function earlierCauses(subject: Subject): EarlierCauses | null {
@@ -145,28 +158,11 @@ async function causesBeside(
   own: CheckedDump,
   earlier: CheckedDump | null,
 ): Promise<CausesLeft | null> {
-  const others = seenBeside(own.subject)
-    .filter(({ isOnly }) => !isOnly)
-    .slice(0, EARLIER);
+  const others = seenBeside(own.subject).filter(({ isOnly }) => !isOnly);
   const passed = others.filter(({ isRight }) => isRight);
-  if (own.causes.length > 0 && others.length > passed.length) {
-    // The search for causes ends after some, so an earlier dump may have one that this dump's list lacks.
-    const all = [own, ...others].flatMap(({ causes }) => causes);
-    const causes = [...Map.groupBy(all, ({ title }) => title).values()].map((alike) => ({
-      ...(alike[0] as DumpCause),
-      names: [...new Set(alike.flatMap(({ names }) => names))],
-      findings: [
-        ...new Map(
-          alike
-            .toReversed()
-            .flatMap(({ findings }) => findings)
-            .map((one) => [nameIn(one), one]),
-        ).values(),
-      ],
-    }));
-    const found = await ask("causes_left", { ...own, causes, passed: others });
-    if (found.left.length > 0) return found;
-  }
+  const isOpen = own.causes.length > 0 && others.length > 0;
+  const common = isOpen ? await ask("causes_of_all", { own, others }) : null;
+  if (common !== null) return common;
   if (earlier !== null) return ask("causes_left", { ...earlier, later: own });
   if (own.causes.length === 0 || passed.length === 0) return null;
   const found = await ask("causes_left", { ...own, passed });
@@ -177,9 +173,9 @@ async function causesBeside(
 export function useCausesLeft(
   subject: Subject,
   { verified, isDiagnosing }: Verification,
-): CausesLeft | null {
+): { readonly left: CausesLeft | null; readonly isComparing: boolean } {
   const report = isDiagnosing ? undefined : verified?.report;
-  const [found, setFound] = useState<{ of: Report; left: CausesLeft } | null>(null);
+  const [found, setFound] = useState<{ of: Report; left: CausesLeft | null } | null>(null);
   useEffect(() => {
     if (report === undefined) return;
     const { sha256 } = report.actual;
@@ -188,7 +184,7 @@ export function useCausesLeft(
     );
     const [isRight, { isExplained, isOnly }] = [report.verdict === "match", whyOf(report)];
     // A dump that is right for another scenario says nothing yet: the user is asked to check it there.
-    if (causes.length === 0 && !isRight && isExplained) return;
+    if (causes.length === 0 && !isRight && isExplained) return setFound({ of: report, left: null });
     const isLater =
       last?.subject.lab === subject.lab &&
       !last.isOnly &&
@@ -201,19 +197,27 @@ export function useCausesLeft(
     seen = seen.filter((one) => one !== again);
     if (subject.after === null && (isRight || causes.length > 0)) seen = [own, ...seen];
     last = causes.length === 0 ? null : own;
+    let isWanted = true;
     causesBeside(own, earlier).then(
       (left) => {
+        if (isWanted) setFound({ of: report, left });
         if (left === null) return;
         if (left.left.length > 0 && isRight) last ??= earlier && { ...earlier, causes: left.left };
         else if (left.left.length > 0 && left.passed.length > 0 && last === own)
           last = { ...own, causes: left.left };
-        setFound({ of: report, left });
       },
-      // Another dump is checked now.
-      () => undefined,
+      // Another dump is checked now, or the search has failed. The dump's own causes stand.
+      () => isWanted && setFound({ of: report, left: null }),
     );
+    return () => {
+      isWanted = false;
+    };
   }, [report]);
-  return found !== null && found.of === report ? found.left : null;
+  const isFound = found !== null && found.of === report;
+  return {
+    left: isFound ? found.left : null,
+    isComparing: report?.verdict === "mismatch" && !isFound,
+  };
 }
 
 interface ToldOfListing {

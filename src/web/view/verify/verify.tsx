@@ -3,7 +3,12 @@ import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { dumpFileLine } from "../../../labs/parts/dumping_line.ts";
 import { capital } from "../../../labs/parts/narration.ts";
 import { LIMITS } from "../../../limits.ts";
-import { causeInWords } from "../../../report/diagnosis/dump_causes.ts";
+import {
+  type CausesLeft,
+  causeInWords,
+  isNarrowing,
+  narrowed,
+} from "../../../report/diagnosis/dump_causes.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
 import { fragmentOf, guessIn, type LinkedFinding } from "../../../report/page_url.ts";
 import {
@@ -15,7 +20,7 @@ import {
   runOfListing,
 } from "../../model/unknown_run.ts";
 import { CopyLine } from "../parts/copy.tsx";
-import { FileButton } from "../parts/drop.tsx";
+import { FilesButton } from "../parts/drop.tsx";
 import { useLoaded } from "../parts/lazy.ts";
 import type { ViewProps } from "../parts/props.ts";
 import { withLink } from "../parts/share.tsx";
@@ -25,11 +30,14 @@ import { useEntry } from "./entry.ts";
 import { Guess, Guessed, Offered, QUESTION, Question, SubjectLine } from "./intake.tsx";
 import { Announcement, Verdict } from "./report.tsx";
 import { ResultBody, ResultHead, verdictInWords } from "./result.tsx";
+import { AllScenarios, DumpSet } from "./several_dumps.tsx";
 import { linkOfChecked, ShareDump, ShareListing } from "./share_checked.tsx";
 import { type HandedOverProps, useExample } from "./submission.ts";
 import {
+  dumpsBeside,
   earlierCauses,
   useCausesLeft,
+  useDumpsBeside,
   useEarlierDump,
   useListing,
   useVerification,
@@ -47,13 +55,15 @@ export function VerifyView({
   change,
   submission,
 }: Omit<ViewProps, "labs"> & HandedOverProps & { labs: readonly FirstLab[] }) {
-  const { held, listing, isThere, fault, takeFile, choose } = submission;
+  const { held, listing, isThere, fault, choose } = submission;
   const [ownFault, setOwnFault] = useState<string | null>(null);
   const [bytesShownOf, showBytesOf] = useState<unknown>(null);
   const sha256 = held === null && listing === null ? state.sha256 : null;
+  useDumpsBeside(lab, state.beside);
   const verification = useVerification(subject, held, sha256);
-  const { verified, elsewhere, isDiagnosing } = verification;
-  const left = useCausesLeft(subject, verification);
+  const { verified, elsewhere } = verification;
+  const { left, isComparing } = useCausesLeft(subject, verification);
+  const isDiagnosing = verification.isDiagnosing || isComparing;
   const told = useListing(subject, listing, listing === null ? null : earlierCauses(subject));
   const claim = held === null && sha256 !== null ? state.finding : null;
   const Told = useLoaded(listing !== null, loadListing, setOwnFault);
@@ -146,7 +156,15 @@ export function VerifyView({
   const { isTooLarge } = submission;
   const guess = guessIn(state);
   const shared = { subject: isAsking ? null : subject, state, isTooLarge };
-  const link = verified === null ? "" : linkOfChecked(shared, held, verified.report);
+  const link =
+    verified === null
+      ? ""
+      : linkOfChecked(
+          shared,
+          held,
+          verified.report,
+          isNarrowing(left) ? dumpsBeside(subject) : null,
+        );
   const complete = async () => ({
     ...withLink((await verification.complete).report, link),
     ...(guess !== null && { guess: { others: [...guess.others] } }),
@@ -160,7 +178,6 @@ export function VerifyView({
       <div class="welcome">
         <h1 class="unseen">Verify a dump</h1>
         <FileDoor
-          labs={labs}
           title={`Check a dump of ${lab.name}`}
           fault={wrong}
           before={
@@ -172,6 +189,7 @@ export function VerifyView({
               <p class="hint">
                 <code>{lab.program}</code> stands for your own program.
               </p>
+              <AllScenarios lab={lab} />
             </>
           }
           onFiles={submission.takeFiles}
@@ -211,14 +229,17 @@ export function VerifyView({
             <Offered {...{ lab, report, subject, recognised }} onSubject={choose} />
           )}
         </SubjectLine>
-        <FileButton onFile={takeFile}>Another dump…</FileButton>
+        <FilesButton onFiles={submission.takeFiles}>Another dump…</FilesButton>
         {wrong !== null && (
           <p class="fault" role="alert">
             {wrong}
           </p>
         )}
       </div>
-      <Announcement {...(isShown ? saidOf(verification, told) : NOTHING)} />
+      <DumpSet {...submission} />
+      <Announcement
+        {...(isShown ? saidOf({ ...verification, isDiagnosing }, told, left) : NOTHING)}
+      />
       <div class="result">
         {isTyping && !isAsking && !isChecking && jobFault === null && (
           <p class="hint">Enter the parameters of your run, then press "Check".</p>
@@ -235,6 +256,7 @@ export function VerifyView({
         {verified !== null && isShown && (
           <ResultHead
             {...{ verified, elsewhere, subject, lab, isDiagnosing, left, question }}
+            hasSet={submission.set.length > 0}
             finding={claim}
             onSubject={choose}
           >
@@ -288,6 +310,7 @@ const NOTHING = { verdict: null, cause: null };
 function saidOf(
   { verified, isDiagnosing }: ReturnType<typeof useVerification>,
   { told, isDiagnosing: isSearching }: ReturnType<typeof useListing>,
+  left: CausesLeft | null,
 ): ComponentProps<typeof Announcement> {
   if (told !== null) {
     const { verdict, sentence, causes } = told;
@@ -299,7 +322,7 @@ function saidOf(
   const isDone = report.verdict !== "match" && !isDiagnosing;
   return {
     verdict: `${labelOf(report.verdict)} ${verdictInWords(report)}`,
-    cause: isDone ? causeInWords(report, isImpossible) : null,
+    cause: isDone ? causeInWords(narrowed(report, left), isImpossible) : null,
   };
 }
 

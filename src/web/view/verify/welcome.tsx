@@ -1,7 +1,7 @@
 import type { ComponentChildren, ComponentProps } from "preact";
 import { dumpFileLine } from "../../../labs/parts/dumping_line.ts";
 import { listed } from "../../../labs/parts/narration.ts";
-import { SPECIFICATION } from "../../../report/diagnosis/specification_address.ts";
+import { SPECIFICATION, specificationOf } from "../../../report/diagnosis/specification_address.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { FilesButton } from "../parts/drop.tsx";
@@ -17,7 +17,8 @@ export function Welcome({
   onFiles,
   onExample,
   onTwoFiles,
-}: Pick<ComponentProps<typeof FileDoor>, "labs" | "fault" | "onFiles"> & {
+}: Pick<ComponentProps<typeof FileDoor>, "fault" | "onFiles"> & {
+  labs: readonly FirstLab[];
   /** The election that plays. */
   election: ComponentChildren;
   onExample(): void;
@@ -28,19 +29,37 @@ export function Welcome({
   const lab = labs.find(({ id }) => id === subject.lab);
   const name = lab?.name ?? "";
   const lesson = fragmentOf({ ...EMPTY_STATE, tab: "explore", subject, play: true });
+  const command = lab?.scenarios[0]?.command.replace(lab.program, "./your-program") ?? "";
+  const what = (
+    <>
+      <p>
+        <b>Is the hash of your {name} wrong?</b> If it follows{" "}
+        <a href={specificationOf(subject.lab)}>our specification</a>, save its state like this, and
+        drop the file: <code>{dumpFileLine(command)}</code>
+      </p>
+      <p>
+        <b>Two files</b> of any program (binary, JSON, logs): see where they differ.{" "}
+        <button type="button" class="quiet" onClick={onTwoFiles}>
+          Example<span class="unseen"> Two files</span>
+        </button>
+      </p>
+    </>
+  );
   return (
     <div class="welcome">
       <h1>Find where your program goes wrong</h1>
       <p>
-        Assay names the first value in which two outputs differ. If your program follows one of its{" "}
-        <a href={SPECIFICATION}>specifications</a>, such as {name}, it can often name your bug and
-        replay it.
+        Assay names the first value in which two outputs differ. If you are writing{" "}
+        <a href={SPECIFICATION}>
+          {listed([name, ...labs.filter((one) => one !== lab).map((one) => one.name)], "or")}
+        </a>
+        , it can often name your bug and replay it.
       </p>
       <a class="to-lesson" href={lesson}>
         New to {name}? See how it works
       </a>
       <div class="doors">
-        <FileDoor {...{ labs, fault, onFiles }} title="Check what your program wrote" shown={lab}>
+        <FileDoor {...{ fault, onFiles, what }} title="Check what your program wrote">
           <Example onClick={onExample}>
             A {name} dump with a bug: <b>node 2, commit_index is 2, expected 3</b>
             Cause: <span>An empty AppendEntries does not commit</span>
@@ -49,7 +68,6 @@ export function Welcome({
               <ExampleLog run="With the bug" last="pending" />
             </span>
           </Example>
-          <TwoFilesExample onClick={onTwoFiles} />
         </FileDoor>
         <section class="door" aria-labelledby="election">
           <h2 id="election">See how {name} elects a leader</h2>
@@ -79,14 +97,6 @@ function ExampleLog({ run, last }: { run: string; last: "committed" | "pending" 
   );
 }
 
-export function TwoFilesExample({ onClick }: { onClick(): void }) {
-  return (
-    <Example onClick={onClick}>
-      Two files of a racing game: <b>cars[1].fuel is 386, expected 387</b>
-    </Example>
-  );
-}
-
 /** Opens an example. Tests compare the difference that it names with the verdict. */
 export function Example({ onClick, children }: { onClick(): void; children: ComponentChildren }) {
   return (
@@ -104,20 +114,18 @@ export function Example({ onClick, children }: { onClick(): void; children: Comp
 
 /** Takes dumps, listings, layouts and hashes alike. */
 export function FileDoor({
-  labs,
   title,
   fault,
-  shown,
+  what = null,
   before = null,
   children = null,
   onFiles,
 }: {
-  labs: readonly FirstLab[];
   title: string;
   /** Why the last file or hash was refused. */
   fault: string | null;
-  /** The lab whose command is the example for writing a dump. */
-  shown?: FirstLab | undefined;
+  /** What to drop. */
+  what?: ComponentChildren;
   /** What to do first. */
   before?: ComponentChildren;
   /** Shown below. */
@@ -137,31 +145,7 @@ export function FileDoor({
             {fault}
           </p>
         )}
-        <p>
-          <b>Is the hash of your {shown?.name} wrong?</b> Run it with <code>--dump</code>, which
-          saves its final state, and drop that file.
-        </p>
-        <p>
-          <b>Two files</b> of any program (binary, JSON or logs): see where they differ.
-        </p>
-        <details>
-          <summary>How do I write a dump?</summary>
-          <p>
-            Your program must follow our specification of{" "}
-            {listed(
-              labs.map(({ name }) => name),
-              "or",
-            )}
-            . It defines the bytes of a dump, and also the random numbers of a run. Assay's folder{" "}
-            <code>conformance/ports</code> has right programs in Go, Rust and C++.
-          </p>
-          {shown?.scenarios[0] !== undefined && (
-            <p>
-              <code>{shown.program}</code> stands for your own program.{" "}
-              <code>{dumpFileLine(shown.scenarios[0].command)}</code>
-            </p>
-          )}
-        </details>
+        {what}
       </div>
       <p class="hint">Your files stay in your browser.</p>
       {children}

@@ -1,0 +1,33 @@
+import { sha256Hex } from "../../dump/sha256.ts";
+import { listedScenarios } from "../../labs/define.ts";
+import { fileOfScenario } from "../model/dump_script.ts";
+import type { GivenFile, SetDump } from "./protocol.ts";
+import { recognisedRun } from "./recognised_run.ts";
+import { labOf } from "./subject.ts";
+
+/** Finds the scenario of each file. Null unless they are dumps of one program in different scenarios of the lab. */
+export async function dumpSet(given: {
+  readonly lab: string;
+  readonly files: readonly GivenFile[];
+}): Promise<SetDump[] | null> {
+  const lab = await labOf(given.lab);
+  const listed = listedScenarios(lab);
+  const found: (SetDump & { readonly possible: readonly string[] })[] = [];
+  for (const { name, bytes } of given.files) {
+    const named = listed.find(({ id }) => name === fileOfScenario(lab.id, id))?.id;
+    const asked = { dump: bytes, sha256: null, listing: null, likely: null };
+    const run = named === undefined ? await recognisedRun(asked) : null;
+    if (named === undefined && run?.subject.lab !== lab.id) return null;
+    const scenario =
+      named ?? (run?.is_guess && !run.is_fitting ? null : run?.subject.scenario) ?? null;
+    const sha256 = await sha256Hex(bytes);
+    const isRight = listed.some((one) => one.id === scenario && one.sha256 === sha256);
+    const isSure = named !== undefined || isRight;
+    found.push({ name, scenario, sha256, isRight, isSure, possible: run?.possible ?? [] });
+  }
+  const ids = found.flatMap(({ scenario }) => scenario ?? []);
+  // Two dumps that may be from one run are meant to be compared with each other.
+  const isPair =
+    found.length === 2 && found.some((one, i) => one.possible.includes(ids[1 - i] ?? ""));
+  return isPair || ids.length < 2 || new Set(ids).size < ids.length ? null : found;
+}

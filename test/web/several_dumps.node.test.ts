@@ -1,0 +1,64 @@
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { listedScenarios, scenarioById } from "../../src/labs/define.ts";
+import { raft } from "../../src/labs/raft/index.ts";
+import { labSummary } from "../../src/web/engine/summaries.ts";
+import { dumpScript } from "../../src/web/model/dump_script.ts";
+import { dumpWith } from "../support/bugs.ts";
+import { violations } from "./axe.ts";
+import { copiedBy } from "./page_clock.ts";
+import { open, openUrl } from "./pages.ts";
+import { dropFiles } from "./support.ts";
+
+/** Dumps of several scenarios that are dropped together. */
+
+const dumpOf = (id: string, bug?: string) =>
+  bug ? dumpWith(scenarioById(raft, id), { bug, variant: 0 }) : dumpWith(scenarioById(raft, id));
+
+test("the script runs a program in every scenario, and goes on after one that fails", () => {
+  const cwd = mkdtempSync(join(tmpdir(), "assay-dumps-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  writeFileSync(join(cwd, "dumps.sh"), dumpScript(labSummary(raft)));
+  writeFileSync(join(cwd, "my program"), '[ "$2" != 7 ] && echo "$@"');
+  execFileSync("sh", ["dumps.sh", "sh", "my program"], { cwd, stdio: "pipe" });
+  expect(readdirSync(join(cwd, "dumps"))).toHaveLength(listedScenarios(raft).length);
+  const written = (id: string) => readFileSync(join(cwd, `dumps/raft-${id}.bin`), "utf8");
+  expect(written("K02")).toBe(`${scenarioById(raft, "K02").flags} --dump\n`);
+  expect(written("B")).toBe("");
+});
+
+test("they leave the one cause that gives them all, and a link keeps it", async () => {
+  const page = await open();
+  const ids = ["A", "C", "K01", "K02", "K03"];
+  const files = ids.map((id) => [`raft-${id}.bin`, dumpOf(id, "commit-any-term")]);
+  await dropFiles(page, { ...Object.fromEntries(files), "raft-K04.bin": new Uint8Array() });
+  await page.getByText("3 of 6 dumps are right.").waitFor();
+  expect(await page.locator(".dump-set option").allInnerTexts()).toEqual([
+    "raft-K02.bin",
+    "raft-K03.bin",
+    "raft-K04.bin (empty)",
+  ]);
+  const together = "this dump and 4 others together leave 1 cause";
+  await page.getByText(together).waitFor();
+  await page.getByText("Checked as Raft, scenario K02").waitFor();
+  expect(await page.locator(".finding h3").allInnerTexts()).toEqual([
+    expect.stringContaining("Entries of earlier terms"),
+  ]);
+  expect(await violations(page)).toEqual([]);
+  await page.getByLabel("Of the others, show").selectOption("raft-K03.bin");
+  await page.getByText("Checked as Raft, scenario K03").waitFor();
+  await page.getByText(together).waitFor();
+  const link = await copiedBy(page.getByRole("button", { name: "Copy link" }));
+  await (await openUrl(link)).getByText(together).waitFor();
+});
+
+test("files with any names are recognised, but two dumps of one run are compared", async () => {
+  const page = await open();
+  await dropFiles(page, { "one.bin": dumpOf("A"), "two.bin": dumpOf("B") });
+  await page.getByText("All 2 dumps are right.").waitFor();
+  await dropFiles(page, { "one.bin": dumpOf("A"), "two.bin": dumpOf("A", "heartbeat-no-commit") });
+  await page.waitForURL(/#compare/);
+});
