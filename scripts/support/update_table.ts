@@ -1,7 +1,12 @@
 import { scenarioById } from "../../src/labs/define.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import type { BugVariant } from "../../src/labs/parts/bug.ts";
-import { keyOf, type MutantClassRow, type MutantTable } from "../../src/labs/parts/mutant_table.ts";
+import {
+  isOtherDump,
+  keyOf,
+  type MutantClassRow,
+  type MutantTable,
+} from "../../src/labs/parts/mutant_table.ts";
 import type { Mutants } from "../../src/mutants/index.ts";
 import { type ClassifyOptions, LETTERS, ONE_BY_ONE, randomScenarios } from "./classify.ts";
 import { Examined, type Made, type Outcome, protocolReadings } from "./mutant_runs.ts";
@@ -19,7 +24,7 @@ interface New {
 
 /**
  * Updates the table: removes changes that no longer exist, and adds new changes and scenarios. All changes run in the new scenarios.
- * In the others, only new changes run, and known ones that may be equal. The result is that of a complete classification.
+ * In the others, only new changes run, and known ones that may equal them or a known bug. The result is that of a complete classification.
  */
 export function updated(
   lab: Lab,
@@ -82,11 +87,14 @@ export function updated(
   const numberOf = ({ members }: Pick<MutantClassRow, "members">): number =>
     mutants.numberOf(ids.get(members[0] as string) as string) as number;
   const seen = fresh.filter(isSeen);
-  const alike = classes.filter((row) => seen.some(({ outcomes }) => row.outcomes === outcomes));
+  const bugs = bugsIn(lab, mutants, table);
+  // Only classes with the same outcomes as a new change or a known bug can equal it, so only they run.
+  const sought = new Set([...seen, ...bugs].map(({ outcomes }) => shapeOf(outcomes)));
+  const alike = classes.filter(({ outcomes }) => sought.has(shapeOf(outcomes)));
   const signatures = signaturesIn(lab, mutants, table, alike.map(numberOf));
   for (const { number, made, outcomes } of seen) {
     const key = keyOf(mutants.idOf(number));
-    const signature = made.map((one) => one.signature).join(" ");
+    const signature = signatureOf(made);
     // Outcomes in random scenarios alone don't show which changes are alike.
     const isTold = made.some(({ outcome }) => outcome !== "same");
     const like = classes.find(
@@ -94,12 +102,13 @@ export function updated(
     );
     if (like !== undefined) like.members = [...like.members, key].sort(byId);
     else {
-      const bugs = protocolReadings(lab).filter(
-        (bug) => isTold && signatures.get(nameOf(bug)) === signature,
-      );
-      classes.push({ members: [key], outcomes, bugs });
+      classes.push({ members: [key], outcomes, bugs: [] });
       signatures.set(number, signature);
     }
+  }
+  for (const row of classes) {
+    const signature = signatures.get(numberOf(row));
+    row.bugs = bugs.filter((one) => one.signature === signature).map(({ bug }) => bug);
   }
   return {
     ...table,
@@ -121,26 +130,46 @@ function isSeen(one: New): boolean {
   return outcomesOf(one).some((outcome) => outcome === "dump" || outcome === "listing");
 }
 
-function nameOf({ bug, variant }: BugVariant): string {
-  return `${bug}:${variant}`;
+function signatureOf(made: readonly Made[]): string {
+  return made.map(({ signature }) => signature).join(" ");
 }
 
-/** The results of these changes (by number) and known bugs (by name) in all listed scenarios. */
+/** Outcomes with the same letter for every wrong dump. */
+function shapeOf(outcomes: string): string {
+  return [...outcomes].map((letter) => (isOtherDump(letter) ? LETTERS.dump : letter)).join("");
+}
+
+/** The results of the known bugs that a listed scenario shows. */
+function bugsIn(
+  lab: Lab,
+  mutants: Mutants,
+  { scenarios }: MutantTable,
+): { bug: BugVariant; outcomes: string; signature: string }[] {
+  const bugs = protocolReadings(lab).map((bug) => ({ bug, made: [] as Made[] }));
+  for (const id of scenarios) {
+    const examined = new Examined(scenarioById(lab, id), mutants);
+    for (const { bug, made } of bugs) made.push(examined.bug(bug));
+  }
+  return bugs
+    .filter(({ made }) => made.some(({ outcome }) => outcome !== "same"))
+    .map(({ bug, made }) => ({
+      bug,
+      outcomes: made.map(({ outcome }) => LETTERS[outcome]).join(""),
+      signature: signatureOf(made),
+    }));
+}
+
+/** The signatures of these changes in all listed scenarios, by their numbers. */
 function signaturesIn(
   lab: Lab,
   mutants: Mutants,
   { scenarios }: MutantTable,
   numbers: readonly number[],
-): Map<string | number, string> {
-  const bugs = protocolReadings(lab);
-  const found = new Map<string | number, string[]>();
-  const add = (name: string | number, { signature }: Made): void => {
-    found.set(name, [...(found.get(name) ?? []), signature]);
-  };
+): Map<number, string> {
+  const found = new Map(numbers.map((number) => [number, [] as Made[]]));
   for (const id of scenarios) {
     const examined = new Examined(scenarioById(lab, id), mutants);
-    for (const number of numbers) add(number, examined.mutant(number));
-    for (const bug of bugs) add(nameOf(bug), examined.bug(bug));
+    for (const [number, made] of found) made.push(examined.mutant(number));
   }
-  return new Map([...found].map(([name, all]) => [name, all.join(" ")]));
+  return new Map([...found].map(([number, made]) => [number, signatureOf(made)]));
 }

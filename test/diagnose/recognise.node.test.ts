@@ -87,7 +87,7 @@ test("a scenario in which a known bug gives the dump wins over a more similar on
 });
 
 test.each([
-  ["raft", "K02", "simulation", /votes\.clear/],
+  ["raft", "K02", "simulation", /HEARTBEAT_TICKS/],
   ["raft", "K04", "simulation", /commit_index/],
   ["paxos", "K05", "misreading", /timer/],
 ] as const)("%s %s is found by a single change: %s", async (id, listed, of, sentence) => {

@@ -74,6 +74,7 @@ const ELSEWHERE: Readonly<Record<string, Elsewhere>> = {
       "a follower's commit_index is in messages only when it leads",
     ],
     "commit-not-max": [NOTHING, "a follower's commit_index is in messages only when it leads"],
+    "commit-before-check": [NOTHING, "a follower's commit_index is in messages only when it leads"],
     "next-index-plus-one": [
       "different sent AppendEntries by Cluster loop",
       "next_index shows in what is sent next",

@@ -24,7 +24,7 @@ test("a dump is taken as that of the scenario that the page has asked for", asyn
 });
 
 test("of several scenarios in which a single change gives the dump, the asked one is taken", async () => {
-  const dump = await changedDump(scenarioById(raft, "E"), "simulation", /votes\.add/);
+  const dump = await changedDump(scenarioById(raft, "E"), "simulation", /out of `seed\.lo \^ id`/);
   const unasked = await recognised(dump, null, null);
   const [first, other = null] = [unasked?.subject.scenario ?? "", ...(unasked?.others ?? [])];
   expect([unasked?.is_fitting, other]).toEqual([true, expect.any(String)]);

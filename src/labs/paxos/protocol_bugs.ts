@@ -410,6 +410,17 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     readings: but({ prepareResetsTimer: false }),
   },
   {
+    id: "accept-no-reset",
+    title: "An Accept does not reset the timer",
+    description: "A granted Accept does not reset the election timer.",
+    effect:
+      "A follower counts from the last Heartbeat or Prepare, so it can start an election too early and depose a working leader.",
+    cause: "Only Prepare and Heartbeat count as signs of life.",
+    runbook: "ballot-rounds",
+    fix: "Call reset_timer(t) on an Accept with b >= promised.",
+    readings: but({ acceptResetsTimer: false }),
+  },
+  {
     id: "inject-lowest-id",
     title: "Values go to the leader with the lowest id, not the highest ballot",
     description:

@@ -52,6 +52,7 @@ export interface Rules extends NetworkRules {
   readonly leaderAccepts: boolean;
   /** An Accept below promised is refused; else it is accepted. */
   readonly lowerAcceptIsRefused: boolean;
+  readonly acceptResetsTimer: boolean;
   /** Each acceptor counts once; else each Accepted counts. */
   readonly acceptorsAreSet: boolean;
   /** A slot needs a quorum; else the first Accepted decides it. */
@@ -115,4 +116,5 @@ export const RIGHT: Rules = {
   firstUnlearnedIsGap: true,
   acceptsAreRepeated: true,
   recoveryHasOwnAccepts: true,
+  acceptResetsTimer: true,
 };

@@ -440,6 +440,52 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     readings: but({ leaderCountsVotes: true }),
   },
   {
+    id: "refused-append-no-reset",
+    title: "A refused AppendEntries does not reset the timer",
+    description:
+      "AppendEntries only resets the election timer if the entry prev_index matches the leader's.",
+    effect:
+      "A follower whose log doesn't match yet can start an election although it hears from the leader, and so depose it.",
+    cause: "The timer is reset at the end of the handler, and a failed log check returns early.",
+    runbook: "current_term",
+    fix: "In AppendEntries, call reset_timer(t) after the check of the term and before the check of the log.",
+    readings: but({ refusedAppendResetsTimer: false }),
+  },
+  {
+    id: "votes-kept-on-election",
+    title: "A new election wrongly keeps the votes of earlier ones",
+    description: "start_election adds the node's own vote to votes, but never empties the set.",
+    unsafe:
+      "a candidate can win without a quorum in its term, so two leaders can be elected in a term.",
+    cause:
+      "The set is created once, with the node, and the first election works without clearing it.",
+    runbook: "role",
+    fix: "In start_election, set votes = {id}.",
+    readings: but({ electionClearsVotes: false }),
+  },
+  {
+    id: "own-vote-not-counted",
+    title: "A candidate does not count its own vote",
+    description: "start_election empties votes, but doesn't add the node's own id.",
+    effect:
+      "An election needs one more vote, so a bare majority elects no leader, and neither does a single node.",
+    cause: "Votes are only counted when a reply arrives, and a node sends itself no request.",
+    runbook: "role",
+    fix: "In start_election, set votes = {id}.",
+    readings: but({ ownVoteCounts: false }),
+  },
+  {
+    id: "commit-before-check",
+    title: "A follower commits before it has checked its log",
+    description:
+      "AppendEntries sets commit_index = max(commit_index, min(commit, length)) before it checks the entry prev_index, so also if it then refuses.",
+    unsafe: "a follower commits stale entries that the leader doesn't have.",
+    cause: "The handler takes over the leader's term, role and commit together, at its start.",
+    runbook: "commit_index",
+    fix: "Only change commit_index after the log check has passed and the carried entries are stored.",
+    readings: but({ commitFollowsCheck: false }),
+  },
+  {
     id: "peers-descending",
     title: "Broadcasts go in descending order instead of ascending",
     description: "A broadcast begins with the peer that has the highest id.",

@@ -20,6 +20,9 @@ export interface Rules extends NetworkRules {
   readonly newTermClearsVote: boolean;
   readonly newTermEndsRole: boolean;
   readonly newTermResetsTimer: boolean;
+  /** These belong to start_election. */
+  readonly electionClearsVotes: boolean;
+  readonly ownVoteCounts: boolean;
   /** RequestVote: a node votes once in a term. */
   readonly voteIsGivenOnce: boolean;
   /** RequestVote: a node only votes for a candidate whose log is up to date. */
@@ -40,6 +43,8 @@ export interface Rules extends NetworkRules {
   readonly appendKeepsVote: boolean;
   readonly appendMakesFollower: boolean;
   readonly appendResetsTimer: boolean;
+  /** The timer is reset even if the log check fails. */
+  readonly refusedAppendResetsTimer: boolean;
   /** The entry before the new ones must have prev_term. */
   readonly prevTermIsChecked: boolean;
   /** An AppendEntries without entries is checked too. Else it is always accepted, and commits up to the end of the follower's log. */
@@ -49,6 +54,8 @@ export interface Rules extends NetworkRules {
   readonly truncates: "at-conflict" | "always" | "never";
   /** A follower commits up to the last entry covered by the message, up to the end of its log, or whatever the message says. */
   readonly commitsUpTo: "last-new" | "length" | "anything";
+  /** A follower only commits if the log check passes. */
+  readonly commitFollowsCheck: boolean;
   /** A follower's commit_index never goes down. */
   readonly commitIsKept: boolean;
 
@@ -105,4 +112,8 @@ export const RIGHT: Rules = {
   leaderCountsVotes: false,
   commitIsKept: true,
   grantedVoteResetsTimer: true,
+  refusedAppendResetsTimer: true,
+  electionClearsVotes: true,
+  ownVoteCounts: true,
+  commitFollowsCheck: true,
 };

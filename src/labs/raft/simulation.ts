@@ -6,6 +6,7 @@ export const simulation = clusterSources("raft", {
     ...["ROOT", "releaseJumps", "NO_OP", "FOLLOWER", "CANDIDATE", "LEADER"],
     ...["elected", "noOpAppended", "payload"],
     ...["voteWithoutReset", "resumeCandidacy", "lowerCommit"],
+    ...["appendWithLateReset", "commitUnchecked", "WrongVotes"],
   ],
-  beside: ["timerFired", "elected", "noOpAppended", "wrongLogOrder"],
+  beside: ["timerFired", "elected", "noOpAppended", "wrongLogOrder", "WrongVotes"],
 });
