@@ -438,7 +438,9 @@ describe("the report", () => {
     expect(words).toContain("wrong     contents.epoch is 2, expected 1");
     expect(words).toContain("during    node 2 handles Vote of 0");
     expect(words).toContain('rule      zab.md, "Vote{l}"');
-    expect(words).toContain("state     node 2 before tick 4 of a right run: role Looking, current_epoch 0");
+    expect(words).toContain(
+      "state     node 2 before tick 4 of a right run: role Looking, current_epoch 0",
+    );
     expect(words).toContain("'http://x/v1/labs/zab/events/verify?scenario=A&format=text'");
   });
 });

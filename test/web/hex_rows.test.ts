@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type HexRows, lineAt, lineOf, rowsAround } from "../../src/web/model/hex_rows.ts";
-import { inspect } from "../../src/web/model/inspect.ts";
+import { alignedAround, inspect } from "../../src/web/model/inspect.ts";
 
 /** Every line as text: the number of a row, or "…" with the number of hidden rows. */
 function linesOf(rows: HexRows): string[] {
@@ -79,6 +79,14 @@ describe("the rows of a hex pane", () => {
   test("are all shown if one place covers them", () => {
     expect(linesOf(rowsAround([{ from: 0, until: 20 }], 3, 8))).toEqual(["0", "1", "2"]);
   });
+});
+
+test("a byte inside an aligned number is read as that number", () => {
+  const dump = new Uint8Array(Float64Array.of(1, 49.75).buffer);
+  expect(alignedAround(dump, 13)).toContainEqual({ name: "f64le at 8", value: "49.75" });
+  expect(alignedAround(dump, 12).map(({ name }) => name)).toEqual(["u64le at 8", "f64le at 8"]);
+  expect(alignedAround(dump, 8)).toEqual([]);
+  expect(alignedAround(dump.subarray(0, 14), 13)).toEqual([]);
 });
 
 test("bytes are read as every kind of number that they are long enough for", () => {

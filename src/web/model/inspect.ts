@@ -24,6 +24,15 @@ export function inspect(bytes: Uint8Array): { name: string; value: string }[] {
   }));
 }
 
+/** The usual numbers that hold a byte if they are aligned to their size, as in a struct. None that begin with it. */
+export function alignedAround(dump: Uint8Array, at: number): ReturnType<typeof inspect> {
+  return Object.entries({ u32le: 4, f32le: 4, u64le: 8, f64le: 8 }).flatMap(([type, size]) => {
+    const from = at - (at % size);
+    const found = inspect(dump.subarray(from, from + size)).find(({ name }) => name === type);
+    return from === at || !found?.value ? [] : { name: `${type} at ${from}`, value: found.value };
+  });
+}
+
 /** The shortest decimal that gives the same 32-bit float. */
 function shortest(value: number): number {
   for (let digits = 1; digits < 9; digits++) {

@@ -131,7 +131,7 @@ export function DumpBrowser({
       {selection !== null && (
         <details class="inspect" open={!isNamed && selection.field !== null}>
           <summary>The selected bytes as numbers</summary>
-          <Inspector {...browsing} />
+          <Inspector {...browsing} isNamed={isNamed} />
         </details>
       )}
     </>

@@ -1,5 +1,5 @@
 import { type Cell, cellsOf } from "../../model/columns.ts";
-import { inspect } from "../../model/inspect.ts";
+import { alignedAround, inspect } from "../../model/inspect.ts";
 import type { Browsing } from "./browsing.tsx";
 
 /** Enough bytes for the largest number and a short text. */
@@ -7,27 +7,41 @@ const BYTES = 16;
 /** If a dump has a gap at the selection, its next byte is searched in this many cells. */
 const AHEAD = 64;
 
-/** Reads the bytes at the start of the selection as every kind of number. Shows values of the second dump if they differ. */
-export function Inspector({ sides, names, selection, differing }: Browsing) {
+/** Reads the bytes at the start of the selection as every kind of number. Without names, the first wrong byte may be inside one. Shows values of the second dump if they differ. */
+export function Inspector({
+  sides,
+  names,
+  selection,
+  differing,
+  isNamed,
+}: Browsing & { isNamed: boolean }) {
   const from = selection?.from ?? 0;
   const cells = cellsOf(sides.columns, from, from + AHEAD);
-  const own = inspect(bytesAt(sides.expected, cells, "expected"));
+  const read = (bytes: Uint8Array, side: keyof Cell) => {
+    const first = cells.find((cell) => cell[side] !== null)?.[side] ?? bytes.length;
+    const isAligned = !isNamed && cells[0]?.expected === cells[0]?.actual;
+    return [
+      ...(isAligned ? alignedAround(bytes, first) : []),
+      ...inspect(bytes.subarray(first, first + BYTES)),
+    ];
+  };
+  const own = read(sides.expected, "expected");
   // The bytes after a missing field aren't its value.
   const isMissing = differing.get(selection?.field ?? -1)?.is_missing;
-  const others =
-    sides.actual && !isMissing ? inspect(bytesAt(sides.actual, cells, "actual")) : null;
+  const others = sides.actual && !isMissing ? read(sides.actual, "actual") : null;
+  const theirs = (name: string) => others?.find((one) => one.name === name)?.value;
   return (
     <dl class="inspector">
-      {own.map(({ name, value }, i) => (
+      {own.map(({ name, value }) => (
         <div key={name}>
           <dt>{name}</dt>
           <dd>
             {value}
-            {others && others[i]?.value !== value && (
+            {others && (theirs(name) ?? value) !== value && (
               <b>
                 {" "}
                 <span class="unseen">{names[1]}: </span>
-                {others[i]?.value}
+                {theirs(name)}
               </b>
             )}
           </dd>
@@ -35,9 +49,4 @@ export function Inspector({ sides, names, selection, differing }: Browsing) {
       ))}
     </dl>
   );
-}
-
-function bytesAt(bytes: Uint8Array, cells: readonly Cell[], side: keyof Cell): Uint8Array {
-  const first = cells.find((cell) => cell[side] !== null)?.[side] ?? bytes.length;
-  return bytes.subarray(first, first + BYTES);
 }
