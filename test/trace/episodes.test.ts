@@ -46,6 +46,13 @@ class Witness {
     return { committed, held: this.nodes.filter((node) => has(node) !== undefined) };
   }
 
+  /** The commands in each node's log after a step. */
+  logsAfter(step: number): string[][] {
+    const run = this.scenario.start();
+    while (run.step_index <= Math.min(step, run.steps - 1)) run.step();
+    return this.nodes.map((node) => [...(run.log?.(node, null) ?? [])].map((one) => one.command));
+  }
+
   role(node: number, step: number): unknown {
     return this.lines[step]?.rows[node]?.[0];
   }
@@ -199,6 +206,21 @@ function checkFate(sentence: string, commands: readonly unknown[], seen: Witness
   }
 }
 
+/** Checks that a node which is said to be behind lacks a command of its leader, and gets nothing over a link that is said to be cut. */
+function checkBehind(sentence: string, leader: number, until: number, seen: Witness): void {
+  const logs = seen.logsAfter(until);
+  const [, who = "", lacked] =
+    /nodes? (.+?) \w+ behind: (?:\w+ lacks? (\S+)\.)?/.exec(sentence) ?? [];
+  const [, from, last] = /lost in ticks (\d+) to (\d+)/.exec(sentence) ?? [];
+  for (const node of ids(who)) {
+    const missing = logs[leader]?.filter((one) => !logs[node]?.includes(one));
+    expect(missing, sentence).toContainEqual(lacked ?? expect.any(String));
+    if (from === undefined) continue;
+    const [src, dst] = sentence.includes("answers") ? [node, leader] : [leader, node];
+    expect(seen.messages("delivered", src, dst, Number(from), Number(last) + 1)).toEqual([]);
+  }
+}
+
 function checkLeadership(
   { from, until, nodes, title, sentences }: Episode,
   lab: Cluster,
@@ -229,7 +251,10 @@ function checkLeadership(
     /^(In tick \d+ it |It leads until|It still (acts|waits))/.test(one),
   );
   const end = sentences[last]?.match(/^In tick (\d+) it (?:learns|has heard|looks)/);
-  for (const sentence of sentences.slice(last + 1)) checkFate(sentence, commands, seen);
+  for (const sentence of sentences.slice(last + 1)) {
+    if (sentence.startsWith("At the end")) checkBehind(sentence, node, until, seen);
+    else checkFate(sentence, commands, seen);
+  }
   if (end) {
     expect(Number(end[1])).toBe(until);
     expect(seen.role(node, until)).not.toBe(leading);
@@ -482,4 +507,20 @@ test("only a node whose epoch a majority accepts is said to lead it", () => {
     "Node 1 tries to lead epoch 4",
   ]);
   expect(titles).toContain("Node 2 leads epoch 6");
+});
+
+test.each([
+  [
+    "T09",
+    "Node 4 leads term 3",
+    "node 3 is behind: its log ends with cmd-0. Its answers are lost in ticks 0 to 1518: the link 3 → 4 is cut.",
+  ],
+  [
+    "T14",
+    "Node 0 leads term 2",
+    "node 2 is behind: it lacks cmd-49. The leader's messages to it are lost in ticks 683 to 1002: the link 0 → 2 is cut.",
+  ],
+])("a leadership in %s names the follower that stays behind, and the cut", (id, title, said) => {
+  const { listed } = episodesOf(scenarioById(findLab("raft"), id));
+  expect(listed.find((one) => one.title === title)?.sentences).toContain(`At the end, ${said}`);
 });

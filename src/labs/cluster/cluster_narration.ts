@@ -1,4 +1,5 @@
 import type { Link, Outage } from "../../kernel/links.ts";
+import { LONGEST_DELAY } from "../../kernel/message_queue.ts";
 import { isMessage, isTimer, type LabEvent, type RunEvent } from "../parts/events.ts";
 import {
   capital,
@@ -15,6 +16,7 @@ import { type Cut, cutInWords, cutsOf, LinkCuts } from "./cuts.ts";
 import { type Dropping, EntryFates } from "./entry_fates.ts";
 import { type IsLeader, LeaderContact } from "./leader_contact.ts";
 import type { LogWatcher, WatchLogs } from "./log_watcher.ts";
+import { Stragglers } from "./stragglers.ts";
 
 /** What a lab in which nodes elect a leader says of its leaders. */
 export interface LeaderWords {
@@ -51,6 +53,9 @@ export interface ElectionListener {
 
 /** Rows of commands that a sentence names. */
 const ROWS = 3;
+
+/** A command that was committed within so many ticks may still be on its way to a follower. */
+const SPREAD = 2 * LONGEST_DELAY;
 
 const TO_THE_END = "It leads until the run ends.";
 
@@ -89,6 +94,7 @@ class ClusterNarrator implements Narrator {
   private readonly proposed = new Map<number, string[]>();
   private readonly fates = new EntryFates();
   private readonly watcher: LogWatcher;
+  private readonly stragglers: Stragglers;
   /** Leaderships that are over, with their sentences: what becomes of their proposals is known when the run is. */
   private readonly told: { readonly leadership: Leadership; until: number; sentences: string[] }[] =
     [];
@@ -115,6 +121,7 @@ class ClusterNarrator implements Narrator {
     const planned = cutsOf(faults, this.rounds, nodes);
     for (const cut of planned) this.tell(this.episodeOfCut(cut));
     const cuts = new LinkCuts(planned);
+    this.stragglers = new Stragglers(nodes, log, cuts);
     this.contact = new LeaderContact(nodes, words.isLeader, cuts);
     this.elections = listenTo({ nodes, contact: this.contact, cuts }, first);
   }
@@ -224,6 +231,13 @@ class ClusterNarrator implements Narrator {
         ? end
         : `In tick ${until} it ${this.elections.whyLeadsNoMore(node) ?? `becomes ${role}`}.`,
     ];
+    const committed = (one: string) => this.fates.committedBy(node, one, until - SPREAD);
+    const command = leadership.proposed.findLast((one) => committed(one) !== null);
+    if (command !== undefined) {
+      const since = committed(command) ?? from;
+      const begun = this.cuts.map(({ cut }) => cut.from).filter((at) => since < at && at < until);
+      sentences.push(...this.stragglers.of(node, command, [until - 1, ...begun, since]));
+    }
     this.told.push({ leadership, until, sentences });
     this.tell({
       kind: "leadership",
