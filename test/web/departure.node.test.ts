@@ -61,6 +61,27 @@ test("each cause quotes its rule, and a listing narrows the causes down", {
 });
 
 describe("from the verdict to the run", () => {
+  test("each picture has the differing value at its node", async () => {
+    const page = await open("#explore?lab=raft&scenario=A&bug=vote-cleared-on-append");
+    const values = page.locator(".node:has(.halo) .value");
+    await values.first().waitFor();
+    expect(await values.allTextContents()).toEqual([" voted_for 1", " voted_for none"]);
+  });
+
+  test("a note in a log doesn't break inside a value", async () => {
+    const page = await open("#explore?lab=paxos&scenario=K06&tick=1106&bug=recovery-without-own");
+    const values = page.locator(".logs .how span", { hasText: "val-" });
+    await values.first().waitFor();
+    const lines = await values.evaluateAll((all) =>
+      all.map((one) => {
+        const text = new Range();
+        text.selectNodeContents(one);
+        return text.getClientRects().length;
+      }),
+    );
+    expect(new Set(lines)).toEqual(new Set([1]));
+  });
+
   test("one screen shows the event, two pictures that differ in it, the reason and the harm", async () => {
     // Links from before the pictures have a window.
     const page = await open(

@@ -264,7 +264,7 @@ test("an entry that differs only in the accepted value shows that value", async 
   const { sides } = await parting("paxos", "K06", "recovery-longest-log");
   expect(sides.map(({ logs }) => logs[0]?.entries.filter(({ change }) => change))).toMatchObject(
     ["val-4", "val-3"].map((value) => [
-      { command: "val-4", note: expect.stringContaining(`accepted ${value}`) },
+      { command: "val-4", note: expect.arrayContaining(["accepted", value]) },
     ]),
   );
 });

@@ -7,7 +7,8 @@ import type { ToldEvent, ToldEvents } from "../../trace/told_events.ts";
 export interface DrawnEntry extends LogEntry {
   /** What the current event does to the entry, or that it is different in another run; else null. */
   readonly change: "appended" | "committed" | "dropped" | "differs" | null;
-  readonly note?: string;
+  /** In pieces, none of which may be broken across lines. */
+  readonly note?: readonly string[];
 }
 
 /** A node's log, ready to draw. */
@@ -118,22 +119,24 @@ export function comparedLogs(
 /** Marks an entry that differs from its twin in another run. A note says how, if its command and term don't. */
 function compared(entry: LogEntry, twin: LogEntry | undefined): DrawnEntry {
   const { id, command, reign, isCommitted, accepted } = entry;
-  const differs = (note = "") => ({ ...entry, change: "differs" as const, note });
+  const differs = (note: string[] = []) => ({ ...entry, change: "differs" as const, note });
   if (twin?.command !== command) return differs();
   if (JSON.stringify(accepted) !== JSON.stringify(twin.accepted)) {
-    return differs(reign ? `accepted ${shown(command)}` : acceptedInWords(accepted));
+    return differs(reign ? ["accepted", shown(command)] : acceptedInWords(accepted));
   }
-  if (isCommitted !== twin.isCommitted) return differs(isCommitted ? "committed" : "pending");
-  if (reign !== twin.reign) return differs(reign ? "" : "accepted nothing");
-  return id === twin.id ? { ...entry, change: null } : differs(`at ${id}`);
+  if (isCommitted !== twin.isCommitted) return differs([isCommitted ? "committed" : "pending"]);
+  if (reign !== twin.reign) return differs(reign ? [] : acceptedInWords(undefined));
+  return id === twin.id ? { ...entry, change: null } : differs(["at", id]);
 }
 
-const acceptedInWords = (accepted: LogEntry["accepted"]) =>
-  `accepted ${accepted ? `${shown(accepted.command)} under ${accepted.reign}` : "nothing"}`;
+const acceptedInWords = (accepted: LogEntry["accepted"]) => [
+  "accepted",
+  ...(accepted ? [shown(accepted.command), "under", accepted.reign] : ["nothing"]),
+];
 
 /** What an entry's command and term don't say: how it differs from another run, or that its node accepted another value. */
-export function noteOn({ note, accepted, reign }: DrawnEntry, word?: string): string {
-  return note || (word && reign === "" ? acceptedInWords(accepted) : "");
+export function noteOn({ note = [], accepted, reign }: DrawnEntry, word?: string) {
+  return note.length === 0 && word && reign === "" ? acceptedInWords(accepted) : note;
 }
 
 /** How many entries of each log are drawn: fewer if a command or a term is long. */
@@ -189,7 +192,7 @@ export function logInWords({ entries, dropped, last }: DrawnLog, word?: string):
   const names = (all: readonly DrawnEntry[]) =>
     listed(
       all.map((entry) => {
-        const [{ command, reign }, note] = [entry, noteOn(entry, word)];
+        const [{ command, reign }, note] = [entry, noteOn(entry, word).join(" ")];
         return `${shown(command)}${word && reign ? ` of ${word} ${reign}` : ""}${note && ` (${note})`}`;
       }),
     );

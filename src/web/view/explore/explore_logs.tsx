@@ -142,7 +142,11 @@ function LogRow({ log, lab, harmed }: { log: DrawnLog; lab: LabSummary; harmed: 
         ) : (
           word && <small>{reign && `${word} ${reign}`}</small>
         )}
-        {note && <small class="how">{note}</small>}
+        {note.length > 0 && (
+          <small class="how">
+            {note.map((part, i) => [i > 0 && " ", <span key={part}>{part}</span>])}
+          </small>
+        )}
       </span>
     );
   };

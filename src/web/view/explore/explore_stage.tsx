@@ -89,10 +89,12 @@ export function Stage({
   const isNamed = controls !== null && scope.message_types.length > 0;
   // Only a triangle has room for the name of a message between its arrows.
   const [nameAt, below] = nodes.length === 3 ? [height * 0.58, 0] : [height + 14, 18];
+  // Beside another run, the picture is smaller and its letters are larger.
+  const [spacing, margin] = marks === null ? [LINE, 0] : [LINE + (isCrowded ? 3 : 7), 12];
   return (
     <svg
       class={isCrowded ? "stage crowded" : "stage"}
-      viewBox={`0 0 ${width} ${height + (isNamed ? below : 0)}`}
+      viewBox={`0 ${-margin} ${width} ${height + 2.75 * margin + (isNamed ? below : 0)}`}
       role={controls === null ? "img" : "group"}
       aria-label={controls === null ? told : "The cluster"}
     >
@@ -115,7 +117,8 @@ export function Stage({
         const [own = "", term = ""] = parts[node] ?? [];
         // In a crowd and at the sides of the ring, one long line would reach the next node or its arrows.
         const isStacked = term !== "" && (isCrowded || Math.abs(x - width / 2) > width * 0.32);
-        const lines = [isStacked && reign, votes].filter(Boolean);
+        const value = differingAt(marks?.values ?? [], node, scope);
+        const lines = [isStacked && reign, value ?? votes].filter(Boolean);
         const outwards = isCrowded ? Math.sign(x - width / 2) * 14 : 0;
         const middle = inside(x + outwards, isStacked ? own : (titles[node] ?? ""), width);
         // A leader looks alike in all labs, also where nobody is elected.
@@ -155,16 +158,20 @@ export function Stage({
             {isFew && (
               <text
                 x={middle}
-                y={y < height / 2 ? y - radius - 16 - LINE * lines.length : y + radius + 24}
+                y={
+                  y < height / 2
+                    ? y - radius - 16 - margin / 4 - spacing * lines.length
+                    : y + radius + 24 + margin / 3
+                }
               >
                 {own}
                 {!isStacked && <tspan>{term}</tspan>}
                 {lines.map((line) => (
                   <tspan
                     key={line}
-                    class={line === votes ? "votes" : undefined}
-                    x={middle}
-                    dy={LINE}
+                    class={line === value ? "value" : line === votes ? "votes" : undefined}
+                    x={line === value ? inside(middle, value ?? "", width, 1.5) : middle}
+                    dy={spacing}
                   >
                     {` ${line}`}
                   </tspan>
@@ -191,12 +198,18 @@ export function Stage({
   );
 }
 
+/** A value in which a node differs from the other run, such as `voted_for 1`; null if its label shows all of them. */
+function differingAt(values: ComparedSide["values"], node: number, scope: LabSummary["scope"]) {
+  const found = values.find((one) => one.node === node && one.name !== scope.state);
+  return found === undefined ? null : `${found.name} ${found.value}`;
+}
+
 /** A generous estimate of a character's width, in pixels. */
 const CHARACTER = 6.5;
 
 /** The middle of a text that is as near to `x` as the picture allows. */
-function inside(x: number, text: string, width: number): number {
-  const half = (text.length * CHARACTER) / 2;
+function inside(x: number, text: string, width: number, scale = 1): number {
+  const half = (text.length * CHARACTER * scale) / 2;
   return Math.max(half, Math.min(x, width - half));
 }
 
