@@ -1,4 +1,4 @@
-import { useMemo, useState } from "preact/hooks";
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type Episode, spanned } from "../../../labs/parts/narration.ts";
 import { firstStepOf, markedIn, openedOf } from "../../model/moment.ts";
 import type { Span } from "../../model/timeline.ts";
@@ -18,6 +18,14 @@ export function EpisodeList(props: RunProps & { onOpen(span: Span): void }) {
   const [isWhole, setWhole] = useState(false);
   const [clicked, setClicked] = useState<Episode>();
   const first = useMemo(() => firstStepOf(timeline), [timeline]);
+  const list = useRef<HTMLElement>(null);
+  const followed = useRef<Element | null>(null);
+  // Only the list scrolls, and only for another card, so that the user can read elsewhere in it.
+  useLayoutEffect(() => {
+    const card = list.current?.querySelector<HTMLElement>("[data-followed]") ?? null;
+    if (card !== null && card !== followed.current) reveal(card, list.current as HTMLElement);
+    followed.current = card;
+  });
   if (fault !== null) return <p class="hint">{fault}</p>;
   // Keeps the place, so that nothing moves when the list appears.
   if (result === null)
@@ -35,12 +43,17 @@ export function EpisodeList(props: RunProps & { onOpen(span: Span): void }) {
     first,
     result.listed.find((one) => one === clicked),
   );
+  const latest = current ?? listed.findLast(({ from }) => from <= tick) ?? listed[0];
   const more = result.total - result.listed.length;
-  const shown = listed.filter((episode, i) => isWhole || i < MOST_LISTED || episode === current);
+  const shown = listed.filter((episode, i) => isWhole || i < MOST_LISTED || episode === latest);
   const itemOf = (episode: Episode) => {
     const { from, until, kind, title, sentences } = episode;
     return (
-      <li key={`${from} ${title}`} class={`episode of-${kind}`}>
+      <li
+        key={`${from} ${title}`}
+        class={`episode of-${kind}`}
+        data-followed={episode === latest || undefined}
+      >
         <button
           type="button"
           aria-current={episode === current ? "step" : undefined}
@@ -58,7 +71,7 @@ export function EpisodeList(props: RunProps & { onOpen(span: Span): void }) {
     );
   };
   return (
-    <section class="episodes" aria-labelledby="episodes">
+    <section class="episodes" aria-labelledby="episodes" ref={list}>
       <h2 id="episodes">What happens in this run</h2>
       <ol>{shown.map(itemOf)}</ol>
       {shown.length < listed.length && (
@@ -75,4 +88,12 @@ export function EpisodeList(props: RunProps & { onOpen(span: Span): void }) {
       {more > 0 && <p class="hint">and {more} more, which are not listed</p>}
     </section>
   );
+}
+
+/** Scrolls a list so that a card is in the part of it that is on the screen. */
+function reveal(card: HTMLElement, list: HTMLElement): void {
+  const [box, view] = [card.getBoundingClientRect(), list.getBoundingClientRect()];
+  const top = view.top + (list.firstElementChild?.clientHeight ?? 0);
+  if (box.top >= top && box.bottom <= Math.min(view.bottom, innerHeight)) return;
+  list.scrollTop += box.top - top;
 }
