@@ -17,7 +17,8 @@ export interface EntryNames {
 }
 
 /** Names the commands in a part of a node's current log; null if the node doesn't have these entries. */
-export function entryNames(run: Run, node: number, { last, after }: EntryRange): EntryNames | null {
+export function entryNames(run: Run, node: number, range: EntryRange): EntryNames | null {
+  const { last, after, isMore } = range;
   const names: string[] = [];
   for (const { id, command } of run.log?.(node, last) ?? []) {
     if (id === after || names.length > COUNTED) break;
@@ -33,7 +34,7 @@ export function entryNames(run: Run, node: number, { last, after }: EntryRange):
     return { text: listed(names.toReversed()), first: listed([first, ...others]), isOne };
   }
   const count = names.length > COUNTED ? `over ${COUNTED}` : names.length;
-  const text = `${count} entries up to ${latest}`;
+  const text = `${count} ${isMore ? "more entries," : "entries"} up to ${latest}`;
   return { text, first: capital(text), isOne };
 }
 

@@ -280,7 +280,10 @@ class Teller {
       const isAll = to.length > 1 && to.length === nodes - 1;
       const words = say(isAll ? "all others" : named(this.lab.scope.row_name, to));
       const lost = to.length === 1 ? "the message is lost" : "the messages are lost";
-      const end = messages[0]?.kind === "lost" ? `, but ${lost}` : "";
+      // A refusal names two messages, so "the message" could be either.
+      const loss =
+        refusalsIn(messages[0] ?? {}).length > 0 ? ". The refusal is lost" : `, but ${lost}`;
+      const end = messages[0]?.kind === "lost" ? loss : "";
       const parts = [`${capital(origin + words)}${end}.`, outcome] as const;
       return outcome === ""
         ? { ...event, sentence: parts[0] }
@@ -345,7 +348,9 @@ class Teller {
     const last = this.said.get(link);
     this.said.set(link, { step: tick, kind });
     const isRepeated = last !== undefined && last.kind === kind && tick - last.step < REPEATED;
-    if (isRepeated && caused.effect === null) return;
+    // A leader acts on each refusal that reaches it, though no column shows that.
+    const isRefusal = kind === "delivered" && refusalsIn(message).length > 0;
+    if (isRepeated && caused.effect === null && !isRefusal) return;
     const effects = this.effectsOf(caused);
     const key = `${from} ${sent} ${kind} ${words}`;
     const together = this.open.get(key);

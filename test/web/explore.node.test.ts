@@ -555,6 +555,38 @@ describe("a run", () => {
     }
   });
 
+  test("offers a second lesson at a refusal, which plays by itself to its recap", async () => {
+    const page = await open("#explore?lab=raft&scenario=T09&tick=959.1");
+    await page.getByRole("link", { name: "See a vote refused and a log repaired" }).click();
+    await caption(page).getByText("Node 0 leads term 1.").waitFor();
+    for (let beat = 0; beat < 15; beat++) await playOn(page);
+    await page.locator(".recap").getByText("lowered next_index from 3 to 1").waitFor();
+    expect(await textOf(page.locator(".lesson [aria-current]"))).toContain("Recap");
+    expect(await violations(page)).toEqual([]);
+  });
+
+  test("keeps the current episode in view, and says what a quiet tick holds", async () => {
+    const page = await open("#explore?lab=raft&scenario=T14&tick=1057");
+    await page.setViewportSize({ width: 1280, height: 850 });
+    const card = page.locator(".episode:has([aria-current])");
+    for (const [tick, title] of [
+      ["200", "term 1"],
+      ["1057", "term 4"],
+    ] as const) {
+      await page.getByRole("slider").fill(tick);
+      await card.getByText(`leads ${title}`).waitFor();
+      const { y = -1, height = 0 } = (await card.boundingBox()) ?? {};
+      expect([y > 0, y + height <= 850, await page.evaluate(() => scrollY)]).toEqual([
+        true,
+        true,
+        0,
+      ]);
+    }
+    await page.goto(`${page.url().split("#")[0]}#explore?lab=raft&scenario=T09&tick=1106`);
+    await settled(page);
+    await caption(page).getByText("Nothing new in tick 1106: node 4 sends 3 heartbeats").waitFor();
+  });
+
   test("as a lesson, waits for the user to unplug the leader and to plug it in", {
     tags: "deep",
   }, async () => {
@@ -594,12 +626,16 @@ describe("a run", () => {
     await playOn(page);
     await page.locator(".recap").getByText("node 1 took cmd-0 and cmd-1").waitFor();
     await page.getByRole("link", { name: "check your own dump" }).waitFor();
+    const second = page.locator(".recap").getByRole("link", { name: "See a vote refused" });
+    const link = (await second.getAttribute("href")) ?? "";
     await expect.poll(() => timersOf(page)).toBe(0);
     expect(await violations(page)).toEqual([]);
     await page.getByRole("button", { name: "Play" }).click();
     await caption(page).getByText("Node 0 tells node 2").waitFor();
     await page.getByRole("button", { name: "Pause" }).waitFor();
     expect(await page.locator(".lesson").count()).toBe(0);
+    await page.evaluate((to) => location.assign(to), link);
+    await page.locator(".lesson [aria-current]", { hasText: "Cut off" }).waitFor();
   });
 
   test.each([

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { scenarioById, scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { recapOf } from "../../src/report/runs/recap.ts";
+import type { FixedLesson } from "../../src/labs/parts/fixed_lesson.ts";
 import { withStatesWhenTold } from "../../src/trace/told_beats.ts";
 import { toldEvents } from "../../src/trace/told_events.ts";
 import { explainedStory } from "../../src/web/engine/explained_story.ts";
 import { drawnLogs, logInWords } from "../../src/web/model/drawn_logs.ts";
-import { lessonOf } from "../../src/web/model/lesson.ts";
+import { fixedLessonOf, lessonOf } from "../../src/web/model/lesson.ts";
 import { cutStep, drawnAt, pressedOf, votesAt } from "../../src/web/model/story.ts";
 import { timelineOf, valueAt } from "../../src/web/model/timeline.ts";
 
@@ -146,7 +146,7 @@ test.each([
   "the recap of %s is made from the run: node %i is away from %i to %i",
   (id, node, from, until, said) => {
     const { lesson } = lessonIn(id, node, from, until);
-    expect(lesson && recapOf(lesson.facts())).toEqual(expect.arrayContaining(said));
+    expect(lesson?.recap()).toEqual(expect.arrayContaining(said));
   },
 );
 
@@ -162,4 +162,48 @@ test("the lesson tells one lost message, and ends with two beats", () => {
 
 test("there is no lesson if a follower is unplugged", () => {
   expect(lessonIn("raft", 0, 240, 504).lesson).toBeNull();
+});
+
+test("the second lesson shows refused votes and a repaired log, with the leader's real next_index", () => {
+  const lab = findLab("raft");
+  const fixed = lab.telling?.lesson as FixedLesson;
+  const runOf = (more = {}) =>
+    lab.scenario(new Map(Object.entries({ ...fixed.parameters, ...more })));
+  const story = explainedStory(runOf(), 0);
+  const { beats, recap } = fixedLessonOf(fixed, story, 0);
+  const shown = beats.map((at) => ({ ...story.events[at], ...fixedLessonOf(fixed, story, at) }));
+  expect(story.events.findIndex(({ step }) => step === fixed.tick)).toBe(beats[0]);
+  expect(beats).toEqual(beats.toSorted((a, b) => a - b));
+  expect(shown.map(({ chapter }) => chapter).join("")).toBe("000011112233333");
+  const refused = shown.filter(({ sentence }) => sentence?.includes("refuses"));
+  expect(refused.map(({ kind, nodes }) => `${kind} ${nodes}`)).toEqual([
+    ...["RequestVoteReply 1", "RequestVoteReply 0", "AppendReply 2", "AppendReply 2"],
+  ]);
+  const run = runOf().start();
+  const column = lab.scope.hidden?.findIndex(({ name }) => name === "next_index") ?? -1;
+  for (const { step = 0, note } of refused.slice(2)) {
+    while (run.step_index <= step) run.step();
+    const [, next] = /2:(\d+)/.exec(String(run.hidden?.()[1]?.[column])) ?? [];
+    expect(note).toContain(`next_index from ${Number(next) + 1} to ${next}`);
+  }
+  expect(recap().join(" ")).toMatch(/nodes 0 and 1 refused.* from 3 to 1\..* took the 2 entries/);
+  expect(explainedStory(runOf({ seed: "5" }), 0).course).toBeNull();
+});
+
+test("a tick without events names its messages, and a lost refusal isn't taken for the request", () => {
+  const { quiet, events } = explainedStory(scenarioById(findLab("raft"), "T09"), 900);
+  expect([959, 1106, 1107].map((tick) => quiet[tick])).toEqual([
+    undefined,
+    "node 4 sends 3 heartbeats and 1 AppendEntries message",
+    "2 heartbeats arrive; nodes 0 and 2 send 2 AppendReply messages",
+  ]);
+  expect(events.map(({ sentence }) => sentence)).toContain(
+    "Node 3 refuses what node 4 sent: node 3 lacks the entry before that. The refusal is lost.",
+  );
+});
+
+test("a count of newly committed entries doesn't read like a commit index", () => {
+  const { events } = toldEvents(scenarioById(findLab("raft"), "T14"), 0);
+  const counts = events.flatMap(({ sentence }) => sentence.match(/has committed \d+ \w+/) ?? []);
+  expect(new Set(counts.map((words) => words.split(" ").at(-1)))).toEqual(new Set(["more"]));
 });

@@ -21,6 +21,8 @@ export interface EntryRange {
   readonly last: string;
   /** The entry before the range. Absent if the range has only one entry. */
   readonly after?: string;
+  /** Whether a count of them could be taken for a total, such as a commit index. */
+  readonly isMore?: boolean;
 }
 
 /** Identifies a proposal in messages, events and states, so that users can follow it from node to node. */

@@ -5,6 +5,7 @@ import type { Rows } from "../parts/narration.ts";
 import { partsOf } from "../parts/reasons.ts";
 import { counted, type DecidedRequest, type Telling } from "../parts/telling.ts";
 import { protocolBugs } from "./protocol_bugs.ts";
+import { lesson } from "./repair_lesson.ts";
 import { RIGHT } from "./rules.ts";
 import { hidden } from "./scope.ts";
 
@@ -75,6 +76,8 @@ export const isLeader: IsLeader = ({ type, contents }, [, term]) =>
 
 /** docs/specification/raft.md, "Handlers". */
 export const telling: Telling = {
+  lesson,
+  isHeartbeat: ({ type, contents }) => type === "AppendEntries" && contents["entries"] === 0,
   glossary: {
     term: "a numbered period. Each election begins one, and only one node may lead it.",
     RequestVote: "a candidate's request for a vote.",
@@ -137,8 +140,9 @@ export const telling: Telling = {
       ? `node ${from} sent node ${to} its vote in tick ${sent}`
       : `node ${from}'s vote from tick ${sent} reaches node ${to}`;
   },
-  message({ type, from, contents }, to, { receiver: [role, known], commands, decided, isRight }) {
-    const { term, granted, entries, ok, match } = contents as Record<string, number>;
+  message({ type, from, contents }, to, { receiver, commands, decided, isRight }) {
+    const [role, known] = receiver;
+    const { term, granted, entries, commit, ok, match } = contents as Record<string, number>;
     switch (type) {
       case "RequestVote":
         return `asks ${to} for a vote in term ${term}`;
@@ -162,7 +166,8 @@ export const telling: Telling = {
             ? numbers
             : `${(entries as number) > 3 ? "a batch of " : ""}${commands[0]}`;
         if (committed === null) return `sends ${to} ${sent}`;
-        if (committed === commands[0]) return `sends ${sent} to ${to}, marked as committed`;
+        const isAll = index === receiver[COMMIT_INDEX] && last === commit;
+        if (isAll) return `sends ${sent} to ${to}, marked as committed`;
         return `sends ${to} ${sent}, and word that it has committed ${committed}`;
       }
       default:
@@ -182,7 +187,7 @@ export const telling: Telling = {
     if (type !== "AppendEntries") return [];
     const { index } = contents["prev"] as { index: number };
     const sent = { after: String(index), last: String(index + (entries as number)) };
-    const news = { after: String(committed), last: String(commit) };
+    const news = { after: String(committed), last: String(commit), isMore: true };
     return [
       ...(entries === 0 ? [] : [sent]),
       ...((commit as number) > Number(committed) ? [news] : []),

@@ -150,7 +150,7 @@ export const telling: Telling = {
     if (type === "Ack") return [{ last: zxidText(zxid) }];
     const told = type === "Commit" ? zxid : type === "Heartbeat" ? last_committed : null;
     if (told === null || !isAfter(told, String(committed))) return [];
-    return [{ after: String(committed), last: zxidText(told) }];
+    return [{ after: String(committed), last: zxidText(told), isMore: true }];
   },
   reads({ event, cause, before, after }) {
     if (before["last_committed"] !== after["last_committed"] && event === cause)

@@ -1,9 +1,11 @@
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
 import type { RunEvent } from "../../labs/parts/events.ts";
+import { isRunOf } from "../../labs/parts/fixed_lesson.ts";
 import type { LogEntry } from "../../labs/parts/log_entry.ts";
 import { reasonOf } from "../../labs/parts/reasons.ts";
 import { carriedEntries } from "../../trace/carried_entries.ts";
 import { keptEntries } from "../../trace/log_tails.ts";
+import { quietSteps } from "../../trace/quiet_steps.ts";
 import { entryAt } from "../../trace/replaced_entries.ts";
 import { beatsOf, withStatesWhenTold } from "../../trace/told_beats.ts";
 import { askedOf, refusalsIn, type ToldEvent, toldEvents } from "../../trace/told_events.ts";
@@ -71,7 +73,10 @@ export function explainedStory(scenario: Scenario, from: number, last = Infinity
         : withEntries(again, { ...one, messages: one.messages.map(named) }, reasons[i]?.ids),
     ),
   );
-  return { ...story, events, reasons };
+  const { lesson } = lab.telling ?? {};
+  const isLesson = isPlayed && from === 0 && lesson && isRunOf(lesson, scenario.query);
+  const course = isLesson ? lesson.courseOf(events) : null;
+  return { ...story, events, reasons, course, quiet: isPlayed ? quietSteps(scenario, story) : {} };
 }
 
 /** Adds the places that an event is about, and the entries around them that are too old for the ends of the logs. */

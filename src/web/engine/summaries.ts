@@ -13,6 +13,7 @@ import { suiteSha256 } from "../../version.ts";
 /** What the page needs of a lab, without its functions, which can't be sent. */
 export function labSummary(lab: Lab) {
   const { id, name, program, step_name, scope } = lab;
+  const { courseOf: _, ...lesson } = lab.telling?.lesson ?? {};
   return {
     id,
     name,
@@ -32,6 +33,8 @@ export function labSummary(lab: Lab) {
     ),
     /** What the lab's own words and the names of its messages mean. */
     glossary: lab.telling?.glossary ?? {},
+    /** The lesson that plays a fixed run; null if the lab has none. */
+    lesson: "title" in lesson ? lesson : null,
     /** What the known protocol bugs lead to, by id. */
     effects: Object.fromEntries(bugsOf(lab.bugs, "protocol").map((bug) => [bug.id, harmOf(bug)])),
   };

@@ -1,5 +1,6 @@
 import type { PlannedCut } from "../../labs/parts/cut_plan.ts";
-import type { Election, Fate, Unplugging } from "../../report/runs/recap.ts";
+import type { Course, FixedLesson } from "../../labs/parts/fixed_lesson.ts";
+import { type Election, type Fate, recapOf } from "../../report/runs/recap.ts";
 import type { Effect } from "../../trace/causes.ts";
 import type { LogChange } from "../../trace/log_tails.ts";
 import type { ToldEvent, ToldEvents } from "../../trace/told_events.ts";
@@ -7,17 +8,46 @@ import type { LabSummary } from "../engine/protocol.ts";
 import { drawnAt, votesAt } from "./story.ts";
 import { leadingOf, type Timeline, type Track, valueAt } from "./timeline.ts";
 
-export const CHAPTERS = ["Election", "Unplug", "New leader", "Plug in", "Recap"] as const;
+/** A lesson at one of its events. Events are named by their indexes, or by -1. */
+export interface Lesson {
+  /** Without the recap. */
+  readonly chapters: readonly string[];
+  readonly chapter: number;
+  /** The node that the user unplugs; null in a lesson that plays by itself. */
+  readonly old: number | null;
+  /** The step in which it is plugged in again; the end of the run until then. */
+  readonly back: number;
+  /** The only events that are told from `back` on. */
+  readonly beats: readonly number[];
+  readonly note?: string | undefined;
+  readonly turn?: string | null;
+  /** Where a button skips to. */
+  readonly skip?: { readonly to: number; readonly words: string } | undefined;
+  isPassed(event: ToldEvent): boolean;
+  recap(): readonly string[];
+}
 
-export type Lesson = NonNullable<ReturnType<typeof lessonOf>>;
+/** A lab's fixed lesson at the event with the index `here`. `course` is null until it is loaded. */
+export function fixedLessonOf(
+  { chapters }: Pick<FixedLesson, "chapters">,
+  { events, course }: { events: readonly ToldEvent[]; course: Course | null },
+  here: number,
+): Lesson {
+  const { beats = [], recap = [] } = course ?? {};
+  return {
+    ...{ chapters, old: null, back: -1 },
+    chapter: beats.findLast(({ at }) => at <= here)?.chapter ?? 0,
+    beats: beats.map(({ at }) => at),
+    note: beats.find(({ at }) => at === here)?.note,
+    isPassed: (event) => beats.every(({ at }) => events[at] !== event),
+    recap: () => recap,
+  };
+}
 
 const isWin = ({ kind }: ToldEvent) => kind === "elected" || kind === "Leading";
 const isLost = ({ messages }: ToldEvent) => messages[0]?.kind === "lost";
 
-/**
- * The lesson in a run, at the event with the index `here`. Null if the run doesn't fit: the only cut must unplug its leader.
- * Events are named by their indexes, or by -1.
- */
+/** The first lesson, at the event with the index `here`. Null if the run doesn't fit: the only cut must unplug its leader. */
 export function lessonOf(
   { events, logs, until }: ToldEvents,
   { steps, tracks, support, marks }: Timeline,
@@ -25,7 +55,7 @@ export function lessonOf(
   { scope }: Pick<LabSummary, "scope">,
   tick: number,
   here: number,
-) {
+): Lesson | null {
   const { from = steps, until: back = steps, unplugged: [old = -1] = [] } = cut ?? {};
   const trackOf = (node: number, column?: string) =>
     tracks[node]?.[scope.columns.findIndex(({ name }) => name === column)] as Track;
@@ -74,28 +104,28 @@ export function lessonOf(
   // A long run is loaded in parts, and the lesson needs its beginning.
   if (cut && first < 0 && events.length > 0) return null;
   return {
+    chapters: ["Election", "Unplug", "New leader", "Plug in"],
     chapter,
     old,
-    /** The step in which the old leader is plugged in again; the end of the run until then. */
     back,
     turn: isDue && back >= steps ? `Your turn: ${turn}.` : null,
-    /** Where a button skips to. */
     skip: [
       { to: candidacy, words: "the new election" },
       { to: due, words: "your turn" },
     ].find(({ to }) => here < to && tick < back),
-    /** Only the first lost message is told. */
+    // Only the first lost message is told.
     isPassed: (event: ToldEvent) => isLost(event) && event !== events[loss],
-    /** What is told after `back`: the old leader changes its state, and drops its commands. */
+    // The old leader changes its state, and drops its commands.
     beats: [...new Set([learns, ...taken.map(({ text }) => dropOf(text))])]
       .filter((at) => at >= 0)
       .sort((a, b) => a - b),
-    facts: (): Unplugging => ({
-      ...{ nodes: tracks.length, support: support.word, from, until: back },
-      old: electionAt(first),
-      next: second < 0 ? null : electionAt(second),
-      down: states.steps.find((step) => step >= from) ?? null,
-      fates: taken.map(fateOf),
-    }),
+    recap: () =>
+      recapOf({
+        ...{ nodes: tracks.length, support: support.word, from, until: back },
+        old: electionAt(first),
+        next: second < 0 ? null : electionAt(second),
+        down: states.steps.find((step) => step >= from) ?? null,
+        fates: taken.map(fateOf),
+      }),
   };
 }

@@ -37,7 +37,9 @@ export function ExploreView({ labs, lab, state, subject: given, change }: ViewPr
   const subject = useMemo(() => JSON.parse(key) as Subject, [key]);
   const { run: found, fault } = useTimeline(subject, state.unplugged);
   // For one render after the lab changes, the run is still from the previous lab.
-  const run = found?.subject.lab === lab.id ? found : null;
+  // A lesson starts afresh, so it waits for its own run.
+  const isUsable = state.play ? found?.subject === subject : found?.subject.lab === lab.id;
+  const run = isUsable ? found : null;
   const { bug } = state;
   const { run: suspected, fault: bugFault } = useSuspectedRun(subject, bug);
   // The fields of the parameters are folded until the user asks for them.

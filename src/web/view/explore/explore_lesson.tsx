@@ -1,13 +1,14 @@
 import { EMPTY_STATE, fragmentOf } from "../../../report/page_url.ts";
-import { recapOf } from "../../../report/runs/recap.ts";
-import { CHAPTERS, type Lesson } from "../../model/lesson.ts";
+import type { LabSummary } from "../../engine/protocol.ts";
+import type { Lesson } from "../../model/lesson.ts";
 
 /** Shows where the user is in the lesson. */
-export function Chapters({ chapter, onLeave }: { chapter: number; onLeave(): void }) {
+export function Chapters(props: { lesson: Lesson; chapter: number; onLeave(): void }) {
+  const { lesson, chapter, onLeave } = props;
   return (
     <nav class="lesson" aria-label="The lesson">
       <ol>
-        {CHAPTERS.map((name, i) => (
+        {[...lesson.chapters, "Recap"].map((name, i) => (
           <li key={name} aria-current={i === chapter ? "step" : undefined}>
             <b>{i + 1}</b> <span>{name}</span>
           </li>
@@ -20,14 +21,30 @@ export function Chapters({ chapter, onLeave }: { chapter: number; onLeave(): voi
   );
 }
 
-export function Recap({ lesson }: { lesson: Lesson }) {
+/** Starts the lab's fixed lesson, if it has one. */
+export function NextLesson({ lab: { id, lesson }, lead }: { lab: LabSummary; lead: string }) {
+  if (lesson === null) return null;
+  const { parameters, tick, title } = lesson;
+  const subject = { lab: id, scenario: null, parameters, after: null };
+  return (
+    <p class="next-lesson">
+      {lead}:{" "}
+      <a href={fragmentOf({ ...EMPTY_STATE, tab: "explore", subject, tick, play: true })}>
+        See {title}
+      </a>
+    </p>
+  );
+}
+
+export function Recap({ lesson, lab }: { lesson: Lesson; lab: LabSummary }) {
   return (
     <div class="recap">
       <ul>
-        {recapOf(lesson.facts()).map((words) => (
+        {lesson.recap().map((words) => (
           <li key={words}>{words}</li>
         ))}
       </ul>
+      {lesson.old !== null && <NextLesson lab={lab} lead="Next lesson" />}
       <p>
         Press <b>Play</b> to go on with this run, and cut any link you like. Or{" "}
         <a href={fragmentOf({ ...EMPTY_STATE, tab: "verify" })}>check your own dump</a>.

@@ -1,10 +1,11 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { isRunOf } from "../../../labs/parts/fixed_lesson.ts";
 import { capital } from "../../../labs/parts/narration.ts";
 import type { ToldEvent } from "../../../trace/told_events.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { drawnLogs } from "../../model/drawn_logs.ts";
-import { CHAPTERS, lessonOf } from "../../model/lesson.ts";
+import { fixedLessonOf, lessonOf } from "../../model/lesson.ts";
 import {
   effectsInWords,
   eventBeside,
@@ -19,13 +20,13 @@ import { MessageLine, Rule, Why, Words } from "./event_words.tsx";
 import { Cluster } from "./explore_cluster.tsx";
 import type { CutProps } from "./explore_cuts.tsx";
 import { useSettled } from "./explore_hooks.ts";
-import { Chapters, Recap } from "./explore_lesson.tsx";
+import { Chapters, NextLesson, Recap } from "./explore_lesson.tsx";
 import { Logs, PictureKey } from "./explore_logs.tsx";
 import { Player } from "./explore_player.tsx";
 
 /** A wait is long if this many steps pass without an event. */
 const LONG_WAIT = 40;
-const NO_STORY = { from: 0, until: 0, events: [], logs: [] };
+const NO_STORY = { from: 0, until: 0, events: [], logs: [], course: null };
 
 interface StoryProps extends RunProps, CutProps, Pick<ViewProps, "state"> {
   /** The selected event's place in its step. */
@@ -54,12 +55,19 @@ export function Story(props: StoryProps) {
   const events = story?.events ?? [];
   const selected = eventIn(events, tick, place);
   const here = selected ?? events.findLastIndex(({ step }) => step < tick);
-  const lesson = isLesson ? lessonOf(story ?? NO_STORY, timeline, planned, lab, tick, here) : null;
+  const fixed =
+    lab.lesson && isRunOf(lab.lesson, Object.entries(run.subject.parameters)) && lab.lesson;
+  const lesson = !isLesson
+    ? null
+    : fixed
+      ? fixedLessonOf(fixed, story ?? NO_STORY, here)
+      : lessonOf(story ?? NO_STORY, timeline, planned, lab, tick, here);
   const isRecap = lesson !== null && story !== null && tick === recapAt && tick >= lesson.back;
   const isBack = tick === lesson?.back && place === 0 && !lesson.beats.includes(here);
   const at = isBack ? null : selected;
   const event = at === null ? null : (events[at] as ToldEvent);
-  const told = isBack ? `Node ${lesson.old} is plugged in again.` : event?.sentence;
+  const noted = event && `${event.sentence} ${lesson?.note ?? ""}`.trimEnd();
+  const told = isBack ? `Node ${lesson.old} is plugged in again.` : noted;
   const sentence = told ?? (story === null ? "Loading the events…" : null);
   const goTo = (index: number) => {
     const { step } = events[index] as ToldEvent;
@@ -90,19 +98,28 @@ export function Story(props: StoryProps) {
     .filter(({ from }) => from === tick)
     .map(({ words }) => `From here on, ${words}.`);
   const hasNext = tick < timeline.steps - 1;
-  const quiet = begun.length > 0 ? "" : `Nothing new in ${lab.step_name} ${tick}.`;
+  const usual = story?.quiet[tick];
+  const quiet =
+    begun.length > 0 ? "" : `Nothing new in ${lab.step_name} ${tick}${usual ? `: ${usual}` : ""}.`;
+  const waiting = wait && wait.sentence + (usual ? ` Meanwhile, ${usual}.` : "");
   const next =
     coming === undefined ? "" : ` Next, in ${lab.step_name} ${coming.step}: ${coming.sentence}`;
   const nothing = hasNext
-    ? [...begun, wait?.sentence ?? `${quiet}${next}`.trim()].join(" ")
+    ? [...begun, waiting ?? `${quiet}${next}`.trim()].join(" ")
     : "The run ends here.";
   const known = story?.reasons[wait?.until ?? at ?? -1] ?? null;
   const why = wait?.why ?? (event && lossIn(event, planned));
   const reason = why ? { why, rule: known?.rule ?? null } : known;
-  const hasBefore = eventBeside(events, tick, at, -1) !== null || (story?.from ?? 0) > 0;
-  const chapter = isRecap ? CHAPTERS.length - 1 : (lesson?.chapter ?? -1);
+  const hasBefore =
+    eventBeside(events, tick, at, -1, lesson?.isPassed) !== null || (story?.from ?? 0) > 0;
+  const chapter = isRecap ? lesson.chapters.length : (lesson?.chapter ?? -1);
   // The lesson doesn't wait for the meanings of words, but keeps them until the user's turn.
-  const words = useNewWords(event, lab, isLesson || run.subject, chapter === 0 || chapter === 1);
+  const words = useNewWords(
+    event,
+    lab,
+    isLesson || run.subject,
+    !fixed && (chapter === 0 || chapter === 1),
+  );
   // In the second election, it doesn't wait for reasons either: most repeat those of the first.
   const read = (chapter !== 2 && event && reason?.why) || null;
   const texts = [sentence ?? nothing, read, ...(lesson ? [] : words.flat())];
@@ -125,10 +142,11 @@ export function Story(props: StoryProps) {
       </p>
     </div>
   );
+  const isRefusal = Object.values(event?.messages[0]?.contents ?? {}).includes(false);
   const named = explained(lab, [event?.messages[0]?.type]);
   return (
     <section class="story" aria-labelledby="story">
-      {lesson && <Chapters chapter={chapter} onLeave={() => setLesson(false)} />}
+      {lesson && <Chapters {...{ lesson, chapter }} onLeave={() => setLesson(false)} />}
       <div>
         <Cluster
           {...{ timeline, lab, tick, events, at, cuts, editor, isStale, chosen, setChosen }}
@@ -170,14 +188,15 @@ export function Story(props: StoryProps) {
           {fault ?? (isRecap ? "That is the lesson. In this run:" : (sentence ?? nothing))}
           {turn !== null && <b class="turn"> {turn}</b>}
         </p>
-        {isRecap && <Recap lesson={lesson} />}
+        {isRecap && <Recap {...{ lesson, lab }} />}
         {lesson === null && <Why {...{ lab, reason }} words={[...words, ...named]} />}
         {lesson === null && facts}
+        {lesson === null && !fixed && isRefusal && <NextLesson lab={lab} lead="A short lesson" />}
         {lesson !== null && !isRecap && (
-          <Why {...{ lab, words }} reason={reason && { ...reason, rule: null }}>
+          <Why {...{ lab, words }} reason={fixed ? reason : reason && { ...reason, rule: null }}>
             <details class="hint" hidden={event === null}>
-              <summary>Rule, message and fields</summary>
-              <Rule lab={lab} rule={reason?.rule} />
+              <summary>{fixed ? "Message" : "Rule, message"} and fields</summary>
+              {!fixed && <Rule lab={lab} rule={reason?.rule} />}
               <Words lab={lab} words={named} />
               {facts}
             </details>
