@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { Draws } from "../../../src/kernel/draws.ts";
 import { declaration } from "../../../src/labs/cluster/cluster_parameters.ts";
 import { DUMPED_NUMBERS } from "../../../src/labs/cluster/dumped_state.ts";
+import { scenarioById } from "../../../src/labs/define.ts";
 import { variantsOf } from "../../../src/labs/parts/bug.ts";
 import { readParameters } from "../../../src/labs/parts/parameter_types.ts";
 import { Cluster } from "../../../src/labs/raft/cluster.ts";
@@ -101,6 +102,8 @@ describe("an unsafe bug breaks an invariant:", () => {
     // Figure 8 of the Raft paper.
     "commit-any-term":
       "--seed 47796 --nodes 3 --rounds 1133 --proposals 3 --outage 244,566,0,1,244,566,0,2,566,764,2,0,566,764,2,1,764,1164,0,1,764,1164,0,2",
+    "votes-kept-on-election": scenarioById(raft, "K02").flags,
+    "commit-before-check": scenarioById(raft, "T20").flags,
     "match-from-length":
       "--seed 0 --nodes 3 --rounds 632 --proposals 1 --outage 317,637,0,1,317,637,0,2",
   };
