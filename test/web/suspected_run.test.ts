@@ -422,6 +422,11 @@ describe("the mechanism of a bug", () => {
     expect((found.decisive ?? found).reason?.why).toMatch(why);
   });
 
+  test("says that a message is refused if its timer depends on that", async () => {
+    const { decisive } = await parting("raft", "T09", "refused-append-no-reset");
+    expect(decisive?.sides[1].sentence).toMatch(/^Node 3 refuses that, and doesn't restart/);
+  });
+
   test("has the copies that a leader knows of, if only one run commits", async () => {
     const { sides } = await parting("raft", "E", "commit-excludes-leader");
     expect(sides[1].sentence).toBe(

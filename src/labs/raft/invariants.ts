@@ -151,7 +151,7 @@ export class InvariantChecker {
     const leader = this.leaderOf.get(current_term) ?? node.id;
     this.leaderOf.set(current_term, leader);
     if (leader !== node.id) {
-      found.push(["one-leader-per-term", `${leader} and ${node.id} in term ${current_term}`]);
+      found.push(["one-leader-per-term", `nodes ${leader} and ${node.id} in term ${current_term}`]);
     }
     for (const [term, end] of this.committedIn) {
       if (term >= current_term || this.isPrefix(end, last_entry)) continue;

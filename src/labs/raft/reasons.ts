@@ -244,6 +244,10 @@ export const reasons: Reasons = {
     "The leader commits by these notes. If one is too high, it counts copies that don't exist; if too low, it waits in vain.",
     "A leader notes for each follower the most entries that this follower has confirmed in its term, and nothing else.",
   ],
+  "differs AppendEntries.commit_index": [
+    "The follower's other entries may be left over from an older leader, and must not be committed.",
+    "A follower commits only entries that the leader's message has shown to be the leader's too. If it refuses the message, it commits nothing.",
+  ],
   "differs commit_index": [
     "A commit is final, so a quorum must have the entry first. After that, clients shouldn't wait.",
     "A leader commits an entry of its own term as soon as it knows that a quorum has it, itself included. A follower commits only what its leader has.",

@@ -101,7 +101,7 @@ export const telling: Telling = {
   },
   broken: {
     "one-leader-per-term": "Two nodes have led the same term.",
-    "one-vote-per-term": "A node has changed its vote within a term.",
+    "one-vote-per-term": "A node has given up its vote within a term, so it can vote twice.",
     "leader-appends-only": "A leader has removed an entry from its log.",
     "terms-ascend": "The terms in a log go down, or exceed the node's current term.",
     "logs-match": "Two logs have the same entry, but differ before it.",

@@ -69,7 +69,10 @@ export class InvariantChecker {
     const leader = this.leaderOf.get(node.current_epoch) ?? node.id;
     this.leaderOf.set(node.current_epoch, leader);
     if (leader === node.id) return;
-    found.push(["one-leader-per-epoch", `${leader} and ${node.id} in epoch ${node.current_epoch}`]);
+    found.push([
+      "one-leader-per-epoch",
+      `nodes ${leader} and ${node.id} in epoch ${node.current_epoch}`,
+    ]);
   }
 
   private checkOrder(node: Node, found: BrokenInvariant[]): void {

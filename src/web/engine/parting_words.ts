@@ -117,7 +117,10 @@ function deedSaid(lab: Lab, own: Stop, other: Stop, isShared: boolean): Said {
       (all) => all?.[value.node]?.[column],
     );
     const kept = lab.telling?.values?.[value.name]?.(value.value);
-    const isCarried = verb === "stays" && kept !== undefined && is === theirs && was !== is;
+    // The other run resets the value for the new term.
+    const isReset = !(Number(other.values[value.node]?.[value.name]) > Number(value.value));
+    const isCarried =
+      verb === "stays" && kept !== undefined && isReset && is === theirs && was !== is;
     const words = isCarried
       ? `${who(value.node)} enters ${word} ${is}, but still ${kept}`
       : valueInWords(lab, value);
@@ -192,9 +195,10 @@ export function hiddenValue(lab: Lab, own: Stop, other: Stop, node: number, name
   const timer = isChanged
     ? "restarts its election timer: it now runs"
     : "doesn't restart its election timer: it still runs";
+  const isRefused = act?.node === node && act.deeds.some((deed) => refusalsIn(deed).length > 0);
   const sentence =
     name === deadlineOf(lab)
-      ? `${who} ${timer} until ${lab.step_name} ${value}.`
+      ? `${who} ${isRefused ? "refuses that, and " : ""}${timer} until ${lab.step_name} ${value}.`
       : (notedIn(lab, own, other) ??
         `${who}'s hidden field ${name} ${isChanged ? "becomes" : "stays"} ${value}.`);
   return { sentence, nodes: [node], messages: [], isChanged };
