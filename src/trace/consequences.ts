@@ -35,12 +35,19 @@ export function valueInWords(
 /** How many deeds are told. Later ones mostly follow from these. */
 const DEEDS = 3;
 
+/** Deeds are told up to so many steps after the wrong field's last change: enough for the election that it begins. */
+const AFTERMATH = 10;
+
 /** The first deeds that only one run has, and how the wrong field gets its last value. */
 export function consequences(runs: PartingRuns): Consequence[] {
   const { right, other, step, called } = runs;
   const last = right.after === null ? lastValue(runs) : null;
   const [ours, theirs] = [deedsOf(right, step), deedsOf(other, step)];
-  const until = Math.min(ours.until, theirs.until, (last?.step ?? right.after ?? right.steps) + 1);
+  const until = Math.min(
+    ours.until,
+    theirs.until,
+    last ? last.step + AFTERMATH : (right.after ?? right.steps) + 1,
+  );
   // Skips what is only delayed, and repeats of the same kind.
   const own = (one: typeof ours, twin: typeof ours, run: string): Consequence[] =>
     one.deeds
@@ -57,7 +64,9 @@ export function consequences(runs: PartingRuns): Consequence[] {
   const deeds = [...own(theirs, ours, called), ...own(ours, theirs, "in the right run")]
     .sort((a, b) => a.step - b.step)
     .slice(0, DEEDS);
-  return last === null || last.step <= step ? deeds : [...deeds, last];
+  return last === null || last.step <= step
+    ? deeds
+    : [...deeds, last].sort((a, b) => a.step - b.step);
 }
 
 /** Whether the event is a vote that never arrives. It doesn't explain the election after it. */

@@ -425,6 +425,10 @@ describe("the mechanism of a bug", () => {
   test("says that a message is refused if its timer depends on that", async () => {
     const { decisive } = await parting("raft", "T09", "refused-append-no-reset");
     expect(decisive?.sides[1].sentence).toMatch(/^Node 3 refuses that, and doesn't restart/);
+    expect(decisive?.sides.map(({ values }) => values[0])).toMatchObject([
+      { node: 3, name: "deadline", value: 1152 },
+      { node: 3, name: "deadline", value: 1106 },
+    ]);
   });
 
   test("has the copies that a leader knows of, if only one run commits", async () => {

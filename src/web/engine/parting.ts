@@ -1,14 +1,16 @@
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
+import { capital } from "../../labs/parts/narration.ts";
 import { reasonOf } from "../../labs/parts/reasons.ts";
 import { carriedEntries } from "../../trace/carried_entries.ts";
 import { WATCHED_NODES } from "../../trace/causes.ts";
 import { committedInWords, waitingEntries, waitingInWords } from "../../trace/committed_entries.ts";
+import { valueInWords } from "../../trace/consequences.ts";
 import { differingStep } from "../../trace/differing_step.ts";
 import { deadlineOf, leadingOf } from "../model/timeline.ts";
 import { type Act, actsOfStep, inStep, messageOf, rowOf, toldReason } from "./acts.ts";
 import { hiddenValue, inWords, reasonFor, type Stop, saidOf } from "./parting_words.ts";
 import type { ComparedSide, ComparedStep } from "./protocol.ts";
-import { sidesOf, snapshotOf } from "./snapshots.ts";
+import { hiddenApart, sidesOf, snapshotOf } from "./snapshots.ts";
 
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
@@ -118,7 +120,15 @@ export function hiddenParting(
     hiddenValue(lab, own, twin, node, name),
     hiddenValue(lab, twin, own, node, name),
   ] as const;
-  const sides = sidesOf(lab, [own, twin], said);
+  const drawn = ([one, other]: readonly [Stop, Stop]) => {
+    const noted = hiddenApart(lab, one, other);
+    if (noted)
+      return { node, name: noted.field, value: noted.shown, words: valueInWords(lab, noted) };
+    const value = one.values[node]?.[name] ?? "";
+    const words = `${capital(lab.scope.row_name)} ${node} has ${name} ${value}`;
+    return { node, name: name === deadlineOf(lab) ? "deadline" : name, value, words };
+  };
+  const sides = sidesOf(lab, [own, twin], said, [], [], [drawn([own, twin]), drawn([twin, own])]);
   const [cause, handled] = own.act?.node === node ? [own.cause, messageOf(own.act)] : [null, null];
   const isMissed =
     handled !== null && lab.telling?.isLeader?.(handled, rowOf(lab, own.act?.before[node]));

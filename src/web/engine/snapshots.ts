@@ -5,7 +5,7 @@ import { valueInWords } from "../../trace/consequences.ts";
 import { comparedLogs } from "../model/drawn_logs.ts";
 import { deadlineOf } from "../model/timeline.ts";
 import { type Act, rowOf, valuesIn } from "./acts.ts";
-import type { ComparedStep, NodeValue, Said } from "./protocol.ts";
+import type { ComparedSide, ComparedStep, NodeValue, Said } from "./protocol.ts";
 
 /** All nodes of a run at one moment. */
 export interface Snapshot {
@@ -60,13 +60,15 @@ export function hiddenApart(
   return null;
 }
 
-/** The pictures of two runs, with their differences marked. The words are about the places `focus` and the entries `ids`. */
+/** The pictures of two runs, with their differences marked. The words are about the places `focus` and the entries `ids`.
+ * `hidden` has for each run a value that no dump has, if that is what differs. */
 export function sidesOf(
   lab: Lab,
   both: readonly [Snapshot, Snapshot],
   said: readonly [Said, Said],
   focus: readonly number[] = [],
   ids: readonly string[] = [],
+  hidden: readonly (ComparedSide["values"][number] | null)[] = [],
 ): ComparedStep["sides"] {
   const deadline = deadlineOf(lab);
   const still = (value: ScopeValue = "") => ({ steps: [-1], values: [value] });
@@ -89,10 +91,10 @@ export function sidesOf(
       ...log,
       committed: own.values[log.node]?.[committed] ?? "",
     })),
-    values: differingValues(lab, own, other).map((one) => ({
-      ...one,
-      words: valueInWords(lab, one),
-    })),
+    values: [
+      ...[hidden[both.indexOf(own)] ?? []].flat(),
+      ...differingValues(lab, own, other).map((one) => ({ ...one, words: valueInWords(lab, one) })),
+    ],
   });
   return [sideOf(both[0], both[1], said[0]), sideOf(both[1], both[0], said[1])];
 }

@@ -65,7 +65,17 @@ export async function departureOfBug(given: WithBug): Promise<Departure> {
   const ending = endIn(scenario, simulated, called);
   const wrong = field === undefined ? ending.wrong : valueIn(field);
   const runs = { right: scenario, other: simulated, step: last, wrong, called };
-  const later = consequences(runs).map((one) => withVotes(one, runs));
+  const [, { sentence, nodes }] = visible.sides;
+  const shows: Consequence = {
+    step: last,
+    sentence: `The bug shows: ${sentence}`,
+    event: { kind: "shows", sentence, nodes, messages: [] },
+    isRight: false,
+  };
+  const later = [
+    ...(hidden && lasting ? [shows] : []),
+    ...consequences(runs).map((one) => withVotes(one, runs)),
+  ];
   const whole = { ...subject, after: null };
   const harm = kind === "run" ? await harmIn(whole, name) : null;
   const [ours, theirs] = shown.sides.map(({ sentence }) => sentence);
