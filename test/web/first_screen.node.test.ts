@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { text } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
@@ -51,9 +52,9 @@ describe("the first screen", () => {
     const written = await seen(page.locator("#page"));
     await plain.close();
     expect(written).not.toContain("raftctl");
-    expect(written).toContain("Is the hash of your Raft wrong? If it follows our specification");
+    expect(written).toContain("Wrong hash? Run it with --dump");
     expect(written).toContain("Find where your program goes wrong");
-    expect(written).toMatch(/\.\/your-program --seed .* --dump > dump.bin/);
+    expect(written).toContain("sh dumps.sh ./your-program");
     expect(written).toContain("Nobody leads yet.");
     const scripted = await open();
     await settled(scripted);
@@ -107,6 +108,13 @@ describe("the first screen", () => {
     await page.close();
   });
 
+  test("saves the script that writes the dumps of all scenarios", async () => {
+    const page = await open();
+    const saved = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Save dumps.sh" }).click();
+    expect(await text(await (await saved).createReadStream())).toContain("> dumps/raft-K03.bin");
+  });
+
   test("on a phone, leads to the lesson without scrolling", async () => {
     const page = await open();
     await page.setViewportSize({ width: 390, height: 844 });
@@ -133,7 +141,7 @@ describe("the first screen", () => {
       "Check what your program wrote",
       "See how Raft elects a leader",
     ]);
-    // Nothing competes with them: the files, two links to specifications, two examples, the pause and the run.
+    // Nothing competes with them: the files, their specification, the script, two examples, the pause and the run.
     expect(await main.locator(":is(a, button, input, select):visible").count()).toBe(7);
     const election = page.locator(".election");
     const height = await election.evaluate((part) => part.clientHeight);

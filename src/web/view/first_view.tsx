@@ -30,6 +30,7 @@ export function firstScreen(
         election={picture}
         onFiles={nothing}
         onExample={nothing}
+        onScript={nothing}
         onTwoFiles={nothing}
       />
     </Frame>

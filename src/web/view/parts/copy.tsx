@@ -71,6 +71,15 @@ export function CopyLink({ link }: { link: string | (() => string) }) {
   );
 }
 
+export function saveFile(name: string, content: Uint8Array | string): void {
+  const url = URL.createObjectURL(new Blob([content as BlobPart]));
+  const link = document.createElement("a");
+  link.href = url;
+  link.download = name;
+  link.click();
+  URL.revokeObjectURL(url);
+}
+
 /** Saves bytes or text as a file. If `content` is a function, the button says that it is waiting for the result. */
 export function DownloadButton({
   name,
@@ -89,13 +98,7 @@ export function DownloadButton({
       () => null,
     );
     setWaiting(false);
-    if (made === null) return;
-    const url = URL.createObjectURL(new Blob([made as BlobPart]));
-    const link = document.createElement("a");
-    link.href = url;
-    link.download = name;
-    link.click();
-    URL.revokeObjectURL(url);
+    if (made !== null) saveFile(name, made);
   };
   return (
     <button type="button" onClick={save} disabled={isWaiting}>

@@ -1,16 +1,20 @@
 import type { LabSummary } from "../../engine/protocol.ts";
 import { dumpScript } from "../../model/dump_script.ts";
-import { DownloadButton } from "../parts/copy.tsx";
+import { saveFile } from "../parts/copy.tsx";
 import type { HandedOver } from "./submission.ts";
+
+export function saveScript(lab: LabSummary): void {
+  saveFile("dumps.sh", dumpScript(lab));
+}
 
 /** Offers to check all scenarios in one go. */
 export function AllScenarios({ lab }: { lab: LabSummary }) {
   return (
     <p class="all-scenarios">
       <b>Or all {lab.scenarios.length} scenarios at once:</b>{" "}
-      <DownloadButton name="dumps.sh" content={dumpScript(lab)}>
+      <button type="button" onClick={() => saveScript(lab)}>
         Save dumps.sh
-      </DownloadButton>
+      </button>
       , run <code>sh dumps.sh ./{lab.program}</code>, and drop the files in <code>dumps/</code>{" "}
       here.
     </p>

@@ -1,7 +1,6 @@
 import type { ComponentChildren, ComponentProps } from "preact";
-import { dumpFileLine } from "../../../labs/parts/dumping_line.ts";
 import { listed } from "../../../labs/parts/narration.ts";
-import { SPECIFICATION, specificationOf } from "../../../report/diagnosis/specification_address.ts";
+import { SPECIFICATION } from "../../../report/diagnosis/specification_address.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { FilesButton } from "../parts/drop.tsx";
@@ -16,12 +15,15 @@ export function Welcome({
   election,
   onFiles,
   onExample,
+  onScript,
   onTwoFiles,
 }: Pick<ComponentProps<typeof FileDoor>, "fault" | "onFiles"> & {
   labs: readonly FirstLab[];
   /** The election that plays. */
   election: ComponentChildren;
   onExample(): void;
+  /** Saves the script that writes the dumps of all scenarios. */
+  onScript(): void;
   /** Opens the example with two files. */
   onTwoFiles(): void;
 }) {
@@ -29,31 +31,33 @@ export function Welcome({
   const lab = labs.find(({ id }) => id === subject.lab);
   const name = lab?.name ?? "";
   const lesson = fragmentOf({ ...EMPTY_STATE, tab: "explore", subject, play: true });
-  const command = lab?.scenarios[0]?.command.replace(lab.program, "./your-program") ?? "";
   const what = (
-    <>
-      <p>
-        <b>Is the hash of your {name} wrong?</b> If it follows{" "}
-        <a href={specificationOf(subject.lab)}>our specification</a>, save its state like this, and
-        drop the file: <code>{dumpFileLine(command)}</code>
-      </p>
-      <p>
-        <b>Two files</b> of any program (binary, JSON, logs): see where they differ.{" "}
+    <dl>
+      <dt>Your {name}</dt>
+      <dd>
+        Wrong hash? Run it with <code>--dump</code>, which prints your nodes' final state, and drop
+        that. To test it in all scenarios,{" "}
+        <button type="button" class="quiet" onClick={onScript}>
+          Save dumps.sh
+        </button>{" "}
+        and run <code>sh dumps.sh ./your-program</code>.
+      </dd>
+      <dt>Any two files</dt>
+      <dd>
+        Binary, JSON or logs: see where they differ.{" "}
         <button type="button" class="quiet" onClick={onTwoFiles}>
           Example<span class="unseen"> Two files</span>
         </button>
-      </p>
-    </>
+      </dd>
+    </dl>
   );
   return (
     <div class="welcome">
       <h1>Find where your program goes wrong</h1>
       <p>
-        Assay names the first value in which two outputs differ. If you are writing{" "}
-        <a href={SPECIFICATION}>
-          {listed([name, ...labs.filter((one) => one !== lab).map((one) => one.name)], "or")}
-        </a>
-        , it can often name your bug and replay it.
+        Assay names the first value in which two outputs differ. If you write{" "}
+        {listed([name, ...labs.filter((one) => one !== lab).map((one) => one.name)], "or")} by{" "}
+        <a href={SPECIFICATION}>its specification</a>, it can often name your bug and replay it.
       </p>
       <a class="to-lesson" href={lesson}>
         New to {name}? See how it works
