@@ -36,6 +36,15 @@ describe("a listing of digests", () => {
     const { right: step } = await told(right, 239, { ...subject });
     expect(step?.events.map(({ sentence }) => sentence).join()).toContain("Node 1 is elected");
   });
+
+  test("says if the state stands still, and has only the act that changes it", async () => {
+    const { reason, right: step } = await told(await withBug("heartbeat-no-commit"), 300);
+    expect(reason).toBe("your state doesn't change in tick 290, but it should");
+    expect(step?.section).toMatch(/^raft.md, "AppendEntries/);
+    expect(step?.events.every(({ sentence }) => sentence.includes("gets AppendEntries"))).toBe(
+      true,
+    );
+  });
 });
 
 describe("a listing of events", () => {

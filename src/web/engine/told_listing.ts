@@ -2,12 +2,14 @@ import { changedScenarios } from "../../diagnose/changed_scenario.ts";
 import { diagnoseEvents, type SeenEvents } from "../../diagnose/diagnose_events.ts";
 import { digestsOf } from "../../digests/digests.ts";
 import { wholeRun } from "../../digests/listing_comparator.ts";
+import { areEqual } from "../../dump/bytes.ts";
 import { WorkLimitError } from "../../errors.ts";
 import type { EventRecord } from "../../events/event_lines.ts";
 import { judgeEvents } from "../../judge/judge_events.ts";
 import { judgeListing } from "../../judge/judge_listing.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
+import { capital } from "../../labs/parts/narration.ts";
 import { isOnlyCause } from "../../report/diagnosis/diagnosis_text.ts";
 import { diagnosisDocument, findingDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import { dumpCauses } from "../../report/diagnosis/dump_causes.ts";
@@ -91,6 +93,7 @@ export async function toldDigests({ subject, listing, diagnoses }: Listed): Prom
     ...{ verdict, tick, run: runInWords(scenario), report: renderListingReport(scenario, report) },
     ...listingTold(scenario, report),
     ...cause,
+    reason: first && findings.account && (await standstill(scenario, first)),
     right: findings.account && rightStep(scenario, findings.account),
     partial: isOpen ? await partialCause(scenario, listing, first) : null,
   };
@@ -131,21 +134,60 @@ function causeIn(diagnosis: DiagnosisDocument | null) {
 /** More events are in Explore. */
 const TOLD_EVENTS = 4;
 
-/** What the right run does in a step, and by which rules. */
+/** The acts of the right run that change its state in a step, or else all of its events, with their rules. */
 function rightStep(scenario: Scenario, account: Account): RightStep {
+  const { lab } = scenario;
   const { step, changes, changes_total } = account;
   const story = explainedStory(scenario, step, step);
-  const told = story.events.flatMap(({ step: own, sentence }, i) =>
-    own === step ? [{ sentence, rule: story.reasons[i]?.rule ?? null }] : [],
+  const changing = new Set<number>();
+  const acts = inStep(scenario, step, (run) => {
+    let state = run.digestInput();
+    return actsOfStep(run, lab, (index) => {
+      if (!areEqual(state, run.digestInput())) changing.add(index);
+      state = run.digestInput();
+    });
+  }).flatMap((act, i) =>
+    changing.has(i) && act.cause !== null ? [{ ...act, cause: act.cause }] : [],
   );
-  // The story leaves out plain answers, and tells a message in the step in which it first arrives.
+  const types = new Set(acts.map((act) => messageOf(act)?.type));
+  const handler = types.size === 1 ? lab.messages?.find(({ name }) => types.has(name)) : undefined;
+  const section = handler ? `${lab.id}.md, "${handler.section}"` : null;
+  const told = acts.map((act) => {
+    const handled = messageOf(act);
+    const at = story.events.findIndex((one) =>
+      handled === null
+        ? one.step === step && one.kind === act.cause.kind && one.nodes.includes(act.node)
+        : one.messages.some(({ seq }) => seq === handled.seq),
+    );
+    const words = [act.cause, ...act.deeds.slice(0, 1)].map(
+      (one) => `${inWords(lab, one, { act })}.`,
+    );
+    const arrival =
+      handled &&
+      `${capital(lab.scope.row_name)} ${act.node} gets ${handled.type} from ${lab.scope.row_name} ${handled.from}.`;
+    return {
+      sentence: words.with(0, arrival ?? words[0] ?? "").join(" "),
+      rule: (section === null && story.reasons[at]?.rule) || null,
+    };
+  });
   const listed = account.events.map((event) => ({
-    sentence: eventInWords(scenario.lab, event),
+    sentence: eventInWords(lab, event),
     rule: null,
   }));
   const [events, total] = told.length > 0 ? [told, told.length] : [listed, account.events_total];
   const shown = events.slice(0, TOLD_EVENTS);
-  return { events: shown, more_events: total - shown.length, changes, changes_total };
+  return { events: shown, more_events: total - shown.length, changes, changes_total, section };
+}
+
+/** Says that the program's state stays as it was in the first wrong step; null if it changes. */
+async function standstill(
+  scenario: Scenario,
+  { step, actual_sha256 }: { readonly step: number; readonly actual_sha256: string },
+) {
+  const isStill = step > 0 && (await digestIn(scenario, step - 1)) === actual_sha256;
+  return isStill
+    ? `your state doesn't change in ${scenario.lab.step_name} ${step}, but it should`
+    : null;
 }
 
 /** The known bug that gives the most lines of a listing, if these include its first wrong one. */

@@ -1,5 +1,6 @@
 import type { ComponentChild } from "preact";
 import { useState } from "preact/hooks";
+import { capital } from "../../../labs/parts/narration.ts";
 import {
   afterRightListing,
   causeNamed,
@@ -69,6 +70,7 @@ export function ListingResult({
   // A wrong event comes with its rule. The rows after that are background.
   const ruled = rows.findIndex(({ isSection }) => isSection);
   const section = rows[ruled]?.text;
+  const quoted = section ?? right?.section;
   const linesOf = (some: typeof rows) => (
     <Rows
       kind="note events"
@@ -107,12 +109,12 @@ export function ListingResult({
           lab={lab.id}
         />
       )}
-      {isOpen && partial === null && section !== undefined && (
+      {isOpen && partial === null && quoted != null && (
         <ReadRule
-          key={section}
+          key={quoted}
           isOpen
           lab={lab.id}
-          finding={{ kind: "protocol", bug: null, changes: [{ section, word }] }}
+          finding={{ kind: "protocol", bug: null, changes: [{ section: quoted, word }] }}
         />
       )}
       {isOpen && <Explain lab={lab} label="Next" />}
@@ -149,7 +151,10 @@ export function ListingResult({
   return (
     <>
       <Verdict verdict={verdict}>{sentence}</Verdict>
-      <div class="note meaning">{question}</div>
+      <div class="note meaning">
+        {reason !== null && isDone && !(isOpen && partial === null) && <b>{capital(reason)}.</b>}
+        {question}
+      </div>
       {tick !== null ? (
         <div class="why" aria-busy={isDiagnosing}>
           {why}
