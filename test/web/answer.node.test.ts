@@ -112,7 +112,7 @@ test("the page, its text and its report agree, and the next dump narrows the cau
   expect(await page.locator(".finding h3:visible").count()).toBe(5);
   expect(await page.locator(".replay .moment").textContent()).toMatch(/^Tick 1462, in both runs/);
   expect(await page.locator(".chain dt:visible").last().textContent()).toBe("The harm");
-  await page.getByRole("row", { name: "First 5 of 20 differences Expected Yours" }).waitFor();
+  await page.getByRole("row", { name: "First 5 of 20 differing fields Expected Yours" }).waitFor();
   await page.getByRole("row", { name: "nodes[0].commit_index 2 1" }).waitFor();
   const before = await page.locator(".finding h3 b").allTextContents();
   expect(await page.locator(".replay dfn").allTextContents()).toEqual(

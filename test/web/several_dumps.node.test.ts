@@ -62,3 +62,19 @@ test("files with any names are recognised, but two dumps of one run are compared
   await dropFiles(page, { "one.bin": dumpOf("A"), "two.bin": dumpOf("A", "heartbeat-no-commit") });
   await page.waitForURL(/#compare/);
 });
+
+test("if no cause gives them all, only the closest known bug is shown", async () => {
+  const page = await open();
+  const bugs = { A: "append-no-reset", B: "", C: "append-no-reset", K02: "commit-any-term" };
+  const files = Object.entries(bugs).map(([id, bug]) => [`raft-${id}.bin`, dumpOf(id, bug)]);
+  await dropFiles(page, Object.fromEntries(files));
+  await page.getByText("No cause that was tried gives all your 4 dumps.").waitFor();
+  await page.getByText("2 of the 3 wrong ones (A and C), but it would fail 1 that you").waitFor();
+  expect(await page.locator(".finding h3").allTextContents()).toEqual([
+    "likely An AppendEntries does not reset the timer.",
+  ]);
+  await page.getByLabel("Of the others, show").selectOption("raft-K02.bin");
+  await page.getByText("No cause fits this dump and your others.").waitFor();
+  await page.getByText("Doesn't fit in the forms that were tested").click();
+  await page.getByText(/Entries of earlier terms/).waitFor();
+});

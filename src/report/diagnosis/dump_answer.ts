@@ -10,6 +10,7 @@ import { bugOf, nextStep, sureness } from "./diagnosis_text.ts";
 import {
   type CausesLeft,
   causeOf,
+  closestInWords,
   type DumpCause,
   isDamagedOnly,
   leftInWords,
@@ -82,7 +83,8 @@ export function answerOf(report: Report, beside: BesideReport = {}): Answer {
     ...(isCause ? [{ ...plain, label: "likely", title: hint.text, rows: [] }] : []),
     ...causesInRows(causes, { isOnly, isOneOfSeveral, isNarrowed, effects }),
   ];
-  const none = all.length === 0 ? NOTHING_FITS : null;
+  const none =
+    all.length > 0 ? null : isNarrowed ? "No cause fits this dump and your others." : NOTHING_FITS;
   return {
     heading: isOneOfSeveral
       ? `${severalInWords(causes, isNarrowed ? "your dumps" : undefined)}. ${UNDECIDED}`
@@ -122,7 +124,7 @@ export function listingAnswer(
   };
 }
 
-/** What a listing shows by itself if no cause gives it. `reason` is about a timer, and `act` is what a right run does then. */
+/** What a listing shows by itself if no cause gives it. `reason` says what, and `act` is what a right run does then. */
 export function unknownAnswer(
   reason: string | null,
   act: { readonly tick: number; readonly words: string } | null,
@@ -396,8 +398,8 @@ export function earlierAnswer(
     return {
       heading: leftInWords(found),
       causes: [],
-      out: left.length > 0 ? out : [],
-      hint: null,
+      out: left.length > 0 || found.closest !== undefined ? out : [],
+      hint: found.closest ? closestInWords(found.closest) : null,
       next: null,
     };
   }

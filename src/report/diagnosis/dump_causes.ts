@@ -117,6 +117,16 @@ export function nameIn({
   return first.of === "simulation" ? first.id : `${first.of}:${first.id}`;
 }
 
+/** The known bug that gives the most wrong dumps of a program, but not everything. */
+export interface ClosestBug {
+  readonly id: string;
+  readonly title: string;
+  /** The scenarios whose wrong dumps it gives, of so many, and how many right dumps it would make wrong. */
+  readonly gives: readonly string[];
+  readonly wrong: number;
+  readonly spoils: number;
+}
+
 /** The causes of a wrong dump that fit other evidence, and the titles of those that don't. */
 export interface CausesLeft {
   readonly left: readonly DumpCause[];
@@ -127,6 +137,8 @@ export interface CausesLeft {
   readonly passed: readonly (string | null)[];
   /** How many different bugs and changes fit, if all were tried. */
   readonly classes?: number;
+  /** Present if the dumps came together, so that the program is the same, and no cause gives them all. */
+  readonly closest?: ClosestBug | null;
   /** The command of the wrong dump. */
   readonly command: string;
   /** The scenario that tells the remaining causes apart; null if none does. */
@@ -134,14 +146,22 @@ export interface CausesLeft {
 }
 
 /** Whether these are the causes of a dump that also give the dumps before it. */
-export function isNarrowing(found: CausesLeft | null): found is CausesLeft {
+export function isNarrowing(found: CausesLeft | null): boolean {
   return found !== null && found.passed.length > 0 && found.left.length > 0;
 }
 
-/** The report with only the causes that also give the dumps before it; the report itself if there are none. */
+/** The report with only the causes that also give the dumps before it; the report itself if there are none. Of dumps that came
+ * together, only the closest bug is left then. */
 export function narrowed(report: Report, found: CausesLeft | null): Report {
   const { diagnosis } = report;
-  if (diagnosis === null || !isNarrowing(found)) return report;
+  if (diagnosis !== null && found?.closest !== undefined) {
+    const findings = diagnosis.findings.filter(
+      (one) => isReproducing(one) && one.bug === found.closest?.id,
+    );
+    const shared = { ...diagnosis.shared, classes: Math.max(2, diagnosis.shared.classes) };
+    return { ...report, diagnosis: { ...diagnosis, findings, shared, next: null } };
+  }
+  if (diagnosis === null || found === null || !isNarrowing(found)) return report;
   const { left, next } = found;
   // Causes that the search has left out may fit as well.
   const unlisted = isCutShort(dumpCauses(diagnosis)) ? 1 : 0;
@@ -158,11 +178,21 @@ export function narrowed(report: Report, found: CausesLeft | null): Report {
   };
 }
 
+export function closestInWords({ title, gives, wrong, spoils }: ClosestBug): string {
+  const so =
+    spoils === 0
+      ? ". Your program may have another bug too"
+      : `, but it would fail ${spoils} that you pass. Your program may have this bug only in some cases`;
+  return `The closest is "${title}". It gives ${gives.length} of the ${wrong} wrong ones (${listed(gives)})${so}.`;
+}
+
 /** More dumps than this are only counted. */
 const NAMED_DUMPS = 3;
 
 /** Says how many causes are left. One that is left may be narrower than any before, so the numbers need not add up. */
-export function leftInWords({ left, out, earlier, passed }: CausesLeft): string {
+export function leftInWords({ left, out, earlier, passed, closest }: CausesLeft): string {
+  if (closest !== undefined)
+    return `No cause that was tried gives all your ${passed.length + 1} dumps.`;
   const unchanged = "If your program is unchanged,";
   if (passed.length > 0) {
     const runs = [...new Set(passed.map((id) => id ?? "your own flags"))];

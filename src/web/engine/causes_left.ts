@@ -6,10 +6,17 @@ import { EventComparator } from "../../events/event_comparator.ts";
 import { judgeProgram } from "../../judge/judge_program.ts";
 import { scenarioById } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
+import { variantsOf } from "../../labs/parts/bug.ts";
+import { isKnownToPass } from "../../labs/parts/suite.ts";
 import { LIMITS } from "../../limits.ts";
 import { brokenBy, changeInWords } from "../../report/diagnosis/change_words.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
-import { type CausesLeft, dumpCauses, nameIn } from "../../report/diagnosis/dump_causes.ts";
+import {
+  type CausesLeft,
+  type ClosestBug,
+  dumpCauses,
+  nameIn,
+} from "../../report/diagnosis/dump_causes.ts";
 import type { FindingDocument } from "../../report/schema.ts";
 import type { EarlierCauses, HeldListing, SeenDump } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
@@ -118,6 +125,46 @@ export async function causesOfAll(given: {
     next: id === null ? null : { id, command: scenarioById(lab, id).command },
     classes: diagnosis.shared.classes,
   };
+}
+
+let lastSet: { readonly key: string; readonly closest: ClosestBug | null } | null = null;
+
+/** The known bug that gives the most of these wrong dumps of listed scenarios; null if none gives two. */
+export async function closestBug({
+  dumps,
+}: {
+  readonly dumps: readonly (SeenDump & { readonly isRight: boolean })[];
+}): Promise<ClosestBug | null> {
+  // The user goes from one dump of a set to the next.
+  const key = dumps
+    .map(({ subject, sha256 }) => subject.scenario + sha256)
+    .sort()
+    .join();
+  if (lastSet?.key === key) return lastSet.closest;
+  const runs = await Promise.all(
+    dumps.map(async (one) => ({
+      ...one,
+      id: one.subject.scenario ?? "",
+      scenario: await scenarioOfSubject(one.subject),
+    })),
+  );
+  const wrong = runs.filter(({ isRight }) => !isRight).sort((a, b) => a.id.localeCompare(b.id));
+  const lab = wrong[0]?.scenario.lab;
+  let closest: ClosestBug | null = null;
+  for (const bug of lab?.bugs.filter(({ kind }) => kind !== "transport") ?? []) {
+    const passes = (id: string) =>
+      variantsOf(bug).map((one) => isKnownToPass(lab?.suites ?? [], id, one));
+    const gives: string[] = [];
+    for (const { id, scenario, sha256 } of wrong.filter((one) => passes(one.id).includes(false))) {
+      if ((await runsGiving(scenario, { title: "", names: [bug.id] }, sha256)).length > 0)
+        gives.push(id);
+    }
+    if (gives.length <= (closest?.gives.length ?? 1)) continue;
+    const spoils = runs.filter(({ isRight, id }) => isRight && !passes(id).includes(true)).length;
+    closest = { id: bug.id, title: bug.title, gives, wrong: wrong.length, spoils };
+  }
+  lastSet = { key, closest };
+  return closest;
 }
 
 /** Each change of the simulation that a finding stands for, as a finding of its own. */

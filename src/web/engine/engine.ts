@@ -151,6 +151,8 @@ export const HANDLERS = {
 
   causes_of_all: loaded(async () => (await import("./causes_left.ts")).causesOfAll),
 
+  closest_bug: loaded(async () => (await import("./causes_left.ts")).closestBug),
+
   /** A wrong dump of the scenario, as a program with a known bug writes it. */
   async example({ subject }: About) {
     const { scenario, dump } = await expectedOf(subject);

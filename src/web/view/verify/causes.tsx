@@ -134,13 +134,13 @@ export function Left({
           ))}
         </ul>
       )}
+      {hint !== null && <p>{hint}</p>}
       {out.length > 0 && (
         <details class="hint">
           <summary>{`${capital(NO_LONGER)}: ${plural(out.length, "cause")}`}</summary>
           {out.join("; ")}.
         </details>
       )}
-      {hint !== null && <p>{hint}</p>}
       {next !== null && <Next action={next} />}
     </section>
   );

@@ -112,7 +112,7 @@ export function ValueTable({
       <tbody>
         {rows.map(([field, first, second], i) => (
           <tr key={i}>
-            <th scope="row">{field}</th>
+            <th scope="row">{field.split(/(?=\.)/).map((part) => [<wbr key={part} />, part])}</th>
             <td>{first}</td>
             <td>{second}</td>
           </tr>

@@ -70,6 +70,7 @@ export function ResultHead({
 }) {
   const report = narrowed(given, left);
   const isNarrowed = report !== given;
+  const isUnexplained = left?.closest !== undefined;
   const [chosen, setChosen] = useState(0);
   const isDamaged = wasDamaged(report);
   const wrong = isDamaged ? null : wrongFieldIn(report);
@@ -128,7 +129,7 @@ export function ResultHead({
         )}
         {question}
       </div>
-      {!isNarrowed && earlier}
+      {(!isNarrowed || isUnexplained) && earlier}
       {report.verdict === "match" ? (
         <p class="note">
           {`This is the dump of ${subject.scenario === null ? "your run" : `scenario ${subject.scenario}`}: ${run}. `}
@@ -146,7 +147,7 @@ export function ResultHead({
               onChosen={setChosen}
               isWorking={isDiagnosing && !isUnreadable}
             />
-            {isNarrowed && earlier}
+            {isNarrowed && !isUnexplained && earlier}
             {isNextLeft && next}
           </div>
           <div>
@@ -189,7 +190,7 @@ function DifferingFields({ sides, all }: { sides: Sides; all: ReturnType<typeof 
   return (
     <ValueTable
       heads={[
-        `${total > SHOWN_FIELDS ? `First ${SHOWN_FIELDS} of ` : ""}${total} differences`,
+        `${total > SHOWN_FIELDS ? `First ${SHOWN_FIELDS} of ` : ""}${total} differing fields`,
         "Expected",
         "Yours",
       ]}

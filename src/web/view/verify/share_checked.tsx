@@ -110,7 +110,7 @@ export function ShareDump({
     if (subject === null || found.verdict === "match") return null;
     return wholeAnswer(
       { report: narrowed(found, left), subject, lab: summary, elsewhere },
-      { isImpossible, isNarrowed: isNarrowing(left) },
+      { isImpossible, isNarrowed: isNarrowing(left) || left?.closest !== undefined },
     );
   };
   const text = async () => {

@@ -148,6 +148,11 @@ export function useDumpsBeside({ id: lab, scenarios }: LabSummary, beside: strin
   }, [beside]);
 }
 
+/** The lab of the last dumps that came together, if no cause gives them all. */
+let unexplained: string | null = null;
+
+const isContradicted = ({ lab }: Subject) => unexplained === lab;
+
 /** The causes of the last wrong dump if it has this subject. A listing may rule some of them out. */
 export function earlierCauses(subject: Subject): EarlierCauses | null {
   return last !== null && isSame(last.subject, subject) ? last : null;
@@ -157,12 +162,21 @@ export function earlierCauses(subject: Subject): EarlierCauses | null {
 async function causesBeside(
   own: CheckedDump,
   earlier: CheckedDump | null,
+  report: Report,
+  isOfSet: boolean,
 ): Promise<CausesLeft | null> {
   const others = seenBeside(own.subject).filter(({ isOnly }) => !isOnly);
   const passed = others.filter(({ isRight }) => isRight);
   const isOpen = own.causes.length > 0 && others.length > 0;
   const common = isOpen ? await ask("causes_of_all", { own, others }) : null;
   if (common !== null) return common;
+  if (isOfSet && !own.isRight) {
+    const closest = await ask("closest_bug", { dumps: [own, ...others] });
+    const titles = whyOf(report).causes.map(({ title }) => title);
+    const out = titles.filter((title) => title !== closest?.title);
+    const passed = others.map(({ subject }) => subject.scenario);
+    return { left: [], out, earlier: null, passed, command: "", next: null, closest };
+  }
   if (earlier !== null) return ask("causes_left", { ...earlier, later: own });
   if (own.causes.length === 0 || passed.length === 0) return null;
   const found = await ask("causes_left", { ...own, passed });
@@ -173,6 +187,8 @@ async function causesBeside(
 export function useCausesLeft(
   subject: Subject,
   { verified, isDiagnosing }: Verification,
+  /** Whether the dump came with others. */
+  isOfSet: boolean,
 ): { readonly left: CausesLeft | null; readonly isComparing: boolean } {
   const report = isDiagnosing ? undefined : verified?.report;
   const [found, setFound] = useState<{ of: Report; left: CausesLeft | null } | null>(null);
@@ -198,9 +214,10 @@ export function useCausesLeft(
     if (subject.after === null && (isRight || causes.length > 0)) seen = [own, ...seen];
     last = causes.length === 0 ? null : own;
     let isWanted = true;
-    causesBeside(own, earlier).then(
+    causesBeside(own, earlier, report, isOfSet).then(
       (left) => {
         if (isWanted) setFound({ of: report, left });
+        unexplained = left?.closest === undefined ? null : subject.lab;
         if (left === null) return;
         if (left.left.length > 0 && isRight) last ??= earlier && { ...earlier, causes: left.left };
         else if (left.left.length > 0 && left.passed.length > 0 && last === own)
@@ -241,7 +258,8 @@ export function useListing(
   useEffect(() => {
     let isWanted = true;
     const setIfWanted = (result: ToldListing) => {
-      if (isWanted) setTold(result);
+      // A cause that fails the program's other dumps isn't sure.
+      if (isWanted) setTold({ ...result, isOnly: result.isOnly && !isContradicted(subject) });
     };
     const compare = async ({ of, listing }: HeldListing) => {
       const given = { subject, listing };

@@ -62,7 +62,7 @@ export function VerifyView({
   useDumpsBeside(lab, state.beside);
   const verification = useVerification(subject, held, sha256);
   const { verified, elsewhere } = verification;
-  const { left, isComparing } = useCausesLeft(subject, verification);
+  const { left, isComparing } = useCausesLeft(subject, verification, state.beside !== null);
   const isDiagnosing = verification.isDiagnosing || isComparing;
   const told = useListing(subject, listing, listing === null ? null : earlierCauses(subject));
   const claim = held === null && sha256 !== null ? state.finding : null;
@@ -163,7 +163,7 @@ export function VerifyView({
           shared,
           held,
           verified.report,
-          isNarrowing(left) ? dumpsBeside(subject) : null,
+          state.beside ?? (isNarrowing(left) ? dumpsBeside(subject) : null),
         );
   const complete = async () => ({
     ...withLink((await verification.complete).report, link),
