@@ -126,6 +126,7 @@ const ELSEWHERE: Readonly<Record<string, Elsewhere>> = {
     ],
     "promises-of-other-ballots": [NOTHING, "no listed scenario shows it at all"],
     "accepted-of-other-ballots": [NOTHING, "no listed scenario shows it at all"],
+    "first-accept-kept": [NOTHING, "the events of a Promise have only the number of its accepts"],
     "decided-overwrites": [NOTHING, "no listed scenario shows it at all"],
   },
 };

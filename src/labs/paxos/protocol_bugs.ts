@@ -421,6 +421,19 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     readings: but({ acceptResetsTimer: false }),
   },
   {
+    id: "first-accept-kept",
+    title: "An acceptor wrongly keeps the first value and ballot of a slot",
+    description:
+      "A granted Accept only sets accepts[slot] if the slot is empty, but is always answered with Accepted.",
+    unsafe: "a Promise reports an old value, so a new leader can replace a decided one.",
+    unsafe_in:
+      "seed=0&nodes=3&rounds=1070&proposals=5&outage=290,510,0,1,290,670,0,2,510,1070,1,2,670,1070,1,0",
+    cause: "A decided value never changes, and the same was assumed of an accepted one.",
+    runbook: "accept-ballot",
+    fix: "On an Accept with b >= promised, always set accepts[slot] = (b, v).",
+    readings: but({ acceptReplaces: false }),
+  },
+  {
     id: "inject-lowest-id",
     title: "Values go to the leader with the lowest id, not the highest ballot",
     description:

@@ -53,6 +53,8 @@ export interface Rules extends NetworkRules {
   /** An Accept below promised is refused; else it is accepted. */
   readonly lowerAcceptIsRefused: boolean;
   readonly acceptResetsTimer: boolean;
+  /** An Accept replaces what the slot holds; else it only fills an empty slot. */
+  readonly acceptReplaces: boolean;
   /** Each acceptor counts once; else each Accepted counts. */
   readonly acceptorsAreSet: boolean;
   /** A slot needs a quorum; else the first Accepted decides it. */
@@ -117,4 +119,5 @@ export const RIGHT: Rules = {
   acceptsAreRepeated: true,
   recoveryHasOwnAccepts: true,
   acceptResetsTimer: true,
+  acceptReplaces: true,
 };

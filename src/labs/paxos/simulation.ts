@@ -7,7 +7,7 @@ export const simulation = clusterSources("paxos", {
     ...["releaseProposals", "releaseLatest", "trim", "trimmed", "withRoom", "grow"],
     ...["tell", "roundOf", "campaigned", "promiseCounted", "elected"],
     ...["steppedDown", "noOpProposed", "decided"],
-    "acceptWithoutReset",
+    "acceptWrongly",
   ],
   beside: ["witness", "changes", "no_ops", "release"],
 });

@@ -362,7 +362,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "match-from-length",
-    title: "A reply wrongly acknowledges later entries too",
+    title: "The leader wrongly takes its own log length for match_index",
     description:
       "AppendReply, ok: match_index[f] = max(match_index[f], the leader's length), whatever the reply acknowledges.",
     unsafe: "entries that are still under way or lost count as stored.",
@@ -484,6 +484,21 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     runbook: "commit_index",
     fix: "Only change commit_index after the log check has passed and the carried entries are stored.",
     readings: but({ commitFollowsCheck: false }),
+  },
+  {
+    id: "heartbeat-no-reset",
+    title: "A heartbeat without entries does not reset the timer",
+    description: "AppendEntries only resets the election timer if it carries entries.",
+    effect:
+      "Followers start an election when no new command comes for a while, and so depose a working leader.",
+    cause: "The timer is reset in the branch that stores entries, which a heartbeat skips.",
+    runbook: "current_term",
+    fix: "Call reset_timer(t) on every AppendEntries whose term isn't below the node's own, even if it is empty.",
+    // The reset comes before the log check, or after it.
+    readings: but(
+      { emptyAppendResetsTimer: false },
+      { emptyAppendResetsTimer: false, refusedAppendResetsTimer: false },
+    ),
   },
   {
     id: "peers-descending",

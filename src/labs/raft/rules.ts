@@ -45,6 +45,7 @@ export interface Rules extends NetworkRules {
   readonly appendResetsTimer: boolean;
   /** The timer is reset even if the log check fails. */
   readonly refusedAppendResetsTimer: boolean;
+  readonly emptyAppendResetsTimer: boolean;
   /** The entry before the new ones must have prev_term. */
   readonly prevTermIsChecked: boolean;
   /** An AppendEntries without entries is checked too. Else it is always accepted, and commits up to the end of the follower's log. */
@@ -116,4 +117,5 @@ export const RIGHT: Rules = {
   electionClearsVotes: true,
   ownVoteCounts: true,
   commitFollowsCheck: true,
+  emptyAppendResetsTimer: true,
 };

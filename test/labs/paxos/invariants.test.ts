@@ -175,6 +175,8 @@ describe("an unsafe bug breaks an invariant:", () => {
       "--seed 18446744073709551615 --nodes 3 --rounds 1933 --proposals 459 --outage 603,923,1,0,606,926,0,2,606,926,1,2,979,1299,2,0,979,1299,2,1",
     "leader-not-accepting":
       "--seed 0 --nodes 3 --rounds 906 --proposals 72 --outage 374,692,0,2,372,692,1,2",
+    "first-accept-kept":
+      "--seed 0 --nodes 3 --rounds 1070 --proposals 5 --outage 290,510,0,1,290,670,0,2,510,1070,1,2,670,1070,1,0",
     "ballot-rounds-only":
       "--seed 515495309 --nodes 5 --rounds 234 --proposals 639 --partition 4,1,1,4",
   };
