@@ -12,6 +12,7 @@ import {
   type JsonList,
   ListReader,
   nameByKey,
+  onOneLine,
   pairElements,
   readList,
   type TwoLists,
@@ -266,7 +267,9 @@ class Comparing implements JsonDifferences {
   private *compareLists(two: Two, lists: TwoLists, distinct: number): Work<void> {
     const { place, choice } = two;
     const [ours, theirs] = lists;
-    const { pairing, key } = yield* pairElements(lists, distinct, this.pieces);
+    const choiceOf = ({ text, starts }: JsonList, i: number) =>
+      choice?.partOf(place.isLines ? text.lineAt(starts[i] as number) : i, false) ?? null;
+    const { pairing, key } = yield* pairElements(lists, distinct, choiceOf, this.pieces);
     this.isGivenUp ||= pairing.isGivenUp;
     const count = theirs.starts.length;
     if (pairing.isMoved) {
@@ -278,11 +281,9 @@ class Comparing implements JsonDifferences {
       this.add("elements", two, { count, isWhole, parting });
     }
     const both = pairing.partners.reduce((sum, partner) => sum + (partner < 0 ? 0 : 1), 0);
-    const kind = place.kind.element(both);
+    const kind = place.kind.element(both, both < count);
     if (this.pieces.isFull(count >>> 3)) yield;
     const isSame = (i: number, j: number) => isSameElement(lists, i, j);
-    const nameOf = (j: number) =>
-      place.isLines ? theirs.text.lineAt(theirs.starts[j] as number) : j;
     for (const [i, j, next] of differingPairs(pairing, count, isSame)) {
       const [list, index] = j < 0 ? [ours, i] : [theirs, j];
       const start = list.starts[index] as number;
@@ -294,7 +295,7 @@ class Comparing implements JsonDifferences {
         one: ours.starts[i] ?? -1,
         other: theirs.starts[j] ?? -1,
         place: new JsonPlace(kind, place, step),
-        choice: j < 0 ? null : (choice?.partOf(nameOf(j), false) ?? null),
+        choice: j < 0 ? null : choiceOf(theirs, j),
       };
       if (i >= 0 && j >= 0) yield* this.compare(inner);
       else
@@ -306,16 +307,21 @@ class Comparing implements JsonDifferences {
     for (const { starts, numbers, exact } of lists) releaseLarge(starts, numbers, exact);
   }
 
-  /** Both values as they are written. */
+  /** Both values as they are written, but each on one line. */
   private shown(
     what: JsonWhat,
     one: number,
     other: number,
   ): readonly [expected: string | null, actual: string | null] {
     if (what === "members" || what === "elements") return [null, null];
-    if (one < 0) return [null, excerpt(this.theirs.valueAt(other))];
-    if (other < 0) return [excerpt(this.ours.valueAt(one)), null];
-    return excerpts(this.ours.valueAt(one), this.theirs.valueAt(other)).texts;
+    if (one < 0) return [null, onOneLine(excerpt(this.theirs.valueAt(other)))];
+    if (other < 0) return [onOneLine(excerpt(this.ours.valueAt(one))), null];
+    return this.both(one, other);
+  }
+
+  private both(one: number, other: number): readonly [expected: string, actual: string] {
+    const { texts } = excerpts(this.ours.valueAt(one), this.theirs.valueAt(other));
+    return [onOneLine(texts[0]), onOneLine(texts[1])];
   }
 
   /** Adds a difference, or counts it if its kind has one. */
@@ -333,6 +339,8 @@ class Comparing implements JsonDifferences {
     if (known === null) return;
     if (known !== undefined) {
       known.places++;
+      const isElement = key !== what && kind.text.endsWith("[]");
+      if (isElement && known.others.length < this.listed) known.others.push(place.path);
       known.isSame &&= known.hash === hash;
       return;
     }
@@ -355,14 +363,14 @@ class Comparing implements JsonDifferences {
       actual,
       offset,
       places: 1,
+      others: [],
       isSame: true,
       hash,
       elements: kind.elements,
+      hasAdded: kind.hasAdded,
       count,
       isWhole,
-      parting: parting
-        ? excerpts(this.ours.valueAt(parting[0]), this.theirs.valueAt(parting[1])).texts
-        : null,
+      parting: parting ? this.both(...parting) : null,
     };
     kind.found[key] = difference;
     this.differences.push(difference);

@@ -63,10 +63,14 @@ export function* readList(
   return reader.finish(end - 1);
 }
 
+/** What is compared in an element of a list. */
+type ChoiceOf = (list: JsonList, index: number) => PartChoice | null;
+
 /** Pairs the elements of two lists. `distinct` is greater than their numbers. `key` names them, if a member does. */
 export function* pairElements(
   lists: TwoLists,
   distinct: number,
+  choiceOf: ChoiceOf,
   pieces: Pieces,
 ): Work<{ readonly pairing: Pairing; readonly key: ListKey | null }> {
   const [ours, theirs] = lists;
@@ -82,7 +86,53 @@ export function* pairElements(
   if (key === null) return { pairing: yield* pairItems(...numbers, most, true, pieces), key };
   const places = placesOf(key.numbers[1], key.distinct);
   const partners = key.numbers[0].map((value) => places[value] as number);
+  const isCounted = (name: number) => name !== key.member && (found?.names.has(name) ?? true);
+  const restOf = (list: JsonList, i: number) =>
+    hashOfMembers(list, i, choiceOf(list, i), isCounted);
+  yield* pairChangedKeys(lists, partners, restOf, pieces);
   return { pairing: { partners, isMoved: !isRising(partners), isGivenUp: false }, key };
+}
+
+/** Pairs elements without a partner that follow the same element and have the same `restOf`: only their key has changed. */
+function* pairChangedKeys(
+  [ours, theirs]: TwoLists,
+  partners: Int32Array,
+  restOf: (list: JsonList, index: number) => number,
+  pieces: Pieces,
+): Work<void> {
+  const isFree = new Uint8Array(theirs.starts.length).fill(1);
+  for (const partner of partners) if (partner >= 0) isFree[partner] = 0;
+  for (let i = 0; i < partners.length; i++) {
+    if (partners[i] !== -1) continue;
+    let j = (partners[i - 1] ?? -1) + 1;
+    let [until, end] = [i, j];
+    while (partners[until] === -1) until++;
+    while (isFree[end] === 1) end++;
+    while (i < until && j < end) {
+      if (pieces.isFull(8)) yield;
+      const surplus = until - i - (end - j);
+      const isSame = restOf(ours, i) === restOf(theirs, j);
+      if (isSame) partners[i] = j;
+      // Otherwise the side with more elements has lost or gained this one.
+      if (isSame || surplus >= 0) i++;
+      if (isSame || surplus <= 0) j++;
+    }
+    i = until;
+  }
+}
+
+/** A hash of some members of an element, whatever their order. */
+function hashOfMembers(
+  { text, starts }: JsonList,
+  index: number,
+  choice: PartChoice | null,
+  isCounted: (name: number) => boolean,
+): number {
+  let hash = 0;
+  text.read(starts[index] as number, choice, () => {
+    if (isCounted(text.nameKey)) hash += Math.imul(text.high ^ text.nameLow, 0x85ebca6b);
+  });
+  return hash;
 }
 
 /** Whether half of the shorter list is in the other. */
@@ -113,7 +163,10 @@ const SAMPLE = 1000;
  * Numbers the elements by those members that agree somewhere: one program may write more members, or some of them as text. Returns
  * null if that doesn't help.
  */
-function* numberedByAgreement(lists: TwoLists, pieces: Pieces): Work<Numbered | null> {
+function* numberedByAgreement(
+  lists: TwoLists,
+  pieces: Pieces,
+): Work<(Numbered & { readonly names: ReadonlySet<number> }) | null> {
   const [ours, theirs] = lists;
   const values = new Set<string>();
   const names = new Set<number>();
@@ -137,7 +190,7 @@ function* numberedByAgreement(lists: TwoLists, pieces: Pieces): Work<Numbered | 
     yield* eachMember(list, list.starts.length, sum, pieces);
     numbers.push(sums[0].map((high, i) => numbering.numberOf(high, sums[1][i] as number)));
   }
-  return { numbers: numbers as [Int32Array, Int32Array], distinct: numbering.size };
+  return { numbers: numbers as [Int32Array, Int32Array], distinct: numbering.size, names };
 }
 
 /** Passes on the members of the first elements, with the number of their name and the hash of their value. */
@@ -208,7 +261,15 @@ export function nameByKey(text: JsonText, start: number, { name, member }: ListK
   text.read(start, null, (at) => {
     if (text.nameKey === member) value = at;
   });
-  return `${isPlainName(name) ? name : `"${name}"`}=${excerpt(text.valueAt(value))}`;
+  return `${isPlainName(name) ? name : `"${name}"`}=${onOneLine(excerpt(text.valueAt(value)))}`;
+}
+
+/** A value without its indentation. No string of JSON has a line break or a tab. */
+export function onOneLine(value: string): string {
+  return value.replace(
+    /([[{]?) *[\n\r\t][ \n\r\t]*([\]}]?)/g,
+    (_, open, close) => open + close || " ",
+  );
 }
 
 /** The numbers of the values that the elements have by a name; null if an element has none, or two have the same. */

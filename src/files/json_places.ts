@@ -3,27 +3,30 @@ export class PlaceKind {
   readonly text: string;
   /** The number of elements that both files have in the list above; null if there are several lists. */
   readonly elements: number | null;
+  /** Whether the actual file has more elements than these. */
+  readonly hasAdded: boolean;
   /** The differences that were found in such places, by what they are; null if they are only counted. */
   readonly found: { [what in JsonWhat | "added" | "missing"]?: JsonDifference | null } = {};
   /** Most places have no parts, and an object may have many thousands of places. */
   private parts: Map<number, PlaceKind> | null = null;
 
-  constructor(text: string, elements: number | null) {
+  constructor(text: string, elements: number | null, hasAdded = false) {
+    this.hasAdded = hasAdded;
     this.text = text;
     this.elements = elements;
   }
 
   /** `key` is the number of a name, which an object may repeat. */
   member(key: number, repeat: number, step: () => string): PlaceKind {
-    const make = () => new PlaceKind(joined(this.text, step()), this.elements);
+    const make = () => new PlaceKind(joined(this.text, step()), this.elements, this.hasAdded);
     // Outside of lists, a place occurs only once and needn't be kept.
     if (!this.text.includes("[]")) return make();
     return this.part(repeat === 0 ? key : -key - repeat, make);
   }
 
-  element(count: number): PlaceKind {
+  element(count: number, hasAdded: boolean): PlaceKind {
     const isInList = this.text.includes("[]");
-    return this.part(-1, () => new PlaceKind(`${this.text}[]`, isInList ? null : count));
+    return this.part(-1, () => new PlaceKind(`${this.text}[]`, isInList ? null : count, hasAdded));
   }
 
   private part(key: number, make: () => PlaceKind): PlaceKind {
@@ -83,19 +86,23 @@ export interface JsonDifference {
   readonly path: string;
   /** The path without indexes: `units[].hp`. */
   readonly kind: string;
-  /** JSON text as it is written; null if the file lacks the value. */
+  /** JSON text as it is written, but on one line; null if the file lacks the value. */
   readonly expected: string | null;
   readonly actual: string | null;
   /** Where the value begins in the actual file; of a missing value, where it would stand, or what should contain it. */
   readonly offset: number;
   /** The number of places with such a difference. */
   places: number;
+  /** The paths of further elements that only this file has, as many as are listed. */
+  readonly others: string[];
   /** Whether the values are the same in all of these places. */
   isSame: boolean;
   /** The hash of both values. */
   readonly hash: number;
   /** The number of elements that could have one; null if they are in several lists. */
   readonly elements: number | null;
+  /** Whether the actual file has more elements than these. */
+  readonly hasAdded: boolean;
   /** The number of members or elements in another order, and whether nothing else differs in them; 0 and false for values. */
   readonly count: number;
   readonly isWhole: boolean;

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { jsonDifferences } from "../../src/files/json_differences.ts";
 import { NothingCompared } from "../../src/files/text_differences.ts";
 import { finished } from "../../src/kernel/work.ts";
+import { jsonRows } from "../../src/report/files/json_words.ts";
 import { told } from "../support/told.ts";
 
 const ENCODER = new TextEncoder();
@@ -268,5 +269,79 @@ test("a long line is cut before it gets its quotes, and quotes in it need no bac
   const end = "z".repeat(50);
   expect(await told(`${head} say "a"${tail}`, `${head} say "b"${tail}`)).toEqual([
     `line 1 is ...'xx say "b"${end}'..., expected ...'xx say "a"${end}'...`,
+  ]);
+});
+
+describe("elements that only one file has", () => {
+  const orders = [11, 12, 13, 14, 15, 16, 17, 18, 19].map((id) => ({ id, sum: id % 10, at: 0 }));
+  const without = (...ids: number[]) => orders.filter(({ id }) => !ids.includes(id));
+  const changed = (all: typeof orders, id: number, change: object) =>
+    all.map((one) => (one.id === id ? { ...one, ...change } : one));
+  const toldOf = (actual: object[], names = {}) =>
+    told(JSON.stringify({ orders }), JSON.stringify({ orders: actual }), names);
+  const rowsOf = (actual: object[]) => {
+    const [ours, theirs] = [orders, actual].map((all) => ENCODER.encode(JSON.stringify(all)));
+    const found = finished(jsonDifferences(ours as Uint8Array, theirs as Uint8Array));
+    return typeof found === "string" ? [] : jsonRows(found).rows;
+  };
+
+  test.each([
+    [12, 15],
+    [14, 15],
+    [12, 19],
+  ])("with %i lost, another key in the place of %i is a changed value", async (lost, id) => {
+    expect(await toldOf(changed(without(lost), id, { id: 40 }))).toEqual([
+      `orders[id=${lost}] is missing`,
+      `besides   orders[id=40].id is 40, expected ${id}`,
+    ]);
+  });
+
+  test("a key that another element has too is a changed value", async () => {
+    expect(await toldOf(changed(without(12), 16, { id: 15 }))).toContain(
+      "besides   orders[sum=6].id is 15, expected 16",
+    );
+  });
+
+  test("an ignored member doesn't make it another element", async () => {
+    const actual = changed(without(12), 15, { id: 40, at: 1 });
+    expect(await toldOf(actual, { fields: ["orders[].at"] })).toContain(
+      "besides   orders[id=40].id is 40, expected 15",
+    );
+  });
+
+  test("another key with other values is another element, and each one is named", async () => {
+    expect(await toldOf(changed(without(12, 18), 15, { id: 40, sum: 0 }))).toEqual([
+      "3 elements of orders are missing; the first is orders[id=12]",
+      "besides   also missing: orders[id=15], orders[id=18]",
+      "orders[id=40] is there, but not expected",
+    ]);
+  });
+
+  test("a row names the others, and doesn't count them among those that both files have", () => {
+    expect(rowsOf(without(12, 18)).map(({ path, remark }) => [path, remark])).toEqual([
+      ["[id=12]", "also missing: [id=18]"],
+    ]);
+  });
+
+  test("beyond the limit they are counted", async () => {
+    const [, others] = await told(JSON.stringify([...Array(30).keys()]), "[0]");
+    expect(others).toMatch(/also missing: \[2\], \[3\], .*, \[21\] and 8 more$/);
+  });
+
+  test("a count of elements says so if it leaves out added ones", async () => {
+    const actual = changed(changed(without(12), 13, { at: 1 }), 14, { at: 1 });
+    expect(await toldOf([...actual, { id: 40, sum: 0, at: 0 }])).toContain(
+      "besides   at is 1, expected 0, in 2 of 8 elements of orders that both files have",
+    );
+  });
+});
+
+test.each(["\n  ", "\r\n\t", "\t"])("a value indented by %j is told on one line", async (gap) => {
+  const list = `[${gap}"a  b",${gap}{${gap}"c": 1${gap}}${gap}]`;
+  expect(await told(`{"tags":${list}}`, '{"tags":null}')).toEqual([
+    'tags is null, expected ["a  b", {"c": 1}]',
+  ]);
+  expect(await told("[1, 2]", `[1, ${list}, 2]`)).toEqual([
+    '[1] is there, but not expected: ["a  b", {"c": 1}]',
   ]);
 });

@@ -89,7 +89,7 @@ test("JSON is shown as a table of its values, however the files are formatted", 
     ["v", "1", "15", ""],
     ["u[0].r", "1.0", "1", "in all 2 elements of u"],
     ["u[0].t", "1", "5", "differs in all 2 elements of u"],
-    ["z", '{ "k": 3 }', null, ""],
+    ["z", '{"k": 3}', null, ""],
     ["n", null, '""', ""],
     ["the file", '"v" comes first', '"u" comes first', "members in another order"],
   ]);

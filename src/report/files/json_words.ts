@@ -16,7 +16,18 @@ export function jsonInWords({ differences }: JsonDifferences): string[] {
     return [`the values are the same, but ${order}`, ...rest.map(orderInWords)];
   }
   const advised = differences.find(isOfOrder);
-  return differences.map((one) => differenceInWords(one) + (one === advised ? FROM_A_MAP : ""));
+  return differences.flatMap((one) => [
+    differenceInWords(one) + (one === advised ? FROM_A_MAP : ""),
+    ...(othersInWords(one) ?? []),
+  ]);
+}
+
+/** Names the elements after the first that only one file has; null if there are none. */
+function othersInWords({ others, places, actual }: JsonDifference): [string] | null {
+  if (others.length === 0) return null;
+  const more = places - 1 - others.length;
+  const paths = `${others.join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
+  return [`also ${actual === null ? "missing" : "not expected"}: ${paths}`];
 }
 
 /** A difference as a row of a table. A value is null if the file lacks it. */
@@ -60,9 +71,7 @@ const CELL_CHARACTERS = 200;
 /** Of parts in another order, a row has the first two that don't belong together. */
 function jsonRow(difference: JsonDifference): JsonRow {
   const { what, path, kind, places, parting, isSame } = difference;
-  const values = parting ?? [difference.expected, difference.actual];
-  // No string of JSON has a line break, so this only drops indentation.
-  const [expected = null, actual = null] = values.map((one) => one?.replace(/\s*\n\s*/g, " "));
+  const [expected, actual] = parting ?? [difference.expected, difference.actual];
   const [right, wrong] = partsThatDiffer(expected ?? "", actual ?? "", CELL_CHARACTERS);
   const isOrder = isOfOrder(difference);
   const [, among] = whereInWords(isOrder ? { ...difference, kind: `${kind}.` } : difference);
@@ -70,7 +79,9 @@ function jsonRow(difference: JsonDifference): JsonRow {
   const isPair = expected !== null && actual !== null && !isOrder;
   const remarks = [
     isOrder ? `${what} in another order` : what === "name" ? "the name has other escapes" : "",
-    places === 1 ? "" : isPair && !isSame ? `differs in ${among}` : `in ${among}`,
+    ...(othersInWords(difference) ?? [
+      places === 1 ? "" : isPair && !isSame ? `differs in ${among}` : `in ${among}`,
+    ]),
   ];
   const remark = remarks.filter((one) => one !== "").join(", ");
   return {
@@ -147,11 +158,16 @@ function orderInWords(difference: JsonDifference): string {
 }
 
 /** The member within its element, and in how many elements it is: `hp`, `all 62 lines`. */
-function whereInWords({ kind, places, elements }: JsonDifference): [member: string, among: string] {
+function whereInWords({
+  kind,
+  places,
+  elements,
+  hasAdded,
+}: JsonDifference): [member: string, among: string] {
   const end = kind.lastIndexOf("[]") + 2;
   const member = end === 1 ? kind : kind.slice(end).replace(/^\./, "");
   if (elements === null || end === 1) return [member && kind, plural(places, "place")];
-  const all = elementsOf(kind.slice(0, end), elements);
+  const all = elementsOf(kind.slice(0, end), elements) + (hasAdded ? " that both files have" : "");
   return [member, places === elements ? `all ${all}` : `${places} of ${all}`];
 }
 
