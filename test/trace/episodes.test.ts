@@ -53,6 +53,15 @@ class Witness {
     return this.nodes.map((node) => [...(run.log?.(node, null) ?? [])].map((one) => one.command));
   }
 
+  /** When a node's election timer is due, after a step. */
+  deadline(node: number, step: number): unknown {
+    const { scope, timers } = this.scenario.lab;
+    const run = this.scenario.start();
+    while (run.step_index <= step) run.step();
+    const column = scope.hidden?.findIndex(({ name }) => name === timers?.[0]?.deadline);
+    return run.hidden?.()[node]?.[column ?? -1];
+  }
+
   role(node: number, step: number): unknown {
     return this.lines[step]?.rows[node]?.[0];
   }
@@ -110,7 +119,7 @@ function checkElection(lab: Cluster, { title, from, until, sentences }: Episode,
     expect(seen.role(Number(node), until - 2)).not.toBe(leading);
     expect(String(seen.lines[until - 1]?.rows[Number(node)]?.[number])).toBe(reign);
   }
-  for (const sentence of sentences) {
+  for (const [i, sentence] of sentences.entries()) {
     const major = sentence.match(
       /^(?:Nodes? (.+?)|\d+ nodes) (?:votes?|promises?) .*\. Node \d+ now has (\d+) of (\d+) (\w+)s, including its own, so it (?:leads|tries to lead) .*from tick (\d+) on\.$/,
     );
@@ -133,8 +142,28 @@ function checkElection(lab: Cluster, { title, from, until, sentences }: Episode,
     const lost = sentence.match(/^Node (\d+) .*: (\d+) messages? from node (\d+) w/);
     if (lost !== null) {
       const [node, count, sender] = lost.slice(1).map(Number) as [number, number, number];
-      const all = seen.messages("lost", sender, node, 0, seen.lines.length);
-      expect(all.length, sentence).toBeGreaterThanOrEqual(count);
+      const due = sentences
+        .slice(i)
+        .join(" ")
+        .match(/In tick (\d+) its election timer/);
+      const [since, end] = [Number(heard?.[2] ?? -1), Number(due?.[1]) + 1];
+      // A message may be lost before or after the one that the node hears in the same tick.
+      const [least, most] = [since + 1, since].map((first) =>
+        seen.messages("lost", sender, node, first, end),
+      );
+      expect(count, sentence).toBeGreaterThanOrEqual(least?.length ?? NaN);
+      expect(count, sentence).toBeLessThanOrEqual(most?.length ?? NaN);
+      const cut = Number(sentence.match(/is cut in ticks? (\d+)/)?.[1] ?? 0);
+      expect(
+        least?.filter(({ tick }) => tick < cut),
+        sentence,
+      ).toEqual([]);
+    }
+    const restart = sentence.match(/restarted node (\d+)'s timer in tick (\d+)/);
+    if (restart !== null) {
+      const [node, tick] = [Number(restart[1]), Number(restart[2])];
+      expect(seen.deadline(node, tick - 1), sentence).not.toBe(seen.deadline(node, tick));
+      expect(sentences[i + 1]).toContain(`In tick ${seen.deadline(node, tick)} its election timer`);
     }
     const learns = sentence.match(/^In tick (\d+) node (\d+) learns of \w+ [\d.]+ from node (\d+)/);
     if (learns !== null) {
@@ -523,4 +552,12 @@ test.each([
 ])("a leadership in %s names the follower that stays behind, and the cut", (id, title, said) => {
   const { listed } = episodesOf(scenarioById(findLab("raft"), id));
   expect(listed.find((one) => one.title === title)?.sentences).toContain(`At the end, ${said}`);
+});
+
+test("an election counts all lost messages of the old leader, and says what restarted the timer", () => {
+  const { listed } = episodesOf(scenarioById(findLab("raft"), "T14"));
+  expect(listed.find(({ title }) => title.startsWith("Term 4"))?.sentences.slice(0, 2)).toEqual([
+    expect.stringContaining("since tick 671: 31 messages from node 0 were lost"),
+    "Node 2's RequestVote restarted node 1's timer in tick 886.",
+  ]);
 });

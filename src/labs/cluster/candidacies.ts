@@ -177,11 +177,8 @@ export class Candidacies implements ElectionListener {
         `In tick ${tick} its election timer runs out again, and it ${stands}.`,
       ];
     }
-    const { contact } = this.context;
-    const whyNot = contact.whyNot(node, tick);
-    const reason = whyNot === null ? "" : `: ${whyNot}`;
     return [
-      `Node ${node} ${contact.sinceWhen(node)}${reason}.`,
+      ...this.context.contact.whyRunsOut(node, tick),
       `In tick ${tick} its election timer runs out, and it ${stands}.`,
     ];
   }

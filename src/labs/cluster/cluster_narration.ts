@@ -12,6 +12,7 @@ import {
   type Rows,
   spanned,
 } from "../parts/narration.ts";
+import { electionDue } from "./cluster_timers.ts";
 import { type Cut, cutInWords, cutsOf, LinkCuts } from "./cuts.ts";
 import { type Dropping, EntryFates } from "./entry_fates.ts";
 import { type IsLeader, LeaderContact } from "./leader_contact.ts";
@@ -122,7 +123,9 @@ class ClusterNarrator implements Narrator {
     for (const cut of planned) this.tell(this.episodeOfCut(cut));
     const cuts = new LinkCuts(planned);
     this.stragglers = new Stragglers(nodes, log, cuts);
-    this.contact = new LeaderContact(nodes, words.isLeader, cuts);
+    this.contact = new LeaderContact(nodes, words.isLeader, cuts, (node, tick) =>
+      electionDue(scenario.values, node, tick),
+    );
     this.elections = listenTo({ nodes, contact: this.contact, cuts }, first);
   }
 

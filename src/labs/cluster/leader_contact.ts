@@ -5,56 +5,87 @@ import type { LinkCuts } from "./cuts.ts";
 /** Whether a message comes from a leader that its receiver follows. `row` is the receiver's. */
 export type IsLeader = (message: MessageArrival, row: Rows[number]) => boolean;
 
-/** Records when each node last heard from a leader, and which messages of leaders were lost since. */
+/** No election timer runs longer. */
+const LONGEST_TIMER = 300;
+
+/** What has happened to the messages for a node since it last heard from a leader. */
+interface Silence {
+  /** The tick in which it heard; -1 if it never has. */
+  heard: number;
+  /** By sender: how many were lost, from which tick on, and whether one came from a leader. */
+  readonly lost: Map<number, { count: number; readonly first: number; isLeader: boolean }>;
+  /** By recent tick: the message that arrived; null if there were several. */
+  readonly arrived: Map<number, MessageArrival | null>;
+}
+
+/** The deadline of a node's election timer that restarts in a tick. */
+type Due = (node: number, tick: number) => number;
+
+/** Records when each node last heard from a leader, and which messages were lost or arrived since. */
 export class LeaderContact {
   readonly isLeader: IsLeader;
   private readonly cuts: LinkCuts;
-  /** By node: the tick in which it last heard from a leader; -1 if never. */
-  private readonly heard: Int32Array;
-  /** By node: for each sender, the number of messages lost since then. */
-  private readonly lost: Map<number, number>[];
+  private readonly due: Due;
+  private readonly silences: Silence[];
 
-  constructor(nodes: number, isLeader: IsLeader, cuts: LinkCuts) {
+  constructor(nodes: number, isLeader: IsLeader, cuts: LinkCuts, due: Due) {
     this.isLeader = isLeader;
     this.cuts = cuts;
-    this.heard = new Int32Array(nodes).fill(-1);
-    this.lost = Array.from({ length: nodes }, () => new Map());
+    this.due = due;
+    this.silences = Array.from({ length: nodes }, () => ({
+      heard: -1,
+      lost: new Map(),
+      arrived: new Map(),
+    }));
   }
 
   /** `row` is the receiver's state before it handles the message. */
   message(message: MessageArrival, row: Rows[number]): void {
-    if (!this.isLeader(message, row)) return;
     const { kind, from, to, tick } = message;
-    const lost = this.lost[to] as Map<number, number>;
-    if (kind === "lost") lost.set(from, (lost.get(from) ?? 0) + 1);
-    else {
-      this.heard[to] = tick;
+    const silence = this.silences[to] as Silence;
+    const { lost, arrived } = silence;
+    if (kind === "lost") {
+      const own = lost.get(from) ?? { count: 0, first: tick, isLeader: false };
+      own.count++;
+      own.isLeader ||= this.isLeader(message, row);
+      lost.set(from, own);
+    } else if (this.isLeader(message, row)) {
+      silence.heard = tick;
       lost.clear();
+      arrived.clear();
+    } else {
+      arrived.set(tick, arrived.has(tick) ? null : message);
+      if (arrived.size > LONGEST_TIMER + 1) arrived.delete(arrived.keys().next().value as number);
     }
   }
 
-  /** Completes a sentence about the node, for example `has heard from no leader since tick 697`. */
-  sinceWhen(node: number): string {
-    const heard = this.heard[node] as number;
-    if (heard >= 0) return `has heard from no leader since tick ${heard}`;
+  /** Why a node's election timer runs out in a tick, in whole sentences. */
+  whyRunsOut(node: number, tick: number): string[] {
+    const { heard, lost, arrived } = this.silences[node] as Silence;
+    const leaders = [...lost].filter(([, own]) => own.isLeader).sort(([a], [b]) => a - b);
+    const senders = named(
+      "node",
+      leaders.map(([id]) => id),
+    );
     // It may have led itself before.
-    const senders = [...(this.lost[node] as Map<number, number>).keys()].sort((a, b) => a - b);
-    return senders.length > 0
-      ? `has not heard from ${named("node", senders)}`
-      : "hears from no leader";
-  }
-
-  /** The reason, for example `4 messages from node 4 were lost, because the link is cut in ticks 700 to 1499`; null if none was lost. */
-  whyNot(node: number, tick: number): string | null {
-    const lost = this.lost[node] as Map<number, number>;
-    if (lost.size === 0) return null;
-    const senders = [...lost.keys()].sort((a, b) => a - b);
-    const count = [...lost.values()].reduce((sum, one) => sum + one, 0);
-    const what = `${count} ${count === 1 ? "message" : "messages"} from ${named("node", senders)} ${count === 1 ? "was" : "were"} lost`;
-    const [only] = senders;
-    const cut = senders.length === 1 && only !== undefined ? this.cuts.at(only, node, tick) : null;
-    return cut === null
-      ? what
-      : `${what}, because the link is cut in ${spanned("tick", cut.from, cut.until)}`;
+    const never = leaders.length > 0 ? `has not heard from ${senders}` : "hears from no leader";
+    const since = heard >= 0 ? `has heard from no leader since tick ${heard}` : never;
+    const count = leaders.reduce((sum, [, own]) => sum + own.count, 0);
+    const what = count === 1 ? `message from ${senders} was` : `messages from ${senders} were`;
+    const [only] = leaders.length === 1 ? leaders : [];
+    const cut = only && this.cuts.at(only[0], node, tick);
+    const because =
+      cut && cut.from <= only[1].first
+        ? `, because the link is cut in ${spanned("tick", cut.from, cut.until)}`
+        : "";
+    const silent = `Node ${node} ${since}${count === 0 ? "" : `: ${count} ${what} lost${because}`}.`;
+    // The deadline shows which tick restarted the timer, unless two ticks give the same.
+    const [start = heard, ...others] = [heard, ...arrived.keys()].filter(
+      (one) => this.due(node, one) === tick,
+    );
+    if (heard < 0 || start === heard || others.length > 0) return [silent];
+    const cause = arrived.get(start);
+    const by = cause ? `Node ${cause.from}'s ${cause.type}` : "A message";
+    return [silent, `${by} restarted node ${node}'s timer in tick ${start}.`];
   }
 }

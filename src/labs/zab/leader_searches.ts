@@ -141,10 +141,8 @@ export class LeaderSearches implements ElectionListener {
         `In tick ${tick} node ${node}${hasLed ? ", which led," : ""} ${this.whyLeadsNoMore(node)}.`,
       ];
     }
-    const { contact } = this.context;
-    const whyNot = contact.whyNot(node, tick);
     return [
-      `Node ${node} ${contact.sinceWhen(node)}${whyNot === null ? "" : `: ${whyNot}`}.`,
+      ...this.context.contact.whyRunsOut(node, tick),
       `In tick ${tick} its election timer runs out, and it looks for a leader.`,
     ];
   }
