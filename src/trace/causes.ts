@@ -40,6 +40,8 @@ export interface Effect extends LogEnd {
   readonly replaces: string | null;
   /** The facts behind these words. */
   readonly replaced?: Replacement;
+  /** What the node accepts for a place for which it had accepted something before. No column shows that. */
+  readonly accepts?: NonNullable<LogEntry["accepted"]>;
 }
 
 /** An event with its cause: the event that the node is handling at that time, or itself. */
@@ -104,14 +106,26 @@ export function causedStep(run: Run, scenario: Scenario): CausedEvent[] {
       caused.place = placeOf(node, wait.last);
     }
     const changes = changedColumns(lab, before[node], rows[node]);
-    const other = written === null ? null : replacedEntry(written, entryAt(run, node, written.id));
-    if (changes.length === 0 && other === null) return;
+    const entry = written && entryAt(run, node, written.id);
+    const other = written && replacedEntry(written, entry);
+    const [was, is] = [written, entry].map((one) => one?.accepted ?? one);
+    const accepts =
+      is?.reign && is.reign !== was?.reign ? { command: is.command, reign: is.reign } : null;
+    if (changes.length === 0 && other === null && accepts === null) return;
     const committed = telling?.log?.committed(before[node] ?? []) ?? 0;
     const replaced =
       dump === null ? other : replacedEntries(lab, node, [dump, run.dump()], committed);
     const replaces = replaced && replacementInWords(replaced, run, isRight);
     const tail = tailOf(run, lab, node, rows[node]);
-    caused.effect = { step, node, changes, replaces, ...tail, ...(replaced && { replaced }) };
+    caused.effect = {
+      step,
+      node,
+      changes,
+      replaces,
+      ...tail,
+      ...(replaced && { replaced }),
+      ...(accepts && { accepts }),
+    };
     const range = telling?.commits?.(before[node] ?? [], rows[node] ?? []) ?? null;
     if (range === null) return;
     caused.outcome = committedInWords(run, lab, node, rows[node] ?? [], range);

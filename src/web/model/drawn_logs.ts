@@ -152,7 +152,10 @@ const isSame = (a: LogEntry, b: LogEntry): boolean => a.id === b.id && a.command
 
 function changeOf(entry: LogEntry, before: LogTail): DrawnEntry["change"] {
   const former = before.find((one) => isSame(one, entry));
-  if (former !== undefined) return entry.isCommitted && !former.isCommitted ? "committed" : null;
+  if (former !== undefined) {
+    if (entry.isCommitted && !former.isCommitted) return "committed";
+    return entry.reign === former.reign ? null : "appended";
+  }
   // Entries before the known end of the log were already there.
   return entry.place < (before[0]?.place ?? 0) ? null : "appended";
 }

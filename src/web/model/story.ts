@@ -4,6 +4,7 @@ import { capital, named } from "../../labs/parts/narration.ts";
 import type { ColumnChange } from "../../trace/causes.ts";
 import type { ToldEvent } from "../../trace/told_events.ts";
 import type { LabSummary } from "../engine/protocol.ts";
+import { shown } from "./drawn_logs.ts";
 import { leadingOf, type Timeline, type Track, valueAt } from "./timeline.ts";
 
 /** The index of a step's event with this place, else of its first; null if the step has no events. */
@@ -69,7 +70,7 @@ export function lossIn(
   if (first?.kind !== "lost") return null;
   const [off, to] = [
     unpluggedIn(planned, step),
-    messages.map((one) => one.to).sort((a, b) => a - b),
+    [...new Set(messages.map((one) => one.to))].sort((a, b) => a - b),
   ];
   const node = [first.from, ...(to.length === 1 ? to : [])].find((one) => off.has(one));
   if (node !== undefined) return `Node ${node} is unplugged, so all its links are cut.`;
@@ -91,8 +92,10 @@ export function effectsInWords(
   { step_name, scope }: Pick<LabSummary, "step_name" | "scope">,
 ): string {
   const groups = new Map<string, { when: string; what: string; nodes: number[] }>();
-  for (const { step: at, node, changes } of effects) {
-    if (changes.length === 0) continue;
+  for (const { step: at, node, changes, accepts } of effects) {
+    const taken = accepts && `accepts ${shown(accepts.command)} under ${accepts.reign}`;
+    const words = [changesInWords(changes), taken].filter(Boolean).join(", ");
+    if (words === "") continue;
     // Labs without messages run operations, whose changes are only known afterwards.
     const isDuring = scope.message_types.length > 0;
     const when = isDuring
@@ -100,7 +103,7 @@ export function effectsInWords(
         ? ""
         : `in ${step_name} ${at} `
       : `after ${step_name} ${at} `;
-    const what = `: ${changesInWords(changes)}`;
+    const what = `: ${words}`;
     const group = groups.get(when + what) ?? { when, what, nodes: [] };
     groups.set(when + what, group);
     group.nodes.push(node);
