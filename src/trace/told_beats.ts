@@ -1,7 +1,7 @@
 import type { Lab } from "../labs/lab.ts";
 import { capital } from "../labs/parts/narration.ts";
 import type { Effect } from "./causes.ts";
-import type { ToldEvent, ToldEvents } from "./told_events.ts";
+import { refusalsIn, type ToldEvent, type ToldEvents } from "./told_events.ts";
 
 /** A message may change a node's state, which a later event tells. A picture then changes with that event, and not before. */
 export function withStatesWhenTold(story: ToldEvents, state: string): ToldEvents {
@@ -47,4 +47,34 @@ export function beatsOf(event: ToldEvent, { scope, telling }: Lab): ToldEvent[] 
     { ...event, effects: before },
     { ...event, sentence: drops, effects: effects.map((one) => part(one, true)), isSequel: true },
   ];
+}
+
+/** This many events of the same sort in a row are told as one. */
+const FOLDED = 3;
+
+/** Equal for a node's proposals in a step, and for its messages of a type to the same nodes. Null if the event must be told by itself. */
+function sortOf({ step, kind, nodes, messages, effects, parts }: ToldEvent): string | null {
+  if (parts || effects.some(({ replaces }) => replaces)) return null;
+  if (messages.length === 0 && kind !== "injected") return null;
+  if (new Set(messages.map(({ to }) => to)).size < messages.length) return null;
+  const ways = messages.map((one) => `${one.kind} ${one.to} ${refusalsIn(one)}`);
+  return `${step} ${kind} ${nodes} ${ways.sort()}`;
+}
+
+/** Tells each row of such events by its last one, whose index is `at`. It gets the messages and effects of all. */
+export function foldedRows<E extends ToldEvent>(events: readonly E[]): { at: number; event: E }[] {
+  const sorts = events.map(sortOf);
+  let first = 0;
+  return events.flatMap((last, at) => {
+    if (sorts[at] !== null && sorts[at] === sorts[at + 1]) return [];
+    const row = events.slice(first, at + 1);
+    first = at + 1;
+    if (row.length < FOLDED) return row.map((event, i) => ({ at: first - row.length + i, event }));
+    const messages = row.toReversed().flatMap((one) => one.messages);
+    const what = messages.length === 0 ? "proposals" : `${last.kind} messages`;
+    const each = last.messages.length > 1 ? " to each" : "";
+    const sentence = `${row.length} ${what}${each} in a row. The last: ${last.sentence}`;
+    const effects = row.flatMap((one) => one.effects);
+    return { at, event: { ...last, sentence, messages, effects } };
+  });
 }

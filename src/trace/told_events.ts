@@ -276,15 +276,16 @@ class Teller {
     return this.events.map(({ say, origin, outcome, ...event }) => {
       if (say === null) return event;
       const { messages } = event;
-      const to = messages.map((message) => message.to).sort((a, b) => a - b);
+      const to = [...new Set(messages.map((message) => message.to))].sort((a, b) => a - b);
       const isAll = to.length > 1 && to.length === nodes - 1;
       const words = say(isAll ? "all others" : named(this.lab.scope.row_name, to));
-      const lost = to.length === 1 ? "the message is lost" : "the messages are lost";
+      const lost = messages.length === 1 ? "the message is lost" : "the messages are lost";
       // A refusal names two messages, so "the message" could be either.
       const loss =
         refusalsIn(messages[0] ?? {}).length > 0 ? ". The refusal is lost" : `, but ${lost}`;
       const end = messages[0]?.kind === "lost" ? loss : "";
-      const parts = [`${capital(origin + words)}${end}.`, outcome] as const;
+      const count = messages.length > to.length ? ` (${messages.length} messages)` : "";
+      const parts = [`${capital(origin + words)}${count}${end}.`, outcome] as const;
       return outcome === ""
         ? { ...event, sentence: parts[0] }
         : { ...event, sentence: parts.join(" "), parts };

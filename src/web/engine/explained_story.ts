@@ -7,7 +7,7 @@ import { carriedEntries } from "../../trace/carried_entries.ts";
 import { keptEntries } from "../../trace/log_tails.ts";
 import { quietSteps } from "../../trace/quiet_steps.ts";
 import { entryAt } from "../../trace/replaced_entries.ts";
-import { beatsOf, withStatesWhenTold } from "../../trace/told_beats.ts";
+import { beatsOf, foldedRows, withStatesWhenTold } from "../../trace/told_beats.ts";
 import { askedOf, refusalsIn, type ToldEvent, toldEvents } from "../../trace/told_events.ts";
 import { MOST_COLUMNS, type ShownEvent } from "../model/drawn_logs.ts";
 import { type Act, actsOfStep, type Deed, inStep, toldReason } from "./acts.ts";
@@ -66,17 +66,20 @@ export function explainedStory(scenario: Scenario, from: number, last = Infinity
     scenario,
     isPlayed ? story.events.flatMap((one) => one.messages) : [],
   );
-  const events = inStep(scenario, 0, (again) =>
+  const shown = inStep(scenario, 0, (again) =>
     story.events.map((one, i) =>
       one.step > last
         ? one
         : withEntries(again, { ...one, messages: one.messages.map(named) }, reasons[i]?.ids),
     ),
   );
+  const rows = isPlayed ? foldedRows(shown) : shown.map((event, at) => ({ at, event }));
+  const events = rows.map(({ event }) => event);
   const { lesson } = lab.telling ?? {};
   const isLesson = isPlayed && from === 0 && lesson && isRunOf(lesson, scenario.query);
   const course = isLesson ? lesson.courseOf(events) : null;
-  return { ...story, events, reasons, course, quiet: isPlayed ? quietSteps(scenario, story) : {} };
+  const quiet = isPlayed ? quietSteps(scenario, story) : {};
+  return { ...story, events, reasons: rows.map(({ at }) => reasons[at] ?? null), course, quiet };
 }
 
 /** Adds the places that an event is about, and the entries around them that are too old for the ends of the logs. */
