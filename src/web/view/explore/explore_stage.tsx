@@ -87,14 +87,12 @@ export function Stage({
   const labels = nodes.map(({ votes }, node) => titles[node] + (votes && `, ${votes}`));
   const told = labels.map((label, node) => `${scope.row_name} ${node}: ${label}`).join(", ");
   const isNamed = controls !== null && scope.message_types.length > 0;
-  // Only a triangle has room for the name of a message between its arrows.
-  const [nameAt, below] = nodes.length === 3 ? [height * 0.58, 0] : [height + 14, 18];
   // Beside another run, the picture is smaller and its letters are larger.
   const [spacing, margin] = marks === null ? [LINE, 0] : [LINE + (isCrowded ? 3 : 7), 12];
   return (
     <svg
       class={isCrowded ? "stage crowded" : "stage"}
-      viewBox={`0 ${-margin} ${width} ${height + 2.75 * margin + (isNamed ? below : 0)}`}
+      viewBox={`0 ${-margin} ${width} ${height + 2.75 * margin + (isNamed ? 22 : 0)}`}
       role={controls === null ? "img" : "group"}
       aria-label={controls === null ? told : "The cluster"}
     >
@@ -121,6 +119,9 @@ export function Stage({
         const lines = [isStacked && reign, value ?? votes].filter(Boolean);
         const outwards = isCrowded ? Math.sign(x - width / 2) * 14 : 0;
         const middle = inside(x + outwards, isStacked ? own : (titles[node] ?? ""), width);
+        // A long value beside the top node shrinks, so that it stays clear of that node and its arrows.
+        const room = Math.abs(x - width / 2) > width * 0.25 && y < height / 2 ? SIDE : width;
+        const size = Math.min(1.5, room / ((value?.length ?? 1) * CHARACTER));
         // A leader looks alike in all labs, also where nobody is elected.
         const colour = scope.leader === node ? LEADER : colourOfState(scope, state);
         return (
@@ -170,7 +171,8 @@ export function Stage({
                   <tspan
                     key={line}
                     class={line === value ? "value" : line === votes ? "votes" : undefined}
-                    x={line === value ? inside(middle, value ?? "", width, 1.5) : middle}
+                    x={line === value ? inside(middle, value ?? "", width, size) : middle}
+                    style={line === value && size < 1.5 ? { fontSize: 9.5 * size } : undefined}
                     dy={spacing}
                   >
                     {` ${line}`}
@@ -187,11 +189,9 @@ export function Stage({
         );
       })}
       {message !== undefined && isNamed && (
-        <text class="named" x={width / 2} y={nameAt}>
+        <text class="named" x={width / 2} y={height + 18}>
           {message.type}
-          {flag !== undefined && (
-            <tspan {...(below === 0 && { x: width / 2, dy: LINE })}>{flag ? " yes" : " no"}</tspan>
-          )}
+          {flag !== undefined && (flag ? " yes" : " no")}
         </text>
       )}
     </svg>
@@ -206,6 +206,8 @@ function differingAt(values: ComparedSide["values"], node: number, scope: LabSum
 
 /** A generous estimate of a character's width, in pixels. */
 const CHARACTER = 6.5;
+/** The width that is free above a node at the side of the ring. */
+const SIDE = 130;
 
 /** The middle of a text that is as near to `x` as the picture allows. */
 function inside(x: number, text: string, width: number, scale = 1): number {
