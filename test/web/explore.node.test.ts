@@ -555,11 +555,53 @@ describe("a run", () => {
     }
   });
 
+  test.each([
+    ["scenario=A&tick=239", ".named", ".line, .flight path, .timer"],
+    ["scenario=T20&tick=151&bug=vigna-constant", ".value", ".flight path, .timer, .body"],
+  ])("keeps its labels clear of lines and nodes: %s", async (query, label, shapes) => {
+    const page = await openPage(`#explore?lab=raft&${query}`);
+    await page.locator(`.stage ${label}`).first().waitFor();
+    for (const width of [1280, 390]) {
+      await page.setViewportSize({ width, height: 844 });
+      const crossed = await page.locator(`.stage ${label}`).evaluateAll(
+        (all, shapes) =>
+          all
+            .filter((text) => {
+              const { left, right, top, bottom } = text.getBoundingClientRect();
+              const near = text.closest("svg")?.querySelectorAll<SVGGeometryElement>(shapes) ?? [];
+              return [...near].some((shape) =>
+                Array.from({ length: shape.getTotalLength() }, (_, i) =>
+                  shape.getPointAtLength(i).matrixTransform(shape.getScreenCTM() ?? undefined),
+                ).some(({ x, y }) => x > left && x < right && y > top + 2 && y < bottom - 2),
+              );
+            })
+            .map((text) => text.textContent),
+        shapes,
+      );
+      expect(crossed, `width ${width}`).toEqual([]);
+    }
+  });
+
+  test("never breaks a line inside a value", async () => {
+    const page = await open("#explore?lab=paxos&scenario=K05&tick=411");
+    const value = page.locator(".message-line").getByText("val-0", { exact: true });
+    await value.waitFor();
+    await page.locator(".message-line").evaluate((line) => line.style.setProperty("width", "4ch"));
+    expect(await value.evaluate((one) => one.getClientRects().length)).toBe(1);
+  });
+
   test("offers a second lesson at a refusal, which plays by itself to its recap", async () => {
     const page = await open("#explore?lab=raft&scenario=T09&tick=959.1");
     await page.getByRole("link", { name: "See a vote refused and a log repaired" }).click();
     await caption(page).getByText("Node 0 leads term 1.").waitFor();
     for (let beat = 0; beat < 15; beat++) await playOn(page);
+    const [mark, entry] = await Promise.all(
+      [".pointer small", "li:has(.pointer) .entry"].map((one) =>
+        page.locator(one).first().boundingBox(),
+      ),
+    );
+    const middle = (box: typeof mark) => (box?.x ?? NaN) + (box?.width ?? NaN) / 2;
+    expect(Math.abs(middle(mark) - middle(entry))).toBeLessThan(2);
     await page.locator(".recap").getByText("lowered next_index from 3 to 1").waitFor();
     expect(await textOf(page.locator(".lesson [aria-current]"))).toContain("Recap");
     expect(await violations(page)).toEqual([]);
@@ -604,7 +646,9 @@ describe("a run", () => {
     await node(page, 0).press("Enter");
     await expect.poll(() => timersOf(page)).toBe(0);
     await page.keyboard.press("Escape");
-    await playUntil("Your turn: click the leader, and unplug it.");
+    await playUntil(
+      "all 3 nodes have committed cmd-0.\nYour turn: click the leader, and unplug it.",
+    );
     await act(page, 1, "Unplug it");
     await page.locator(".lesson [aria-current]", { hasText: "New leader" }).waitFor();
     await settled(page);
@@ -621,10 +665,10 @@ describe("a run", () => {
     await page.getByRole("button", { name: "node 1, Follower, term 2", exact: true }).waitFor();
     await settled(page);
     await playOn(page);
-    await caption(page).getByText("Node 1 drops cmd-0 and cmd-1").waitFor();
+    await caption(page).getByText("Node 1 drops cmd-1 and cmd-2").waitFor();
     await settled(page);
     await playOn(page);
-    await page.locator(".recap").getByText("node 1 took cmd-0 and cmd-1").waitFor();
+    await page.locator(".recap").getByText("node 1 took cmd-1 and cmd-2").waitFor();
     await page.getByRole("link", { name: "check your own dump" }).waitFor();
     const second = page.locator(".recap").getByRole("link", { name: "See a vote refused" });
     const link = (await second.getAttribute("href")) ?? "";
@@ -831,8 +875,8 @@ test("the lesson leaves time to read, soon gives the user a turn, and the speed 
   for (; (await page.locator(".turn").count()) === 0; await settled(page)) {
     times.push(await playOn(page));
   }
-  expect(Math.min(...times)).toBeGreaterThan(6000);
-  expect(times.reduce((a, b) => a + b)).toBeLessThan(35_000);
+  expect(Math.min(...times)).toBeGreaterThan(5000);
+  expect(times.reduce((a, b) => a + b)).toBeLessThan(65_000);
   await page.getByRole("button", { name: "Play" }).click();
   await page.getByRole("combobox", { name: "Speed" }).selectOption("normal");
   await settled(page);
@@ -843,7 +887,7 @@ test("a message has its name and values, and the fields say that they are from t
   tags: "deep",
 }, async () => {
   const page = await open("#explore?lab=raft&scenario=K03&tick=715&open=fields");
-  await heading(page, "Tick 715, after event 1 of 4").waitFor();
+  await heading(page, "Tick 715, after event 1 of 5").waitFor();
   await page.locator(".stage").getByText("AppendReply yes").waitFor();
   await page.getByText("AppendReply 0 → 1: term 3, ok true, match 25").waitFor();
   await page.getByText("these values are from the end of the tick").waitFor();

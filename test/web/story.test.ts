@@ -3,11 +3,11 @@ import { scenarioById, scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { FixedLesson } from "../../src/labs/parts/fixed_lesson.ts";
 import { withStatesWhenTold } from "../../src/trace/told_beats.ts";
-import { toldEvents } from "../../src/trace/told_events.ts";
+import { type ToldEvent, toldEvents } from "../../src/trace/told_events.ts";
 import { explainedStory } from "../../src/web/engine/explained_story.ts";
 import { drawnLogs, logInWords } from "../../src/web/model/drawn_logs.ts";
 import { fixedLessonOf, lessonOf } from "../../src/web/model/lesson.ts";
-import { cutStep, drawnAt, pressedOf, votesAt } from "../../src/web/model/story.ts";
+import { cutStep, drawnAt, effectsInWords, pressedOf, votesAt } from "../../src/web/model/story.ts";
 import { timelineOf, valueAt } from "../../src/web/model/timeline.ts";
 
 test("a leader that is unplugged after its election stays elected", () => {
@@ -186,6 +186,9 @@ test("the second lesson shows refused votes and a repaired log, with the leader'
     const [, next] = /2:(\d+)/.exec(String(run.hidden?.()[1]?.[column])) ?? [];
     expect(note).toContain(`next_index from ${Number(next) + 1} to ${next}`);
   }
+  expect(shown.flatMap(({ pointer }) => pointer?.place ?? [])).toEqual([3, 3, 2, 2, 1, 1]);
+  expect(shown.filter(({ note }) => note?.includes("one less than nextIndex")).length).toBe(1);
+  expect(story.reasons[beats.at(-1) ?? -1]?.why).toContain("Node 2 lacked entries 2 and 3,");
   expect(recap().join(" ")).toMatch(/nodes 0 and 1 refused.* from 3 to 1\..* took the 2 entries/);
   expect(explainedStory(runOf({ seed: "5" }), 0).course).toBeNull();
 });
@@ -207,3 +210,61 @@ test("a count of newly committed entries doesn't read like a commit index", () =
   const counts = events.flatMap(({ sentence }) => sentence.match(/has committed \d+ \w+/) ?? []);
   expect(new Set(counts.map((words) => words.split(" ").at(-1)))).toEqual(new Set(["more"]));
 });
+
+test("a value that is accepted again under a higher ballot changes with its event", () => {
+  const scenario = scenarioById(findLab("paxos"), "K05");
+  const story = explainedStory(scenario, 0);
+  const at = story.events.findIndex(({ step }) => step === 411);
+  const [entry] = drawnLogs(story, 411, at, true)[0]?.entries ?? [];
+  expect(entry).toMatchObject({ command: "val-0", reign: "2.1", change: "appended" });
+  const facts = effectsInWords(story.events[at] as ToldEvent, scenario.lab);
+  expect(facts).toMatch(/^Nodes? 0[^:]*: accepts val-0 under 2\.1/);
+});
+
+test("a row of like events is told as one, with the last one's reason and all changes", () => {
+  const story = explainedStory(scenarioById(findLab("raft"), "T14"), 0);
+  const toldIn = (tick: number) =>
+    story.events.flatMap(({ step, sentence }) => (step === tick ? sentence : []));
+  expect(toldIn(1057)).toEqual([
+    "4 proposals in a row. The last: Node 1 proposes cmd-78 at index 37, in term 4.",
+    "Node 1 tells node 0 that it leads term 4.",
+  ]);
+  expect(toldIn(1059).map((one) => one.slice(0, 24))).toEqual([
+    "4 AppendEntries messages",
+    "Node 2 refuses what node",
+  ]);
+  expect(toldIn(1062)[1]).toMatch(/^Node 2 refuses what node 1 sent: .* \(4 messages\)\.$/);
+  const at = story.events.findIndex(({ step }) => step === 1057);
+  expect(story.reasons[at]?.why).toContain("cmd-78");
+  const added = drawnLogs(story, 1057, at, true)[1]?.entries.filter(({ change }) => change);
+  expect(added?.map(({ place }) => place)).toEqual([35, 36, 37]);
+  expect(story.events[at]?.effects.length).toBe(4);
+});
+
+test.each(["raft", "paxos", "zab"])(
+  "the lesson of %s shows a commit on all nodes before the user's turn",
+  (id) => {
+    const lab = findLab(id);
+    const scenario = scenarioById(lab, "A");
+    const [story, timeline] = [explainedStory(scenario, 0), timelineOf(scenario)];
+    const lessonAt = (tick: number) =>
+      lessonOf(
+        story,
+        timeline,
+        [],
+        lab,
+        tick,
+        story.events.findLastIndex(({ step }) => step <= tick),
+      );
+    const { stop: { tick = 0 } = {}, isPassed } = lessonAt(0) ?? {};
+    const won = story.events.findIndex(({ kind }) => kind === "elected" || kind === "Leading");
+    const told = story.events.filter((one, i) => i > won && one.step < tick && !isPassed?.(one));
+    expect(told.map(({ sentence }) => /\w-0/.test(sentence))).toEqual([true, true, true]);
+    expect([lessonAt(tick - 1)?.turn, lessonAt(tick)?.turn]).toEqual([
+      null,
+      expect.stringContaining("unplug"),
+    ]);
+    const logs = drawnLogs(story, tick, null, true);
+    expect(logs.map(({ entries }) => entries[0]?.isCommitted)).toEqual([true, true, true]);
+  },
+);

@@ -8,10 +8,22 @@ export interface LessonEvent {
   readonly messages: readonly MessageArrival[];
 }
 
+/** A named mark at a place of a node's log. */
+export interface Pointer {
+  readonly name: string;
+  readonly node: number;
+  readonly place: number;
+}
+
 /** The events that a lesson shows, in their order, and what to remember of them. */
 export interface Course {
   /** `at` is the index of an event, and `note` follows its sentence. */
-  readonly beats: readonly { at: number; chapter: number; note: string }[];
+  readonly beats: readonly {
+    at: number;
+    chapter: number;
+    note: string;
+    pointer?: Pointer | undefined;
+  }[];
   readonly recap: readonly string[];
 }
 

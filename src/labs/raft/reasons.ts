@@ -125,13 +125,16 @@ export const reasons: Reasons = {
     "receiver",
   ],
   "AppendEntries log_len": [
-    ({ node, cause, after: { log_len } }) => {
+    ({ node, cause, before, after: { log_len } }) => {
       const { index, term } = partsOf<Append>(cause).prev;
       const fits =
         index === 0
           ? "and every log must become like the leader's"
           : `and had the one that the leader's entries follow: entry ${index} of term ${term} (prev)`;
-      return `Node ${node} lacked entry ${log_len}, ${fits}.`;
+      const first = Number(before["log_len"]) + 1;
+      const more = Number(log_len) - first;
+      const lacked = more > 0 ? `entries ${first} ${more === 1 ? "and" : "to"}` : "entry";
+      return `Node ${node} lacked ${lacked} ${log_len}, ${fits}.`;
     },
     "A follower appends the leader's entries only if it has the entry before them, with the same term. Both logs are then equal up to there.",
     "receiver",

@@ -57,7 +57,7 @@ function courseOf(events: readonly LessonEvent[]): Course {
   const indexes = tries.map((at) => sent(at).prev.index);
   const [old, request, repair] = [sent(stored), sent(asks), sent(tries.at(-1) as number)];
   const [longest, common] = [sent(commit).match, repair.prev.index];
-  const chapters: (readonly [at: number, note?: string])[][] = [
+  const chapters: (readonly [at: number, note?: string, next?: number | undefined])[][] = [
     [
       [stored, `Node ${old.to} leads term ${old.term}.`],
       [lost, `Node ${STALE} has been cut off since tick ${FROM}.`],
@@ -71,23 +71,32 @@ function courseOf(events: readonly LessonEvent[]): Course {
     ],
     [
       [timer],
-      [elected, `It assumes that all have its log: next_index is ${indexes[0]} for each follower.`],
+      [
+        elected,
+        `It assumes that all have its log: next_index is ${indexes[0]} for each follower. Here it counts entries, so it is one less than nextIndex in the Raft paper.`,
+        indexes[0],
+      ],
     ],
     tries.flatMap((at, i) => {
       const [index, next] = [indexes[i], indexes[i + 1]];
       const asked = `With next_index ${index}, node ${STALE} must have entry ${index} to accept it`;
-      if (next === undefined) return [[at, `${asked}. It does, and catches up.`]];
+      if (next === undefined) return [[at, `${asked}. It does, and catches up.`, index]];
       const lowers = `Node ${repair.from} lowers next_index from ${index} to ${next}, and tries again.`;
       return [
-        [at, `${asked}.`],
-        [answers[i] as number, lowers],
+        [at, `${asked}.`, index],
+        [answers[i] as number, lowers, next],
       ];
     }),
   ];
   const voters = listed(refusals.map((at) => sent(at).from).sort());
   return {
     beats: chapters.flatMap((own, chapter) =>
-      own.map(([at, note = ""]) => ({ at, chapter, note })),
+      own.map(([at, note = "", place]) => ({
+        at,
+        chapter,
+        note,
+        pointer: place === undefined ? undefined : { name: "next_index", node: STALE, place },
+      })),
     ),
     recap: [
       `Node ${STALE} was cut off while the others committed up to entry ${longest}. Its log still ended with entry ${request.last_index} when it came back in term ${request.term}.`,

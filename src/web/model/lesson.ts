@@ -1,5 +1,5 @@
 import type { PlannedCut } from "../../labs/parts/cut_plan.ts";
-import type { Course, FixedLesson } from "../../labs/parts/fixed_lesson.ts";
+import type { Course, FixedLesson, Pointer } from "../../labs/parts/fixed_lesson.ts";
 import { type Election, type Fate, recapOf } from "../../report/runs/recap.ts";
 import type { Effect } from "../../trace/causes.ts";
 import type { LogChange } from "../../trace/log_tails.ts";
@@ -20,9 +20,12 @@ export interface Lesson {
   /** The only events that are told from `back` on. */
   readonly beats: readonly number[];
   readonly note?: string | undefined;
+  readonly pointer?: Pointer | undefined;
+  /** The step after the first command has been committed everywhere. The lesson stops there, and says so. */
+  readonly stop?: { readonly tick: number; readonly sentence: string } | undefined;
   readonly turn?: string | null;
-  /** Where a button skips to. */
-  readonly skip?: { readonly to: number; readonly words: string } | undefined;
+  /** The event that a button skips to; null for `stop`. */
+  readonly skip?: { readonly to: number | null; readonly words: string } | undefined;
   isPassed(event: ToldEvent): boolean;
   recap(): readonly string[];
 }
@@ -34,11 +37,11 @@ export function fixedLessonOf(
   here: number,
 ): Lesson {
   const { beats = [], recap = [] } = course ?? {};
+  const { note, pointer } = beats.find(({ at }) => at === here) ?? {};
   return {
-    ...{ chapters, old: null, back: -1 },
+    ...{ chapters, note, pointer, old: null, back: -1 },
     chapter: beats.findLast(({ at }) => at <= here)?.chapter ?? 0,
     beats: beats.map(({ at }) => at),
-    note: beats.find(({ at }) => at === here)?.note,
     isPassed: (event) => beats.every(({ at }) => events[at] !== event),
     recap: () => recap,
   };
@@ -46,6 +49,27 @@ export function fixedLessonOf(
 
 const isWin = ({ kind }: ToldEvent) => kind === "elected" || kind === "Leading";
 const isLost = ({ messages }: ToldEvent) => messages[0]?.kind === "lost";
+const isCommit = ({ parts, kind }: ToldEvent) => parts !== undefined || kind === "decided";
+
+/** The first command's way: the events that propose, send and commit it, and the step after all nodes have committed it. */
+function firstCommit({ events, logs }: Pick<ToldEvents, "events" | "logs">, nodes: number) {
+  const [proposal, sent] = [false, true].map((isSent) =>
+    events.find(
+      ({ messages, effects }) =>
+        messages.length > 0 === isSent && effects.some(({ log }) => log.length > 0),
+    ),
+  );
+  const knowing = Array.from({ length: nodes }, (_, id) =>
+    logs.find(({ node, log }) => node === id && log[0]?.isCommitted),
+  );
+  const command = knowing[0]?.log[0]?.command;
+  return {
+    told: [proposal, sent, events.find(isCommit)],
+    tick: Math.max(...knowing.map((one) => one?.step ?? Infinity)) + 1,
+    sentence: `The leader has told the others, so all ${nodes} nodes have committed ${command}.`,
+    isPlain: Boolean(command) && proposal?.effects[0]?.log[0]?.command === command,
+  };
+}
 
 /** The first lesson, at the event with the index `here`. Null if the run doesn't fit: the only cut must unplug its leader. */
 export function lessonOf(
@@ -71,9 +95,7 @@ export function lessonOf(
   const candidacy = during(({ kind, nodes }) => kind === "timer" && nodes[0] !== old);
   const second = during((one) => isWin(one) && one.nodes[0] !== old);
   // Waits for the new leader's first commit, if there is one: then the logs differ.
-  const commit = during(
-    (one, i) => second >= 0 && i > second && (one.parts || one.kind === "decided"),
-  );
+  const commit = during((one, i) => second >= 0 && i > second && isCommit(one));
   const due = cut ? Math.max(second, commit) : first;
   const taken = marks.filter(
     (one) => one.node === old && one.proposal && one.step >= from && one.step < back,
@@ -95,26 +117,39 @@ export function lessonOf(
     const isKept = entryIn(logs.findLast(({ node }) => node === old));
     return { command, step: until - 1, kind: isKept ? "open" : "unknown" };
   };
-  const isDue = due >= 0 && here >= due;
+  const normal = firstCommit({ events, logs }, tracks.length);
+  const stop = normal.isPlain && normal.tick <= Math.min(from, steps - 1) ? normal : undefined;
+  const isStopAhead = stop !== undefined && tick < stop.tick;
+  const isDue = due >= 0 && here >= due && !isStopAhead;
   const chapter =
-    [here >= first && first >= 0, tick >= from, (cut && isDue) || tick >= back].lastIndexOf(true) +
-    1;
+    [
+      here > first && first >= 0,
+      here >= first && first >= 0 && !isStopAhead,
+      tick >= from,
+      (cut && isDue) || tick >= back,
+    ].lastIndexOf(true) + 1;
+  const isAside = (event: ToldEvent) =>
+    event.step < (stop?.tick ?? 0) && events.indexOf(event) > first && !normal.told.includes(event);
   const turn = cut ? `click node ${old}, and plug it in again` : "click the leader, and unplug it";
   const loss = during(isLost);
   // A long run is loaded in parts, and the lesson needs its beginning.
   if (cut && first < 0 && events.length > 0) return null;
   return {
-    chapters: ["Election", "Unplug", "New leader", "Plug in"],
+    chapters: ["Election", "Commit", "Unplug", "New leader", "Plug in"],
     chapter,
     old,
     back,
+    stop,
     turn: isDue && back >= steps ? `Your turn: ${turn}.` : null,
-    skip: [
-      { to: candidacy, words: "the new election" },
-      { to: due, words: "your turn" },
-    ].find(({ to }) => here < to && tick < back),
-    // Only the first lost message is told.
-    isPassed: (event: ToldEvent) => isLost(event) && event !== events[loss],
+    skip:
+      isStopAhead && !cut
+        ? { to: null, words: "your turn" }
+        : [
+            { to: candidacy, words: "the new election" },
+            { to: due, words: "your turn" },
+          ].find(({ to }) => here < to && tick < back),
+    // Only the first lost message is told, and only the main events of the first commit.
+    isPassed: (event: ToldEvent) => isAside(event) || (isLost(event) && event !== events[loss]),
     // The old leader changes its state, and drops its commands.
     beats: [...new Set([learns, ...taken.map(({ text }) => dropOf(text))])]
       .filter((at) => at >= 0)

@@ -10,6 +10,18 @@ const OPEN_WORDS = 3;
 
 type Message = Said["messages"][number] | undefined;
 
+/** Keeps a line from breaking inside a value such as `val-0`. */
+export const unbroken = (text: string) =>
+  text.split(/(\b[a-z]+-\d+)/).map((part, i) =>
+    i % 2 ? (
+      <span key={i} class="whole">
+        {part}
+      </span>
+    ) : (
+      part
+    ),
+  );
+
 /** A message as the specification writes it: its name and its values. Marks those that differ in the other run's message. */
 export function MessageLine({ message, other }: { message: Message; other?: Message }) {
   if (message === undefined) return <p class="message-line" />;
@@ -17,7 +29,9 @@ export function MessageLine({ message, other }: { message: Message; other?: Mess
   const isTwin = other?.type === type && other.from === from && other.to === to;
   const twins = new Map(contentsInWords(isTwin ? other : message));
   const values = contentsInWords(message).map(([name, text], i) => {
-    const words = typeof contents[name] === "object" ? `${name} (${text})` : `${name} ${text}`;
+    const words = unbroken(
+      typeof contents[name] === "object" ? `${name} (${text})` : `${name} ${text}`,
+    );
     return [i > 0 && ", ", twins.get(name) === text ? words : <mark key={name}>{words}</mark>];
   });
   return (
@@ -46,7 +60,7 @@ export function Why({
     <div class="because">
       <details hidden={reason === null} open>
         <summary>{title}</summary>
-        <p>{reason?.why}</p>
+        <p>{unbroken(reason?.why ?? "")}</p>
         <Rule lab={lab} rule={reason?.rule} />
       </details>
       {words.length <= OPEN_WORDS ? (

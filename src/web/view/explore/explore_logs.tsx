@@ -1,6 +1,8 @@
+import type { Pointer } from "../../../labs/parts/fixed_lesson.ts";
 import type { Harm, LabSummary } from "../../engine/protocol.ts";
 import { type DrawnLog, endInWords, logInWords, noteOn, shown } from "../../model/drawn_logs.ts";
 import "../../style/logs.css";
+import { unbroken } from "./event_words.tsx";
 
 /** How many logs are drawn. In a larger cluster, the event decides which ones. */
 const ROWS = 7;
@@ -15,6 +17,7 @@ export function Logs({
   about,
   nodes,
   harmed = null,
+  pointer,
 }: {
   /** Empty until they are loaded. They keep their place until then. */
   logs: readonly DrawnLog[];
@@ -25,6 +28,7 @@ export function Logs({
   nodes: number;
   /** The place in a node's log at which a bug does its harm. */
   harmed?: Harm["entry"];
+  pointer?: Pointer | undefined;
 }) {
   const { row_name, reign } = lab.scope;
   const idName = lab.tracked_by ?? "index";
@@ -66,6 +70,13 @@ export function Logs({
               {log.last && `; last entry ${endInWords(log, reign?.word).join(", ")}`}
             </span>
             <LogRow {...{ log, lab }} harmed={harmed?.node === log.node ? harmed.place : null} />
+            {pointer?.node === log.node && places.includes(pointer.place) && (
+              <span class="row pointer" aria-hidden="true">
+                <b style={{ gridColumn: places.indexOf(pointer.place) + 2 }}>
+                  <small>▲</small> {pointer.name} {pointer.place}
+                </b>
+              </span>
+            )}
           </li>
         ))}
       </ul>
@@ -136,7 +147,7 @@ function LogRow({ log, lab, harmed }: { log: DrawnLog; lab: LabSummary; harmed: 
         data-change={change}
         title={shown(command)}
       >
-        {shown(command)}
+        {unbroken(shown(command))}
         {kept && gone ? (
           <small class="dropped">{shown(gone.command)}</small>
         ) : (
@@ -144,7 +155,7 @@ function LogRow({ log, lab, harmed }: { log: DrawnLog; lab: LabSummary; harmed: 
         )}
         {note.length > 0 && (
           <small class="how">
-            {note.map((part, i) => [i > 0 && " ", <span key={part}>{part}</span>])}
+            {note.map((part, i) => [i > 0 && " ", <span key={part}>{unbroken(part)}</span>])}
           </small>
         )}
       </span>

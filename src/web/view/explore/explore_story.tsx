@@ -16,7 +16,7 @@ import {
   waitIn,
 } from "../../model/story.ts";
 import type { RunProps, ViewProps } from "../parts/props.ts";
-import { MessageLine, Rule, Why, Words } from "./event_words.tsx";
+import { MessageLine, Rule, unbroken, Why, Words } from "./event_words.tsx";
 import { Cluster } from "./explore_cluster.tsx";
 import type { CutProps } from "./explore_cuts.tsx";
 import { useSettled } from "./explore_hooks.ts";
@@ -64,10 +64,12 @@ export function Story(props: StoryProps) {
       : lessonOf(story ?? NO_STORY, timeline, planned, lab, tick, here);
   const isRecap = lesson !== null && story !== null && tick === recapAt && tick >= lesson.back;
   const isBack = tick === lesson?.back && place === 0 && !lesson.beats.includes(here);
+  const stop = lesson?.stop;
+  const isStop = tick === stop?.tick && selected === null;
   const at = isBack ? null : selected;
   const event = at === null ? null : (events[at] as ToldEvent);
   const noted = event && `${event.sentence} ${lesson?.note ?? ""}`.trimEnd();
-  const told = isBack ? `Node ${lesson.old} is plugged in again.` : noted;
+  const told = isBack ? `Node ${lesson.old} is plugged in again.` : isStop ? stop.sentence : noted;
   const sentence = told ?? (story === null ? "Loading the events…" : null);
   const goTo = (index: number) => {
     const { step } = events[index] as ToldEvent;
@@ -87,7 +89,9 @@ export function Story(props: StoryProps) {
       const beat = lesson.beats.find((one) => one > here);
       return beat === undefined ? setProgress([passed, tick]) : goTo(beat);
     }
-    if (isExplained && waitIn(events, middle, timeline, lab) !== null) run.goTo(middle);
+    const ahead = coming?.step ?? Infinity;
+    if (stop && direction === 1 && tick < stop.tick && ahead >= stop.tick) run.goTo(stop.tick);
+    else if (isExplained && waitIn(events, middle, timeline, lab) !== null) run.goTo(middle);
     else if (next !== null) goTo(next);
     // A long run is loaded in parts. Going to a step outside the loaded part loads the next one.
     else if (direction === 1) run.goTo(Math.min(story?.until ?? tick, timeline.steps - 1));
@@ -118,10 +122,10 @@ export function Story(props: StoryProps) {
     event,
     lab,
     isLesson || run.subject,
-    !fixed && (chapter === 0 || chapter === 1),
+    !fixed && chapter >= 0 && chapter <= 2,
   );
   // In the second election, it doesn't wait for reasons either: most repeat those of the first.
-  const read = (chapter !== 2 && event && reason?.why) || null;
+  const read = ((fixed || chapter !== 3) && event && reason?.why) || null;
   const texts = [sentence ?? nothing, read, ...(lesson ? [] : words.flat())];
   useEffect(() => onEvent(event), [event]);
   const hasMessages = lab.scope.message_types.length > 0;
@@ -155,7 +159,11 @@ export function Story(props: StoryProps) {
             isOwn.current = true;
           }}
         />
-        <Logs {...{ logs, lab, tick, about }} nodes={timeline.tracks.length} />
+        <Logs
+          {...{ logs, lab, tick, about }}
+          pointer={lesson?.pointer}
+          nodes={timeline.tracks.length}
+        />
       </div>
       <PictureKey lab={lab} />
       <div class="telling">
@@ -175,7 +183,11 @@ export function Story(props: StoryProps) {
             onRestart={() => run.goTo(0)}
           />
           {skip !== null && (
-            <button type="button" class="quiet" onClick={() => goTo(skip.to)}>
+            <button
+              type="button"
+              class="quiet"
+              onClick={() => (skip.to === null ? run.goTo(stop?.tick ?? tick) : goTo(skip.to))}
+            >
               Skip to {skip.words}
             </button>
           )}
@@ -185,7 +197,7 @@ export function Story(props: StoryProps) {
           class={story === null && fault === null ? "caption hint working" : "caption"}
           aria-live="polite"
         >
-          {fault ?? (isRecap ? "That is the lesson. In this run:" : (sentence ?? nothing))}
+          {fault ?? (isRecap ? "That is the lesson. In this run:" : unbroken(sentence ?? nothing))}
           {turn !== null && <b class="turn"> {turn}</b>}
         </p>
         {isRecap && <Recap {...{ lesson, lab }} />}
