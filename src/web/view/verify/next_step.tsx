@@ -49,7 +49,8 @@ export function RunOfCause({
   const { result, fault } = useSettled("departure", asked);
   const Loaded = useLoaded(asked !== null, loadReplay, setUnloaded);
   const heading = headingOf(result);
-  if ((fault ?? unloaded) !== null) return <p class="fault">{fault ?? unloaded}</p>;
+  const failed = fault ?? unloaded;
+  if (failed !== null) return <p class="hint">Assay can't replay this cause ({failed}).</p>;
   if (asked !== null && (result === null || Loaded === null)) {
     return <p class="replay hint working">Comparing both runs…</p>;
   }
