@@ -155,7 +155,12 @@ function LogRow({ log, lab, harmed }: { log: DrawnLog; lab: LabSummary; harmed: 
         )}
         {note.length > 0 && (
           <small class="how">
-            {note.map((part, i) => [i > 0 && " ", <span key={part}>{unbroken(part)}</span>])}
+            {note.map((part, i) => [
+              i > 0 && " ",
+              <span key={part} class={part.includes("-") ? "whole" : ""}>
+                {part}
+              </span>,
+            ])}
           </small>
         )}
       </span>
