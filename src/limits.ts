@@ -122,7 +122,7 @@ export const LIMITS = {
   changed_work: 2_500_000,
   /** Bytes written and hashed for them. */
   changed_bytes: 32 * 1024 * 1024,
-  /** Work to find the scenario of a dump that no known bug gives in the likely ones. */
+  /** Work to find a dump's scenario if no known bug gives the dump in the likeliest ones. */
   recognition_work: 2_000_000,
   /** The same as `changed_work` for an exam or an explanation on the command line, where nobody else waits. */
   exam_work: 39_000_000,

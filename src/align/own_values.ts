@@ -15,8 +15,8 @@ interface Dumps {
 }
 
 /**
- * Gives the listed fields the values that the submission has for them, or null if that is unknown. The comparator reads them at the
- * expected offsets, where other bytes stand after an insertion or a loss.
+ * Sets each listed field to the submission's value, or to null if that is unknown. The comparator reads fields at the expected
+ * offsets, which are wrong after inserted or lost bytes.
  */
 export function withOwnValues(comparison: Comparison, dumps: Dumps): Comparison {
   const listed = comparison.groups.flatMap(({ fields }) => fields);

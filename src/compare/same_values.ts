@@ -62,7 +62,7 @@ export class SameValues {
     return at < end && !this.isCompared(fields, [at, fields.next(at)]);
   }
 
-  /** Whether some fields have any that may not differ. Unused bits don't count: one dump may lack them. */
+  /** Whether any of these fields must be equal. Unused bits don't count: one dump may lack them. */
   isCompared(fields: ReadFields, [from, until]: readonly [number, number]): boolean {
     let at = from;
     while (at < until && !isComparedLeaf(fields.kind(at))) at++;
@@ -85,7 +85,7 @@ export class SameValues {
   }
 }
 
-/** Whether two fields or structures are of one kind. Unused bits must be equally many: otherwise the fields before them differ. */
+/** Whether two fields or structures are of one kind. Unused bits must have the same width; otherwise the fields before them differ. */
 export function areComparable(ours: ReadFields, i: number, theirs: ReadFields, j: number): boolean {
   const [kind, other] = [ours.kind(i), theirs.kind(j)];
   if (kind.same !== other.same || (kind.leaf === null) !== (other.leaf === null)) return false;
@@ -135,7 +135,7 @@ export function haveSameUnread(ours: ReadFields, theirs: ReadFields): boolean {
   return one == null || other == null ? one === other : areEqual(one, other);
 }
 
-/** Whether it is a field that may not differ, and no unused bits. */
+/** Whether it is a field that must be equal. Unused bits don't count. */
 export function isComparedLeaf({ leaf, ignored, isUnused }: FieldKind): boolean {
   return leaf !== null && ignored === null && !isUnused;
 }

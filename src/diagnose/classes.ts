@@ -49,7 +49,7 @@ export function sharedOf(classes: readonly ChangeClass[]): Shared {
   };
 }
 
-/** A finding for each known bug of these classes, and for the first classes without one. `seen` has scenarios that needn't confirm it. */
+/** A finding for each known bug of these classes, and for the first classes without one. Scenarios in `seen` are left out of `confirm`. */
 export async function findingsOfClasses(
   lab: Lab,
   classes: readonly ChangeClass[],

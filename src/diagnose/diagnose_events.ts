@@ -28,7 +28,7 @@ export async function diagnoseEvents(scenario: Scenario, seen: SeenEvents): Prom
   const options = limitedBy(await workOfRight(scenario, undefined), 1);
   const tried = { bugs: new Set<unknown>(), changes: 0 };
   let work = LIMITS.changed_work;
-  /** The step before which a hypothesis gives the listing. */
+  /** A hypothesis gives the listing up to, but not including, the returned step. */
   const reachOf = (hypothesis: Hypothesis): number => {
     const comparedFrom = (from: number): number => {
       const run = unlessEnded(() => hypothesis.start(scenario, options));
@@ -72,7 +72,7 @@ export async function diagnoseEvents(scenario: Scenario, seen: SeenEvents): Prom
   };
 }
 
-/** The result of some work of a changed run; null if the run fails or never ends. */
+/** Does some work on a changed run; returns null if the run fails or never ends. */
 function unlessEnded<T>(work: () => T): T | null {
   try {
     return work();

@@ -28,7 +28,7 @@ export type Ground =
   | { readonly kind: "other-steps"; readonly found: readonly number[]; readonly total: number }
   /** The bug explains all evidence in `extent`. That may be less than all `seen` scenarios if there was no work left. */
   | { readonly kind: "evidence"; readonly extent: EvidenceExtent; readonly seen: number }
-  /** The bug gives a listing before the step `until`; null if it gives every line. */
+  /** The bug gives the listing's steps before `until`, or every line if `until` is null. */
   | { readonly kind: "listing"; readonly until: number | null }
   | { readonly kind: "partial"; readonly explanation: Explanation }
   /** The differences have a pattern. */

@@ -12,7 +12,7 @@ import { limitedBy } from "./changed_runs.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 
 /**
- * The scenarios in which a known bug or a single change gives exactly a wrong dump. The budget may end early, so put the likeliest
+ * The scenarios in which a known bug or a single change gives exactly a wrong dump. The budget may run out, so put the likeliest
  * scenarios first. Known bugs aren't tried again in those of `tried`.
  */
 export async function fittingScenarios(
@@ -23,7 +23,7 @@ export async function fittingScenarios(
   pace: Pace | undefined,
 ): Promise<SuiteScenario[]> {
   const { bugs, changes } = await hypothesesOf(lab);
-  // The tables leave few changes of the simulation to run, so they come first. Nothing is recorded of the last kind.
+  // Changes with tables come first, because the tables rule most of them out. Changes without tables come last.
   const kinds = [
     ({ id }: SuiteScenario) => changes.filter((one) => one.mayGive?.(id, sha256)),
     (listed: SuiteScenario) =>

@@ -70,8 +70,8 @@ export interface Recognised {
   /** Whether it may as well be the right dump of a run with other parameters. */
   readonly is_guess: boolean;
   /**
-   * Whether a bug gives exactly this dump in the guessed scenario. So many were tried that one may give the right dump of another seed
-   * by chance.
+   * Whether a bug gives exactly this dump in the guessed scenario. That may be chance: one of the many bugs tried may give
+   * the right dump of another seed.
    */
   readonly is_fitting?: boolean;
   /** More scenarios in which a bug gives this dump, or one that begins with it. Only the user knows which one was run. */

@@ -51,7 +51,7 @@ export function changedPart(one: Uint8Array, other: Uint8Array): Edges {
   return both.map(({ length }) => [from, length - Math.min(...rests)]);
 }
 
-/** The ends of the word that an offset cuts. Of a very long word, those of the character. */
+/** The start and end of the word at an offset. If the word is very long, those of the character. */
 function wordAround(line: Uint8Array, offset: number): [from: number, until: number] {
   let from = characterStart(line, Math.max(0, offset - 2 * LONGEST_WORD));
   for (const { length } of wordsOf(line.subarray(from, offset + 2 * LONGEST_WORD))) {

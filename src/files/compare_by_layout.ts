@@ -107,7 +107,7 @@ export function* comparingByLayout(
   return found;
 }
 
-/** What only one dump has at its end may begin with ignored fields. Their bytes are missing or too many as well. */
+/** An extra or missing end may begin with ignored fields. Their bytes count as extra or missing too. */
 function withWholeEnd(
   first: FirstDifference,
   { ours, theirs, kept: [end] }: LayoutDifferences,
@@ -129,7 +129,7 @@ function extraFields({
   if (end?.what !== "added") return null;
   const { field } = theirs.kind(end.theirs[0]);
   const bytes = theirs.bytes(...end.theirs);
-  // A list without a count takes a printed line for elements too.
+  // A list without a count also reads a printed line as elements.
   const isPrinted = field?.repeat?.kind === "to-end" && bytes.at(-1) === 0x0a && isText(bytes);
   if (field === null || isPrinted) return null;
   return { path: theirs.path(end.theirs[0]), count: elementsIn(theirs, end.theirs).length };

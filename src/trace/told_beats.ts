@@ -3,7 +3,7 @@ import { capital } from "../labs/parts/narration.ts";
 import type { Effect } from "./causes.ts";
 import { refusalsIn, type ToldEvent, type ToldEvents } from "./told_events.ts";
 
-/** A message may change a node's state, which a later event tells. A picture then changes with that event, and not before. */
+/** Moves a node's change of state from a message to the later event that tells it, so the picture doesn't change too early. */
 export function withStatesWhenTold(story: ToldEvents, state: string): ToldEvents {
   const events = story.events.map((event) => ({ ...event, effects: [...event.effects] }));
   for (const [i, event] of events.entries()) {
@@ -61,7 +61,7 @@ function sortOf({ step, kind, nodes, messages, effects, parts }: ToldEvent): str
   return `${step} ${kind} ${nodes} ${ways.sort()}`;
 }
 
-/** Tells each row of such events by its last one, whose index is `at`. It gets the messages and effects of all. */
+/** Merges each series of such events into its last one, whose index is `at`, with the messages and effects of all. */
 export function foldedRows<E extends ToldEvent>(events: readonly E[]): { at: number; event: E }[] {
   const sorts = events.map(sortOf);
   let first = 0;

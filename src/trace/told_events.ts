@@ -48,7 +48,7 @@ export interface ToldEvent {
   readonly place?: number | null;
   /** The message that makes a node change its state, if an earlier event tells it. */
   readonly causes?: readonly MessageArrival[];
-  /** Whether it tells what the event before does to the logs. */
+  /** Whether it only tells how the previous event changes the logs. */
   readonly isSequel?: boolean;
 }
 

@@ -21,7 +21,7 @@ export interface EntryRange {
   readonly last: string;
   /** The entry before the range. Absent if the range has only one entry. */
   readonly after?: string;
-  /** Whether a count of them could be taken for a total, such as a commit index. */
+  /** Whether to say "2 more entries", so that the count isn't mistaken for a total. */
   readonly isMore?: boolean;
 }
 

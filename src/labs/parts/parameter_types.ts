@@ -21,7 +21,7 @@ export interface ParameterType<T> {
   /** For a list of groups: the names of the numbers in a group. */
   readonly members?: readonly string[];
   parse(text: string): T | null;
-  /** For a list: says that it is too long, which its beginning doesn't show; null if it isn't. It follows the parameter's name. */
+  /** Says that a list is too long, in words that follow the parameter's name; null if it isn't. */
   excess?(text: string): string | null;
   format(value: T): string;
   /** The value as JSON. A u64 becomes a decimal string, so that readers don't round it. */

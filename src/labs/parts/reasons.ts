@@ -37,8 +37,9 @@ export type EventReason = readonly [
  * `replaces`, `waiting`, `not-ok` if the message says so, `entries` if it has some, `stale` if it isn't from its receiver's leader,
  * `elected` if its sender has just won, or `was-Leading` if the node was in that state. The first key that fits decides.
  * `lost` is for all messages that don't arrive. `differs` is for two runs, if no other reason fits. Its second word is what differs: a
- * column, perhaps after its cause (`NewLeader.last_zxid`), the kind of a deed, or a message's `delay`, their `order`, a `timer`, its missed `restart` by a leader, `kept` for any other,
- * `unrestarted` if only the other run restarts it, or `not-elected` for a deed that only the other run has.
+ * column, perhaps after its cause (`NewLeader.last_zxid`), the kind of a deed, a message's `delay`, the `order` of messages, or
+ * `not-elected` for a deed that only the other run has. For a timer it is `timer` if both runs restart it, and `unrestarted` if only
+ * the other run does. If the other run doesn't, it is `restart` on a leader's message, and `kept` on any other event.
  * `lower` is for a run in which a column goes down that never may.
  * The specification has the rules too, under "In words".
  */

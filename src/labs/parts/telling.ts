@@ -63,8 +63,8 @@ export interface Telling {
   /** What the lab's own words and the names of its messages mean. */
   readonly glossary?: Readonly<Record<string, string>>;
   /**
-   * By column of the scope: what its value says about a node, for example `has committed 2 entries`. A hidden column that is here is
-   * told where two runs differ in it. If it has a value for each peer, it gets one of them, as `peer:value`.
+   * By column of the scope: what its value says about a node, for example `has committed 2 entries`. A hidden column listed here is
+   * told when two runs differ in it. For a column with a value per peer, the function gets one `peer:value`.
    */
   readonly values?: Readonly<Record<string, (value: number | string) => string>>;
   /** By invariant: what has happened if it is broken, as a sentence. */
@@ -87,7 +87,7 @@ export interface Telling {
     decided: DecidedRequest,
     changes: readonly { readonly name: string; readonly after: number | string }[],
   ): string | null;
-  /** A member of a message that only counts its sender's entries, and these entries in words. `log` goes from the last one back. */
+  /** For a message whose `member` only counts its entries: names these entries. `log` is the sender's, last entry first. */
   readonly carried?: {
     readonly type: string;
     readonly member: string;

@@ -98,7 +98,7 @@ function causesInRows(
   causes: readonly DumpCause[],
   told: Parameters<typeof causeInRows>[1],
 ): CauseInWords[] {
-  // Of causes that fit equally well, one is only called likely if it is the one known bug.
+  // If several causes fit equally well and only the first is a known bug, it is called likely.
   const known = causes.filter(
     ({ finding }) => finding.bug !== null && finding.kind !== "transport",
   );
@@ -289,7 +289,7 @@ interface WayToDump {
   readonly rows: readonly AnswerRow[];
 }
 
-/** Names one of so many causes by its index. */
+/** Names a cause by its index. */
 export function causeNamed(count: number, chosen: number): string {
   if (count <= 1) return "this cause";
   return chosen === 0 ? "the first cause" : `cause ${chosen + 1}`;

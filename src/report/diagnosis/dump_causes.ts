@@ -121,7 +121,7 @@ export function nameIn({
 export interface ClosestBug {
   readonly id: string;
   readonly title: string;
-  /** The scenarios whose wrong dumps it gives, of so many, and how many right dumps it would make wrong. */
+  /** The scenarios whose wrong dumps it gives. `wrong` counts all wrong dumps, `spoils` the right ones that it would make wrong. */
   readonly gives: readonly string[];
   readonly wrong: number;
   readonly spoils: number;
@@ -150,8 +150,10 @@ export function isNarrowing(found: CausesLeft | null): boolean {
   return found !== null && found.passed.length > 0 && found.left.length > 0;
 }
 
-/** The report with only the causes that also give the dumps before it; the report itself if there are none. Of dumps that came
- * together, only the closest bug is left then. */
+/**
+ * Keeps only the causes that also give the earlier dumps. If there are none, the report stays as it is, unless the dumps came
+ * together: then it keeps only the closest bug.
+ */
 export function narrowed(report: Report, found: CausesLeft | null): Report {
   const { diagnosis } = report;
   if (diagnosis !== null && found?.closest !== undefined) {

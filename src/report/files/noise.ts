@@ -41,9 +41,9 @@ function firstWord(bytes: Uint8Array, name: string): string | undefined {
 }
 
 const IS_TIME = new RegExp(`^"${TIMESTAMP}"$`);
-/** What loggers call the members of a line that vary, and that they write as numbers. */
+/** Loggers' usual names for a time or a process id. Their values may be plain numbers. */
 const LOGGED = /^line\[\]\.(?:ts|time|timestamp|pid)$/;
-/** In fewer lines, a member that all of them lack isn't a matter of format. */
+/** A member must be missing from at least this many lines to count as another format. */
 const FEWEST_LINES = 5;
 
 function noiseOfJson(difference: JsonDifference, name: string): Noise | null {

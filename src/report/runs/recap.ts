@@ -22,7 +22,7 @@ export interface Unplugging {
   readonly from: number;
   readonly until: number;
   readonly old: Election;
-  /** The first of another node while the leader is unplugged; null if there is none. */
+  /** The first election of another node while the leader is unplugged; null if there is none. */
   readonly next: Election | null;
   /** The step in which the old leader steps down; null if it doesn't. */
   readonly down: number | null;

@@ -13,7 +13,10 @@ import { MOST_COLUMNS, type ShownEvent } from "../model/drawn_logs.ts";
 import { type Act, actsOfStep, type Deed, inStep, toldReason } from "./acts.ts";
 import type { ExplainedStory, ToldReason } from "./protocol.ts";
 
-/** The events of a right run from a step on, each with the reason that holds in it. With `last`, those after it get none, and the events are as `toldEvents` tells them. */
+/**
+ * The events of a right run from a step on, each with its reason. With `last`, events after that step get no reason, and no event
+ * is split for the player.
+ */
 export function explainedStory(scenario: Scenario, from: number, last = Infinity): ExplainedStory {
   const { lab } = scenario;
   const isPlayed = last === Infinity;

@@ -95,7 +95,7 @@ export function hiddenParting(
     ),
   );
   const apart = [...hidden.keys()].filter((i) => ours.at(-1)?.[i] !== theirs.at(-1)?.[i]);
-  // The lab has words for the columns from which others follow.
+  // Prefer a column that the lab has words for: the others follow from it.
   const [column = -1] = [
     ...apart.filter((i) => lab.telling?.values?.[hidden[i]?.name ?? ""]),
     ...apart,

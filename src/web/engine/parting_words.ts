@@ -22,7 +22,7 @@ export interface Stop extends Snapshot {
   readonly cause: string | null;
   readonly commits: string | null;
   readonly waits: string | null;
-  /** For a leader: the last entry that it commits in the act, and by id how many nodes it knows to have an uncommitted one. */
+  /** The last entry that a leader commits in the act. `copies` has, by id of an uncommitted entry, how many copies it knows of. */
   readonly committed: string | null;
   readonly copies: ReadonlyMap<string, number>;
   /** The logs before the act. */

@@ -24,7 +24,7 @@ export function inspect(bytes: Uint8Array): { name: string; value: string }[] {
   }));
 }
 
-/** The usual numbers that hold a byte if they are aligned to their size, as in a struct. None that begin with it. */
+/** The numbers that contain the byte `at` and are aligned as in a struct, except those that begin at `at`. */
 export function alignedAround(dump: Uint8Array, at: number): ReturnType<typeof inspect> {
   return Object.entries({ u32le: 4, f32le: 4, u64le: 8, f64le: 8 }).flatMap(([type, size]) => {
     const from = at - (at % size);

@@ -97,7 +97,7 @@ export function ShareDump({
   const run = scenario ?? parametersInWords(report);
   const [guess, { left }] = [guessIn(checked.state), checked];
   const said = left && earlierAnswer(left, report.verdict, summary.effects);
-  // This stands above the causes, where those that don't fit would look like the answer.
+  // Omit the causes that don't fit: above the others, they would look like the answer.
   const earlier = said && left.passed.length > 0 ? { ...said, out: [] } : said;
   const named = scenarioAsKnown(scenario, guess);
   const complete = async () => {

@@ -127,7 +127,7 @@ function seenBeside(subject: Subject): CheckedDump[] {
   return seen.filter((one) => one.subject.lab === subject.lab && !isSame(one.subject, subject));
 }
 
-/** The same for a link. */
+/** The dumps of the lab's other runs, as a link names them. */
 export function dumpsBeside(subject: Subject): string | null {
   const others = seenBeside(subject).filter(({ isOnly }) => !isOnly);
   return besideOf(others.map((one) => ({ ...one, scenario: one.subject.scenario })));
