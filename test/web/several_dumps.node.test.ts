@@ -3,8 +3,10 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
 import { listedScenarios, scenarioById } from "../../src/labs/define.ts";
 import { raft } from "../../src/labs/raft/index.ts";
+import { runOf } from "../../src/oracle/expected.ts";
 import { labSummary } from "../../src/web/engine/summaries.ts";
 import { dumpScript } from "../../src/web/model/dump_script.ts";
 import { dumpWith } from "../support/bugs.ts";
@@ -63,7 +65,7 @@ test("files with any names are recognised, but two dumps of one run are compared
   await page.waitForURL(/#compare/);
 });
 
-test("if no cause gives them all, only the closest known bug is shown", async () => {
+test("if no cause gives them all, the closest known bug is named, and right dumps rule causes out", async () => {
   const page = await open();
   const bugs = { A: "append-no-reset", B: "", C: "append-no-reset", K02: "commit-any-term" };
   const files = Object.entries(bugs).map(([id, bug]) => [`raft-${id}.bin`, dumpOf(id, bug)]);
@@ -74,7 +76,25 @@ test("if no cause gives them all, only the closest known bug is shown", async ()
     "likely An AppendEntries does not reset the timer.",
   ]);
   await page.getByLabel("Of the others, show").selectOption("raft-K02.bin");
-  await page.getByText("No cause fits this dump and your others.").waitFor();
-  await page.getByText("Doesn't fit in the forms that were tested").click();
-  await page.getByText(/Entries of earlier terms/).waitFor();
+  // No right dump speaks against the second bug.
+  await page.getByRole("heading", { name: /Entries of earlier terms/ }).waitFor();
+  await page.getByText("No cause that was tried gives all your 4 dumps.").waitFor();
+  const right = { "raft-K02.bin": dumpOf("K02", "delay-by-seq"), "raft-K03.bin": dumpOf("K03") };
+  await dropFiles(page, { ...right, "raft-C.bin": dumpOf("C", "append-no-reset") });
+  await page.getByLabel("Of the others, show").selectOption("raft-K02.bin");
+  await page.getByText("Doesn't fit in the forms that were tested").waitFor();
+  expect(await page.getByRole("heading", { name: /Delays are drawn by seq/ }).count()).toBe(0);
+});
+
+test("two bugs at once may give them all", { tags: "deep" }, async () => {
+  const page = await open();
+  const both = async (id: string) => {
+    const [{ scenario }] = await changedScenarios(
+      scenarioById(raft, id),
+      "heartbeat-no-commit+term-u32",
+    );
+    return [`raft-${id}.bin`, runOf(scenario).dump()];
+  };
+  await dropFiles(page, Object.fromEntries(await Promise.all(["A", "B", "E"].map(both))));
+  await page.getByText("this dump and those of B and E together leave 1 cause").waitFor();
 });

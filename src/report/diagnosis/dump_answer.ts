@@ -13,6 +13,7 @@ import {
   closestInWords,
   type DumpCause,
   isDamagedOnly,
+  isNarrowing,
   leftInWords,
   severalInWords,
   type Why,
@@ -57,14 +58,15 @@ export interface BesideReport {
   readonly effects?: Readonly<Record<string, AnswerRow>>;
   /** Whether the first wrong number contradicts the rest of the dump. No run gives that, whatever its parameters. */
   readonly isImpossible?: boolean;
-  /** Whether the report has only the causes that also give the user's other dumps. */
-  readonly isNarrowed?: boolean;
+  /** What the user's other dumps say. The report has only the causes that they leave. */
+  readonly left?: CausesLeft | null;
 }
 
 const UNDECIDED = "Any of them may be your bug.";
 
 export function answerOf(report: Report, beside: BesideReport = {}): Answer {
-  const { effects, isImpossible, isNarrowed = false } = beside;
+  const { effects, isImpossible, left = null } = beside;
+  const isNarrowed = isNarrowing(left);
   const { causes, isExplained, isOnly, hint } = whyOf(report);
   const first = report.first_divergence;
   const plain = { label: null, name: null, finding: null };
@@ -84,7 +86,11 @@ export function answerOf(report: Report, beside: BesideReport = {}): Answer {
     ...causesInRows(causes, { isOnly, isOneOfSeveral, isNarrowed, effects }),
   ];
   const none =
-    all.length > 0 ? null : isNarrowed ? "No cause fits this dump and your others." : NOTHING_FITS;
+    all.length > 0
+      ? null
+      : left?.closest !== undefined
+        ? "No cause fits this dump and your others."
+        : NOTHING_FITS;
   return {
     heading: isOneOfSeveral
       ? `${severalInWords(causes, isNarrowed ? "your dumps" : undefined)}. ${UNDECIDED}`

@@ -147,7 +147,12 @@ export interface CausesLeft {
 
 /** Whether these are the causes of a dump that also give the dumps before it. */
 export function isNarrowing(found: CausesLeft | null): boolean {
-  return found !== null && found.passed.length > 0 && found.left.length > 0;
+  return (
+    found !== null &&
+    found.closest === undefined &&
+    found.passed.length > 0 &&
+    found.left.length > 0
+  );
 }
 
 /**
@@ -157,9 +162,11 @@ export function isNarrowing(found: CausesLeft | null): boolean {
 export function narrowed(report: Report, found: CausesLeft | null): Report {
   const { diagnosis } = report;
   if (diagnosis !== null && found?.closest !== undefined) {
-    const findings = diagnosis.findings.filter(
-      (one) => isReproducing(one) && one.bug === found.closest?.id,
-    );
+    const left = found.left.flatMap(({ findings }) => findings);
+    const isClosest = (one: FindingDocument) => isReproducing(one) && one.bug === found.closest?.id;
+    // Findings without a run come from the look of the bytes.
+    const own = diagnosis.findings.filter((one) => isClosest(one) || one.gives === null);
+    const findings = [...own, ...left.filter((one) => !isClosest(one))];
     const shared = { ...diagnosis.shared, classes: Math.max(2, diagnosis.shared.classes) };
     return { ...report, diagnosis: { ...diagnosis, findings, shared, next: null } };
   }

@@ -22,10 +22,12 @@ export async function recognisedRun(given: Given): Promise<RecognisedSubject | n
   const found = await recognisedIn(given);
   if (found === null) return null;
   const { lab, scenario, others = [], ...rest } = (await asAwaited(found, given)) ?? found;
+  const isBacked = given.dump !== null && (!found.is_guess || found.is_fitting === true);
   const possible = listedScenarios(lab).filter((one) => isPossible(one, found.shown));
   return {
     ...rest,
     subject: { ...firstOf(lab.id), scenario: scenario?.id ?? null },
+    isAwaited: isBacked && others.length === 0 && found.scenario?.id === given.awaited,
     fault: given.dump && readingFault(lab.field_map, given.dump),
     isCut: given.dump !== null && endsEarly(lab.field_map, given.dump),
     others: others.map(({ id }) => id),

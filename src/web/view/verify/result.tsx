@@ -7,6 +7,7 @@ import { answerOf, earlierAnswer, type NextAction } from "../../../report/diagno
 import {
   type CausesLeft,
   isDamagedOnly,
+  isNarrowing,
   narrowed,
   whyOf,
 } from "../../../report/diagnosis/dump_causes.ts";
@@ -69,8 +70,7 @@ export function ResultHead({
   children: ComponentChild;
 }) {
   const report = narrowed(given, left);
-  const isNarrowed = report !== given;
-  const isUnexplained = left?.closest !== undefined;
+  const isNarrowed = isNarrowing(left);
   const [chosen, setChosen] = useState(0);
   const isDamaged = wasDamaged(report);
   const wrong = isDamaged ? null : wrongFieldIn(report);
@@ -79,7 +79,7 @@ export function ResultHead({
   const column = lab.scope.columns.find((one) => one.name === name && one.values === undefined);
   const isUnreadable = isImpossible && !whyOf(report).isExplained;
   const isDone = !isDiagnosing && !isUnreadable;
-  const answer = answerOf(report, { isImpossible, isNarrowed, effects: lab.effects });
+  const answer = answerOf(report, { isImpossible, left, effects: lab.effects });
   const differences = useMemo(() => (sides === null ? [] : differencesOf(sides)), [sides]);
   // The verdict already names a single field.
   const hasTable = report.verdict === "mismatch" && !isDamaged && differences.length > 1;
@@ -129,7 +129,7 @@ export function ResultHead({
         )}
         {question}
       </div>
-      {(!isNarrowed || isUnexplained) && earlier}
+      {!isNarrowed && earlier}
       {report.verdict === "match" ? (
         <p class="note">
           {`This is the dump of ${subject.scenario === null ? "your run" : `scenario ${subject.scenario}`}: ${run}. `}
@@ -147,7 +147,7 @@ export function ResultHead({
               onChosen={setChosen}
               isWorking={isDiagnosing && !isUnreadable}
             />
-            {isNarrowed && !isUnexplained && earlier}
+            {isNarrowed && earlier}
             {isNextLeft && next}
           </div>
           <div>

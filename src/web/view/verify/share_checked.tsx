@@ -11,12 +11,7 @@ import {
   type WholeAnswer,
   wayOf,
 } from "../../../report/diagnosis/dump_answer.ts";
-import {
-  type CausesLeft,
-  isNarrowing,
-  narrowed,
-  whyOf,
-} from "../../../report/diagnosis/dump_causes.ts";
+import { type CausesLeft, narrowed, whyOf } from "../../../report/diagnosis/dump_causes.ts";
 import { renderVerdict } from "../../../report/exam/verdict_text.ts";
 import { linkedFinding, pageUrl } from "../../../report/page_link.ts";
 import {
@@ -110,7 +105,7 @@ export function ShareDump({
     if (subject === null || found.verdict === "match") return null;
     return wholeAnswer(
       { report: narrowed(found, left), subject, lab: summary, elsewhere },
-      { isImpossible, isNarrowed: isNarrowing(left) || left?.closest !== undefined },
+      { isImpossible, left },
     );
   };
   const text = async () => {

@@ -220,10 +220,7 @@ export function useSubmission(
         setRecognised(found ?? "unknown");
         // Unknown hashes and listings are checked against the default subject.
         const id = found?.is_right ? null : found?.subject.scenario;
-        const others = found?.others ?? [];
-        // The user has just been asked for the dump of this scenario.
-        const isAskedFor = held !== null && id === before.awaited && others.length === 0;
-        const guess = id == null || isAskedFor ? null : { id, others };
+        const guess = id == null || found?.isAwaited ? null : { id, others: found?.others ?? [] };
         change({ subject: found?.subject ?? shown, guess });
       },
       ({ message }: EngineError) => isWanted && setFault(message),

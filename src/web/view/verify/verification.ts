@@ -171,11 +171,16 @@ async function causesBeside(
   const common = isOpen ? await ask("causes_of_all", { own, others }) : null;
   if (common !== null) return common;
   if (isOfSet && !own.isRight) {
+    // That search tries no two bugs at once, but the dump's own causes may be such pairs.
+    const ofAll = await ask("causes_left", { ...own, passed: others });
+    if (ofAll.left.length > 0) return ofAll;
+    // Only right dumps speak against a cause now: the other wrong ones may come from another bug.
+    const { left } = await ask("causes_left", { ...own, passed });
     const closest = await ask("closest_bug", { dumps: [own, ...others] });
-    const titles = whyOf(report).causes.map(({ title }) => title);
-    const out = titles.filter((title) => title !== closest?.title);
-    const passed = others.map(({ subject }) => subject.scenario);
-    return { left: [], out, earlier: null, passed, command: "", next: null, closest };
+    const kept = [closest?.title, ...left.map(({ title }) => title)];
+    const run = whyOf(report).causes.filter(({ finding }) => finding.gives !== null);
+    const out = run.map(({ title }) => title).filter((title) => !kept.includes(title));
+    return { ...ofAll, left, out, closest };
   }
   if (earlier !== null) return ask("causes_left", { ...earlier, later: own });
   if (own.causes.length === 0 || passed.length === 0) return null;
