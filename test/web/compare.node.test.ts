@@ -156,7 +156,7 @@ describe("two files", () => {
     await dropFiles(page, { "a.log": served(10, 387), "b.log": served(11, 381) });
     await said(page, 'MISMATCH b.log: line 41 has "bytes=381", expected "bytes=387"');
     expect(await page.locator(".result .note").allInnerTexts()).toEqual([
-      "Also different, but left out: timestamps, pid= values. Count them",
+      "Also different, but left out: timestamps, pid= values. Compare these too",
     ]);
     expect(await page.locator(".lines mark").allInnerTexts()).toEqual(["387", "381", "387", "381"]);
     await page.getByRole("button", { name: "Previous difference" }).click();
@@ -164,7 +164,7 @@ describe("two files", () => {
     expect(await violations(page)).toEqual([]);
     await page.waitForFunction(() => location.hash.includes("files="));
     const { hash } = new URL(page.url());
-    await page.getByRole("button", { name: "Count them" }).click();
+    await page.getByRole("button", { name: "Compare these too" }).click();
     await verdict(page).getByText("line 1 and 57 more lines differ").waitFor();
     await page.waitForFunction((before) => location.hash !== before, hash);
     const other = await open(new URL(page.url()).hash);

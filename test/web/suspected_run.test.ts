@@ -412,7 +412,7 @@ describe("the mechanism of a bug", () => {
   test.each([
     ["A", "quorum-minus-one", /^Node 1 needs the votes of 2 of the 3 nodes, and has 1\./],
     ["K03", "late-vote-elects-again", /leads term 1 already/],
-    ["K02", "refusals-counted", /^Any other count/],
+    ["K02", "refusals-counted", /^A wrong count/],
     ["K02", "denied-vote-resets", /^This event leaves the timer alone/],
     ["T14", "vote-needs-length-too", /The later term counts, not the length/],
     ["A", "noop-always", /^A leader needs a no-op only/],

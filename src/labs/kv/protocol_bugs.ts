@@ -42,7 +42,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "kind-low-bits",
     title: "The kind comes from the low bits instead of the high ones",
     description: "kind = r1 & 3 instead of (r1 >> 62) & 3.",
-    effect: `Other operations are Dels, so other keys are live. ${STAYS_SAFE}`,
+    effect: `The wrong operations become Dels, so the wrong keys remain. ${STAYS_SAFE}`,
     cause: "Using the low bits is a habit.",
     runbook: "keys",
     fix: "kind = (r1 >> 62) & 3.",

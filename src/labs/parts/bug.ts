@@ -24,7 +24,7 @@ export interface BugText {
 }
 
 /** Ends the effect of a bug that does no harm. */
-export const STAYS_SAFE = "The protocol stays safe: only the bytes differ.";
+export const STAYS_SAFE = "This breaks no safety rule.";
 
 /**
  * `protocol`: the program breaks a rule of the simulation. `encoding`: it writes a right state wrongly. `transport`: the dump or its

@@ -240,16 +240,16 @@ export const reasons: Reasons = {
     "A leader appends an empty entry when it needs one of its own term to commit what older leaders left.",
   ],
   "differs votes": [
-    "Any other count could elect a node that no quorum wants, or fail to elect one that it wants.",
+    "A wrong count could elect a node without a quorum, or miss one that has a quorum.",
     "A candidate counts only the votes that it is granted in its current term, beginning with its own.",
   ],
   "differs match_index": [
-    "The leader commits by these notes. If one is too high, it counts copies that don't exist; if too low, it waits in vain.",
+    "The leader uses this value to decide what to commit. If it is too high, the leader counts copies that may not exist; if too low, it commits late.",
     "A leader notes for each follower the most entries that this follower has confirmed in its term, and nothing else.",
   ],
   "differs AppendEntries.commit_index": [
     "The follower's other entries may be left over from an older leader, and must not be committed.",
-    "A follower commits only entries that the leader's message has shown to be the leader's too. If it refuses the message, it commits nothing.",
+    "A follower commits only entries that it has checked against the leader's log. If it refuses the message, it commits nothing.",
   ],
   "differs commit_index": [
     "A commit is final, so a quorum must have the entry first. After that, clients shouldn't wait.",

@@ -169,7 +169,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     id: "leader-not-self-accepting",
     title: "The leader does not accept its own epoch",
     description: "become_leader doesn't set accepted_epoch.",
-    effect: "With too low an accepted_epoch, it may accept an old epoch.",
+    effect: "The leader's accepted_epoch stays too low, so it may later accept an old epoch.",
     cause:
       "Only the followers' handler sets accepted_epoch, and the leader doesn't send itself a message.",
     runbook: "epochs",

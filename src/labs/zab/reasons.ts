@@ -203,7 +203,7 @@ export const reasons: Reasons = {
     "A node remembers the highest epoch that it has accepted, also its own.",
   ],
   "differs acked": [
-    "The leader commits by these notes. If one is too high, it counts copies that don't exist; if too low, it waits in vain.",
+    "The leader uses this value to decide what to commit. If it is too high, the leader counts copies that may not exist; if too low, it commits late.",
     "A leader notes for each follower the last transaction that this follower has acknowledged.",
   ],
   "differs last_committed": [

@@ -140,7 +140,7 @@ export function unknownAnswer(
   const rows: AnswerRow[] = act?.words
     ? [[`A right run in ${step_name} ${act.tick}`, act.words]]
     : [];
-  rows.push(["", "The listing itself shows this; no known bug gives it."]);
+  rows.push(["", "This is read from your listing. No bug that was tried gives it."]);
   const cause = { label: "likely", title: `${capital(reason)}.`, name: null, rows, finding: null };
   return { heading: null, causes: [cause], hint: null };
 }

@@ -191,8 +191,8 @@ export function closestInWords({ title, gives, wrong, spoils }: ClosestBug): str
   const so =
     spoils === 0
       ? ". Your program may have another bug too"
-      : `, but it would fail ${spoils} that you pass. Your program may have this bug only in some cases`;
-  return `The closest is "${title}". It gives ${gives.length} of the ${wrong} wrong ones (${listed(gives)})${so}.`;
+      : `. But it would also fail ${plural(spoils, "scenario")} that you pass. Your program may have this bug only in some cases`;
+  return `The closest is "${title}". It gives ${gives.length} of your ${wrong} wrong dumps (${listed(gives)})${so}.`;
 }
 
 /** More dumps than this are only counted. */

@@ -91,7 +91,7 @@ export function ComparedResult({
               <p class="note">
                 {compared.left_out}{" "}
                 <button type="button" onClick={() => choose({ is_strict: true })}>
-                  Count them
+                  Compare these too
                 </button>
               </p>
             )}
