@@ -50,7 +50,7 @@ test.each([
     "u8",
     2n ** 53n + 1n,
     2n ** 53n,
-    "ticks is 9007199254740992, expected 9007199254740993 (rounded to a double, above 2^53)",
+    "ticks is 9007199254740992, expected 9007199254740993 (as if rounded to a double, above 2^53)",
   ],
   // This may be 3.0 and 4.0 as fixed-point numbers with 32 fractional bits, and so no overflow.
   ["u8", 3n << 32n, 4n << 32n, "ticks is 17179869184, expected 12884901888"],

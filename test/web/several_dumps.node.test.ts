@@ -71,7 +71,9 @@ test("if no cause gives them all, the closest known bug is named, and right dump
   const files = Object.entries(bugs).map(([id, bug]) => [`raft-${id}.bin`, dumpOf(id, bug)]);
   await dropFiles(page, Object.fromEntries(files));
   await page.getByText("No cause that was tried gives all your 4 dumps.").waitFor();
-  await page.getByText("2 of your 3 wrong dumps (A and C). But it would also fail 1 scenario").waitFor();
+  await page
+    .getByText("2 of your 3 wrong dumps (A and C). But it would also fail 1 scenario")
+    .waitFor();
   expect(await page.locator(".finding h3").allTextContents()).toEqual([
     "likely An AppendEntries does not reset the timer.",
   ]);

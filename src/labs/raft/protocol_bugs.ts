@@ -123,7 +123,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "vote-needs-length-too",
-    title: "A shorter log gets no vote, even with a higher last term",
+    title: "A vote is wrongly refused to a shorter log with a higher last term",
     description:
       "RequestVote refuses a candidate whose log is shorter than the node's own, even if its last term is higher.",
     effect:

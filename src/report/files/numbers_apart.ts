@@ -57,7 +57,7 @@ function isRounded(exact: bigint, rounded: bigint): boolean {
 
 /** Names the conversion that turns the right whole number into exactly the wrong one; empty if none does. `bits` is their width. */
 function slipInWords(right: bigint, wrong: bigint, bits = 64): string {
-  if (isRounded(right, wrong)) return " (rounded to a double, above 2^53)";
+  if (isRounded(right, wrong)) return " (as if rounded to a double, above 2^53)";
   // Fields without a sign hold negative numbers, too.
   const signed = right < 1n << BigInt(bits) ? BigInt.asIntN(bits, right) : right;
   const narrow = [8, 16, 32].find(
