@@ -52,7 +52,7 @@ describe("the first screen", () => {
     const written = await seen(page.locator("#page"));
     await plain.close();
     expect(written).not.toContain("raftctl");
-    expect(written).toContain("Wrong hash? Run it with --dump");
+    expect(written).toContain("Write it by our specification.");
     expect(written).toContain("Find where your program goes wrong");
     expect(written).toContain("sh dumps.sh ./your-program");
     expect(written).toContain("Nobody leads yet.");
@@ -115,6 +115,12 @@ describe("the first screen", () => {
     expect(await text(await (await saved).createReadStream())).toContain("> dumps/raft-K03.bin");
   });
 
+  test("leads to the script of each other lab", async () => {
+    const page = await open();
+    await page.getByRole("link", { name: "Multi-Paxos" }).click();
+    await page.getByText("sh dumps.sh ./paxosctl").waitFor();
+  });
+
   test("on a phone, leads to the lesson without scrolling", async () => {
     const page = await open();
     await page.setViewportSize({ width: 390, height: 844 });
@@ -141,8 +147,8 @@ describe("the first screen", () => {
       "Check what your program wrote",
       "See how Raft elects a leader",
     ]);
-    // Nothing competes with them: the files, their specification, the script, two examples, the pause and the run.
-    expect(await main.locator(":is(a, button, input, select):visible").count()).toBe(7);
+    // Nothing competes with them: the files, their specification, the script, three other labs, two examples, the pause and the run.
+    expect(await main.locator(":is(a, button, input, select):visible").count()).toBe(10);
     const election = page.locator(".election");
     const height = await election.evaluate((part) => part.clientHeight);
     const timers = () => election.locator(".timer").first().getAttribute("stroke-dasharray");

@@ -1,8 +1,7 @@
 import type { ComponentChildren, ComponentProps } from "preact";
-import { listed } from "../../../labs/parts/narration.ts";
-import { SPECIFICATION } from "../../../report/diagnosis/specification_address.ts";
+import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
-import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
+import { EMPTY_STATE, firstOf, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { FilesButton } from "../parts/drop.tsx";
 
 /**
@@ -35,12 +34,30 @@ export function Welcome({
     <dl>
       <dt>Your {name}</dt>
       <dd>
-        Wrong hash? Run it with <code>--dump</code>, which prints your nodes' final state, and drop
-        that. To test it in all scenarios,{" "}
-        <button type="button" class="quiet" onClick={onScript}>
-          Save dumps.sh
-        </button>{" "}
-        and run <code>sh dumps.sh ./your-program</code>.
+        <ol>
+          <li>
+            Write it by <a href={specificationOf(subject.lab)}>our specification</a>.
+          </li>
+          <li>
+            <button type="button" class="quiet" onClick={onScript}>
+              Save dumps.sh
+            </button>{" "}
+            and run <code>sh dumps.sh ./your-program</code>
+          </li>
+          <li>Drop the dumps: your nodes' final state in each test run.</li>
+        </ol>
+        <p class="hint">
+          One wrong hash? Drop what that run prints with <code>--dump</code>. Also for{" "}
+          {labs
+            .filter((one) => one !== lab)
+            .map(({ id, name }, i) => [
+              i > 0 && ", ",
+              <a key={id} href={fragmentOf({ ...EMPTY_STATE, subject: firstOf(id) })}>
+                {name}
+              </a>,
+            ])}
+          .
+        </p>
       </dd>
       <dt>Any two files</dt>
       <dd>
@@ -55,9 +72,8 @@ export function Welcome({
     <div class="welcome">
       <h1>Find where your program goes wrong</h1>
       <p>
-        Assay names the first value in which two outputs differ. If you write{" "}
-        {listed([name, ...labs.filter((one) => one !== lab).map((one) => one.name)], "or")} by{" "}
-        <a href={SPECIFICATION}>its specification</a>, it can often name your bug and replay it.
+        Assay names the first value in which two outputs differ. In your {name}, it can often name
+        the bug and replay it.
       </p>
       <a class="to-lesson" href={lesson}>
         New to {name}? See how it works
