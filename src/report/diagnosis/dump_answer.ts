@@ -6,7 +6,7 @@ import type { Report } from "../schema.ts";
 import { nextOfCause } from "../sentence.ts";
 import { labelled } from "../words/labelled.ts";
 import { plural } from "../words/plural.ts";
-import { bugOf, nextStep, sureness } from "./diagnosis_text.ts";
+import { bugOf, nextStep } from "./diagnosis_text.ts";
 import {
   type CausesLeft,
   causeOf,
@@ -14,6 +14,7 @@ import {
   type DumpCause,
   isDamagedOnly,
   isNarrowing,
+  labelOf,
   leftInWords,
   severalInWords,
   type Why,
@@ -122,7 +123,7 @@ export function listingAnswer(
 ): Answer {
   const { causes, isOnly, partial } = told;
   const isOneOfSeveral = causes.length > 1;
-  const some = partial && { ...causeInRows(causeOf(partial), { isOnly: false }), label: "in part" };
+  const some = partial && causeInRows(causeOf(partial), { isOnly: false });
   return {
     heading: isOneOfSeveral ? `${severalInWords(causes, "this listing")}.` : null,
     causes: some ? [some] : causesInRows(causes, { isOnly, isOneOfSeveral, effects }),
@@ -165,7 +166,7 @@ export function causeInRows(
   return {
     label: isOneOfSeveral
       ? bug && (finding.kind === "transport" ? null : "known bug")
-      : sureness(finding, isOnly),
+      : labelOf(finding, isOnly),
     title: isOneOfSeveral ? title : `${title}.`,
     name: bugOf(finding),
     rows: [

@@ -72,13 +72,18 @@ export function causeOf(finding: FindingDocument): DumpCause {
   return { title: finding.title, names, finding, findings: [finding], example: null };
 }
 
+/** How sure a cause is on the page, where one that gives only a part stands apart. */
+export function labelOf(finding: FindingDocument, isOnly: boolean): string {
+  return finding.gives === "part" ? "in part" : sureness(finding, isOnly);
+}
+
 /** The cause in one sentence; null if nothing is known. `isImpossible`: the first wrong number contradicts the rest. */
 export function causeInWords(report: Report, isImpossible = false): string | null {
   const { causes, isExplained, isOnly, hint } = whyOf(report);
   if (isImpossible && !isExplained) return `This ${report.first_divergence?.field} is impossible.`;
   const [first] = causes;
   if (isExplained && causes.length > 1) return `${severalInWords(causes)}.`;
-  if (first !== undefined) return `${capital(sureness(first.finding, isOnly))}: ${first.title}.`;
+  if (first !== undefined) return `${capital(labelOf(first.finding, isOnly))}: ${first.title}.`;
   return hint === null || isOnlyHint(hint) ? NOTHING_FITS : `Likely: ${hint.text}`;
 }
 

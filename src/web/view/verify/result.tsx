@@ -84,7 +84,7 @@ export function ResultHead({
   // The verdict already names a single field.
   const hasTable = report.verdict === "mismatch" && !isDamaged && differences.length > 1;
   // The next step goes into the shorter column.
-  const isNextLeft = hasTable && answer.causes.length < 3;
+  const isNextLeft = hasTable && answer.causes.length < 2;
   const isUndecided = !hasSet && elsewhere.length === 0 && answer.causes.length > 1;
   const next = isDone && (
     <NextStep {...{ report, subject, lab, elsewhere, onSubject }}>
