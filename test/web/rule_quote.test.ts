@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { LABS } from "../../src/labs/index.ts";
 import { ruleOfBugIn, rulesIn } from "../../src/report/diagnosis/specification_rules.ts";
-import { quoteOf } from "../../src/web/model/rule_quote.ts";
+import { quoteOf, senderIn } from "../../src/web/model/rule_quote.ts";
 import { filesUnder } from "../support/files.ts";
 
 const pages = await filesUnder("docs/specification");
@@ -37,4 +37,14 @@ test.each(LABS)("every message of $id has a meaning, and so has each of its lett
       expect(lead).toContain(`\`${letter}\``);
     }
   }
+});
+
+test.each([
+  ["raft", "on_tick", "RequestVote{", "start_election"],
+  ["paxos", "Promise{b, a}", "Accept{", "win"],
+  ["paxos", "Accept{b, slot, v}", "Accepted{", null],
+])("in %s, %s leaves %s to %s", (lab, section, message, name) => {
+  const rules = rulesOf(lab);
+  const rule = rules.find((one) => one.section === section);
+  expect(senderIn(rules, rule, message)?.name).toBe(name);
 });

@@ -103,3 +103,14 @@ test("a timer that isn't reset leads to the message that should have reset it", 
   expect(reason).toContain(`did not reset it in tick ${act?.tick}`);
   expect(act?.words).toMatch(/^Node 1 .*\. Node 0 sends node 1/);
 });
+
+test("a missing message that reads like the next one is named with its values", async () => {
+  const paxos = { lab: "paxos", scenario: "K05", parameters: {}, after: null };
+  const run = await scenarioOfSubject(paxos);
+  const lines = [...listedEvents(run, wholeRun(run))].join("").split(/(?<=\n)/);
+  const kept = lines.filter((line) => !/"sent","tick":647,.*"slot":0/.test(line));
+  const listing = utf8Bytes(kept.join(""));
+  const { sentence, act } = await toldEventListing({ subject: paxos, listing, diagnoses: false });
+  expect(sentence).toContain('sends Accept to node 0, with slot 0 and value "val-0"');
+  expect(act).toMatchObject({ tick: 647, event: 1 });
+});

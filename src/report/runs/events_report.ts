@@ -1,7 +1,7 @@
 import * as z from "zod";
 import type { EventCause } from "../../events/event_cause.ts";
 import type { EventDifference } from "../../events/event_comparator.ts";
-import type { EventRecord } from "../../events/event_lines.ts";
+import { differingMembers, type EventRecord } from "../../events/event_lines.ts";
 import type { EventsAfter } from "../../events/remaining_events.ts";
 import type { EventsFindings } from "../../judge/judge_events.ts";
 import type { Lab, Scenario, ScopeColumn } from "../../labs/lab.ts";
@@ -290,7 +290,12 @@ function wrongEventIn(lab: Lab, first: EventDifferenceDocument): string {
     return `${own} ${when(actual)}, expected ${when(expected)}`;
   }
   if (own === null || (right !== null && kind === "missing")) {
-    return `an event is missing ${when(expected)}: ${right}`;
+    // The listing's next event may read the same.
+    const apart = right === own && expected && actual ? differingMembers(expected, actual) : [];
+    const values = apart
+      .filter(({ member }) => member.startsWith("contents."))
+      .map(({ member, expected }) => `${member.split(".").at(-1)} ${JSON.stringify(expected)}`);
+    return `an event is missing ${when(expected)}: ${right}${values.length > 0 ? `, with ${values.join(" and ")}` : ""}`;
   }
   if (right === null || kind === "additional") return `an event too many ${when(actual)}: ${own}`;
   const [member] = members;

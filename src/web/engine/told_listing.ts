@@ -69,7 +69,9 @@ export async function toldEventListing({
     ...eventsTold(scenario, report),
     act: first && rightAct(scenario, first),
     word:
-      first?.members[0] && first.expected?.["kind"] === "sent" ? `${first.expected["type"]}{` : "",
+      first?.kind !== "additional" && first?.expected?.["kind"] === "sent"
+        ? `${first.expected["type"]}{`
+        : "",
     ...causeIn(found && diagnosisDocument(scenario.lab, found)),
   };
 }
@@ -114,10 +116,16 @@ function rightAct(
   const told = explainedStory(scenario, tick, tick).events.filter(({ step }) => step === tick);
   const at = told.findIndex(({ messages }) => messages.some(({ seq }) => seq === event["seq"]));
   const [deed] = act.deeds;
+  // An event of the node's own, such as its election, tells more than the message that causes it.
+  const kinds = act.deeds.map(({ kind }) => kind);
+  const own = told.findLastIndex(
+    ({ kind, nodes }) => kinds.includes(kind) && nodes.includes(act.node),
+  );
+  const shown = own < 0 ? at : own;
   const answer = deed === undefined ? [] : `${inWords(lab, deed, { act })}.`;
   return {
     tick,
-    event: at > 0 ? at : null,
+    event: shown > 0 ? shown : null,
     words: [told[at]?.sentence ?? [], answer].flat().join(" "),
   };
 }

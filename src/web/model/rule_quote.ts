@@ -16,6 +16,16 @@ export interface RuleQuote {
   readonly names: readonly string[];
 }
 
+/** The rule that decides to send a message such as `Accept{`: `rule` itself, or a procedure that it calls. That may leave the sending to another. */
+export function senderIn(rules: readonly RuleText[], rule: RuleText, message: string) {
+  const has = (one: RuleText, text: string) => one.lines.join().includes(text);
+  const calledBy = (caller: RuleText) =>
+    rules.filter(({ name }) => name !== null && has(caller, `\`${name}`));
+  const sends = (one: RuleText) => has(one, message);
+  const called = calledBy(rule);
+  return [rule, ...called].find(sends) ?? called.find((one) => calledBy(one).some(sends));
+}
+
 /** Of a rule with more paragraphs, only the broken steps are quoted. */
 const WHOLE = 6;
 

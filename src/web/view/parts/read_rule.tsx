@@ -6,7 +6,7 @@ import {
   rulesIn,
 } from "../../../report/diagnosis/specification_rules.ts";
 import type { FindingDocument } from "../../../report/schema.ts";
-import { quoteOf, type RuleQuote } from "../../model/rule_quote.ts";
+import { quoteOf, type RuleQuote, senderIn } from "../../model/rule_quote.ts";
 import { SectionLink, RuleText as WithCode } from "./rule_text.tsx";
 
 /** A known bug, or else the section that a change or a wrong event breaks. */
@@ -73,12 +73,8 @@ export async function ruleOf(
     bug === null && named !== null ? named.page.replace(/\.md$/, "") : lab,
   );
   const own = rules.filter(({ section }) => section === named?.section);
-  const has = (rule: RuleText | undefined, text = "") => rule?.lines.join().includes(text);
-  // A message may be sent by a procedure that the section calls.
-  const isSent = change?.word.endsWith("{") && !has(own[0], change.word);
-  const sender = rules.find(
-    (one) => isSent && has(own[0], `\`${one.name}`) && has(one, change?.word),
-  );
+  const sender =
+    own[0] && change?.word.endsWith("{") ? senderIn(rules, own[0], change.word) : undefined;
   const rule =
     bug === null
       ? (own.find(({ name }) => name === change?.word) ?? sender ?? own[0])
