@@ -704,6 +704,16 @@ describe("a run", () => {
     expect(await page.locator(".turn, .lesson").count()).toBe(0);
   });
 
+  test("as a lesson, is no wider than a phone", async () => {
+    const page = await open("#explore?lab=raft&scenario=A&play=1");
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.getByRole("button", { name: "Leave the lesson" }).waitFor();
+    const beyond = await page
+      .locator("html")
+      .evaluate((root) => root.scrollWidth - root.getBoundingClientRect().width);
+    expect(beyond).toBe(0);
+  });
+
   test.each([6, 7])(
     "has labels of %i nodes that are legible and apart on a phone",
     async (nodes) => {
