@@ -238,12 +238,15 @@ function checkFate(sentence: string, commands: readonly unknown[], seen: Witness
 /** Checks that a node which is said to be behind lacks a command of its leader, and gets nothing over a link that is said to be cut. */
 function checkBehind(sentence: string, leader: number, until: number, seen: Witness): void {
   const logs = seen.logsAfter(until);
-  const [, who = "", lacked] =
-    /nodes? (.+?) \w+ behind: (?:\w+ lacks? (\S+)\.)?/.exec(sentence) ?? [];
+  const [, who = "", lacked = ""] =
+    /nodes? (.+?) \w+ behind: \w+ lacks? (.+?)\./.exec(sentence) ?? [];
   const [, from, last] = /lost in ticks (\d+) to (\d+)/.exec(sentence) ?? [];
   for (const node of ids(who)) {
     const missing = logs[leader]?.filter((one) => !logs[node]?.includes(one));
-    expect(missing, sentence).toContainEqual(lacked ?? expect.any(String));
+    expect(missing, sentence).toEqual(expect.arrayContaining(lacked.match(/\w+-\d+/g) ?? [null]));
+    expect(missing?.length).toBeGreaterThanOrEqual(
+      Number(/(\d+) committed/.exec(lacked)?.[1] ?? 1),
+    );
     if (from === undefined) continue;
     const [src, dst] = sentence.includes("answers") ? [node, leader] : [leader, node];
     expect(seen.messages("delivered", src, dst, Number(from), Number(last) + 1)).toEqual([]);
@@ -260,8 +263,9 @@ function checkLeadership(
   for (let step = from; step < until; step++) expect(seen.role(node, step)).toBe(leading);
   // A leader still acts in the tick in which it steps down.
   const commands = seen.commands(node, from, until + 1);
-  const told = sentences[0] ?? "";
-  if (commands.length === 0) expect(told).toBe("It proposes nothing.");
+  const isAgain = sentences[0]?.startsWith("It first proposes") === true;
+  const told = sentences[isAgain ? 1 : 0] ?? "";
+  if (commands.length === 0) expect(told).toBe(`It proposes nothing${isAgain ? " new" : ""}.`);
   else {
     expect(told).toContain(String(commands[0]));
     expect(told).toContain(String(commands.at(-1)));
@@ -542,16 +546,25 @@ test.each([
   [
     "T09",
     "Node 4 leads term 3",
-    "node 3 is behind: its log ends with cmd-0. Its answers are lost in ticks 0 to 1518: the link 3 → 4 is cut.",
+    "node 3 is behind: it lacks 3 committed commands, from cmd-1 to cmd-3. Its answers are lost in ticks 0 to 1518: the link 3 → 4 is cut.",
   ],
   [
     "T14",
     "Node 0 leads term 2",
-    "node 2 is behind: it lacks cmd-49. The leader's messages to it are lost in ticks 683 to 1002: the link 0 → 2 is cut.",
+    "node 2 is behind: it lacks 10 committed commands, from cmd-40 to cmd-49. The leader's messages to it are lost in ticks 683 to 1002: the link 0 → 2 is cut.",
   ],
 ])("a leadership in %s names the follower that stays behind, and the cut", (id, title, said) => {
   const { listed } = episodesOf(scenarioById(findLab("raft"), id));
   expect(listed.find((one) => one.title === title)?.sentences).toContain(`At the end, ${said}`);
+});
+
+test("a leadership of Multi-Paxos begins with the values that are proposed again", () => {
+  const { listed } = episodesOf(scenarioById(findLab("paxos"), "K05"));
+  const { sentences = [] } = listed.find(({ title }) => title.endsWith("under ballot 3.2")) ?? {};
+  expect(sentences.slice(0, 2)).toEqual([
+    "It first proposes val-0 and val-2 again.",
+    "Then it proposes val-3, and commits it by tick 818.",
+  ]);
 });
 
 test("an election counts all lost messages of the old leader, and says what restarted the timer", () => {

@@ -1,6 +1,7 @@
 import type { Link, Outage } from "../../kernel/links.ts";
 import { LONGEST_DELAY } from "../../kernel/message_queue.ts";
 import { isMessage, isTimer, type LabEvent, type RunEvent } from "../parts/events.ts";
+import type { LogEntry } from "../parts/log_entry.ts";
 import {
   capital,
   type Episode,
@@ -12,6 +13,7 @@ import {
   type Rows,
   spanned,
 } from "../parts/narration.ts";
+import type { Telling } from "../parts/telling.ts";
 import { electionDue } from "./cluster_timers.ts";
 import { type Cut, cutInWords, cutsOf, LinkCuts } from "./cuts.ts";
 import { type Dropping, EntryFates } from "./entry_fates.ts";
@@ -29,6 +31,8 @@ export interface LeaderWords {
   isAccepted?(row: Rows[number]): boolean;
   /** The command that an event proposes; null of another event. */
   commandIn(event: LabEvent): string | null;
+  /** The id of the last entry that a new leader proposes again; null for another event. */
+  readonly proposesAgain?: Telling["proposesAgain"];
   readonly isLeader: IsLeader;
   readonly dropping?: Dropping;
   /** Watches who has which command. */
@@ -69,6 +73,8 @@ interface Leadership {
   readonly proposed: string[];
   /** The tick of each. */
   readonly ticks: number[];
+  /** A sentence on what it proposes for the places of earlier leaders; null if there are none. */
+  readonly again: string | null;
 }
 
 /** The narration of a lab in which nodes elect a leader over a simulated network. */
@@ -93,6 +99,9 @@ class ClusterNarrator implements Narrator {
   private readonly leaders = new Map<number, Leadership>();
   /** What each node has proposed in the current step. */
   private readonly proposed = new Map<number, string[]>();
+  /** By node that is elected in the current step: the last entry that it proposes again. */
+  private readonly again = new Map<number, string>();
+  private readonly log: LogReader;
   private readonly fates = new EntryFates();
   private readonly watcher: LogWatcher;
   private readonly stragglers: Stragglers;
@@ -115,6 +124,7 @@ class ClusterNarrator implements Narrator {
     this.words = words;
     this.watcher = words.watchLogs(log, this.fates);
     this.tell = tell;
+    this.log = log;
     this.rounds = scenario.steps;
     this.rows = first;
     const nodes = first.length;
@@ -132,6 +142,8 @@ class ClusterNarrator implements Narrator {
   event(event: RunEvent): void {
     if (isMessage(event)) this.contact.message(event, this.rows[event.to] ?? []);
     else if (!isTimer(event)) {
+      const last = this.words.proposesAgain?.(event) ?? null;
+      if (last !== null) this.again.set(event.node, last);
       const command = this.words.commandIn(event);
       if (command !== null) {
         const own = this.proposed.get(event.node) ?? [];
@@ -157,7 +169,10 @@ class ClusterNarrator implements Narrator {
         const reign = this.words.reignOf(row);
         const isAccepted = this.words.isAccepted?.(row) ?? true;
         if (leadership === undefined) {
-          this.leaders.set(node, { node, from: step, reign, isAccepted, proposed: [], ticks: [] });
+          const last = this.again.get(node);
+          const again = last === undefined ? null : againInWords([...this.log(node, last)]);
+          const begun = { node, from: step, reign, isAccepted, again };
+          this.leaders.set(node, { ...begun, proposed: [], ticks: [] });
           this.fates.elected(node);
         } else Object.assign(leadership, { reign, isAccepted });
       }
@@ -169,6 +184,7 @@ class ClusterNarrator implements Narrator {
       if (role !== leading && leadership !== undefined) this.endLeadership(leadership, step, role);
     }
     this.proposed.clear();
+    this.again.clear();
     this.watcher.step(step, before, rows);
     this.elections.step(step, before, rows);
   }
@@ -181,7 +197,7 @@ class ClusterNarrator implements Narrator {
       this.endLeadership(leadership, this.stepsMade, null);
     }
     for (const { leadership, until, sentences } of this.told) {
-      const { node, from, proposed } = leadership;
+      const { node, from, proposed, again } = leadership;
       const own = proposed.map((command) => this.fates.committedBy(node, command, until));
       const left = proposed.filter((_, i) => own[i] === null);
       const does = proposed.length === 0 ? "It commits" : "It also commits";
@@ -190,7 +206,8 @@ class ClusterNarrator implements Narrator {
       if (later !== undefined && sentences[0] === TO_THE_END) {
         sentences[0] = `It still acts as leader when the run ends, though node ${later.node} leads ${later.reign} from tick ${later.from} on.`;
       }
-      sentences.unshift(proposalsInWords(proposed, own), ...taken);
+      sentences.unshift(proposalsInWords(proposed, own, again !== null), ...taken);
+      if (again !== null) sentences.unshift(again);
       sentences.push(...this.fates.sentencesOf(left, this.words.dropping));
       for (const one of this.cuts)
         one.sentences.push(...this.isolation(one.cut, leadership, until));
@@ -278,13 +295,24 @@ function isLater(one: Leadership, other: Leadership): boolean {
   return one.isAccepted && one.from > other.from && isHigher;
 }
 
+/** What a new leader proposes for the places of earlier ones. `entries` begin with the last. */
+function againInWords(entries: readonly LogEntry[]): string {
+  const names = entries.flatMap(({ command }) => command || []).reverse();
+  const empty = entries.length - names.length;
+  const noOps = empty === 1 ? "a no-op" : `${empty} no-ops`;
+  if (names.length === 0) return `It first proposes ${noOps}.`;
+  const which = names.length > ROWS ? `${names.length} earlier commands` : listed(names);
+  return `It first proposes ${which} again${empty > 0 ? `, and ${noOps}` : ""}.`;
+}
+
 /** What a leader proposes, and how much of it is committed while it leads: `committed` has the ticks of that, or null. */
 function proposalsInWords(
   proposed: readonly string[],
   committed: readonly (number | null)[],
+  isNext: boolean,
 ): string {
-  if (proposed.length === 0) return "It proposes nothing.";
-  const proposes = `It proposes ${commandsInWords(proposed)}`;
+  if (proposed.length === 0) return `It proposes nothing${isNext ? " new" : ""}.`;
+  const proposes = `${isNext ? "Then it" : "It"} proposes ${commandsInWords(proposed)}`;
   const it = proposed.length === 1 ? "it" : "them";
   const ticks = committed.filter((tick) => tick !== null);
   if (ticks.length === 0) return `${proposes}, but can't commit ${it}.`;

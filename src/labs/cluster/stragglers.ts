@@ -1,6 +1,9 @@
 import type { LogEntry } from "../parts/log_entry.ts";
-import { type LogReader, named, spanned } from "../parts/narration.ts";
+import { type LogReader, listed, named, spanned } from "../parts/narration.ts";
 import type { LinkCuts } from "./cuts.ts";
+
+/** Logs may be very long, so they are only compared this many entries back. */
+const COMPARED = 1000;
 
 /** Names the nodes that lack a command which their leader has committed. */
 export class Stragglers {
@@ -28,13 +31,13 @@ export class Stragglers {
       }
       return null;
     };
-    return [...Map.groupBy(behind, (node) => JSON.stringify(cutOf(node))).values()].map((own) => {
+    const groups = Map.groupBy(behind, (node) =>
+      JSON.stringify([cutOf(node), this.lacked(node, leader, entry)]),
+    );
+    return [...groups.values()].map((own) => {
       const [node = -1] = own;
       const [isOne, cut] = [own.length === 1, cutOf(node)];
-      const last = firstOf(log(node, null));
-      const end = last ? `ends with ${last.command || "a no-op"}` : "is empty";
-      const isShort = isOne && (last?.place ?? 0) < entry.place;
-      const lack = isShort ? `its log ${end}` : `${isOne ? "it lacks" : "they lack"} ${command}`;
+      const lack = `${isOne ? "it lacks" : "they lack"} ${this.lacked(node, leader, entry)}`;
       const who = `At the end, ${named("node", own)} ${isOne ? "is" : "are"} behind: ${lack}.`;
       if (cut === null) return who;
       const [its, it] = isOne ? ["Its", "it"] : ["Their", "them"];
@@ -42,6 +45,27 @@ export class Stragglers {
       const link = cut.isTo ? `${leader} → ${node}` : `${node} → ${leader}`;
       return `${who} ${what} are lost in ${cut.when}: ${isOne ? `the link ${link} is` : "the links are"} cut.`;
     });
+  }
+
+  /** Names the leader's committed commands that a node lacks. `known` is one of them. */
+  private lacked(node: number, leader: number, known: LogEntry): string {
+    const least = known.place - COMPARED;
+    const recent = (of: number) => {
+      const entries: LogEntry[] = [];
+      for (const entry of this.log(of, null)) {
+        if (entry.place <= least) break;
+        entries.push(entry);
+      }
+      return entries.reverse();
+    };
+    const own = new Map(recent(node).map(({ id, command }) => [id, command]));
+    const names = recent(leader)
+      .filter(({ id, command, isCommitted }) => isCommitted && command && own.get(id) !== command)
+      .map(({ command }) => command);
+    if (names.length < 3 && least <= 0) return listed(names);
+    const count = `${least > 0 ? "at least " : ""}${names.length} committed`;
+    if (names.length < 2) return `${count} command, ${known.command}`;
+    return `${count} commands, from ${names[0]} to ${names.at(-1)}`;
   }
 }
 

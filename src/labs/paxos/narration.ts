@@ -5,7 +5,7 @@ import type { LogWatcher, WatchLogs } from "../cluster/log_watcher.ts";
 import { isMessage, isTimer, type RunEvent } from "../parts/events.ts";
 import type { ProposalTracking } from "../parts/log_entry.ts";
 import type { LogReader } from "../parts/narration.ts";
-import { isLeader } from "./telling.ts";
+import { isLeader, proposesAgain } from "./telling.ts";
 
 /** By message type, the member that contains the slot. */
 const MEMBERS: Readonly<Record<string, string>> = {
@@ -105,6 +105,7 @@ export const narration = clusterNarration(
     reignOf: ([, , my_ballot]) => `under ballot ${my_ballot}`,
     commandIn: ({ kind, value }) => (kind === "injected" ? String(value) : null),
     isLeader,
+    proposesAgain,
     // A node may keep a value among its accepts although it has learned another.
     dropping: ["gets a replacement for", "get a replacement for"],
     watchLogs: watchSlots,

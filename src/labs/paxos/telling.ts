@@ -29,6 +29,9 @@ export const isLeader: IsLeader = ({ type, contents }, [, promised]) => {
   return round > own || (round === own && proposer >= of);
 };
 
+export const proposesAgain: NonNullable<Telling["proposesAgain"]> = ({ kind, next_slot }) =>
+  kind === "elected" && Number(next_slot) > 0 ? String(Number(next_slot) - 1) : null;
+
 /** docs/specification/paxos.md, "Handlers". */
 export const telling: Telling = {
   glossary: {
@@ -160,8 +163,7 @@ export const telling: Telling = {
     const { slot } = (contents["proposal"] ?? contents["decision"]) as { slot: number };
     return String(slot);
   },
-  proposesAgain: ({ kind, next_slot }) =>
-    kind === "elected" && Number(next_slot) > 0 ? String(Number(next_slot) - 1) : null,
+  proposesAgain,
   timer: ({ timer }, _before, _after, noLeader) =>
     timer === "election" ? `${noLeader} and stands for election` : null,
   states: {
