@@ -44,6 +44,8 @@ export interface ToldEvent {
   readonly isWaiting?: boolean;
   /** Whether the first message's receiver doesn't take it for one from its leader. */
   readonly isStale?: boolean;
+  /** Whether that receiver lacks the entry after which the message continues. */
+  readonly isUnfit?: boolean;
   /** The place in the log that a message or its outcome is about. */
   readonly place?: number | null;
   /** The message that makes a node change its state, if an earlier event tells it. */
@@ -62,10 +64,12 @@ export interface ToldEvents {
 }
 
 /** What decides the reason for an event. */
-export function askedOf({ kind, messages, effects, isWaiting, isStale }: ToldEvent): AskedEvent {
+export function askedOf(event: ToldEvent): AskedEvent {
+  const { kind, messages, effects, isWaiting, isStale, isUnfit } = event;
   const columns = [
     ...(isWaiting ? ["waiting"] : []),
     ...(isStale ? ["stale"] : []),
+    ...(isUnfit ? ["unfit"] : []),
     ...(messages[0]?.contents["entries"] ? ["entries"] : []),
     ...refusalsIn(messages[0] ?? {}),
     ...effects.flatMap(({ replaces, changes }) => [
@@ -129,7 +133,8 @@ export function toldEvents(scenario: Scenario, from: number, isPart = false): To
     until = run.step_index;
   }
   run.release?.();
-  return { from, until, events: teller.told().slice(before), logs: teller.logs.changes };
+  const events = teller.told(!isPart && from > 0).slice(before);
+  return { from, until, events, logs: teller.logs.changes };
 }
 
 class Teller {
@@ -149,6 +154,8 @@ class Teller {
   private readonly decided = new Map<string, DecidedRequest>();
   /** By link and words: when the message was last sent, and whether it arrived. */
   private readonly said = new Map<string, { step: number; kind: string }>();
+  /** By sending: the receivers of its copies that are lost, or that arrived before the telling began. */
+  private readonly apart = new Map<string, number[]>();
   /** Open events by sender, time and words. */
   private readonly open = new Map<string, OpenEvent>();
   /** The told events for the events of the latest step. */
@@ -176,6 +183,7 @@ class Teller {
     run.observe((event) => {
       if (!isMessage(event)) return;
       this.hear(event);
+      if (isWatched) this.setApart(event);
       if (isWatched && this.isRequest(event)) this.decide(event, run.scope()[event.to] ?? []);
     });
     const step = run.step_index;
@@ -183,6 +191,11 @@ class Teller {
     const before = this.latest;
     this.latest = run.scope();
     this.move(step, before);
+  }
+
+  private setApart(message: MessageArrival): void {
+    const key = sendingOf(message);
+    this.apart.set(key, [...(this.apart.get(key) ?? []), message.to]);
   }
 
   private move(step: number, before: ScopeRows): void {
@@ -271,7 +284,8 @@ class Teller {
     return words === undefined ? kindOf(this.lab.events, event).words(event) : words;
   }
 
-  told(): ToldEvent[] {
+  /** An excerpt's events are read one by one, so each says if its message went to more nodes than it names. */
+  told(isExcerpt: boolean): ToldEvent[] {
     const nodes = this.latest.length;
     return this.events.map(({ say, origin, outcome, ...event }) => {
       if (say === null) return event;
@@ -285,7 +299,11 @@ class Teller {
         refusalsIn(messages[0] ?? {}).length > 0 ? ". The refusal is lost" : `, but ${lost}`;
       const end = messages[0]?.kind === "lost" ? loss : "";
       const count = messages.length > to.length ? ` (${messages.length} messages)` : "";
-      const parts = [`${capital(origin + words)}${count}${end}.`, outcome] as const;
+      const [first] = messages as [MessageArrival];
+      const apart = (isExcerpt && this.apart.get(sendingOf(first))) || [];
+      const isPartial = to.length < nodes - 1 && new Set([...to, ...apart]).size === nodes - 1;
+      const all = isPartial ? ` (sent to all others in ${this.lab.step_name} ${first.sent})` : "";
+      const parts = [`${capital(origin + words)}${all || count}${end}.`, outcome] as const;
       return outcome === ""
         ? { ...event, sentence: parts[0] }
         : { ...event, sentence: parts.join(" "), parts };
@@ -333,6 +351,7 @@ class Teller {
     const { kind, from, to, sent, tick, type } = message;
     const { telling, scope } = this.lab;
     this.hear(message);
+    if (kind === "lost" && this.latest.length <= WATCHED_NODES) this.setApart(message);
     const last_request = this.decided.get(`${to} ${from}`);
     const decided = last_request?.request.tick === sent ? last_request : undefined;
     const isOtherState = caused.effect?.changes.some(({ name }) => name === scope.state) === true;
@@ -370,7 +389,8 @@ class Teller {
     const { isWaiting, place } = caused;
     const row = caused.known.receiver.length > 0 ? caused.known.receiver : this.latest[to];
     const isStale = telling?.isLeader?.(message, row ?? []) === false;
-    const told = { sentence: "", say, origin, outcome, isWaiting, isStale, place };
+    const isUnfit = telling?.isUnfit?.(message, caused.known.receiver) === true;
+    const told = { sentence: "", say, origin, outcome, isWaiting, isStale, isUnfit, place };
     const made = { step: tick, kind: type, nodes: [from], messages: [message], effects, ...told };
     this.open.set(key, made);
     this.tellers.set(caused, made);
@@ -479,6 +499,10 @@ class Teller {
     return made;
   }
 }
+
+/** Equal for the copies of a message that a node sends to several others. */
+const sendingOf = ({ from, sent, type, contents }: MessageArrival): string =>
+  JSON.stringify([from, sent, type, contents]);
 
 const deedOf = (event: object): string => JSON.stringify({ ...event, tick: null });
 

@@ -189,6 +189,13 @@ test("the second lesson shows refused votes and a repaired log, with the leader'
   expect(shown.flatMap(({ pointer }) => pointer?.place ?? [])).toEqual([3, 3, 2, 2, 1, 1]);
   expect(shown.filter(({ note }) => note?.includes("one less than nextIndex")).length).toBe(1);
   expect(story.reasons[beats.at(-1) ?? -1]?.why).toContain("Node 2 lacked entries 2 and 3,");
+  const [assumed, , retried] = beats.slice(-5).map((at) => story.reasons[at]);
+  expect(assumed?.why).toContain("Node 1 assumed that node 2 had its whole log, up to entry 3,");
+  expect(assumed?.rule).toContain("one entry earlier after a refusal");
+  expect(retried).toMatchObject({
+    why: "Node 2 had refused an earlier message, so node 1 went back and sent its log from entry 3 on.",
+    ids: ["2", "3"],
+  });
   expect(recap().join(" ")).toMatch(/nodes 0 and 1 refused.* from 3 to 1\..* took the 2 entries/);
   expect(explainedStory(runOf({ seed: "5" }), 0).course).toBeNull();
 });

@@ -216,6 +216,15 @@ describe("a single change", () => {
   });
 });
 
+test("a request to all others isn't told as one to those that it reaches in a tick", async () => {
+  const subject = { lab: "raft", scenario: "K02", parameters: {}, after: null };
+  const [bug, field] = ["votes-kept-on-election", "nodes[0].current_term"];
+  const { parting } = await departureOfBug({ subject, bug, sha256: null, field });
+  expect(parting?.later.find(({ step }) => step === 1455)?.sentence).toContain(
+    "Node 2 asks nodes 0 and 1 for a vote in term 5 (sent to all others in tick 1453).",
+  );
+});
+
 test("a commit that is taken back has the rule against that, and isn't called safe", async () => {
   const bug = "node.Node.onAppendEntries:operand-left-out:18339tu";
   const { said, reason, isChecked } = await parting("raft", "K03", bug);

@@ -35,6 +35,7 @@ export type EventReason = readonly [
 /**
  * The key is the kind of an event, the type of a message, or the state that a node enters. A second word names an effect: a column,
  * `replaces`, `waiting`, `not-ok` if the message says so, `entries` if it has some, `stale` if it isn't from its receiver's leader,
+ * `unfit` if its receiver lacks the entry before it,
  * `elected` if its sender has just won, or `was-Leading` if the node was in that state. The first key that fits decides.
  * `lost` is for all messages that don't arrive. `differs` is for two runs, if no other reason fits. Its second word is what differs: a
  * column, perhaps after its cause (`NewLeader.last_zxid`), the kind of a deed, a message's `delay`, the `order` of messages, or

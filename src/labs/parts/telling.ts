@@ -131,6 +131,8 @@ export interface Telling {
   event?(event: LabEvent, cluster: ClusterView): string | null | undefined;
   /** Whether a node with this row gets a message from its leader, which sets its election timer anew. */
   isLeader?(message: MessageArrival, row: Row): boolean;
+  /** Whether the receiver's row shows that it lacks the entry after which a message continues. */
+  isUnfit?(message: MessageArrival, receiver: readonly (number | string)[]): boolean;
   /** The place in the receiver's log that a message writes to, where a node may replace a single entry; null of another message. */
   writesTo?(message: MessageArrival): string | null;
   /** The last entry of those that a node proposes again by an event of the lab's own; null if it proposes none. */

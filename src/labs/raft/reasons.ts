@@ -154,9 +154,18 @@ export const reasons: Reasons = {
     "receiver",
   ],
   "AppendEntries entries": [
+    ({ node, event, cause }) => {
+      const { to, prev, entries } = partsOf<Append>(event);
+      return cause?.type === "AppendReply"
+        ? `Node ${to} had refused an earlier message, so node ${node} went back and sent its log from entry ${prev.index + 1} on.`
+        : `Node ${node} had no confirmation yet that node ${to} has entry ${prev.index + entries}.`;
+    },
+    SENDS,
+  ],
+  "AppendEntries unfit": [
     ({ node, cause }) => {
-      const { from, prev, entries } = partsOf<Append>(cause);
-      return `Node ${from} didn't know yet whether node ${node} had entry ${prev.index + entries}.`;
+      const { from, prev } = partsOf<Append>(cause);
+      return `Node ${from} assumed that node ${node} had its whole log, up to entry ${prev.index}, so it sent no entries. Only a refusal can correct that.`;
     },
     SENDS,
     "receiver",

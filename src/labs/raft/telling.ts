@@ -201,7 +201,7 @@ export const telling: Telling = {
       last_index: number;
       prev?: { index: number };
       entries: number;
-    }>(cause);
+    }>(type === "AppendEntries" ? event : cause);
     if (type === "RequestVoteReply") return [last_index, log_len];
     const committed = after["commit_index"] === commit_index ? [] : [after["commit_index"]];
     if (type === "AppendReply" && ok) return [...committed, match];
@@ -254,6 +254,11 @@ export const telling: Telling = {
     return role === "Leader" ? { term: String(term), committed: Number(committed) } : null;
   },
   isLeader,
+  isUnfit({ type, contents }, [, , , , length, last_term]) {
+    if (type !== "AppendEntries") return false;
+    const { index, term } = contents["prev"] as { index: number; term: number };
+    return index > Number(length) || (index === length && term !== last_term);
+  },
   log: {
     name: "log",
     // The log of a node whose last entry is of the leader's term is a beginning of the leader's.
