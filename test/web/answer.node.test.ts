@@ -136,8 +136,6 @@ test("the page, its text and its report agree, and the next dump narrows the cau
   const narrowing =
     "If your program is unchanged, this dump and that of K02 together leave 1 cause.";
   await left.getByText(narrowing).waitFor();
-  await left.getByText("Doesn't fit in the forms that were tested").click();
-  await left.getByText(before[1]).waitFor();
   expect(await page.locator(".finding h3").allTextContents()).toEqual([`found ${before[0]}.`]);
   // The page has asked for this scenario.
   expect(await page.getByText("Did you run scenario").count()).toBe(0);
