@@ -52,7 +52,7 @@ describe("a dropped listing of events", () => {
     await expect.poll(() => textOf(row(page, "actual"))).toContain('NewEpoch {"epoch":2,');
     await expect.poll(() => textOf(row(page, "wrong"))).toBe("contents.epoch is 2, expected 1");
     await expect.poll(() => textOf(row(page, "rule"))).toBe('zab.md, "Vote{l}"');
-    await page.locator(".read-rule blockquote", { hasText: "Vote{l}" }).waitFor();
+    await page.locator(".read-rule blockquote", { hasText: "become_leader" }).waitFor();
     await page.getByText("The state and the events before").click();
     await page.locator(".events dd", { hasText: "vote_view 0:" }).waitFor();
     await expect.poll(() => textOf(page.locator(".held"))).toContain("events.txt");

@@ -42,6 +42,7 @@ test.each(LABS)("every message of $id has a meaning, and so has each of its lett
 test.each([
   ["raft", "on_tick", "RequestVote{", "start_election"],
   ["paxos", "Promise{b, a}", "Accept{", "win"],
+  ["zab", "Vote{l}", "NewEpoch{", "become_leader"],
   ["paxos", "Accept{b, slot, v}", "Accepted{", null],
 ])("in %s, %s leaves %s to %s", (lab, section, message, name) => {
   const rules = rulesOf(lab);

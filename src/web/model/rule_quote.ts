@@ -23,7 +23,14 @@ export function senderIn(rules: readonly RuleText[], rule: RuleText, message: st
     rules.filter(({ name }) => name !== null && has(caller, `\`${name}`));
   const sends = (one: RuleText) => has(one, message);
   const called = calledBy(rule);
-  return [rule, ...called].find(sends) ?? called.find((one) => calledBy(one).some(sends));
+  const near = [rule, ...called].find(sends);
+  const caller = called.find((one) => calledBy(one).some(sends));
+  const inner = caller && calledBy(caller).find(sends);
+  // A procedure that others call too only does what it is told.
+  const isShared = rules.some(
+    (one) => one !== caller && one !== inner && calledBy(one).includes(inner as RuleText),
+  );
+  return near ?? (isShared ? caller : inner);
 }
 
 /** Of a rule with more paragraphs, only the broken steps are quoted. */
