@@ -68,7 +68,7 @@ describe("from the verdict to the run", () => {
     expect(await values.allTextContents()).toEqual([" voted_for 1", " voted_for none"]);
   });
 
-  test("a note in a log doesn't break inside a value", async () => {
+  test("a note in a log doesn't break inside a value", { tags: "deep" }, async () => {
     const page = await open("#explore?lab=paxos&scenario=K06&tick=1106&bug=recovery-without-own");
     const values = page.locator(".logs .how span", { hasText: "val-" });
     await values.first().waitFor();

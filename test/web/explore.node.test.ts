@@ -555,7 +555,7 @@ describe("a run", () => {
     }
   });
 
-  test.each([
+  testRows(0, [
     ["scenario=A&tick=239", ".named", ".line, .flight path, .timer"],
     ["scenario=T20&tick=151&bug=vigna-constant", ".value", ".flight path, .timer, .body"],
   ])("keeps its labels clear of lines and nodes: %s", async (query, label, shapes) => {
@@ -582,7 +582,7 @@ describe("a run", () => {
     }
   });
 
-  test("never breaks a line inside a value", async () => {
+  test("never breaks a line inside a value", { tags: "deep" }, async () => {
     const page = await open("#explore?lab=paxos&scenario=K05&tick=411");
     const value = page.locator(".message-line").getByText("val-0", { exact: true });
     await value.waitFor();
@@ -590,7 +590,9 @@ describe("a run", () => {
     expect(await value.evaluate((one) => one.getClientRects().length)).toBe(1);
   });
 
-  test("offers a second lesson at a refusal, which plays by itself to its recap", async () => {
+  test("offers a second lesson at a refusal, which plays by itself to its recap", {
+    tags: "deep",
+  }, async () => {
     const page = await open("#explore?lab=raft&scenario=T09&tick=959.1");
     await page.getByRole("link", { name: "See a vote refused and a log repaired" }).click();
     await caption(page).getByText("Node 0 leads term 1.").waitFor();
@@ -607,7 +609,9 @@ describe("a run", () => {
     expect(await violations(page)).toEqual([]);
   });
 
-  test("keeps the current episode in view, and says what a quiet tick holds", async () => {
+  test("keeps the current episode in view, and says what a quiet tick holds", {
+    tags: "deep",
+  }, async () => {
     const page = await open("#explore?lab=raft&scenario=T14&tick=1057");
     await page.setViewportSize({ width: 1280, height: 850 });
     const card = page.locator(".episode:has([aria-current])");
@@ -682,7 +686,7 @@ describe("a run", () => {
     await page.locator(".lesson [aria-current]", { hasText: "Cut off" }).waitFor();
   });
 
-  test.each([
+  testRows(1, [
     [
       "another scenario",
       (page: Page) => page.getByRole("combobox", { name: "Scenario" }).selectOption("C"),
@@ -729,7 +733,9 @@ describe("a run", () => {
     },
   );
 
-  test("is changed in its picture: a node is unplugged, its timer ends, a link is cut", async () => {
+  test("is changed in its picture: a node is unplugged, its timer ends, a link is cut", {
+    tags: "deep",
+  }, async () => {
     const page = await open("#explore?lab=raft&scenario=A&tick=300");
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.getByText("Try it: click the leader, node 1, and unplug it.").waitFor();

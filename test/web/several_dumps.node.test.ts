@@ -65,7 +65,9 @@ test("files with any names are recognised, but two dumps of one run are compared
   await page.waitForURL(/#compare/);
 });
 
-test("if no cause gives them all, the closest known bug is named, and right dumps rule causes out", async () => {
+test("if no cause gives them all, the closest known bug is named, and right dumps rule causes out", {
+  tags: "deep",
+}, async () => {
   const page = await open();
   const bugs = { A: "append-no-reset", B: "", C: "append-no-reset", K02: "commit-any-term" };
   const files = Object.entries(bugs).map(([id, bug]) => [`raft-${id}.bin`, dumpOf(id, bug)]);
