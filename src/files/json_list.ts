@@ -63,7 +63,7 @@ export function* readList(
   return reader.finish(end - 1);
 }
 
-/** What is compared in an element of a list. */
+/** Chooses the parts to compare in an element of a list. */
 type ChoiceOf = (list: JsonList, index: number) => PartChoice | null;
 
 /** Pairs the elements of two lists. `distinct` is greater than their numbers. `key` names them, if a member does. */

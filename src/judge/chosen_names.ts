@@ -45,7 +45,7 @@ export function ignoringOf(
   return { fields, only, spans };
 }
 
-/** What is wrong with a text that names nothing and seems to mean bytes; null if it doesn't. */
+/** Says what is wrong with a text that matches no name but looks like a range of bytes. Returns null for any other text. */
 function rangeFault(option: keyof Chosen, text: string): string | null {
   if (!/^(\.\.)?(0x[0-9a-f]+|\d+)($|\s*(\.\.|[-:,]))/i.test(text)) return null;
   if (option === "only") return "means bytes, and bytes can only be ignored; expected a name";

@@ -15,7 +15,7 @@ const right = await scenarioOfSubject(subject);
 const withBug = async (bug: string) => (await changedScenarios(right, bug))[0].scenario;
 
 describe("a listing of digests", () => {
-  /** What is told of a run's listing, in which all lines from a step on are damaged. */
+  /** Damages all lines of a run's listing from a step on, and returns what Assay says about it. */
   async function told(run: typeof right, damaged: number, of: object = subject) {
     let text = "";
     for await (const { step, sha256 } of digestsOf(run, { ...wholeRun(run), until: 300 })) {

@@ -295,7 +295,7 @@ function isLater(one: Leadership, other: Leadership): boolean {
   return one.isAccepted && one.from > other.from && isHigher;
 }
 
-/** What a new leader proposes for the places of earlier ones. `entries` begin with the last. */
+/** Says what a new leader proposes for the places that earlier leaders used. `entries` are in reverse order. */
 function againInWords(entries: readonly LogEntry[]): string {
   const names = entries.flatMap(({ command }) => command || []).reverse();
   const empty = entries.length - names.length;

@@ -8,7 +8,7 @@ export type IsLeader = (message: MessageArrival, row: Rows[number]) => boolean;
 /** No election timer runs longer. */
 const LONGEST_TIMER = 300;
 
-/** What has happened to the messages for a node since it last heard from a leader. */
+/** Records what has happened to a node's messages since the node last heard from a leader. */
 interface Silence {
   /** The tick in which it heard; -1 if it never has. */
   heard: number;

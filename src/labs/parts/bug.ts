@@ -9,7 +9,7 @@ export interface BugText {
   readonly title: string;
   /** One sentence: what exactly the program does wrong. */
   readonly description: string;
-  /** What a developer would notice. For a protocol bug: the harm, or {@link STAYS_SAFE} if it does none. */
+  /** Says what a developer would notice. A protocol bug names its harm here, or {@link STAYS_SAFE} if it does none. */
   readonly effect: string;
   /** How it breaks what the protocol promises, if it always does. The effect then says the same. */
   readonly unsafe?: string;

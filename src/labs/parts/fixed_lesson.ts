@@ -1,6 +1,6 @@
 import type { MessageArrival } from "./events.ts";
 
-/** What a lesson reads of a told event. */
+/** The members of an event that a lesson reads. */
 export interface LessonEvent {
   readonly step: number;
   readonly kind: string;

@@ -131,7 +131,7 @@ export function listingAnswer(
   };
 }
 
-/** What a listing shows by itself if no cause gives it. `reason` says what, and `act` is what a right run does then. */
+/** Answers for a listing that no cause gives. `reason` says what is wrong in it, and `act` what a right run does instead. */
 export function unknownAnswer(
   reason: string | null,
   act: { readonly tick: number; readonly words: string } | null,

@@ -101,7 +101,7 @@ export async function toldDigests({ subject, listing, diagnoses }: Listed): Prom
   };
 }
 
-/** What a right run does with the message that the program handles wrongly. For a timer, that may be long before it runs out. */
+/** Finds what a right run does with the message that the program handles wrongly. If a timer is wrong, that may be long before the timer runs out. */
 function rightAct(
   scenario: Scenario,
   first: EventDifferenceDocument,

@@ -134,7 +134,7 @@ const acceptedInWords = (accepted: LogEntry["accepted"]) => [
   ...(accepted ? [shown(accepted.command), "under", accepted.reign] : ["nothing"]),
 ];
 
-/** What an entry's command and term don't say: how it differs from another run, or that its node accepted another value. */
+/** Writes the note under an entry. It says how the entry differs from another run, or that its node accepted another value. */
 export function noteOn({ note = [], accepted, reign }: DrawnEntry, word?: string) {
   return note.length === 0 && word && reign === "" ? acceptedInWords(accepted) : note;
 }

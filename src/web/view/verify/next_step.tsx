@@ -35,7 +35,7 @@ export function Way(all: Diagnosed) {
   return <RunOfCause key={JSON.stringify(asked)} {...{ lab, asked, headingOf }} />;
 }
 
-/** What a cause does to the run. `headingOf` gets null until both runs are compared; if it returns null, there is nothing to tell. */
+/** Shows what a cause does to the run. `headingOf` gets null until both runs are compared. It returns null to show nothing. */
 export function RunOfCause({
   lab,
   asked,
