@@ -4,23 +4,12 @@ import { specificationOf } from "../../../report/diagnosis/specification_address
 import type { LabSummary, Said, ToldReason } from "../../engine/protocol.ts";
 import { contentsInWords } from "../../model/drawn_items.ts";
 import type { ExplainedWord } from "../../model/story.ts";
+import { unbroken } from "../parts/rule_text.tsx";
 
 /** More meanings than this are folded. */
 const OPEN_WORDS = 3;
 
 type Message = Said["messages"][number] | undefined;
-
-/** Keeps a line from breaking inside a value such as `val-0`. */
-export const unbroken = (text: string) =>
-  text.split(/(\b[a-z]+-\d+)/).map((part, i) =>
-    i % 2 ? (
-      <span key={i} class="whole">
-        {part}
-      </span>
-    ) : (
-      part
-    ),
-  );
 
 /** A message as the specification writes it: its name and its values. Marks those that differ in the other run's message. */
 export function MessageLine({ message, other }: { message: Message; other?: Message }) {

@@ -2,7 +2,7 @@ import type { Pointer } from "../../../labs/parts/fixed_lesson.ts";
 import type { Harm, LabSummary } from "../../engine/protocol.ts";
 import { type DrawnLog, endInWords, logInWords, noteOn, shown } from "../../model/drawn_logs.ts";
 import "../../style/logs.css";
-import { unbroken } from "./event_words.tsx";
+import { unbroken } from "../parts/rule_text.tsx";
 
 /** How many logs are drawn. In a larger cluster, the event decides which ones. */
 const ROWS = 7;
@@ -157,7 +157,7 @@ function LogRow({ log, lab, harmed }: { log: DrawnLog; lab: LabSummary; harmed: 
           <small class="how">
             {note.map((part, i) => [
               i > 0 && " ",
-              <span key={part} class={part.includes("-") ? "whole" : ""}>
+              <span key={part} class={part.includes("-") ? "unbroken" : ""}>
                 {part}
               </span>,
             ])}

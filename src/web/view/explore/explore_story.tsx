@@ -16,7 +16,8 @@ import {
   waitIn,
 } from "../../model/story.ts";
 import type { RunProps, ViewProps } from "../parts/props.ts";
-import { MessageLine, Rule, unbroken, Why, Words } from "./event_words.tsx";
+import { unbroken } from "../parts/rule_text.tsx";
+import { MessageLine, Rule, Why, Words } from "./event_words.tsx";
 import { Cluster } from "./explore_cluster.tsx";
 import type { CutProps } from "./explore_cuts.tsx";
 import { useSettled } from "./explore_hooks.ts";
