@@ -7,8 +7,8 @@ export interface TimedNode {
 const NEVER = 2 ** 30;
 
 /**
- * The first tick in which a node's election timer has run out. The node's own rule decides, so this also holds for a wrong one. A copy is
- * asked, because the rule stores what it computes.
+ * The first tick in which a node's election timer has run out. It asks the node's own rule, which may be a wrong one, and assumes
+ * that a timer that has run out stays so. It asks a copy of the node, because the rule stores what it computes.
  */
 export function electionDeadline(node: TimedNode): number {
   const copy: TimedNode = Object.assign(Object.create(Object.getPrototypeOf(node)), node);

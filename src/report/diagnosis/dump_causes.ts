@@ -162,7 +162,7 @@ export function isNarrowing(found: CausesLeft | null): boolean {
 
 /**
  * Keeps only the causes that also give the earlier dumps. If there are none, the report stays as it is, unless the dumps came
- * together: then it keeps only the closest bug.
+ * together: then it keeps the closest known bug, and the causes that no right dump contradicts.
  */
 export function narrowed(report: Report, found: CausesLeft | null): Report {
   const { diagnosis } = report;
