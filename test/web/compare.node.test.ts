@@ -352,9 +352,9 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     const page = await openCompare();
     expect(await violations(page)).toEqual([]);
     const example = page.getByRole("button", { name: "Example Two files" });
-    const shown = `MISMATCH go.bin, byte 27: ${await textOf(example.locator("b"))}`;
+    const shown = `MISMATCH go.bin, byte 25: ${await textOf(example.locator("b"))}`;
     await example.click();
-    await page.getByRole("heading", { name: "Fuel is rounded in another place." }).waitFor();
+    await page.getByRole("heading", { name: "A division may round toward zero" }).waitFor();
     await said(page, shown);
   });
 

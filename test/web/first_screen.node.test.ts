@@ -52,7 +52,7 @@ describe("the first screen", () => {
     const written = await seen(page.locator("#page"));
     await plain.close();
     expect(written).not.toContain("raftctl");
-    expect(written).toContain("Write it by our specification.");
+    expect(written).toContain("Write it in any language, by our specification.");
     expect(written).toContain("Find where your program goes wrong");
     expect(written).toContain("sh dumps.sh ./your-program");
     expect(written).toContain("Nobody leads yet.");
@@ -87,7 +87,7 @@ describe("the first screen", () => {
 
   test("has a labelled example, which opens even if clicked before the scripts run", async () => {
     const { page, run } = await openWaiting();
-    const example = page.getByRole("button", { name: "Example A Raft dump" });
+    const example = page.getByRole("button", { name: "Example A Raft with a bug" });
     const said = await seen(example.locator("b"));
     const cause = await seen(example.locator("b + span"));
     await example.click();
@@ -134,8 +134,13 @@ describe("the first screen", () => {
   test("has an example with two files, whose buttons to share it are in view", async () => {
     const page = await open();
     const example = page.getByRole("button", { name: "Example Two files" });
+    const [said, hint] = [
+      await seen(example.locator("b")),
+      await seen(example.locator("b + span")),
+    ];
     await example.click();
-    await page.getByRole("heading", { name: "go.bin, byte 27: cars[1].fuel is 386" }).waitFor();
+    await page.getByRole("heading", { name: `go.bin, byte 25: ${said}` }).waitFor();
+    await page.locator(".result").getByText(hint).waitFor();
     const share = await page.getByRole("button", { name: "Save report" }).boundingBox();
     expect((share?.y ?? Infinity) + (share?.height ?? 0)).toBeLessThan(VIEWPORT.height);
   });
@@ -146,6 +151,7 @@ describe("the first screen", () => {
     expect(await main.getByRole("heading", { level: 2 }).allInnerTexts()).toEqual([
       "Check what your program wrote",
       "See how Raft elects a leader",
+      "Test your own Raft",
     ]);
     // Nothing competes with them: the files, their specification, the script, three other labs, two examples, the pause and the run.
     expect(await main.locator(":is(a, button, input, select):visible").count()).toBe(10);

@@ -1,39 +1,32 @@
 import { utf8Bytes } from "../../dump/utf8_bytes.ts";
 import type { FileSet } from "./packed_files.ts";
 
-/** An example: two dumps of a small race, written by two programs, and their layout. */
+/** An example: two dumps of a small ledger, written by two programs, and their layout. */
 
-const EXAMPLE_LAYOUT = `meta: { id: race, endian: le }
+const EXAMPLE_LAYOUT = `meta: { id: ledger, endian: le }
 seq:
-  - { id: magic, contents: RACE }
-  - { id: lap, type: u2 }
-  - { id: num_cars, type: u1 }
-  - { id: cars, type: car, repeat: expr, repeat-expr: num_cars }
+  - { id: magic, contents: BANK }
+  - { id: num_accounts, type: u1 }
+  - { id: accounts, type: account, repeat: expr, repeat-expr: num_accounts }
 types:
-  car:
+  account:
     seq:
-      - { id: driver, type: strz, encoding: UTF-8 }
-      - { id: speed, type: f4 }
-      - id: fuel
-        type: u2
-        # A hint, shown if this field is the first that differs
-        -assay-culprit: Fuel is rounded in another place.
+      - { id: owner, type: strz, encoding: UTF-8 }
+      - { id: balance, type: s4 }
+      - { id: interest, type: s2 }
 `;
 
-const CARS = [
-  ["ada", 61.5, 402],
-  ["grace", 63.25, 387],
-  ["linus", 59, 415],
-] as const;
+const BALANCES = { ada: 40_250, grace: -30_210, linus: 9_975, barbara: -8_740 };
 
-/** The dump of a program that subtracts `error` too much fuel from the second car. */
-function race(error: number): Uint8Array {
-  const bytes = [...utf8Bytes("RACE"), 12, 0, CARS.length];
-  for (const [i, [driver, speed, fuel]] of CARS.entries()) {
+/** The dump of a program that gives one percent of interest. */
+function ledger(round: (quotient: number) => number): Uint8Array {
+  const accounts = Object.entries(BALANCES);
+  const bytes = [...utf8Bytes("BANK"), accounts.length];
+  for (const [owner, balance] of accounts) {
     const numbers = new DataView(new ArrayBuffer(6));
-    numbers.setFloat32(0, speed, true);
-    numbers.setUint16(4, fuel - (i === 1 ? error : 0), true);
-    bytes.push(...utf8Bytes(`${driver}\0`), ...new Uint8Array(numbers.buffer));
+    numbers.setInt32(0, balance, true);
+    numbers.setInt16(4, round(balance / 100), true);
+    bytes.push(...utf8Bytes(`${owner}\0`), ...new Uint8Array(numbers.buffer));
   }
   return Uint8Array.from(bytes);
 }
@@ -41,9 +34,9 @@ function race(error: number): Uint8Array {
 export function exampleFiles(): FileSet {
   return {
     files: [
-      { name: "rust.bin", bytes: race(0) },
-      { name: "go.bin", bytes: race(1) },
+      { name: "python.bin", bytes: ledger(Math.floor) },
+      { name: "go.bin", bytes: ledger(Math.trunc) },
     ],
-    layouts: [{ name: "race.ksy", text: EXAMPLE_LAYOUT }],
+    layouts: [{ name: "ledger.ksy", text: EXAMPLE_LAYOUT }],
   };
 }

@@ -12,7 +12,7 @@ import "../../style/compare.css";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import { FileButton, FilesButton, useDrop, Veil } from "../parts/drop.tsx";
 import type { ViewProps } from "../parts/props.ts";
-import { Example } from "../verify/welcome.tsx";
+import { TwoFiles } from "../verify/welcome.tsx";
 import { ComparedResult } from "./compare_result.tsx";
 import { FolderList, type Folders, foldersIn } from "./folders.tsx";
 import { LayoutButtons, LayoutEditor } from "./layout_editor.tsx";
@@ -127,11 +127,7 @@ export function CompareView(view: ViewProps) {
         </p>
       )}
       {isOver && <Veil>Drop two files or folders, and a layout if you have one</Veil>}
-      {isEmpty && (
-        <Example onClick={() => put(exampleFiles)}>
-          Two files of a racing game: <b>cars[1].fuel is 386, expected 387</b>
-        </Example>
-      )}
+      {isEmpty && <TwoFiles onClick={() => put(exampleFiles)} />}
       {a !== null && b !== null && (compared === null || percent !== null) && jobFault === null && (
         <Progress {...view} {...{ a, b, percent }} />
       )}

@@ -194,7 +194,7 @@ export function VerifyView({
           }
           onFiles={submission.takeFiles}
         >
-          <Example onClick={() => example(subject)}>A dump of this run with a bug</Example>
+          <Example onClick={() => example(subject)} title="A dump of this run with a bug" />
         </FileDoor>
       </div>
     );

@@ -27,108 +27,113 @@ export function Welcome({
   onTwoFiles(): void;
 }) {
   const subject = shownFirst(labs);
-  const lab = labs.find(({ id }) => id === subject.lab);
-  const name = lab?.name ?? "";
+  const name = labs.find(({ id }) => id === subject.lab)?.name ?? "";
+  const others = labs.filter(({ id }) => id !== subject.lab);
   const lesson = fragmentOf({ ...EMPTY_STATE, tab: "explore", subject, play: true });
-  const what = (
-    <dl>
-      <dt>Your {name}</dt>
-      <dd>
-        <ol>
-          <li>
-            Write it by <a href={specificationOf(subject.lab)}>our specification</a>.
-          </li>
-          <li>
-            <button type="button" class="quiet" onClick={onScript}>
-              Save dumps.sh
-            </button>{" "}
-            and run <code>sh dumps.sh ./your-program</code>
-          </li>
-          <li>Drop the dumps: your nodes' final state in each test run.</li>
-        </ol>
-        <p class="hint">
-          One wrong hash? Drop what that run prints with <code>--dump</code>. Also for{" "}
-          {labs
-            .filter((one) => one !== lab)
-            .map(({ id, name }, i) => [
-              i > 0 && ", ",
-              <a key={id} href={fragmentOf({ ...EMPTY_STATE, subject: firstOf(id) })}>
-                {name}
-              </a>,
-            ])}
-          .
-        </p>
-      </dd>
-      <dt>Any two files</dt>
-      <dd>
-        Binary, JSON or logs: see where they differ.{" "}
-        <button type="button" class="quiet" onClick={onTwoFiles}>
-          Example<span class="unseen"> Two files</span>
-        </button>
-      </dd>
-    </dl>
-  );
   return (
     <div class="welcome">
       <h1>Find where your program goes wrong</h1>
       <p>
-        Assay names the first value in which two outputs differ. In your {name}, it can often name
-        the bug and replay it.
+        Assay names the first wrong value in its output. In your {name}, it often names the bug too.
       </p>
       <a class="to-lesson" href={lesson}>
         New to {name}? See how it works
       </a>
       <div class="doors">
-        <FileDoor {...{ fault, onFiles, what }} title="Check what your program wrote">
-          <Example onClick={onExample}>
-            A {name} dump with a bug: <b>node 2, commit_index is 2, expected 3</b>
-            Cause: <span>An empty AppendEntries does not commit</span>
-            <span class="replayed" aria-hidden="true">
-              <ExampleLog run="Right run" last="committed" />
-              <ExampleLog run="With the bug" last="pending" />
-            </span>
-          </Example>
+        <FileDoor
+          {...{ fault, onFiles }}
+          title="Check what your program wrote"
+          what={`The output of your ${name}, or any two files: binary, JSON or logs.`}
+        >
+          <div class="examples">
+            <TwoFiles onClick={onTwoFiles} />
+            <Example onClick={onExample} title={`A ${name} with a bug`}>
+              <b>node 2, commit_index is 2, expected 3</b>
+              Cause: <span>An empty AppendEntries does not commit</span>.
+              <Glimpse same="cmd-2" right="committed" wrong="pending" />
+            </Example>
+          </div>
         </FileDoor>
         <section class="door" aria-labelledby="election">
           <h2 id="election">See how {name} elects a leader</h2>
-          <p>
-            {name} keeps the same data on several computers, even if some fail. Assay compares your
-            dump with a right run like this one.
-          </p>
+          <p class="hint">{name} keeps the same data on several computers, even if some fail.</p>
           {election}
           <a class="button primary" href={lesson}>
             Play it, and unplug the leader
           </a>
         </section>
       </div>
+      <section class="how-to" aria-labelledby="how-to">
+        <h2 id="how-to">Test your own {name}</h2>
+        <ol>
+          <li>
+            <b>Write it</b> in any language, by{" "}
+            <a href={specificationOf(subject.lab)}>our specification</a>. Assay also knows{" "}
+            {others.map(({ id, name }, i) => [
+              i > 0 && (i < others.length - 1 ? ", " : " and "),
+              <a key={id} href={fragmentOf({ ...EMPTY_STATE, subject: firstOf(id) })}>
+                {name}
+              </a>,
+            ])}
+            .
+          </li>
+          <li>
+            <b>Run it.</b> Each test run ends in a dump: the state of all nodes.{" "}
+            <button type="button" class="link" onClick={onScript}>
+              Save dumps.sh
+            </button>
+            , then <code>sh dumps.sh ./your-program</code>
+          </li>
+          <li>
+            <b>Drop the folder</b> <code>dumps/</code> on this page. If Assay finds your bug, it
+            replays it beside the right run.
+          </li>
+        </ol>
+      </section>
     </div>
   );
 }
 
-/** The log of the example's node 2, as its replay shows it. */
-function ExampleLog({ run, last }: { run: string; last: "committed" | "pending" }) {
+/** Opens an example. Tests compare the difference that it names with the verdict. */
+export function Example({
+  title,
+  onClick,
+  children = null,
+}: {
+  title: string;
+  onClick(): void;
+  children?: ComponentChildren;
+}) {
   return (
-    <>
-      {run}
-      <i>cmd-0</i>
-      <i>cmd-1</i>
-      <i class={last}>cmd-2 {last}</i>
-    </>
+    <button type="button" class="example" onClick={onClick}>
+      <span class="title">
+        <span class="certainty">Example</span> {title}
+      </span>{" "}
+      <span>{children}</span>
+    </button>
   );
 }
 
-/** Opens an example. Tests compare the difference that it names with the verdict. */
-export function Example({ onClick, children }: { onClick(): void; children: ComponentChildren }) {
+export function TwoFiles({ onClick }: { onClick(): void }) {
   return (
-    <button type="button" class="example" onClick={onClick}>
-      <span class="certainty">Example</span>{" "}
-      <span>
-        <span class="opens" aria-hidden="true">
-          Open ›
+    <Example onClick={onClick} title="Two files, from Python and Go">
+      <b>accounts[1].interest is -302, expected -303</b>
+      Hint: <span>A division may round toward zero</span>.
+      <Glimpse same="fe 89 ff ff" right="d1" wrong="d2" />
+    </Example>
+  );
+}
+
+/** The right and the wrong output of an example, up to their difference. */
+function Glimpse({ same, ...last }: { same: string; right: string; wrong: string }) {
+  return (
+    <span class="glimpse" aria-hidden="true">
+      {Object.entries(last).map(([side, value]) => (
+        <span key={side} class={side}>
+          {same} <mark>{value}</mark>
         </span>
-        {children}
-      </span>
-    </button>
+      ))}
+    </span>
   );
 }
 
@@ -136,7 +141,7 @@ export function Example({ onClick, children }: { onClick(): void; children: Comp
 export function FileDoor({
   title,
   fault,
-  what = null,
+  what = "",
   before = null,
   children = null,
   onFiles,
@@ -145,7 +150,7 @@ export function FileDoor({
   /** Why the last file or hash was refused. */
   fault: string | null;
   /** What to drop. */
-  what?: ComponentChildren;
+  what?: string;
   /** What to do first. */
   before?: ComponentChildren;
   /** Shown below. */
@@ -165,9 +170,10 @@ export function FileDoor({
             {fault}
           </p>
         )}
-        {what}
+        <p>
+          {what} <span class="hint">Your files stay in your browser.</span>
+        </p>
       </div>
-      <p class="hint">Your files stay in your browser.</p>
       {children}
     </section>
   );
