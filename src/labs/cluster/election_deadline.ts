@@ -3,6 +3,9 @@ export interface TimedNode {
   isTimerExpired(tick: number): boolean;
 }
 
+/** No election timer of a right run is longer, in ticks. */
+export const LONGEST_TIMER = 300;
+
 /** No run has so many ticks. */
 const NEVER = 2 ** 30;
 

@@ -1,12 +1,10 @@
 import type { MessageArrival } from "../parts/events.ts";
 import { named, type Rows, spanned } from "../parts/narration.ts";
 import type { LinkCuts } from "./cuts.ts";
+import { LONGEST_TIMER } from "./election_deadline.ts";
 
 /** Whether a message comes from a leader that its receiver follows. `row` is the receiver's. */
 export type IsLeader = (message: MessageArrival, row: Rows[number]) => boolean;
-
-/** No election timer runs longer. */
-const LONGEST_TIMER = 300;
 
 /** Records what has happened to a node's messages since the node last heard from a leader. */
 interface Silence {

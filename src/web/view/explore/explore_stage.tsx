@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { LONGEST_TIMER } from "../../../labs/cluster/election_deadline.ts";
 import { colourOfState } from "../../../report/runs/palette.ts";
 import type { ComparedSide, LabSummary, Said } from "../../engine/protocol.ts";
 import { type DrawnMoment, votesAt } from "../../model/story.ts";
@@ -10,8 +11,6 @@ const LOST = 0.55;
 const LEADER = 2;
 /** The height of a line of text. */
 const LINE = 15;
-/** How many ticks a full ring around a node stands for. No election timer runs longer. */
-const LONGEST_TIMER = 300;
 
 interface Point {
   readonly x: number;
