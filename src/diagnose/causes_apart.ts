@@ -1,11 +1,10 @@
 import { sha256Hex } from "../dump/sha256.ts";
-import { WorkLimitError } from "../errors.ts";
 import { listedScenarios, scenarioOfSuite } from "../labs/define.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
 import { letterOf } from "../labs/parts/mutant_table.ts";
 import { isKnownToPass, SURVIVES, type SuiteScenario } from "../labs/parts/suite.ts";
 import { LIMITS } from "../limits.ts";
-import { MutantEnded } from "../mutants/run.ts";
+import { isEnded } from "../mutants/run.ts";
 import { simulate } from "../oracle/expected.ts";
 import type { Pace } from "../oracle/pace.ts";
 import { type ChangedScenario, changedScenarios } from "./changed_scenario.ts";
@@ -146,7 +145,7 @@ function finalDump(scenario: Scenario): Uint8Array | null {
   try {
     return simulate(scenario);
   } catch (error) {
-    if (error instanceof WorkLimitError || error instanceof MutantEnded) return null;
+    if (isEnded(error)) return null;
     throw error;
   }
 }

@@ -1,10 +1,9 @@
 import { sha256Hex } from "../dump/sha256.ts";
-import { WorkLimitError } from "../errors.ts";
 import { releaseLarge } from "../kernel/memory.ts";
 import { unitsOfDump } from "../kernel/work.ts";
 import type { Run } from "../labs/lab.ts";
 import { LIMITS } from "../limits.ts";
-import { DEARER, MutantEnded } from "../mutants/run.ts";
+import { DEARER, isEnded } from "../mutants/run.ts";
 import { type Expected, workOf } from "../oracle/expected.ts";
 import type { Pace } from "../oracle/pace.ts";
 import type { LeftOut } from "./budget.ts";
@@ -110,7 +109,7 @@ export class ChangedDumps {
       }
       return await this.hashed(run.dump(), workOf(run), pace);
     } catch (error) {
-      if (!(error instanceof MutantEnded || error instanceof WorkLimitError)) throw error;
+      if (!isEnded(error)) throw error;
       // Several failing runs may follow each other.
       if (isPieceFull(UNITS_OF_A_FAILURE)) await pace?.pause();
       return run === null ? NOTHING : { ...NOTHING, work: workOf(run) };

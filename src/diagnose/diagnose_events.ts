@@ -1,9 +1,8 @@
-import { WorkLimitError } from "../errors.ts";
 import { eventRecord } from "../events/event_lines.ts";
 import { observeAll } from "../events/events_of_run.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
 import { LIMITS } from "../limits.ts";
-import { MutantEnded } from "../mutants/run.ts";
+import { isEnded } from "../mutants/run.ts";
 import { workOf } from "../oracle/expected.ts";
 import { isWriting, limitedBy } from "./changed_runs.ts";
 import { classesOf, findingsOfClasses, sharedOf } from "./classes.ts";
@@ -77,7 +76,7 @@ function unlessEnded<T>(work: () => T): T | null {
   try {
     return work();
   } catch (error) {
-    if (error instanceof MutantEnded || error instanceof WorkLimitError) return null;
+    if (isEnded(error)) return null;
     throw error;
   }
 }

@@ -1,11 +1,10 @@
 import { areEqual } from "../dump/bytes.ts";
-import { WorkLimitError } from "../errors.ts";
 import { unitsOfDump } from "../kernel/work.ts";
 import { scenarioOfSuite } from "../labs/define.ts";
 import type { Lab, Run, Scenario } from "../labs/lab.ts";
 import { isKnownToPass, type SuiteScenario } from "../labs/parts/suite.ts";
 import { LIMITS } from "../limits.ts";
-import { DEARER, MutantEnded } from "../mutants/run.ts";
+import { DEARER, isEnded } from "../mutants/run.ts";
 import { running, workOf } from "../oracle/expected.ts";
 import { type Pace, paced } from "../oracle/pace.ts";
 import { limitedBy } from "./changed_runs.ts";
@@ -93,7 +92,7 @@ class Search {
       }
       return run.dump();
     } catch (error) {
-      if (error instanceof MutantEnded || error instanceof WorkLimitError) return null;
+      if (isEnded(error)) return null;
       throw error;
     } finally {
       run?.release?.();

@@ -2,10 +2,9 @@ import type { StateKind } from "../digests/search.ts";
 import { StateHashes, stateSha256 } from "../digests/state_hashes.ts";
 import { mixed } from "../dump/bytes.ts";
 import { sha256Hex, textSha256 } from "../dump/sha256.ts";
-import { WorkLimitError } from "../errors.ts";
 import { unitsOfDump } from "../kernel/work.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
-import { MutantEnded } from "../mutants/run.ts";
+import { isEnded } from "../mutants/run.ts";
 import { advance, workOf } from "../oracle/expected.ts";
 import { type Pace, paced } from "../oracle/pace.ts";
 import {
@@ -152,7 +151,7 @@ export class Guide {
         if ((await sha256Hex(state)) === checkpoint.sha256) found.push(way);
       }
     } catch (error) {
-      if (!(error instanceof MutantEnded || error instanceof WorkLimitError)) throw error;
+      if (!isEnded(error)) throw error;
     } finally {
       await this.end(run, units);
     }
@@ -200,7 +199,7 @@ export class Guide {
       return { agreeing, total, step: null };
     } catch (error) {
       // The run fails or never ends, and the program did neither.
-      if (error instanceof MutantEnded || error instanceof WorkLimitError) {
+      if (isEnded(error)) {
         return lost(run?.step_index ?? 0);
       }
       throw error;

@@ -1,10 +1,9 @@
 import type { StateKind } from "../digests/search.ts";
 import { StateHashes } from "../digests/state_hashes.ts";
 import { textSha256 } from "../dump/sha256.ts";
-import { WorkLimitError } from "../errors.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
 import { LIMITS } from "../limits.ts";
-import { MutantEnded } from "../mutants/run.ts";
+import { isEnded } from "../mutants/run.ts";
 import { running, workOf } from "../oracle/expected.ts";
 import { type Pace, paced } from "../oracle/pace.ts";
 import type { LeftOut } from "./budget.ts";
@@ -281,7 +280,7 @@ class Reproducer {
       return run === null ? !isWrong(part) : await this.shows(run, part);
     } catch (error) {
       // The run fails or never ends, and the program did neither.
-      if (error instanceof MutantEnded || error instanceof WorkLimitError) return false;
+      if (isEnded(error)) return false;
       throw error;
     } finally {
       this.work -= run === null ? 0 : workOf(run);

@@ -1,7 +1,6 @@
-import { WorkLimitError } from "../errors.ts";
 import { eventsSha256 } from "../events/events_of_run.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
-import { MutantEnded } from "../mutants/run.ts";
+import { isEnded } from "../mutants/run.ts";
 import type { Pace } from "../oracle/pace.ts";
 import type { LeftOut } from "./budget.ts";
 import type { CaseEvidence } from "./evidence.ts";
@@ -31,7 +30,7 @@ export async function givesEvents(
     return (await eventsSha256(scenario.lab, run, pace)) === events;
   } catch (error) {
     // The run fails or never ends, and the program did neither.
-    if (error instanceof MutantEnded || error instanceof WorkLimitError) return false;
+    if (isEnded(error)) return false;
     throw error;
   } finally {
     run?.release?.();

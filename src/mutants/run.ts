@@ -37,6 +37,11 @@ export class MutantEnded extends Error {
   }
 }
 
+/** Whether an error means that a changed run has crashed or would never end. */
+export function isEnded(error: unknown): error is MutantEnded | WorkLimitError {
+  return error instanceof MutantEnded || error instanceof WorkLimitError;
+}
+
 /** A run with some mutants. It switches them on, and all others off, before each call. */
 export class MutantRun implements Run {
   /** The fuel that is left for the steps. */
