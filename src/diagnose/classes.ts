@@ -40,6 +40,13 @@ export function classesOf(
   return classes;
 }
 
+/** The same for a list that has the readings of known bugs among the changes. */
+export function classesAmong(found: readonly Hypothesis[]): readonly ChangeClass[] {
+  const bugs = new Set(found.flatMap((one) => (one.changes === 0 ? one.bugs : [])));
+  const changes = found.filter((one) => one.changes > 0);
+  return classesOf([...bugs], changes);
+}
+
 export function sharedOf(classes: readonly ChangeClass[]): Shared {
   const hypotheses = classes.flatMap((one) => one.hypotheses);
   return {

@@ -5,7 +5,7 @@ import { LIMITS } from "../limits.ts";
 import { isEnded } from "../mutants/run.ts";
 import { workOf } from "../oracle/expected.ts";
 import { isWriting, limitedBy } from "./changed_runs.ts";
-import { classesOf, findingsOfClasses, sharedOf } from "./classes.ts";
+import { classesAmong, findingsOfClasses, sharedOf } from "./classes.ts";
 import type { Diagnosis } from "./findings.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { workOfRight } from "./reproduction.ts";
@@ -53,11 +53,7 @@ export async function diagnoseEvents(scenario: Scenario, seen: SeenEvents): Prom
     tried.changes += hypothesis.changes;
     if (hypothesis.changes === 0) tried.bugs.add(hypothesis.bugs[0]);
   }
-  const known = [...new Set(found.flatMap((one) => (one.changes === 0 ? one.bugs : [])))];
-  const classes = classesOf(
-    known,
-    found.filter((one) => one.changes > 0),
-  );
+  const classes = classesAmong(found);
   const until = Number.isFinite(best) ? best : null;
   const certainty = until === null ? "reproduces" : "consistent";
   return {

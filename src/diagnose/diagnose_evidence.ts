@@ -1,7 +1,7 @@
 import type { Bug } from "../labs/parts/bug.ts";
 import { tellingApart } from "../labs/parts/suite.ts";
 import { bestScenario } from "./causes_apart.ts";
-import { type ChangeClass, classesOf, findingsOfClasses, sharedOf } from "./classes.ts";
+import { type ChangeClass, classesAmong, findingsOfClasses, sharedOf } from "./classes.ts";
 import { type Evidence, extentOf, isDecisive, isSuiteSeen, isWhole, isWrong } from "./evidence.ts";
 import type { Certainty, Diagnosis, Finding, Foretold, NextObservation } from "./findings.ts";
 import { foretoldBy } from "./fresh.ts";
@@ -27,11 +27,7 @@ export async function diagnoseEvidence(
   options?: ReproductionOptions,
 ): Promise<EvidenceDiagnosis> {
   const { found, on: evidence, tried, left_out, messages } = await reproducing(all, options);
-  const bugs = [...new Set(found.flatMap((one) => (one.changes === 0 ? one.bugs : [])))];
-  const classes = classesOf(
-    bugs,
-    found.filter(({ changes }) => changes > 0),
-  );
+  const classes = classesAmong(found);
   if (messages === "other")
     return similar(evidence, classes, { tried, left_out, seen: all.cases.length });
   const candidates = classes.map((one): Candidate => {
