@@ -10,6 +10,10 @@ export const LOST: EventReason = [
   "A message that would arrive on a cut link is lost.",
 ];
 
+/** Why a leader must know how much each follower has confirmed. */
+export const CONFIRMED =
+  "The leader uses this value to decide what to commit. If it is too high, the leader counts copies that may not exist; if too low, it commits late.";
+
 /** `2 of the 3 nodes`. */
 export function quorumOf({ all }: EventFacts): string {
   return `${Math.floor(all.length / 2) + 1} of the ${all.length} nodes`;

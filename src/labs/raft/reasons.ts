@@ -1,4 +1,12 @@
-import { LOST, nodesIn, putOff, quorumOf, TIMING, unheard } from "../cluster/cluster_reasons.ts";
+import {
+  CONFIRMED,
+  LOST,
+  nodesIn,
+  putOff,
+  quorumOf,
+  TIMING,
+  unheard,
+} from "../cluster/cluster_reasons.ts";
 import { type EventFacts, type EventReason, partsOf, type Reasons } from "../parts/reasons.ts";
 
 const DEADLINE = "election_deadline";
@@ -253,7 +261,7 @@ export const reasons: Reasons = {
     "A candidate counts only the votes that it is granted in its current term, beginning with its own.",
   ],
   "differs match_index": [
-    "The leader uses this value to decide what to commit. If it is too high, the leader counts copies that may not exist; if too low, it commits late.",
+    CONFIRMED,
     "A leader notes for each follower the most entries that this follower has confirmed in its term, and nothing else.",
   ],
   "differs AppendEntries.commit_index": [

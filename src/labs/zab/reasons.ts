@@ -1,4 +1,12 @@
-import { LOST, nodesIn, putOff, quorumOf, TIMING, unheard } from "../cluster/cluster_reasons.ts";
+import {
+  CONFIRMED,
+  LOST,
+  nodesIn,
+  putOff,
+  quorumOf,
+  TIMING,
+  unheard,
+} from "../cluster/cluster_reasons.ts";
 import { type EventFacts, type EventReason, partsOf, type Reasons } from "../parts/reasons.ts";
 import { type Zxid, zxidText } from "./telling.ts";
 
@@ -203,7 +211,7 @@ export const reasons: Reasons = {
     "A node remembers the highest epoch that it has accepted, also its own.",
   ],
   "differs acked": [
-    "The leader uses this value to decide what to commit. If it is too high, the leader counts copies that may not exist; if too low, it commits late.",
+    CONFIRMED,
     "A leader notes for each follower the last transaction that this follower has acknowledged.",
   ],
   "differs last_committed": [
