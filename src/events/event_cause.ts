@@ -14,6 +14,11 @@ export interface EventCause {
   readonly event: EventRecord | null;
 }
 
+/** Names a section of a lab's specification: `zab.md, "Commit{e, z}"`. */
+export function sectionReference(lab: Lab, section: string): string {
+  return `${lab.id}.md, "${section}"`;
+}
+
 /** Whether the event is a message that arrives or gets lost on arrival. */
 export function isArrival({ kind }: EventRecord): boolean {
   return kind === "delivered" || kind === "lost";
@@ -79,7 +84,9 @@ export class CauseFollower {
     const cause = this.causeOf(event);
     const kind = this.lab.events.find((one) => one.kind === event["kind"]);
     const section = kind?.members.find(({ name }) => name === member)?.section;
-    return section === undefined ? cause : { ...cause, section: this.reference(section) };
+    return section === undefined
+      ? cause
+      : { ...cause, section: sectionReference(this.lab, section) };
   }
 
   private begin(event: EventRecord, node: unknown, isTick: boolean): void {
@@ -109,15 +116,11 @@ export class CauseFollower {
 
   private sectionOfMessage({ type }: EventRecord): string {
     const form = (this.lab.messages ?? []).find(({ name }) => name === type);
-    return this.reference(form?.section ?? "");
+    return sectionReference(this.lab, form?.section ?? "");
   }
 
   private sectionOfKind(kind: unknown): string {
     const found = this.lab.events.find((one) => one.kind === kind);
-    return this.reference(found?.section ?? "");
-  }
-
-  private reference(section: string): string {
-    return `${this.lab.id}.md, "${section}"`;
+    return sectionReference(this.lab, found?.section ?? "");
   }
 }

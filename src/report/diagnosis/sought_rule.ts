@@ -1,3 +1,4 @@
+import { sectionReference } from "../../events/event_cause.ts";
 import type { EventRecord } from "../../events/event_lines.ts";
 import { type Action, type Interval, isChanging } from "../../events/node_actions.ts";
 import type { StateCause } from "../../events/state_cause.ts";
@@ -248,7 +249,7 @@ function loopRule(lab: Lab, first: WrongEvent): RuleSought | null {
   const nodeOf = (one: EventRecord | null): unknown => one?.["from"] ?? one?.["node"];
   const isEarly = isTooEarly(first);
   if (!isEarly && nodeOf(expected) === nodeOf(actual)) return null;
-  const sections = [`${lab.id}.md, "${loop.section}"`];
+  const sections = [sectionReference(lab, loop.section)];
   return { sections, words: ["**Tick.**"], also: isEarly ? ["**Deliver**"] : [] };
 }
 
