@@ -109,7 +109,7 @@ describe("the first event that differs", () => {
     ["raft", "K03", "truncate-always", "A follower drops entries only"],
     ["raft", "K02", "delay-by-seq", "how many ticks a message takes"],
     ["zab", "A", "epoch-plus-two", "A new leader begins an epoch that is higher"],
-    ["zab", "A", "current-on-newepoch", "enters an epoch when it takes over"],
+    ["zab", "A", "current-on-newepoch", "Only then does it enter"],
     ["paxos", "K04", "peers-descending", "in the order of their ids"],
     ["paxos", "K04", "ballot-rounds-only", "has promised never goes down"],
     ["kv", "K03", "partition-acks", "if a quorum gets it. Otherwise"],

@@ -12,6 +12,9 @@ import { type Zxid, zxidText } from "./telling.ts";
 
 const DEADLINE = "election_deadline";
 
+const NEW_HISTORY =
+  "A follower replaces its history with the leader's. Only then does it enter the leader's epoch.";
+
 /** The sender's epochs and last transaction, as a message carries them. */
 interface Standing {
   readonly epoch: number;
@@ -148,7 +151,7 @@ export const reasons: Reasons = {
   "NewLeader replaces": [
     ({ node }) =>
       `Node ${node}'s history differed from the leader's, and all nodes must begin the epoch with the same one. That is safe: a leader has every transaction that was committed before its epoch.`,
-    "A follower enters an epoch when it takes over the leader's history, in place of its own.",
+    NEW_HISTORY,
     "receiver",
   ],
   NewLeader: SAME_HISTORY,
@@ -199,7 +202,7 @@ export const reasons: Reasons = {
   ],
   "differs NewEpoch.current_epoch": [
     "Elections compare histories by their epochs, so a node must not claim an epoch whose history it lacks.",
-    "A follower enters an epoch when it takes over the leader's history, in place of its own.",
+    NEW_HISTORY,
   ],
   "differs role": [
     "Only one node can have the votes of a quorum, and it must have the newest history among them.",
