@@ -95,7 +95,7 @@ export function hiddenParting(
     ),
   );
   const apart = [...hidden.keys()].filter((i) => ours.at(-1)?.[i] !== theirs.at(-1)?.[i]);
-  // Prefer a column that the lab has words for: the others follow from it.
+  // Prefer a column that the lab has words for.
   const [column = -1] = [
     ...apart.filter((i) => lab.telling?.values?.[hidden[i]?.name ?? ""]),
     ...apart,

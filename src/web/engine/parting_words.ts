@@ -73,7 +73,7 @@ function newRole(lab: Lab, own: Stop, other: Stop): NodeValue | undefined {
   );
 }
 
-/** The hidden value that an act sets differently in two runs, as a sentence; else null. What else differs follows from it. */
+/** The first hidden value that an act sets differently in two runs, as a sentence; else null. */
 function notedIn(lab: Lab, own: Stop, other: Stop): string | null {
   const noted = hiddenApart(lab, own, other);
   return noted && `${valueInWords(lab, noted)} (${noted.field} is ${noted.shown}).`;
@@ -164,7 +164,7 @@ function deedSaid(lab: Lab, own: Stop, other: Stop, isShared: boolean): Said {
       ? null
       : (own.commits ?? own.waits ?? uncommitted(lab, own, other));
   if (outcome !== null) return say(outcome);
-  // Messages only follow from a new role. An event of the node's own, such as its election, tells more.
+  // A new role tells more than a message, but less than an event of the node's own, such as its election.
   const role = newRole(lab, own, other);
   if (role && deeds.every(isSent)) {
     const hasLed = act?.before[node]?.[role.name] === leadingOf(scope);
