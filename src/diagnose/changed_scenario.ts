@@ -5,6 +5,7 @@ import { withoutStop } from "../labs/parts/narration.ts";
 import { parameterChangesOf } from "../labs/parts/parameter_changes.ts";
 import { type ChangedPart, ChangedRuns, isWriting, layoutChangesOf } from "./changed_runs.ts";
 import { scenarioOfName } from "./other_scenario.ts";
+import { shownRun } from "./shown_run.ts";
 
 /** A scenario that simulates a wrong program, with one change or two. */
 export interface ChangedScenario {
@@ -17,7 +18,7 @@ export interface ChangedScenario {
   readonly kind: "run" | "written" | "scenario";
   /** Simulates the wrong program. */
   readonly scenario: Scenario;
-  /** The same runs with a right encoding, to compare them with the right run. */
+  /** The same runs with a right encoding, to show them beside the right run. */
   readonly simulated: Scenario;
 }
 
@@ -75,7 +76,12 @@ function changed(
   };
   const acting = parts.filter((part) => !isWriting(part));
   const kind = acting.length === 0 ? "written" : "run";
-  return { ...words, kind, scenario: of(parts), simulated: of(acting) };
+  const run = of(acting);
+  const isMutant = acting.some((part) => part.of === "simulation");
+  const simulated: Scenario = isMutant
+    ? { ...run, start: (options) => shownRun(run.start(options)) }
+    : run;
+  return { ...words, kind, scenario: of(parts), simulated };
 }
 
 function withBugs(scenario: Scenario, name: string): NamedChange[] {

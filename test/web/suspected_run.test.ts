@@ -474,3 +474,37 @@ describe("the mechanism of a bug", () => {
     expect(sides[1].logs).toHaveLength(3);
   });
 });
+
+describe("a single change that gives values which no program has", () => {
+  test.each([
+    ["paxos", "B", "accepts.Accepts.at:comparison:0dwe534"],
+    ["paxos", "B", "learned.Learned.set:statement-left-out:0tv4pn0"],
+    ["paxos", "A", "ballots.Ballots.Ballots:statement-left-out:0rtvaji"],
+    ["paxos", "A", "ballots.Ballots.of:arithmetic:0rny2ms"],
+    ["paxos", "T08", "pvalues.PValues.choose:statement-left-out:04zd2kg"],
+    ["paxos", "K04", "message_queue.MessageQueue.send:update:16reptg"],
+    ["raft", "K04", "log.LogTree.append:statement-left-out:1fnzhw5"],
+    ["zab", "K03", "history.HistoryTree.append:statement-left-out:077j0zg"],
+    ["zab", "K02", "node.Node.isTimerExpired:comparison:0jxlqt7"],
+  ])("is told without them: %s %s %s", async (lab, scenario, bug) => {
+    const { said, aside, later, end, sides } = await parting(lab, scenario, bug);
+    const shown = [said, aside, later, end, sides.map(({ values, logs }) => [values, logs])];
+    expect(JSON.stringify(shown)).not.toMatch(/undefined|NaN|\d{9}/);
+  });
+
+  test("has a question mark in their place", async () => {
+    const { said } = await parting(
+      "paxos",
+      "T08",
+      "pvalues.PValues.choose:statement-left-out:06zl5d4",
+    );
+    expect(said[2]).toBe("Node 0 asks node 1 to accept val-? in slot 63.");
+  });
+
+  test.each([
+    ["paxos", "E", "cluster.Cluster.send:arithmetic:1sqdxe6"],
+    ["raft", "A", "log.LogTree.append:update:08dv2pz"],
+  ])("is refused in plain words if it can't be read at all: %s %s %s", async (lab, id, bug) => {
+    await expect(departure(lab, id, bug)).rejects.toThrow("simulation crashes or takes too long");
+  });
+});

@@ -6,8 +6,8 @@ export interface TimedNode {
 /** No election timer of a right run is longer, in ticks. */
 export const LONGEST_TIMER = 300;
 
-/** No run has so many ticks. */
-const NEVER = 2 ** 30;
+/** The deadline if none is found. No run has so many ticks. */
+export const NEVER = 2 ** 30;
 
 /**
  * The first tick in which a node's election timer has run out. It asks the node's own rule, which may be a wrong one, and assumes

@@ -49,10 +49,11 @@ function* entriesOf(
   const { accepts, learned } = nodes[node] as Node;
   const from = last === null ? Math.max(accepts.end, learned.end) - 1 : Number(last);
   for (let slot = from; slot >= 0; slot--) {
-    const [choice, pvalue] = [learned.at(slot), accepts.at(slot)];
+    // With a single change, `at` may read beyond the end of its table.
+    const [choice = NONE, pvalue = NONE] = [learned.at(slot), accepts.at(slot)];
     const isCommitted = choice !== NONE;
     if (!isCommitted && pvalue === NONE) {
-      if (slot === from) return;
+      if (slot === from && last !== null) return;
       continue;
     }
     const value = isCommitted ? pvalues.valueOf(choice) : pvalues.value(pvalue);

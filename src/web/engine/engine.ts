@@ -163,7 +163,7 @@ export const HANDLERS = {
 
   async timeline(given: Suspected) {
     const { timelineOf } = await import("../model/timeline.ts");
-    return timelineOf(await scenarioOfRun(given));
+    return timelineOf(await scenarioOfRun(given, "simulated"));
   },
 
   departure: loaded(async () => (await import("./suspected_run.ts")).departureOfBug),
@@ -250,7 +250,7 @@ export const HANDLERS = {
     const { scenario, dump, sha256, provenance } = expected;
     let [other, alignment]: [Uint8Array | null, Findings["alignment"]] = [null, null];
     if (bug !== null) {
-      other = runOf(await scenarioOfRun({ subject, bug })).dump();
+      other = runOf(await scenarioOfRun({ subject, bug }, "scenario")).dump();
       const submission = await submissionOf(expected, other);
       ({ alignment } = await judge(expected, submission, "alignment", REGISTRY));
     }

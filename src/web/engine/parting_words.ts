@@ -1,4 +1,5 @@
 import { differingMembers, eventRecord } from "../../events/event_lines.ts";
+import { NEVER } from "../../labs/cluster/election_deadline.ts";
 import { compareNumbers } from "../../labs/cluster/elections_in_words.ts";
 import type { Lab, Run } from "../../labs/lab.ts";
 import { isMessage, isTimer, type RunEvent } from "../../labs/parts/events.ts";
@@ -153,7 +154,10 @@ function deedSaid(lab: Lab, own: Stop, other: Stop, isShared: boolean): Said {
   if (missed && isTimer(missed)) {
     const due =
       own.values[node]?.[lab.timers?.find(({ name }) => name === missed.timer)?.deadline ?? ""];
-    const runs = Number(due) > missed.tick ? `runs until ${step_name} ${due}` : "doesn't run out";
+    const runs =
+      Number(due) > missed.tick && due !== NEVER
+        ? `runs until ${step_name} ${due}`
+        : "doesn't run out";
     return say(`${who()}'s ${missed.timer} timer ${runs}`);
   }
   if (missed) return say(`${who()} doesn't do that in this ${step_name}`);
@@ -192,13 +196,12 @@ export function hiddenValue(lab: Lab, own: Stop, other: Stop, node: number, name
   const { act, values } = own;
   const [who, value] = [capital(`${lab.scope.row_name} ${node}`), values[node]?.[name]];
   const isChanged = value !== act?.before[node]?.[name];
-  const timer = isChanged
-    ? "restarts its election timer: it now runs"
-    : "doesn't restart its election timer: it still runs";
+  const [does, runs] = isChanged ? ["restarts", "now"] : ["doesn't restart", "still"];
+  const until = value === NEVER ? "" : `: it ${runs} runs until ${lab.step_name} ${value}`;
   const isRefused = act?.node === node && act.deeds.some((deed) => refusalsIn(deed).length > 0);
   const sentence =
     name === deadlineOf(lab)
-      ? `${who} ${isRefused ? "refuses that, and " : ""}${timer} until ${lab.step_name} ${value}.`
+      ? `${who} ${isRefused ? "refuses that, and " : ""}${does} its election timer${until}.`
       : (notedIn(lab, own, other) ??
         `${who}'s hidden field ${name} ${isChanged ? "becomes" : "stays"} ${value}.`);
   return { sentence, nodes: [node], messages: [], isChanged };

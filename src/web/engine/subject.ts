@@ -21,11 +21,14 @@ export async function scenarioOfSubject(subject: Subject): Promise<Scenario> {
   return after === null ? found : afterStep(found, after);
 }
 
-/** The scenario of a subject, run by a program with a bug if one is given. */
-export async function scenarioOfRun({ subject, bug }: Suspected): Promise<Scenario> {
+/** The scenario of a subject, run by a program with a bug if one is given. For `form`, see ChangedScenario. */
+export async function scenarioOfRun(
+  { subject, bug }: Suspected,
+  form: "scenario" | "simulated",
+): Promise<Scenario> {
   const scenario = await scenarioOfSubject(subject);
   if (bug === null) return scenario;
   const { changedScenarios } = await import("../../diagnose/changed_scenario.ts");
   const [changed] = await changedScenarios(scenario, bug);
-  return changed.scenario;
+  return changed[form];
 }

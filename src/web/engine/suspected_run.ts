@@ -2,6 +2,7 @@ import { ChangedRuns } from "../../diagnose/changed_runs.ts";
 import { type ChangedScenario, changedScenarios } from "../../diagnose/changed_scenario.ts";
 import { sha256Hex } from "../../dump/sha256.ts";
 import { utf8Bytes } from "../../dump/utf8_bytes.ts";
+import { Problem } from "../../errors.ts";
 import { departureOf, lastDeparture } from "../../events/departure.ts";
 import { listedEvents } from "../../events/events_of_run.ts";
 import { judgeEvents } from "../../judge/judge_events.ts";
@@ -192,7 +193,12 @@ async function firstWrongEvent(scenario: Scenario, changed: Scenario, step: numb
   const { lab } = scenario;
   const range = { from: step, until: step + 1 };
   const listing = utf8Bytes([...listedEvents(changed, range)].join(""));
-  const findings = await judgeEvents(scenario, range, (push) => push(listing));
+  const findings = await judgeEvents(scenario, range, (push) => push(listing)).catch((error) => {
+    // A single change may give an event that no listing can have, such as a message with a negative number.
+    if (error instanceof Problem && error.code === "invalid-body") return null;
+    throw error;
+  });
+  if (findings === null) return { rule: null, timer: null };
   const { first_difference: first } = eventsReport(findings, await versionsOf(lab), null);
   if (first === null) return { rule: null, timer: null };
   const { put_off, actual } = first;

@@ -1,0 +1,70 @@
+import type { Run } from "../labs/lab.ts";
+import { MutantEnded } from "../mutants/run.ts";
+import { OutOfFuel } from "../mutants/switch.ts";
+
+/** What JavaScript prints for a read beyond the end of a table, and for a division of integers that leaves a rest. */
+const MEANINGLESS = /undefined|NaN|-?Infinity|\d+\.\d{9,}/g;
+
+/** A log is read backwards. If its places fail to go down so often, it is taken to run in a circle. */
+const REPEATS = 10_000;
+
+/** Puts `?` in place of each value that a program with integers and arrays can't have. */
+function shown<T>(value: T): T;
+function shown(value: unknown): unknown {
+  if (value === undefined) return "?";
+  if (typeof value === "number") return Number.isInteger(value) ? value : "?";
+  if (typeof value === "string") return value.replace(MEANINGLESS, "?");
+  if (value === null || typeof value !== "object") return value;
+  if (Array.isArray(value)) return value.map(shown);
+  const copy: Record<string, unknown> = { ...value };
+  for (const name in copy) copy[name] = shown(copy[name]);
+  return copy;
+}
+
+/** A mutant may give a dump, and still crash or never end when its messages or logs are read. */
+function unreadable(error: unknown): unknown {
+  const message = "with this change, Assay's simulation crashes or takes too long";
+  return error instanceof MutantEnded ? new Error(message, { cause: error }) : error;
+}
+
+/** A mutant's run for people to read. Its dumps stay as they are. */
+export function shownRun(run: Run): Run {
+  return {
+    steps: run.steps,
+    get step_index() {
+      return run.step_index;
+    },
+    get messages() {
+      return run.messages;
+    },
+    observe: (observer) => run.observe(observer && ((event) => observer(shown(event)))),
+    observeSends: (observer) => run.observeSends?.(observer && ((sent) => observer(shown(sent)))),
+    step() {
+      try {
+        run.step();
+      } catch (error) {
+        throw unreadable(error);
+      }
+    },
+    dump: (encoding) => run.dump(encoding),
+    digestInput: (encoding) => run.digestInput(encoding),
+    digestParts: (encoding) => run.digestParts(encoding),
+    scope: () => shown(run.scope()),
+    hidden: () => shown(run.hidden?.() ?? []),
+    *log(node, last) {
+      let [repeats, place] = [0, Infinity];
+      try {
+        for (const entry of run.log?.(node, last) ?? []) {
+          if (!(entry.place < place) && ++repeats > REPEATS) throw new MutantEnded(new OutOfFuel());
+          place = entry.place;
+          yield shown(entry);
+        }
+      } catch (error) {
+        throw unreadable(error);
+      }
+    },
+    holders: (node, last) => run.holders?.(node, last) ?? 0,
+    violations: () => run.violations(),
+    release: () => run.release?.(),
+  };
+}
