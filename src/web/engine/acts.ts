@@ -86,6 +86,11 @@ export function actsOfStep(run: Run, lab: Lab, onEnd?: (index: number) => void):
   return acts;
 }
 
+/** The acts of a step of a scenario. */
+export function actsIn(scenario: Scenario, step: number): Act[] {
+  return inStep(scenario, step, (run) => actsOfStep(run, scenario.lab));
+}
+
 /** The message that a node handles; null if its act has another cause. */
 export function messageOf(act: Act | undefined): MessageArrival | null {
   return act?.cause && isMessage(act.cause) ? act.cause : null;

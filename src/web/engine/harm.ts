@@ -11,13 +11,13 @@ import { shown } from "../model/drawn_logs.ts";
 import { inStep } from "./acts.ts";
 import { lostEntry } from "./lost_entry.ts";
 import type { Harm } from "./protocol.ts";
-import { differingValues, type Snapshot, snapshotOf } from "./snapshots.ts";
+import { differingValues, type Snapshot, snapshotBefore } from "./snapshots.ts";
 import { labOf, scenarioOfSubject } from "./subject.ts";
 
 /** What differs at the end of two runs. `called` names the other one. `wrong` is the value that this tells of; null if it tells of the logs. */
 export function endIn(right: Scenario, other: Scenario, called: string) {
   const { lab } = right;
-  const [ours, theirs] = [endOf(right), endOf(other)];
+  const [ours, theirs] = [snapshotBefore(right, right.steps), snapshotBefore(other, other.steps)];
   const [logs] = theirs.logs.length === 0 ? [] : inLogs(lab, ours, theirs);
   if (logs !== undefined) return { end: `${capital(called)}: ${capital(logs)}.`, wrong: null };
   const [wrong = null, ...rest] = differingValues(lab, theirs, ours);
@@ -29,12 +29,6 @@ export function endIn(right: Scenario, other: Scenario, called: string) {
     end: `${capital(called)}: ${valueInWords(lab, wrong)} (${name} is ${value} instead of ${twin}).${more}`,
     wrong,
   };
-}
-
-const endOf = (one: Scenario) => inStep(one, one.steps, (run) => snapshotOf(run, one.lab));
-
-function unsafeBug({ bugs }: Lab, name: string | null) {
-  return bugs.find(({ id, unsafe }) => unsafe && id === name?.replace(/:\d+$/, ""));
 }
 
 /** The first step that breaks an invariant, and what has happened then. */
@@ -83,7 +77,7 @@ export async function harmIn(own: Subject, bug: string): Promise<Harm | null> {
 
 /** The runs in which an unsafe bug may do its harm. */
 function harmfulRuns(lab: Lab, name: string): Subject[] {
-  const bug = unsafeBug(lab, name);
+  const bug = lab.bugs.find(({ id, unsafe }) => unsafe && id === name.replace(/:\d+$/, ""));
   if (bug === undefined) return [];
   const parameters = Object.fromEntries(new URLSearchParams(bug.unsafe_in));
   if (bug.unsafe_in) return [{ ...firstOf(lab.id), parameters }];

@@ -7,7 +7,7 @@ import { committedInWords, waitingEntries, waitingInWords } from "../../trace/co
 import { valueInWords } from "../../trace/consequences.ts";
 import { differingStep } from "../../trace/differing_step.ts";
 import { deadlineOf, leadingOf } from "../model/timeline.ts";
-import { type Act, actsOfStep, inStep, messageOf, rowOf, toldReason } from "./acts.ts";
+import { type Act, actsIn, actsOfStep, inStep, messageOf, rowOf, toldReason } from "./acts.ts";
 import { hiddenValue, inWords, reasonFor, type Stop, saidOf } from "./parting_words.ts";
 import type { ComparedSide, ComparedStep } from "./protocol.ts";
 import { hiddenApart, sidesOf, snapshotOf } from "./snapshots.ts";
@@ -17,8 +17,7 @@ const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.str
 /** Shows the first act in which two runs differ in a step. They are the same before that step. */
 export function partingIn(right: Scenario, other: Scenario, step: number): ComparedStep {
   const { lab } = right;
-  const actsIn = (scenario: Scenario) => inStep(scenario, step, (run) => actsOfStep(run, lab));
-  const [ours, theirs] = [actsIn(right), actsIn(other)];
+  const [ours, theirs] = [actsIn(right, step), actsIn(other, step)];
   const shown = (act?: Act) => [act?.cause, act?.deeds, act?.after.map((one) => rowOf(lab, one))];
   const longer = ours.length < theirs.length ? theirs : ours;
   const found = longer.findIndex((_, i) => !same(shown(ours[i]), shown(theirs[i])));
@@ -30,7 +29,7 @@ export function partingIn(right: Scenario, other: Scenario, step: number): Compa
   const stopOf = (scenario: Scenario, acts: readonly Act[], others: readonly Act[]) => {
     // A run that lacks the other's act is shown as it is before that act.
     const act = isOnlyIn(others, acts) && !isOnlyIn(acts, others) ? undefined : acts[at];
-    return inStep(scenario, step, (run) => stopAt(run, lab, act ? at : at - 1, act));
+    return stopAt(scenario, step, act ? at : at - 1, act);
   };
   const [own, twin] = [stopOf(right, ours, theirs), stopOf(other, theirs, ours)];
   const isShared = own.act !== undefined && same(own.act.cause, twin.act?.cause);
@@ -58,14 +57,14 @@ export function withCarried(shown: ComparedStep, right: Scenario, other: Scenari
 export function answersIn(right: Scenario, other: Scenario, step: number, node: number) {
   const { lab } = right;
   const [own, twin] = [right, other].map((scenario) => {
-    const acts = inStep(scenario, step, (run) => actsOfStep(run, lab));
+    const acts = actsIn(scenario, step);
     const at = acts.findIndex(
       (act) =>
         act.node === node &&
         act.cause?.kind === "delivered" &&
         messageOf(act)?.type === lab.telling?.request,
     );
-    return at < 0 ? null : inStep(scenario, step, (run) => stopAt(run, lab, at, acts[at]));
+    return at < 0 ? null : stopAt(scenario, step, at, acts[at]);
   });
   if (!own || !twin || own.cause !== twin.cause) return null;
   const compared = comparedAt(lab, step, own, twin, true);
@@ -104,18 +103,12 @@ export function hiddenParting(
   const agreed = ours.findLastIndex((row, i) => row[column] === theirs[i]?.[column]);
   if (name === undefined || agreed < 0) return null;
   const step = from + agreed;
-  const both = [right, other].map((scenario) => ({
-    scenario,
-    acts: inStep(scenario, step, (run) => actsOfStep(run, lab)),
-  }));
-  const [acts = [], twins = []] = both.map((one) => one.acts);
+  const [acts, twins] = [actsIn(right, step), actsIn(other, step)];
   const at = acts.findIndex(
     ({ after }, i) => after[node]?.[name] !== twins[i]?.after[node]?.[name],
   );
   if (at < 0) return null;
-  const [own, twin] = both.map(({ scenario, acts }) =>
-    inStep(scenario, step, (run) => stopAt(run, lab, at, acts[at])),
-  ) as [Stop, Stop];
+  const [own, twin] = [stopAt(right, step, at, acts[at]), stopAt(other, step, at, twins[at])];
   const said = [
     hiddenValue(lab, own, twin, node, name),
     hiddenValue(lab, twin, own, node, name),
@@ -154,12 +147,13 @@ function comparedAt(
   return { step, cause, handled, sides, isWithin: lab.scope.message_types.length > 0, reason };
 }
 
-/** Makes a step, and looks at the run after its act with this index. */
-function stopAt(run: Run, lab: Lab, index: number, act: Act | undefined): Stop {
+/** Looks at a run after the act with this index in a step. */
+function stopAt(scenario: Scenario, step: number, index: number, act: Act | undefined): Stop {
+  const { lab } = scenario;
   let cause: string | null = null;
   let earlier: Stop["earlier"] = [];
   let stop: Stop | undefined;
-  actsOfStep(run, lab, (ended) => {
+  const look = (run: Run, ended: number) => {
     if (ended === index - 1 && act?.cause) cause = `${inWords(lab, act.cause, { run })}.`;
     if (ended === index - 1) earlier = snapshotOf(run, lab).logs;
     if (ended !== index) return;
@@ -175,16 +169,9 @@ function stopAt(run: Run, lab: Lab, index: number, act: Act | undefined): Stop {
     const copies = new Map(
       open.flatMap(({ id }) => (run.holders ? [[id, run.holders(node, id)]] : [])),
     );
-    stop = {
-      ...snapshot,
-      act,
-      cause,
-      commits,
-      waits,
-      committed: range?.last ?? null,
-      copies,
-      earlier,
-    };
-  });
+    const committed = range?.last ?? null;
+    stop = { ...snapshot, act, cause, commits, waits, committed, copies, earlier };
+  };
+  inStep(scenario, step, (run) => actsOfStep(run, lab, (ended) => look(run, ended)));
   return stop as Stop;
 }

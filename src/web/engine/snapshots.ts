@@ -1,10 +1,10 @@
-import type { Lab, Run, ScopeValue } from "../../labs/lab.ts";
+import type { Lab, Run, Scenario, ScopeValue } from "../../labs/lab.ts";
 import type { LogEntry } from "../../labs/parts/log_entry.ts";
 import type { NodeValues } from "../../labs/parts/reasons.ts";
 import { valueInWords } from "../../trace/consequences.ts";
 import { comparedLogs } from "../model/drawn_logs.ts";
 import { deadlineOf } from "../model/timeline.ts";
-import { type Act, rowOf, valuesIn } from "./acts.ts";
+import { type Act, inStep, rowOf, valuesIn } from "./acts.ts";
 import type { ComparedSide, ComparedStep, NodeValue, Said } from "./protocol.ts";
 
 /** All nodes of a run at one moment. */
@@ -19,6 +19,9 @@ export function snapshotOf(run: Run, lab: Lab): Snapshot {
   const logs = values.map((_, node) => [...(run.log?.(node, null) ?? [])].reverse());
   return { values, logs: run.log === undefined ? [] : logs };
 }
+
+export const snapshotBefore = (scenario: Scenario, step: number): Snapshot =>
+  inStep(scenario, step, (run) => snapshotOf(run, scenario.lab));
 
 /** The values of the lab's scope that are different in the other run. */
 export function differingValues({ scope }: Lab, own: Snapshot, other: Snapshot): NodeValue[] {

@@ -26,7 +26,7 @@ import { explainedStory } from "./explained_story.ts";
 import { endIn, harmIn } from "./harm.ts";
 import { answersIn, hiddenParting, partingIn, withCarried } from "./parting.ts";
 import type { About, ComparedStep, Departure, Said } from "./protocol.ts";
-import { differingValues, sidesOf, snapshotOf } from "./snapshots.ts";
+import { differingValues, sidesOf, snapshotBefore } from "./snapshots.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
 interface WithBug extends About {
@@ -231,8 +231,6 @@ export async function comparedStep(given: AtStep): Promise<ComparedStep> {
   const right = await scenarioOfSubject(subject);
   const [{ simulated }] = await changedScenarios(right, bug);
   const { lab } = right;
-  const snapshot = (scenario: Scenario) =>
-    inStep(scenario, step + 1, (run) => snapshotOf(run, lab));
   const story = explainedStory(right, step, step);
   const inThis = ({ events }: ToldEvents) => events.filter((event) => event.step === step);
   const other = toldEvents(simulated, step);
@@ -242,7 +240,7 @@ export async function comparedStep(given: AtStep): Promise<ComparedStep> {
   const vote = votes.find((one) => !isUnheard(simulated, one, other.events)) ?? votes[0];
   const answers = vote && answersIn(right, simulated, step, vote.nodes[0] ?? -1);
   if (answers && told.every(({ event }) => event?.kind === vote.kind)) return answers;
-  const snapshots = [snapshot(right), snapshot(simulated)] as const;
+  const snapshots = [snapshotBefore(right, step + 1), snapshotBefore(simulated, step + 1)] as const;
   const values = differingValues(lab, ...snapshots);
   const said = (own: typeof ours, others: typeof ours, { steps }: Scenario): Said => {
     const named = told.flatMap((one) => (one.isRight === (own === ours) && one.event) || []);
