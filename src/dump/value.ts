@@ -152,6 +152,14 @@ export function hex(bytes: Uint8Array): string {
   return spelled(bytes, HEX);
 }
 
+/** The shortest decimal that reads back as the same 32-bit float. Nine digits are always enough. */
+export function shortestSingle(value: number): number {
+  for (let digits = 1; ; digits++) {
+    const short = Number(value.toPrecision(digits));
+    if (digits === 9 || Float32Array.of(short)[0] === value) return short;
+  }
+}
+
 /** The bytes of hex digits without separators. */
 export function bytesOfHex(digits: string): Uint8Array<ArrayBuffer> {
   const pair = (i: number): string => digits.slice(2 * i, 2 * i + 2);

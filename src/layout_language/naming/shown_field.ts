@@ -1,4 +1,4 @@
-import { hex, utf8Text } from "../../dump/value.ts";
+import { hex, shortestSingle, utf8Text } from "../../dump/value.ts";
 import { isWhole, kindOf } from "../expressions/arithmetic.ts";
 import { EnumValue, Fraction, type LayoutValue } from "../expressions/layout_value.ts";
 import type { FoundField } from "../walk/found_field.ts";
@@ -35,17 +35,8 @@ export function shownFound(found: FoundField): string {
   return bytes === null ? shownField(found.value()) : utf8Text(bytes);
 }
 
-const SINGLE = new Float32Array(1);
-const SINGLE_DIGITS = 9;
-
 /** The shortest digits that read back as the same number. */
 function shownFraction({ value, bytes }: Fraction): string {
   if (Object.is(value, -0)) return "-0";
-  if (bytes === 8 || !Number.isFinite(value)) return String(value);
-  for (let digits = 1; digits < SINGLE_DIGITS; digits++) {
-    const shorter = Number(value.toPrecision(digits));
-    SINGLE[0] = shorter;
-    if (SINGLE[0] === value) return String(shorter);
-  }
-  return String(Number(value.toPrecision(SINGLE_DIGITS)));
+  return String(bytes === 8 ? value : shortestSingle(value));
 }

@@ -32,27 +32,26 @@ export async function elsewhereOf(
   const like = await recognise(dump, REGISTRY);
   if (like === null || like.scenario === null || like.scenario.id === scenario.listed?.id)
     return [];
-  const subject = { ...firstOf(like.lab.id), scenario: like.scenario.id };
-  return [{ subject, title: nameIn(like.lab, like.scenario), bug: null }];
+  return [listedIn(like.lab, like.scenario, null)];
 }
 
-function nameIn({ name }: Lab, scenario: SuiteScenario | null): string {
-  return scenario === null ? name : `${name}, scenario ${scenario.id}`;
+function listedIn(
+  { id, name }: Lab,
+  scenario: SuiteScenario | null,
+  bug: string | null,
+): Elsewhere {
+  const title = scenario === null ? name : `${name}, scenario ${scenario.id}`;
+  return { subject: { ...firstOf(id), scenario: scenario?.id ?? null }, title, bug };
 }
 
 function questionsOf(scenario: Scenario, { certainty, ground }: Finding): Elsewhere[] {
-  if (ground.kind === "other-magic") {
-    const { lab, scenario: other } = ground;
-    const subject = { ...firstOf(lab.id), scenario: other?.id ?? null };
-    return [{ subject, title: nameIn(lab, other), bug: null }];
-  }
+  if (ground.kind === "other-magic") return [listedIn(ground.lab, ground.scenario, null)];
   if (certainty !== "proven" && certainty !== "reproduces") return [];
   switch (ground.kind) {
     case "listed-hash": {
       const { lab, scenario: other } = ground;
-      const subject = { ...firstOf(lab.id), scenario: other.id };
       const bug = lab === scenario.lab ? nameOfScenario({ listed: other, query: [] }) : null;
-      return [{ subject, title: nameIn(lab, other), bug }];
+      return [listedIn(lab, other, bug)];
     }
     case "other-scenarios":
       return ground.found.map(({ what, scenario: other }) => ({

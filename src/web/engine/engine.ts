@@ -1,4 +1,4 @@
-import { areEqual } from "../../dump/bytes.ts";
+import { countDifferences } from "../../dump/bytes.ts";
 import { endsEarly, readingFault } from "../../dump/fields.ts";
 import { type Findings, judge, judgeFurther, type Stage } from "../../judge/judge.ts";
 import { submissionOf } from "../../judge/submission.ts";
@@ -285,19 +285,13 @@ function wrongDumpOf(
   for (const { id, kind } of lab.bugs) {
     if (kind !== "protocol") continue;
     const bytes = run({ bugs: [{ bug: id, variant: 0 }] });
-    if (areEqual(bytes, dump)) continue;
-    const score = differingBytes(bytes, dump);
-    if (best === null || score < best.score) best = { bytes, score };
+    // A missing or extra byte counts twice.
+    const score = countDifferences(bytes, dump) + Math.abs(bytes.length - dump.length);
+    if (score > 0 && (best === null || score < best.score)) best = { bytes, score };
   }
   if (best !== null) return best.bytes;
   const bytes = dump.slice();
   const middle = bytes.length >> 1;
   bytes[middle] = (bytes[middle] as number) ^ 1;
   return bytes;
-}
-
-function differingBytes(a: Uint8Array, b: Uint8Array): number {
-  let count = Math.abs(a.length - b.length) * 2;
-  for (let i = 0; i < Math.min(a.length, b.length); i++) if (a[i] !== b[i]) count++;
-  return count;
 }

@@ -3,6 +3,7 @@ import type { LogEntry } from "../../labs/parts/log_entry.ts";
 import { capital } from "../../labs/parts/narration.ts";
 import type { Consequence } from "../../trace/consequences.ts";
 import { type ToldEvent, toldEvents } from "../../trace/told_events.ts";
+import { leadingOf } from "../model/timeline.ts";
 import { inStep, valuesIn } from "./acts.ts";
 import type { Harm } from "./protocol.ts";
 
@@ -91,9 +92,9 @@ const isSame = (a: LogEntry, b: LogEntry): boolean =>
 
 /** By place: who committed an entry first, and what each node has after `tick` and since when. `leaders` lead the latest term. */
 function watched(scenario: Scenario, tick: number) {
-  const { columns, state, reign } = scenario.lab.scope;
-  const [role = 0, term = 0] = [state, reign?.column].map((one) =>
-    columns.findIndex(({ name }) => name === one),
+  const { scope } = scenario.lab;
+  const [role = 0, term = 0] = [scope.state, scope.reign?.column].map((one) =>
+    scope.columns.findIndex(({ name }) => name === one),
   );
   return inStep(scenario, 0, (run) => {
     const commits = new Map<number, Holding>();
@@ -117,9 +118,7 @@ function watched(scenario: Scenario, tick: number) {
       }
       before = rows;
     }
-    const leading = [...run.scope().entries()].filter(
-      ([, row]) => row[role] === columns[role]?.values?.at(-1),
-    );
+    const leading = [...run.scope().entries()].filter(([, row]) => row[role] === leadingOf(scope));
     const latest = Math.max(...leading.map(([, row]) => Number(row[term])));
     const leaders = leading.flatMap(([node, row]) => (Number(row[term]) === latest ? node : []));
     return { commits, held, leaders };

@@ -1,5 +1,5 @@
 import { utf8Bytes } from "../../dump/utf8_bytes.ts";
-import { decodeValue, isNumberType, isTextType } from "../../dump/value.ts";
+import { bytesOfHex, decodeValue, isNumberType, isTextType } from "../../dump/value.ts";
 import type { Sides } from "../engine/protocol.ts";
 import { cellOf, cellsOf, runAt, spanOf } from "./columns.ts";
 import { cellsOfField } from "./differences.ts";
@@ -35,8 +35,7 @@ export function readQuery(
       if (!/^([0-9a-f]{2})+$/i.test(digits)) {
         return { fault: "expected two hex digits for each byte, such as 05 00" };
       }
-      const bytes = (digits.match(/../g) ?? []).map((pair) => Number.parseInt(pair, 16));
-      return { kind: "bytes", bytes: Uint8Array.from(bytes) };
+      return { kind: "bytes", bytes: bytesOfHex(digits) };
     }
     case "text":
       return text === "" ? { fault: "expected text" } : { kind: "bytes", bytes: utf8Bytes(text) };

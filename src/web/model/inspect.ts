@@ -1,3 +1,5 @@
+import { shortestSingle } from "../../dump/value.ts";
+
 /** Reads the first bytes as numbers and as text. A value is "" if there are too few bytes. */
 export function inspect(bytes: Uint8Array): { name: string; value: string }[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -12,8 +14,8 @@ export function inspect(bytes: Uint8Array): { name: string; value: string }[] {
     ["i32le", 4, () => view.getInt32(0, true)],
     ["u64le", 8, () => view.getBigUint64(0, true)],
     ["u64be", 8, () => view.getBigUint64(0)],
-    ["f32le", 4, () => shortest(view.getFloat32(0, true))],
-    ["f32be", 4, () => shortest(view.getFloat32(0))],
+    ["f32le", 4, () => shortestSingle(view.getFloat32(0, true))],
+    ["f32be", 4, () => shortestSingle(view.getFloat32(0))],
     ["f64le", 8, () => view.getFloat64(0, true)],
     ["f64be", 8, () => view.getFloat64(0)],
     ["text", 1, () => Array.from(bytes, characterOf).join("")],
@@ -31,15 +33,6 @@ export function alignedAround(dump: Uint8Array, at: number): ReturnType<typeof i
     const found = inspect(dump.subarray(from, from + size)).find(({ name }) => name === type);
     return from === at || !found?.value ? [] : { name: `${type} at ${from}`, value: found.value };
   });
-}
-
-/** The shortest decimal that gives the same 32-bit float. */
-function shortest(value: number): number {
-  for (let digits = 1; digits < 9; digits++) {
-    const short = Number(value.toPrecision(digits));
-    if (Math.fround(short) === value) return short;
-  }
-  return value;
 }
 
 /** Shows printable ASCII as it is, any other byte as a dot, and a gap as a space. */
