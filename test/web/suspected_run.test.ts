@@ -492,6 +492,11 @@ describe("a single change that gives values which no program has", () => {
     expect(JSON.stringify(shown)).not.toMatch(/undefined|NaN|\d{9}/);
   });
 
+  test("says that a node without a leader follows nobody", async () => {
+    const { said } = await parting("zab", "A", "node.Node.follow:statement-left-out:0rjc2xl");
+    expect(said[2]).toBe("Node 0 tells node 1 that it follows nobody.");
+  });
+
   test("has a question mark in their place", async () => {
     const { said } = await parting(
       "paxos",

@@ -119,6 +119,8 @@ export const telling: Telling = {
       case "LookForLeader":
         return `tells ${to} that it votes for ${candidate === from ? "itself" : `node ${candidate}`}`;
       case "Vote":
+        // Only with a bug.
+        if (leader === -1) return `tells ${to} that it follows nobody`;
         return `tells ${to} that it ${leader === from ? "leads" : `follows node ${leader}`}`;
       case "NewEpoch":
         // Once a majority has accepted the epoch, those that are late are asked.
