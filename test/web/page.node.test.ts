@@ -48,12 +48,14 @@ describe("a dropped listing of events", () => {
       .toBe(
         `MISMATCH Your listing, line ${at + 1}: in tick 4 node 2 sends NewEpoch to node 0, and its epoch is 2, expected 1.`,
       );
+    await page.getByRole("heading", { name: "Look at how a node handles Vote." }).waitFor();
+    await expect.poll(() => textOf(page.locator(".act .wrong mark"))).toBe("epoch 2");
+    await page.getByText("The raw lines, and the state before").click();
     await expect.poll(() => textOf(row(page, "expected"))).toContain('NewEpoch {"epoch":1,');
     await expect.poll(() => textOf(row(page, "actual"))).toContain('NewEpoch {"epoch":2,');
     await expect.poll(() => textOf(row(page, "wrong"))).toBe("contents.epoch is 2, expected 1");
     await expect.poll(() => textOf(row(page, "rule"))).toBe('zab.md, "Vote{l}"');
-    await page.locator(".read-rule blockquote", { hasText: "become_leader" }).waitFor();
-    await page.getByText("The state and the events before").click();
+    await page.locator(".read-rule .broken", { hasText: "Broadcast NewEpoch" }).waitFor();
     await page.locator(".events dd", { hasText: "vote_view 0:" }).waitFor();
     await expect.poll(() => textOf(page.locator(".held"))).toContain("events.txt");
     expect(requests.filter((url) => !/\/assets\/|\/zab\.txt$/.test(url))).toEqual([]);

@@ -84,7 +84,7 @@ describe("a listing of events", () => {
   test("has no cause if no change gives its first wrong line, and none if it only ends early", async () => {
     const text = linesOf(right);
     const wrong = await told(text.replace('"last_index":0', '"last_index":77'));
-    expect(wrong).toMatchObject({ causes: [], partial: null, word: "RequestVote{" });
+    expect(wrong).toMatchObject({ causes: [], partial: null });
     const cut = await told(text.slice(0, text.indexOf("\n", 500) + 1));
     expect(cut).toMatchObject({ verdict: "truncated", causes: [], partial: null });
   });
@@ -94,14 +94,15 @@ test("a timer that isn't reset leads to the message that should have reset it", 
   const long = { ...subject, parameters: { ...parameters, rounds: "600" } };
   const [{ scenario }] = await changedScenarios(await scenarioOfSubject(long), "append-no-reset");
   const listing = utf8Bytes([...listedEvents(scenario, wholeRun(scenario))].join(""));
-  const { act, tick, reason } = await toldEventListing({
+  const { act, tick } = await toldEventListing({
     subject: long,
     listing,
     diagnoses: false,
   });
   expect(act?.tick).toBeLessThan(tick - 100);
-  expect(reason).toContain(`did not reset it in tick ${act?.tick}`);
-  expect(act?.words).toMatch(/^Node 1 .*\. Node 0 sends node 1/);
+  expect(act?.heading).toBe("Look at how a follower handles AppendEntries.");
+  expect(act?.right?.sentence).toMatch(/^Restarts its election timer/);
+  expect(act?.own.sentence).toContain(`did not reset it in tick ${act?.tick}`);
 });
 
 test("a missing message that reads like the next one is named with its values", async () => {

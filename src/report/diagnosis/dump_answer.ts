@@ -131,17 +131,12 @@ export function listingAnswer(
   };
 }
 
-/** Answers for a listing that no cause gives. `reason` says what is wrong in it, and `act` what a right run does instead. */
-export function unknownAnswer(
-  reason: string | null,
-  act: { readonly tick: number; readonly words: string } | null,
-  step_name: string,
-): Answer {
+/** Answers for a listing of digests that no cause gives. `reason` says what is wrong in it. */
+export function unknownAnswer(reason: string | null): Answer {
   if (reason === null) return { heading: "No cause was found.", causes: [], hint: null };
-  const rows: AnswerRow[] = act?.words
-    ? [[`A right run in ${step_name} ${act.tick}`, act.words]]
-    : [];
-  rows.push(["", "This is read from your listing. No bug that was tried gives it."]);
+  const rows: AnswerRow[] = [
+    ["", "This is read from your listing. No bug that was tried gives it."],
+  ];
   const cause = { label: "likely", title: `${capital(reason)}.`, name: null, rows, finding: null };
   return { heading: null, causes: [cause], hint: null };
 }

@@ -68,7 +68,7 @@ function suspectIn(
 }
 
 /** Leaves out the items that a list has for other roles: `- **Leader**: …`, with their indented lines. */
-function forRole(read: ReadRules, role: string): ReadRules {
+export function forRole(read: ReadRules, role: string): ReadRules {
   const known = new Map<string, RuleText[]>();
   const own = (rule: RuleText): RuleText => {
     if (rule.section !== "on_tick") return rule;
@@ -209,7 +209,11 @@ function unitsOf(reference: string, read: ReadRules): RuleText[] {
 }
 
 /** From a section over the procedures that it calls to the nearest rule that has a word; null if none has. */
-function chainTo(reference: string, word: string, read: ReadRules): readonly RuleText[] | null {
+export function chainTo(
+  reference: string,
+  word: string,
+  read: ReadRules,
+): readonly RuleText[] | null {
   const units = unitsOf(reference, read);
   const has = ({ lines }: RuleText): boolean => lines.some((line) => hasWord(line, [word]));
   // A procedure says more than the table of the fields.
@@ -246,7 +250,7 @@ function isHandler({ section }: RuleText): boolean {
   return section.endsWith("}");
 }
 
-function isCalledIn(text: string, name: string | null): boolean {
+export function isCalledIn(text: string, name: string | null): boolean {
   return name !== null && new RegExp(`\`${name}\\b`).test(text);
 }
 

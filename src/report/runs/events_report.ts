@@ -3,6 +3,7 @@ import type { EventCause } from "../../events/event_cause.ts";
 import type { EventDifference } from "../../events/event_comparator.ts";
 import { differingMembers, type EventRecord } from "../../events/event_lines.ts";
 import type { EventsAfter } from "../../events/remaining_events.ts";
+import { valueClues } from "../../events/value_clues.ts";
 import type { EventsFindings } from "../../judge/judge_events.ts";
 import type { Lab, Scenario, ScopeColumn } from "../../labs/lab.ts";
 import { LIMITS } from "../../limits.ts";
@@ -15,6 +16,7 @@ import { blocksOf, labelled, rowLine, type ToldRow } from "../words/labelled.ts"
 import { plural } from "../words/plural.ts";
 import { versionsInWords } from "../words/versions_words.ts";
 import {
+  cluesInWords,
   eventCauseInWords,
   FOUNDATIONS,
   foundationInWords,
@@ -230,8 +232,15 @@ export function renderEventsReport({ lab }: Scenario, report: EventsReport): str
   const lines = `${plural(listing.lines, "line")}; the first ${listing.agreeing_lines} are right, then ${afterwards(lab, first)}`;
   const rule = ruleOf(first);
   const rules = labelled(RULE, rule, ...sectionAddresses([rule], reproduce.curl));
+  const found = valueClues(lab, first, first.state[Number(first.expected?.["from"])]);
+  const clues = cluesInWords(lab, first, found, `before ${lab.step_name} ${first.tick}`);
   return `${head}${blocksOf([
-    [...wrong.map(rowLine), ...rules, ...labelled("rerun", reproduce.program, reproduce.curl)],
+    [
+      ...wrong.map(rowLine),
+      ...labelled("clues", ...clues),
+      ...rules,
+      ...labelled("rerun", reproduce.program, reproduce.curl),
+    ],
     around.map(rowLine),
     [...labelled("lines", lines), ...labelled("versions", versionsInWords(versions))],
   ])}`;
@@ -262,7 +271,6 @@ export function eventsTold(
   report: EventsReport,
 ): {
   readonly sentence: string;
-  readonly reason?: string | null;
   readonly rows: readonly ToldRow[];
 } {
   const { first_difference: first } = report;
@@ -270,15 +278,7 @@ export function eventsTold(
   const sentence = `Your listing, ${first.line === null ? "at its end" : `line ${first.line}`}: ${wrongEventIn(lab, first)}.`;
   const { wrong, around } = toldRows(lab, first);
   const rule = { label: RULE, text: ruleOf(first), isSection: true };
-  const { by, event: handled } = first.cause;
-  // The page folds the events before, so the values that decide would be hidden.
-  const message = by === "message" && handled !== null && first.foundation === null;
-  const values = message ? [{ label: "message", text: recordInWords(lab, handled) }] : [];
-  const reason =
-    first.timer && first.foundation === null
-      ? `the timer is wrong: ${timerInWords(lab, first.timer)}`
-      : null;
-  return { sentence, reason, rows: [...wrong, ...values, rule, ...around] };
+  return { sentence, rows: [...wrong, rule, ...around] };
 }
 
 /** What the program does wrong, as a clause. */

@@ -1,6 +1,7 @@
 import type { EventCause } from "../../events/event_cause.ts";
 import { type EventRecord, LISTED_MESSAGES } from "../../events/event_lines.ts";
 import type { TimerCause } from "../../events/timer_cause.ts";
+import type { ValueClue } from "../../events/value_clues.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Arrived, FoundationFault } from "../../labs/parts/events.ts";
 import { kindOf, type LabEvent } from "../../labs/parts/events.ts";
@@ -67,10 +68,33 @@ export function timerInWords(
   }
 }
 
-function doingInWords(row: string, { by, event }: EventCause): string {
+/** What a node did, after "when it". */
+export function doingInWords(row: string, { by, event }: EventCause): string {
   if (by === "message") return `handled ${event?.["type"]} of ${row} ${event?.["from"]}`;
   if (by === "command") return "proposed a command";
   return by === "timer" ? `saw its ${event?.["timer"]} timer run out` : "acted by itself";
+}
+
+/** The facts about a wrong value, each as a sentence without a full stop. `when` is the moment of the node's state. */
+export function cluesInWords(
+  { scope }: Words,
+  { cause, members }: { cause: EventCause; members: readonly { member: string }[] },
+  clues: readonly ValueClue[],
+  when: string,
+): string[] {
+  const member = members[0]?.member.replace(/^contents\./, "");
+  const equal = (kind: "message" | "state", whose: string): string[] => {
+    const places = clues.flatMap((one) => (one.kind === kind ? [one] : []));
+    const names = places.map(({ name }) => name).join(" and ");
+    return places.slice(0, 1).map(({ value }) => `your ${value} equals ${names} of ${whose}`);
+  };
+  return [
+    ...clues.flatMap((one) =>
+      one.kind === "off" ? `your value for ${member} is 1 too ${one.by > 0 ? "high" : "low"}` : [],
+    ),
+    ...equal("message", `the incoming ${cause.event?.["type"]}`),
+    ...equal("state", `a right ${scope.row_name} ${when}`),
+  ];
 }
 
 /** The rules below the protocol, which all labs share. */

@@ -1,5 +1,5 @@
 import { changedScenarios } from "../../diagnose/changed_scenario.ts";
-import { diagnoseEvents, type SeenEvents } from "../../diagnose/diagnose_events.ts";
+import { diagnoseEvents } from "../../diagnose/diagnose_events.ts";
 import { digestsOf } from "../../digests/digests.ts";
 import { wholeRun } from "../../digests/listing_comparator.ts";
 import { areEqual } from "../../dump/bytes.ts";
@@ -14,12 +14,7 @@ import { isOnlyCause } from "../../report/diagnosis/diagnosis_text.ts";
 import { diagnosisDocument, findingDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import { dumpCauses } from "../../report/diagnosis/dump_causes.ts";
 import { runInWords } from "../../report/runs/asked_run.ts";
-import {
-  type EventDifferenceDocument,
-  eventsReport,
-  eventsTold,
-  renderEventsReport,
-} from "../../report/runs/events_report.ts";
+import { eventsReport, eventsTold, renderEventsReport } from "../../report/runs/events_report.ts";
 import {
   listingReport,
   listingTold,
@@ -35,6 +30,7 @@ import { explainedStory } from "./explained_story.ts";
 import { inWords } from "./parting_words.ts";
 import type { About, RightStep, ToldListing } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
+import { wrongAct } from "./wrong_act.ts";
 
 interface Listed extends About {
   readonly listing: Uint8Array;
@@ -48,10 +44,8 @@ export async function toldEventListing({
   diagnoses,
 }: Listed): Promise<ToldListing> {
   const scenario = await scenarioOfSubject(subject);
-  const lines: SeenEvents["lines"][number][] = [];
-  const onEvent = (event: EventRecord) => {
-    if (diagnoses) lines.push([JSON.stringify(event), Number(event["tick"])]);
-  };
+  const events: EventRecord[] = [];
+  const onEvent = (event: EventRecord) => void events.push(event);
   const options = { mostLines: UNBOUNDED, onEvent };
   const findings = await judgeEvents(
     scenario,
@@ -63,15 +57,14 @@ export async function toldEventListing({
   const { verdict, first_difference: first } = report;
   const tick = first?.tick ?? null;
   const isSought = diagnoses && verdict === "mismatch" && tick !== null;
-  const found = isSought ? await diagnoseEvents(scenario, { lines, wrong: tick }) : null;
+  const lineOf = (one: EventRecord) => [JSON.stringify(one), Number(one["tick"])] as const;
+  const found = isSought
+    ? await diagnoseEvents(scenario, { lines: events.map(lineOf), wrong: tick })
+    : null;
   return {
     ...{ verdict, tick, run: runInWords(scenario), report: renderEventsReport(scenario, report) },
     ...eventsTold(scenario, report),
-    act: first && rightAct(scenario, first),
-    word:
-      first?.kind !== "additional" && first?.expected?.["kind"] === "sent"
-        ? `${first.expected["type"]}{`
-        : "",
+    act: first && wrongAct(scenario, first, events),
     ...causeIn(found && diagnosisDocument(scenario.lab, found)),
   };
 }
@@ -98,35 +91,6 @@ export async function toldDigests({ subject, listing, diagnoses }: Listed): Prom
     reason: first && findings.account && (await standstill(scenario, first)),
     right: findings.account && rightStep(scenario, findings.account),
     partial: isOpen ? await partialCause(scenario, listing, first) : null,
-  };
-}
-
-/** Finds what a right run does with the message that the program handles wrongly. If a timer is wrong, that may be long before the timer runs out. */
-function rightAct(
-  scenario: Scenario,
-  first: EventDifferenceDocument,
-): NonNullable<ToldListing["act"]> | null {
-  const { lab } = scenario;
-  const { by, event } = (first.foundation === null && first.timer?.cause) || first.cause;
-  if (by !== "message" || event === null) return null;
-  const tick = Number(event["tick"]);
-  const acts = inStep(scenario, tick, (run) => actsOfStep(run, lab));
-  const act = acts.find((one) => messageOf(one)?.seq === event["seq"]);
-  if (act === undefined) return null;
-  const told = explainedStory(scenario, tick, tick).events.filter(({ step }) => step === tick);
-  const at = told.findIndex(({ messages }) => messages.some(({ seq }) => seq === event["seq"]));
-  const [deed] = act.deeds;
-  // An event of the node's own, such as its election, tells more than the message that causes it.
-  const kinds = act.deeds.map(({ kind }) => kind);
-  const own = told.findLastIndex(
-    ({ kind, nodes }) => kinds.includes(kind) && nodes.includes(act.node),
-  );
-  const shown = own < 0 ? at : own;
-  const answer = deed === undefined ? [] : `${inWords(lab, deed, { act })}.`;
-  return {
-    tick,
-    event: shown > 0 ? shown : null,
-    words: [told[at]?.sentence ?? [], answer].flat().join(" "),
   };
 }
 

@@ -12,12 +12,13 @@ import { type CausesLeft, runnableIn } from "../../../report/diagnosis/dump_caus
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { plural } from "../../../report/words/plural.ts";
 import type { HeldListing, LabSummary, RightStep, ToldListing } from "../../engine/protocol.ts";
-import { ReadRule } from "../parts/read_rule.tsx";
+import { ReadRule, ReadSteps } from "../parts/read_rule.tsx";
 import { SectionLink } from "../parts/rule_text.tsx";
 import { Causes, Left } from "./causes.tsx";
 import { Explain, Next, RunOfCause } from "./next_step.tsx";
 import { Rows, ValueTable, Verdict } from "./report.tsx";
 import type { EarlierDump } from "./verification.ts";
+import { ActCompared, ActPictured } from "./wrong_act.tsx";
 
 /** The result for a listing: its first wrong line, the cause, and what the right run does there. */
 export function ListingResult({
@@ -34,7 +35,6 @@ export function ListingResult({
     isOnly,
     right = null,
     partial,
-    word = "",
     act = null,
   },
   left,
@@ -67,18 +67,21 @@ export function ListingResult({
     bug === null || !isDone ? null : { subject, bug, sha256: null, field: null, isFirst: true };
   const isOpen = isDone && causes.length === 0 && earlier === undefined;
   const rivals = isOwn ? causes : (left?.left ?? []);
-  // A wrong event comes with its rule. The rows after that are background.
-  const ruled = rows.findIndex(({ isSection }) => isSection);
-  const section = rows[ruled]?.text;
-  const quoted = section ?? right?.section;
-  const linesOf = (some: typeof rows) => (
+  const isUnknown = isOpen && partial === null;
+  const lines = (
     <Rows
       kind="note events"
-      rows={some.map(({ label, text, isSection }) => [
+      rows={rows.map(({ label, text, isSection }) => [
         label,
         isSection ? <SectionLink key={text} section={text} /> : text,
       ])}
     />
+  );
+  const folded = (
+    <details>
+      <summary>{act === null ? "The wrong lines" : "The raw lines, and the state before"}</summary>
+      {lines}
+    </details>
   );
   const state = {
     ...EMPTY_STATE,
@@ -93,79 +96,90 @@ export function ListingResult({
       See the right run in {lab.step_name} {state.tick}
     </a>
   );
+  const ofEarlier = left !== null && (
+    <Left
+      answer={earlierAnswer(left, null, lab.effects, !isOwn || causes.length === 0)}
+      lab={lab.id}
+    />
+  );
   const why = (
     <div>
       {isOwn && tick !== null && (
         <Causes
-          answer={isOpen && partial === null ? unknownAnswer(reason, act, lab.step_name) : answer}
+          answer={isUnknown ? unknownAnswer(reason) : answer}
           lab={lab.id}
           isWorking={isDiagnosing}
           onChosen={setChosen}
         />
       )}
-      {left !== null && (
-        <Left
-          answer={earlierAnswer(left, null, lab.effects, !isOwn || causes.length === 0)}
-          lab={lab.id}
-        />
-      )}
-      {isOpen && partial === null && quoted != null && (
+      {ofEarlier}
+      {isUnknown && right?.section != null && (
         <ReadRule
-          key={quoted}
+          key={right.section}
           isOpen
           lab={lab.id}
-          finding={{ kind: "protocol", bug: null, changes: [{ section: quoted, word }] }}
+          finding={{ kind: "protocol", bug: null, changes: [{ section: right.section, word: "" }] }}
         />
       )}
       {isOpen && <Explain lab={lab} label="Next" />}
     </div>
   );
-  const wrongLines =
-    right === null ? (
-      <div>
-        {linesOf(section === undefined ? rows : rows.slice(0, ruled + 1))}
-        {section !== undefined && (
-          <details>
-            <summary>The state and the events before</summary>
-            {linesOf(rows.slice(ruled + 1))}
-          </details>
-        )}
-        {button && <p>{button}</p>}
-        {children}
-      </div>
-    ) : (
-      <div>
+  const wrongLines = (
+    <div>
+      {act !== null && <ActCompared {...{ lab, act }} />}
+      {right !== null && (
         <RightRun right={right} step={`${lab.step_name} ${tick}`}>
           {button}
         </RightRun>
-        {tick === 0 && right.changes_total === 0 && (
-          <p>Check how your program sets up its state, and how it writes it.</p>
-        )}
-        <details>
-          <summary>The wrong lines</summary>
-          {linesOf(rows)}
-        </details>
-        {children}
-      </div>
-    );
+      )}
+      {tick === 0 && right?.changes_total === 0 && (
+        <p>Check how your program sets up its state, and how it writes it.</p>
+      )}
+      {act === null && right === null ? lines : folded}
+      {right === null && button && <p>{button}</p>}
+      {children}
+    </div>
+  );
   return (
     <>
       <Verdict verdict={verdict}>{sentence}</Verdict>
       <div class="note meaning">
-        {reason !== null && isDone && !(isOpen && partial === null) && <b>{capital(reason)}.</b>}
+        {reason !== null && isDone && !isUnknown && <b>{capital(reason)}.</b>}
         {question}
       </div>
-      {tick !== null ? (
+      {tick === null ? (
+        <>
+          {lines}
+          {left !== null && why}
+          {children}
+        </>
+      ) : isUnknown && act !== null ? (
+        <>
+          <div class="why" aria-busy={false}>
+            <div>
+              <h3 class="act-heading">{act.heading}</h3>
+              <ActCompared {...{ lab, act }} />
+              {verdict === "mismatch" && (
+                <p class="hint">Assay found no known bug that gives your listing.</p>
+              )}
+              {ofEarlier}
+              {folded}
+              <Explain lab={lab} label="Next" />
+              {children}
+            </div>
+            <div class="rules-of-act">
+              {act.rules.map((sought) => (
+                <ReadSteps key={JSON.stringify(sought)} sought={sought} />
+              ))}
+            </div>
+          </div>
+          <ActPictured {...{ lab, act }}>{button}</ActPictured>
+        </>
+      ) : (
         <div class="why" aria-busy={isDiagnosing}>
           {why}
           {wrongLines}
         </div>
-      ) : (
-        <>
-          {linesOf(rows)}
-          {left !== null && why}
-          {children}
-        </>
       )}
       {asked !== null && (
         <RunOfCause
