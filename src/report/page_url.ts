@@ -256,6 +256,12 @@ export function besideOf(
   );
 }
 
+/** Whether two subjects have the same link. */
+export function isSameRun(a: Subject | null, b: Subject | null): boolean {
+  const textOf = (subject: Subject | null) => fragmentOf({ ...EMPTY_STATE, subject });
+  return textOf(a) === textOf(b);
+}
+
 /** Says that a link doesn't hold its dump whole; null if it does, or if it doesn't tell the size. */
 function cutInWords(size: string | undefined, dump: string | undefined): string | null {
   if (size === undefined) return null;

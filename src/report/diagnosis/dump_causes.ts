@@ -136,8 +136,9 @@ export interface ClosestBug {
 export interface CausesLeft {
   readonly left: readonly DumpCause[];
   readonly out: readonly string[];
-  /** The run of the wrong dump, if the evidence is a later dump: `scenario K02`. */
+  /** The run of the wrong dump, if the evidence is later dumps: `scenario K02`. */
   readonly earlier: string | null;
+  readonly isAfterSeveral?: boolean;
   /** The scenarios of the dumps that were checked before, if these are the evidence; null for a run with other flags. */
   readonly passed: readonly (string | null)[];
   /** How many different bugs and changes fit, if all were tried. */
@@ -204,7 +205,8 @@ export function closestInWords({ title, gives, wrong, spoils }: ClosestBug): str
 const NAMED_DUMPS = 3;
 
 /** Says how many causes are left. One that is left may be narrower than any before, so the numbers need not add up. */
-export function leftInWords({ left, out, earlier, passed, closest }: CausesLeft): string {
+export function leftInWords(found: CausesLeft): string {
+  const { left, out, earlier, passed, closest, isAfterSeveral } = found;
   if (closest !== undefined)
     return `No cause that was tried gives all your ${passed.length + 1} dumps.`;
   const unchanged = "If your program is unchanged,";
@@ -220,10 +222,13 @@ export function leftInWords({ left, out, earlier, passed, closest }: CausesLeft)
   const [by, dump] =
     earlier === null
       ? ["This listing", "your dump"]
-      : [`${unchanged} this dump`, `your dump of ${earlier}`];
+      : [
+          `${unchanged} this ${isAfterSeveral ? "set of dumps" : "dump"}`,
+          `your dump of ${earlier}`,
+        ];
   if (left.length > 0 && out.length > 0)
     return `${by} leaves ${plural(left.length, "cause")} of ${dump}.`;
   const [of, fits] = [left.length + out.length, left.length > 0];
-  if (of === 1) return `${by} ${fits ? "fits" : "doesn't fit"} the cause of ${dump}.`;
-  return `${by} fits ${fits ? "each" : "none"} of the ${of} causes of ${dump}.`;
+  if (fits) return `${by} fits ${of === 1 ? "the cause" : `each of the ${of} causes`} of ${dump}.`;
+  return `${by} doesn't fit the tested forms of the ${of === 1 ? "cause" : "causes"} of ${dump}.`;
 }

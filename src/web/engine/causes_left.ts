@@ -27,10 +27,10 @@ export const UNBOUNDED = Number.POSITIVE_INFINITY;
 /** The number of a variant in the name of a known bug (changed_scenario.ts). */
 const VARIANT = /:\d+(?=\+|$)/g;
 
-/** A listing of the same run, a later dump of another run, or earlier dumps that were right. */
+/** A listing of the same run, later dumps of other runs, or earlier dumps that were right. */
 type Evidence =
   | Pick<HeldListing, "of" | "listing">
-  | { readonly later: SeenDump }
+  | { readonly later: readonly SeenDump[] }
   | { readonly passed: readonly SeenDump[] };
 
 /** Finds out which causes of a wrong dump also fit other evidence, and what can tell these apart. */
@@ -38,7 +38,7 @@ export async function causesLeft(given: EarlierCauses & Evidence): Promise<Cause
   const scenario = await scenarioOfSubject(given.subject);
   const { lab } = scenario;
   const passed = "passed" in given ? given.passed : [];
-  const dumps = "later" in given ? [given.later] : passed;
+  const dumps = "later" in given ? given.later : passed;
   const giving = async ({ subject, sha256 }: SeenDump, names: readonly string[]) =>
     runsGiving(await scenarioOfSubject(subject), { title: "", names }, sha256);
   /** Those variants that give everything. */
@@ -88,6 +88,7 @@ export async function causesLeft(given: EarlierCauses & Evidence): Promise<Cause
     left,
     out,
     earlier,
+    isAfterSeveral: dumps.length > 1,
     passed: passed.map(({ subject }) => subject.scenario),
     command: scenario.command,
     next,

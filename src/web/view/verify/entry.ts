@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { EMPTY_STATE, firstOf, fragmentOf, type Subject } from "../../../report/page_url.ts";
+import { firstOf, isSameRun, type Subject } from "../../../report/page_url.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 
 /** The parameters of a submission while the user types them. Nothing is checked until "Check" is pressed. */
@@ -83,7 +83,9 @@ export function useEntry({
       const latest = kept.current?.given === given ? kept.current : null;
       const next = named(latest?.subject ?? shown, scenarios);
       put(
-        asked === null && isSame(next, subject) ? null : { given, subject: next, before: answer },
+        asked === null && isSameRun(next, subject)
+          ? null
+          : { given, subject: next, before: answer },
       );
       choose(next);
     },
@@ -95,9 +97,4 @@ function named(subject: Subject, scenarios: LabSummary["scenarios"]): Subject {
     JSON.stringify(Object.entries(parameters).sort());
   const same = subject.scenario ?? scenarios.find((one) => textOf(one) === textOf(subject))?.id;
   return same === undefined ? subject : { ...subject, scenario: same, parameters: {} };
-}
-
-export function isSame(a: Subject, b: Subject): boolean {
-  const textOf = (subject: Subject) => fragmentOf({ ...EMPTY_STATE, subject });
-  return textOf(a) === textOf(b);
 }

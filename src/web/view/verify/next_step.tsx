@@ -11,7 +11,7 @@ import { useSettled } from "../explore/explore_hooks.ts";
 import { CopyLine } from "../parts/copy.tsx";
 import { useLoaded } from "../parts/lazy.ts";
 import { useAwaitedScenario } from "./submission.ts";
-import { seenScenarios } from "./verification.ts";
+import { DUMPS } from "./verification.ts";
 
 /** A wrong dump after the search for its causes. */
 export interface Diagnosed {
@@ -142,7 +142,7 @@ export function Next({
 
 export function nextOf({ report, lab, elsewhere }: Diagnosed): NextAction {
   if (elsewhere.length === 0)
-    return nextAction(report, whyOf(report), lab.scenarios, seenScenarios(lab.id));
+    return nextAction(report, whyOf(report), lab.scenarios, DUMPS.scenariosOf(lab.id));
   return {
     text: "This dump may be from another run. Check your scenario and parameters.",
     command: null,

@@ -8,6 +8,7 @@ import {
   EMPTY_STATE,
   firstOf,
   guessIn,
+  isSameRun,
   type PageState,
   type Subject,
   TABS,
@@ -124,7 +125,7 @@ export function useSubmission(
     },
     [change],
   );
-  const own = isSame(subject, chosen.current) ? subject : null;
+  const own = isSameRun(subject, chosen.current) ? subject : null;
   const takeHash = useCallback(
     (text: string) => {
       const hash = hashInText(text);
@@ -266,7 +267,7 @@ export function useSubmission(
     follow(next) {
       const isGuess = recognised !== null && recognised !== "unknown";
       const isOwn =
-        isSame(next.subject, shown) || (isGuess && isSame(next.subject, recognised.subject));
+        isSameRun(next.subject, shown) || (isGuess && isSameRun(next.subject, recognised.subject));
       // The links between the tabs leave out the guess, but it stays one.
       const guess =
         next.guess ?? (next.tab === tab ? null : guessIn({ ...next, guess: state.guess }));
@@ -406,10 +407,6 @@ function linked(dump: Uint8Array): Uint8Array | null {
 
 function begins(dump: Uint8Array, magic: string | null): boolean {
   return magic !== null && [...magic].every((letter, i) => letter.charCodeAt(0) === dump[i]);
-}
-
-function isSame(a: Subject | null, b: Subject | null): boolean {
-  return JSON.stringify(a) === JSON.stringify(b);
 }
 
 /** The last dump, kept for its name, because the address only holds its bytes. */

@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { type CausesLeft, dumpCauses, whyOf } from "../../../report/diagnosis/dump_causes.ts";
-import { besideOf, firstOf, type Subject } from "../../../report/page_url.ts";
+import { isSameRun, type Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import type { Result } from "../../engine/client.ts";
 import { abandon, ask, type EngineError } from "../../engine/client.ts";
@@ -9,13 +9,12 @@ import type {
   EarlierCauses,
   HeldListing,
   JobFault,
-  LabSummary,
   ToldListing,
   Verified,
 } from "../../engine/protocol.ts";
+import { type CheckedDump, DumpsSoFar } from "../../model/dumps_so_far.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
 import type { HeldDump } from "../parts/props.ts";
-import { isSame } from "./entry.ts";
 
 export type Explained = Result<"explain">;
 
@@ -62,7 +61,7 @@ export function useVerification(
       const given = {
         subject,
         submission: { dump, sha256 },
-        passed: seenBeside(subject).flatMap((one) => (one.isRight && one.subject.scenario) || []),
+        passed: DUMPS.beside(subject).flatMap((one) => (one.isRight && one.subject.scenario) || []),
         origin: IS_LOCAL ? null : location.origin,
       };
       const verified = await ask("verify", given);
@@ -86,8 +85,8 @@ export function useVerification(
   return progress;
 }
 
-/** The causes of the last wrong dump. Kept outside the view, which is created again while a file is recognised. */
-let last: CheckedDump | null = null;
+/** Kept outside the view, which is created again while a file is recognised. */
+export const DUMPS = new DumpsSoFar();
 
 /** The last dump that got a verdict, for the listing that follows it. */
 export interface EarlierDump {
@@ -106,56 +105,7 @@ export function useEarlierDump(subject: Subject, shown: EarlierDump | null): Ear
   useLayoutEffect(() => {
     lastDump = shown ?? lastDump;
   });
-  return lastDump !== null && isSame(lastDump.subject, subject) ? lastDump : null;
-}
-
-interface CheckedDump extends EarlierCauses {
-  readonly isRight: boolean;
-  /** Whether its cause was sure. The user has then been told to fix it. */
-  readonly isOnly: boolean;
-}
-
-/** The last dump of each run so far that is right or has causes, the newest first. */
-let seen: readonly CheckedDump[] = [];
-
-export function seenScenarios(lab: string): string[] {
-  return seen.flatMap(({ subject }) => (subject.lab === lab && subject.scenario) || []);
-}
-
-/** The dumps of the lab's other runs. */
-function seenBeside(subject: Subject): CheckedDump[] {
-  return seen.filter((one) => one.subject.lab === subject.lab && !isSame(one.subject, subject));
-}
-
-/** The dumps of the lab's other runs, as a link names them. */
-export function dumpsBeside(subject: Subject): string | null {
-  const others = seenBeside(subject).filter(({ isOnly }) => !isOnly);
-  return besideOf(others.map((one) => ({ ...one, scenario: one.subject.scenario })));
-}
-
-/** The dumps that the address names take the place of all earlier ones. */
-export function useDumpsBeside({ id: lab, scenarios }: LabSummary, beside: string | null): void {
-  useLayoutEffect(() => {
-    if (beside === null) return;
-    last = null;
-    seen = beside.split(",").flatMap((one) => {
-      const [scenario = "", given] = one.split(":");
-      const right = scenarios.find(({ id }) => id === scenario)?.sha256;
-      if (right === undefined) return [];
-      const [subject, sha256] = [{ ...firstOf(lab), scenario }, given ?? right];
-      return { subject, sha256, causes: [], isRight: sha256 === right, isOnly: false };
-    });
-  }, [beside]);
-}
-
-/** The lab of the last dumps that came together, if no cause gives them all. */
-let unexplained: string | null = null;
-
-const isContradicted = ({ lab }: Subject) => unexplained === lab;
-
-/** The causes of the last wrong dump if it has this subject. A listing may rule some of them out. */
-export function earlierCauses(subject: Subject): EarlierCauses | null {
-  return last !== null && isSame(last.subject, subject) ? last : null;
+  return lastDump !== null && isSameRun(lastDump.subject, subject) ? lastDump : null;
 }
 
 /** Finds the causes that give a dump and all earlier ones. If there are none, those that fit the dump before, or the right ones. */
@@ -165,7 +115,7 @@ async function causesBeside(
   report: Report,
   isOfSet: boolean,
 ): Promise<CausesLeft | null> {
-  const others = seenBeside(own.subject).filter(({ isOnly }) => !isOnly);
+  const others = DUMPS.beside(own.subject);
   const passed = others.filter(({ isRight }) => isRight);
   const isOpen = own.causes.length > 0 && others.length > 0;
   const common = isOpen ? await ask("causes_of_all", { own, others }) : null;
@@ -182,7 +132,8 @@ async function causesBeside(
     const out = run.map(({ title }) => title).filter((title) => !kept.includes(title));
     return { ...ofAll, left, out, closest };
   }
-  if (earlier !== null) return ask("causes_left", { ...earlier, later: own });
+  const later = isOfSet ? [own, ...others] : [own];
+  if (earlier !== null) return ask("causes_left", { ...earlier, later });
   if (own.causes.length === 0 || passed.length === 0) return null;
   const found = await ask("causes_left", { ...own, passed });
   return found.out.length > 0 ? found : null;
@@ -206,27 +157,13 @@ export function useCausesLeft(
     const [isRight, { isExplained, isOnly }] = [report.verdict === "match", whyOf(report)];
     // A dump that is right for another scenario says nothing yet: the user is asked to check it there.
     if (causes.length === 0 && !isRight && isExplained) return setFound({ of: report, left: null });
-    const isLater =
-      last?.subject.lab === subject.lab &&
-      !last.isOnly &&
-      last.sha256 !== sha256 &&
-      !isSame(last.subject, subject);
-    const [earlier, own] = [isLater ? last : null, { subject, sha256, causes, isRight, isOnly }];
-    const again = seen.find((one) => isSame(one.subject, subject));
-    // Another dump of the same run is from a changed program, so its wrong dumps so far no longer count.
-    if (again !== undefined && again.sha256 !== sha256) seen = seen.filter((one) => one.isRight);
-    seen = seen.filter((one) => one !== again);
-    if (subject.after === null && (isRight || causes.length > 0)) seen = [own, ...seen];
-    last = causes.length === 0 ? null : own;
+    const own = { subject, sha256, causes, isRight, isOnly };
+    const earlier = DUMPS.add(own);
     let isWanted = true;
     causesBeside(own, earlier, report, isOfSet).then(
       (left) => {
         if (isWanted) setFound({ of: report, left });
-        unexplained = left?.closest === undefined ? null : subject.lab;
-        if (left === null) return;
-        if (left.left.length > 0 && isRight) last ??= earlier && { ...earlier, causes: left.left };
-        else if (left.left.length > 0 && left.passed.length > 0 && last === own)
-          last = { ...own, causes: left.left };
+        DUMPS.narrow(own, earlier, left);
       },
       // Another dump is checked now, or the search has failed. The dump's own causes stand.
       () => isWanted && setFound({ of: report, left: null }),
@@ -264,7 +201,7 @@ export function useListing(
     let isWanted = true;
     const setIfWanted = (result: ToldListing) => {
       // A cause that fails the program's other dumps isn't sure.
-      if (isWanted) setTold({ ...result, isOnly: result.isOnly && !isContradicted(subject) });
+      if (isWanted) setTold({ ...result, isOnly: result.isOnly && !DUMPS.isUnexplained(subject) });
     };
     const compare = async ({ of, listing }: HeldListing) => {
       const given = { subject, listing };

@@ -34,10 +34,8 @@ import { AllScenarios, DumpSet } from "./several_dumps.tsx";
 import { linkOfChecked, ShareDump, ShareListing } from "./share_checked.tsx";
 import { type HandedOverProps, useExample } from "./submission.ts";
 import {
-  dumpsBeside,
-  earlierCauses,
+  DUMPS,
   useCausesLeft,
-  useDumpsBeside,
   useEarlierDump,
   useListing,
   useVerification,
@@ -59,12 +57,14 @@ export function VerifyView({
   const [ownFault, setOwnFault] = useState<string | null>(null);
   const [bytesShownOf, showBytesOf] = useState<unknown>(null);
   const sha256 = held === null && listing === null ? state.sha256 : null;
-  useDumpsBeside(lab, state.beside);
+  useLayoutEffect(() => {
+    if (state.beside !== null) DUMPS.replace(lab, state.beside);
+  }, [state.beside]);
   const verification = useVerification(subject, held, sha256);
   const { verified, elsewhere } = verification;
   const { left, isComparing } = useCausesLeft(subject, verification, state.beside !== null);
   const isDiagnosing = verification.isDiagnosing || isComparing;
-  const told = useListing(subject, listing, listing === null ? null : earlierCauses(subject));
+  const told = useListing(subject, listing, listing === null ? null : DUMPS.causesOf(subject));
   const claim = held === null && sha256 !== null ? state.finding : null;
   const Told = useLoaded(listing !== null, loadListing, setOwnFault);
   const isTold = told.told !== null && Told !== null;
@@ -163,7 +163,7 @@ export function VerifyView({
           shared,
           held,
           verified.report,
-          state.beside ?? (isNarrowing(left) ? dumpsBeside(subject) : null),
+          state.beside ?? (isNarrowing(left) ? DUMPS.linkedBeside(subject) : null),
         );
   const complete = async () => ({
     ...withLink((await verification.complete).report, link),
