@@ -112,7 +112,7 @@ describe("the first screen", () => {
     const page = await open();
     const saved = page.waitForEvent("download");
     await page.getByRole("button", { name: "Save dumps.sh" }).click();
-    expect(await text(await (await saved).createReadStream())).toContain("> dumps/raft-K03.bin");
+    expect(await text(await (await saved).createReadStream())).toContain("save raft-K03.bin");
   });
 
   test("leads to the script of each other lab", async () => {

@@ -1,9 +1,12 @@
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
+import { wholeRun } from "../../src/digests/listing_comparator.ts";
+import { listedEvents } from "../../src/events/events_of_run.ts";
 import { listedScenarios, scenarioById } from "../../src/labs/define.ts";
 import { raft } from "../../src/labs/raft/index.ts";
 import { runOf } from "../../src/oracle/expected.ts";
@@ -20,16 +23,26 @@ import { dropFiles } from "./support.ts";
 const dumpOf = (id: string, bug?: string) =>
   bug ? dumpWith(scenarioById(raft, id), { bug, variant: 0 }) : dumpWith(scenarioById(raft, id));
 
-test("the script runs a program in every scenario, and goes on after one that fails", () => {
+const show = (page: Page, name: string) =>
+  page.locator(".dump-set").getByRole("button", { name, exact: true }).click();
+
+test("the script saves every dump, the events of wrong runs, and goes on after a run that fails", () => {
   const cwd = mkdtempSync(join(tmpdir(), "assay-dumps-"));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   writeFileSync(join(cwd, "dumps.sh"), dumpScript(labSummary(raft)));
-  writeFileSync(join(cwd, "my program"), '[ "$2" != 7 ] && echo "$@"');
+  const { flags, listed } = scenarioById(raft, "A");
+  const right = `[ "$*" = "${flags}" ] && exec printf ${listed?.sha256}`;
+  writeFileSync(join(cwd, "my program"), `${right}\n[ "$2" != 7 ] && echo "$@"`);
+  mkdirSync(join(cwd, "dumps"));
+  writeFileSync(join(cwd, "dumps/raft-A.events"), "from before the fix");
   execFileSync("sh", ["dumps.sh", "sh", "my program"], { cwd, stdio: "pipe" });
-  expect(readdirSync(join(cwd, "dumps"))).toHaveLength(listedScenarios(raft).length);
-  const written = (id: string) => readFileSync(join(cwd, `dumps/raft-${id}.bin`), "utf8");
-  expect(written("K02")).toBe(`${scenarioById(raft, "K02").flags} --dump\n`);
-  expect(written("B")).toBe("");
+  const names = readdirSync(join(cwd, "dumps"));
+  expect(names.filter((name) => name.endsWith(".bin"))).toHaveLength(listedScenarios(raft).length);
+  const written = (name: string) => readFileSync(join(cwd, `dumps/raft-${name}`), "utf8");
+  expect(written("K02.bin")).toBe(`${scenarioById(raft, "K02").flags} --dump\n`);
+  expect(written("K02.events")).toBe(`${scenarioById(raft, "K02").flags} --events\n`);
+  expect(written("B.bin")).toBe("");
+  expect(names.filter((name) => /-[AB]\.events/.test(name))).toEqual([]);
 });
 
 test("they leave the one cause that gives them all, and a link keeps it", async () => {
@@ -38,10 +51,10 @@ test("they leave the one cause that gives them all, and a link keeps it", async 
   const files = ids.map((id) => [`raft-${id}.bin`, dumpOf(id, "commit-any-term")]);
   await dropFiles(page, { ...Object.fromEntries(files), "raft-K04.bin": new Uint8Array() });
   await page.getByText("3 of 6 dumps are right.").waitFor();
-  expect(await page.locator(".dump-set option").allInnerTexts()).toEqual([
-    "raft-K02.bin",
-    "raft-K03.bin",
-    "raft-K04.bin (empty)",
+  expect(await page.locator(".dump-set button").allInnerTexts()).toEqual([
+    "K02",
+    "K03",
+    "K04 (empty)",
   ]);
   const together = "this dump and 4 others together leave 1 cause";
   await page.getByText(together).waitFor();
@@ -49,12 +62,31 @@ test("they leave the one cause that gives them all, and a link keeps it", async 
   expect(await page.locator(".finding h3").allInnerTexts()).toEqual([
     expect.stringContaining("Entries of earlier terms"),
   ]);
+  await page.locator(".next-step").getByText("sh dumps.sh ./raftctl").waitFor();
   expect(await violations(page)).toEqual([]);
-  await page.getByLabel("Of the others, show").selectOption("raft-K03.bin");
+  await show(page, "K03");
   await page.getByText("Checked as Raft, scenario K03").waitFor();
   await page.getByText(together).waitFor();
   const link = await copiedBy(page.getByRole("button", { name: "Copy link" }));
   await (await openUrl(link)).getByText(together).waitFor();
+});
+
+test("the smallest wrong dump comes first; without a known cause, one click opens its events", async () => {
+  const page = await open();
+  const run = scenarioById(raft, "D");
+  const events = [...listedEvents(run, wholeRun(run))].join("").replace('"term":1', '"term":7');
+  await dropFiles(page, {
+    "raft-A.bin": dumpOf("A").with(16, 9),
+    "raft-A.events": Buffer.from("unknown flag"),
+    "raft-D.bin": dumpOf("D").with(16, 7),
+    "raft-D.events": Buffer.from(events),
+    ".DS_Store": Uint8Array.of(0),
+  });
+  await page.getByRole("button", { name: "Show the first wrong event" }).click();
+  await page.getByRole("heading", { name: /Your listing, line/ }).waitFor();
+  await page.getByText("Checked as Raft, scenario D").waitFor();
+  await show(page, "A");
+  await page.locator(".next-step").getByText("--events > listing.txt").waitFor();
 });
 
 test("files with any names are recognised, but two dumps of one run are compared", async () => {
@@ -79,13 +111,13 @@ test("if no cause gives them all, the closest known bug is named, and right dump
   expect(await page.locator(".finding h3").allTextContents()).toEqual([
     "likely An AppendEntries does not reset the timer.",
   ]);
-  await page.getByLabel("Of the others, show").selectOption("raft-K02.bin");
+  await show(page, "K02");
   // No right dump speaks against the second bug.
   await page.getByRole("heading", { name: /Entries of earlier terms/ }).waitFor();
   await page.getByText("No cause that was tried gives all your 4 dumps.").waitFor();
   const right = { "raft-K02.bin": dumpOf("K02", "delay-by-seq"), "raft-K03.bin": dumpOf("K03") };
   await dropFiles(page, { ...right, "raft-C.bin": dumpOf("C", "append-no-reset") });
-  await page.getByLabel("Of the others, show").selectOption("raft-K02.bin");
+  await show(page, "K02");
   await page.getByText("Doesn't fit in the forms that were tested").waitFor();
   expect(await page.getByRole("heading", { name: /Delays are drawn by seq/ }).count()).toBe(0);
 });

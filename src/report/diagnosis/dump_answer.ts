@@ -208,6 +208,35 @@ export interface NextAction {
   readonly scenario?: string;
   /** Another way to get further. */
   readonly or?: NextAction | undefined;
+  /** Whether the step is to open the listing that came with the dump. */
+  readonly opensEvents?: boolean;
+}
+
+/** What came with a dump that `dumps.sh` wrote. */
+export interface Together {
+  readonly program: string;
+  readonly events: { readonly name: string } | null;
+}
+
+/** What to do after a wrong dump that came with those of other scenarios; null if it is the same as for a single one. */
+export function nextOfSet(
+  { causes, isExplained, isOnly }: Why,
+  { program, events }: Together,
+): NextAction | null {
+  const isSingle = isExplained && causes.length === 1;
+  // Events can't show a fault in writing the dump.
+  const isOfRun = causes.length === 0 || causes.some(({ finding }) => finding.kind === "protocol");
+  const isKnown = isSingle && causes[0]?.finding.bug !== null;
+  if (events !== null && isOfRun && !isKnown) {
+    const text = `See where your run first goes wrong, and under which rule: ${events.name} has its events.`;
+    return { text, command: null, opensEvents: true };
+  }
+  if (!isSingle) return null;
+  const fix = isOnly ? "Fix it" : "If your code has this bug, fix it";
+  return {
+    text: `${fix}. Then save new dumps, and drop them.`,
+    command: `sh dumps.sh ./${program}`,
+  };
 }
 
 /** `seen` has the scenarios of which the user has shown a dump already. */

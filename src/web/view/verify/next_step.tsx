@@ -1,6 +1,12 @@
 import type { ComponentChild } from "preact";
 import { useState } from "preact/hooks";
-import { type NextAction, nextAction, wayOf } from "../../../report/diagnosis/dump_answer.ts";
+import {
+  type NextAction,
+  nextAction,
+  nextOfSet,
+  type Together,
+  wayOf,
+} from "../../../report/diagnosis/dump_answer.ts";
 import { runnableIn, whyOf } from "../../../report/diagnosis/dump_causes.ts";
 import type { Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
@@ -22,6 +28,8 @@ export interface Diagnosed {
   readonly elsewhere: readonly Elsewhere[];
   /** The index of the cause that the user looks at. */
   readonly chosen?: number;
+  /** Set if it came with dumps of other scenarios. */
+  readonly together?: (Together & { readonly events: File | null }) | undefined;
 }
 
 const loadReplay = () => import("./replay.tsx");
@@ -66,16 +74,28 @@ export function RunOfCause({
 /** What to do next: one step, with its command or its buttons. */
 export function NextStep({
   onSubject,
+  onEvents,
   children,
   ...all
-}: Diagnosed & { onSubject(subject: Subject): void; children?: ComponentChild }) {
-  const { report, lab, elsewhere } = all;
+}: Diagnosed & {
+  onSubject(subject: Subject): void;
+  onEvents?(events: File): void;
+  children?: ComponentChild;
+}) {
+  const { report, lab, elsewhere, together } = all;
+  const action = nextOf(all);
+  const events = action.opensEvents ? together?.events : null;
   const { causes, isExplained } = whyOf(report);
   // A cause that is only likely comes from the look of the bytes, and has its own advice.
   const isOpen = !isExplained && causes.every(({ finding }) => finding.certainty !== "likely");
   return (
     <>
-      <Next action={nextOf(all)} isPrimary={askedRun(all) === null} other={children}>
+      <Next action={action} isPrimary={askedRun(all) === null} other={children}>
+        {events && (
+          <button type="button" class="primary" onClick={() => onEvents?.(events)}>
+            Show the first wrong event
+          </button>
+        )}
         {elsewhere.length > 0 && (
           <div class="actions">
             {elsewhere.map(({ subject: other, title }, i) => (
@@ -91,7 +111,7 @@ export function NextStep({
           </div>
         )}
       </Next>
-      {elsewhere.length === 0 && isOpen && <Explain lab={lab} label="Or" />}
+      {elsewhere.length === 0 && isOpen && !events && <Explain lab={lab} label="Or" />}
     </>
   );
 }
@@ -140,13 +160,14 @@ export function Next({
   );
 }
 
-export function nextOf({ report, lab, elsewhere }: Diagnosed): NextAction {
-  if (elsewhere.length === 0)
-    return nextAction(report, whyOf(report), lab.scenarios, DUMPS.scenariosOf(lab.id));
-  return {
-    text: "This dump may be from another run. Check your scenario and parameters.",
-    command: null,
-  };
+export function nextOf({ report, lab, elsewhere, together }: Diagnosed): NextAction {
+  if (elsewhere.length > 0) {
+    const text = "This dump may be from another run. Check your scenario and parameters.";
+    return { text, command: null };
+  }
+  const why = whyOf(report);
+  const ofSet = together && nextOfSet(why, together);
+  return ofSet ?? nextAction(report, why, lab.scenarios, DUMPS.scenariosOf(lab.id));
 }
 
 /** The run to compare with the right one: that of the chosen cause, or of another scenario; null if there is none. */

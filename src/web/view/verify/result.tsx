@@ -34,7 +34,7 @@ import { DownloadButton } from "../parts/copy.tsx";
 import { Background } from "../parts/share.tsx";
 import { Causes, Left } from "./causes.tsx";
 import { ENDS_EARLY, openRun } from "./intake.tsx";
-import { Next, NextStep, Way } from "./next_step.tsx";
+import { type Diagnosed, Next, NextStep, Way } from "./next_step.tsx";
 import { Alignment, ValueTable, Verdict, Violations } from "./report.tsx";
 import { AllScenarios } from "./several_dumps.tsx";
 
@@ -47,8 +47,9 @@ export function ResultHead({
   finding,
   isDiagnosing,
   question,
-  hasSet,
+  together,
   left,
+  onEvents,
   onSubject,
   children,
 }: {
@@ -61,8 +62,8 @@ export function ResultHead({
   isDiagnosing: boolean;
   /** Asks about the scenario if it is a guess; else null. */
   question: ComponentChild;
-  /** Whether it came with dumps of other scenarios. */
-  hasSet: boolean;
+  together: Diagnosed["together"];
+  onEvents(events: File): void;
   /** What this dump says of the causes of an earlier one. */
   left: CausesLeft | null;
   onSubject(subject: Subject): void;
@@ -85,9 +86,9 @@ export function ResultHead({
   const hasTable = report.verdict === "mismatch" && !isDamaged && differences.length > 1;
   // The next step goes into the shorter column.
   const isNextLeft = hasTable && answer.causes.length < 2;
-  const isUndecided = !hasSet && elsewhere.length === 0 && answer.causes.length > 1;
+  const isUndecided = !together && elsewhere.length === 0 && answer.causes.length > 1;
   const next = isDone && (
-    <NextStep {...{ report, subject, lab, elsewhere, onSubject }}>
+    <NextStep {...{ report, subject, lab, elsewhere, together, onSubject, onEvents }}>
       {isUndecided && <AllScenarios lab={lab} />}
     </NextStep>
   );

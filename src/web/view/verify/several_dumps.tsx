@@ -1,6 +1,7 @@
 import type { LabSummary } from "../../engine/protocol.ts";
 import { dumpScript } from "../../model/dump_script.ts";
 import { saveFile } from "../parts/copy.tsx";
+import type { HeldInSet } from "./dropped_set.ts";
 import type { HandedOver } from "./submission.ts";
 
 export function saveScript(lab: LabSummary): void {
@@ -15,43 +16,33 @@ export function AllScenarios({ lab }: { lab: LabSummary }) {
       <button type="button" onClick={() => saveScript(lab)}>
         Save dumps.sh
       </button>
-      , run <code>sh dumps.sh ./{lab.program}</code>, and drop the files in <code>dumps/</code>{" "}
-      here.
+      , run <code>sh dumps.sh ./{lab.program}</code>, and drop the folder <code>dumps/</code> here.
     </p>
   );
 }
 
 /** Says how many of the dumps that came together are right, and opens each of the others. */
-export function DumpSet({ set, held, open }: Pick<HandedOver, "set" | "held" | "open">) {
+export function DumpSet({
+  set,
+  open,
+  shown,
+}: Pick<HandedOver, "set" | "open"> & { shown: HeldInSet | undefined }) {
   if (set.length === 0) return null;
   const others = set.filter(({ isRight }) => !isRight);
   const right = set.length - others.length;
-  if (others.length === 0)
-    return (
-      <p class="dump-set">
-        <b>All {right} dumps are right.</b>
-      </p>
-    );
   return (
     <p class="actions dump-set">
       <b>
-        {right} of {set.length} dumps {right === 1 ? "is" : "are"} right.
+        {others.length === 0 ? `All ${right}` : `${right} of ${set.length}`} dumps{" "}
+        {right === 1 ? "is" : "are"} right.
       </b>
-      <label>
-        Of the others, show{" "}
-        <select
-          value={others.findIndex(({ dump }) => dump === held?.dump)}
-          onChange={({ currentTarget }) =>
-            open(others[Number(currentTarget.value)] as (typeof set)[number])
-          }
-        >
-          {others.map(({ name, dump }, i) => (
-            <option key={name} value={i}>
-              {dump.length === 0 ? `${name} (empty)` : name}
-            </option>
-          ))}
-        </select>
-      </label>
+      {others.length > 0 && (others.every(({ isSure }) => isSure) ? "Wrong:" : "The others:")}
+      {others.map((one) => (
+        <button key={one.name} type="button" aria-pressed={one === shown} onClick={() => open(one)}>
+          {one.isSure ? one.scenario : one.name}
+          {one.dump.length === 0 && " (empty)"}
+        </button>
+      ))}
     </p>
   );
 }

@@ -75,18 +75,19 @@ export function ShareDump({
   lab: summary,
   link,
   explained,
+  together,
   children,
   ...checked
-}: Checked & {
-  lab: Diagnosed["lab"];
-  held: HeldDump | null;
-  verified: Verified;
-  link: string;
-  /** The report after the search for causes. */
-  explained: Promise<Explained>;
-  /** More buttons. */
-  children?: ComponentChildren;
-}) {
+}: Checked &
+  Pick<Diagnosed, "lab" | "together"> & {
+    held: HeldDump | null;
+    verified: Verified;
+    link: string;
+    /** The report after the search for causes. */
+    explained: Promise<Explained>;
+    /** More buttons. */
+    children?: ComponentChildren;
+  }) {
   const holds = heldInWords(held, checked);
   const { lab, scenario } = report;
   const run = scenario ?? parametersInWords(report);
@@ -104,7 +105,7 @@ export function ShareDump({
     const [{ subject }, { elsewhere }] = [checked, await explained];
     if (subject === null || found.verdict === "match") return null;
     return wholeAnswer(
-      { report: narrowed(found, left), subject, lab: summary, elsewhere },
+      { report: narrowed(found, left), subject, lab: summary, elsewhere, together },
       { isImpossible, left },
     );
   };

@@ -16,13 +16,12 @@ import {
 import { ask, type EngineError } from "../../engine/client.ts";
 import { keepFiles } from "../../engine/early.ts";
 import { forgetDumps, keepDump, keptDump } from "../../engine/kept_dumps.ts";
-import type { GivenFile, HeldListing, RecognisedSubject, SetDump } from "../../engine/protocol.ts";
+import type { GivenFile, HeldListing, RecognisedSubject } from "../../engine/protocol.ts";
 import { labRunBy } from "../../model/run_command.ts";
-import { pathOf, take } from "../parts/drop.tsx";
+import { take } from "../parts/drop.tsx";
 import type { ChangeState, HeldDump } from "../parts/props.ts";
+import { begins, firstOfSet, type HeldInSet, setOf } from "./dropped_set.ts";
 import { useLinkedFile } from "./linked_file.ts";
-
-type HeldInSet = SetDump & { readonly lab: string; readonly dump: Uint8Array };
 
 /** The dump, hash or listing that is checked, what Assay recognised it as, and how to replace it. */
 export interface HandedOver {
@@ -32,6 +31,8 @@ export interface HandedOver {
   readonly set: readonly HeldInSet[];
   /** Checks one of them. */
   open(one: HeldInSet): void;
+  /** Checks the listing that came with one of them. */
+  openEvents(events: File): Promise<void>;
   /** Whether there is a dump, a listing or a hash. */
   readonly isThere: boolean;
   /** False while the file of a link is unpacked, or the browser's storage is searched for it. */
@@ -192,12 +193,10 @@ export function useSubmission(
         await takeFile(file);
       } else {
         const all = await setOf(files, labs);
-        const first = all.find(
-          ({ isRight, scenario, dump }) => !isRight && scenario && dump.length > 0,
-        );
-        if (all[0] !== undefined) {
+        const first = firstOfSet(all);
+        if (first !== undefined) {
           setSet(all);
-          return open(first ?? all.find(({ isRight }) => !isRight) ?? all[0], all);
+          return open(first, all);
         }
         // Other files belong in Compare, and so does a layout.
         keepFiles(files);
@@ -236,6 +235,7 @@ export function useSubmission(
     listing,
     set,
     open: (one) => open(one, set),
+    openEvents: (events) => takeFile(events).then(() => setSet(set)),
     isThere,
     isRestored: isRestored && !packed.isComing,
     isTooLarge: packed.isTooLarge,
@@ -356,32 +356,6 @@ export async function compareExample(change: ChangeState): Promise<void> {
   change({ ...EMPTY_STATE, tab: "compare" }, "push");
 }
 
-/** No lab has more scenarios. */
-const MOST_DUMPS = 100;
-
-/** The files as dumps of several scenarios of one lab, in the order of their names; none if they are anything else. */
-async function setOf(files: readonly File[], labs: readonly FirstLab[]): Promise<HeldInSet[]> {
-  const folders = new Set(files.map((file) => pathOf(file).slice(0, -file.name.length)));
-  const isLarge =
-    files.length > MOST_DUMPS || files.some(({ size }) => size > LIMITS.diagnosed_dump_bytes);
-  if (folders.size > 1 || isLarge) return [];
-  const given: GivenFile[] = [];
-  for (const file of files.toSorted((a, b) => a.name.localeCompare(b.name))) {
-    const taken = await take(file);
-    if (!("dump" in taken)) return [];
-    given.push({ name: taken.name, bytes: taken.dump });
-  }
-  const { id: lab } =
-    labs.find(({ id, magic }) =>
-      given.some((one) => begins(one.bytes, magic) || one.name.startsWith(`${id}-`)),
-    ) ?? {};
-  const found =
-    lab === undefined ? null : await ask("dump_set", { lab, files: given }).catch(() => null);
-  return (
-    found?.map((one, i) => ({ ...one, lab: lab ?? "", dump: (given[i] as GivenFile).bytes })) ?? []
-  );
-}
-
 /** Commands are short. */
 const COMMAND_BYTES = 4_096;
 
@@ -403,10 +377,6 @@ function packedFile(held: HeldDump | null, listing: HeldListing | null): GivenFi
 /** The dump if the address can hold it unpacked, else null. */
 function linked(dump: Uint8Array): Uint8Array | null {
   return dump.length <= LIMITS.linked_dump_bytes ? dump : null;
-}
-
-function begins(dump: Uint8Array, magic: string | null): boolean {
-  return magic !== null && [...magic].every((letter, i) => letter.charCodeAt(0) === dump[i]);
 }
 
 /** The last dump, kept for its name, because the address only holds its bytes. */

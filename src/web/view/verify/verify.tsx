@@ -171,6 +171,11 @@ export function VerifyView({
   });
   const question = guess && <Guessed {...{ guess, lab, subject }} onSubject={choose} />;
   const report = verified?.report ?? null;
+  // A dump that comes back from the browser's history is a copy.
+  const ofSet = submission.set.find((one) =>
+    one.isSure ? one.lab === lab.id && one.scenario === subject.scenario : one.dump === held?.dump,
+  );
+  const together = ofSet && { program: lab.program, events: ofSet.events };
   const isCompared = report !== null || told.told !== null;
   if (!isThere) {
     const command = lab.scenarios.find(({ id }) => id === subject.scenario)?.command ?? null;
@@ -236,7 +241,7 @@ export function VerifyView({
           </p>
         )}
       </div>
-      <DumpSet {...submission} />
+      <DumpSet {...submission} shown={ofSet} />
       <Announcement
         {...(isShown ? saidOf({ ...verification, isDiagnosing }, told, left) : NOTHING)}
       />
@@ -256,12 +261,13 @@ export function VerifyView({
         {verified !== null && isShown && (
           <ResultHead
             {...{ verified, elsewhere, subject, lab, isDiagnosing, left, question }}
-            hasSet={submission.set.length > 0}
+            together={together}
+            onEvents={submission.openEvents}
             finding={claim}
             onSubject={choose}
           >
             <ShareDump
-              {...{ ...shared, held, verified, lab, link, left }}
+              {...{ ...shared, held, verified, lab, link, left, together }}
               explained={verification.complete}
             >
               {verified.sides !== null && (isFolded || report?.verdict !== "match") && (

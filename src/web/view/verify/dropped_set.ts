@@ -1,0 +1,61 @@
+import { LIMITS } from "../../../limits.ts";
+import type { FirstLab } from "../../../report/exam/first_labs.ts";
+import { ask } from "../../engine/client.ts";
+import type { GivenFile, SetDump } from "../../engine/protocol.ts";
+import { pathOf, take } from "../parts/drop.tsx";
+
+/** One of the dumps of several scenarios that came together. */
+export interface HeldInSet extends SetDump {
+  readonly lab: string;
+  readonly dump: Uint8Array;
+  /** The listing of the same run's events; null if none came with it. */
+  readonly events: File | null;
+}
+
+/** No lab has more scenarios. */
+const MOST_DUMPS = 100;
+
+const EVENTS = /\.events$/;
+
+/** The files as dumps of several scenarios of one lab, in the order of their names; none if they are anything else. */
+export async function setOf(all: readonly File[], labs: readonly FirstLab[]): Promise<HeldInSet[]> {
+  const folders = new Set(all.map((file) => pathOf(file).slice(0, -file.name.length)));
+  // A file manager may leave hidden files in the folder.
+  const files = all.filter(({ name }) => !EVENTS.test(name) && !name.startsWith("."));
+  const isLarge =
+    files.length > MOST_DUMPS || files.some(({ size }) => size > LIMITS.diagnosed_dump_bytes);
+  if (folders.size > 1 || isLarge) return [];
+  const given: (GivenFile & Pick<HeldInSet, "events">)[] = [];
+  for (const file of files.toSorted((a, b) => a.name.localeCompare(b.name))) {
+    const taken = await take(file);
+    if (!("dump" in taken)) return [];
+    given.push({ name: taken.name, bytes: taken.dump, events: await eventsOf(file, all) });
+  }
+  const lab = labs.find(({ id, magic }) =>
+    given.some((one) => begins(one.bytes, magic) || one.name.startsWith(`${id}-`)),
+  )?.id;
+  if (lab === undefined) return [];
+  const found = await ask("dump_set", { lab, files: given }).catch(() => null);
+  return given.flatMap(({ bytes, events }, i) =>
+    found?.[i] === undefined ? [] : { ...found[i], lab, dump: bytes, events },
+  );
+}
+
+/** The listing beside a dump. A program that doesn't know `--events` may have written anything into that file. */
+async function eventsOf(dump: File, all: readonly File[]): Promise<File | null> {
+  const file = all.find(({ name }) => name === dump.name.replace(/(\.bin)?$/, ".events"));
+  if (file === undefined) return null;
+  const beginning = new File([file.slice(0, LIMITS.event_line_bytes)], file.name);
+  return "listing" in (await take(beginning)) ? file : null;
+}
+
+/** The dump to open first: the smallest wrong one, because its run tends to be the easiest to follow. */
+export function firstOfSet(set: readonly HeldInSet[]): HeldInSet | undefined {
+  const wrong = set.filter(({ isRight }) => !isRight);
+  const known = wrong.filter(({ scenario, dump }) => scenario !== null && dump.length > 0);
+  return known.sort((a, b) => a.dump.length - b.dump.length)[0] ?? wrong[0] ?? set[0];
+}
+
+export function begins(dump: Uint8Array, magic: string | null): boolean {
+  return magic !== null && [...magic].every((letter, i) => letter.charCodeAt(0) === dump[i]);
+}
