@@ -112,7 +112,7 @@ test("the page, its text and its report agree, and the next dump narrows the cau
   expect(await page.locator(".finding h3:visible").count()).toBe(5);
   expect(await page.locator(".replay .moment").textContent()).toMatch(/^Tick 1462, in both runs/);
   expect(await page.locator(".chain dt:visible").last().textContent()).toBe("The harm");
-  await page.getByRole("row", { name: "First 5 of 20 differing fields Expected Yours" }).waitFor();
+  await page.getByRole("row", { name: "First 4 of 20 differing fields Expected Yours" }).waitFor();
   await page.getByRole("row", { name: "nodes[0].commit_index 2 1" }).waitFor();
   const before = await page.locator(".finding h3 b").allTextContents();
   expect(await page.locator(".replay dfn").allTextContents()).toEqual(
@@ -133,8 +133,7 @@ test("the page, its text and its report agree, and the next dump narrows the cau
   const [, id = ""] = /Run scenario (\w+)/.exec(said.join(" ")) ?? [];
   await dropFile(page, "next.bin", dumpOf(id, "commit-any-term"));
   const left = page.getByRole("region", { name: "The causes of your earlier dump" });
-  const narrowing =
-    "If your program is unchanged, this dump and that of K02 together leave 1 cause.";
+  const narrowing = "Assay assumes that the same program wrote this dump and that of K02.";
   await left.getByText(narrowing).waitFor();
   expect(await page.locator(".finding h3").allTextContents()).toEqual([`found ${before[0]}.`]);
   // The page has asked for this scenario.
@@ -159,8 +158,8 @@ test("a right dump counts against an unsure cause, whether it comes before or af
   await page.getByText("Another way").click();
   await page.getByText("assay exam --lab raft --program ./raftctl --suite thorough").waitFor();
   await dropFile(page, "wrong.bin", wrong);
-  await left.getByText(/this dump and that of K03 together leave/).waitFor();
-  await left.getByText("Doesn't fit in the forms that were tested").click();
+  await left.getByText(/the same program wrote this dump and that of K03/).waitFor();
+  await left.getByText(/only part of what you dropped/).click();
   await left.getByText(/Entries of earlier terms/).waitFor();
   expect(await page.locator(".next-step").textContent()).not.toContain("K03");
   expect(await page.locator(".finding", { hasText: "Entries of earlier" }).count()).toBe(0);

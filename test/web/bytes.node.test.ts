@@ -4,7 +4,7 @@ import { testRows } from "../support/deep.ts";
 import { violations } from "./axe.ts";
 import { copiedBy, paste, settled } from "./page_clock.ts";
 import { ORACLE, open } from "./pages.ts";
-import { dropFile } from "./support.ts";
+import { dropFile, VIEWPORT } from "./support.ts";
 
 const dumps = new Map<string, Promise<Uint8Array>>();
 
@@ -182,7 +182,7 @@ describe("the bytes", () => {
     // This dump breaks two invariants.
     ["A", 257, 0],
   ])(
-    "are in view after one click, in line with their headings, and never move: scenario %s",
+    "are in view after one click at most, in line with their headings, and never move: scenario %s",
     async (scenario, at, value) => {
       const page = await open(`#verify?lab=zab&scenario=${scenario}`);
       await watchShifts(page);
@@ -192,8 +192,11 @@ describe("the bytes", () => {
       await page.locator(".why[aria-busy=false]").waitFor();
       await page.getByText("Comparing both runs…").waitFor({ state: "detached" });
       const marked = page.locator(".panes .actual .differs");
-      await page.getByRole("button", { name: "Show the bytes" }).click();
-      expect((await marked.boundingBox())?.y).toBeLessThan(700);
+      const button = page.getByRole("button", { name: "Show the bytes" });
+      // Only a replay folds them.
+      expect(await button.count()).toBe(await page.locator(".replay").count());
+      if (await button.isVisible()) await button.click();
+      expect((await marked.boundingBox())?.y).toBeLessThan(VIEWPORT.height - 24);
       const left = async (selector: string) =>
         (await page.locator(selector).first().boundingBox())?.x;
       for (const column of [".expected .text", ".actual .bytes", ".actual .text"]) {

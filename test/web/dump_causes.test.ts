@@ -50,7 +50,7 @@ test.each([
 ])("a cause says why it is found or likely: %s, %s", (bug, isOnly, label, reason) => {
   const cause = causeInRows(causeOf(finding({ bug })), { isOnly });
   expect(cause.label).toBe(label);
-  expect(cause.rows[0]?.[1]).toContain(`This gives exactly your dump. ${reason}`);
+  expect(cause.rows.at(-1)).toEqual(["Evidence", `This gives exactly your dump. ${reason}`]);
 });
 
 test("the step after a fix has a command, and names no scenario that has failed already", async () => {

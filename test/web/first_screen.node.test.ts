@@ -104,6 +104,9 @@ describe("the first screen", () => {
       expect(await seen(entry)).toMatch(new RegExp(`cmd-2.*${note}`, "s"));
       expect((await entry.boundingBox())?.y).toBeLessThan(VIEWPORT.height - 24);
     }
+    expect(await page.locator(".panes").count()).toBe(0);
+    await page.getByRole("button", { name: "Show the bytes" }).click();
+    await page.locator(".panes:focus .actual .differs").waitFor();
     expect(await violations(page)).toEqual([]);
     await page.close();
   });

@@ -56,7 +56,7 @@ test("they leave the one cause that gives them all, and a link keeps it", async 
     "K03",
     "K04 (empty)",
   ]);
-  const together = "this dump and 4 others together leave 1 cause";
+  const together = "the same program wrote this dump and your 4 others";
   await page.getByText(together).waitFor();
   await page.getByText("Checked as Raft, scenario K02").waitFor();
   expect(await page.locator(".finding h3").allInnerTexts()).toEqual([
@@ -73,18 +73,18 @@ test("they leave the one cause that gives them all, and a link keeps it", async 
 
 test("the smallest wrong dump comes first; without a known cause, one click opens its events", async () => {
   const page = await open();
-  const run = scenarioById(raft, "D");
+  const run = scenarioById(raft, "C");
   const events = [...listedEvents(run, wholeRun(run))].join("").replace('"term":1', '"term":7');
   await dropFiles(page, {
     "raft-A.bin": dumpOf("A").with(16, 9),
     "raft-A.events": Buffer.from("unknown flag"),
-    "raft-D.bin": dumpOf("D").with(16, 7),
-    "raft-D.events": Buffer.from(events),
+    "raft-C.bin": dumpOf("C").with(16, 7),
+    "raft-C.events": Buffer.from(events),
     ".DS_Store": Uint8Array.of(0),
   });
   await page.getByRole("button", { name: "Show the first wrong event" }).click();
   await page.getByRole("heading", { name: /Your listing, line/ }).waitFor();
-  await page.getByText("Checked as Raft, scenario D").waitFor();
+  await page.getByText("Checked as Raft, scenario C").waitFor();
   await show(page, "A");
   await page.locator(".next-step").getByText("--events > listing.txt").waitFor();
 });
@@ -104,9 +104,9 @@ test("if no cause gives them all, the closest known bug is named, and right dump
   const bugs = { A: "append-no-reset", B: "", C: "append-no-reset", K02: "commit-any-term" };
   const files = Object.entries(bugs).map(([id, bug]) => [`raft-${id}.bin`, dumpOf(id, bug)]);
   await dropFiles(page, Object.fromEntries(files));
-  await page.getByText("No cause that was tried gives all your 4 dumps.").waitFor();
+  await page.getByText("No cause that was tried gives them all.").waitFor();
   await page
-    .getByText("2 of your 3 wrong dumps (A and C). But it would also fail 1 scenario")
+    .getByText("2 of your 3 wrong dumps, but not K02. It would also fail 1 scenario")
     .waitFor();
   expect(await page.locator(".finding h3").allTextContents()).toEqual([
     "likely An AppendEntries does not reset the timer.",
@@ -114,11 +114,11 @@ test("if no cause gives them all, the closest known bug is named, and right dump
   await show(page, "K02");
   // No right dump speaks against the second bug.
   await page.getByRole("heading", { name: /Entries of earlier terms/ }).waitFor();
-  await page.getByText("No cause that was tried gives all your 4 dumps.").waitFor();
+  await page.getByText("No cause that was tried gives them all.").waitFor();
   const right = { "raft-K02.bin": dumpOf("K02", "delay-by-seq"), "raft-K03.bin": dumpOf("K03") };
   await dropFiles(page, { ...right, "raft-C.bin": dumpOf("C", "append-no-reset") });
   await show(page, "K02");
-  await page.getByText("Doesn't fit in the forms that were tested").waitFor();
+  await page.getByText(/only part of what you dropped/).waitFor();
   expect(await page.getByRole("heading", { name: /Delays are drawn by seq/ }).count()).toBe(0);
 });
 
@@ -132,5 +132,6 @@ test("two bugs at once may give them all", { tags: "deep" }, async () => {
     return [`raft-${id}.bin`, runOf(scenario).dump()];
   };
   await dropFiles(page, Object.fromEntries(await Promise.all(["A", "B", "E"].map(both))));
-  await page.getByText("this dump and those of B and E together leave 1 cause").waitFor();
+  await page.getByText(/the same program wrote this dump and those of . and .\.$/).waitFor();
+  expect(await page.locator(".finding").count()).toBe(1);
 });

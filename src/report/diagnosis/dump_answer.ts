@@ -37,7 +37,7 @@ export interface CauseInWords {
   readonly title: string;
   /** The id of a known bug. */
   readonly name: string | null;
-  /** What it is, what harm it does, and last how to check it. Code stands between backticks. */
+  /** What it is, what harm it does, how to check it, and what speaks for it. Code stands between backticks. */
   readonly rows: readonly AnswerRow[];
   /** For a cause that is no known bug: changes of Assay's simulation that give the same, in the words of its code. */
   readonly edits?: readonly string[];
@@ -87,11 +87,7 @@ export function answerOf(report: Report, beside: BesideReport = {}): Answer {
     ...causesInRows(causes, { isOnly, isOneOfSeveral, isNarrowed, effects }),
   ];
   const none =
-    all.length > 0
-      ? null
-      : left?.closest !== undefined
-        ? "No cause fits this dump and your others."
-        : NOTHING_FITS;
+    all.length > 0 ? null : left?.closest !== undefined ? "Assay found no cause." : NOTHING_FITS;
   return {
     heading: isOneOfSeveral
       ? `${severalInWords(causes, isNarrowed ? "your dumps" : undefined)}. ${UNDECIDED}`
@@ -101,15 +97,20 @@ export function answerOf(report: Report, beside: BesideReport = {}): Answer {
   };
 }
 
+/** Whether the first cause, and no other, is a known bug of a program. */
+function isFirstKnown(causes: readonly DumpCause[]): boolean {
+  return (
+    causes.findLastIndex(({ finding }) => finding.bug !== null && finding.kind !== "transport") ===
+    0
+  );
+}
+
 function causesInRows(
   causes: readonly DumpCause[],
   told: Parameters<typeof causeInRows>[1],
 ): CauseInWords[] {
   // If several causes fit equally well and only the first is a known bug, it is called likely.
-  const known = causes.filter(
-    ({ finding }) => finding.bug !== null && finding.kind !== "transport",
-  );
-  const isFavourite = told.isOneOfSeveral && known.length === 1 && known[0] === causes[0];
+  const isFavourite = told.isOneOfSeveral && isFirstKnown(causes);
   return causes.map((cause, i) => ({
     ...causeInRows(cause, told),
     ...(isFavourite && i === 0 && { label: "likely" }),
@@ -157,7 +158,9 @@ export function causeInRows(
     ? bug !== null
       ? explanation
       : example && `${finding.detail === title ? "Or" : "For example"}: ${example}.`
-    : `${explanation} ${finding.gives === null ? "Evidence:" : "This"} ${evidence}.${whySoSure(finding, isOnly, told.isNarrowed)}`;
+    : explanation;
+  const ground = finding.gives === null ? capital(evidence) : `This ${evidence}`;
+  const sure = `${ground}.${whySoSure(finding, isOnly, told.isNarrowed)}`;
   return {
     label: isOneOfSeveral
       ? bug && (finding.kind === "transport" ? null : "known bug")
@@ -168,6 +171,7 @@ export function causeInRows(
       ...(what === null ? [] : [["", what] as const]),
       ...(effect === undefined ? [] : [effect]),
       [bug === null ? "" : isOnly && !isOneOfSeveral ? "Fix" : "Check", fix],
+      ...(isOneOfSeveral ? [] : [["Evidence", sure] as const]),
     ],
     edits: bug === null ? editsOf(findings).filter((edit) => edit !== explanation) : [],
     finding,
@@ -226,13 +230,13 @@ export function nextOfSet(
   const isSingle = isExplained && causes.length === 1;
   // Events can't show a fault in writing the dump.
   const isOfRun = causes.length === 0 || causes.some(({ finding }) => finding.kind === "protocol");
-  const isKnown = isSingle && causes[0]?.finding.bug !== null;
+  const isKnown = isExplained && isFirstKnown(causes);
   if (events !== null && isOfRun && !isKnown) {
-    const text = `See where your run first goes wrong, and under which rule: ${events.name} has its events.`;
+    const text = `Look at your run's events in ${events.name}. The first wrong one leads to its rule.`;
     return { text, command: null, opensEvents: true };
   }
-  if (!isSingle) return null;
-  const fix = isOnly ? "Fix it" : "If your code has this bug, fix it";
+  if (!isSingle && !isKnown) return null;
+  const fix = isOnly ? "Fix it" : `If your code has ${isSingle ? "this" : "the first"} bug, fix it`;
   return {
     text: `${fix}. Then save new dumps, and drop them.`,
     command: `sh dumps.sh ./${program}`,

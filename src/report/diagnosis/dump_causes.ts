@@ -126,9 +126,9 @@ export function nameIn({
 export interface ClosestBug {
   readonly id: string;
   readonly title: string;
-  /** The scenarios whose wrong dumps it gives. `wrong` counts all wrong dumps, `spoils` the right ones that it would make wrong. */
-  readonly gives: readonly string[];
-  readonly wrong: number;
+  /** How many wrong dumps it gives, and the scenarios of the others. `spoils` counts the right ones that it would make wrong. */
+  readonly gives: number;
+  readonly misses: readonly string[];
   readonly spoils: number;
 }
 
@@ -193,12 +193,14 @@ export function narrowed(report: Report, found: CausesLeft | null): Report {
   };
 }
 
-export function closestInWords({ title, gives, wrong, spoils }: ClosestBug): string {
+export function closestInWords({ title, gives, misses, spoils }: ClosestBug): string {
   const so =
     spoils === 0
-      ? ". Your program may have another bug too"
-      : `. But it would also fail ${plural(spoils, "scenario")} that you pass. Your program may have this bug only in some cases`;
-  return `The closest is "${title}". It gives ${gives.length} of your ${wrong} wrong dumps (${listed(gives)})${so}.`;
+      ? ". Your program may have a wider form of it, or a second bug"
+      : `. It would also fail ${plural(spoils, "scenario")} that you pass. Your program may have this bug only in some cases`;
+  const but =
+    misses.length === 0 || misses.length > NAMED_DUMPS ? "" : `, but not ${listed(misses)}`;
+  return `The closest known bug is "${title}". It gives ${gives} of your ${gives + misses.length} wrong dumps${but}${so}.`;
 }
 
 /** More dumps than this are only counted. */
@@ -207,17 +209,17 @@ const NAMED_DUMPS = 3;
 /** Says how many causes are left. One that is left may be narrower than any before, so the numbers need not add up. */
 export function leftInWords(found: CausesLeft): string {
   const { left, out, earlier, passed, closest, isAfterSeveral } = found;
-  if (closest !== undefined)
-    return `No cause that was tried gives all your ${passed.length + 1} dumps.`;
   const unchanged = "If your program is unchanged,";
   if (passed.length > 0) {
     const runs = [...new Set(passed.map((id) => id ?? "your own flags"))];
     const those = passed.length === 1 ? "that" : "those";
     const others =
-      runs.length > NAMED_DUMPS ? `${passed.length} others` : `${those} of ${listed(runs)}`;
+      runs.length > NAMED_DUMPS ? `your ${passed.length} others` : `${those} of ${listed(runs)}`;
+    const assumed = `Assay assumes that the same program wrote this dump and ${others}.`;
+    if (closest !== undefined) return `${assumed} No cause that was tried gives them all.`;
     return left.length === 0
       ? `No cause that was found gives both this dump and ${others}. Has your program changed?`
-      : `${unchanged} this dump and ${others} together leave ${plural(left.length, "cause")}.`;
+      : assumed;
   }
   const [by, dump] =
     earlier === null

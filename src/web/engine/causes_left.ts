@@ -160,9 +160,10 @@ export async function closestBug({
       if ((await runsGiving(scenario, { title: "", names: [bug.id] }, sha256)).length > 0)
         gives.push(id);
     }
-    if (gives.length <= (closest?.gives.length ?? 1)) continue;
+    if (gives.length <= (closest?.gives ?? 1)) continue;
     const spoils = runs.filter(({ isRight, id }) => isRight && !passes(id).includes(true)).length;
-    closest = { id: bug.id, title: bug.title, gives, wrong: wrong.length, spoils };
+    const misses = wrong.map(({ id }) => id).filter((id) => !gives.includes(id));
+    closest = { id: bug.id, title: bug.title, gives: gives.length, misses, spoils };
   }
   lastSet = { key, closest };
   return closest;

@@ -1,10 +1,4 @@
-import { capital } from "../../../labs/parts/narration.ts";
-import {
-  type Answer,
-  type CauseInWords,
-  type EarlierAnswer,
-  NO_LONGER,
-} from "../../../report/diagnosis/dump_answer.ts";
+import type { Answer, CauseInWords, EarlierAnswer } from "../../../report/diagnosis/dump_answer.ts";
 import { plural } from "../../../report/words/plural.ts";
 import { ReadRule } from "../parts/read_rule.tsx";
 import { RuleText } from "../parts/rule_text.tsx";
@@ -75,12 +69,21 @@ export function CauseToCheck({
   );
   const body = (
     <>
-      {rows.map(([own, text]) => (
-        <p key={text}>
-          {own !== "" && <b>{own}: </b>}
-          <RuleText>{text}</RuleText>
-        </p>
-      ))}
+      <div class="cause-rows">
+        {rows.map(([own, text]) => (
+          <p key={text}>
+            {own !== "" && (
+              <span class="label">
+                {own}
+                <span class="unseen">:</span>{" "}
+              </span>
+            )}
+            <span>
+              <RuleText>{text}</RuleText>
+            </span>
+          </p>
+        ))}
+      </div>
       {name !== null && <code class="hint bug-id">{name}</code>}
       {finding !== null && <ReadRule {...{ lab, finding }} />}
       {edits.length > 0 && (
@@ -124,8 +127,8 @@ export function Left({
   const named = causes.filter(({ rows }) => rows.length === 0).map(({ title }) => title);
   return (
     <section class="causes causes-left" aria-label="The causes of your earlier dump">
-      <p>
-        <b>{heading}</b> {named.length > 0 && `Left: ${named.join("; ")}.`}
+      <p class={causes.length + Number(next !== null) === 0 ? "hint" : undefined}>
+        {heading} {named.length > 0 && `Left: ${named.join("; ")}.`}
       </p>
       {named.length < causes.length && (
         <ul>
@@ -137,8 +140,12 @@ export function Left({
       {hint !== null && <p>{hint}</p>}
       {out.length > 0 && (
         <details class="hint">
-          <summary>{`${capital(NO_LONGER)}: ${plural(out.length, "cause")}`}</summary>
-          {out.join("; ")}.
+          <summary>
+            {plural(out.length, "cause")} {out.length === 1 ? "fits" : "fit"} only part of what you
+            dropped
+          </summary>
+          {out.join("; ")}. Assay tests only some forms of a cause, so your bug may still be a
+          similar one.
         </details>
       )}
       {next !== null && <Next action={next} />}

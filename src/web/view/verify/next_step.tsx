@@ -84,7 +84,7 @@ export function NextStep({
 }) {
   const { report, lab, elsewhere, together } = all;
   const action = nextOf(all);
-  const events = action.opensEvents ? together?.events : null;
+  const events = together?.events;
   const { causes, isExplained } = whyOf(report);
   // A cause that is only likely comes from the look of the bytes, and has its own advice.
   const isOpen = !isExplained && causes.every(({ finding }) => finding.certainty !== "likely");
@@ -92,7 +92,11 @@ export function NextStep({
     <>
       <Next action={action} isPrimary={askedRun(all) === null} other={children}>
         {events && (
-          <button type="button" class="primary" onClick={() => onEvents?.(events)}>
+          <button
+            type="button"
+            class={action.opensEvents ? "primary" : undefined}
+            onClick={() => onEvents?.(events)}
+          >
             Show the first wrong event
           </button>
         )}
@@ -146,8 +150,8 @@ export function Next({
       <p>
         <b>Next:</b> {text}
       </p>
-      {children}
       {command !== null && <CopyLine text={command} label="the command" {...{ isPrimary }} />}
+      {children}
       {other}
       {or && (
         <details class="or">

@@ -7,7 +7,6 @@ import { answerOf, earlierAnswer, type NextAction } from "../../../report/diagno
 import {
   type CausesLeft,
   isDamagedOnly,
-  isNarrowing,
   narrowed,
   whyOf,
 } from "../../../report/diagnosis/dump_causes.ts";
@@ -71,7 +70,8 @@ export function ResultHead({
   children: ComponentChild;
 }) {
   const report = narrowed(given, left);
-  const isNarrowed = isNarrowing(left);
+  // What the other dumps say of this one's causes stands below these.
+  const isBelow = report.verdict !== "match" && left !== null && left.passed.length > 0;
   const [chosen, setChosen] = useState(0);
   const isDamaged = wasDamaged(report);
   const wrong = isDamaged ? null : wrongFieldIn(report);
@@ -85,7 +85,7 @@ export function ResultHead({
   // The verdict already names a single field.
   const hasTable = report.verdict === "mismatch" && !isDamaged && differences.length > 1;
   // The next step goes into the shorter column.
-  const isNextLeft = hasTable && answer.causes.length < 2;
+  const isNextLeft = hasTable && answer.causes.length === 0;
   const isUndecided = !together && elsewhere.length === 0 && answer.causes.length > 1;
   const next = isDone && (
     <NextStep {...{ report, subject, lab, elsewhere, together, onSubject, onEvents }}>
@@ -122,7 +122,7 @@ export function ResultHead({
                 {column.description.replace(/^./, (letter) => letter.toLowerCase())}.{" "}
               </>
             )}
-            {outcome && <b>{outcome}</b>}
+            {outcome}
           </p>
         )}
         {isCut && !isDiagnosing && !isImpossible && !whyOf(report).isExplained && (
@@ -130,7 +130,7 @@ export function ResultHead({
         )}
         {question}
       </div>
-      {!isNarrowed && earlier}
+      {!isBelow && earlier}
       {report.verdict === "match" ? (
         <p class="note">
           {`This is the dump of ${subject.scenario === null ? "your run" : `scenario ${subject.scenario}`}: ${run}. `}
@@ -148,13 +148,12 @@ export function ResultHead({
               onChosen={setChosen}
               isWorking={isDiagnosing && !isUnreadable}
             />
-            {isNarrowed && earlier}
+            {isBelow && earlier}
             {isNextLeft && next}
           </div>
           <div>
             {sides !== null && hasTable && <DifferingFields sides={sides} all={differences} />}
             {!isNextLeft && next}
-            {children}
           </div>
         </div>
       )}
@@ -176,13 +175,13 @@ export function ResultHead({
           )}
         </Next>
       )}
-      {report.verdict === "match" && children}
+      {children}
     </>
   );
 }
 
 /** Rows of the table; the tree below has all fields. */
-const SHOWN_FIELDS = 5;
+const SHOWN_FIELDS = 4;
 
 /** The first fields that differ. */
 function DifferingFields({ sides, all }: { sides: Sides; all: ReturnType<typeof differencesOf> }) {
@@ -269,7 +268,7 @@ export function ResultBody({
 }: {
   verified: Verified;
   at: string | null;
-  /** Whether to hide the bytes, because the dump is right. */
+  /** Whether to hide the bytes, because the dump is right or a picture explains it. */
   isFolded: boolean;
   finding: LinkedFinding | null;
   /** The report after the search for causes. */

@@ -28,6 +28,7 @@ import { SubjectForm } from "../parts/subject_form.tsx";
 import { CommandField } from "./command_field.tsx";
 import { useEntry } from "./entry.ts";
 import { Guess, Guessed, Offered, QUESTION, Question, SubjectLine } from "./intake.tsx";
+import { askedRun } from "./next_step.tsx";
 import { Announcement, Verdict } from "./report.tsx";
 import { ResultBody, ResultHead, verdictInWords } from "./result.tsx";
 import { AllScenarios, DumpSet } from "./several_dumps.tsx";
@@ -146,8 +147,19 @@ export function VerifyView({
   );
   // While the scenario is a guess, nothing looks like a verdict: the dump may be right for other parameters.
   const isShown = !isTyping && run === "known";
+  const report = verified?.report ?? null;
+  // The bytes add little to a right dump, or to the replay of a cause.
+  const isReplayed =
+    report !== null &&
+    !isDiagnosing &&
+    askedRun({ report: narrowed(report, left), subject, lab, elsewhere }) !== null;
   const isFolded =
-    verified?.report.verdict === "match" && state.at === null && bytesShownOf !== given;
+    (report?.verdict === "match" || isDiagnosing || isReplayed) &&
+    state.at === null &&
+    bytesShownOf !== given;
+  useLayoutEffect(() => {
+    if (bytesShownOf !== null) goToBytes();
+  }, [bytesShownOf]);
   // The address leaves out a guessed scenario, so that whoever opens the link is asked too.
   useEffect(() => {
     if (isAsking) history.replaceState(null, "", fragmentOf({ ...state, subject: null }));
@@ -170,7 +182,6 @@ export function VerifyView({
     ...(guess !== null && { guess: { others: [...guess.others] } }),
   });
   const question = guess && <Guessed {...{ guess, lab, subject }} onSubject={choose} />;
-  const report = verified?.report ?? null;
   // A dump that comes back from the browser's history is a copy.
   const ofSet = submission.set.find((one) =>
     one.isSure ? one.lab === lab.id && one.scenario === subject.scenario : one.dump === held?.dump,
@@ -270,8 +281,8 @@ export function VerifyView({
               {...{ ...shared, held, verified, lab, link, left, together }}
               explained={verification.complete}
             >
-              {verified.sides !== null && (isFolded || report?.verdict !== "match") && (
-                <button type="button" onClick={() => (isFolded ? showBytesOf(given) : goToBytes())}>
+              {verified.sides !== null && isFolded && (
+                <button type="button" onClick={() => showBytesOf(given)}>
                   Show the bytes
                 </button>
               )}
