@@ -7,6 +7,7 @@ import { excerpt, excerpts } from "../text/excerpt.ts";
 import { jsonChoice, jsonPaths } from "../text/json_choice.ts";
 import { OPEN_ARRAY } from "../text/json_scalars.ts";
 import { JsonText, jsonNameKey, type PartChoice } from "../text/json_text.ts";
+import { FORMS } from "./json_forms.ts";
 import {
   isSameElement,
   type JsonList,
@@ -20,12 +21,11 @@ import {
 import { JsonMembers } from "./json_members.ts";
 import type { JsonDifference, JsonWhat } from "./json_places.ts";
 import { JsonPlace, memberStep, PlaceKind } from "./json_places.ts";
-import { MEMBER_ORDER } from "./member_order.ts";
 
 export interface JsonDifferences {
   /**
    * The first of each kind, as many as are listed: wrong and missing values, then members that only the actual file has, then
-   * the order of members.
+   * spellings, then the order of members.
    */
   readonly differences: readonly JsonDifference[];
   /** The number of all kinds of differences. */
@@ -75,9 +75,10 @@ export function* jsonDifferences(
   if (ours === null) return theirs === null ? "no-json" : "expected";
   if (theirs === null) return "actual";
   isLines ||= ours.starts.length > 1 || theirs.starts.length > 1;
-  const order = paths.ignored.find(({ text }) => text === MEMBER_ORDER);
-  if (order !== undefined) order.isFound = true;
-  const comparing = new Comparing(...texts, isLines, order !== undefined, listed, pieces);
+  const forms = paths.ignored.filter(({ text }) => Object.values(FORMS).includes(text));
+  for (const form of forms) form.isFound = true;
+  const free = forms.map(({ text }) => text);
+  const comparing = new Comparing(...texts, isLines, free, listed, pieces);
   yield* comparing.compareTexts([ours, theirs], choice, numbering.size);
   const [one = [], other = []] = hashes;
   comparing.differences.sort((a, b) => rankOf(a) - rankOf(b));
@@ -91,14 +92,14 @@ export function* jsonDifferences(
     comparing.differences.splice(0, 2, second, first);
   }
   comparing.ignored = leftOut
-    .filter((path, i) => one[i] !== other[i] || (path === order && comparing.hasMovedMembers))
+    .filter((path, i) => one[i] !== other[i] || comparing.hidden.has(path.text))
     .map(({ text }) => text);
   return comparing;
 }
 
-/** Additional members rarely matter, and the order of members means nothing in JSON. */
+/** Additional members rarely matter, and spellings and the order of members mean nothing in JSON. */
 function rankOf({ what, kind, expected }: JsonDifference): number {
-  if (what === "members") return 2;
+  if (what in FORMS) return what === "members" ? 3 : 2;
   return what === "value" && expected === null && !kind.endsWith("[]") ? 1 : 0;
 }
 
@@ -165,9 +166,11 @@ class Comparing implements JsonDifferences {
   total = 0;
   isGivenUp = false;
   ignored: readonly string[] = [];
-  hasMovedMembers = false;
+  /** The ignored forms that differ. */
+  readonly hidden = new Set<string>();
   readonly isLines: boolean;
-  private readonly ignoresOrder: boolean;
+  /** The names of the ignored forms. */
+  private readonly free: readonly string[];
   private readonly listed: number;
   private readonly ours: JsonText;
   private readonly theirs: JsonText;
@@ -178,12 +181,12 @@ class Comparing implements JsonDifferences {
     ours: JsonText,
     theirs: JsonText,
     isLines: boolean,
-    ignoresOrder: boolean,
+    free: readonly string[],
     listed: number,
     pieces: Pieces,
   ) {
     this.listed = listed;
-    this.ignoresOrder = ignoresOrder;
+    this.free = free;
     this.pieces = pieces;
     this.ours = ours;
     this.theirs = theirs;
@@ -205,7 +208,7 @@ class Comparing implements JsonDifferences {
     if (this.pieces.isFull(1)) yield;
     const isSameType = this.ours.bytes[one] === this.theirs.bytes[other];
     if (!isSameType || !this.ours.isContainer(one) || this.level === MOST_LEVELS) {
-      this.add("value", two);
+      this.add(this.isRespelled(two) ? "spelling" : "value", two);
       return;
     }
     this.level++;
@@ -222,6 +225,21 @@ class Comparing implements JsonDifferences {
     this.level--;
   }
 
+  /** Whether two strings or numbers that are written differently have the same value. */
+  private isRespelled({ one, other }: Two): boolean {
+    const { ours, theirs } = this;
+    if (ours.isContainer(one) || theirs.isContainer(other)) return false;
+    return hashAt(ours, one) === hashAt(theirs, other) && ours.low === theirs.low;
+  }
+
+  /** Whether this is a form that may differ. Remembers that it does. */
+  private hides(what: JsonWhat): boolean {
+    const name = FORMS[what];
+    if (name === undefined || !this.free.includes(name)) return false;
+    this.hidden.add(name);
+    return true;
+  }
+
   private *compareMembers(two: Two): Work<void> {
     const { one, other, place, choice } = two;
     const all = yield* JsonMembers.of(this.ours, one, choice, this.pieces);
@@ -230,8 +248,7 @@ class Comparing implements JsonDifferences {
     const partners = all.partnersIn(others);
     if (this.pieces.isFull(all.size)) yield;
     const isMoved = !isRising(partners);
-    this.hasMovedMembers ||= isMoved;
-    if (isMoved && !choice?.isOnly && !this.ignoresOrder) {
+    if (isMoved && !this.hides("members") && !choice?.isOnly) {
       const isWhole =
         all.size === others.size && partners.every((j, i) => j >= 0 && all.isAlike(i, others, j));
       const [i, j] = firstMoved(partners);
@@ -330,6 +347,7 @@ class Comparing implements JsonDifferences {
     { one, other, place }: Two,
     { offset = other, count = 0, isWhole = false, parting }: Particulars = {},
   ): void {
+    if (this.hides(what)) return;
     const { kind } = place;
     const key = one < 0 ? "added" : other < 0 ? "missing" : what;
     const hash =
@@ -346,9 +364,9 @@ class Comparing implements JsonDifferences {
     }
     this.total++;
     if (this.differences.length === this.listed) {
-      // Another order of members gives way to any other difference.
-      const at = this.differences.findLastIndex((listed) => listed.what === "members");
-      if (what === "members" || at < 0) {
+      // A difference of form gives way to one of values.
+      const at = what in FORMS ? -1 : this.differences.findLastIndex((one) => one.what in FORMS);
+      if (at < 0) {
         kind.found[key] = null;
         return;
       }

@@ -10,9 +10,9 @@ export interface JsonList {
   readonly text: JsonText;
   /** Where each begins. */
   readonly starts: Int32Array;
-  /** Equal numbers mean equal elements, perhaps with their members in another order. */
+  /** Equal numbers mean equal elements, perhaps with other spellings or another order of members. */
   readonly numbers: Int32Array;
-  /** Part of the hash of each, which depends on the order of members. */
+  /** Part of the hash of each, which depends on both. */
   readonly exact: Int32Array;
   /** Where the list ends. */
   readonly end: number;

@@ -67,7 +67,7 @@ export class JsonMembers {
     return this.at(i, NAME_EXACT) === others.at(j, NAME_EXACT);
   }
 
-  /** Whether the values are equal, perhaps with their members in another order. */
+  /** Whether the values are equal, perhaps with other spellings or another order of members. */
   isAlike(i: number, others: JsonMembers, j: number): boolean {
     return this.at(i, HIGH) === others.at(j, HIGH) && this.at(i, LOW) === others.at(j, LOW);
   }

@@ -76,8 +76,8 @@ export function isPlainName(name: string): boolean {
 
 const ORDINALS = ["2nd", "3rd"];
 
-/** What differs in a place: a value, the escapes of a name, or the order of members or elements. */
-export type JsonWhat = "value" | "name" | "members" | "elements";
+/** What differs in a place: a value, only its spelling, the escapes of a name, or the order of members or elements. */
+export type JsonWhat = "value" | "spelling" | "name" | "members" | "elements";
 
 /** The first place with a difference, and how many others of its kind have one like it. */
 export interface JsonDifference {

@@ -115,7 +115,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
             type: "array",
             items: { type: "string" },
             description:
-              "Ignores differences in these fields of the layout or members of JSON, such as units[].x, in bytes, such as 16..23, or in parts of lines of text: timestamps, or a word such as pid=",
+              "Ignores differences in these fields of the layout or members of JSON, such as units[].x, in JSON's member order or value spelling (by these names), in bytes, such as 16..23, or in parts of lines of text: timestamps, or a word such as pid=",
           },
           only: {
             type: "array",

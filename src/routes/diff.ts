@@ -18,7 +18,7 @@ const formSchema = z
       .array(z.string())
       .optional()
       .describe(
-        "A field or a member of JSON that may differ, `timestamps` or a word such as `pid=` in text, or bytes as FROM..TO",
+        "A field or a member of JSON that may differ, `member order` or `value spelling` in JSON, `timestamps` or a word such as `pid=` in text, or bytes as FROM..TO",
       ),
     only: z
       .array(z.string())

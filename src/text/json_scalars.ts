@@ -1,3 +1,5 @@
+import { MeaningHash } from "./json_spelling.ts";
+
 export const COMMA = 0x2c;
 export const COLON = 0x3a;
 export const QUOTE = 0x22;
@@ -23,15 +25,15 @@ for (const byte of ENCODER.encode("0123456789+-.eE")) KINDS[byte] = NUMERIC;
 /** Reads the texts, numbers and words of JSON in place, and leaves their hashes. */
 export class JsonScalars {
   readonly bytes: Uint8Array;
-  /** The hash of the value that was read last. */
+  /** The hash of the value that was read last, however it is spelled; in `exact` as it is written. */
   high = 0;
   low = 0;
   exact = 0;
-  /** Whether the text that was read last has a backslash. */
-  private isEscaped = false;
+  private readonly meaning: MeaningHash;
 
   constructor(bytes: Uint8Array) {
     this.bytes = bytes;
+    this.meaning = new MeaningHash(bytes);
   }
 
   /** A name without its escapes, and as it is written between the quotes. */
@@ -47,31 +49,20 @@ export class JsonScalars {
     return at;
   }
 
-  /** Reads a name. Leaves its hash without escapes, and in `exact` as it is written. */
-  protected readName(start: number): number {
-    const end = this.readText(start);
-    if (end < 0 || !this.isEscaped) return end;
-    const { exact } = this;
-    const { name } = this.nameAt(start);
-    const alone = new JsonScalars(ENCODER.encode(`"${name}"`));
-    alone.readText(0);
-    this.leave(alone.high, alone.low, exact);
-    return end;
-  }
-
   protected readText(start: number): number {
     const { bytes } = this;
     let high = 0x811c9dc5;
     let low = 0x2545f491;
-    this.isEscaped = false;
+    let isEscaped = false;
     for (let at = start + 1; at < bytes.length; at++) {
       let byte = bytes[at] as number;
       if (byte === QUOTE) {
-        this.leave(spread(high), spread(low), spread(high ^ turned(low)));
+        if (isEscaped) this.meaning.ofText(start + 1, at);
+        this.leaveScalar(high, low, isEscaped);
         return at + 1;
       }
       if (byte === BACKSLASH) {
-        this.isEscaped = true;
+        isEscaped = true;
         high = Math.imul(high ^ BACKSLASH, 0x01000193);
         low = Math.imul(turned(low) ^ BACKSLASH, 0xc2b2ae35);
         byte = bytes[++at] ?? 0;
@@ -99,8 +90,16 @@ export class JsonScalars {
     }
     if (at === start || at - start > WORD_BYTES) return -1;
     if (!isNumber && !WORDS.includes(DECODER.decode(bytes.subarray(start, at)))) return -1;
-    this.leave(spread(high), spread(low), spread(high ^ turned(low)));
+    this.leaveScalar(high, low, isNumber && this.meaning.ofNumber(start, at));
     return at;
+  }
+
+  /** `high` and `low` are the hash of the written bytes. */
+  private leaveScalar(high: number, low: number, hasMeaning: boolean): void {
+    const { meaning } = this;
+    const exact = spread(high ^ turned(low));
+    if (hasMeaning) this.leave(spread(meaning.high), spread(meaning.low), exact);
+    else this.leave(spread(high), spread(low), exact);
   }
 
   protected leave(high: number, low: number, exact: number): void {

@@ -67,7 +67,7 @@ interface OpenValue {
 
 /**
  * Reads JSON in place, without building its values: a file may have millions. Each value gets a hash that is the same with other
- * white space, and in `high` and `low` also with the members of objects in another order.
+ * white space, and in `high` and `low` also with other spellings, and with the members of objects in another order.
  */
 export class JsonText extends JsonScalars {
   /** The hash of the name that was read last, without its escapes; in `nameExact` with them. */
@@ -222,7 +222,7 @@ export class JsonText extends JsonScalars {
     let at = start;
     if (value.isObject) {
       value.name = start;
-      const end = this.bytes[start] === QUOTE ? this.readName(start) : NO_JSON;
+      const end = this.bytes[start] === QUOTE ? this.readText(start) : NO_JSON;
       if (end < 0) return NO_JSON;
       value.nameHigh = this.high;
       value.nameLow = this.low;

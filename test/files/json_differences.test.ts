@@ -207,9 +207,101 @@ test("of a name that an object has twice, each value is compared", async () => {
 
 test("a name that is escaped isn't another name", async () => {
   expect(await told('{"Zoë": 1, "b": 2}', '{"Zo\\u00eb": 1, "b": 3}')).toEqual([
-    'the name of ["Zoë"] is "Zo\\u00eb", expected "Zoë"',
-    "besides   b is 3, expected 2",
+    "b is 3, expected 2",
+    'besides   ["Zoë"] has the same name, but its spelling is "Zo\\u00eb", expected "Zoë"',
   ]);
+});
+
+describe("another spelling of the same value", () => {
+  const IGNORED = { fields: ["value spelling"] };
+
+  test.each([
+    ['"a<b"', String.raw`"a\u003cb"`],
+    ['"a/b"', String.raw`"a\/b"`],
+    ['"é€"', String.raw`"\u00e9\u20AC"`],
+    ['"😀"', String.raw`"\ud83d\ude00"`],
+    [String.raw`"\n\"\\"`, String.raw`"\u000a\u0022\u005c"`],
+    [String.raw`"\ud83d"`, String.raw`"\uD83D"`],
+    ["1", "1.0"],
+    ["1000", "1e3"],
+    ["0.00001", "1E-05"],
+    ["-120.50", "-1.205e+2"],
+    ["0", "0.0e7"],
+    ["-0", "-0.0"],
+    ["9007199254740993", "9.007199254740993e15"],
+  ])("is a mismatch unless it is ignored: %s and %s", async (right, wrong) => {
+    const texts = [`{"v":${right}}`, `{"v":${wrong}}`] as const;
+    expect(await told(...texts)).toEqual([
+      `the values are the same, but the spelling of v is ${wrong}, expected ${right}`,
+      "note      write values the same way in both programs, or ignore their spelling: --ignore 'value spelling'",
+    ]);
+    expect(await told(...texts, IGNORED)).toEqual([
+      SAME,
+      "ignored   value spelling differs (--ignore)",
+    ]);
+  });
+
+  test.each([
+    ["9007199254740993", "9007199254740992.0"],
+    ["0.1", "0.10000000000000001"],
+    ["0", "-0"],
+    ["10", "1"],
+    ["101", "11"],
+    ["1e400", "1e401"],
+    ["1e4294967296", "1"],
+    ["1", '"1"'],
+    ['"é"', String.raw`"e\u0301"`],
+    ['"\ufffd"', String.raw`"\ud83d"`],
+    [String.raw`"\\u0041"`, String.raw`"\u0041"`],
+    // The second of these is no JSON, though some programs write it.
+    ...["01", "+1", "1.", "1e", ".1e1", "1e0e0"].map((wrong) => ["1", wrong]),
+    [String.raw`"\t"`, '"\t"'],
+    [String.raw`"\\x"`, String.raw`"\x"`],
+    ['"x"', String.raw`"\x"`],
+  ])("is never another value: %s and %s", async (right, wrong) => {
+    expect((await told(`{"v":${right}}`, `{"v":${wrong}}`, IGNORED))[0]).toMatch(/^v is /);
+  });
+
+  test("of any string is found to be the same", () => {
+    const escaped = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
+    const code = fc.oneof(...[0x7f, 0x7ff, 0xffff, 0x10ffff].map((most) => fc.nat(most)));
+    fc.assert(
+      fc.property(fc.array(code), (codes) => {
+        const one = String.fromCodePoint(...codes);
+        const [ours, theirs] = [JSON.stringify(one), `"${one.replace(/./gs, escaped)}"`];
+        const found = finished(
+          jsonDifferences(ENCODER.encode(`[${ours}]`), ENCODER.encode(`[${theirs}]`)),
+        );
+        const whats = typeof found === "object" && found.differences.map(({ what }) => what);
+        expect(whats).toEqual(ours === theirs ? [] : ["spelling"]);
+      }),
+    );
+  });
+
+  test("doesn't hide a wrong value of the same member", async () => {
+    expect(await told('[{"r":1},{"r":2},{"r":3}]', '[{"r":1.0},{"r":2.0},{"r":5.0}]')).toEqual([
+      "[2].r is 5.0, expected 3",
+      "besides   [0].r has the same value, but its spelling is 1.0, expected 1; the spelling differs in 2 of 3 elements",
+    ]);
+  });
+
+  test("in many places doesn't crowd out a wrong value", async () => {
+    const textOf = (one: string, v: number) =>
+      `{${Array.from({ length: 30 }, (_, i) => `"o${i}":${one}`)},"v":${v}}`;
+    expect((await told(textOf("1", 1), textOf("1.0", 5)))[0]).toBe("v is 5, expected 1");
+  });
+
+  test("doesn't hide which element is missing", async () => {
+    expect((await told("[1,2,3,4]", "[1.0,3.0,4.0]"))[0]).toBe("[1] is missing: 2");
+  });
+
+  test("is ignored in names too, and apart from the order of members", async () => {
+    expect(await told('{"<":1,"b":2}', String.raw`{"b":2,"\u003c":1}`, IGNORED)).toEqual([
+      "the values are the same, but the members of the file are in another order",
+      "ignored   value spelling differs (--ignore)",
+      ORDER_NOTE,
+    ]);
+  });
 });
 
 test("lines of JSON are compared by their values", async () => {

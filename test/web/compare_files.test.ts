@@ -87,13 +87,13 @@ test("JSON is shown as a table of its values, however the files are formatted", 
   );
   expect(tableOf(found)).toEqual([
     ["v", "1", "15", ""],
-    ["u[0].r", "1.0", "1", "in all 2 elements of u"],
     ["u[0].t", "1", "5", "differs in all 2 elements of u"],
     ["z", '{"k": 3}', null, ""],
     ["n", null, '""', ""],
+    ["u[0].r", "1.0", "1", "same value, other spelling, in all 2 elements of u"],
     ["the file", '"v" comes first', '"u" comes first', "members in another order"],
   ]);
-  expect(found.ignorable).toEqual(["v", "u[].r", "u[].t", "z", "n", "member order"]);
+  expect(found.ignorable).toEqual(["v", "u[].t", "z", "n", "value spelling", "member order"]);
 });
 
 test("the page lists more differences than a report, and counts the rest", async () => {
@@ -132,6 +132,7 @@ test.each<[string, Parameters<typeof runs>[0]]>([
   ["line[].time, line[].pid", (run, i, hp) => JSON.stringify({ time: run, pid: run, i, hp })],
   ["line[].op (only in B)", (run, i, hp) => JSON.stringify({ i, hp, ...(run > 1 && { op: 0 }) })],
   ["member order", (run, i, hp) => JSON.stringify(run > 1 ? { hp, i } : { i, hp })],
+  ["value spelling", (run, i, hp) => `{"i":${i}${run > 1 ? ".0" : ""},"hp":${hp}}`],
 ])("noise is left out only if something else differs too: %s", async (parts, line) => {
   const { headline, left_out, report } = await comparedTexts(...runs(line));
   expect(headline).toMatch(/^b: line.16\b/);
@@ -231,7 +232,7 @@ test.each([
     '{"l":[{"id":2,"v":7},{"id":1,"v":8}]}',
     { l: null, "l[id=1].v": "l[].v" },
   ],
-  ['{"a":1}', '{"\\u0061":2}', { a: null }],
+  ['[{"r":1},{"r":2}]', '[{"r":1.0},{"r":3}]', { "[1].r": null, "[0].r": "value spelling" }],
   [
     '[{"a":null},{"a":{"b":1}}]',
     '[{"a":{}},{"a":{"b":2}}]',
@@ -239,7 +240,7 @@ test.each([
   ],
   ['{"a":1,"ab":1}', '{"a":2,"ab":2}', { a: "a", ab: "ab" }],
 ])("no name is offered that hides another difference: %s", async (a, b, offered) => {
-  const { values, ignorable = [] } = await comparedTexts(a, b);
+  const { values, ignorable = [] } = await comparedTexts(a, b, [], STRICT);
   const rows = values?.rows.map(({ path }, i) => [path, ignorable[i]]);
   expect(Object.fromEntries(rows ?? [])).toEqual(offered);
 });
@@ -305,13 +306,11 @@ test("texts whose lines say nothing are shown by their bytes", async () => {
 test.each([
   ["17.099999999999998", "17.1", " (1 ulp)"],
   ["0.5", "0.6", ""],
-  ["2", "2.0", ""],
   ["9007199254740992", "9007199254740994", ""],
   ["9007199254740993", "9007199254740992", " (as if rounded to a double, above 2^53)"],
   ["9007199254740993", "9.007199254740992e+15", " (as if rounded to a double, above 2^53)"],
   ["-1234567890123456789", "-1234567890123456800", " (as if rounded to a double, above 2^53)"],
   ["9007199254740993", "9007199254740994", ""],
-  ["9007199254740993", "9007199254740993.0", ""],
   ["-5", "4294967291", " (not sign-extended from 32 bits)"],
   ["-200", "56", ""],
 ])("a number of JSON says if rounding may explain it: %s and %s", async (a, b, steps) => {

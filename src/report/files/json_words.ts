@@ -1,6 +1,6 @@
 import type { JsonDifferences } from "../../files/json_differences.ts";
+import { FORMS } from "../../files/json_forms.ts";
 import type { JsonDifference } from "../../files/json_places.ts";
-import { MEMBER_ORDER } from "../../files/member_order.ts";
 import { plural } from "../words/plural.ts";
 import { pairInWords, partsThatDiffer } from "../words/shown_value.ts";
 import { shorten } from "../words/visible.ts";
@@ -11,9 +11,14 @@ const SHOWN_CHARACTERS = 60;
 /** A sentence for each difference between JSON values. Only the first one about an order says what to do. */
 export function jsonInWords({ differences }: JsonDifferences): string[] {
   const [first, ...rest] = differences;
-  if (first !== undefined && isOnlyOrder(differences)) {
-    const order = orderInWords({ ...first, isWhole: false });
-    return [`the values are the same, but ${order}`, ...rest.map(orderInWords)];
+  if (first !== undefined && isOnlyForm(differences)) {
+    const form = isOfOrder(first)
+      ? orderInWords({ ...first, isWhole: false })
+      : spellingInWords(
+          first,
+          `the spelling of ${first.what === "name" ? "the name " : ""}${first.path}`,
+        );
+    return [`the values are the same, but ${form}`, ...rest.map(differenceInWords)];
   }
   const advised = differences.find(isOfOrder);
   return differences.flatMap((one) => [
@@ -53,8 +58,8 @@ export function jsonRows({ differences, total }: JsonDifferences): JsonRows {
 export function ignorableNames({ differences, total }: JsonDifferences): (string | null)[] {
   return differences.map((one) => {
     const { what, kind, expected, actual } = one;
-    if (what === "members") return MEMBER_ORDER;
-    // No name stands for the order of a list, the escapes of a name, or an element that one file lacks.
+    if (what in FORMS) return FORMS[what] ?? null;
+    // No name stands for the order of a list, or for an element that one file lacks.
     if (what !== "value" || (kind.endsWith("[]") && (!expected || !actual))) return null;
     // In a list, a name covers many places, and these may have differences that are only counted.
     if (kind.includes("[]") && total > differences.length) return null;
@@ -76,9 +81,13 @@ function jsonRow(difference: JsonDifference): JsonRow {
   const isOrder = isOfOrder(difference);
   const [, among] = whereInWords(isOrder ? { ...difference, kind: `${kind}.` } : difference);
   const first = isOrder ? " comes first" : "";
-  const isPair = expected !== null && actual !== null && !isOrder;
+  const isPair = expected !== null && actual !== null && what === "value";
   const remarks = [
-    isOrder ? `${what} in another order` : what === "name" ? "the name has other escapes" : "",
+    isOrder
+      ? `${what} in another order`
+      : what in FORMS
+        ? `same ${spelled(what)}, other spelling`
+        : "",
     ...(othersInWords(difference) ?? [
       places === 1 ? "" : isPair && !isSame ? `differs in ${among}` : `in ${among}`,
     ]),
@@ -92,15 +101,32 @@ function jsonRow(difference: JsonDifference): JsonRow {
   };
 }
 
-/** What to do if only the order of members differs. */
+/** What to do if only the form differs. */
 export function jsonNotes({ differences }: JsonDifferences): string[] {
-  const advice = `sort the members in both programs, or ignore their order: --ignore '${MEMBER_ORDER}'`;
-  return isOnlyOrder(differences) ? [advice] : [];
+  if (!isOnlyForm(differences)) return [];
+  const notes = differences.map(({ what }) => {
+    const advice =
+      what === "members"
+        ? "sort the members in both programs, or ignore their order"
+        : "write values the same way in both programs, or ignore their spelling";
+    return `${advice}: --ignore '${FORMS[what]}'`;
+  });
+  return [...new Set(notes)];
 }
 
-/** The order of members is listed last, and only if there is room for all else. */
-function isOnlyOrder([first]: readonly JsonDifference[]): boolean {
-  return first?.what === "members";
+/** Differences of form are listed last, and only if there is room for all else. */
+function isOnlyForm([first]: readonly JsonDifference[]): boolean {
+  return first !== undefined && first.what in FORMS;
+}
+
+function spelled(what: JsonDifference["what"]): string {
+  return what === "name" ? "name" : "value";
+}
+
+function spellingInWords(difference: JsonDifference, subject: string): string {
+  const { expected, actual, places } = difference;
+  const more = places === 1 ? "" : `; the spelling differs in ${whereInWords(difference)[1]}`;
+  return `${subject} ${pairInWords(actual ?? "", expected ?? "")}${more}`;
 }
 
 function isOfOrder({ what }: JsonDifference): boolean {
@@ -111,7 +137,9 @@ function isOfOrder({ what }: JsonDifference): boolean {
 function differenceInWords(difference: JsonDifference): string {
   const { what, path, places, expected, actual } = difference;
   if (isOfOrder(difference)) return orderInWords(difference);
-  if (what === "name") return `the name of ${path} ${pairInWords(actual ?? "", expected ?? "")}`;
+  if (what in FORMS) {
+    return spellingInWords(difference, `${path} has the same ${spelled(what)}, but its spelling`);
+  }
   const [member, among] = whereInWords(difference);
   const where = `in ${among}`;
   if (expected !== null && actual !== null) {

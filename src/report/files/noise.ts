@@ -1,6 +1,6 @@
 import type { FilesFindings } from "../../files/files_findings.ts";
+import { FORMS } from "../../files/json_forms.ts";
 import type { JsonDifference } from "../../files/json_places.ts";
-import { MEMBER_ORDER } from "../../files/member_order.ts";
 import { wordsIn } from "../../text/line_mask.ts";
 import { TIMESTAMP, TIMESTAMPS } from "../../text/timestamps.ts";
 import { ignorableNames } from "./json_words.ts";
@@ -47,8 +47,8 @@ const LOGGED = /^line\[\]\.(?:ts|time|timestamp|pid)$/;
 const FEWEST_LINES = 5;
 
 function noiseOfJson(difference: JsonDifference, name: string): Noise | null {
-  const { kind, expected, actual, places, elements } = difference;
-  if (name === MEMBER_ORDER) return { name };
+  const { what, kind, expected, actual, places, elements } = difference;
+  if (what in FORMS) return { name };
   // A time that differs in only some elements may be the bug.
   if (kind.includes("[]") && places !== elements) return null;
   if (expected !== null && actual !== null) {
