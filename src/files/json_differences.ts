@@ -5,7 +5,7 @@ import { Pieces, type Work } from "../kernel/work.ts";
 import { LIMITS } from "../limits.ts";
 import { excerpt, excerpts } from "../text/excerpt.ts";
 import { jsonChoice, jsonPaths } from "../text/json_choice.ts";
-import { OPEN_ARRAY } from "../text/json_scalars.ts";
+import { OPEN_ARRAY, QUOTE } from "../text/json_scalars.ts";
 import { JsonText, jsonNameKey, type PartChoice } from "../text/json_text.ts";
 import { FORMS } from "./json_forms.ts";
 import {
@@ -21,6 +21,7 @@ import {
 import { JsonMembers } from "./json_members.ts";
 import type { JsonDifference, JsonWhat } from "./json_places.ts";
 import { JsonPlace, memberStep, PlaceKind } from "./json_places.ts";
+import { WrongValues } from "./wrong_values.ts";
 
 export interface JsonDifferences {
   /**
@@ -30,6 +31,7 @@ export interface JsonDifferences {
   readonly differences: readonly JsonDifference[];
   /** The number of all kinds of differences. */
   readonly total: number;
+  readonly wrong: WrongValues;
   /** Whether the files have a text on each line. */
   readonly isLines: boolean;
   /** Whether too much differs to find all elements that were inserted or lost. */
@@ -163,6 +165,7 @@ type Particulars = Partial<Pick<JsonDifference, "offset" | "count" | "isWhole">>
 
 class Comparing implements JsonDifferences {
   readonly differences: JsonDifference[] = [];
+  readonly wrong = new WrongValues();
   total = 0;
   isGivenUp = false;
   ignored: readonly string[] = [];
@@ -349,6 +352,11 @@ class Comparing implements JsonDifferences {
   ): void {
     if (this.hides(what)) return;
     const { kind } = place;
+    if (what === "value") {
+      this.wrong.add(() => [
+        { name: kind.text, expected: wordAt(this.ours, one), actual: wordAt(this.theirs, other) },
+      ]);
+    }
     const key = one < 0 ? "added" : other < 0 ? "missing" : what;
     const hash =
       (what === "value" ? hashAt(this.ours, one) : 0) ^
@@ -404,6 +412,13 @@ function firstMoved(partners: ArrayLike<number>): [expected: number, actual: num
     else if (partner >= 0) least = partner;
   }
   return [i, j];
+}
+
+/** A number or a word as it is written; empty for other values, and if there is none. */
+function wordAt(text: JsonText, at: number): string {
+  return at < 0 || text.isContainer(at) || text.bytes[at] === QUOTE
+    ? ""
+    : excerpt(text.valueAt(at));
 }
 
 /** The hash of a value; 0 if there is none. */

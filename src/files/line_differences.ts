@@ -5,14 +5,18 @@ import { areEqual, firstDifference } from "../dump/bytes.ts";
 import { releaseLarge } from "../kernel/memory.ts";
 import { Pieces, type Work } from "../kernel/work.ts";
 import { LIMITS } from "../limits.ts";
-import { excerpts } from "../text/excerpt.ts";
+import { excerpt, excerpts } from "../text/excerpt.ts";
 import { countLines } from "../text/given_text.ts";
 import { LineMask } from "../text/line_mask.ts";
+import { TIMESTAMPS } from "../text/timestamps.ts";
+import { NO_VALUE, WrongValues, wrongWords } from "./wrong_values.ts";
 
 const LINE_FEED = 0x0a;
 const RETURN = 0x0d;
 /** A report shows no more changes than this, and each takes some hundred bytes. */
 const MOST_CHANGES = 1000;
+/** Longer lines aren't searched for wrong numbers. */
+const MOST_SEARCHED_BYTES = 1024;
 
 /** How a line ends: `none` at the end of a file that doesn't end with a line feed. */
 export type LineEnd = "LF" | "CR LF" | "none";
@@ -68,6 +72,8 @@ export interface LineDifferences {
   /** The first of them, in the order of the actual file. */
   readonly differences: readonly LineDifference[];
   readonly total: number;
+  /** The words that differ in changed lines. If no line is changed, the grouped words that differ. */
+  readonly wrong: WrongValues;
   /** The numbers of the ignored lines that differ. One that the other file lacks is among the differences instead. */
   readonly ignored: readonly number[];
   /** Lines in another order: the number of the first, and how many there are; null if there are none. */
@@ -149,7 +155,7 @@ export function* lineDifferences(
     if (!isIgnored(i, j)) found.add(i, j, next);
     else if (!areEqual(bytesOf(ours, i), bytesOf(theirs, j))) hidden.push(before + i + 1);
   }
-  const { differences, total, changes } = found;
+  const { differences, total, wrong, changes } = found;
   const [one] = differences;
   // The files differ before an inserted line ends, if it begins like the one after it.
   const isFirst = !ignored?.size && mask === null;
@@ -168,6 +174,7 @@ export function* lineDifferences(
   return {
     differences,
     total,
+    wrong: wrong.list.length > 0 ? wrong : found.ofGrouped,
     ignored: hidden,
     moved: pairing.isMoved ? moved : null,
     varying,
@@ -261,8 +268,12 @@ function lineOf(lines: Lines, index: number, text: string): ComparedLine {
 /** Collects differences. Joins lines that were inserted or lost together. */
 class Found {
   readonly differences: LineDifference[] = [];
+  readonly wrong = new WrongValues();
+  readonly ofGrouped = new WrongValues();
   total = 0;
   private readonly varying: VaryingLines | null;
+  /** The mask without the grouped words. */
+  private readonly narrow: LineMask | null;
   private readonly listed: number;
   private readonly ours: Lines;
   private readonly theirs: Lines;
@@ -282,6 +293,8 @@ class Found {
     listed: number = LIMITS.listed_elements,
   ) {
     this.varying = varying;
+    const isKept = (name: string) => name === TIMESTAMPS || !varying?.grouped.includes(name);
+    this.narrow = LineMask.of(varying?.mask.names.filter(isKept) ?? []);
     this.listed = listed;
     this.ours = ours;
     this.theirs = theirs;
@@ -294,9 +307,14 @@ class Found {
 
   /** Takes a pair of lines that differ. -1 stands for a line that a file lacks, `next` for the one after it. */
   add(i: number, j: number, next: number): void {
-    if (i >= 0 && j >= 0) {
-      if (this.ours.numbers[i] === this.theirs.numbers[j]) this.addAlike(i, j);
-      else this.note("changed", i, j, j);
+    const isPair = i >= 0 && j >= 0;
+    if (isPair && this.ours.numbers[i] === this.theirs.numbers[j]) {
+      this.addAlike(i, j);
+      return;
+    }
+    this.wrong.add(() => (isPair ? this.wordsOf(i, j, this.varying?.mask) : [NO_VALUE]));
+    if (isPair) {
+      this.note("changed", i, j, j);
       return;
     }
     const what = i < 0 ? "inserted" : "missing";
@@ -306,6 +324,15 @@ class Found {
     if (isNext && run.listed !== null) run.listed.count++;
     const listed = isNext ? run.listed : this.note(what, i, j, j < 0 ? next : j);
     this.run = { what, index, listed };
+  }
+
+  /** The words that differ in two lines, apart from masked ones. */
+  private wordsOf(i: number, j: number, mask?: LineMask | null) {
+    const lines = [textOf(this.ours, i), textOf(this.theirs, j)];
+    if (lines.some(({ length }) => length > MOST_SEARCHED_BYTES)) return [NO_VALUE];
+    const [one = "", other = ""] = lines.map((line) => excerpt(mask?.over(line) ?? line));
+    const words = wrongWords(one, other);
+    return words.length === 0 ? [NO_VALUE] : words;
   }
 
   /** Takes two lines that differ only in their ends or masked parts. */
@@ -320,6 +347,9 @@ class Found {
         varying.lines++;
         varying.isOnly &&= !isEnd;
         this.group("varying", i, j);
+      }
+      if (grouped.some((name) => name !== TIMESTAMPS && parts.has(name))) {
+        this.ofGrouped.add(() => this.wordsOf(i, j, this.narrow));
       }
     }
     if (isEnd) this.group("end", i, j);

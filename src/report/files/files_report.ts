@@ -13,6 +13,7 @@ import {
   widthsDocument,
 } from "./files_cause_words.ts";
 import { jsonInWords } from "./json_words.ts";
+import { offByOneInWords } from "./numbers_apart.ts";
 import { orderDocument } from "./order_words.ts";
 import { textDocument, textNotes, textPlace } from "./text_words.ts";
 
@@ -37,7 +38,7 @@ export function reportOfFiles(
   const { name, sha256 } = layout ?? NO_LAYOUT;
   const aligned = alignmentDocument(alignment);
   const first = firstOf(findings);
-  return {
+  const report = {
     schema_version: SCHEMA_VERSION,
     verdict: comparison.verdict,
     lab: name,
@@ -111,7 +112,9 @@ export function reportOfFiles(
         }),
       ],
     },
-  };
+  } satisfies Report;
+  const hint = offByOneInWords(report, text);
+  return hint === null ? report : { ...report, files: { ...report.files, hint } };
 }
 
 /**

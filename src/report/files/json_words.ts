@@ -4,7 +4,7 @@ import type { JsonDifference } from "../../files/json_places.ts";
 import { plural } from "../words/plural.ts";
 import { pairInWords, partsThatDiffer } from "../words/shown_value.ts";
 import { shorten } from "../words/visible.ts";
-import { jsonApartInWords } from "./numbers_apart.ts";
+import { numbersApartInWords } from "./numbers_apart.ts";
 
 const SHOWN_CHARACTERS = 60;
 
@@ -97,7 +97,7 @@ function jsonRow(difference: JsonDifference): JsonRow {
     path: path === "line" ? "the lines" : path || "the file",
     expected: expected && right + first,
     actual: actual && wrong + first,
-    remark: `${isPair ? jsonApartInWords(expected, actual) : ""} ${remark}`.trim(),
+    remark: `${isPair ? numbersApartInWords(expected, actual) : ""} ${remark}`.trim(),
   };
 }
 
@@ -143,7 +143,7 @@ function differenceInWords(difference: JsonDifference): string {
   const [member, among] = whereInWords(difference);
   const where = `in ${among}`;
   if (expected !== null && actual !== null) {
-    const pair = pairInWords(actual, expected) + jsonApartInWords(expected, actual);
+    const pair = pairInWords(actual, expected) + numbersApartInWords(expected, actual);
     if (places === 1) return `${path} ${pair}`;
     // An element itself.
     if (member === "") return `${path} ${pair}; ${among} differ`;

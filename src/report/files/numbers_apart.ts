@@ -1,3 +1,5 @@
+import type { TextDifferences } from "../../files/text_differences.ts";
+import { type WrongValue, wrongWords } from "../../files/wrong_values.ts";
 import type { Report } from "../schema.ts";
 
 /** How many numbers of the same type lie between two floats, and one more: 1 for neighbours. Null for other types, and for NaN. */
@@ -22,13 +24,19 @@ export function stepsInWords(steps: bigint): string {
   return steps > FEW_STEPS ? "" : ` (${steps} ulp)`;
 }
 
-/** What explains two numbers of JSON: a slip with a whole number, or steps between floats of 64 bits. Empty for two spellings of one float. */
-export function jsonApartInWords(...texts: [expected: string, actual: string]): string {
-  const areNumbers = texts.every((text) => /^-?\d/.test(text) && Number.isFinite(Number(text)));
-  if (!areNumbers) return "";
+const WHOLE = /^-?\d+$/;
+const NUMBER = /^-?\d+(\.\d+)?(e[-+]?\d+)?$/i;
+
+/** What explains two numbers in text or JSON: a slip with a whole number, or steps between floats of 64 bits. Empty if nothing does. */
+export function numbersApartInWords(...texts: [expected: string, actual: string]): string {
+  if (!texts.every((text) => NUMBER.test(text) && Number.isFinite(Number(text)))) return "";
   const [right, wrong] = texts.map(wholeNumberOf);
   const slip = right == null || wrong == null ? "" : slipInWords(right, wrong);
-  if (slip !== "" || texts.every((text) => /^-?\d+$/.test(text))) return slip;
+  if (slip !== "") return slip;
+  if (right != null && wrong != null && texts.every((text) => WHOLE.test(text))) {
+    return overflowInWords(right, wrong, 64) || overflowInWords(right, wrong, 32);
+  }
+  if (Object.is(Number(texts[0]), Number(texts[1]))) return " (equal as 64-bit floats)";
   const [expected = "", actual = ""] = texts.map((text) => {
     const view = new DataView(new ArrayBuffer(8));
     view.setFloat64(0, Number(text));
@@ -36,6 +44,12 @@ export function jsonApartInWords(...texts: [expected: string, actual: string]): 
   });
   const steps = stepsApart("f8be", expected, actual);
   return steps ? stepsInWords(steps) : "";
+}
+
+/** The same for two lines that differ in one number. */
+export function linesApartInWords(expected: string, actual: string): string {
+  const [word, other] = wrongWords(expected, actual);
+  return word === undefined || other ? "" : numbersApartInWords(word.expected, word.actual);
 }
 
 /** The exact value of a number of JSON, such as `12`, `12.0` or `1.2e1`; null if it isn't whole. */
@@ -82,10 +96,7 @@ function placeOf(digits: string, isLittleEndian: boolean): bigint | null {
   return bits >= sign ? -size : size;
 }
 
-/**
- * What explains two whole numbers: a conversion, or a distance that is a multiple of what half of their bits can hold. Then a calculation
- * with half as many bits has overflowed. Empty for all others.
- */
+/** What explains two whole numbers of a layout: a conversion, or an overflow in half of their bits. Empty for all others. */
 export function lostBitsInWords(type: string | null, expected: string, actual: string): string {
   const [, sign, size, order] = /^([us])([248])([lb]e)$/.exec(type ?? "") ?? [];
   const digits = 2 * Number(size);
@@ -99,56 +110,67 @@ export function lostBitsInWords(type: string | null, expected: string, actual: s
   const [right, wrong] = [numberOf(expected), numberOf(actual)];
   const slip = slipInWords(right, wrong, 2 * half);
   // One of 256 wrong numbers of two bytes has the right lower half by chance.
-  if (slip !== "" || size === "2") return slip;
-  const times = (right - wrong) >> BigInt(half);
-  const isMultiple = times << BigInt(half) === right - wrong;
-  // Fixed-point numbers without a fraction differ so, too.
-  if (times === 0n || !isMultiple || BigInt.asUintN(half, right) === 0n) return "";
-  const count = times < 0n ? -times : times;
-  const factor = count === 1n ? "" : `${count} * `;
-  return ` (${factor}2^${half} ${times > 0n ? "less" : "more"})`;
+  return slip !== "" || size === "2" ? slip : overflowInWords(right, wrong, half);
 }
 
-type Values = Pick<NonNullable<Report["first_divergence"]>, "expected_value" | "actual_value">;
+/** Says if the distance is a multiple of what `bits` can hold. Then a calculation with so many bits may have overflowed. */
+function overflowInWords(right: bigint, wrong: bigint, bits: number): string {
+  const times = (right - wrong) >> BigInt(bits);
+  const isMultiple = times << BigInt(bits) === right - wrong;
+  // Fixed-point numbers without a fraction differ so, too.
+  if (times === 0n || !isMultiple || BigInt.asUintN(bits, right) === 0n) return "";
+  const count = times < 0n ? -times : times;
+  const factor = count === 1n ? "" : `${count} * `;
+  return ` (${factor}2^${bits} ${times > 0n ? "less" : "more"})`;
+}
 
-/** A hint if the whole numbers that differ in two files are all off by one; else null. */
-export function offByOneInWords({
-  files,
-  first_divergence: first,
-  differences,
-  alignment,
-}: Report): string | null {
-  if (
-    files === undefined ||
-    first === null ||
-    differences === null ||
-    files.is_misfit ||
-    files.order
-  )
-    return null;
-  // A report has only the first value of JSON. After inserted or lost bytes, values mean nothing.
-  const isJson = first.type === "json";
-  if (!isJson && (alignment !== null || !/^[usi]\d/.test(first.type ?? ""))) return null;
-  const all: readonly Values[] = isJson
-    ? [first]
-    : differences.groups.flatMap(({ fields }) => fields);
-  const pairs = all.flatMap(({ expected_value, actual_value }) => {
-    const texts = [String(expected_value), String(actual_value)] as const;
-    if (!texts.every((text) => /^-?\d+$/.test(text))) return [];
-    return { right: BigInt(texts[0]), more: BigInt(texts[1]) - BigInt(texts[0]) };
-  });
-  const count = pairs.length;
-  if (count === 0 || count < all.length || pairs.some(({ more }) => more * more !== 1n))
-    return null;
-  if (pairs.some(({ right, more }) => isRounded(right, right + more))) return null;
-  const isAll = count === differences.fields && !isJson;
+/** The wrong values that a hint may rest on, and whether there are no others. Null if their pairs mean nothing. */
+function evidenceOf(
+  { files, first_divergence: first, differences, alignment }: Report,
+  text: TextDifferences | null,
+): { readonly list: readonly WrongValue[]; readonly isAll: boolean } | null {
+  if (first === null || differences === null || files?.is_misfit || files?.order) return null;
+  if (text !== null) {
+    const found = text.json ?? text.lines;
+    if (found === null || found.isGivenUp) return null;
+    return { list: found.wrong.list, isAll: found.wrong.isAll && !text.isPart };
+  }
+  // After inserted or lost bytes, values mean nothing.
+  if (alignment !== null || !/^[usi]\d/.test(first.type ?? "")) return null;
+  const list = differences.groups.flatMap(({ kind, fields }) =>
+    fields.map((one) => ({
+      name: kind,
+      expected: `${one.expected_value}`,
+      actual: `${one.actual_value}`,
+    })),
+  );
+  return { list, isAll: list.length === differences.fields };
+}
+
+function isOffByOne({ expected, actual }: WrongValue): boolean {
+  if (!WHOLE.test(expected) || !WHOLE.test(actual)) return false;
+  const [right, wrong] = [BigInt(expected), BigInt(actual)];
+  return (right - wrong) ** 2n === 1n && !isRounded(right, wrong);
+}
+
+/** A hint if all wrong values are whole numbers that are off by one, or all with the name of the first; else null. */
+export function offByOneInWords(report: Report, text: TextDifferences | null): string | null {
+  const { list = [], isAll = false } = evidenceOf(report, text) ?? {};
+  const name = list.every(isOffByOne) ? null : list[0]?.name;
+  const values = name === null ? list : list.filter((one) => name && one.name === name);
+  const count = values.length;
+  // Among other differences, a single number is too likely to be off by one by chance.
+  if (count < (name === null ? 1 : 2) || !values.every(isOffByOne)) return null;
+  const pairs = values.map(({ expected, actual }) => ({
+    right: BigInt(expected),
+    more: BigInt(actual) - BigInt(expected),
+  }));
+  const where = name ? ` ${name.endsWith("=") ? "after" : "in"} ${name}` : "";
   const numbers =
     count === 1
       ? `The ${isAll ? "only" : "first"} wrong number is`
-      : `${isAll ? "The" : "At least"} ${count} wrong numbers are`;
-  const sign = all.some(({ actual_value }) => Number(actual_value) === 0)
-    ? "negative or 0, and"
-    : "negative and";
+      : `${isAll ? "The" : "At least"} ${count} wrong numbers${where} are`;
+  const sign = pairs.some(({ right }) => right === -1n) ? "negative or 0, and" : "negative and";
   // Only below zero do the two ways to round a quotient differ.
   if (pairs.every(({ right, more }) => right < 0n && more > 0n)) {
     return `${numbers} ${sign} 1 too high. A division may round toward zero, as in C, Java, Go and Rust, instead of down, as in Python.`;

@@ -6,6 +6,7 @@ import { countLines } from "../../text/given_text.ts";
 import { TIMESTAMP } from "../../text/timestamps.ts";
 import type { Report } from "../schema.ts";
 import { shorten, visible } from "../words/visible.ts";
+import { linesApartInWords } from "./numbers_apart.ts";
 import { leadingFault, partsInWords, quoted, quotedLines, SHOWN_CHARACTERS } from "./text_words.ts";
 
 /**
@@ -35,7 +36,8 @@ export function textHeadline(findings: FilesFindings, report: Report): string | 
   if (one.what === "inserted" || one.what === "missing") return said(loneInWords(one));
   if (one.what !== "changed") return said(files.finding);
   const [head = ""] = excerpt(actual.bytes).split(/\r?\n/, 1);
-  return said(columnInWords(one, head) ?? changeInWords(one) ?? files.finding);
+  const change = columnInWords(one, head) ?? changeInWords(one);
+  return said(change === null ? files.finding : change + linesApartInWords(...textsOf(one)));
 }
 
 const FIRST_TIME = new RegExp(String.raw`^\[?${TIMESTAMP}\]?\s+`);

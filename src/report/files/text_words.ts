@@ -11,6 +11,7 @@ import type { Report } from "../schema.ts";
 import { plural } from "../words/plural.ts";
 import { shorten } from "../words/visible.ts";
 import { FROM_A_MAP, jsonInWords, jsonNotes } from "./json_words.ts";
+import { linesApartInWords } from "./numbers_apart.ts";
 
 type Files = NonNullable<Report["files"]>;
 
@@ -166,7 +167,7 @@ function lineInWords(
     case "changed": {
       const [right, wrong] = apart ?? [expected?.text ?? "", actual?.text ?? ""];
       const [theirs, ours] = quotedLines([wrong, right]);
-      return `line ${number} is ${theirs}, expected ${ours}`;
+      return `line ${number} is ${theirs}, expected ${ours}${linesApartInWords(right, wrong)}`;
     }
     case "varying": {
       const which = count === 1 ? "differs" : `and ${plural(count - 1, "more line")} differ`;

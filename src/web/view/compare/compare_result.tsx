@@ -7,7 +7,6 @@ import { isOnlyHint } from "../../../report/diagnosis/field_hint.ts";
 import { filesSentence, wrongInFiles } from "../../../report/exam/verdict_text.ts";
 import { skippedInWords, toldOf } from "../../../report/files/alignment_words.ts";
 import { causeOfFiles, elementsInWords } from "../../../report/files/files_cause_words.ts";
-import { offByOneInWords } from "../../../report/files/numbers_apart.ts";
 import { shownBesides, varyingInWords } from "../../../report/files/text_words.ts";
 import { EMPTY_STATE, firstOf, fragmentOf } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
@@ -219,10 +218,10 @@ function addsToVerdict(report: Report): boolean {
 function causeOf(report: Report): (CauseInWords & { label: string }) | null {
   const found = causeOfFiles(report);
   const culprit = report.first_divergence?.culprit ?? null;
-  const title = found === null ? (culprit?.text ?? offByOneInWords(report)) : `${capital(found)}.`;
+  const title = found === null ? (culprit?.text ?? report.files?.hint) : `${capital(found)}.`;
   const isHint = report.files !== undefined || isOnlyHint(culprit);
   const label = found !== null ? "found" : isHint ? "hint" : "likely";
-  return title === null ? null : { label, title, name: null, rows: [], finding: null };
+  return title === undefined ? null : { label, title, name: null, rows: [], finding: null };
 }
 
 type OnIgnore = (name: string, isIgnored: boolean) => void;

@@ -1,0 +1,44 @@
+/** A value in both files, as it is written. Its text is empty if a file lacks it, or if it can't be a number. */
+export interface WrongValue {
+  /** What all values of its kind are called, such as `units[].hp` or `hp=`; empty if nothing names them. */
+  readonly name: string;
+  readonly expected: string;
+  readonly actual: string;
+}
+
+/** A difference that is no pair of values. */
+export const NO_VALUE: WrongValue = { name: "", expected: "", actual: "" };
+
+/** Hints rest on at most so many values. */
+const MOST_VALUES = 1000;
+
+/** The first wrong values of two texts, for hints about numbers. */
+export class WrongValues {
+  readonly list: WrongValue[] = [];
+  /** Whether there are no others. */
+  isAll = true;
+
+  /** `read` is only called while there is room. */
+  add(read: () => readonly WrongValue[]): void {
+    const room = MOST_VALUES - this.list.length;
+    const values = room === 0 ? [NO_VALUE] : read();
+    this.list.push(...values.slice(0, room));
+    this.isAll &&= values.length <= room;
+  }
+}
+
+/** A word, or a number with its sign. Fractions, exponents, dates, times and groups of thousands stay in one piece. */
+const WORD =
+  /((?:(?<![\w)\]])-)?(?:(?<![,\d])\d{1,3}(?:,\d{3})+(?![,\d])|\.?\w+)(?:(?<=\d[eE]?)[-+.:/]\d\w*)*)/;
+
+/** The words that differ in two lines. If more differs than words and the spaces around them, that is {@link NO_VALUE}. */
+export function wrongWords(expected: string, actual: string): WrongValue[] {
+  const [ours, theirs] = [expected.split(WORD), actual.split(WORD)];
+  const isAlike = (part: string, i: number) => i % 2 === 1 || part.trim() === theirs[i]?.trim();
+  if (ours.length !== theirs.length || !ours.every(isAlike)) return [NO_VALUE];
+  return ours.flatMap((word, i) => {
+    if (i % 2 === 0 || word === theirs[i]) return [];
+    const name = i > 1 && ours[i - 1] === "=" ? `${ours[i - 2]}=` : "";
+    return { name, expected: word, actual: theirs[i] as string };
+  });
+}
