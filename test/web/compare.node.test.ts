@@ -216,6 +216,24 @@ describe("two files", () => {
     await said(page, "MATCH b.json: everything that is compared agrees");
   });
 
+  test("of JSON keep numbers in one piece beside long values, and tell nothing twice", async () => {
+    const page = await openCompare();
+    const json = (last: number, list: string) =>
+      bytes(`{"id":1844674407370955161${last},"text":"${`word${last} `.repeat(40)}","l":${list}}`);
+    await dropFiles(page, { "a.json": json(1, "[1,2,3]"), "b.json": json(5, "[1]") });
+    const number = page.getByRole("cell", { name: "18446744073709551615" });
+    const linesOf = (cell: Element) => {
+      const range = document.createRange();
+      range.selectNodeContents(cell);
+      return range.getClientRects().length;
+    };
+    for (const width of [1280, 390]) {
+      await page.setViewportSize({ width, height: 844 });
+      expect([await number.evaluate(linesOf), await isWide(page)]).toEqual([1, false]);
+    }
+    expect(await page.getByText("also missing: l[2]").count()).toBe(1);
+  });
+
   test("have the same names in the verdict and the tree; numbers that are off by one get a hint", async () => {
     const page = await openCompare();
     const layout = `meta: { id: bank, endian: le }

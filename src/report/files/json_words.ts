@@ -48,10 +48,13 @@ interface JsonRow {
 export interface JsonRows {
   readonly rows: readonly JsonRow[];
   readonly more: number;
+  /** How many of the report's sentences say the same as the rows. */
+  readonly sentences: number;
 }
 
-export function jsonRows({ differences, total }: JsonDifferences): JsonRows {
-  return { rows: differences.map(jsonRow), more: total - differences.length };
+export function jsonRows(json: JsonDifferences): JsonRows {
+  const rows = json.differences.map(jsonRow);
+  return { rows, more: json.total - rows.length, sentences: jsonInWords(json).length };
 }
 
 /** For each difference, the name for --ignore that hides it; null if that would hide more. */

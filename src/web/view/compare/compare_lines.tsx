@@ -92,11 +92,17 @@ export function JsonTable({ rows, more, names, offers }: Table) {
         <tbody>
           {rows.map(({ path, expected, actual, remark }, i) => (
             <tr key={i}>
-              <th scope="row">{visible(path)}</th>
+              <th scope="row">
+                {visible(path)
+                  .split(/(?=\.)/)
+                  .map((step) => [step, <wbr />])}
+              </th>
               {cell(expected, "removed")}
               {cell(actual, "added")}
               <td>
-                {visible(remark)} {offers[i]}
+                <p class="actions">
+                  {visible(remark)} {offers[i]}
+                </p>
               </td>
             </tr>
           ))}

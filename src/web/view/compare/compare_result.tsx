@@ -249,7 +249,7 @@ function Notes({ compared, onIgnore }: { compared: ComparedFiles; onIgnore: OnIg
     !files || lines?.is_plain
       ? []
       : values
-        ? (files.besides ?? []).slice(values.rows.length - 1)
+        ? (files.besides ?? []).slice(values.sentences - 1)
         : [...elementsInWords(files), ...shownBesides(files, SHOWN_BESIDES)];
   const rows: (readonly [label: string, text: ComponentChildren])[] = [
     ...besides.map((text) => ["also", text] as const),
