@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { isUnnamed } from "../../../dump/unnamed_bytes.ts";
 import { hex, hexOffset } from "../../../dump/value.ts";
 import { plural } from "../../../report/words/plural.ts";
@@ -10,7 +10,7 @@ import {
   type MarkedDifference,
   neighbour,
 } from "../../model/differences.ts";
-import { fieldAt, fieldCount, hasNames, leafOf, nodeOf, startOf } from "../../model/dump_fields.ts";
+import { fieldAt, hasNames, leafOf, nodeOf, startOf } from "../../model/dump_fields.ts";
 import {
   bytesOf,
   differenceInWords,
@@ -57,29 +57,20 @@ export function DumpBrowser({
     if (next !== undefined) selectCell(next.from);
   };
 
-  // Keys may be pressed faster than effects run, so the listener reads the latest `goto` from here.
-  const latest = useRef(goto);
-  latest.current = goto;
-  useEffect(() => {
+  // Keys may be pressed faster than other effects run.
+  useLayoutEffect(() => {
     if (!hasKeys) return;
     const onKey = (event: KeyboardEvent) => {
       const { target, key } = event;
       const isTyping = target instanceof Element && target.closest("input, select, textarea");
       if (isTyping || event.ctrlKey || event.altKey || event.metaKey) return;
       if (key !== "n" && key !== "p") return;
-      latest.current(key === "n" ? 1 : -1);
+      goto(key === "n" ? 1 : -1);
       event.preventDefault();
     };
     addEventListener("keydown", onKey);
     return () => removeEventListener("keydown", onKey);
-  }, [hasKeys]);
-  const onArrow = (event: KeyboardEvent) => {
-    const isInPanes = event.target instanceof Element && event.target.closest(".panes") !== null;
-    if (!isInPanes || (event.key !== "ArrowLeft" && event.key !== "ArrowRight")) return;
-    const field = (selection?.field ?? -1) + (event.key === "ArrowLeft" ? -1 : 1);
-    if (field >= 0 && field < fieldCount(fields)) selectField(field);
-    event.preventDefault();
-  };
+  });
 
   const current = differences.findIndex(({ from }) => from >= (selection?.from ?? Infinity));
   const isOnDifference = (differences[current]?.from ?? Infinity) < (selection?.until ?? 0);
@@ -89,11 +80,7 @@ export function DumpBrowser({
   const [isNamed, isPair] = [hasNames(fields), actual !== null];
   return (
     <>
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: handles keys of the panes inside, which are focusable */}
-      <div
-        class={`browser${isPair ? "" : " single"}${isNamed ? "" : " plain"}`}
-        onKeyDown={onArrow}
-      >
+      <div class={`browser${isPair ? "" : " single"}${isNamed ? "" : " plain"}`}>
         <div class="actions toolbar">
           {differences.length > (isOnDifference ? 1 : 0) && <Steps go={goto} />}
           {isPair && (
@@ -131,7 +118,7 @@ export function DumpBrowser({
       {selection !== null && (
         <details class="inspect" open={!isNamed && selection.field !== null}>
           <summary>The selected bytes as numbers</summary>
-          <Inspector {...browsing} isNamed={isNamed} />
+          <Inspector {...browsing} />
         </details>
       )}
     </>

@@ -109,7 +109,6 @@ export function FieldTree(browsing: Browsing) {
       else move(rows.findLastIndex(({ level }, i) => i < active && level < row.level));
     } else return;
     event.preventDefault();
-    event.stopPropagation();
   };
   const numbers = rowsInView(view, ROW_HEIGHT, rows.length);
   const itemOf = (number: number) => {

@@ -1,5 +1,6 @@
 import type { VNode } from "preact";
 import { useMemo, useRef } from "preact/hooks";
+import { fieldCount } from "../../model/dump_fields.ts";
 import { lineAt, lineOf, rowsAround } from "../../model/hex_rows.ts";
 import { shapeOf, widthOf } from "../../model/shape.ts";
 import { rowsInView, sized, useGradually, useRowInView, useView } from "../parts/virtual.ts";
@@ -36,18 +37,13 @@ export function HexPanes({ isCollapsed, ...browsing }: Browsing & { isCollapsed:
   const row = selected === null ? null : Math.floor(selected.from / shape.bytes);
   const line = row === null || view.width === 0 ? null : lineOf(rows, row);
   useRowInView(ref, line, shape.row_height, rows, HEAD);
-  const key = useMemo(
-    () => ({}),
+  // Blocks that are already drawn are reused during a scroll.
+  const drawn = useMemo(
+    () => new Map<number, VNode>(),
     [sides, names[0], names[1], rows, shape, digits, selected?.from, selected?.until],
   );
   const inReach = rowsInView(view, shape.row_height, rows.lines);
   const wanted = new Set(inReach.map((line) => Math.floor(line / BLOCK)));
-  // Blocks that are already drawn are reused during a scroll.
-  const drawn = useRef<{ key: object; blocks: ReadonlyMap<number, VNode> }>({
-    key,
-    blocks: new Map(),
-  });
-  const known = drawn.current.key === key ? drawn.current.blocks : new Map<number, VNode>();
   const drawBlock = (block: number): VNode => {
     const first = block * BLOCK;
     const lines = Array.from({ length: Math.min(BLOCK, rows.lines - first) }, (_, i) =>
@@ -55,13 +51,11 @@ export function HexPanes({ isCollapsed, ...browsing }: Browsing & { isCollapsed:
     );
     return blockOf({ ...browsing, shape, digits }, first, lines);
   };
-  const blocks = new Map(
-    useGradually([...wanted], BLOCKS_A_FRAME, key).map((block) => [
-      block,
-      known.get(block) ?? drawBlock(block),
-    ]),
-  );
-  drawn.current = { key, blocks };
+  for (const block of drawn.keys()) if (!wanted.has(block)) drawn.delete(block);
+  const blocks = useGradually([...wanted], BLOCKS_A_FRAME, drawn).map((block) => {
+    if (!drawn.has(block)) drawn.set(block, drawBlock(block));
+    return drawn.get(block);
+  });
   const jump = (cell: number) => {
     const panes = ref.current as HTMLElement;
     const line = lineOf(rows, Math.floor(cell / shape.bytes));
@@ -82,6 +76,12 @@ export function HexPanes({ isCollapsed, ...browsing }: Browsing & { isCollapsed:
     const target = (event.target as Element).closest<HTMLElement>("[data-cell]");
     if (target !== null) browsing.selectCell(Number(target.dataset["cell"]));
   };
+  const onArrow = (event: KeyboardEvent) => {
+    if (event.key !== "ArrowLeft" && event.key !== "ArrowRight") return;
+    const field = (selected?.field ?? -1) + (event.key === "ArrowLeft" ? -1 : 1);
+    if (field >= 0 && field < fieldCount(sides.fields)) browsing.selectField(field);
+    event.preventDefault();
+  };
   const signed = isPair ? names.map((name, i) => SIGNS[i] + name).join("   ") : names[0];
   const heads = names.slice(0, isPair ? 2 : 1).map((name, i) => (
     <span key={i} class={i === 0 ? "expected" : "actual"}>
@@ -92,7 +92,6 @@ export function HexPanes({ isCollapsed, ...browsing }: Browsing & { isCollapsed:
   ));
   return (
     <div class="map-beside" style={{ height: sized(HEAD + rows.lines * shape.row_height + 2) }}>
-      {/* biome-ignore lint/a11y/useKeyWithClickEvents: the arrow keys, n and p select as well (browser.tsx) */}
       <div
         class={`panes ${shape.is_stacked ? "stacked" : "abreast"}`}
         ref={ref}
@@ -106,6 +105,7 @@ export function HexPanes({ isCollapsed, ...browsing }: Browsing & { isCollapsed:
         role="group"
         aria-label={`Bytes of the ${isPair ? "expected dump and of yours" : "dump"}. Arrow left and right: the field before and after`}
         onClick={select}
+        onKeyDown={onArrow}
       >
         <div class="heads" aria-hidden="true">
           {shape.is_stacked ? signed : heads}
@@ -117,7 +117,7 @@ export function HexPanes({ isCollapsed, ...browsing }: Browsing & { isCollapsed:
           aria-rowcount={rows.lines * (isPair ? 2 : 1)}
           style={{ height: sized(rows.lines * shape.row_height) }}
         >
-          {[...blocks.values()]}
+          {blocks}
         </div>
       </div>
       {isPair && (

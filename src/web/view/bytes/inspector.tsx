@@ -1,4 +1,5 @@
 import { type Cell, cellsOf } from "../../model/columns.ts";
+import { hasNames } from "../../model/dump_fields.ts";
 import { alignedAround, inspect } from "../../model/inspect.ts";
 import type { Browsing } from "./browsing.tsx";
 
@@ -8,18 +9,12 @@ const BYTES = 16;
 const AHEAD = 64;
 
 /** Reads the bytes at the start of the selection as every kind of number. Without names, the first wrong byte may be inside one. Shows values of the second dump if they differ. */
-export function Inspector({
-  sides,
-  names,
-  selection,
-  differing,
-  isNamed,
-}: Browsing & { isNamed: boolean }) {
+export function Inspector({ sides, names, selection, differing }: Browsing) {
   const from = selection?.from ?? 0;
   const cells = cellsOf(sides.columns, from, from + AHEAD);
   const read = (bytes: Uint8Array, side: keyof Cell) => {
     const first = cells.find((cell) => cell[side] !== null)?.[side] ?? bytes.length;
-    const isAligned = !isNamed && cells[0]?.expected === cells[0]?.actual;
+    const isAligned = !hasNames(sides.fields) && cells[0]?.expected === cells[0]?.actual;
     return [
       ...(isAligned ? alignedAround(bytes, first) : []),
       ...inspect(bytes.subarray(first, first + BYTES)),
@@ -37,7 +32,7 @@ export function Inspector({
           <dt>{name}</dt>
           <dd>
             {value}
-            {others && (theirs(name) ?? value) !== value && (
+            {(theirs(name) ?? value) !== value && (
               <b>
                 {" "}
                 <span class="unseen">{names[1]}: </span>

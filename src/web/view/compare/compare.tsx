@@ -24,8 +24,7 @@ const LAYOUT = /\.ksy$/i;
 /** Compares two files of any program, or all files of two folders. */
 export function CompareView(view: ViewProps) {
   const held = useFiles(view);
-  const { set, put } = held;
-  const [ownFault, setFault] = useState<string | null>(null);
+  const { set, put, setFault } = held;
   const [folders, setFolders] = useState<Folders | null>(null);
   const [edited, onEdit] = useState<string | null>(null);
   const { compared, percent, fault: jobFault } = useCompared(set);
@@ -42,7 +41,6 @@ export function CompareView(view: ViewProps) {
         Promise.all((two === null ? files : []).map(readGiven)),
         Promise.all(dropped.filter(isLayout).map(readLayout)),
       ]);
-      setFault(null);
       if (files.length > 0) setFolders(two);
       put((before) =>
         withLayouts(two === null ? withGiven(before, given, side) : NO_FILES, layouts),
@@ -65,7 +63,7 @@ export function CompareView(view: ViewProps) {
     fault: compared?.layout_fault,
     onChange: (next: readonly GivenLayout[]) => put((before) => ({ ...before, layouts: next })),
   };
-  const fault = ownFault ?? held.fault ?? jobFault;
+  const fault = held.fault ?? jobFault;
   return (
     <div class="compare">
       <h1 class={a !== null && b !== null ? "unseen" : undefined}>Compare two files</h1>
@@ -120,7 +118,7 @@ export function CompareView(view: ViewProps) {
           drop the dump, or two to compare.
         </p>
       )}
-      <RecordedDumps put={put} />
+      <RecordedDumps {...held} />
       {fault != null && (
         <p class="fault" role="alert">
           {fault}

@@ -77,8 +77,9 @@ export function useFiles({ state, change }: Pick<ViewProps, "state" | "change">)
     /** Null until it is ready, and if the files are too large for a link. */
     link: text === null ? null : `${location.origin}/${fragmentOf(address)}`,
     isTooLarge: packed?.of === set && text === null,
-    /** Why the files of a link can't be read. */
+    /** Why the last files couldn't be taken. `put` clears it. */
     fault,
+    setFault,
   };
 }
 

@@ -10,9 +10,8 @@ interface ListedLab {
 }
 
 /** Offers the recorded dumps of this oracle as the right file. Shows nothing if there are none. */
-export function RecordedDumps({ put }: Pick<FilesState, "put">) {
+export function RecordedDumps({ put, setFault }: FilesState) {
   const [labs, setLabs] = useState<readonly ListedLab[]>([]);
-  const [fault, setFault] = useState<string | null>(null);
   useEffect(() => {
     answerTo("/v1/labs")
       .then((response) => response.json())
@@ -27,7 +26,6 @@ export function RecordedDumps({ put }: Pick<FilesState, "put">) {
     const [lab = "", scenario = ""] = name.split("/");
     try {
       const { bytes, layouts } = await recorded(lab, scenario);
-      setFault(null);
       put(({ files: [, b] }) => ({ files: [{ name: `${scenario}.bin`, bytes }, b], layouts }));
     } catch (error) {
       setFault((error as Error).message);
@@ -44,12 +42,6 @@ export function RecordedDumps({ put }: Pick<FilesState, "put">) {
           )}
         </select>
       </label>
-      {fault !== null && (
-        <span class="fault" role="alert">
-          {" "}
-          {fault}
-        </span>
-      )}
     </p>
   );
 }
