@@ -25,5 +25,6 @@ export const ONLY_IN_THOROUGH: Record<string, string[]> = {
     "vote-needs-length-too",
     "refused-append-no-reset",
     "commit-before-check",
+    "reject-jumps-back",
   ],
 };

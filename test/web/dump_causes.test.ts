@@ -153,9 +153,9 @@ async function shownBy(bug: string) {
 test("a listing rules out causes, and the page suggests a run that tells the others apart", async () => {
   const { digests, events, printed } = await shownBy("heartbeat-no-commit");
   expect(printed.report).toContain(`Run scenario ${digests.next?.id}:`);
-  expect(digests).toMatchObject({ out: [], left: { length: 3 }, next: { id: "E" } });
+  expect(digests).toMatchObject({ out: [], left: { length: 4 }, next: { id: "T11" } });
   expect(events).toMatchObject({
-    out: { length: 2 },
+    out: { length: 3 },
     left: [{ title: "An empty AppendEntries does not commit" }],
   });
   const quorum = await shownBy("quorum-minus-one");

@@ -207,6 +207,18 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     readings: but({ winProposesAgain: false }),
   },
   {
+    id: "recovery-skips-learned",
+    title: "A new leader wrongly skips the slots that it has learned",
+    description:
+      "win() doesn't call propose_at for a learned slot. If the proposals are a list, all later values then move to lower slots.",
+    effect:
+      "Learned slots keep their old ballots in accepts, which alone breaks no safety rule. Values that move to lower slots are unsafe: they replace the accepts of decided slots.",
+    cause: "A learned slot is decided, so proposing it again looks like a waste.",
+    runbook: "accept-ballot",
+    fix: "Propose every slot below next_slot again, learned or not.",
+    readings: but({ learnedSlots: "skipped" }, { learnedSlots: "closed-up" }),
+  },
+  {
     id: "no-gap-fill",
     title: "A new leader leaves gaps",
     description: "win() skips the slots for which the candidate has collected no value.",

@@ -501,6 +501,30 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     ),
   },
   {
+    id: "heartbeat-returns-early",
+    title: "An empty AppendEntries is not checked, committed or answered",
+    description:
+      "An AppendEntries without entries only sets the role and resets the timer. One of an older term is still refused.",
+    effect:
+      "Followers only commit when entries arrive, so their commit_index lags. A new leader gets no refusal to its heartbeats, so a follower that is behind stays so until the next entry.",
+    cause: "A heartbeat was taken for a mere sign of life, so the handler returns early.",
+    runbook: "commit_index",
+    fix: "Treat an AppendEntries without entries like any other: check the log, update commit_index and reply.",
+    readings: but({ emptyAppendIsAnswered: false }),
+  },
+  {
+    id: "reject-jumps-back",
+    title: "After a refusal, next_index wrongly jumps to the follower's length",
+    description:
+      "AppendReply, not ok: next_index[f] = max(0, min(next_index[f] - 1, n)), where n is the length in the reply.",
+    effect: `A follower that is far behind catches up sooner and with fewer messages than in the right run. ${STAYS_SAFE}`,
+    cause:
+      "Section 5.3 of the Raft paper suggests a faster back-off, but this lab doesn't have one.",
+    runbook: "log_len",
+    fix: "After a refusal, go back by one entry: next_index[f] = max(0, next_index[f] - 1).",
+    readings: but({ refusalGoesBackOne: false }),
+  },
+  {
     id: "peers-descending",
     title: "Broadcasts go in descending order instead of ascending",
     description: "A broadcast begins with the peer that has the highest id.",

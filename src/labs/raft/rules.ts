@@ -51,6 +51,8 @@ export interface Rules extends NetworkRules {
   /** An AppendEntries without entries is checked too. Else it is always accepted, and commits up to the end of the follower's log. */
   readonly emptyAppendIsChecked: boolean;
   readonly emptyAppendCommits: boolean;
+  /** An AppendEntries without entries goes on after the timer's reset; else it isn't checked, committed or answered. */
+  readonly emptyAppendIsAnswered: boolean;
   /** Removes entries from the first conflict on, all entries after prev_index, or none. */
   readonly truncates: "at-conflict" | "always" | "never";
   /** A follower commits up to the last entry covered by the message, up to the end of its log, or whatever the message says. */
@@ -72,6 +74,8 @@ export interface Rules extends NetworkRules {
   readonly matchIsKept: boolean;
   /** AppendReply: a refused AppendEntries is retried at once. */
   readonly refusalIsRetried: boolean;
+  /** AppendReply: a refusal lowers next_index by one; else at least to the follower's length. */
+  readonly refusalGoesBackOne: boolean;
   readonly noOps: "when-needed" | "never" | "at-elections-too";
 }
 
@@ -118,4 +122,6 @@ export const RIGHT: Rules = {
   ownVoteCounts: true,
   commitFollowsCheck: true,
   emptyAppendResetsTimer: true,
+  emptyAppendIsAnswered: true,
+  refusalGoesBackOne: true,
 };

@@ -6,7 +6,15 @@ export const simulation = clusterSources("raft", {
     ...["ROOT", "releaseJumps", "NO_OP", "FOLLOWER", "CANDIDATE", "LEADER"],
     ...["elected", "noOpAppended", "payload"],
     ...["voteWithoutReset", "resumeCandidacy", "lowerCommit"],
-    ...["appendWithLateReset", "commitUnchecked", "WrongVotes"],
+    ...["appendWithLateReset", "commitUnchecked", "WrongVotes", "returnsEarly", "jumpBack"],
   ],
-  beside: ["timerFired", "elected", "noOpAppended", "wrongLogOrder", "WrongVotes"],
+  beside: [
+    "timerFired",
+    "elected",
+    "noOpAppended",
+    "wrongLogOrder",
+    "WrongVotes",
+    "returnsEarly",
+    "jumpBack",
+  ],
 });
