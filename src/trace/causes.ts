@@ -57,6 +57,8 @@ export class CausedEvent {
   isWaiting = false;
   /** The place in the log that the words are about; null if they name no entry. */
   place: number | null = null;
+  /** The numbers of the messages that its node sends because of it. */
+  readonly answers: number[] = [];
   /** The lab's sentence for its own kind of event, see {@link Telling.event}. */
   words: string | null | undefined;
 
@@ -155,7 +157,9 @@ export function causedStep(run: Run, scenario: Scenario): CausedEvent[] {
     const written = place === null ? null : entryAt(run, node, place);
     handled = { caused, node, rows, dump: mayLose ? run.dump() : null, waiting, written };
   });
+  if (isWatched) run.observeSends?.(({ seq }) => handled?.caused.answers.push(seq));
   run.step();
+  run.observeSends?.(null);
   if (isWatched) end(run.scope());
   for (const caused of all) {
     const { event } = caused;

@@ -43,14 +43,14 @@ type Row = readonly ScopeValue[];
 /** How many entries to search for those that can't be committed yet. */
 const WAITING = 100;
 
-/** For example `2 of 3 nodes have`, according to the leader `node`. If fewer have the entry, or if `isCounted`, it says whose count that is. */
+/** For example `node 1 knows that 2 of 3 nodes have`, for the leader `node`. More nodes may have the entry. */
 export function holdersInWords(
   run: Run,
   { scope }: Lab,
   node: number,
   entry: string,
   least = "",
-  isCounted = false,
+  knows = `${scope.row_name} ${node} knows that `,
 ): string {
   const count = run.holders?.(node, entry);
   if (count === undefined)
@@ -59,10 +59,8 @@ export function holdersInWords(
   const all = `${nodes} ${scope.row_name}${nodes === 1 ? "" : "s"}`;
   const own = entryAt(run, node, entry)?.command;
   const real = [...run.scope().keys()].filter((id) => entryAt(run, id, entry)?.command === own);
-  const whose =
-    real.length < count || (isCounted && real.length > count)
-      ? `by ${scope.row_name} ${node}'s count, `
-      : "";
+  const sure = count === nodes || least ? "" : knows;
+  const whose = real.length < count ? `by ${scope.row_name} ${node}'s count, ` : sure;
   return `${whose}${least}${count} of ${all} ${count === 1 ? "has" : "have"}`;
 }
 
@@ -86,26 +84,25 @@ export function waitingEntries(run: Run, lab: Lab, node: number, row: Row): Entr
 export function waitingInWords(run: Run, lab: Lab, node: number, range: EntryRange): string | null {
   const names = entryNames(run, node, range);
   if (names === null) return null;
-  const have = `${holdersInWords(run, lab, node, range.last)} ${names.text}`;
+  const have = `${holdersInWords(run, lab, node, range.last, "", "")} ${names.text}`;
   const they = names.isOne ? "it is" : "they are";
   const { row_name, reign } = lab.scope;
   return `${capital(row_name)} ${node} knows that ${have}, but can't commit ${them(names)} yet: ${they} ${ofTerms(run, lab, node, range)}, and a leader counts only entries of its own ${reign?.word}`;
 }
 
-/** Says what a leader has just committed, and why. Sentences without the last full stop. `isCounted`: its exact count matters. */
+/** Says what a leader has just committed, and why. Sentences without the last full stop. */
 export function committedInWords(
   run: Run,
   lab: Lab,
   node: number,
   row: Row,
   range: EntryRange,
-  isCounted = false,
 ): string | null {
   const all = entryNames(run, node, range);
   if (all === null) return null;
   const older = lastOlder(run, node, range, lab.telling?.ownTerm?.(row)?.term ?? null);
   const committed = (names: EntryNames, least = ""): string =>
-    `${names.first} ${are(names)} committed: ${holdersInWords(run, lab, node, range.last, least, isCounted && least === "")} ${them(names)}`;
+    `${names.first} ${are(names)} committed: ${holdersInWords(run, lab, node, range.last, least)} ${them(names)}`;
   if (older === null) return committed(all);
   const left = { ...range, last: older };
   // Only a wrong program does that.

@@ -148,10 +148,12 @@ class Teller {
   private latest: ScopeRows;
   /** By node: the last leader that it heard from, and when. */
   private readonly heard = new Map<number, { readonly from: number; readonly tick: number }>();
+  /** Nodes that have since got a message which may be from a leader, but doesn't restart their timer. */
+  private readonly reached = new Set<number>();
   /** By node: the step in which its state last changed. */
   private readonly moved = new Map<number, number>();
-  /** By link: the last request that is answered by the receiver's state. */
-  private readonly decided = new Map<string, DecidedRequest>();
+  /** By number of a message: the one that its sender had just handled. */
+  private readonly decided = new Map<number, DecidedRequest>();
   /** By link and words: when the message was last sent, and whether it arrived. */
   private readonly said = new Map<string, { step: number; kind: string }>();
   /** By sending: the receivers of its copies that are lost, or that arrived before the telling began. */
@@ -180,14 +182,18 @@ class Teller {
   listen(): void {
     const { run } = this;
     const isWatched = this.latest.length <= WATCHED_NODES;
+    let asked: DecidedRequest | undefined;
     run.observe((event) => {
       if (!isMessage(event)) return;
       this.hear(event);
-      if (isWatched) this.setApart(event);
-      if (isWatched && this.isRequest(event)) this.decide(event, run.scope()[event.to] ?? []);
+      if (!isWatched) return;
+      this.setApart(event);
+      if (event.kind === "delivered") asked = this.decide(event, run.scope()[event.to] ?? []);
     });
+    if (isWatched) run.observeSends?.(({ seq }) => asked && this.decided.set(seq, asked));
     const step = run.step_index;
     run.step();
+    run.observeSends?.(null);
     const before = this.latest;
     this.latest = run.scope();
     this.move(step, before);
@@ -322,27 +328,27 @@ class Teller {
   }
 
   private hear(message: MessageArrival): void {
-    const { kind, from, to, tick } = message;
-    const isLeader = this.lab.telling?.isLeader?.(message, this.latest[to] ?? []) === true;
-    if (kind === "delivered" && isLeader) this.heard.set(to, { from, tick });
-  }
-
-  private isRequest({ kind, type }: MessageArrival): boolean {
-    return kind === "delivered" && type === this.lab.telling?.request;
+    const { kind, from, to, tick, sent } = message;
+    if (kind === "lost") return;
+    const leading = this.lab.scope.columns[this.state]?.values?.at(-1);
+    if (this.lab.telling?.isLeader?.(message, this.latest[to] ?? [])) {
+      this.heard.set(to, { from, tick });
+      this.reached.delete(to);
+    } else if (this.stateIn(this.latest, from) === leading || (this.moved.get(from) ?? -1) > sent) {
+      this.reached.add(to);
+    }
   }
 
   private decide(request: MessageArrival, row: ScopeRows[number]): DecidedRequest {
     const { bugs = [] } = this.scenario;
-    const decided = { request, row, bugs };
-    this.decided.set(`${request.from} ${request.to}`, decided);
-    return decided;
+    return { request, row, bugs };
   }
 
   /** Tells a request that a node grants against the rules, when it does so; null for other messages. */
-  private wrongly(message: MessageArrival, { known, effect }: CausedEvent): string | null {
-    if (!this.isRequest(message) || known.receiver.length === 0) return null;
+  private wrongly(message: MessageArrival, { known, effect, answers }: CausedEvent): string | null {
     const decided = this.decide(message, known.receiver);
-    if (effect === null) return null;
+    for (const seq of answers) this.decided.set(seq, decided);
+    if (effect === null || message.type !== this.lab.telling?.request) return null;
     const words = this.lab.telling?.wrongly?.(decided, effect.changes) ?? null;
     return words === null ? null : `${this.lab.scope.row_name} ${message.to} ${words}`;
   }
@@ -352,8 +358,8 @@ class Teller {
     const { telling, scope } = this.lab;
     this.hear(message);
     if (kind === "lost" && this.latest.length <= WATCHED_NODES) this.setApart(message);
-    const last_request = this.decided.get(`${to} ${from}`);
-    const decided = last_request?.request.tick === sent ? last_request : undefined;
+    const asked = this.decided.get(message.seq);
+    const decided = asked?.request.from === to && asked.request.to === from ? asked : undefined;
     const isOtherState = caused.effect?.changes.some(({ name }) => name === scope.state) === true;
     const wordsTo = (others: string): string | null => {
       if (telling === undefined) return `sends ${others} a ${type}`;
@@ -406,8 +412,13 @@ class Teller {
     const noLeader = isLong
       ? `has heard from no leader since ${this.lab.step_name} ${heard.tick}`
       : "hears from no leader";
-    const words = telling.timer(event, before, after, noLeader, isRightRun(this.scenario));
-    return words === null ? null : `${who} ${words}`;
+    const isReached = this.reached.has(event.node);
+    const why = isReached ? "times out" : noLeader;
+    const words = telling.timer(event, before, after, why, isRightRun(this.scenario));
+    if (words === null) return null;
+    const isSince = isReached && isLong && this.dueOf(event, heard.tick) === event.tick;
+    const since = `. A leader last restarted its timer in ${this.lab.step_name} ${heard?.tick}`;
+    return `${who} ${words}${isSince ? since : ""}`;
   }
 
   /** The reason why an election timer shouldn't have run out yet: its node has heard from a leader. Empty if there is none. */
@@ -417,16 +428,15 @@ class Teller {
     if (telling === undefined || heard === undefined || event.tick - heard.tick >= SHORTEST_TIMER) {
       return "";
     }
-    const isPutOff = this.isPutOff(event, heard.tick);
-    return isPutOff
+    return this.dueOf(event, heard.tick) > event.tick
       ? `, though it heard from ${scope.row_name} ${heard.from} in ${step_name} ${heard.tick}`
       : "";
   }
 
-  /** Whether a timer that was reset in `tick` wouldn't have expired yet. */
-  private isPutOff({ timer, node, tick: now }: TimerExpiry, tick: number): boolean {
+  /** When a timer runs out that is reset in `tick`. */
+  private dueOf({ timer, node }: TimerExpiry, tick: number): number {
     const form = this.lab.timers?.find(({ name }) => name === timer);
-    return (form?.due?.(this.scenario.values, node, tick) ?? 0) > now;
+    return form?.due?.(this.scenario.values, node, tick) ?? 0;
   }
 
   /** Tells state changes that no event explains. */

@@ -134,7 +134,9 @@ function checkElection(lab: Cluster, { title, from, until, sentences }: Episode,
       expect(Number(has)).toBe(Math.floor(seen.nodes.length / 2) + 1);
       expect(Number(tick)).toBe(until - 1);
     }
-    const heard = sentence.match(/^Node (\d+) has heard from no leader since tick (\d+)(?::|\.)/);
+    const heard = sentence.match(
+      /^Node (\d+) has (?:heard from no leader|got no .* sign of life) since tick (\d+)(?::|\.)/,
+    );
     if (heard !== null) {
       const [node, tick] = [Number(heard[1]), Number(heard[2])];
       expect(seen.messages("delivered", null, node, tick, tick + 1).length).toBeGreaterThan(0);
@@ -546,16 +548,16 @@ test.each([
   [
     "T09",
     "Node 4 leads term 3",
-    "node 3 is behind: it lacks 3 committed commands, from cmd-1 to cmd-3. Its answers are lost in ticks 0 to 1518: the link 3 → 4 is cut.",
+    "When the run ends, node 3 is behind: it lacks 3 committed commands, from cmd-1 to cmd-3. Its answers are lost in ticks 0 to 1518: the link 3 → 4 is cut.",
   ],
   [
     "T14",
     "Node 0 leads term 2",
-    "node 2 is behind: it lacks 10 committed commands, from cmd-40 to cmd-49. The leader's messages to it are lost in ticks 683 to 1002: the link 0 → 2 is cut.",
+    "When node 0 stops leading, node 2 is behind: it lacks 10 committed commands, from cmd-40 to cmd-49. The leader's messages to it are lost in ticks 683 to 1002: the link 0 → 2 is cut.",
   ],
 ])("a leadership in %s names the follower that stays behind, and the cut", (id, title, said) => {
   const { listed } = episodesOf(scenarioById(findLab("raft"), id));
-  expect(listed.find((one) => one.title === title)?.sentences).toContain(`At the end, ${said}`);
+  expect(listed.find((one) => one.title === title)?.sentences).toContain(said);
 });
 
 test("a leadership of Multi-Paxos begins with the values that are proposed again", () => {

@@ -21,7 +21,7 @@ test("a run is told without repetitions", () => {
     "240 Node 1 tells all others that it leads term 1.",
     "241 Node 2's vote from tick 238 reaches node 1.",
     "242 Node 1 sends all others cmd-0.",
-    "244 Node 0 tells node 1 that it has cmd-0. cmd-0 is committed: 2 of 3 nodes have it.",
+    "244 Node 0 tells node 1 that it has cmd-0. cmd-0 is committed: node 1 knows that 2 of 3 nodes have it.",
     "244 Node 2 tells node 1 that it has cmd-0.",
     "290 Node 1 tells all others that it leads term 1, and that it has committed cmd-0.",
   ]);
@@ -56,7 +56,7 @@ describe("each change belongs to the event that causes it", () => {
       ["Node 2's vote from tick 238 reaches node 1.", ""],
       ["Node 1 sends all others cmd-0.", "Nodes 0 and 2: log_len 0 → 1, last_term 0 → 1"],
       [
-        "Node 0 tells node 1 that it has cmd-0. cmd-0 is committed: 2 of 3 nodes have it.",
+        "Node 0 tells node 1 that it has cmd-0. cmd-0 is committed: node 1 knows that 2 of 3 nodes have it.",
         "Node 1: commit_index 0 → 1",
       ],
       ["Node 2 tells node 1 that it has cmd-0.", ""],
@@ -108,7 +108,7 @@ test("a leader says why it can't commit an older leader's entry yet, and with wh
   const told = toldIn("raft", `${THREE_NODES}&outage=${cutOff(1, 243, 1000)}`, 477, 505);
   expect([told[0]?.[0], told.at(-1)?.[0]]).toEqual([
     "Node 0 tells node 2 that it has cmd-0. Node 2 knows that 2 of 3 nodes have cmd-0, but can't commit it yet: it is of term 1, and a leader counts only entries of its own term.",
-    "Node 0 tells node 2 that it has cmd-2. cmd-2 is committed: 2 of 3 nodes have it. With it cmd-0, of term 1, is committed too.",
+    "Node 0 tells node 2 that it has cmd-2. cmd-2 is committed: node 2 knows that 2 of 3 nodes have it. With it cmd-0, of term 1, is committed too.",
   ]);
   const { events } = toldEvents(scenarioById(findLab("raft"), "K02"), 1500);
   expect(events[0]?.sentence).toBe(
@@ -159,7 +159,7 @@ test("a Paxos leader names what it proposes again, and a node the value that it 
 test("a leader steps down right after the answer that tells it of a newer term", () => {
   const told = toldIn("raft", `${THREE_NODES}&outage=${cutOff(1, 350, 700)}`, 742, 743);
   expect(told.map(([sentence]) => sentence)).toEqual([
-    "Node 0 refuses what node 1 sent: node 0 is in term 2 already.",
+    "Node 0 refuses node 1 as its leader: node 0 is in term 2 already.",
     "Node 1 steps down, because it learns of term 2.",
     "Node 0 sends cmd-3 to node 1, marked as committed.",
   ]);
@@ -320,8 +320,8 @@ test.each(["raft", "zab", "paxos"])("%s says correctly how many nodes have an en
     const run = scenario.start();
     for (const { step, sentence } of toldEvents(scenario, 0).events) {
       const words =
-        sentence.match(/(\S+) (?:is|are) committed: (\d+) of/) ??
-        sentence.match(/decides (\S+) for slot \d+: (\d+) of/);
+        sentence.match(/(\S+) (?:is|are) committed: (?:node \d+ knows that )?(\d+) of/) ??
+        sentence.match(/decides (\S+) for slot \d+: (?:node \d+ knows that )?(\d+) of/);
       if (words === null) continue;
       const command = words[1] === "no-op" ? "" : words[1];
       while (run.step_index <= step) run.step();

@@ -508,7 +508,7 @@ describe("a run", () => {
     const page = await open("#explore?lab=raft&scenario=A");
     await page.getByText("Node 1 hears from no leader and stands for election.").waitFor();
     await page.getByText("Term: a numbered period.").waitFor();
-    await page.getByText("No leader reached node 1 while its timer ran;").waitFor();
+    await page.getByText("No leader restarted node 1's timer in time;").waitFor();
     await page.getByRole("button", { name: "node 1, Candidate, term 1" }).waitFor();
     const rule = page.locator(".because blockquote");
     expect(await textOf(rule)).toMatch(/^Rule: A node that hears from no leader until [^`]*\./);

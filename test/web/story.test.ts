@@ -208,7 +208,7 @@ test("a tick without events names its messages, and a lost refusal isn't taken f
     "2 heartbeats arrive; nodes 0 and 2 send 2 AppendReply messages",
   ]);
   expect(events.map(({ sentence }) => sentence)).toContain(
-    "Node 3 refuses what node 4 sent: node 3 lacks the entry before that. The refusal is lost.",
+    "Node 3 refuses node 4's message, because their logs don't match: node 3 lacks entry 2 of term 1. The refusal is lost.",
   );
 });
 
@@ -238,9 +238,9 @@ test("a row of like events is told as one, with the last one's reason and all ch
   ]);
   expect(toldIn(1059).map((one) => one.slice(0, 24))).toEqual([
     "4 AppendEntries messages",
-    "Node 2 refuses what node",
+    "Node 2 refuses node 1's ",
   ]);
-  expect(toldIn(1062)[1]).toMatch(/^Node 2 refuses what node 1 sent: .* \(4 messages\)\.$/);
+  expect(toldIn(1062)[1]).toMatch(/^Node 2 refuses .* lacks entry 33 of term 2 \(4 messages\)\.$/);
   const at = story.events.findIndex(({ step }) => step === 1057);
   expect(story.reasons[at]?.why).toContain("cmd-78");
   const added = drawnLogs(story, 1057, at, true)[1]?.entries.filter(({ change }) => change);
@@ -275,3 +275,21 @@ test.each(["raft", "paxos", "zab"])(
     expect(logs.map(({ entries }) => entries[0]?.isCommitted)).toEqual([true, true, true]);
   },
 );
+
+test("a node that a leader's messages still reach isn't said to hear from no leader", () => {
+  const scenario = scenarioById(findLab("paxos"), "K06");
+  const { events, reasons } = explainedStory(scenario, 1102, 1102);
+  expect([events[0]?.sentence, reasons[0]?.why]).toEqual([
+    "Node 0 times out and stands for election. A leader last restarted its timer in tick 893.",
+    expect.stringMatching(/^No leader restarted node 0's timer in time/),
+  ]);
+});
+
+test("each refusal of the second lesson names the entry that is missing", () => {
+  const { parameters } = findLab("raft").telling?.lesson ?? {};
+  const { events } = toldEvents(findLab("raft").scenario(new Map(Object.entries(parameters))), 0);
+  expect(events.flatMap(({ sentence }) => sentence.match(/lacks entry .*/) ?? [])).toEqual([
+    "lacks entry 3 of term 1.",
+    "lacks entry 2 of term 1.",
+  ]);
+});

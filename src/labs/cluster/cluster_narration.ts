@@ -140,8 +140,9 @@ class ClusterNarrator implements Narrator {
   }
 
   event(event: RunEvent): void {
-    if (isMessage(event)) this.contact.message(event, this.rows[event.to] ?? []);
-    else if (!isTimer(event)) {
+    if (isMessage(event)) {
+      this.contact.message(event, this.rows[event.to] ?? [], this.leaders.has(event.from));
+    } else if (!isTimer(event)) {
       const last = this.words.proposesAgain?.(event) ?? null;
       if (last !== null) this.again.set(event.node, last);
       const command = this.words.commandIn(event);
@@ -256,7 +257,9 @@ class ClusterNarrator implements Narrator {
     if (command !== undefined) {
       const since = committed(command) ?? from;
       const begun = this.cuts.map(({ cut }) => cut.from).filter((at) => since < at && at < until);
-      sentences.push(...this.stragglers.of(node, command, [until - 1, ...begun, since]));
+      const behind = this.stragglers.of(node, command, [until - 1, ...begun, since]);
+      const when = role === null ? "When the run ends" : `When node ${node} stops leading`;
+      sentences.push(...behind.map((words) => `${when}, ${words}`));
     }
     this.told.push({ leadership, until, sentences });
     this.tell({

@@ -34,7 +34,7 @@ export function unheard({ node, step, all }: EventFacts, deadline: string): stri
     next === undefined
       ? ""
       : `; timers have random lengths, and node ${next.id}'s runs until tick ${next.due}`;
-  return `No leader reached node ${node} while its timer ran${others}.`;
+  return `No leader restarted node ${node}'s timer in time${others}.`;
 }
 
 /** Says that a leader's message restarts the receiver's timer; null if the timer doesn't change. */

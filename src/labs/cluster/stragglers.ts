@@ -17,7 +17,7 @@ export class Stragglers {
     this.cuts = cuts;
   }
 
-  /** A sentence for each group of them. A cut of their link to the leader in one of `ticks` is named. */
+  /** Words for each group of them, which continue a sentence. A cut of their link to the leader in one of `ticks` is named. */
   of(leader: number, command: string, ticks: readonly number[]): string[] {
     const { log, cuts } = this;
     const entry = firstOf(log(leader, null), (one) => one.command === command);
@@ -38,7 +38,7 @@ export class Stragglers {
       const [node = -1] = own;
       const [isOne, cut] = [own.length === 1, cutOf(node)];
       const lack = `${isOne ? "it lacks" : "they lack"} ${this.lacked(node, leader, entry)}`;
-      const who = `At the end, ${named("node", own)} ${isOne ? "is" : "are"} behind: ${lack}.`;
+      const who = `${named("node", own)} ${isOne ? "is" : "are"} behind: ${lack}.`;
       if (cut === null) return who;
       const [its, it] = isOne ? ["Its", "it"] : ["Their", "them"];
       const what = cut.isTo ? `The leader's messages to ${it}` : `${its} answers`;

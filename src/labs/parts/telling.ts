@@ -38,7 +38,7 @@ export interface KnownOfMessage {
   readonly receiver: Row;
   /** The commands of the entries that {@link Telling.about} names, in its order; null where they are not known. */
   readonly commands: readonly (string | null)[];
-  /** The request that the message answers, if its type is {@link Telling.request}. */
+  /** The receiver's message that the sender had just handled when it sent this one. */
   readonly decided?: DecidedRequest | undefined;
   /** Whether the run is known to keep the rules. If not, the words say only what the message shows. */
   readonly isRight?: boolean;
@@ -51,7 +51,7 @@ export interface ClusterView {
   readonly isRight: boolean;
   /** A node's row of the lab's scope as the event happens. */
   row(node: number): Row;
-  /** How many nodes have an entry of a leader's log, as far as the leader knows: `2 of 3 nodes have`. */
+  /** How many nodes have an entry of a leader's log, as far as the leader knows: `node 1 knows that 2 of 3 nodes have`. */
   holders(leader: number, entry: string): string;
 }
 
@@ -107,7 +107,7 @@ export interface Telling {
   reads?(known: EventFacts): readonly (number | string | undefined)[];
   /**
    * A node's reaction to its timer; null if nobody has to know. `before` and `after` are its states around the step, and
-   * `noLeader` says that it hears from no leader, and since when. `isRight` says that the run keeps the rules.
+   * `noLeader` says that it hears from no leader, and since when, or else that it times out. `isRight` says that the run keeps the rules.
    */
   timer(
     expiry: TimerExpiry,

@@ -1,6 +1,6 @@
 import type { IsLeader } from "../cluster/leader_contact.ts";
 import { rulesWith } from "../parts/bug.ts";
-import { isMessage } from "../parts/events.ts";
+import { isMessage, type MessageArrival } from "../parts/events.ts";
 import type { Rows } from "../parts/narration.ts";
 import { partsOf } from "../parts/reasons.ts";
 import { counted, type DecidedRequest, type Telling } from "../parts/telling.ts";
@@ -68,6 +68,23 @@ function wrongVote(decided: DecidedRequest): string | null {
     return `votes for node ${from}, though it has already voted for ${vote} in term ${term}`;
   }
   return log === null ? null : `votes for node ${from} in term ${term}, though ${log}`;
+}
+
+function isUnfit({ type, contents }: MessageArrival, [, , , , length, last_term]: Rows[number]) {
+  if (type !== "AppendEntries") return false;
+  const { index, term } = contents["prev"] as { index: number; term: number };
+  return index > Number(length) || (index === length && term !== last_term);
+}
+
+/** Says whether a node refuses the leader or only its log, and why; null if its state doesn't show that. */
+function refusedAppend({ request, row }: DecidedRequest, to: string, isRight?: boolean) {
+  const who = `node ${request.to}`;
+  if (!isLeader(request, row))
+    return `refuses ${to} as its leader: ${who} is in term ${row[1]} already`;
+  // A row has only the last entry.
+  if (!isRight && !isUnfit(request, row)) return null;
+  const { index, term } = request.contents["prev"] as { index: number; term: number };
+  return `refuses ${to}'s message, because their logs don't match: ${who} lacks entry ${index} of term ${term}`;
 }
 
 /** Whether a message sets the election timer of a node with this row anew, as only a leader's do. */
@@ -140,15 +157,16 @@ export const telling: Telling = {
       ? `node ${from} sent node ${to} its vote in tick ${sent}`
       : `node ${from}'s vote from tick ${sent} reaches node ${to}`;
   },
-  message({ type, from, contents }, to, { receiver, commands, decided, isRight }) {
-    const [role, known] = receiver;
+  message({ type, contents }, to, { receiver, commands, decided, isRight }) {
+    const answered = (request: string) => (decided?.request.type === request ? decided : null);
     const { term, granted, entries, commit, ok, match } = contents as Record<string, number>;
     switch (type) {
       case "RequestVote":
         return `asks ${to} for a vote in term ${term}`;
       case "RequestVoteReply": {
-        if (granted) return (decided && wrongVote(decided)) ?? `votes for ${to} in term ${term}`;
-        const why = decided && whyRefused(decided);
+        const asked = answered("RequestVote");
+        if (granted) return (asked && wrongVote(asked)) ?? `votes for ${to} in term ${term}`;
+        const why = asked && whyRefused(asked);
         return `refuses ${to} its vote${why ? `: ${why}` : ""}`;
       }
       case "AppendEntries": {
@@ -172,9 +190,8 @@ export const telling: Telling = {
       }
       default:
         if (!ok) {
-          const isLate = Number(term) > Number(known) || role !== "Leader";
-          const why = isLate ? `is in term ${term} already` : "lacks the entry before that";
-          return `refuses what ${to} sent${isRight ? `: node ${from} ${why}` : ""}`;
+          const asked = answered("AppendEntries");
+          return (asked && refusedAppend(asked, to, isRight)) ?? `refuses what ${to} sent`;
         }
         return match === 0 ? null : `tells ${to} that it has ${commands[0] ?? `entry ${match}`}`;
     }
@@ -254,11 +271,7 @@ export const telling: Telling = {
     return role === "Leader" ? { term: String(term), committed: Number(committed) } : null;
   },
   isLeader,
-  isUnfit({ type, contents }, [, , , , length, last_term]) {
-    if (type !== "AppendEntries") return false;
-    const { index, term } = contents["prev"] as { index: number; term: number };
-    return index > Number(length) || (index === length && term !== last_term);
-  },
+  isUnfit,
   log: {
     name: "log",
     // The log of a node whose last entry is of the leader's term is a beginning of the leader's.

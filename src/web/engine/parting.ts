@@ -161,7 +161,7 @@ function stopAt(scenario: Scenario, step: number, index: number, act: Act | unde
     const after = rowOf(lab, act?.after[node]);
     const range = lab.telling?.commits?.(rowOf(lab, act?.before[node]), after);
     const older = waitingEntries(run, lab, node, after);
-    const commits = range ? committedInWords(run, lab, node, after, range, true) : null;
+    const commits = range ? committedInWords(run, lab, node, after, range) : null;
     const waits = older && waitingInWords(run, lab, node, older);
     const snapshot = snapshotOf(run, lab);
     const isLeading = act?.after[node]?.[lab.scope.state] === leadingOf(lab.scope);
