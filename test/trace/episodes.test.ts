@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { compareNumbers } from "../../src/labs/cluster/elections_in_words.ts";
 import { scenarioById, scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { isMessage, isTimer } from "../../src/labs/parts/events.ts";
 import type { Episode } from "../../src/labs/parts/narration.ts";
+import { compareNumbers } from "../../src/labs/parts/narration.ts";
 import { LIMITS } from "../../src/limits.ts";
 import { type Episodes, episodesOf } from "../../src/trace/episodes.ts";
 import { type TraceLine, traceOf } from "../../src/trace/lines.ts";

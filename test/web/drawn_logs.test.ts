@@ -4,7 +4,13 @@ import { scenarioById } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { toldEvents } from "../../src/trace/told_events.ts";
 import { explainedStory } from "../../src/web/engine/explained_story.ts";
-import { drawnLogs, endInWords, entriesFor, logInWords } from "../../src/web/model/drawn_logs.ts";
+import {
+  coloursOf,
+  drawnLogs,
+  endInWords,
+  entriesFor,
+  logInWords,
+} from "../../src/web/model/drawn_logs.ts";
 import { testRows } from "../support/deep.ts";
 
 const OUTAGE = [0, 2].flatMap((id) => [`243,700,1,${id}`, `243,700,${id},1`]).join();
@@ -159,3 +165,13 @@ testRows(IDS.length - 1, IDS)("the drawn logs of %s equal the logs of the nodes"
   }
   if (id === "kv") expect(dropped).toBe(0);
 });
+
+test.each([[["1", "5", "7", "13"]], [["1.1", "1.3", "2.0", "7.2", "8.1", "13.0"]]])(
+  "the terms %j have different colours in one picture",
+  (terms) => {
+    const entry = { id: "1", place: 1, command: "", isCommitted: false, change: null };
+    const logs = terms.map((reign) => ({ entries: [{ ...entry, reign }], dropped: [] }));
+    expect(new Set(coloursOf(logs).values()).size).toBe(terms.length);
+    expect(coloursOf(logs.toReversed())).toEqual(coloursOf(logs));
+  },
+);

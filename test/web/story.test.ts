@@ -7,7 +7,14 @@ import { type ToldEvent, toldEvents } from "../../src/trace/told_events.ts";
 import { explainedStory } from "../../src/web/engine/explained_story.ts";
 import { drawnLogs, logInWords } from "../../src/web/model/drawn_logs.ts";
 import { fixedLessonOf, lessonOf } from "../../src/web/model/lesson.ts";
-import { cutStep, drawnAt, effectsInWords, pressedOf, votesAt } from "../../src/web/model/story.ts";
+import {
+  cutStep,
+  drawnAt,
+  effectsInWords,
+  pressedOf,
+  shownOf,
+  votesAt,
+} from "../../src/web/model/story.ts";
 import { timelineOf, valueAt } from "../../src/web/model/timeline.ts";
 
 test("a leader that is unplugged after its election stays elected", () => {
@@ -291,5 +298,21 @@ test("each refusal of the second lesson names the entry that is missing", () => 
   expect(events.flatMap(({ sentence }) => sentence.match(/lacks entry .*/) ?? [])).toEqual([
     "lacks entry 3 of term 1.",
     "lacks entry 2 of term 1.",
+  ]);
+});
+
+test("a candidate's votes are stale once most nodes are in a later term", () => {
+  const scenario = scenarioById(findLab("raft"), "K02");
+  const timeline = timelineOf(scenario);
+  const labels = Array.from({ length: scenario.steps }, (_, step) =>
+    timeline.tracks.map((_, node) => shownOf(timeline, scenario.lab, node, { step })),
+  );
+  const all = labels.find((nodes) => nodes.some(({ isStale }) => isStale)) ?? [];
+  expect(all.map(({ reign, votes }) => `${reign} ${votes}`.trim())).toEqual([
+    "term 4 1 stale vote",
+    "term 4",
+    "term 5 1 of 5 votes",
+    "term 5",
+    "term 5",
   ]);
 });

@@ -1,10 +1,10 @@
 import { isMessage, type MessageArrival, type RunEvent } from "../parts/events.ts";
 import type { Episode, Rows } from "../parts/narration.ts";
+import { compareNumbers } from "../parts/narration.ts";
 import type { ElectionContext, ElectionListener } from "./cluster_narration.ts";
 import {
   type Candidacy,
   type CandidacyTexts,
-  compareNumbers,
   electionsInWords,
   type Words,
 } from "./elections_in_words.ts";

@@ -1,5 +1,5 @@
 import { LONGEST_DELAY } from "../../kernel/message_queue.ts";
-import { capital, counted, type Episode } from "../parts/narration.ts";
+import { capital, compareNumbers, counted, type Episode } from "../parts/narration.ts";
 import type { ElectionContext } from "./cluster_narration.ts";
 
 /** A phrase for one node and for several: `votes for it`, `vote for it`. */
@@ -57,16 +57,6 @@ interface Election {
 const FOLDED = 3;
 /** The longest time for a request and its answer, in ticks. */
 const ANSWERED = 2 * LONGEST_DELAY + 1;
-
-/** Compares numbers such as 4 or 2.1, part by part. Negative if `a` is lower. */
-export function compareNumbers(a: string, b: string): number {
-  const others = b.split(".").map(Number);
-  for (const [i, part] of a.split(".").map(Number).entries()) {
-    const difference = part - (others[i] as number);
-    if (difference !== 0) return difference;
-  }
-  return 0;
-}
 
 /** An episode for each election, in the order of their numbers. */
 export function electionsInWords(

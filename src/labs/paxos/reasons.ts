@@ -1,5 +1,5 @@
 import { LOST, nodesIn, putOff, quorumOf, TIMING, unheard } from "../cluster/cluster_reasons.ts";
-import { compareNumbers } from "../cluster/elections_in_words.ts";
+import { compareNumbers } from "../parts/narration.ts";
 import { type EventFacts, type EventReason, partsOf, type Reasons } from "../parts/reasons.ts";
 import { type Ballot, ballotText, shown } from "./telling.ts";
 

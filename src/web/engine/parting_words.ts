@@ -1,9 +1,8 @@
 import { differingMembers, eventRecord } from "../../events/event_lines.ts";
 import { NEVER } from "../../labs/cluster/election_deadline.ts";
-import { compareNumbers } from "../../labs/cluster/elections_in_words.ts";
 import type { Lab, Run } from "../../labs/lab.ts";
 import { isMessage, isTimer, type RunEvent } from "../../labs/parts/events.ts";
-import { capital } from "../../labs/parts/narration.ts";
+import { capital, compareNumbers } from "../../labs/parts/narration.ts";
 import { reasonOf } from "../../labs/parts/reasons.ts";
 import { deedOf } from "../../report/runs/deed_words.ts";
 import { plural } from "../../report/words/plural.ts";

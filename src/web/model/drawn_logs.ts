@@ -1,5 +1,5 @@
 import type { LogEntry } from "../../labs/parts/log_entry.ts";
-import { listed } from "../../labs/parts/narration.ts";
+import { compareNumbers, listed } from "../../labs/parts/narration.ts";
 import { keptEntries, type LogEnd, type LogTail } from "../../trace/log_tails.ts";
 import type { ToldEvent, ToldEvents } from "../../trace/told_events.ts";
 
@@ -146,6 +146,22 @@ export function entriesFor(logs: readonly LogTail[]): number {
   return entries.some(({ command, reign }) => command.length > 5 || reign.length > 2)
     ? 4
     : MOST_COLUMNS;
+}
+
+/** The number of colours for terms in logs.css. */
+const COLOURS = 6;
+
+/** By term: its colour in these logs. A term keeps its own colour, unless an earlier one in the picture has taken it. */
+export function coloursOf(logs: readonly Pick<DrawnLog, "entries" | "dropped">[]) {
+  const drawn = logs.flatMap(({ entries, dropped }) => [...entries, ...dropped]);
+  const colours = new Map<string, number>();
+  for (const term of new Set(drawn.flatMap(({ reign }) => reign || []).sort(compareNumbers))) {
+    const taken = [...colours.values()].slice(1 - COLOURS);
+    let colour = Number.parseInt(term, 10) % COLOURS;
+    while (taken.includes(colour)) colour = (colour + 1) % COLOURS;
+    colours.set(term, colour);
+  }
+  return colours;
 }
 
 const isSame = (a: LogEntry, b: LogEntry): boolean => a.id === b.id && a.command === b.command;

@@ -1,6 +1,8 @@
+import { LONGEST_TIMER } from "../../labs/cluster/election_deadline.ts";
 import type { Scope } from "../../labs/lab.ts";
 import type { PlannedCut } from "../../labs/parts/cut_plan.ts";
-import { capital, named } from "../../labs/parts/narration.ts";
+import { capital, compareNumbers, named } from "../../labs/parts/narration.ts";
+import { plural } from "../../report/words/plural.ts";
 import type { ColumnChange } from "../../trace/causes.ts";
 import type { ToldEvent } from "../../trace/told_events.ts";
 import type { LabSummary } from "../engine/protocol.ts";
@@ -219,6 +221,53 @@ export function votesAt(voters: Track, node: number, { step, heard, moved }: Dra
   if (got === undefined) return after(heard === undefined ? step : step + 1).length;
   if (moved?.has(node) && after(step + 1).length === 0) return 0;
   return new Set([...after(step), ...after(step + 1).filter((id) => got.includes(id))]).size;
+}
+
+/** The part of a run that the picture needs. The first screen loads no more of it. */
+export interface StagedRun {
+  readonly timeline: Pick<Timeline, "tracks" | "timers" | "support">;
+  readonly lab: Pick<LabSummary, "scope">;
+}
+
+/** What the picture shows of a node after a step. `left` is the share of the ring that its timer has left. */
+export function shownOf(
+  { tracks, timers, support }: StagedRun["timeline"],
+  { scope }: StagedRun["lab"],
+  node: number,
+  moment: DrawnMoment,
+) {
+  const { step, moved, reigns, heard } = moment;
+  const { columns, reign } = scope;
+  const shownIn = (column: string | undefined, at = step, of = node): string | null => {
+    const track = tracks[of]?.[columns.findIndex(({ name }) => name === column)];
+    return track === undefined ? null : String(valueAt(track, at));
+  };
+  const state = moved?.get(node) ?? shownIn(scope.state) ?? "";
+  const timer = timers[node];
+  const due = timer && Number(valueAt(timer, moved?.has(node) ? step + 1 : step));
+  const left = due === undefined ? null : (due - step) / LONGEST_TIMER;
+  const leading = leadingOf(scope);
+  // A leader shows its votes only in the step in which it wins.
+  const hasLed =
+    state === leading && shownIn(scope.state, heard ? step : Math.max(-1, step - 1)) === leading;
+  const voters = support?.tracks[node];
+  const votes = voters === undefined || hasLed ? 0 : votesAt(voters, node, moment);
+  const all = votes === 0 ? [] : [...tracks.keys()];
+  const reignOf = (of: number) => reigns?.get(of) ?? shownIn(reign?.column, step, of) ?? "";
+  const later = all.filter((of) => compareNumbers(reignOf(of), reignOf(node)) > 0);
+  // Most nodes have moved on, and give no more votes in this term.
+  const isStale = 2 * later.length > tracks.length;
+  const count = isStale
+    ? plural(votes, `stale ${support?.word.slice(0, -1)}`)
+    : `${votes} of ${tracks.length} ${support?.word}`;
+  return {
+    state,
+    isLeading: state === leading,
+    isStale,
+    votes: votes === 0 ? "" : count,
+    reign: reign === undefined ? null : `${reign.word} ${reignOf(node)}`,
+    left: left === null ? null : Math.max(0, Math.min(1, left)),
+  };
 }
 
 /**

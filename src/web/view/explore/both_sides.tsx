@@ -74,6 +74,10 @@ function Side({
   const firsts = values.filter(({ node }, i) => node !== values[i - 1]?.node).slice(0, VALUES);
   const more = values.filter((one) => !firsts.includes(one));
   const [message, other] = [side, twin].map((one) => one.messages[0] ?? handled ?? undefined);
+  const drawn = handled === null ? messages : [handled, ...messages];
+  const textOf = (one: object) => JSON.stringify({ ...one, seq: null });
+  const twins = new Set([handled ?? [], twin.messages].flat().map(textOf));
+  const shared = drawn.filter((one) => twins.has(textOf(one)));
   const listOf = (some: typeof values) => (
     <ul aria-label="Values that differ from the other run">
       {some.map(({ node, name, words }) => (
@@ -96,13 +100,18 @@ function Side({
         <Stage
           {...{ lab, step, cut }}
           timeline={side}
-          event={{ nodes, messages: handled === null ? messages : [handled, ...messages] }}
-          marks={{ values, shared: handled?.seq ?? null }}
+          event={{ nodes, messages: drawn }}
+          marks={{ values, shared }}
           duration={FLIGHT}
         />
         {logs.length === 0 && <p class="hint logs">Assay can't draw the logs of this run.</p>}
         {logs.length > 0 && (
-          <Logs {...{ lab, logs, about, harmed }} tick={step} nodes={logs.length} />
+          <Logs
+            {...{ lab, logs, about, harmed }}
+            twins={twin.logs}
+            tick={step}
+            nodes={logs.length}
+          />
         )}
         <MessageLine {...{ message, other }} />
       </div>

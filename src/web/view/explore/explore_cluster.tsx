@@ -2,11 +2,19 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import type { CutSwitch } from "../../../labs/parts/cut_plan.ts";
 import { capital, named } from "../../../labs/parts/narration.ts";
 import type { ToldEvent } from "../../../trace/told_events.ts";
-import { cutLinks, cutStep, drawnAt, FLIGHT, pressedOf, unpluggedIn } from "../../model/story.ts";
+import {
+  cutLinks,
+  cutStep,
+  drawnAt,
+  FLIGHT,
+  pressedOf,
+  shownOf,
+  unpluggedIn,
+} from "../../model/story.ts";
 import { valueAt } from "../../model/timeline.ts";
 import type { RunProps } from "../parts/props.ts";
 import type { CutProps } from "./explore_cuts.tsx";
-import { placesOf, Stage, shownOf } from "./explore_stage.tsx";
+import { placesOf, Stage } from "./explore_stage.tsx";
 
 interface ClusterProps extends CutProps, Pick<RunProps, "timeline" | "lab" | "tick"> {
   events: readonly ToldEvent[];
@@ -63,8 +71,12 @@ export function Cluster(props: ClusterProps) {
     const [old, current] = leaders.toSorted((a, b) =>
       reignOf(a).localeCompare(reignOf(b), "en", { numeric: true }),
     );
+    const stale = all.find((node) => shown(node).isStale);
     if (old !== undefined && current !== undefined) {
       return `${capital(row_name)} ${old} doesn't know that ${row_name} ${current} replaced it. That is safe: no quorum accepts its new commands.`;
+    }
+    if (stale !== undefined) {
+      return `${capital(row_name)} ${stale}'s ${timeline.support?.word} are stale: it is still in ${reignOf(stale)}, and most ${row_name}s are in a later one.`;
     }
     if (props.isQuiet) return "";
     if (off !== undefined) {

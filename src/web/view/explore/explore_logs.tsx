@@ -1,13 +1,18 @@
 import type { Pointer } from "../../../labs/parts/fixed_lesson.ts";
 import type { Harm, LabSummary } from "../../engine/protocol.ts";
-import { type DrawnLog, endInWords, logInWords, noteOn, shown } from "../../model/drawn_logs.ts";
+import {
+  coloursOf,
+  type DrawnLog,
+  endInWords,
+  logInWords,
+  noteOn,
+  shown,
+} from "../../model/drawn_logs.ts";
 import "../../style/logs.css";
 import { unbroken } from "../parts/rule_text.tsx";
 
 /** How many logs are drawn. In a larger cluster, the event decides which ones. */
 const ROWS = 7;
-/** The number of colours for terms. Later terms use them again. */
-const COLOURS = 4;
 
 /** Draws a part of each node's log, with a column for each index. Shows which entries are committed. */
 export function Logs({
@@ -17,6 +22,7 @@ export function Logs({
   about,
   nodes,
   harmed = null,
+  twins = [],
   pointer,
 }: {
   /** Empty until they are loaded. They keep their place until then. */
@@ -28,12 +34,15 @@ export function Logs({
   nodes: number;
   /** The place in a node's log at which a bug does its harm. */
   harmed?: Harm["entry"];
+  /** The logs of the other run, which share the colours. */
+  twins?: readonly DrawnLog[];
   pointer?: Pointer | undefined;
 }) {
   const { row_name, reign } = lab.scope;
   const idName = lab.tracked_by ?? "index";
   const logs = all.length > ROWS ? chosen(all, about) : all;
   const { places = [1], focus = [] } = logs[0] ?? {};
+  const colours = coloursOf([...all, ...twins]);
   /** ZAB's logs may have different ids at the same place. */
   const idsAt = (place: number) =>
     new Set(
@@ -43,7 +52,7 @@ export function Logs({
     );
   return (
     <div
-      class={`logs${reign === undefined ? "" : " of-reigns"}${places.length < 3 ? " roomy" : ""}`}
+      class={`logs${reign === undefined ? "" : " of-reigns"}${places.length < 3 ? " roomy" : ""}${idName === "slot" ? " slots" : ""}`}
       style={{
         "--rows": Math.min(nodes, ROWS),
         "--entries": places.length,
@@ -69,7 +78,10 @@ export function Logs({
               {row_name} {log.node}: {logInWords(log, reign?.word)}
               {log.last && `; last entry ${endInWords(log, reign?.word).join(", ")}`}
             </span>
-            <LogRow {...{ log, lab }} harmed={harmed?.node === log.node ? harmed.place : null} />
+            <LogRow
+              {...{ log, lab, colours }}
+              harmed={harmed?.node === log.node ? harmed.place : null}
+            />
             {pointer?.node === log.node && places.includes(pointer.place) && (
               <span class="row pointer" aria-hidden="true">
                 <b style={{ gridColumn: places.indexOf(pointer.place) + 2 }}>
@@ -121,7 +133,13 @@ export function PictureKey({
 const gapAt = (places: readonly number[], place: number) =>
   place === places[0] || places.includes(place - 1) ? "" : " gap";
 
-function LogRow({ log, lab, harmed }: { log: DrawnLog; lab: LabSummary; harmed: number | null }) {
+function LogRow(props: {
+  log: DrawnLog;
+  lab: LabSummary;
+  colours: ReadonlyMap<string, number>;
+  harmed: number | null;
+}) {
+  const { log, lab, colours, harmed } = props;
   const { node, last, entries, places, dropped, known } = log;
   const { row_name, reign: { word } = {} } = lab.scope;
   const isLonger = (last?.place ?? 0) > (places.at(-1) ?? 0);
@@ -143,7 +161,7 @@ function LogRow({ log, lab, harmed }: { log: DrawnLog; lab: LabSummary; harmed: 
     return (
       <span
         key={place}
-        class={`entry reign${colourOf(reign)}${state}${marks}`}
+        class={`entry reign${colours.get(reign) ?? ""}${state}${marks}`}
         data-change={change}
         title={shown(command)}
       >
@@ -184,11 +202,6 @@ function LogRow({ log, lab, harmed }: { log: DrawnLog; lab: LabSummary; harmed: 
       </span>
     </span>
   );
-}
-
-/** The colour of a term; empty if the term of an entry is unknown. */
-function colourOf(reign: string): number | "" {
-  return reign === "" ? "" : Math.floor(Number.parseFloat(reign)) % COLOURS;
 }
 
 /** Picks {@link ROWS} logs: first those that the event changes, then those of its nodes, then others. */

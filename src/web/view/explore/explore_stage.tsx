@@ -1,26 +1,20 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { LONGEST_TIMER } from "../../../labs/cluster/election_deadline.ts";
 import { colourOfState } from "../../../report/runs/palette.ts";
 import type { ComparedSide, LabSummary, Said } from "../../engine/protocol.ts";
-import { type DrawnMoment, votesAt } from "../../model/story.ts";
-import { leadingOf, type Timeline, valueAt } from "../../model/timeline.ts";
+import { type DrawnMoment, type StagedRun, shownOf } from "../../model/story.ts";
 
 /** The share of its way after which a lost message stops. */
 const LOST = 0.55;
+/** How far a message flies beside its link, so that a cut and a message the other way stay visible. */
+const LANE = 7;
 /** The colour of a leader in palette.ts. */
 const LEADER = 2;
 /** The height of a line of text. */
-const LINE = 15;
+const LINE = 16;
 
 interface Point {
   readonly x: number;
   readonly y: number;
-}
-
-/** The part of a run that the picture needs. The first screen loads no more of it. */
-export interface StagedRun {
-  readonly timeline: Pick<Timeline, "tracks" | "timers" | "support">;
-  readonly lab: Pick<LabSummary, "scope">;
 }
 
 /** Makes the nodes and links of the picture clickable. */
@@ -58,8 +52,8 @@ export function Stage({
     duration: number;
     /** Null if the picture only shows the run. */
     controls?: StageControls | null;
-    /** Beside another run: the values that differ from it, and the number of a message that both have. */
-    marks?: (Pick<ComparedSide, "values"> & { readonly shared: number | null }) | null;
+    /** Beside another run: the values that differ from it, and the messages that both have. */
+    marks?: (Pick<ComparedSide, "values"> & { readonly shared: Said["messages"] }) | null;
   }) {
   const { scope } = lab;
   const stage = placesOf(timeline.tracks.length);
@@ -102,11 +96,11 @@ export function Stage({
           from={at(message.from)}
           to={at(message.to)}
           isLost={message.kind === "lost"}
-          isShared={message.seq === marks?.shared}
+          isShared={marks?.shared.includes(message) === true}
           {...{ duration, radius }}
         />
       ))}
-      {nodes.map(({ x, y, node, state, isLeading, left, reign, votes }) => {
+      {nodes.map(({ x, y, node, state, isLeading, left, reign, votes, isStale }) => {
         const isActing = event?.nodes.includes(node) === true;
         const pressed = controls?.pressed(node, null) ?? false;
         const isOff = scope.leader === undefined && pressed === true;
@@ -169,7 +163,9 @@ export function Stage({
                 {lines.map((line) => (
                   <tspan
                     key={line}
-                    class={line === value ? "value" : line === votes ? "votes" : undefined}
+                    class={
+                      line === value ? "value" : line === votes && !isStale ? "votes" : undefined
+                    }
                     x={line === value ? inside(middle, value ?? "", width, size) : middle}
                     style={line === value && size < 1.5 ? { fontSize: 9.5 * size } : undefined}
                     dy={spacing}
@@ -229,39 +225,6 @@ function asButton(name: string, onPress: () => void) {
   };
 }
 
-/** What the picture shows of a node after a step. `left` is the share of the ring that its timer has left. */
-export function shownOf(
-  { tracks, timers, support }: StagedRun["timeline"],
-  { scope }: StagedRun["lab"],
-  node: number,
-  moment: DrawnMoment,
-) {
-  const { step, moved, reigns, heard } = moment;
-  const { columns, reign } = scope;
-  const shownIn = (column: string | undefined, at = step): string | null => {
-    const track = tracks[node]?.[columns.findIndex(({ name }) => name === column)];
-    return track === undefined ? null : String(valueAt(track, at));
-  };
-  const state = moved?.get(node) ?? shownIn(scope.state) ?? "";
-  const timer = timers[node];
-  const due = timer && Number(valueAt(timer, moved?.has(node) ? step + 1 : step));
-  const left = due === undefined ? null : (due - step) / LONGEST_TIMER;
-  const leading = leadingOf(scope);
-  // A leader shows its votes only in the step in which it wins.
-  const hasLed =
-    state === leading && shownIn(scope.state, heard ? step : Math.max(-1, step - 1)) === leading;
-  const voters = support?.tracks[node];
-  const votes = voters === undefined || hasLed ? 0 : votesAt(voters, node, moment);
-  return {
-    state,
-    isLeading: state === leading,
-    votes: votes === 0 ? "" : `${votes} of ${tracks.length} ${support?.word}`,
-    reign:
-      reign === undefined ? null : `${reign.word} ${reigns?.get(node) ?? shownIn(reign.column)}`,
-    left: left === null ? null : Math.max(0, Math.min(1, left)),
-  };
-}
-
 /** A line between every two nodes. Each half shows whether its node receives messages, because a link may be cut in one direction only. */
 function Links(props: {
   stage: StagePlaces;
@@ -316,6 +279,7 @@ type FlightProps = Record<"from" | "to", Point> &
 function Flight({ from, to, isLost, isShared, duration, radius }: FlightProps) {
   const ref = useRef<SVGGElement>(null);
   const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const lane = between({ x: 0, y: 0 }, { x: from.y - to.y, y: to.x - from.x }, LANE);
   const { x, y } = between(from, to, isLost ? length * LOST : length - radius - 20);
   const angle = Math.round((Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI);
   useLayoutEffect(() => {
@@ -330,14 +294,17 @@ function Flight({ from, to, isLost, isShared, duration, radius }: FlightProps) {
     return () => flight?.cancel();
   }, []);
   return (
-    <g class={`flight${isLost ? " lost" : ""}${isShared ? " shared" : ""}`}>
+    <g
+      class={`flight${isLost ? " lost" : ""}${isShared ? " shared" : ""}`}
+      transform={`translate(${lane.x} ${lane.y})`}
+    >
       <path class="way" d={`M${from.x} ${from.y}L${x} ${y}`} />
       <g ref={ref} transform={`translate(${x} ${y})`}>
         <circle class="dot" r={4} />
       </g>
       <path
         class={isLost ? "cross" : "dot"}
-        d={isLost ? "M-6 -6l12 12m0 -12l-12 12" : "M9 0L-7 7V-7z"}
+        d={isLost ? "M-6 -6l12 12m0 -12l-12 12" : "M9 0L-6 5.5V-5.5z"}
         transform={`translate(${x} ${y}) rotate(${isLost ? 0 : angle})`}
       />
     </g>
@@ -355,8 +322,9 @@ export function placesOf(nodes: number) {
   const isFew = nodes <= FEW;
   const radius =
     nodes <= ROOMY ? 24 : isFew ? 17 : Math.max(5, Math.min(14, Math.floor(260 / nodes)));
-  const height = nodes > ROOMY && nodes <= TERMS ? 340 : 280;
+  const height = nodes > ROOMY && nodes <= TERMS ? 360 : 280;
   const margin = isFew ? radius + 38 : radius + 10;
+  const beside = height > 280 ? margin - 14 : margin;
   // Labels of several lines need room above and below the ring.
   const above = height > 280 ? margin + LINE : margin;
   const ring = Array.from({ length: nodes }, (_, node) => {
@@ -366,7 +334,7 @@ export function placesOf(nodes: number) {
   const heights = ring.map(({ y }) => y);
   const [top, bottom] = [Math.min(...heights), Math.max(...heights)];
   const placeOf = ({ x, y }: Point) => ({
-    x: Math.round(WIDTH / 2 + x * (WIDTH / 2 - margin)),
+    x: Math.round(WIDTH / 2 + x * (WIDTH / 2 - beside)),
     y: Math.round(
       top === bottom ? height / 2 : above + ((y - top) / (bottom - top)) * (height - 2 * above),
     ),

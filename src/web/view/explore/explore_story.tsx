@@ -152,21 +152,13 @@ export function Story(props: StoryProps) {
   return (
     <section class="story" aria-labelledby="story">
       {lesson && <Chapters {...{ lesson, chapter }} onLeave={() => setLesson(false)} />}
-      <div>
-        <Cluster
-          {...{ timeline, lab, tick, events, at, cuts, editor, isStale, chosen, setChosen }}
-          isQuiet={lesson !== null}
-          onChanged={() => {
-            isOwn.current = true;
-          }}
-        />
-        <Logs
-          {...{ logs, lab, tick, about }}
-          pointer={lesson?.pointer}
-          nodes={timeline.tracks.length}
-        />
-      </div>
-      <PictureKey lab={lab} />
+      <Cluster
+        {...{ timeline, lab, tick, events, at, cuts, editor, isStale, chosen, setChosen }}
+        isQuiet={lesson !== null}
+        onChanged={() => {
+          isOwn.current = true;
+        }}
+      />
       <div class="telling">
         <h2 id="story">
           {capital(lab.step_name)} {tick}
@@ -203,7 +195,6 @@ export function Story(props: StoryProps) {
         </p>
         {isRecap && <Recap {...{ lesson, lab }} />}
         {lesson === null && <Why {...{ lab, reason }} words={[...words, ...named]} />}
-        {lesson === null && facts}
         {lesson === null && !fixed && isRefusal && <NextLesson lab={lab} lead="A short lesson" />}
         {lesson !== null && !isRecap && (
           <Why {...{ lab, words }} reason={fixed ? reason : reason && { ...reason, rule: null }}>
@@ -216,6 +207,13 @@ export function Story(props: StoryProps) {
           </Why>
         )}
       </div>
+      <Logs
+        {...{ logs, lab, tick, about }}
+        pointer={lesson?.pointer}
+        nodes={timeline.tracks.length}
+      />
+      {lesson === null && facts}
+      <PictureKey lab={lab} />
     </section>
   );
 }
