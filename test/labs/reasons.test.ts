@@ -222,19 +222,15 @@ test.each(LABS)(
   },
 );
 
-test.each(LABS)(
-  "every message, column and invariant of $id has plain words",
-  ({ scope, telling, invariants }) => {
-    const { glossary = {}, values = {}, broken = {} } = telling ?? {};
-    const words = [...scope.message_types, ...(scope.reign ? [scope.reign.word] : [])];
-    expect(words.filter((word) => !(word in glossary))).toEqual([]);
-    const hidden = (scope.hidden ?? []).map(({ name }) => name);
-    expect(Object.keys(values).filter((name) => !hidden.includes(name))).toEqual(
-      scope.columns.map(({ name }) => name),
-    );
-    expect(Object.keys(broken)).toEqual(invariants.map(({ id }) => id));
-  },
-);
+test.each(LABS)("every message and column of $id has plain words", ({ scope, telling }) => {
+  const { glossary = {}, values = {} } = telling ?? {};
+  const words = [...scope.message_types, ...(scope.reign ? [scope.reign.word] : [])];
+  expect(words.filter((word) => !(word in glossary))).toEqual([]);
+  const hidden = (scope.hidden ?? []).map(({ name }) => name);
+  expect(Object.keys(values).filter((name) => !hidden.includes(name))).toEqual(
+    scope.columns.map(({ name }) => name),
+  );
+});
 
 test.each(LABS)("no rule of $id has code, or the name of a message", ({ reasons = {}, scope }) => {
   const code = new RegExp(

@@ -354,7 +354,7 @@ describe("the harm of a bug", () => {
     const { harm, end } = await parting("paxos", "K05", "recovery-first-promise");
     const words = "Node 2 has committed val-1 at slot 1, where node 1 committed val-2 in tick 614.";
     expect(harm).toMatchObject({ tick: 651, isHere: true, words });
-    expect(end).toBe("With the bug: Node 2 has committed val-1 in place of val-2.");
+    expect(end).toBe("With the bug: Node 2 has committed val-1 at slot 1, in place of val-2.");
   });
 
   test("names the leader and the entry that it lacks, and the steps that lead there", async () => {
@@ -366,6 +366,33 @@ describe("the harm of a bug", () => {
       "1102 Node 2 is elected in term 5 with 2 of 3 votes. Node 1 has cmd-0, but has voted for node 2. That is allowed: the last entry of node 2 has term 2, its own only term 1.",
     ]);
   });
+
+  test.each([
+    [
+      "raft",
+      "K02",
+      "prev-term-unchecked",
+      "Nodes 0 and 1 both have entry 2 of term 5, so their logs must be equal up to there. But entry 1 is cmd-0 of term 1 at node 0, and cmd-1 of term 3 at node 1.",
+    ],
+    ["raft", "K03", "commit-not-max", "Node 0's commit_index has gone down from 25 to 24."],
+    [
+      "paxos",
+      "K07",
+      "accepted-duplicates",
+      "Node 3 takes val-4 as decided for slot 4, though no quorum has accepted it there.",
+    ],
+    [
+      "zab",
+      "A",
+      "counter-from-zero",
+      "Node 2 has transaction 1.0 first, but each epoch counts 1, 2, 3 without a gap.",
+    ],
+  ])(
+    "has the values of the run, numbered as in the picture: %s %s %s",
+    async (lab, id, bug, words) => {
+      expect((await parting(lab, id, bug)).harm?.words).toBe(words);
+    },
+  );
 
   test("doesn't excuse a vote that is against the rules", async () => {
     const { harm } = await parting("raft", "K03", "vote-ignores-log");

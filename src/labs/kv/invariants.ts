@@ -44,17 +44,27 @@ export class InvariantChecker {
     const problems: BrokenInvariant[] = [];
     for (const replica of this.cluster.replicas) {
       const { id, commit_index, log_length } = replica;
-      if (!this.isReplay(replica)) problems.push(["state-is-replay", `replica ${id}`]);
+      const add = (broken: string, how: string) => problems.push([broken, `replica ${id} ${how}`]);
+      if (!this.isReplay(replica))
+        add("state-is-replay", "has other keys than its committed operations give");
       // By construction, each log is a prefix of the leader's unless it is too long.
-      if (log_length > this.cluster.log.length) problems.push(["logs-agree", `replica ${id}`]);
-      if (commit_index > log_length) problems.push(["committed-within-log", `replica ${id}`]);
+      if (log_length > this.cluster.log.length)
+        add("logs-agree", `has entry ${log_length}, which the leader lacks`);
+      if (commit_index > log_length)
+        add(
+          "committed-within-log",
+          `has committed up to entry ${commit_index}, but its log ends at entry ${log_length}`,
+        );
       if (commit_index < (this.commit_index[id] as number)) {
-        problems.push(["commit-never-goes-down", `replica ${id}`]);
+        add(
+          "commit-never-goes-down",
+          `has taken back the commit of entry ${this.commit_index[id]}`,
+        );
       }
       this.commit_index[id] = commit_index;
     }
     if (this.cluster.hasJustHealed && !this.areAllEqual()) {
-      problems.push(["healed-is-equal", "the snapshots differ"]);
+      problems.push(["healed-is-equal", "the replicas still differ after all are connected again"]);
     }
     return problems;
   }

@@ -155,13 +155,6 @@ export const telling: Telling = {
     commit_index: (count) => `has committed ${counted(count)}`,
     live_keys: (count) => `stores ${counted(count, "key", "keys")}`,
   },
-  broken: {
-    "state-is-replay": "A replica's keys aren't what its committed operations give.",
-    "logs-agree": "A replica has an entry that the leader lacks.",
-    "committed-within-log": "A replica has committed more entries than it has.",
-    "healed-is-equal": "Replicas still differ after all are connected again.",
-    "commit-never-goes-down": "A replica has undone a commit.",
-  },
   message: () => null,
   timer: () => null,
   states: {

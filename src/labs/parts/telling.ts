@@ -67,10 +67,8 @@ export interface Telling {
    * told when two runs differ in it. For a column with a value per peer, the function gets one `peer:value`.
    */
   readonly values?: Readonly<Record<string, (value: number | string) => string>>;
-  /** By invariant: what has happened if it is broken, as a sentence. */
-  readonly broken?: Readonly<Record<string, string>>;
-  /** The invariants that are broken if a leader lacks a committed entry, or a node commits another one in its place. */
-  readonly losses?: Readonly<Record<string, "lacks" | "replaces">>;
+  /** The invariants that are broken if a leader lacks a committed entry, a node commits another one in its place, or two logs fork. */
+  readonly losses?: Readonly<Record<string, "lacks" | "replaces" | "forks">>;
   /** Why one of the `holders` of an entry rightly voted for a leader that lacks it; null if none did. `all` is the state before it won. */
   votedWithout?(
     leader: number,

@@ -4,6 +4,8 @@ import type { Cluster } from "./cluster.ts";
 import { FOLLOWER, type Node } from "./node.ts";
 import { NO_OP, NONE, type PValue, valueText } from "./pvalues.ts";
 
+const shown = (value: number): string => valueText(value) || "a no-op";
+
 /** docs/specification/paxos.md, "Invariants". They hold after every tick, under every fault plan. */
 export const invariants: readonly Invariant[] = [
   {
@@ -91,28 +93,47 @@ export class InvariantChecker {
     const { id, promised, my_ballot, role } = node;
     const before = this.seen[id] as Seen;
     if (promised < before.promised || my_ballot < before.my_ballot) {
-      found.push(["nothing-goes-down", `a ballot of node ${id}`]);
+      const name = promised < before.promised ? "promised" : "my_ballot";
+      found.push([
+        "nothing-goes-down",
+        `node ${id} has gone back from ${this.named(before[name])} to ${this.named(node[name])} (${name})`,
+      ]);
     }
     before.promised = promised;
     before.my_ballot = my_ballot;
     const isOwn = my_ballot === ZERO || this.cluster.ballots.proposer(my_ballot) === id;
-    if (my_ballot > promised || !isOwn) found.push(["ballot-is-own", `node ${id}`]);
-    if (role !== FOLLOWER && promised !== my_ballot) {
-      found.push(["leader-promised-itself", `node ${id}`]);
+    if (my_ballot > promised || !isOwn) {
+      const fault = isOwn
+        ? `but has promised only ${this.named(promised)}`
+        : "which is another node's";
+      found.push(["ballot-is-own", `node ${id} uses ${this.named(my_ballot)}, ${fault}`]);
     }
+    if (role !== FOLLOWER && promised !== my_ballot) {
+      found.push([
+        "leader-promised-itself",
+        `node ${id} still uses ${this.named(my_ballot)}, though it has promised ${this.named(promised)}`,
+      ]);
+    }
+  }
+
+  private named(ballot: number): string {
+    const { ballots } = this.cluster;
+    return `ballot ${ballots.round(ballot)}.${ballots.proposer(ballot)}`;
   }
 
   private checkAccepts({ promised, id }: Node, found: BrokenInvariant[]): void {
     const { pvalues } = this.cluster;
     const { accepts } = this.seen[id] as Seen;
     for (const [slot, before, pvalue] of accepts.splice(0)) {
-      const where = `node ${id}, accepts of slot ${slot}`;
       const ballot = pvalues.ballot(pvalue);
-      if (ballot < pvalues.ballot(before)) found.push(["nothing-goes-down", where]);
-      if (ballot > promised) found.push(["accepts-within-promised", where]);
       const value = pvalues.value(pvalue);
+      const how = (fault: string) =>
+        `node ${id} has accepted ${shown(value)} in slot ${slot} under ${this.named(ballot)}, ${fault}`;
+      if (ballot < pvalues.ballot(before))
+        found.push(["nothing-goes-down", how("in place of a higher one")]);
+      if (ballot > promised) found.push(["accepts-within-promised", how("above its promise")]);
       if (!this.noteAccepted(slot, ballot, value, id)) {
-        found.push(["one-value-per-ballot", where]);
+        found.push(["one-value-per-ballot", how("which already has another value there")]);
       }
     }
   }
@@ -146,7 +167,8 @@ export class InvariantChecker {
       const earlier = before.learned[slot] ?? NONE;
       now[slot] = choice;
       if (choice === earlier) continue;
-      if (earlier !== NONE) found.push(["learned-stays", `node ${id}, slot ${slot}`]);
+      if (earlier !== NONE)
+        found.push(["learned-stays", `node ${id} has taken back its decision for slot ${slot}`]);
       if (choice === NONE) continue;
       this.checkNew(id, slot, pvalues.valueOf(choice), scheduled, found);
     }
@@ -160,16 +182,20 @@ export class InvariantChecker {
     scheduled: number,
     found: BrokenInvariant[],
   ): void {
-    const where = `node ${id}, slot ${slot}`;
+    const how = (fault: string) =>
+      `node ${id} takes ${shown(value)} as decided for slot ${slot}, though ${fault}`;
     const first = this.learned.get(slot) ?? value;
     this.learned.set(slot, first);
     if (first !== value) {
-      found.push(["agreement", `${where}: ${valueText(value)}, and elsewhere ${valueText(first)}`]);
+      found.push(["agreement", how(`${shown(first)} was decided there`)]);
     }
-    if (!this.wasChosen(slot, value)) found.push(["learned-was-chosen", where]);
+    if (!this.wasChosen(slot, value))
+      found.push(["learned-was-chosen", how("no quorum has accepted it there")]);
     if (value === NO_OP) return;
     const other = this.slotOf.get(value) ?? slot;
     this.slotOf.set(value, other);
-    if (value >= scheduled || other !== slot) found.push(["learned-was-scheduled", where]);
+    if (value < scheduled && other === slot) return;
+    const fault = other === slot ? "no client has sent it" : `it was decided for slot ${other}`;
+    found.push(["learned-was-scheduled", how(fault)]);
   }
 }

@@ -37,6 +37,8 @@ export const invariants: readonly Invariant[] = [
   },
 ];
 
+const RISING = ["current_term", "commit_index"] as const;
+
 /** A node's state after the previous tick. */
 interface Seen {
   current_term: number;
@@ -93,39 +95,55 @@ export class InvariantChecker {
     if (node.last_term > node.current_term) {
       found.push([
         "terms-ascend",
-        `node ${node.id} has an entry of a term beyond its current_term`,
+        `node ${node.id} has an entry of term ${node.last_term}, but is only in term ${node.current_term}`,
       ]);
     }
     for (let id = node.last_entry; !this.known.has(id); id = logs.parent(id)) {
       this.known.add(id);
       const [term, index] = [logs.term(id), logs.index(id)];
       if (term < logs.term(logs.parent(id))) {
-        found.push(["terms-ascend", `node ${node.id}, log[${index - 1}]`]);
+        found.push([
+          "terms-ascend",
+          `node ${node.id}'s entry ${index} of term ${term} follows one of a later term`,
+        ]);
       }
       const key = term * MOST_ENTRIES + index;
       const same = this.entryOf.get(key) ?? id;
       this.entryOf.set(key, same);
-      if (!this.isPrefix(same, id))
-        found.push(["logs-match", `node ${node.id}, log[${index - 1}]`]);
+      if (this.isPrefix(same, id)) continue;
+      found.push([
+        "logs-match",
+        `node ${node.id} has entry ${index} of term ${term} as an earlier log had, but the two logs differ up to there`,
+      ]);
     }
   }
 
   private checkTwoTicks(node: Node, found: BrokenInvariant[]): void {
     const before = this.seen[node.id] as Seen;
     const { current_term, voted_for, role, commit_index, last_entry } = node;
-    if (current_term < before.current_term || commit_index < before.commit_index) {
-      found.push(["nothing-goes-down", `node ${node.id}`]);
+    for (const name of RISING) {
+      if (node[name] >= before[name]) continue;
+      found.push([
+        "nothing-goes-down",
+        `node ${node.id}'s ${name} has gone down from ${before[name]} to ${node[name]}`,
+      ]);
     }
     if (current_term === before.current_term) {
       if (before.voted_for !== NONE && voted_for !== before.voted_for) {
-        found.push(["one-vote-per-term", `node ${node.id} in term ${current_term}`]);
+        found.push([
+          "one-vote-per-term",
+          `node ${node.id} has taken back its vote for node ${before.voted_for}, so it can vote twice in term ${current_term}`,
+        ]);
       }
       const led = before.role === LEADER && role === LEADER;
       if (
         led &&
         this.logs.at(last_entry, this.logs.index(before.last_entry)) !== before.last_entry
       ) {
-        found.push(["leader-appends-only", `node ${node.id} in term ${current_term}`]);
+        found.push([
+          "leader-appends-only",
+          `node ${node.id} has dropped its entry ${this.logs.index(before.last_entry)} while it leads term ${current_term}`,
+        ]);
       }
     }
     Object.assign(before, { current_term, voted_for, role, commit_index, last_entry });
@@ -134,12 +152,20 @@ export class InvariantChecker {
   private checkCommitted(node: Node, found: BrokenInvariant[]): void {
     const { logs } = this;
     if (node.commit_index > node.length) {
-      found.push(["committed-within-log", `node ${node.id}`]);
+      found.push([
+        "committed-within-log",
+        `node ${node.id} has committed up to entry ${node.commit_index}, but its log ends at entry ${node.length}`,
+      ]);
     }
     const end = logs.at(node.last_entry, node.commit_index);
     const isLonger = logs.index(end) > logs.index(this.longest);
     const [short, long] = isLonger ? [this.longest, end] : [end, this.longest];
-    if (!this.isPrefix(short, long)) found.push(["committed-prefixes-agree", `node ${node.id}`]);
+    if (!this.isPrefix(short, long)) {
+      found.push([
+        "committed-prefixes-agree",
+        `node ${node.id}'s committed entries up to entry ${logs.index(short)} differ from those committed before`,
+      ]);
+    }
     this.longest = long;
     const inTerm = this.committedIn.get(node.current_term) ?? ROOT;
     if (logs.index(end) > logs.index(inTerm)) this.committedIn.set(node.current_term, end);
@@ -151,13 +177,16 @@ export class InvariantChecker {
     const leader = this.leaderOf.get(current_term) ?? node.id;
     this.leaderOf.set(current_term, leader);
     if (leader !== node.id) {
-      found.push(["one-leader-per-term", `nodes ${leader} and ${node.id} in term ${current_term}`]);
+      found.push([
+        "one-leader-per-term",
+        `nodes ${leader} and ${node.id} have both led term ${current_term}`,
+      ]);
     }
     for (const [term, end] of this.committedIn) {
       if (term >= current_term || this.isPrefix(end, last_entry)) continue;
       found.push([
         "leader-complete",
-        `node ${node.id} in term ${current_term}; the entry was committed in term ${term}`,
+        `node ${node.id} leads term ${current_term} without entry ${this.logs.index(end)}, which was committed in term ${term}`,
       ]);
     }
   }

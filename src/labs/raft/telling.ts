@@ -116,18 +116,11 @@ export const telling: Telling = {
       return `notes that node ${peer} has ${counted(Number(count))}`;
     },
   },
-  broken: {
-    "one-leader-per-term": "Two nodes have led the same term.",
-    "one-vote-per-term": "A node has given up its vote within a term, so it can vote twice.",
-    "leader-appends-only": "A leader has removed an entry from its log.",
-    "terms-ascend": "The terms in a log go down, or exceed the node's current term.",
-    "logs-match": "Two logs have the same entry, but differ before it.",
-    "leader-complete": "A leader lacks an entry that was committed.",
-    "committed-prefixes-agree": "Different entries were committed at the same place of the log.",
-    "committed-within-log": "A node has committed more entries than it has.",
-    "nothing-goes-down": "A node has gone back to an older term, or has undone a commit.",
+  losses: {
+    "leader-complete": "lacks",
+    "committed-prefixes-agree": "replaces",
+    "logs-match": "forks",
   },
-  losses: { "leader-complete": "lacks", "committed-prefixes-agree": "replaces" },
   votedWithout(leader, holders, all, entry) {
     const { current_term: term, last_term: last } = all[leader] ?? {};
     for (const node of holders) {

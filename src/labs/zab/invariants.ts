@@ -71,16 +71,22 @@ export class InvariantChecker {
     if (leader === node.id) return;
     found.push([
       "one-leader-per-epoch",
-      `nodes ${leader} and ${node.id} in epoch ${node.current_epoch}`,
+      `nodes ${leader} and ${node.id} have both led epoch ${node.current_epoch}`,
     ]);
   }
 
   private checkOrder(node: Node, found: BrokenInvariant[]): void {
     if (node.current_epoch > node.accepted_epoch) {
-      found.push(["current-within-accepted", `node ${node.id}`]);
+      found.push([
+        "current-within-accepted",
+        `node ${node.id} is in epoch ${node.current_epoch}, but has accepted only epoch ${node.accepted_epoch}`,
+      ]);
     }
     if (this.histories.compare(node.last_committed, node.last_zxid) > 0) {
-      found.push(["committed-within-history", `node ${node.id}`]);
+      found.push([
+        "committed-within-history",
+        `node ${node.id} has committed up to ${this.zxid(node.last_committed)}, but its history ends at ${this.zxid(node.last_zxid)}`,
+      ]);
     }
   }
 
@@ -92,8 +98,12 @@ export class InvariantChecker {
       const sameEpoch = histories.epoch(id) === histories.epoch(parent);
       const successor = sameEpoch ? histories.counter(parent) + 1 : 1;
       if (histories.compare(id, parent) <= 0 || histories.counter(id) !== successor) {
-        const index = histories.historyLength(id) - 1;
-        found.push(["history-contiguous", `node ${node.id}, history[${index}]`]);
+        const place =
+          histories.historyLength(id) === 1 ? "first" : `right after ${this.zxid(parent)}`;
+        found.push([
+          "history-contiguous",
+          `node ${node.id} has transaction ${this.zxid(id)} ${place}, but each epoch counts 1, 2, 3 without a gap`,
+        ]);
       }
     }
   }
@@ -104,15 +114,24 @@ export class InvariantChecker {
     if (histories.compare(end, node.last_committed) !== 0) {
       found.push([
         "committed-prefixes-agree",
-        `node ${node.id} has committed what it does not have`,
+        `node ${node.id} has committed ${this.zxid(node.last_committed)}, which it lacks`,
       ]);
       return;
     }
     const isLonger = histories.historyLength(end) > histories.historyLength(this.longest);
     const long = isLonger ? end : this.longest;
     const short = isLonger ? this.longest : end;
-    if (!this.isPrefix(short, long)) found.push(["committed-prefixes-agree", `node ${node.id}`]);
+    if (!this.isPrefix(short, long)) {
+      found.push([
+        "committed-prefixes-agree",
+        `node ${node.id}'s committed transactions up to ${this.zxid(end)} differ from those committed before`,
+      ]);
+    }
     this.longest = long;
+  }
+
+  private zxid(id: TransactionId): string {
+    return `${this.histories.epoch(id)}.${this.histories.counter(id)}`;
   }
 
   private isPrefix(short: TransactionId, long: TransactionId): boolean {
@@ -133,7 +152,13 @@ export class InvariantChecker {
       node.current_epoch < before.current_epoch ||
       node.accepted_epoch < before.accepted_epoch ||
       this.histories.compare(node.last_committed, before.last_committed) < 0;
-    if (isLower) found.push(["nothing-goes-down", `node ${node.id}`]);
+    if (isLower) {
+      const [was, is] = [before, node].map(
+        (one) =>
+          `current_epoch ${one.current_epoch}, accepted_epoch ${one.accepted_epoch} and last_committed ${this.zxid(one.last_committed)}`,
+      );
+      found.push(["nothing-goes-down", `node ${node.id} has gone back from ${was} to ${is}`]);
+    }
     before.current_epoch = node.current_epoch;
     before.accepted_epoch = node.accepted_epoch;
     before.last_committed = node.last_committed;

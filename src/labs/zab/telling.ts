@@ -86,14 +86,6 @@ export const telling: Telling = {
       return `notes that node ${peer} has ${upTo(zxid)}`;
     },
   },
-  broken: {
-    "one-leader-per-epoch": "Two nodes have led the same epoch.",
-    "current-within-accepted": "A node is in an epoch that it hasn't accepted.",
-    "committed-within-history": "A node has committed more transactions than it has.",
-    "history-contiguous": "The transactions of a history aren't numbered 1, 2, 3 in each epoch.",
-    "committed-prefixes-agree": "The nodes disagree about which transactions are committed.",
-    "nothing-goes-down": "A node has gone back to an older epoch, or has undone a commit.",
-  },
   losses: { "committed-prefixes-agree": "replaces" },
   committed: "last_committed",
   of_log: ["current_epoch", "last_zxid", "last_committed", "history_len"],

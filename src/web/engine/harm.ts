@@ -33,29 +33,21 @@ export function endIn(right: Scenario, other: Scenario, called: string) {
 
 /** The first step that breaks an invariant, and what has happened then. */
 function brokenIn(scenario: Scenario) {
-  const { telling, invariants } = scenario.lab;
+  const told = (tick: number, id: string, words: string) => ({
+    tick,
+    ...(lostEntry(scenario, tick, id) ?? { words, entry: null, steps: [] }),
+  });
   return inStep(scenario, 0, (run) => {
     while (run.step_index < run.steps) {
       run.step();
-      const [id, where] = run.violations()[0] ?? [];
-      if (id === undefined) continue;
-      const rule = invariants.find((one) => one.id === id)?.statement ?? id;
-      const words = telling?.broken?.[id] ?? `It breaks this rule: ${rule}`;
-      const tick = run.step_index - 1;
-      return {
-        tick,
-        ...(lostEntry(scenario, tick, id) ?? {
-          words: `${words} Where: ${where}.`,
-          entry: null,
-          steps: [],
-        }),
-      };
+      const [found] = run.violations();
+      if (found) return told(run.step_index - 1, found[0], `${capital(found[1])}.`);
     }
     // Some rules are only checked in dumps, and a run with a single change checks none.
     const [broken] = violationsOf(scenario.lab, run.dump());
     if (broken === undefined) return null;
-    const words = `The run ends in an impossible state (${broken.details[0]}).`;
-    return { tick: run.steps - 1, words, entry: null, steps: [] };
+    const words = `The run ends in an impossible state (in its dump, ${broken.details[0]}).`;
+    return told(run.steps - 1, broken.invariant, words);
   });
 }
 
@@ -87,15 +79,21 @@ function harmfulRuns(lab: Lab, name: string): Subject[] {
 }
 
 /** The worst that differs in the logs: a committed command, else their number, else any entry. */
-function inLogs({ scope: { row_name } }: Lab, ours: Snapshot, theirs: Snapshot): string[] {
+function inLogs(
+  { scope: { row_name }, tracking }: Lab,
+  ours: Snapshot,
+  theirs: Snapshot,
+): string[] {
   const committed = ({ logs }: Snapshot) =>
     logs.map((log) => log.filter(({ isCommitted }) => isCommitted));
   const [right, wrong] = [committed(ours), committed(theirs)];
   for (const [node, log] of wrong.entries()) {
     const commands = new Map(right[node]?.map(({ place, command }) => [place, shown(command)]));
-    for (const { place, command } of log) {
+    for (const { id, place, command } of log) {
       const [own, twin = own] = [shown(command), commands.get(place)];
-      if (own !== twin) return [`${row_name} ${node} has committed ${own} in place of ${twin}`];
+      const at = `${tracking?.name ?? "index"} ${id}`;
+      if (own !== twin)
+        return [`${row_name} ${node} has committed ${own} at ${at}, in place of ${twin}`];
     }
   }
   const [should, is] = [right, wrong].map((logs) =>

@@ -16,7 +16,7 @@ interface Holding {
 
 /**
  * Names the committed entry that a leader lacks after `tick`, or in whose place a node has committed another one, and the events that
- * lead there. Null if the broken invariant is about something else.
+ * lead there. Or names two logs that fork. Null if the broken invariant is about something else.
  */
 export function lostEntry(
   scenario: Scenario,
@@ -30,6 +30,7 @@ export function lostEntry(
   const who = (node: number) => `${scope.row_name} ${node}`;
   const named = ({ command, reign }: LogEntry) =>
     (command || "a no-op") + (reign && scope.reign ? ` of ${scope.reign.word} ${reign}` : "");
+  if (loss === "forks") return forkIn(held, named);
   const stepOf = (
     step: number,
     words: string,
@@ -83,6 +84,33 @@ export function lostEntry(
       steps.push({ step: tick, sentence, event: won, isRight: false });
     }
     return { words: `${capital(words)}.`, entry: { node, place }, steps };
+  }
+  return null;
+}
+
+/** Names an entry that two logs share, and an earlier one in which they differ; null if there is none. */
+function forkIn(held: readonly ReadonlyMap<number, Holding>[], named: (entry: LogEntry) => string) {
+  const differs = (one: LogEntry, other: (typeof held)[number]) => {
+    const twin = other.get(one.place)?.entry;
+    return twin !== undefined && !isSame(one, twin);
+  };
+  for (const [node, log] of held.entries()) {
+    const entries = [...log.values()].map(({ entry }) => entry).sort((a, b) => a.place - b.place);
+    for (const [peer, other] of held.entries()) {
+      const own = entries.find((one) => differs(one, other));
+      const twin = own && other.get(own.place)?.entry;
+      if (!own || !twin) continue;
+      const shared = entries.find(
+        ({ place, reign }) => place >= own.place && other.get(place)?.entry.reign === reign,
+      );
+      if (!shared) continue;
+      const words = `Nodes ${node} and ${peer} both have entry ${shared.id} of term ${shared.reign}, so their logs must be equal up to there. But entry ${own.id} is ${named(own)} at node ${node}, and ${named(twin)} at node ${peer}.`;
+      // Mark the node whose entry fewer others have.
+      const [ours = 0, theirs = 0] = [own, twin].map(
+        (one) => held.filter((log) => differs(one, log)).length,
+      );
+      return { words, entry: { node: ours < theirs ? peer : node, place: own.place }, steps: [] };
+    }
   }
   return null;
 }
