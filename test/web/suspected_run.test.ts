@@ -449,7 +449,10 @@ describe("the mechanism of a bug", () => {
     ["A", "quorum-minus-one", /^Node 1 needs the votes of 2 of the 3 nodes, and has 1\./],
     ["K03", "late-vote-elects-again", /leads term 1 already/],
     ["K02", "refusals-counted", /^A wrong count/],
-    ["K02", "denied-vote-resets", /^This event leaves the timer alone/],
+    ["K02", "denied-vote-resets", /^Node 0 gives no vote here\. If refused requests restarted/],
+    ["K03", "reject-no-retry", /lowers next_index by one, to 24, .* from entry 25 on/],
+    ["A", "next-index-plus-one", /next_index counts entries/],
+    ["T09", "refused-append-no-reset", /alive, even if their logs don't match.* in tick 1106/],
     ["T14", "vote-needs-length-too", /The later term counts, not the length/],
     ["A", "noop-always", /^A leader needs a no-op only/],
     ["A", "drop-when-leaderless", /the command would be lost/],
@@ -460,11 +463,29 @@ describe("the mechanism of a bug", () => {
 
   test("says that a message is refused if its timer depends on that", async () => {
     const { decisive } = await parting("raft", "T09", "refused-append-no-reset");
-    expect(decisive?.sides[1].sentence).toMatch(/^Node 3 refuses that, and doesn't restart/);
+    expect(decisive?.cause).toBe(
+      "Node 4 tells node 3 that it leads term 3. Node 3 refuses node 4's message, because their logs don't match: node 3 lacks entry 2 of term 1. Node 3's answer will be lost: the link 3 → 4 is cut.",
+    );
+    expect(decisive?.sides[1].lost).toEqual([decisive?.sides[1].messages[0]?.seq]);
     expect(decisive?.sides.map(({ values }) => values[0])).toMatchObject([
       { node: 3, name: "deadline", value: 1152 },
       { node: 3, name: "deadline", value: 1106 },
     ]);
+  });
+
+  test("says why a refusal that arrives was given", async () => {
+    expect((await parting("raft", "K03", "reject-no-retry")).cause).toMatch(/lacks entry 25 of/);
+  });
+
+  test.each([
+    ["paxos", "decided-resets-timer", ["5"], /^Decided has no ballot/],
+    ["paxos", "catch-up-by-count", ["3", "4"], /^Slot 3 is the first/],
+  ])("draws the entries that its sentences name: %s %s", async (lab, bug, ids, why) => {
+    const found = await parting(lab, "K06", bug);
+    const { sides, reason } = found.decisive ?? found;
+    const drawn = sides[0].logs.flatMap(({ entries }) => entries.map(({ id }) => id));
+    expect(drawn).toEqual(expect.arrayContaining(ids));
+    expect(reason?.why).toMatch(why);
   });
 
   test("has the copies that a leader knows of, if only one run commits", async () => {
@@ -530,7 +551,7 @@ describe("a single change that gives values which no program has", () => {
       "T08",
       "pvalues.PValues.choose:statement-left-out:06zl5d4",
     );
-    expect(said[2]).toBe("Node 0 asks node 1 to accept val-? in slot 63.");
+    expect(said[2]).toContain("Node 0 asks node 1 to accept val-? in slot 63.");
   });
 
   test.each([

@@ -46,6 +46,15 @@ export function putOff({ node, before, after }: EventFacts, deadline: string): s
   return `Without it, node ${node}'s timer would have run out in tick ${before[deadline]} and started an election.`;
 }
 
+/** What a timer that is left alone may lead to. */
+export function unrestarted({ node, step, before }: EventFacts): string {
+  const due = Math.max(step, Number(before["election_deadline"] ?? before["deadline"]));
+  return `Without the restart, node ${node} could start an election ${due > step ? `in tick ${due}` : "at once"}`;
+}
+
+export const RESTARTS =
+  "A node restarts its election timer only at the events for which a rule says so.";
+
 /** Why two runs must have the same timing. */
 export const TIMING: Reasons = {
   "differs delay": [
@@ -57,7 +66,11 @@ export const TIMING: Reasons = {
     "A node sends to the others in the order of their ids.",
   ],
   "differs restart": [
-    "Each message of the leader restarts the timer. Otherwise the node would stand for election while its leader is alive.",
+    (known) => {
+      const { ok = true } = partsOf<{ ok?: boolean }>(known.event);
+      const even = ok ? "" : ", even if their logs don't match";
+      return `The message shows that node ${known.node}'s leader is alive${even}. ${unrestarted(known)}, and disturb that leader.`;
+    },
     "A leader regularly sends a message to all others, which resets their election timers.",
   ],
   "differs waiting": [
@@ -65,8 +78,8 @@ export const TIMING: Reasons = {
     "A command that is due while nobody leads waits for the next leader.",
   ],
   "differs unrestarted": [
-    "This event leaves the timer alone. Otherwise the node could wait too long before it stands for election.",
-    "A node restarts its election timer only at the events for which a rule says so.",
+    "This event doesn't show that the node has a leader. A restart could delay an election that is needed.",
+    RESTARTS,
   ],
   "differs timer": [
     "In all right programs, a timer restarts at the same events and then runs equally long.",

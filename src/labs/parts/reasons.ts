@@ -36,11 +36,11 @@ export type EventReason = readonly [
  * The key is the kind of an event, the type of a message, or the state that a node enters. A second word names an effect: a column,
  * `replaces`, `waiting`, `not-ok` if the message says so, `entries` if it has some, `stale` if it isn't from its receiver's leader,
  * `unfit` if its receiver lacks the entry before it,
- * `elected` if its sender has just won, or `was-Leading` if the node was in that state. The first key that fits decides.
+ * `elected` if its sender has just won, `on-timer` if a timer makes it send, or `was-Leading` if the node was in that state. The first key that fits decides.
  * `lost` is for all messages that don't arrive. `differs` is for two runs, if no other reason fits. Its second word is what differs: a
- * column, perhaps after its cause (`NewLeader.last_zxid`), the kind of a deed, a message's `delay`, the `order` of messages, or
+ * column, perhaps after its cause (`NewLeader.last_zxid`), the kind of a deed, perhaps with a member (`AppendEntries.commit`), a message's `delay`, the `order` of messages, or
  * `not-elected` for a deed that only the other run has. For a timer it is `timer` if both runs restart it, and `unrestarted` if only
- * the other run does. If the other run doesn't, it is `restart` on a leader's message, and `kept` on any other event.
+ * the other run does, perhaps after its cause. If the other run doesn't, it is `restart` on a leader's message, and `kept` on any other event.
  * `lower` is for a run in which a column goes down that never may.
  * The specification has the rules too, under "In words".
  */

@@ -64,7 +64,7 @@ export interface Telling {
   readonly glossary?: Readonly<Record<string, string>>;
   /**
    * By column of the scope: what its value says about a node, for example `has committed 2 entries`. A hidden column listed here is
-   * told when two runs differ in it. For a column with a value per peer, the function gets one `peer:value`.
+   * told when two runs differ in it, the first one that does. For a column with a value per peer, the function gets one `peer:value`.
    */
   readonly values?: Readonly<Record<string, (value: number | string) => string>>;
   /** The invariants that are broken if a leader lacks a committed entry, a node commits another one in its place, or two logs fork. */

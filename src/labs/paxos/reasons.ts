@@ -1,9 +1,31 @@
-import { LOST, nodesIn, putOff, quorumOf, TIMING, unheard } from "../cluster/cluster_reasons.ts";
+import {
+  LOST,
+  nodesIn,
+  putOff,
+  quorumOf,
+  RESTARTS,
+  TIMING,
+  unheard,
+  unrestarted,
+} from "../cluster/cluster_reasons.ts";
 import { compareNumbers } from "../parts/narration.ts";
 import { type EventFacts, type EventReason, partsOf, type Reasons } from "../parts/reasons.ts";
 import { type Ballot, ballotText, shown } from "./telling.ts";
 
 const REFUSES = "A node refuses messages with a lower ballot than the one it has promised.";
+
+const ASKS = "The leader asks all others to accept each value that it proposes.";
+const CATCHES_UP = "A node that has fewer decisions than its leader asks for the others.";
+const LEARNS =
+  "A node learns a value only for its own slot: as the leader once a quorum has accepted it, else when it is told the decision.";
+const ELECTED =
+  "A candidate with the promises of a quorum leads, and proposes again what any of them has accepted.";
+
+const OUTDATED: EventReason = [
+  ({ node, before }) =>
+    `The message's ballot is below ${before["promised"]}, which node ${node} has promised. If it restarted the timer, a replaced leader could delay the next election.`,
+  REFUSES,
+];
 
 const STEPS_DOWN: EventReason = [
   ({ node, after: { promised, my_ballot } }) =>
@@ -57,7 +79,7 @@ export const reasons: Reasons = {
   elected: [
     ({ all, after: { promises, my_ballot } }) =>
       `It has the promises of ${nodesIn(promises)}, more than half of ${all.length}, so no ballot below ${my_ballot} can get a quorum any more.`,
-    "A candidate with the promises of a quorum leads, and proposes again what any of them has accepted.",
+    ELECTED,
   ],
   deposed: STEPS_DOWN,
   Follower: STEPS_DOWN,
@@ -86,10 +108,12 @@ export const reasons: Reasons = {
     recovered,
     "For each slot, a new leader proposes the value with the highest ballot in the promises.",
   ],
-  Accept: [
-    (known) => `A value counts only if ${quorumOf(known)} accept it.`,
-    "The leader asks all others to accept each value that it proposes.",
+  "Accept on-timer": [
+    ({ node, event }) =>
+      `Node ${node} has no quorum for slot ${partsOf<{ proposal: { slot: number } }>(event).proposal.slot} yet. Its request or the answer may be lost, so it asks again with each heartbeat.`,
+    ASKS,
   ],
+  Accept: [(known) => `A value counts only if ${quorumOf(known)} accept it.`, ASKS],
   Accepted: [
     ({ node, after: { promised } }) =>
       `Node ${node} had promised no ballot above ${promised}, and the leader counts who accepts.`,
@@ -107,7 +131,7 @@ export const reasons: Reasons = {
   CatchUp: [
     ({ node, cause, before }) =>
       `The leader knew the decisions of all slots before ${partsOf<{ first_unlearned: number }>(cause).first_unlearned}, but node ${node} lacked that of slot ${before["first_unlearned"]}.`,
-    "A node that has fewer decisions than its leader asks for the others.",
+    CATCHES_UP,
   ],
   "Heartbeat stale": [
     ({ node, cause, before: { promised } }) => {
@@ -142,9 +166,17 @@ export const reasons: Reasons = {
     "A node that forgot a promise could still help an older leader to decide another value.",
     "A node remembers the highest ballot that it has promised, also its own.",
   ],
+  "differs Decided.learned_len": [
+    "Decisions may arrive twice, and in any order. Each one belongs in the slot that it names.",
+    LEARNS,
+  ],
+  "differs Accept.learned_len": [
+    "An accepted value isn't decided yet. It may never get a quorum, and a later leader may replace it.",
+    LEARNS,
+  ],
   "differs learned_len": [
     "A decision is final, so a quorum must have accepted the value under the same ballot first.",
-    "A node learns a value only for its own slot: as the leader once a quorum has accepted it, else when it is told the decision.",
+    LEARNS,
   ],
   "differs elected": [
     "A value in a promise may be decided already, so it must keep its slot.",
@@ -154,5 +186,37 @@ export const reasons: Reasons = {
     "The leader counts itself for the quorum, so it must have the value too.",
     "A leader accepts each value that it proposes.",
   ],
+  "differs not-elected": [
+    (known) =>
+      known.after["role"] === "Leader"
+        ? `Node ${known.node} leads already, so more promises change nothing.`
+        : `Node ${known.node} needs the promises of ${quorumOf(known)}. With fewer, it could miss a value that is decided already.`,
+    ELECTED,
+  ],
+  "differs undecided": [
+    "Only nodes that accept a value under the same ballot make a quorum, so each ballot counts anew, and each node once.",
+    "A value is decided for its slot once a quorum has accepted it.",
+  ],
+  "differs CatchUp": [
+    ({ node, before }) =>
+      `Slot ${before["first_unlearned"]} is the first whose decision node ${node} lacks, whatever it knows of later slots.`,
+    CATCHES_UP,
+  ],
+  "differs injected": [
+    "Several nodes may believe that they lead. The others refuse the lower ballots, so the highest has the best chance.",
+    "A new value goes to the leader with the highest ballot.",
+  ],
+  "differs Decided.unrestarted": [
+    ({ node }) =>
+      `Decided has no ballot, so node ${node} can't tell whether it comes from the current leader. If it restarted the timer, a replaced leader could delay the next election.`,
+    RESTARTS,
+  ],
+  "differs kept": [
+    (known) =>
+      `Node ${known.node} has just promised ballot ${known.after["promised"]}, and that election needs time. ${unrestarted(known)}, and disturb it.`,
+    RESTARTS,
+  ],
+  "differs Heartbeat.unrestarted": OUTDATED,
+  "differs Accept.unrestarted": OUTDATED,
   ...TIMING,
 };

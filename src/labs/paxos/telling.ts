@@ -116,7 +116,7 @@ export const telling: Telling = {
     if (type !== "Accepted") return [];
     return [{ last: String((contents["proposal"] as { slot: number }).slot) }];
   },
-  reads({ event, cause, before }) {
+  reads({ event, cause }) {
     const { type, slot, proposal, decision } = partsOf<{
       type?: string;
       slot?: number;
@@ -125,7 +125,7 @@ export const telling: Telling = {
     }>(event);
     if (type !== "CatchUp") return [slot ?? (proposal ?? decision)?.slot];
     const { first_unlearned } = partsOf<{ first_unlearned: number }>(cause);
-    return [before["first_unlearned"], first_unlearned - 1];
+    return [partsOf<{ first_unlearned: number }>(event).first_unlearned, first_unlearned - 1];
   },
   event({ kind, node, slot, value, round, by }, { holders, isRight }) {
     switch (kind) {

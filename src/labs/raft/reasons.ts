@@ -4,10 +4,13 @@ import {
   nodesIn,
   putOff,
   quorumOf,
+  RESTARTS,
   TIMING,
   unheard,
+  unrestarted,
 } from "../cluster/cluster_reasons.ts";
 import { type EventFacts, type EventReason, partsOf, type Reasons } from "../parts/reasons.ts";
+import { counted } from "../parts/telling.ts";
 
 const DEADLINE = "election_deadline";
 
@@ -72,8 +75,27 @@ const DROPS =
 const SENDS =
   "A leader sends each follower all entries that it seems to lack, and tries again one entry earlier after a refusal.";
 
+const LEARNS = "A follower learns from the leader's next message what is committed.";
+
+/** Why a leader's message has just these entries. */
+function sentFrom({ node, event, cause }: EventFacts): string {
+  const { to, prev, entries } = partsOf<Append>(event);
+  const next =
+    cause?.type === "AppendReply" && prev.index > 0
+      ? `After node ${to}'s refusal, node ${node} lowers next_index by one, to ${prev.index}, and tries again at once`
+      : `Node ${node}'s next_index for node ${to} is ${prev.index}`;
+  if (entries === 0) return `${next}. Its log ends there, so it has no entry to send.`;
+  return `${next}. Every message, a heartbeat too, carries its log from entry ${prev.index + 1} on.`;
+}
+
 const KEEPS: EventReason = [
-  "All nodes must get the leader's log, and the leader counts on the entries that they have confirmed.",
+  ({ node, cause, before, after }) => {
+    const { from, prev, entries } = partsOf<Append>(cause);
+    const isKept = ["log_len", "last_term"].every((name) => before[name] === after[name]);
+    if (!isKept)
+      return `Node ${from}'s message has entries that node ${node} lacks. Its log must equal the leader's up to entry ${prev.index + entries}, so any entry of another term must go.`;
+    return `Node ${node} takes no entry from this message, so it drops none. The message may be old, and a leader may count on the later entries.`;
+  },
   DROPS,
 ];
 
@@ -150,7 +172,7 @@ export const reasons: Reasons = {
   "AppendEntries commit_index": [
     ({ node, after: { commit_index } }) =>
       `Only the leader counts the copies, so node ${node} didn't know yet that entry ${commit_index} is committed.`,
-    "A follower learns from the leader's next message what is committed.",
+    LEARNS,
     "receiver",
   ],
   "AppendEntries stale": [
@@ -272,9 +294,37 @@ export const reasons: Reasons = {
     "A commit is final, so a quorum must have the entry first. After that, clients shouldn't wait.",
     "A leader commits an entry of its own term as soon as it knows that a quorum has it, itself included. A follower commits only what its leader has.",
   ],
-  "differs AppendEntries": ["A follower only gets the entries that the leader sends it.", SENDS],
+  "differs AppendEntries.commit": [
+    ({ node, after }) =>
+      `Node ${node}'s commit_index is ${after["commit_index"]}, and its followers learn that only from its messages.`,
+    LEARNS,
+  ],
+  "differs AppendEntries": [sentFrom, SENDS],
+  "differs next_index": [
+    ({ node, cause }) => {
+      const { from, ok, match } = partsOf<{ ok: boolean; match: number }>(cause);
+      if (cause?.type !== "AppendReply")
+        return `Node ${node} assumes that all have its log when it is elected, and only their answers change that.`;
+      return ok
+        ? `Node ${node} sends all that node ${from} hasn't confirmed, and this answer confirms ${counted(match)}. Here next_index counts entries: it is one less than nextIndex in the Raft paper.`
+        : `Node ${node} doesn't know where node ${from}'s log begins to differ, so it goes back by one entry.`;
+    },
+    SENDS,
+  ],
+  "differs RequestVote.unrestarted": [
+    ({ node }) =>
+      `Node ${node} gives no vote here. If refused requests restarted its timer, a candidate that can't win could keep it from standing itself.`,
+    RESTARTS,
+  ],
   "differs kept": [
-    "This event restarts the timer. Otherwise the node may stand for election too early, and disturb one that is under way.",
+    (known) => {
+      const { current_term, voted_for } = known.after;
+      const why =
+        voted_for === "none"
+          ? `has just learned of term ${current_term}`
+          : `has just voted in term ${current_term}`;
+      return `Node ${known.node} ${why}, and that election needs time. ${unrestarted(known)}, and disturb it.`;
+    },
     "A node restarts its election timer when it gives its vote, hears from its leader, learns of a later term or stands for election.",
   ],
   ...TIMING,

@@ -115,10 +115,15 @@ export const telling: Telling = {
       const [peer, count = ""] = String(value).split(":");
       return `notes that node ${peer} has ${counted(Number(count))}`;
     },
+    next_index(value) {
+      const [peer, count] = String(value).split(":");
+      return `will send node ${peer} its log from entry ${Number(count) + 1} on`;
+    },
   },
   losses: {
     "leader-complete": "lacks",
     "committed-prefixes-agree": "replaces",
+    "leader-has-committed": "lacks",
     "logs-match": "forks",
   },
   votedWithout(leader, holders, all, entry) {
@@ -217,7 +222,8 @@ export const telling: Telling = {
     if (type === "AppendReply" && ok) return [...committed, match];
     if (prev === undefined) return [];
     if (type === "AppendReply") return [prev.index, Math.min(prev.index, Number(log_len))];
-    return entries === 0 ? committed : [prev.index, prev.index + entries, ...committed];
+    if (entries === 0) return committed;
+    return [prev.index, prev.index + entries, ...committed, prev.index + 1];
   },
   event({ kind, node, term, votes, index }, { nodes, row, isRight }) {
     if (kind === "elected") {

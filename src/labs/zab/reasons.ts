@@ -79,6 +79,17 @@ const COMMITTED: EventReason = [
   "receiver",
 ];
 
+const PREFERS =
+  "Nodes vote for the one with the newest history, and among equal histories for the highest id.";
+const TOLD: EventReason = [
+  "Only the leader counts the copies. A follower commits what its leader's message calls committed, as far as it has that history.",
+  "The leader tells all others as soon as a transaction is committed.",
+];
+const NUMBERS: EventReason = [
+  "Followers notice a lost transaction by the gap in the numbers, so they expect each epoch to begin with number 1.",
+  "A leader numbers the transactions of its epoch from 1 on.",
+];
+
 export const reasons: Reasons = {
   "timer was-Leading": [
     (known) => {
@@ -114,10 +125,7 @@ export const reasons: Reasons = {
     "A node that has a leader answers a vote with the id of that leader.",
   ],
   Leading: [votesIn, "A node with the votes of a quorum leads."],
-  Following: [
-    whyFollowing,
-    "Nodes vote for the one with the newest history, and among equal histories for the highest id.",
-  ],
+  Following: [whyFollowing, PREFERS],
   Looking: [
     whyLooking,
     "A node starts a new election if a new leader lacks the newest history or epoch.",
@@ -205,10 +213,28 @@ export const reasons: Reasons = {
     NEW_HISTORY,
   ],
   "differs role": [
-    "Only one node can have the votes of a quorum, and it must have the newest history among them.",
+    (known) => {
+      const {
+        node,
+        after: { role, vote },
+      } = known;
+      if (role !== "Looking")
+        return "Only one node can have the votes of a quorum, and it must have the newest history among them.";
+      const best = Number(String(vote).split("/")[2]);
+      return `Node ${node} knows no better candidate than ${best === node ? "itself" : `node ${best}`}. It keeps looking until ${quorumOf(known)} vote alike, because only one node can get so many votes.`;
+    },
     "A node stops looking for a leader once a quorum votes as it does, or a leader asks it to follow.",
   ],
+  "differs NewEpoch.epoch": [
+    ({ node, after: { new_epoch } }) =>
+      `The highest epoch that node ${node} has accepted or seen in a refusal is ${Number(new_epoch) - 1}, so it takes the next one. Nodes would refuse an epoch that they have given away.`,
+    NEW_EPOCH[1],
+  ],
   "differs NewEpoch": NEW_EPOCH,
+  "differs LookForLeader": [
+    "A vote carries its candidate's epoch and last transaction. The others need both to find the newest history.",
+    PREFERS,
+  ],
   "differs accepted_epoch": [
     "A node that forgot an epoch could give it to a second leader.",
     "A node remembers the highest epoch that it has accepted, also its own.",
@@ -217,14 +243,14 @@ export const reasons: Reasons = {
     CONFIRMED,
     "A leader notes for each follower the last transaction that this follower has acknowledged.",
   ],
+  "differs Commit.last_committed": TOLD,
+  "differs Heartbeat.last_committed": TOLD,
   "differs last_committed": [
     "A commit is final, so a quorum must have the transaction first. After that, clients shouldn't wait.",
     "A leader commits a transaction as soon as it knows that a quorum has it, itself included. A follower commits only what its leader has.",
   ],
-  "differs Propose": [
-    "Followers notice a lost transaction by the gap in the numbers.",
-    "A leader numbers the transactions of its epoch from 1 on.",
-  ],
+  "differs Propose": NUMBERS,
+  "differs next_counter": NUMBERS,
   "differs NewLeader.last_zxid": SAME_HISTORY,
   ...TIMING,
 };

@@ -96,27 +96,31 @@ export function messageOf(act: Act | undefined): MessageArrival | null {
   return act?.cause && isMessage(act.cause) ? act.cause : null;
 }
 
+/** What is known of an event of an act; null if the values aren't known. */
+function factsOf(act: Act | undefined, event: RunEvent | Deed | null): EventFacts | null {
+  const [before, after] = [act?.before[act.node], act?.after[act.node]];
+  if (!act || !before || !after) return null;
+  const { node, step } = act;
+  return { node, step, event, cause: messageOf(act), before, after, all: act.after };
+}
+
+/** The ids of the entries that the words about an event of an act may name. */
+export function idsIn({ telling }: Lab, act: Act | undefined, event: RunEvent | Deed | null) {
+  const known = factsOf(act, event);
+  const ids = (known && telling?.reads?.(known)) ?? [];
+  return [...new Set(ids)].flatMap((id) => (id === undefined ? [] : String(id)));
+}
+
 /** A reason with the values of an act of a right run. Only its rule, if the values aren't known. */
 export function toldReason(
-  { telling }: Lab,
+  lab: Lab,
   [why, rule]: EventReason,
   act: Act | undefined,
   event: RunEvent | Deed | null,
   more: Pick<EventFacts, "logs" | "conflict"> = {},
 ): ToldReason {
-  const [before, after] = [act?.before[act.node], act?.after[act.node]];
-  if (!act || !before || !after) return { why: typeof why === "string" ? why : null, rule };
-  const { node, step } = act;
-  const known = {
-    node,
-    step,
-    event,
-    cause: messageOf(act),
-    before,
-    after,
-    all: act.after,
-    ...more,
-  };
-  const ids = telling?.reads?.(known).flatMap((id) => (id === undefined ? [] : String(id))) ?? [];
-  return { why: typeof why === "string" ? why : why(known), rule, ids };
+  const known = factsOf(act, event);
+  if (known === null) return { why: typeof why === "string" ? why : null, rule };
+  const ids = idsIn(lab, act, event);
+  return { why: typeof why === "string" ? why : why({ ...known, ...more }), rule, ids };
 }

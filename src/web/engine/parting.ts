@@ -1,4 +1,6 @@
+import { LONGEST_DELAY } from "../../kernel/message_queue.ts";
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
+import { isMessage } from "../../labs/parts/events.ts";
 import { capital } from "../../labs/parts/narration.ts";
 import { reasonOf } from "../../labs/parts/reasons.ts";
 import { carriedEntries } from "../../trace/carried_entries.ts";
@@ -6,9 +8,20 @@ import { WATCHED_NODES } from "../../trace/causes.ts";
 import { committedInWords, waitingEntries, waitingInWords } from "../../trace/committed_entries.ts";
 import { valueInWords } from "../../trace/consequences.ts";
 import { differingStep } from "../../trace/differing_step.ts";
+import { refusalsIn, toldEvents } from "../../trace/told_events.ts";
 import { deadlineOf, leadingOf } from "../model/timeline.ts";
-import { type Act, actsIn, actsOfStep, inStep, messageOf, rowOf, toldReason } from "./acts.ts";
-import { hiddenValue, inWords, reasonFor, type Stop, saidOf } from "./parting_words.ts";
+import {
+  type Act,
+  actsIn,
+  actsOfStep,
+  idsIn,
+  inStep,
+  isSent,
+  messageOf,
+  rowOf,
+  toldReason,
+} from "./acts.ts";
+import { hiddenValue, inWords, reasonFor, type Stop, saidOf, withLosses } from "./parting_words.ts";
 import type { ComparedSide, ComparedStep } from "./protocol.ts";
 import { hiddenApart, sidesOf, snapshotOf } from "./snapshots.ts";
 
@@ -93,10 +106,11 @@ export function hiddenParting(
       }),
     ),
   );
+  const worded = Object.keys(lab.telling?.values ?? {});
   const apart = [...hidden.keys()].filter((i) => ours.at(-1)?.[i] !== theirs.at(-1)?.[i]);
   // Prefer a column that the lab has words for.
   const [column = -1] = [
-    ...apart.filter((i) => lab.telling?.values?.[hidden[i]?.name ?? ""]),
+    ...worded.flatMap((name) => apart.filter((i) => hidden[i]?.name === name)),
     ...apart,
   ];
   const name = hidden[column]?.name;
@@ -121,16 +135,37 @@ export function hiddenParting(
     const words = `${capital(lab.scope.row_name)} ${node} has ${name} ${value}`;
     return { node, name: name === deadlineOf(lab) ? "deadline" : name, value, words };
   };
-  const sides = sidesOf(lab, [own, twin], said, [], [], [drawn([own, twin]), drawn([twin, own])]);
-  const [cause, handled] = own.act?.node === node ? [own.cause, messageOf(own.act)] : [null, null];
-  const isMissed =
-    handled !== null && lab.telling?.isLeader?.(handled, rowOf(lab, own.act?.before[node]));
+  const { act } = own;
+  const handled = act?.node === node ? messageOf(act) : null;
+  const isMissed = handled && lab.telling?.isLeader?.(handled, rowOf(lab, act?.before[node]));
+  const isOfTimer = name === deadlineOf(lab);
+  // Tell an answer that both runs give if the timer may depend on it, or if it refuses or is lost.
+  const [answer = null] = (act?.deeds ?? [])
+    .filter(isSent)
+    .filter((one) => one.to === handled?.from && twin.act?.deeds.some((two) => same(one, two)))
+    .filter(
+      (one) => (isOfTimer && !isMissed) || refusalsIn(one).length > 0 || own.lost.has(one.seq),
+    );
+  const answered = withLosses(lab, own, {
+    sentence: [act?.node === node && own.cause, answer && `${inWords(lab, answer, { act })}.`]
+      .filter(Boolean)
+      .join(" "),
+    nodes: [node],
+    messages: answer ? [answer] : [],
+  });
+  const each = [
+    { ...answered, sentence: said[0].sentence },
+    { ...answered, sentence: said[1].sentence },
+  ] as const;
+  const ids = [answer, handled].flatMap((one) => (one ? idsIn(lab, act, one) : []));
+  const sides = sidesOf(lab, [own, twin], each, [], ids, [drawn([own, twin]), drawn([twin, own])]);
   const unchanged = isMissed ? ["restart"] : ["kept", "timer"];
-  const ofTimer = said[1].isChanged ? [said[0].isChanged ? "timer" : "unrestarted"] : unchanged;
-  const columns = name === deadlineOf(lab) ? ofTimer : [name];
+  const unrestarted = [`${handled?.type}.unrestarted`, "unrestarted"];
+  const ofTimer = said[1].isChanged ? (said[0].isChanged ? ["timer"] : unrestarted) : unchanged;
+  const columns = isOfTimer ? ofTimer : [name];
   const reason = reasonOf(lab.reasons ?? {}, { kind: "differs", columns });
-  const told = reason && toldReason(lab, reason, own.act, null);
-  return { step, cause, handled, sides, isWithin: true, reason: told };
+  const told = reason && toldReason(lab, reason, act, answer);
+  return { step, cause: answered.sentence || null, handled, sides, isWithin: true, reason: told };
 }
 
 function comparedAt(
@@ -142,19 +177,31 @@ function comparedAt(
 ): ComparedStep {
   const said = [saidOf(lab, own, twin, isShared), saidOf(lab, twin, own, isShared)] as const;
   const reason = reasonFor(lab, own, twin, isShared);
-  const sides = sidesOf(lab, [own, twin], said, [], reason?.ids);
+  const ids = [own, twin].flatMap(({ act }, i) =>
+    [said[i]?.messages[0], act?.cause].flatMap((one) => (one ? idsIn(lab, act, one) : [])),
+  );
+  const sides = sidesOf(lab, [own, twin], said, [], [...(reason?.ids ?? []), ...ids]);
   const [cause, handled] = isShared ? [own.cause, messageOf(own.act)] : [null, null];
   return { step, cause, handled, sides, isWithin: lab.scope.message_types.length > 0, reason };
+}
+
+/** Tells the refusal that an act handles; else null. A refusal doesn't carry its reason, but the story knows the request. */
+function refusalIn(scenario: Scenario, act: Act): string | null {
+  if (refusalsIn(act.cause ?? {}).length === 0) return null;
+  const { events } = toldEvents(scenario, act.step);
+  const told = events.find(({ messages }) => messages.some((one) => same(one, act.cause)));
+  return told?.parts?.[0] ?? told?.sentence ?? null;
 }
 
 /** Looks at a run after the act with this index in a step. */
 function stopAt(scenario: Scenario, step: number, index: number, act: Act | undefined): Stop {
   const { lab } = scenario;
-  let cause: string | null = null;
+  let cause = act ? refusalIn(scenario, act) : null;
   let earlier: Stop["earlier"] = [];
   let stop: Stop | undefined;
+  const lost = new Set<number>();
   const look = (run: Run, ended: number) => {
-    if (ended === index - 1 && act?.cause) cause = `${inWords(lab, act.cause, { run })}.`;
+    if (ended === index - 1 && act?.cause) cause ??= `${inWords(lab, act.cause, { run })}.`;
     if (ended === index - 1) earlier = snapshotOf(run, lab).logs;
     if (ended !== index) return;
     const node = act?.node ?? -1;
@@ -170,8 +217,14 @@ function stopAt(scenario: Scenario, step: number, index: number, act: Act | unde
       open.flatMap(({ id }) => (run.holders ? [[id, run.holders(node, id)]] : [])),
     );
     const committed = range?.last ?? null;
-    stop = { ...snapshot, act, cause, commits, waits, committed, copies, earlier };
+    stop = { ...snapshot, act, cause, commits, waits, committed, copies, earlier, lost };
   };
-  inStep(scenario, step, (run) => actsOfStep(run, lab, (ended) => look(run, ended)));
+  inStep(scenario, step, (run) => {
+    actsOfStep(run, lab, (ended) => look(run, ended));
+    run.observe((event) => {
+      if (isMessage(event) && event.kind === "lost") lost.add(event.seq);
+    });
+    for (let i = 0; i < LONGEST_DELAY && run.step_index < run.steps; i++) run.step();
+  });
   return stop as Stop;
 }

@@ -27,6 +27,8 @@ export interface Stop extends Snapshot {
   readonly copies: ReadonlyMap<string, number>;
   /** The logs before the act. */
   readonly earlier: Snapshot["logs"];
+  /** The numbers of the messages that are lost in the next steps. */
+  readonly lost: ReadonlySet<number>;
 }
 
 /** An event in words. `run` knows the commands that a message is about, and `act` the request that it answers. */
@@ -44,8 +46,7 @@ export function inWords(
   const ranges = telling?.about?.(message, sender, receiver) ?? [];
   const commands = ranges.map((range) => (run && entryNames(run, event.from, range)?.text) ?? null);
   const [request, row] = [messageOf(act), rowOf(lab, act?.before[act.node])];
-  const isAnswer = request !== null && request.type === telling?.request && row.length > 0;
-  const decided = isAnswer ? { request, row, bugs: null } : undefined;
+  const decided = request !== null && row.length > 0 ? { request, row, bugs: null } : undefined;
   const known = { sender, receiver, commands, decided };
   const words = telling?.message(message, `${scope.row_name} ${event.to}`, known);
   return words == null ? plain : capital(`${scope.row_name} ${event.from} ${words}`);
@@ -91,9 +92,23 @@ function uncommitted({ scope }: Lab, { act, logs, copies, values }: Stop, { comm
 
 /** What one run does and the other doesn't. `isShared` says that both act on the same cause. */
 export function saidOf(lab: Lab, own: Stop, other: Stop, isShared: boolean): Said {
-  const said = deedSaid(lab, own, other, isShared);
+  const said = withLosses(lab, own, deedSaid(lab, own, other, isShared));
   const noted = isShared ? notedIn(lab, own, other) : null;
   return noted === null ? said : { ...said, sentence: `${noted} ${said.sentence}` };
+}
+
+/** Marks the messages that will be lost, and says so of an answer or of the first one. */
+export function withLosses({ scope: { row_name, state } }: Lab, stop: Stop, said: Said): Said {
+  const lost = said.messages.filter((one) => isSent(one) && stop.lost.has(one.seq));
+  const answer = lost.find(({ to }) => to === messageOf(stop.act)?.from);
+  // If the node takes another role, the sentence is about that.
+  const isTold = ({ from }: Said["messages"][number]) =>
+    stop.act?.before[from]?.[state] === stop.values[from]?.[state];
+  const { from, to } = answer ?? lost.find((one) => one === said.messages[0] && isTold(one)) ?? {};
+  const what = answer ? "answer" : `message to ${row_name} ${to}`;
+  const loss = ` ${capital(row_name)} ${from}'s ${what} will be lost: the link ${from} → ${to} is cut.`;
+  const sentence = said.sentence + (to === undefined ? "" : loss);
+  return { ...said, sentence, lost: lost.map(({ seq }) => seq) };
 }
 
 function deedSaid(lab: Lab, own: Stop, other: Stop, isShared: boolean): Said {
@@ -197,13 +212,12 @@ export function hiddenValue(lab: Lab, own: Stop, other: Stop, node: number, name
   const isChanged = value !== act?.before[node]?.[name];
   const [does, runs] = isChanged ? ["restarts", "now"] : ["doesn't restart", "still"];
   const until = value === NEVER ? "" : `: it ${runs} runs until ${lab.step_name} ${value}`;
-  const isRefused = act?.node === node && act.deeds.some((deed) => refusalsIn(deed).length > 0);
   const sentence =
     name === deadlineOf(lab)
-      ? `${who} ${isRefused ? "refuses that, and " : ""}${does} its election timer${until}.`
+      ? `${who} ${does} its election timer${until}.`
       : (notedIn(lab, own, other) ??
         `${who}'s hidden field ${name} ${isChanged ? "becomes" : "stays"} ${value}.`);
-  return { sentence, nodes: [node], messages: [], isChanged };
+  return { sentence, isChanged };
 }
 
 /** Why the right run does what the other one doesn't; null if no reason of the lab is about this difference. */
@@ -219,11 +233,12 @@ export function reasonFor(lab: Lab, right: Stop, other: Stop, isShared: boolean)
     .filter((kind) => isShared && !kinds.has(kind));
   const names = [...(noted ? [noted.name] : []), ...extra.map((kind) => `not-${kind}`)];
   const first = names.map((name) => lab.reasons?.[`differs ${name}`]).find(Boolean);
-  if (first) return toldReason(lab, first, right.act, null);
+  const [deed = null] = ownDeeds(right, other);
+  if (first) return toldReason(lab, first, right.act, deed);
   const columns = differences(lab, right, other, isShared);
   const reason = reasonOf(lab.reasons ?? {}, { kind: "differs", columns });
   return (
-    reasonOfAct(lab, right, other, isShared) ?? (reason && toldReason(lab, reason, right.act, null))
+    reasonOfAct(lab, right, other, isShared) ?? (reason && toldReason(lab, reason, right.act, deed))
   );
 }
 
@@ -233,13 +248,18 @@ function differences(lab: Lab, right: Stop, other: Stop, isShared: boolean): str
   if (!isShared && causes.length > 0) {
     if (causes.every((one) => isTimer(one) && one.timer === "election")) return ["timer"];
     const isSame = messageOf(right.act)?.seq === messageOf(other.act)?.seq;
+    if (causes.length === 2 && causes.every(({ kind }) => kind === "injected")) return ["injected"];
     return causes.every(isMessage) && !isSame ? ["delay"] : [];
   }
   const [[deed], [twin]] = [ownDeeds(right, other), ownDeeds(other, right)];
   const names = differingValues(lab, right, other).map(({ name }) => name);
   const caused = causes[0] && kindOfDeed(causes[0]);
   const found = names.flatMap((name) => [name, `${caused}.${name}`]);
-  if (deed && (!twin || kindOfDeed(twin) === kindOfDeed(deed))) found.push(kindOfDeed(deed));
+  if (deed && (!twin || kindOfDeed(twin) === kindOfDeed(deed))) {
+    const members = twin ? differingMembers(eventRecord(lab, deed), eventRecord(lab, twin)) : [];
+    const kind = kindOfDeed(deed);
+    found.push(kind, ...members.map(({ member }) => member.replace("contents", kind)));
+  }
   const order = ({ act }: Stop) => act?.deeds.map(textOf).join();
   return found.length === 0 && !deed && !twin && order(right) !== order(other) ? ["order"] : found;
 }
@@ -282,6 +302,6 @@ function reasonOfAct(lab: Lab, right: Stop, other: Stop, isShared: boolean): Tol
   const answerOf = (one: Deed) => [kindOfDeed(one), ...refusalsIn(one)].join();
   const isInBoth = other.act?.deeds.some((one) => answerOf(one) === answerOf(deed));
   const won = act.deeds.some(({ kind }) => kind === "elected") ? ["elected"] : [];
-  const own = find(deed, kindOfDeed(deed), [...refusalsIn(deed), ...won]);
+  const own = find(deed, kindOfDeed(deed), [...refusalsIn(deed), ...won, `on-${cause.kind}`]);
   return own ?? (isInBoth ? null : find(deed, kindOfDeed(deed)));
 }

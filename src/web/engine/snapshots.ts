@@ -45,7 +45,8 @@ export function hiddenApart(
   const [ours, theirs] = [own.values[node], other.values[node]];
   // With another role, all hidden values mean something else.
   if (!ours || !theirs || ours[scope.state] !== theirs[scope.state]) return null;
-  for (const { name } of (scope.hidden ?? []).filter((one) => telling?.values?.[one.name])) {
+  for (const name of Object.keys(telling?.values ?? {})) {
+    if (!scope.hidden?.some((one) => one.name === name)) continue;
     const twins = new Map(
       String(theirs[name])
         .split(" ")

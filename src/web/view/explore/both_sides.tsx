@@ -100,7 +100,7 @@ function Side({
         <Stage
           {...{ lab, step, cut }}
           timeline={side}
-          event={{ nodes, messages: drawn }}
+          event={{ ...side, messages: drawn }}
           marks={{ values, shared }}
           duration={FLIGHT}
         />

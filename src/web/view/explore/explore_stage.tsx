@@ -46,7 +46,7 @@ export function Stage({
 }: StagedRun &
   DrawnMoment & {
     /** Null if the step has no event. */
-    event: Pick<Said, "nodes" | "messages"> | null;
+    event: Omit<Said, "sentence"> | null;
     cut?: ReadonlySet<string>;
     /** How long a message moves, in milliseconds. */
     duration: number;
@@ -95,7 +95,7 @@ export function Stage({
           key={`${message.kind} ${message.seq} ${message.to}`}
           from={at(message.from)}
           to={at(message.to)}
-          isLost={message.kind === "lost"}
+          isLost={message.kind === "lost" || event.lost?.includes(message.seq) === true}
           isShared={marks?.shared.includes(message) === true}
           {...{ duration, radius }}
         />
