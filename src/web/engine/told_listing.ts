@@ -4,6 +4,7 @@ import { digestsOf } from "../../digests/digests.ts";
 import { wholeRun } from "../../digests/listing_comparator.ts";
 import { areEqual } from "../../dump/bytes.ts";
 import { WorkLimitError } from "../../errors.ts";
+import { sectionReference } from "../../events/event_cause.ts";
 import type { EventRecord } from "../../events/event_lines.ts";
 import { judgeEvents } from "../../judge/judge_events.ts";
 import { judgeListing } from "../../judge/judge_listing.ts";
@@ -123,7 +124,7 @@ function rightStep(scenario: Scenario, account: Account): RightStep {
   );
   const types = new Set(acts.map((act) => messageOf(act)?.type));
   const handler = types.size === 1 ? lab.messages?.find(({ name }) => types.has(name)) : undefined;
-  const section = handler ? `${lab.id}.md, "${handler.section}"` : null;
+  const section = handler ? sectionReference(lab, handler.section) : null;
   const told = acts.map((act) => {
     const handled = messageOf(act);
     const at = story.events.findIndex((one) =>
