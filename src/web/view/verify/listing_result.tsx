@@ -137,21 +137,19 @@ export function ListingResult({
       )}
       {act === null && right === null ? lines : folded}
       {right === null && button && <p>{button}</p>}
-      {children}
     </div>
   );
   return (
     <>
       <Verdict verdict={verdict}>{sentence}</Verdict>
       <div class="note meaning">
-        {reason !== null && isDone && !isUnknown && <b>{capital(reason)}.</b>}
+        {reason !== null && isDone && !isUnknown && <p>{capital(reason)}.</p>}
         {question}
       </div>
       {tick === null ? (
         <>
           {lines}
           {left !== null && why}
-          {children}
         </>
       ) : isUnknown && act !== null ? (
         <>
@@ -165,7 +163,6 @@ export function ListingResult({
               {ofEarlier}
               {folded}
               <Explain lab={lab} label="Next" />
-              {children}
             </div>
             <div class="rules-of-act">
               {act.rules.map((sought) => (
@@ -200,6 +197,7 @@ export function ListingResult({
           {dump.sentence} <a href={dump.address}>Back to {dump.name}</a>
         </p>
       )}
+      {children}
     </>
   );
 }
