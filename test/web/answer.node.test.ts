@@ -79,6 +79,7 @@ test("a dump that fits two scenarios offers both, and no candidate cause is a fa
   const harm = await page.getByRole("link", { name: "The harm" }).getAttribute("href");
   expect(harm).toMatch(/scenario=T14.*tick=887/);
   await page.getByText("Read the rule").click();
+  await page.getByText("What the names mean").click();
   await page.getByText("f: the node that sent the message.").waitFor();
   await page.locator(".broken", { hasText: "compared lexicographically" }).waitFor();
   expect(await page.locator(".read-rule").textContent()).not.toContain("`");

@@ -104,6 +104,9 @@ test("if no cause gives them all, the closest known bug is named, and right dump
   const bugs = { A: "append-no-reset", B: "", C: "append-no-reset", K02: "commit-any-term" };
   const files = Object.entries(bugs).map(([id, bug]) => [`raft-${id}.bin`, dumpOf(id, bug)]);
   await dropFiles(page, Object.fromEntries(files));
+  await page.getByText("Checked as Raft, scenario C").waitFor();
+  await show(page, "A");
+  await page.getByText("Checked as Raft, scenario A").waitFor();
   await page.getByText("No cause that was tried gives them all.").waitFor();
   await page
     .getByText("2 of your 3 wrong dumps, but not K02. It would also fail 1 scenario")
@@ -132,6 +135,6 @@ test("two bugs at once may give them all", { tags: "deep" }, async () => {
     return [`raft-${id}.bin`, runOf(scenario).dump()];
   };
   await dropFiles(page, Object.fromEntries(await Promise.all(["A", "B", "E"].map(both))));
-  await page.getByText(/the same program wrote this dump and those of . and .\.$/).waitFor();
+  await page.getByText(/the same program wrote this dump and those of . and .\.\s*$/).waitFor();
   expect(await page.locator(".finding").count()).toBe(1);
 });
