@@ -35,7 +35,7 @@ async function expectNoGaps(lab: Lab, id: string, count: number) {
       expect(gapsIn([parting, chain, await comparedStep({ subject, bug, step })]), bug).toEqual([]);
       told++;
     } catch (error) {
-      if (!(error instanceof MutantEnded)) throw error;
+      if (![error, error.cause].some((one) => one instanceof MutantEnded)) throw error;
     }
   }
   expect(told).toBeGreaterThan(count / 2);
