@@ -228,12 +228,16 @@ export function logInWords({ entries, dropped, last }: DrawnLog, word?: string):
 }
 
 /** Where a log ends and how far it is committed: `37, term 1` and `24 committed`. Empty for an empty log. */
-export function endInWords({ last, committed }: DrawnLog, word?: string): string[] {
+export function endInWords(
+  { last, committed }: DrawnLog,
+  word?: string,
+  done = "committed",
+): string[] {
   if (last === null) return [];
   const count = Number(committed) === 0 ? 0 : committed;
   return [
     last.id + (word && last.reign ? `, ${word} ${last.reign}` : ""),
-    typeof count === "number" ? `${count} committed` : count && `committed: ${count}`,
+    typeof count === "number" ? `${count} ${done}` : count && `${done}: ${count}`,
   ];
 }
 

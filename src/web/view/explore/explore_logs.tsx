@@ -14,6 +14,9 @@ import { unbroken } from "../parts/rule_text.tsx";
 /** How many logs are drawn. In a larger cluster, the event decides which ones. */
 const ROWS = 7;
 
+/** The lab's word for an entry that a node knows to be final. */
+const doneIn = ({ tracked_by }: LabSummary) => (tracked_by === "slot" ? "learned" : "committed");
+
 /** Draws a part of each node's log, with a column for each index. Shows which entries are committed. */
 export function Logs({
   logs: all,
@@ -76,7 +79,7 @@ export function Logs({
           <li key={log.node}>
             <span class="unseen">
               {row_name} {log.node}: {logInWords(log, reign?.word)}
-              {log.last && `; last entry ${endInWords(log, reign?.word).join(", ")}`}
+              {log.last && `; last entry ${endInWords(log, reign?.word, doneIn(lab)).join(", ")}`}
             </span>
             <LogRow
               {...{ log, lab, colours }}
@@ -143,7 +146,7 @@ function LogRow(props: {
   const { node, last, entries, places, dropped, known } = log;
   const { row_name, reign: { word } = {} } = lab.scope;
   const isLonger = (last?.place ?? 0) > (places.at(-1) ?? 0);
-  const [end, committed] = endInWords(log, word);
+  const [end, committed] = endInWords(log, word, doneIn(lab));
   const boxAt = (place: number) => {
     const [kept, gone] = [entries, dropped].map((all) => all.find((one) => one.place === place));
     const entry = kept ?? gone;
