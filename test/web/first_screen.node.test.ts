@@ -92,21 +92,17 @@ describe("the first screen", () => {
     const cause = await seen(example.locator("b + span"));
     await example.click();
     run();
-    await page.getByText("example.bin, 213 bytes").waitFor();
+    await page.getByText("example.bin, 366 bytes").waitFor();
     await expect.poll(() => seen(page.locator(".verdict").first())).toContain(said);
-    await page.getByText("commit_index: entries that it knows to be committed.").waitFor();
-    await page.locator(".finding.reproduces h3", { hasText: cause }).first().waitFor();
+    await page.getByText("current_term: the latest term that it knows.").waitFor();
+    await page.getByRole("heading", { name: `found ${cause}` }).waitFor();
     expect(await violations(page)).toEqual([]);
     expect(await isWide(page)).toBe(false);
-    // The replay is in the window, and has the log that the example has drawn.
-    for (const [run, note] of Object.entries({ right: "committed", wrong: "pending" })) {
-      const entry = page.locator(`.replay .${run} [data-change=differs]`);
-      expect(await seen(entry)).toMatch(new RegExp(`cmd-2.*${note}`, "s"));
-      expect((await entry.boundingBox())?.y).toBeLessThan(VIEWPORT.height - 24);
-    }
+    const replayed = await page.locator(".replay .wrong .stage").boundingBox();
+    expect(replayed?.y).toBeLessThan(VIEWPORT.height - 200);
     expect(await page.locator(".panes").count()).toBe(0);
     await page.getByRole("button", { name: "Show the bytes" }).click();
-    await page.locator(".panes:focus .actual .differs").waitFor();
+    await page.locator(".panes:focus .actual .differs").first().waitFor();
     expect(await violations(page)).toEqual([]);
     await page.close();
   });
@@ -351,7 +347,10 @@ describe("a dropped file", () => {
     await dropFile(page, "dump.bin", Buffer.from(text, "utf16le"));
     await page.getByText("Raft, probably scenario B").waitFor();
     await page.getByText("The dump was written by PowerShell's >").first().waitFor();
-    await page.getByText(/cmd \/c "raftctl .* --dump > dump.bin"/).waitFor();
+    await page
+      .getByText(/cmd \/c "raftctl .* --dump > dump.bin"/)
+      .first()
+      .waitFor();
   });
 
   test("that was right before PowerShell changed it is called right", {

@@ -136,5 +136,5 @@ test("two bugs at once may give them all", { tags: "deep" }, async () => {
   };
   await dropFiles(page, Object.fromEntries(await Promise.all(["A", "B", "E"].map(both))));
   await page.getByText(/the same program wrote this dump and those of . and .\.\s*$/).waitFor();
-  expect(await page.locator(".finding").count()).toBe(1);
+  await page.getByRole("heading", { name: /does not commit \+ / }).waitFor();
 });

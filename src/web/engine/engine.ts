@@ -6,7 +6,7 @@ import { strongestScenario } from "../../judge/unseen.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
 import type { CutSwitch, NewCut, Recut } from "../../labs/parts/cut_plan.ts";
 import { recipientsIn } from "../../labs/parts/recipients.ts";
-import { REGISTRY } from "../../labs/registry.ts";
+import { REGISTRY, SHOWN_FIRST } from "../../labs/registry.ts";
 import { type Expected, runOf, seal, simulate } from "../../oracle/expected.ts";
 import type { Subject } from "../../report/page_url.ts";
 import { runInWords } from "../../report/runs/asked_run.ts";
@@ -156,7 +156,10 @@ export const HANDLERS = {
   /** A wrong dump of the scenario, as a program with a known bug writes it. */
   async example({ subject }: About) {
     const { scenario, dump } = await expectedOf(subject);
-    return wrongDumpOf(scenario.lab, dump, (options) => runOf(scenario, options).dump());
+    const run = (options: RunOptions) => runOf(scenario, options).dump();
+    const { lab, example, bug } = SHOWN_FIRST;
+    const isFirst = subject.lab === lab && subject.scenario === example;
+    return isFirst ? run({ bugs: [{ bug, variant: 0 }] }) : wrongDumpOf(scenario.lab, dump, run);
   },
 
   compare: loaded(async () => (await import("./compare_files.ts")).comparedFiles),

@@ -48,9 +48,9 @@ export function Welcome({
           <div class="examples">
             <TwoFiles onClick={onTwoFiles} />
             <Example onClick={onExample} title={`A ${name} with a bug`}>
-              <b>node 2, commit_index is 2, expected 3</b>
-              Cause: <span>An empty AppendEntries does not commit</span>.
-              <Glimpse same="cmd-2" right="committed" wrong="pending" />
+              <b>node 0, current_term is 4, expected 1</b>
+              Cause: <span>An AppendEntries does not reset the timer</span>.
+              <Glimpse same="00 00 00 00" right="01" wrong="04" />
             </Example>
           </div>
         </FileDoor>
