@@ -67,7 +67,7 @@ const UNDECIDED = "Any of them may be your bug.";
 
 export function answerOf(report: Report, beside: BesideReport = {}): Answer {
   const { effects, isImpossible, left = null } = beside;
-  const isNarrowed = isNarrowing(left);
+  const others = isNarrowing(left) ? left?.passed.length : 0;
   const { causes, isExplained, isOnly, hint } = whyOf(report);
   const first = report.first_divergence;
   const plain = { label: null, name: null, finding: null };
@@ -84,13 +84,13 @@ export function answerOf(report: Report, beside: BesideReport = {}): Answer {
   const isCause = hint !== null && !isOnlyHint(hint);
   const all = [
     ...(isCause ? [{ ...plain, label: "likely", title: hint.text, rows: [] }] : []),
-    ...causesInRows(causes, { isOnly, isOneOfSeveral, isNarrowed, effects }),
+    ...causesInRows(causes, { isOnly, isOneOfSeveral, others, effects }),
   ];
   const none =
     all.length > 0 ? null : left?.closest !== undefined ? "Assay found no cause." : NOTHING_FITS;
   return {
     heading: isOneOfSeveral
-      ? `${severalInWords(causes, isNarrowed ? "your dumps" : undefined)}. ${UNDECIDED}`
+      ? `${severalInWords(causes, others ? "your dumps" : undefined)}. ${UNDECIDED}`
       : none,
     causes: all,
     hint: hint === null || isCause ? null : `${USUALLY} ${hint.text}`,
@@ -147,11 +147,12 @@ export function causeInRows(
   told: {
     readonly isOnly: boolean;
     readonly isOneOfSeveral?: boolean;
-    readonly isNarrowed?: boolean;
+    /** How many other dumps it gives too. */
+    readonly others?: number | undefined;
     readonly effects?: BesideReport["effects"] | undefined;
   },
 ): CauseInWords {
-  const { isOnly, isOneOfSeveral = false, effects = {} } = told;
+  const { isOnly, isOneOfSeveral = false, others = 0, effects = {} } = told;
   const { bug, explanation, evidence, fix } = finding;
   const effect = bug === null ? undefined : effects[bug];
   const what = isOneOfSeveral
@@ -159,8 +160,10 @@ export function causeInRows(
       ? explanation
       : example && `${finding.detail === title ? "Or" : "For example"}: ${example}.`
     : explanation;
-  const ground = finding.gives === null ? capital(evidence) : `This ${evidence}`;
-  const sure = `${ground}.${whySoSure(finding, isOnly, told.isNarrowed)}`;
+  // Listings may have come with the dumps, but only the dumps were compared.
+  const gives = others > 0 ? `gives exactly your dump and ${plural(others, "other")}` : evidence;
+  const ground = finding.gives === null ? capital(evidence) : `This ${gives}`;
+  const sure = `${ground}.${whySoSure(finding, isOnly, others > 0)}`;
   return {
     label: isOneOfSeveral
       ? bug && (finding.kind === "transport" ? null : "known bug")
@@ -196,7 +199,7 @@ function editsOf(findings: DumpCause["findings"]): string[] {
 function whySoSure(
   { certainty, bug }: DumpCause["finding"],
   isOnly: boolean,
-  isNarrowed = false,
+  isNarrowed: boolean,
 ): string {
   if (certainty !== "reproduces") return "";
   if (!isOnly) return " Other causes may do so too.";
