@@ -156,7 +156,9 @@ function recurringNotes({ recurring, moved, ignored }: FilesFindings): string[] 
       ? `all ${places} differences are exactly ${distance} bytes apart`
       : `all differences are in ${bytes}, or a multiple of ${distance} bytes later`;
   const except = ignored.length > 0 ? "except for ignored bytes, " : "";
-  return [`${except}${fact}: probably one field in records of ${distance} bytes`];
+  return [
+    `${except}${fact}: probably one field in records of ${distance} bytes, or of a divisor of that`,
+  ];
 }
 
 function elementsOf(
