@@ -34,7 +34,9 @@ export function Welcome({
     <div class="welcome">
       <h1>Find where your program goes wrong</h1>
       <p>
-        Assay names the first wrong value in its output. In your {name}, it often names the bug too.
+        Compare any two outputs, or test a {name} that follows our specification.
+        <br />
+        Assay names the first wrong value, and in {name} often the bug.
       </p>
       <a class="to-lesson" href={lesson}>
         New to {name}? See how it works
@@ -43,15 +45,15 @@ export function Welcome({
         <FileDoor
           {...{ fault, onFiles }}
           title="Check what your program wrote"
-          what={`The output of your ${name}, or any two files: binary, JSON or logs.`}
+          what="Two files to compare: binary, JSON or logs. Or the dumps from the three steps below."
         >
           <div class="examples">
-            <TwoFiles onClick={onTwoFiles} />
             <Example onClick={onExample} title={`A ${name} with a bug`}>
               <b>node 0, current_term is 4, expected 1</b>
               Cause: <span>An AppendEntries does not reset the timer</span>.
-              <Glimpse same="00 00 00 00" right="01" wrong="04" />
+              <Glimpse same="node 0" right="follows" wrong="leads" />
             </Example>
+            <TwoFiles onClick={onTwoFiles} />
           </div>
         </FileDoor>
         <section class="door" aria-labelledby="election">
