@@ -14,7 +14,7 @@ import { labSummary } from "../../src/web/engine/summaries.ts";
 import { dumpScript } from "../../src/web/model/dump_script.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { violations } from "./axe.ts";
-import { copiedBy } from "./page_clock.ts";
+import { copiedBy, recorded, settled } from "./page_clock.ts";
 import { open, openUrl } from "./pages.ts";
 import { dropFiles } from "./support.ts";
 
@@ -26,15 +26,13 @@ const dumpOf = (id: string, bug?: string) =>
 const show = (page: Page, name: string) =>
   page.locator(".dump-set").getByRole("button", { name, exact: true }).click();
 
-test("the script saves every dump, the events of wrong runs, and goes on after a run that fails", () => {
+test("the script saves every dump with its events, and goes on after a run that fails", () => {
   const cwd = mkdtempSync(join(tmpdir(), "assay-dumps-"));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   writeFileSync(join(cwd, "dumps.sh"), dumpScript(labSummary(raft)));
-  const { flags, listed } = scenarioById(raft, "A");
-  const right = `[ "$*" = "${flags}" ] && exec printf ${listed?.sha256}`;
-  writeFileSync(join(cwd, "my program"), `${right}\n[ "$2" != 7 ] && echo "$@"`);
+  writeFileSync(join(cwd, "my program"), '[ "$2" != 7 ] && echo "$@"');
   mkdirSync(join(cwd, "dumps"));
-  writeFileSync(join(cwd, "dumps/raft-A.events"), "from before the fix");
+  writeFileSync(join(cwd, "dumps/raft-B.events"), "from an earlier run");
   execFileSync("sh", ["dumps.sh", "sh", "my program"], { cwd, stdio: "pipe" });
   const names = readdirSync(join(cwd, "dumps"));
   expect(names.filter((name) => name.endsWith(".bin"))).toHaveLength(listedScenarios(raft).length);
@@ -42,7 +40,7 @@ test("the script saves every dump, the events of wrong runs, and goes on after a
   expect(written("K02.bin")).toBe(`${scenarioById(raft, "K02").flags} --dump\n`);
   expect(written("K02.events")).toBe(`${scenarioById(raft, "K02").flags} --events\n`);
   expect(written("B.bin")).toBe("");
-  expect(names.filter((name) => /-[AB]\.events/.test(name))).toEqual([]);
+  expect(names).not.toContain("raft-B.events");
 });
 
 test("they leave the one cause that gives them all, and a link keeps it", async () => {
@@ -72,22 +70,53 @@ test("they leave the one cause that gives them all, and a link keeps it", async 
   await (await openUrl(link)).getByText(together).waitFor();
 });
 
-test("the smallest wrong dump comes first; without a known cause, one click opens its events", async () => {
+function eventsOf(id: string, isWrong = false): Buffer {
+  const run = scenarioById(raft, id);
+  const events = [...listedEvents(run, wholeRun(run))].join("");
+  return Buffer.from(isWrong ? events.replace('"term":1', '"term":7') : events);
+}
+
+test("the smallest wrong dump comes first; without a cause, its events open if they are wrong", {
+  tags: "deep",
+}, async () => {
   const page = await open();
-  const run = scenarioById(raft, "C");
-  const events = [...listedEvents(run, wholeRun(run))].join("").replace('"term":1', '"term":7');
   await dropFiles(page, {
     "raft-A.bin": dumpOf("A").with(16, 9),
     "raft-A.events": Buffer.from("unknown flag"),
     "raft-C.bin": dumpOf("C").with(16, 7),
-    "raft-C.events": Buffer.from(events),
+    "raft-C.events": eventsOf("C", true),
+    "raft-E.bin": dumpOf("E").with(16, 9),
+    "raft-E.events": eventsOf("E"),
     ".DS_Store": Uint8Array.of(0),
   });
+  const listing = page.getByRole("heading", { name: /Your listing, line/ });
+  await listing.waitFor();
+  await page.getByRole("link", { name: "Back to raft-C.bin" }).click();
   await page.getByRole("button", { name: "Show the first wrong event" }).click();
-  await page.getByRole("heading", { name: /Your listing, line/ }).waitFor();
-  await page.getByText("Checked as Raft, scenario C").waitFor();
+  await listing.waitFor();
   await show(page, "A");
   await page.locator(".next-step").getByText("--events > listing.txt").waitFor();
+  await show(page, "E");
+  await page.getByText("Checked as Raft, scenario E").waitFor();
+  await page.getByRole("heading", { name: "Assay found no cause." }).waitFor();
+  await settled(page);
+  expect(await page.locator(".verdict").textContent()).toContain("current_term is 9");
+});
+
+test("right dumps get no match if the events that came with them are wrong", async () => {
+  const page = await open();
+  const results = await recorded(page, ".result");
+  const files = {
+    "raft-A.bin": dumpOf("A"),
+    "raft-A.events": eventsOf("A"),
+    "raft-C.bin": dumpOf("C"),
+  };
+  await dropFiles(page, { ...files, "raft-C.events": eventsOf("C", true) });
+  await page.getByRole("heading", { name: /Your listing, line/ }).waitFor();
+  expect(await page.locator(".dump-set").textContent()).toMatch(/All 2 dumps are right.*wrong:C$/);
+  expect((await results()).filter((text) => text.startsWith("MATCH"))).toEqual([]);
+  await dropFiles(page, { ...files, "raft-C.events": eventsOf("C") });
+  await page.locator(".verdict.match").waitFor();
 });
 
 test("files with any names are recognised, but two dumps of one run are compared", async () => {

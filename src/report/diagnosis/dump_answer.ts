@@ -81,16 +81,21 @@ export function answerOf(report: Report, beside: BesideReport = {}): Answer {
     return { heading: null, causes: [{ ...plain, title, rows }], hint: null };
   }
   const isOneOfSeveral = isExplained && causes.length > 1;
+  // No cause gives all dumps that came together.
+  const isPartial = left?.closest !== undefined;
   const isCause = hint !== null && !isOnlyHint(hint);
   const all = [
     ...(isCause ? [{ ...plain, label: "likely", title: hint.text, rows: [] }] : []),
-    ...causesInRows(causes, { isOnly, isOneOfSeveral, others, effects }),
+    ...causesInRows(causes, { isOnly, isOneOfSeveral, others, effects }).map((cause) =>
+      isPartial && cause.finding?.gives === "dump" && cause.name !== left.closest?.id
+        ? { ...cause, label: "fits this dump" }
+        : cause,
+    ),
   ];
-  const none =
-    all.length > 0 ? null : left?.closest !== undefined ? "Assay found no cause." : NOTHING_FITS;
+  const none = all.length > 0 ? null : isPartial ? "Assay found no cause." : NOTHING_FITS;
   return {
     heading: isOneOfSeveral
-      ? `${severalInWords(causes, others ? "your dumps" : undefined)}. ${UNDECIDED}`
+      ? `${severalInWords(causes, others ? "your dumps" : undefined)}${isPartial ? ", but none gives all your dumps." : `. ${UNDECIDED}`}`
       : none,
     causes: all,
     hint: hint === null || isCause ? null : `${USUALLY} ${hint.text}`,
@@ -305,6 +310,12 @@ function eventsAction(command: string): NextAction {
   };
 }
 
+/** What to do if a cause gives only the beginning of a listing. */
+export const AFTER_PARTIAL: NextAction = {
+  text: "If your code has this bug, fix it and check again. Another bug may then show.",
+  command: null,
+};
+
 /** What to do if a listing is right although the dump of the same run is wrong. */
 export function afterRightListing(
   of: "events" | "digests",
@@ -450,7 +461,7 @@ export function earlierAnswer(
     heading: leftInWords(found),
     causes: left.map((cause) => ({
       ...causeInRows(cause, { isOnly: false, isOneOfSeveral: true, effects }),
-      label: "still possible",
+      label: verdict === null ? "fits both" : "still possible",
       ...(!isAlone && { label: "fits both", rows: [], finding: null }),
     })),
     out,

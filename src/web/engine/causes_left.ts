@@ -18,7 +18,7 @@ import {
   nameIn,
 } from "../../report/diagnosis/dump_causes.ts";
 import type { FindingDocument } from "../../report/schema.ts";
-import type { EarlierCauses, HeldListing, SeenDump } from "./protocol.ts";
+import type { About, EarlierCauses, HeldListing, SeenDump } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
 /** The files are on the user's own machine, so their size is the only limit. */
@@ -181,6 +181,10 @@ async function changesAlike(lab: Lab, finding: FindingDocument): Promise<Finding
     const breaks = brokenBy(lab, [change]);
     return [{ ...finding, ...words, explanation, breaks, bug: null, changes: [listed] }];
   });
+}
+
+export async function areEventsRight(given: About & Pick<HeldListing, "listing">) {
+  return gives(await scenarioOfSubject(given.subject), "events", given.listing);
 }
 
 /** Whether a run gives every line of a listing. */

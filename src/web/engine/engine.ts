@@ -147,6 +147,8 @@ export const HANDLERS = {
 
   digests: loaded(async () => (await import("./told_listing.ts")).toldDigests),
 
+  are_events_right: loaded(async () => (await import("./causes_left.ts")).areEventsRight),
+
   causes_left: loaded(async () => (await import("./causes_left.ts")).causesLeft),
 
   causes_of_all: loaded(async () => (await import("./causes_left.ts")).causesOfAll),

@@ -6,24 +6,22 @@ export function fileOfScenario(lab: string, scenario: string): string {
   return `${lab}-${scenario}.bin`;
 }
 
-/** A shell script that saves a program's dump in each of the lab's scenarios, and its events in those that it fails. */
+/** A shell script that saves a program's dump and events in each of the lab's scenarios. */
 export function dumpScript({ id, program, scenarios }: LabSummary): string {
   const runs = scenarios.map(
-    ({ id: scenario, sha256, command }) =>
-      `save ${fileOfScenario(id, scenario)} ${sha256} ${command.replace(program, '"$@"')}`,
+    ({ id: scenario, command }) =>
+      `save ${fileOfScenario(id, scenario)} ${command.replace(program, '"$@"')}`,
   );
   return `#!/bin/sh
 [ $# -gt 0 ] || { echo "usage: sh dumps.sh ./${program}" >&2; exit 2; }
 mkdir -p dumps
 
-# save FILE RIGHT_HASH COMMAND...: saves the dump. If the hash is wrong and the program has --events, saves those too.
+# save FILE COMMAND...: saves the dump, and the events if the program has --events.
 save() {
-  dump=dumps/$1 events=dumps/\${1%.bin}.events right=$2
-  shift 2
+  dump=dumps/$1 events=dumps/\${1%.bin}.events
+  shift
   ${dumpingLine('"$@"', null)} > "$dump" || echo "the run for $dump failed" >&2
-  if [ "$("$@" 2>/dev/null)" = "$right" ] || ! "$@" --events > "$events" 2>/dev/null; then
-    rm -f "$events"
-  fi
+  "$@" --events > "$events" 2>/dev/null || rm -f "$events"
 }
 
 ${runs.join("\n")}

@@ -1,4 +1,4 @@
-import type { CausesLeft } from "../../report/diagnosis/dump_causes.ts";
+import type { CausesLeft, ClosestBug } from "../../report/diagnosis/dump_causes.ts";
 import { besideOf, firstOf, isSameRun, type Subject } from "../../report/page_url.ts";
 import type { EarlierCauses, LabSummary } from "../engine/protocol.ts";
 
@@ -14,8 +14,8 @@ export class DumpsSoFar {
   #seen: readonly CheckedDump[] = [];
   /** The last wrong dump, with its causes that are still open. */
   #open: CheckedDump | null = null;
-  /** The lab of the last dumps that came together, if no cause gives them all. */
-  #unexplained: string | null = null;
+  /** Set if no cause gives all of the last dumps that came together. */
+  #unexplained: { readonly lab: string; readonly closest: ClosestBug | null } | null = null;
 
   scenariosOf(lab: string): string[] {
     return this.#seen.flatMap(({ subject }) => (subject.lab === lab && subject.scenario) || []);
@@ -38,13 +38,15 @@ export class DumpsSoFar {
     return this.#open !== null && isSameRun(this.#open.subject, subject) ? this.#open : null;
   }
 
-  isUnexplained({ lab }: Subject): boolean {
-    return this.#unexplained === lab;
+  /** As `closest` of {@link CausesLeft}, for the last dumps that came together. */
+  closestOf({ lab }: Subject): CausesLeft["closest"] {
+    return this.#unexplained?.lab === lab ? this.#unexplained.closest : undefined;
   }
 
   /** Replaces all dumps by those that a link names. A link can't name a run with the user's own flags, so its causes stay open. */
   replace({ id: lab, scenarios }: Pick<LabSummary, "id" | "scenarios">, linked: string): void {
     if (this.#open?.subject.scenario !== null) this.#open = null;
+    this.#unexplained = null;
     this.#seen = linked.split(",").flatMap((one) => {
       const [scenario = "", given] = one.split(":");
       const right = scenarios.find(({ id }) => id === scenario)?.sha256;
@@ -75,7 +77,10 @@ export class DumpsSoFar {
 
   /** Keeps the causes that are left after {@link add} of `own`, which has returned `earlier`. */
   narrow(own: CheckedDump, earlier: CheckedDump | null, found: CausesLeft | null): void {
-    this.#unexplained = found?.closest === undefined ? null : own.subject.lab;
+    const closest = found?.closest;
+    this.#unexplained = closest === undefined ? null : { lab: own.subject.lab, closest };
+    // Causes that fail the other dumps are no longer open.
+    if (closest !== undefined) this.#open = null;
     if (found === null || found.left.length === 0) return;
     const causes = found.left;
     if (own.isRight) this.#open ??= earlier && { ...earlier, causes };

@@ -8,8 +8,10 @@ import { pathOf, take } from "../parts/drop.tsx";
 export interface HeldInSet extends SetDump {
   readonly lab: string;
   readonly dump: Uint8Array;
-  /** The listing of the same run's events; null if none came with it. */
+  /** The listing of the same run's events; null if none came with it, or if the run is a guess. */
   readonly events: File | null;
+  /** Set once they are found to be wrong. */
+  readonly hasWrongEvents?: boolean;
 }
 
 /** No lab has more scenarios. */
@@ -36,9 +38,10 @@ export async function setOf(all: readonly File[], labs: readonly FirstLab[]): Pr
   )?.id;
   if (lab === undefined) return [];
   const found = await ask("dump_set", { lab, files: given }).catch(() => null);
-  return given.flatMap(({ bytes, events }, i) =>
-    found?.[i] === undefined ? [] : { ...found[i], lab, dump: bytes, events },
-  );
+  return given.flatMap(({ bytes, events }, i) => {
+    const one = found?.[i];
+    return one ? { ...one, lab, dump: bytes, events: one.isSure ? events : null } : [];
+  });
 }
 
 /** The listing beside a dump. A program that doesn't know `--events` may have written anything into that file. */

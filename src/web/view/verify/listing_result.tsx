@@ -2,6 +2,7 @@ import type { ComponentChild } from "preact";
 import { useState } from "preact/hooks";
 import { capital } from "../../../labs/parts/narration.ts";
 import {
+  AFTER_PARTIAL,
   afterRightListing,
   causeNamed,
   earlierAnswer,
@@ -121,7 +122,8 @@ export function ListingResult({
           finding={{ kind: "protocol", bug: null, changes: [{ section: right.section, word: "" }] }}
         />
       )}
-      {isOpen && <Explain lab={lab} label="Next" />}
+      {isOpen && partial !== null && <Next action={AFTER_PARTIAL} />}
+      {isOpen && <Explain lab={lab} label={partial === null ? "Next" : "Or"} />}
     </div>
   );
   const wrongLines = (

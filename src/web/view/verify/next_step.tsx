@@ -29,7 +29,7 @@ export interface Diagnosed {
   /** The index of the cause that the user looks at. */
   readonly chosen?: number;
   /** Set if it came with dumps of other scenarios. */
-  readonly together?: (Together & { readonly events: File | null }) | undefined;
+  readonly together?: Together | undefined;
 }
 
 const loadReplay = () => import("./replay.tsx");
@@ -79,13 +79,13 @@ export function NextStep({
   ...all
 }: Diagnosed & {
   onSubject(subject: Subject): void;
-  onEvents?(events: File): void;
+  onEvents?(): void;
   children?: ComponentChild;
 }) {
   const { report, lab, elsewhere, together } = all;
   const action = nextOf(all);
-  const events = together?.events;
-  const { causes, isExplained } = whyOf(report);
+  const { causes, isExplained, isOnly } = whyOf(report);
+  const events = isOnly ? null : together?.events;
   // A cause that is only likely comes from the look of the bytes, and has its own advice.
   const isOpen = !isExplained && causes.every(({ finding }) => finding.certainty !== "likely");
   return (
@@ -95,7 +95,7 @@ export function NextStep({
           <button
             type="button"
             class={action.opensEvents ? "primary" : undefined}
-            onClick={() => onEvents?.(events)}
+            onClick={onEvents}
           >
             Show the first wrong event
           </button>

@@ -36,6 +36,7 @@ import { ENDS_EARLY, openRun } from "./intake.tsx";
 import { type Diagnosed, Next, NextStep, Way } from "./next_step.tsx";
 import { Alignment, ValueTable, Verdict, Violations } from "./report.tsx";
 import { AllScenarios } from "./several_dumps.tsx";
+import { DUMPS } from "./verification.ts";
 
 /** The answer: right or wrong, the first wrong field, why, and what to do next. */
 export function ResultHead({
@@ -62,7 +63,7 @@ export function ResultHead({
   /** Asks about the scenario if it is a guess; else null. */
   question: ComponentChild;
   together: Diagnosed["together"];
-  onEvents(events: File): void;
+  onEvents(): void;
   /** What this dump says of the causes of an earlier one. */
   left: CausesLeft | null;
   onSubject(subject: Subject): void;
@@ -92,8 +93,10 @@ export function ResultHead({
       {isUndecided && <AllScenarios lab={lab} />}
     </NextStep>
   );
-  const earlier = left !== null && (
-    <Left answer={earlierAnswer(left, report.verdict, lab.effects)} lab={lab.id} />
+  const said = left && earlierAnswer(left, report.verdict, lab.effects);
+  // The closest known bug stands above the verdict.
+  const earlier = said && (
+    <Left answer={left.closest ? { ...said, hint: null } : said} lab={lab.id} />
   );
   // After a match, the open causes of the earlier dump come before any other scenario.
   const more =
@@ -219,6 +222,15 @@ function afterMatch(
 ): NextAction {
   const exam = `assay exam --lab ${lab.id} --program ./${lab.program} --suite thorough`;
   const next = lab.scenarios.find(({ id }) => id === strongest?.scenario);
+  const seen = DUMPS.scenariosOf(lab.id);
+  if (lab.scenarios.every(({ id }) => id === report.scenario || seen.includes(id))) {
+    const text =
+      "Some bugs pass every listed scenario. To look for them, let Assay run your program on random ones.";
+    return {
+      text,
+      command: `assay random --lab ${lab.id} --program ./${lab.program} --count 1000`,
+    };
+  }
   if (strongest === null || next === undefined) {
     const text =
       "No other scenario is sure to catch a known bug that you may still have. To look for other mistakes, let Assay run your program on a whole suite.";

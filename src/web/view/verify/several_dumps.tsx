@@ -1,3 +1,4 @@
+import { type ClosestBug, closestInWords } from "../../../report/diagnosis/dump_causes.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { dumpScript } from "../../model/dump_script.ts";
 import { saveFile } from "../parts/copy.tsx";
@@ -25,24 +26,44 @@ export function AllScenarios({ lab }: { lab: LabSummary }) {
 export function DumpSet({
   set,
   open,
+  openEvents,
   shown,
-}: Pick<HandedOver, "set" | "open"> & { shown: HeldInSet | undefined }) {
-  if (set.length === 0) return null;
-  const others = set.filter(({ isRight }) => !isRight);
-  const right = set.length - others.length;
+  closest,
+}: Pick<HandedOver, "set" | "open" | "openEvents"> & {
+  shown: HeldInSet | undefined;
+  closest: ClosestBug | null;
+}) {
+  const others = set.filter(({ isRight, hasWrongEvents }) => !isRight || hasWrongEvents);
+  const right = set.filter(({ isRight }) => isRight).length;
+  const isAll = right === set.length;
+  const label = isAll
+    ? "But the events of these runs are wrong:"
+    : others.every(({ isSure }) => isSure)
+      ? "Wrong:"
+      : "The others:";
   return (
-    <p class="actions dump-set">
-      <b>
-        {others.length === 0 ? `All ${right}` : `${right} of ${set.length}`} dumps{" "}
-        {right === 1 ? "is" : "are"} right.
-      </b>
-      {others.length > 0 && (others.every(({ isSure }) => isSure) ? "Wrong:" : "The others:")}
-      {others.map((one) => (
-        <button key={one.name} type="button" aria-pressed={one === shown} onClick={() => open(one)}>
-          {one.isSure ? one.scenario : one.name}
-          {one.dump.length === 0 && " (empty)"}
-        </button>
-      ))}
-    </p>
+    <>
+      {set.length > 0 && (
+        <p class="actions dump-set">
+          <b>
+            {isAll ? `All ${right}` : `${right} of ${set.length}`} dumps{" "}
+            {right === 1 ? "is" : "are"} right.
+          </b>
+          {others.length > 0 && label}
+          {others.map((one) => (
+            <button
+              key={one.name}
+              type="button"
+              aria-pressed={one === shown}
+              onClick={() => (one.isRight ? openEvents(one) : open(one))}
+            >
+              {one.isSure ? one.scenario : one.name}
+              {one.dump.length === 0 && " (empty)"}
+            </button>
+          ))}
+        </p>
+      )}
+      {closest !== null && <p class="dump-set">{closestInWords(closest)}</p>}
+    </>
   );
 }

@@ -31,8 +31,10 @@ export interface HandedOver {
   readonly set: readonly HeldInSet[];
   /** Checks one of them. */
   open(one: HeldInSet): void;
-  /** Checks the listing that came with one of them. */
-  openEvents(events: File): Promise<void>;
+  /** The one that {@link open} has just opened; null once anything else is checked. */
+  readonly opened: HeldInSet | null;
+  /** Checks the listing that came with one of them. `wrong` are known to have wrong events. */
+  openEvents(one: HeldInSet, wrong?: readonly HeldInSet[]): Promise<void>;
   /** Whether there is a dump, a listing or a hash. */
   readonly isThere: boolean;
   /** False while the file of a link is unpacked, or the browser's storage is searched for it. */
@@ -86,6 +88,7 @@ export function useSubmission(
   const [recognised, setRecognised] = useState<HandedOver["recognised"]>(null);
   const [fault, setFault] = useState<string | null>(null);
   const [set, setSet] = useState<readonly HeldInSet[]>([]);
+  const [opened, setOpened] = useState<HeldInSet | null>(null);
   /** The subject that the user or a link has chosen. New dumps are checked against it, unless they are from another lab. */
   const chosen = useRef(state.guess === null ? state.subject : null);
   /** The scenario that the page was asking for when the dump came. */
@@ -109,6 +112,7 @@ export function useSubmission(
     (dump: HeldDump | null, other: HeldListing | null, address: Partial<PageState>) => {
       setFault(null);
       setRecognised(null);
+      setOpened(null);
       setSet((before) => (before.some((one) => one.dump === dump?.dump) ? before : []));
       setHeld(dump);
       last = dump ?? last;
@@ -121,6 +125,7 @@ export function useSubmission(
     (next: Subject) => {
       chosen.current = next;
       setRecognised(null);
+      setOpened(null);
       setFault(null);
       change({ tab: "verify", subject: next, at: null, finding: null, guess: null }, "push");
     },
@@ -168,7 +173,8 @@ export function useSubmission(
     [labs, own, put, takeHash],
   );
   const open = useCallback(
-    ({ name, dump, lab, scenario, isSure }: HeldInSet, all: readonly HeldInSet[]) => {
+    (own: HeldInSet, all: readonly HeldInSet[]) => {
+      const { name, dump, lab, scenario, isSure } = own;
       chosen.current = isSure ? { ...firstOf(lab), scenario } : null;
       asked.current = null;
       const beside = besideOf(all.filter((one) => one.dump !== dump && one.dump.length > 0));
@@ -177,6 +183,7 @@ export function useSubmission(
         dump: linked(dump),
         beside,
       });
+      setOpened(own);
     },
     [put],
   );
@@ -235,7 +242,15 @@ export function useSubmission(
     listing,
     set,
     open: (one) => open(one, set),
-    openEvents: (events) => takeFile(events).then(() => setSet(set)),
+    opened,
+    async openEvents({ lab, scenario, events }, wrong = []) {
+      const taken = events && (await take(events));
+      if (taken && "fault" in taken) setFault(taken.fault);
+      if (!taken || !("listing" in taken)) return;
+      chosen.current = { ...firstOf(lab), scenario };
+      put(null, taken, { subject: chosen.current });
+      setSet(set.map((one) => (wrong.includes(one) ? { ...one, hasWrongEvents: true } : one)));
+    },
     isThere,
     isRestored: isRestored && !packed.isComing,
     isTooLarge: packed.isTooLarge,

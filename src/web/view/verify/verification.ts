@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { type CausesLeft, dumpCauses, whyOf } from "../../../report/diagnosis/dump_causes.ts";
 import { isSameRun, type Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
@@ -36,16 +36,22 @@ const NOTHING: Verification = {
   complete: new Promise(() => undefined),
 };
 
+/** A state that is `none` again as soon as its question changes, so that no render shows an answer to another one. */
+function useAnswer<T>(none: T, question: readonly unknown[]): [T, (answer: T) => void] {
+  const asked = useMemo(() => ({}), question);
+  const [kept, keep] = useState({ asked, answer: none });
+  return [kept.asked === asked ? kept.answer : none, (answer) => keep({ asked, answer })];
+}
+
 /** Verifies the submission whenever it or the subject changes, and then diagnoses it. */
 export function useVerification(
   subject: Subject,
   held: HeldDump | null,
   sha256: string | null,
 ): Verification {
-  const [progress, setProgress] = useState(NOTHING);
   const dump = held?.dump ?? null;
+  const [progress, setProgress] = useAnswer(NOTHING, [subject, dump, sha256]);
   useEffect(() => {
-    setProgress(NOTHING);
     if (dump === null && sha256 === null) return;
     let isWanted = true;
     let [resolve, reject] = [(_: Explained): void => {}, (_: Error): void => {}];
@@ -162,8 +168,9 @@ export function useCausesLeft(
     let isWanted = true;
     causesBeside(own, earlier, report, isOfSet).then(
       (left) => {
-        if (isWanted) setFound({ of: report, left });
+        if (!isWanted) return;
         DUMPS.narrow(own, earlier, left);
+        setFound({ of: report, left });
       },
       // Another dump is checked now, or the search has failed. The dump's own causes stand.
       () => isWanted && setFound({ of: report, left: null }),
@@ -193,15 +200,17 @@ export function useListing(
   held: HeldListing | null,
   earlier: EarlierCauses | null,
 ): ToldOfListing {
-  const [told, setTold] = useState<ToldListing | null>(null);
-  const [left, setLeft] = useState<CausesLeft | null>(null);
-  const [isDiagnosing, setDiagnosing] = useState(false);
-  const [fault, setFault] = useState<JobFault | null>(null);
+  const question = [subject, held, earlier];
+  const [told, setTold] = useAnswer<ToldListing | null>(null, question);
+  const [left, setLeft] = useAnswer<CausesLeft | null>(null, question);
+  const [isDiagnosing, setDiagnosing] = useAnswer(false, question);
+  const [fault, setFault] = useAnswer<JobFault | null>(null, question);
   useEffect(() => {
     let isWanted = true;
     const setIfWanted = (result: ToldListing) => {
       // A cause that fails the program's other dumps isn't sure.
-      if (isWanted) setTold({ ...result, isOnly: result.isOnly && !DUMPS.isUnexplained(subject) });
+      if (isWanted)
+        setTold({ ...result, isOnly: result.isOnly && DUMPS.closestOf(subject) === undefined });
     };
     const compare = async ({ of, listing }: HeldListing) => {
       const given = { subject, listing };
@@ -215,9 +224,6 @@ export function useListing(
       if (!isWanted || first.tick === null) return;
       setIfWanted(await ask(of, { ...given, diagnoses: true }));
     };
-    setTold(null);
-    setLeft(null);
-    setFault(null);
     if (held !== null) {
       compare(held)
         .catch((error: EngineError) => isWanted && setFault(error.fault))

@@ -8,6 +8,7 @@ import {
   causeInWords,
   isNarrowing,
   narrowed,
+  whyOf,
 } from "../../../report/diagnosis/dump_causes.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
 import { fragmentOf, guessIn, type LinkedFinding } from "../../../report/page_url.ts";
@@ -31,6 +32,7 @@ import { Guess, Guessed, Offered, QUESTION, Question, SubjectLine } from "./inta
 import { askedRun } from "./next_step.tsx";
 import { Announcement, Verdict } from "./report.tsx";
 import { ResultBody, ResultHead, verdictInWords } from "./result.tsx";
+import { useEventsOfSet } from "./set_events.ts";
 import { AllScenarios, DumpSet } from "./several_dumps.tsx";
 import { linkOfChecked, ShareDump, ShareListing } from "./share_checked.tsx";
 import { type HandedOverProps, useExample } from "./submission.ts";
@@ -64,7 +66,15 @@ export function VerifyView({
   const verification = useVerification(subject, held, sha256);
   const { verified, elsewhere } = verification;
   const { left, isComparing } = useCausesLeft(subject, verification, state.beside !== null);
-  const isDiagnosing = verification.isDiagnosing || isComparing;
+  const isSearching = verification.isDiagnosing || isComparing;
+  const isUnexplained =
+    !isSearching &&
+    verified?.report.verdict === "mismatch" &&
+    verified.report.actual.sha256 === submission.opened?.sha256 &&
+    !isNarrowing(left) &&
+    !whyOf(narrowed(verified.report, left)).isOnly;
+  const hasEventsToCome = useEventsOfSet(submission, isUnexplained);
+  const isDiagnosing = isSearching || hasEventsToCome;
   const told = useListing(subject, listing, listing === null ? null : DUMPS.causesOf(subject));
   const claim = held === null && sha256 !== null ? state.finding : null;
   const Told = useLoaded(listing !== null, loadListing, setOwnFault);
@@ -146,8 +156,10 @@ export function VerifyView({
     </SubjectForm>
   );
   // While the scenario is a guess, nothing looks like a verdict: the dump may be right for other parameters.
-  const isShown = !isTyping && run === "known";
   const report = verified?.report ?? null;
+  // A right dump gets its verdict once the events that came with it are right too.
+  const isHeldBack = hasEventsToCome && report?.verdict === "match";
+  const isShown = !isTyping && run === "known" && !isHeldBack;
   // The bytes add little to a right dump, or to the replay of a cause.
   const isReplayed =
     report !== null &&
@@ -252,7 +264,11 @@ export function VerifyView({
           </p>
         )}
       </div>
-      <DumpSet {...submission} shown={ofSet} />
+      <DumpSet
+        {...submission}
+        shown={ofSet}
+        closest={(listing && ofSet ? DUMPS.closestOf(subject) : left?.closest) ?? null}
+      />
       <Announcement
         {...(isShown ? saidOf({ ...verification, isDiagnosing }, told, left) : NOTHING)}
       />
@@ -263,6 +279,7 @@ export function VerifyView({
         {(isTyping ? isChecking : verified === null && !isTold) && jobFault === null && (
           <p class="hint working">Simulating and comparing…</p>
         )}
+        {isHeldBack && <p class="hint working">Comparing the events of all runs…</p>}
         {claim !== null && isShown && verified?.report.verdict !== "match" && (
           <Claim finding={claim} />
         )}
@@ -273,7 +290,7 @@ export function VerifyView({
           <ResultHead
             {...{ verified, elsewhere, subject, lab, isDiagnosing, left, question }}
             together={together}
-            onEvents={submission.openEvents}
+            onEvents={() => ofSet && submission.openEvents(ofSet)}
             finding={claim}
             onSubject={choose}
           >
