@@ -171,7 +171,8 @@ describe("the bytes", () => {
       const shifts: number[] = [];
       new PerformanceObserver((list) => {
         for (const entry of list.getEntries()) {
-          shifts.push((entry as PerformanceEntry & { value: number }).value);
+          // A click may move things.
+          if (!entry.hadRecentInput) shifts.push(entry.value);
         }
       }).observe({ type: "layout-shift", buffered: true });
       Object.assign(globalThis, { shifts });
