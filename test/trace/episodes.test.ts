@@ -121,16 +121,20 @@ function checkElection(lab: Cluster, { title, from, until, sentences }: Episode,
   }
   for (const [i, sentence] of sentences.entries()) {
     const major = sentence.match(
-      /^(?:Nodes? (.+?)|\d+ nodes) (?:votes?|promises?) .*\. Node \d+ now has (\d+) of (\d+) (\w+)s, including its own, so it (?:leads|tries to lead) .*from tick (\d+) on\.$/,
+      /^Node \d+ now has (\d+) of (\d+) (\w+)s, including its own, so it (?:leads|tries to lead) .*from tick (\d+) on\.$/,
     );
     expect(major !== null, sentence).toBe(sentence.includes("including its own"));
     if (major !== null) {
-      const [, others = "", has, all, what, tick] = major;
+      const [, has, all, what, tick] = major;
       expect(what).toBe(support);
       expect(Number(all)).toBe(seen.nodes.length);
       // If there are many, the sentence has their number.
-      const [, count] = sentence.match(/^(\d+) nodes/) ?? [];
-      expect(Number(count ?? new Set(ids(others)).size) + 1, sentence).toBe(Number(has));
+      const counts = sentences.slice(0, i).flatMap((one) => {
+        const [, others, count] =
+          /^(?:Nodes? ([\d, and]+)|(\d+) nodes) (?:votes?|promises?) /.exec(one) ?? [];
+        return Number(count ?? new Set(ids(others ?? "")).size) + 1;
+      });
+      expect(counts, sentence).toContain(Number(has));
       expect(Number(has)).toBe(Math.floor(seen.nodes.length / 2) + 1);
       expect(Number(tick)).toBe(until - 1);
     }
@@ -237,21 +241,29 @@ function checkFate(sentence: string, commands: readonly unknown[], seen: Witness
   }
 }
 
-/** Checks that a node which is said to be behind lacks a command of its leader, and gets nothing over a link that is said to be cut. */
+/** Checks that a node which is said to be behind lacks a command of its leader. */
 function checkBehind(sentence: string, leader: number, until: number, seen: Witness): void {
   const logs = seen.logsAfter(until);
   const [, who = "", lacked = ""] =
-    /nodes? (.+?) \w+ behind: \w+ lacks? (.+?)\./.exec(sentence) ?? [];
-  const [, from, last] = /lost in ticks (\d+) to (\d+)/.exec(sentence) ?? [];
+    /, nodes? (.+?) \w+ behind: \w+ lacks? (.+?)\./.exec(sentence) ?? [];
   for (const node of ids(who)) {
     const missing = logs[leader]?.filter((one) => !logs[node]?.includes(one));
     expect(missing, sentence).toEqual(expect.arrayContaining(lacked.match(/\w+-\d+/g) ?? [null]));
     expect(missing?.length).toBeGreaterThanOrEqual(
       Number(/(\d+) committed/.exec(lacked)?.[1] ?? 1),
     );
-    if (from === undefined) continue;
+  }
+}
+
+/** Checks that nothing arrives over a link that is said to be cut. */
+function checkLost(sentence: string, leader: number, until: number, seen: Witness): void {
+  const [, from, last = until - 1, who = ""] =
+    /ticks? (\d+)(?: to (\d+))?.*? nodes? (.+) are lost/.exec(sentence) ?? [];
+  const end = sentence.startsWith("In tick ") ? from : last;
+  expect(ids(who), sentence).not.toEqual([]);
+  for (const node of ids(who)) {
     const [src, dst] = sentence.includes("answers") ? [node, leader] : [leader, node];
-    expect(seen.messages("delivered", src, dst, Number(from), Number(last) + 1)).toEqual([]);
+    expect(seen.messages("delivered", src, dst, Number(from), Number(end) + 1)).toEqual([]);
   }
 }
 
@@ -266,8 +278,9 @@ function checkLeadership(
   // A leader still acts in the tick in which it steps down.
   const commands = seen.commands(node, from, until + 1);
   const isAgain = sentences[0]?.startsWith("It first proposes") === true;
-  const told = sentences[isAgain ? 1 : 0] ?? "";
-  if (commands.length === 0) expect(told).toBe(`It proposes nothing${isAgain ? " new" : ""}.`);
+  const told = sentences.find((one) => one.startsWith(`Node ${node} proposes`)) ?? "";
+  if (commands.length === 0)
+    expect(told).toBe(`Node ${node} proposes nothing${isAgain ? " new" : ""}.`);
   else {
     expect(told).toContain(String(commands[0]));
     expect(told).toContain(String(commands.at(-1)));
@@ -283,12 +296,18 @@ function checkLeadership(
     expect(committed?.node === node && committed.tick <= until, told).toBe(false);
   }
   const last = sentences.findIndex((one) =>
-    /^(In tick \d+ it |It leads until|It still (acts|waits))/.test(one),
+    /^(In tick \d+ node \d+ |Node \d+ (leads until|still acts|still waits))/.test(one),
   );
-  const end = sentences[last]?.match(/^In tick (\d+) it (?:learns|has heard|looks)/);
-  for (const sentence of sentences.slice(last + 1)) {
-    if (sentence.startsWith("At the end")) checkBehind(sentence, node, until, seen);
-    else checkFate(sentence, commands, seen);
+  const end = sentences[last]?.match(/^In tick (\d+) node \d+ (?:learns|has heard|looks)/);
+  for (const sentence of sentences.slice(isAgain ? 1 : 0)) {
+    if (sentence.includes(" behind: ")) checkBehind(sentence, node, until, seen);
+    else if (sentence.includes(" are lost: ")) checkLost(sentence, node, until, seen);
+    else if (
+      sentence !== told &&
+      sentence !== sentences[last] &&
+      !sentence.includes("had proposed")
+    )
+      checkFate(sentence, commands, seen);
   }
   if (end) {
     expect(Number(end[1])).toBe(until);
@@ -297,7 +316,7 @@ function checkLeadership(
     const [, other, tick] =
       /though node (\d+) leads .* from tick (\d+) on\.$/.exec(sentences[last] ?? "") ?? [];
     if (other === undefined)
-      expect(sentences[last]).toMatch(/^It (leads until|still waits .* when) the run ends/);
+      expect(sentences[last]).toMatch(/^Node \d+ (leads until|still waits .* when) the run ends/);
     else
       expect([seen.role(Number(other), Number(tick)), Number(tick) > from]).toEqual([
         leading,
@@ -364,6 +383,14 @@ describe.each(Object.keys(CLUSTERS) as Cluster[])("the episodes of %s", (id) => 
         const leaderships = byKind(episodes, "leadership");
         for (const episode of leaderships) checkLeadership(episode, id, seen);
         for (const episode of byKind(episodes, "cut")) checkCut(episode, id, seen);
+        for (const { sentences, steps = [] } of [...elections, ...leaderships]) {
+          expect(steps).toEqual(steps.toSorted((a, b) => a - b));
+          expect(steps.at(-1)).toBeLessThan(scenario.steps);
+          for (const [i, sentence] of sentences.entries()) {
+            expect(sentence, "one sentence a line").not.toMatch(/\. /);
+            expect(Number(/^In ticks? (\d+)/.exec(sentence)?.[1] ?? steps[i])).toBe(steps[i]);
+          }
+        }
         count += elections.length;
         // Each new leader must occur in an episode.
         const { leading } = CLUSTERS[id];
@@ -478,7 +505,8 @@ test("an episode says that an election began because the leader was cut off", ()
     "Node 2 has heard from no leader since tick 697: 4 messages from node 4 were lost, because the link is cut in ticks 700 to 1499.",
     "In tick 859 its election timer runs out, and it looks for a leader.",
     "Node 3 in tick 910 and node 0 in tick 927 do the same.",
-    "Nodes 0 and 2 vote for node 3. Node 3 now has 3 of 5 votes, including its own, so it leads epoch 2 from tick 931 on.",
+    "Nodes 0 and 2 vote for node 3.",
+    "Node 3 now has 3 of 5 votes, including its own, so it leads epoch 2 from tick 931 on.",
   ]);
   expect(episodes.listed[5]?.sentences).toEqual([
     "In tick 1181 node 4, which led, has heard from too few others, and looks for a leader.",
@@ -494,7 +522,7 @@ test.each([
     [
       "cmd-0 had reached no other node: node 0 drops it in tick 1465.",
       "cmd-1 had reached nodes 1, 2 and 4: node 2 commits it in tick 1508.",
-      "It commits cmd-1, which node 3 had proposed, in tick 1508.",
+      "Node 2 commits cmd-1, which node 3 had proposed, in tick 1508.",
     ],
   ],
   [
@@ -503,7 +531,7 @@ test.each([
     [
       "zab-1 had reached node 0, which commits it in tick 592.",
       "zab-2 had reached no other node: node 2 drops it in tick 839.",
-      "It also commits zab-1, which node 2 had proposed, in tick 592.",
+      "Node 0 commits zab-1, which node 2 had proposed, in tick 592.",
     ],
   ],
   [
@@ -548,25 +576,35 @@ test.each([
   [
     "T09",
     "Node 4 leads term 3",
-    "When the run ends, node 3 is behind: it lacks 3 committed commands, from cmd-1 to cmd-3. Its answers are lost in ticks 0 to 1518: the link 3 → 4 is cut.",
+    "When the run ends, node 3 is behind: it lacks 3 committed commands, from cmd-1 to cmd-3.",
+    /^From tick \d+ on, the answers of node 3 are lost: the link 3 → 4 is cut.$/,
   ],
   [
     "T14",
     "Node 0 leads term 2",
-    "When node 0 stops leading, node 2 is behind: it lacks 10 committed commands, from cmd-40 to cmd-49. The leader's messages to it are lost in ticks 683 to 1002: the link 0 → 2 is cut.",
+    "When node 0 stops leading, node 2 is behind: it lacks 10 committed commands, from cmd-40 to cmd-49.",
+    /683.*, the leader's messages to node 2 are lost: the link 0 → 2 is cut.$/,
   ],
-])("a leadership in %s names the follower that stays behind, and the cut", (id, title, said) => {
-  const { listed } = episodesOf(scenarioById(findLab("raft"), id));
-  expect(listed.find((one) => one.title === title)?.sentences).toContain(said);
-});
+])(
+  "a leadership in %s names the follower that stays behind, and the cut",
+  (id, title, said, cut) => {
+    const { listed } = episodesOf(scenarioById(findLab("raft"), id));
+    const { sentences } = listed.find((one) => one.title === title) ?? {};
+    expect(sentences).toEqual(expect.arrayContaining([said, expect.stringMatching(cut)]));
+  },
+);
 
 test("a leadership of Multi-Paxos begins with the values that are proposed again", () => {
   const { listed } = episodesOf(scenarioById(findLab("paxos"), "K05"));
   const { sentences = [] } = listed.find(({ title }) => title.endsWith("under ballot 3.2")) ?? {};
-  expect(sentences.slice(0, 2)).toEqual([
-    "It first proposes val-0 and val-2 again.",
-    "Then it proposes val-3, and commits it by tick 818.",
-  ]);
+  expect(sentences[0]).toBe("It first proposes val-0 and val-2 again.");
+  expect(sentences).toContain("Node 2 proposes val-3, and commits it by tick 818.");
+});
+
+test("an episode about several failed elections tells each node's candidacy", () => {
+  const { listed } = episodesOf(scenarioById(findLab("paxos"), "K07"));
+  const { sentences = [] } = listed.find(({ title }) => title.startsWith("Ballots 2.0")) ?? {};
+  expect(sentences.join().match(/(?<=under ballot )\d\.\d/g)).toEqual(["2.0", "2.1"]);
 });
 
 test("an election counts all lost messages of the old leader, and says what restarted the timer", () => {

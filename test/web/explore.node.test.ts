@@ -287,7 +287,9 @@ describe("every lab", () => {
         await drawing(page).focus();
         await page.keyboard.press("ArrowDown");
         expect(await violations(page)).toEqual([]);
-        expect(await scrolling(page)).toEqual([]);
+        // A long list of episodes scrolls beside the run, to follow the player.
+        const isBeside = (part: string) => part === "episodes" && width > 900;
+        expect((await scrolling(page)).filter((part) => !isBeside(part))).toEqual([]);
       }
     },
   );
@@ -347,7 +349,7 @@ describe("a run", () => {
   }, async () => {
     const page = await open(ELECTION);
     const told = episodes(page).getByRole("listitem").filter({ hasText: "Epoch 2:" });
-    await told.getByRole("button").click();
+    await told.getByRole("button").first().click();
     await page.waitForFunction(() => /tick=859/.test(location.hash));
     await expect.poll(() => isInView(told)).toBe(true);
     await expect.poll(() => isInView(page.locator(".overview"))).toBe(true);
@@ -367,7 +369,7 @@ describe("a run", () => {
     await told.waitFor();
     const inOrder = await tops(story, told, drawing(page));
     expect(inOrder).toEqual(inOrder.toSorted((a, b) => a - b));
-    await told.getByRole("button").click();
+    await told.getByRole("button").first().click();
     await heading(page, /In detail: ticks 85\d/).waitFor();
     await expect.poll(() => isInView(page.locator(".caption"))).toBe(true);
   });
@@ -383,13 +385,16 @@ describe("a run", () => {
       "Node 2 has heard from no leader since tick 697: 4 messages from node 4 were lost, because the link is cut in ticks 700 to 1499.",
     );
     expect(told).toContain(
-      "Nodes 0 and 2 vote for node 3. Node 3 now has 3 of 5 votes, including its own, so it leads epoch 2 from tick 931 on.",
+      "Node 3 now has 3 of 5 votes, including its own, so it leads epoch 2 from tick 931 on.",
     );
     const moment = await momentShown(page);
     expect(moment.drawing?.[0]).toBeLessThanOrEqual(859);
     await page.waitForFunction(() => /tick=859/.test(location.hash));
     const current = list.locator("[aria-current=step]");
     await expect.poll(() => textOf(current)).toContain("ticks 859 to 931");
+    expect(told).toMatch(/Later:\s+In tick 1181 node 4 has heard from too few/);
+    await list.getByRole("button", { name: "Go to tick 910" }).click();
+    await page.waitForFunction(() => /tick=910/.test(location.hash));
   });
 
   test("opens a long leadership at its beginning, and draws no box around a clicked node", {

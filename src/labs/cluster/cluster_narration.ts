@@ -5,11 +5,13 @@ import type { LogEntry } from "../parts/log_entry.ts";
 import {
   capital,
   type Episode,
+  inOrder,
   type LogReader,
   listed,
   type Narrated,
   type Narration,
   type Narrator,
+  type Passage,
   type Rows,
   spanned,
 } from "../parts/narration.ts";
@@ -50,7 +52,7 @@ export interface ElectionContext {
 export interface ElectionListener {
   /** `rows` are the states before the step. */
   event(event: RunEvent, rows: Rows): void;
-  /** Why a leader ends to lead in the current step, after `it`; null if that is not known. Asked before {@link step}. */
+  /** Why a leader ends to lead in the current step, after its name; null if that is not known. Asked before {@link step}. */
   whyLeadsNoMore(node: number): string | null;
   step(step: number, before: Rows, rows: Rows): void;
   end(steps: number): readonly Episode[];
@@ -61,8 +63,6 @@ const ROWS = 3;
 
 /** A command that was committed within so many ticks may still be on its way to a follower. */
 const SPREAD = 2 * LONGEST_DELAY;
-
-const TO_THE_END = "It leads until the run ends.";
 
 interface Leadership {
   readonly node: number;
@@ -75,6 +75,15 @@ interface Leadership {
   readonly ticks: number[];
   /** A sentence on what it proposes for the places of earlier leaders; null if there are none. */
   readonly again: string | null;
+}
+
+interface Ended {
+  readonly leadership: Leadership;
+  readonly until: number;
+  /** Why the node stops leading, after its name; null if it leads until the run ends. */
+  readonly why: string | null;
+  /** The nodes that are behind then. */
+  readonly behind: readonly Passage[];
 }
 
 /** The narration of a lab in which nodes elect a leader over a simulated network. */
@@ -105,9 +114,8 @@ class ClusterNarrator implements Narrator {
   private readonly fates = new EntryFates();
   private readonly watcher: LogWatcher;
   private readonly stragglers: Stragglers;
-  /** Leaderships that are over, with their sentences: what becomes of their proposals is known when the run is. */
-  private readonly told: { readonly leadership: Leadership; until: number; sentences: string[] }[] =
-    [];
+  /** Leaderships that are over. They are told when the run is, because only then is the fate of their proposals known. */
+  private readonly told: Ended[] = [];
   /** The cuts with their sentences: what they do to a leader is known when the run is over. */
   private readonly cuts: { readonly cut: Cut; readonly sentences: string[] }[] = [];
 
@@ -197,22 +205,40 @@ class ClusterNarrator implements Narrator {
     for (const leadership of [...this.leaders.values()]) {
       this.endLeadership(leadership, this.stepsMade, null);
     }
-    for (const { leadership, until, sentences } of this.told) {
-      const { node, from, proposed, again } = leadership;
-      const own = proposed.map((command) => this.fates.committedBy(node, command, until));
-      const left = proposed.filter((_, i) => own[i] === null);
-      const does = proposed.length === 0 ? "It commits" : "It also commits";
-      const taken = this.fates.takenBy(node, from, until).map((words) => `${does} ${words}`);
-      const later = this.told.find((one) => isLater(one.leadership, leadership))?.leadership;
-      if (later !== undefined && sentences[0] === TO_THE_END) {
-        sentences[0] = `It still acts as leader when the run ends, though node ${later.node} leads ${later.reign} from tick ${later.from} on.`;
-      }
-      sentences.unshift(proposalsInWords(proposed, own, again !== null), ...taken);
-      if (again !== null) sentences.unshift(again);
-      sentences.push(...this.fates.sentencesOf(left, this.words.dropping));
+    for (const ended of this.told) {
+      this.tell(this.episodeOfLeader(ended));
       for (const one of this.cuts)
-        one.sentences.push(...this.isolation(one.cut, leadership, until));
+        one.sentences.push(...this.isolation(one.cut, ended.leadership, ended.until));
     }
+  }
+
+  private episodeOfLeader({ leadership, until, why, behind }: Ended): Episode {
+    const { node, from, reign, isAccepted, proposed, ticks, again } = leadership;
+    const own = proposed.map((command) => this.fates.committedBy(node, command, until));
+    const left = proposed.filter((_, i) => own[i] === null);
+    const later = this.told.find((one) => isLater(one.leadership, leadership))?.leadership;
+    const stays = !isAccepted
+      ? "still waits for a majority when the run ends"
+      : later === undefined
+        ? "leads until the run ends"
+        : `still acts as leader when the run ends, though node ${later.node} leads ${later.reign} from tick ${later.from} on`;
+    return {
+      kind: "leadership",
+      from,
+      until,
+      nodes: [node],
+      title: `Node ${node} ${isAccepted ? "leads" : "tries to lead"} ${reign}`,
+      ...inOrder([
+        again === null ? [from] : [from, again],
+        [ticks[0] ?? from, `Node ${node} ${proposalsInWords(proposed, own, again !== null)}`],
+        ...this.fates.takenBy(node, from, until),
+        ...behind,
+        why === null
+          ? [until - 1, `Node ${node} ${stays}.`]
+          : [until, `In tick ${until} node ${node} ${why}.`],
+        ...this.fates.passagesOf(left, this.stepsMade - 1, this.words.dropping),
+      ]),
+    };
   }
 
   /** What follows if a cut leaves a leader without a quorum; empty if it doesn't. The leader steps down in the tick `end`. */
@@ -244,32 +270,20 @@ class ClusterNarrator implements Narrator {
   }
 
   private endLeadership(leadership: Leadership, until: number, role: string | null): void {
-    const { node, from, reign, isAccepted } = leadership;
+    const { node, from } = leadership;
     this.leaders.delete(node);
-    const end = isAccepted ? TO_THE_END : "It still waits for a majority when the run ends.";
-    const sentences = [
-      role === null
-        ? end
-        : `In tick ${until} it ${this.elections.whyLeadsNoMore(node) ?? `becomes ${role}`}.`,
-    ];
+    const why = role && (this.elections.whyLeadsNoMore(node) ?? `becomes ${role}`);
+    const behind: Passage[] = [];
     const committed = (one: string) => this.fates.committedBy(node, one, until - SPREAD);
     const command = leadership.proposed.findLast((one) => committed(one) !== null);
     if (command !== undefined) {
       const since = committed(command) ?? from;
       const begun = this.cuts.map(({ cut }) => cut.from).filter((at) => since < at && at < until);
-      const behind = this.stragglers.of(node, command, [until - 1, ...begun, since]);
       const when = role === null ? "When the run ends" : `When node ${node} stops leading`;
-      sentences.push(...behind.map((words) => `${when}, ${words}`));
+      const ticks = [until - 1, ...begun, since];
+      behind.push(...this.stragglers.of(node, command, ticks, { from, until }, when));
     }
-    this.told.push({ leadership, until, sentences });
-    this.tell({
-      kind: "leadership",
-      from,
-      until,
-      nodes: [node],
-      title: `Node ${node} ${isAccepted ? "leads" : "tries to lead"} ${reign}`,
-      sentences,
-    });
+    this.told.push({ leadership, until, why, behind });
   }
 
   private episodeOfCut(cut: Cut): Episode {
@@ -314,8 +328,8 @@ function proposalsInWords(
   committed: readonly (number | null)[],
   isNext: boolean,
 ): string {
-  if (proposed.length === 0) return `It proposes nothing${isNext ? " new" : ""}.`;
-  const proposes = `${isNext ? "Then it" : "It"} proposes ${commandsInWords(proposed)}`;
+  if (proposed.length === 0) return `proposes nothing${isNext ? " new" : ""}.`;
+  const proposes = `proposes ${commandsInWords(proposed)}`;
   const it = proposed.length === 1 ? "it" : "them";
   const ticks = committed.filter((tick) => tick !== null);
   if (ticks.length === 0) return `${proposes}, but can't commit ${it}.`;

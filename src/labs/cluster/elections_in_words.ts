@@ -1,5 +1,12 @@
 import { LONGEST_DELAY } from "../../kernel/message_queue.ts";
-import { capital, compareNumbers, counted, type Episode } from "../parts/narration.ts";
+import {
+  capital,
+  compareNumbers,
+  counted,
+  type Episode,
+  inOrder,
+  type Passage,
+} from "../parts/narration.ts";
 import type { ElectionContext } from "./cluster_narration.ts";
 
 /** A phrase for one node and for several: `votes for it`, `vote for it`. */
@@ -55,6 +62,8 @@ interface Election {
 
 /** This many consecutive elections that fail for the same reason become one episode. */
 const FOLDED = 3;
+/** Such an episode tells the first candidacy of this many nodes. */
+const TOLD = 3;
 /** The longest time for a request and its answer, in ticks. */
 const ANSWERED = 2 * LONGEST_DELAY + 1;
 
@@ -147,10 +156,10 @@ class ElectionTeller {
       return {
         kind: "election",
         from: Math.min(...candidacies.map(({ from }) => from)),
-        until: endOf(candidacies),
+        until: untilOf(candidacies),
         nodes: nodesOf(candidacies),
         title: `${name}: nobody wins, ${failure?.words}`,
-        sentences: candidacies.flatMap((one) => [...one.why, ...this.outcomeOf(one)]),
+        ...inOrder(candidacies.flatMap((one) => [this.beginOf(one), this.endOf(one)])),
       };
     }
     // Isolated nodes may use the same number much earlier or later.
@@ -164,15 +173,18 @@ class ElectionTeller {
       until: winner.until + 1,
       nodes: nodesOf(candidacies),
       title: `${name}: node ${winner.node} is elected`,
-      sentences: [
-        ...together.flatMap((one) => [...one.why, ...this.outcomeOf(one)]),
-        ...apart.flatMap((one) => [
-          ...one.why,
-          one.from > winner.until
-            ? `That is too late: node ${winner.node} has won ${noun} ${number} already.`
-            : `Node ${one.node} did not win.`,
-        ]),
-      ],
+      ...inOrder([
+        ...together.flatMap((one) => [this.beginOf(one), this.endOf(one)]),
+        ...apart.map(
+          (one): Passage => [
+            one.from,
+            ...one.why,
+            one.from > winner.until
+              ? `That is too late: node ${winner.node} has won ${noun} ${number} already.`
+              : `Node ${one.node} does not win.`,
+          ],
+        ),
+      ]),
     };
   }
 
@@ -180,7 +192,7 @@ class ElectionTeller {
   foldedEpisode(row: readonly Election[]): Episode {
     const { noun } = this.texts;
     const all = row.flatMap(({ candidacies }) => candidacies).sort((a, b) => a.from - b.from);
-    const [first, last] = [all[0] as Candidacy, all.at(-1) as Candidacy];
+    const first = all[0] as Candidacy;
     const nodes = nodesOf(all);
     const numbers = `${noun}s ${row[0]?.number} to ${row.at(-1)?.number}`;
     const who = counted("node", nodes);
@@ -189,22 +201,35 @@ class ElectionTeller {
     const title = isAlone
       ? `${who} is cut off and stands ${all.length} times`
       : `${who} ${stands} ${all.length} times and never ${wins}`;
-    const again =
-      nodes.length === 1
-        ? "It stands again whenever its election timer runs out"
-        : "They stand whenever their election timers run out";
+    const firsts = all.filter((one) => one === all.find(({ node }) => node === one.node));
+    const others = firsts.slice(TOLD);
+    const passages = firsts.slice(0, TOLD).flatMap((one) => {
+      const isEndTold = one.end === "run over" || one === all.at(-1);
+      return isEndTold ? [this.beginOf(one)] : [this.beginOf(one), this.endOf(one)];
+    });
+    if (others[0] !== undefined) {
+      const { from } = others[0];
+      passages.push([
+        from,
+        `From tick ${from} on, ${does(nodesOf(others), ["stands", "stand"]).toLowerCase()} too.`,
+      ]);
+    }
+    if (all.length > firsts.length) {
+      const again = all.filter((one) => !firsts.includes(one));
+      const { from } = again.at(-1) as Candidacy;
+      const stand = does(nodesOf(again), [
+        "stands again when its timer runs",
+        "stand again when their timers run",
+      ]);
+      passages.push([from, `${stand} out, the last time in tick ${from}.`]);
+    }
     return {
       kind: "election",
       from: first.from,
-      until: endOf(all),
+      until: untilOf(all),
       nodes,
       title: `${capital(numbers)}: ${title}`,
-      sentences: [
-        ...first.why,
-        ...this.outcomeOf(first),
-        `${again}, the last time in tick ${last.from}.`,
-        ...this.endInWords(all),
-      ],
+      ...inOrder([...passages, this.endOfAll(all)]),
     };
   }
 
@@ -216,49 +241,54 @@ class ElectionTeller {
   }
 
   /** How the last of failed candidacies end: earlier ones end because the node begins the next one. */
-  private endInWords(all: readonly Candidacy[]): string[] {
+  private endOfAll(all: readonly Candidacy[]): Passage {
     const open = all.filter(({ end }) => end === "run over");
-    const last = all.at(-1) as Candidacy;
-    if (open.length === 0) return last.end === "timer" ? [] : this.outcomeOf(last).slice(-1);
+    if (open[0] === undefined) return this.endOf(all.at(-1) as Candidacy);
     const stand = open.length === 1 ? "stands" : "stand";
-    return [`When the run ends, ${counted("node", nodesOf(open))} still ${stand} for election.`];
+    const who = counted("node", nodesOf(open));
+    return [open[0].until - 1, `When the run ends, ${who} still ${stand} for election.`];
   }
 
-  private outcomeOf(candidacy: Candidacy): string[] {
-    const { node, number, until, supporters, lostRequests, end, told } = candidacy;
-    const { noun, support, supports } = this.texts;
+  /** Why a node stands, and the answers that it gets. */
+  private beginOf(candidacy: Candidacy): Passage {
+    const { node, from, until, why, supporters, lostRequests, end, told } = candidacy;
+    const { support, supports } = this.texts;
     const { nodes } = this.context;
-    if (end === "won") {
-      const leads = `leads from tick ${until} on`;
-      if (nodes === 1) return [`Its own ${support} is a majority, and it ${leads}.`];
-      const has = `${1 + supporters.length} of ${nodes} ${support}s`;
-      return [
-        `${does(supporters, supports)}. Node ${node} now has ${has}, including its own, so it ${leads}.`,
-      ];
-    }
+    if (end === "won")
+      return [from, ...why, ...(nodes > 1 ? [`${does(supporters, supports)}.`] : [])];
     // If a refusal ends the candidacy, the sentence about the end mentions it.
     const refusals = candidacy.refusals.filter(
       (one) => one.isLost || one.node !== told?.from || one.tick !== until,
     );
     const sentences = this.answersTo({ ...candidacy, refusals });
-    if (end === "stepped down") {
-      const what =
-        told === null
-          ? "gives up"
-          : told.number === number
-            ? `hears that node ${told.from} leads ${noun} ${number}, and follows it`
-            : `learns of ${noun} ${told.number} from node ${told.from}, and gives up`;
-      return [...sentences, `In tick ${until} node ${node} ${what}.`];
-    }
-    if (lostRequests < nodes - 1) {
+    if (end !== "stepped down" && lostRequests < nodes - 1) {
       const own = 1 + supporters.length;
       const has = own === 1 ? `only its own ${support}` : `${own} ${support}s with its own`;
       sentences.push(`Node ${node} has ${has}, and needs ${Math.floor(nodes / 2) + 1}.`);
     }
-    if (end === "run over") {
-      sentences.push(`When the run ends, node ${node} still stands for election.`);
+    return [from, ...why, ...sentences];
+  }
+
+  /** How a candidacy ends. Has no sentence if the node only begins its next one. */
+  private endOf(candidacy: Candidacy): Passage {
+    const { node, number, until, supporters, end, told } = candidacy;
+    const { noun, support } = this.texts;
+    const { nodes } = this.context;
+    if (end === "timer") return [until];
+    if (end === "run over") return this.endOfAll([candidacy]);
+    if (end === "won") {
+      const leads = `leads from tick ${until} on`;
+      if (nodes === 1) return [until, `Its own ${support} is a majority, and it ${leads}.`];
+      const has = `${1 + supporters.length} of ${nodes} ${support}s`;
+      return [until, `Node ${node} now has ${has}, including its own, so it ${leads}.`];
     }
-    return sentences;
+    const what =
+      told === null
+        ? "gives up"
+        : told.number === number
+          ? `hears that node ${told.from} leads ${noun} ${number}, and follows it`
+          : `learns of ${noun} ${told.number} from node ${told.from}, and gives up`;
+    return [until, `In tick ${until} node ${node} ${what}.`];
   }
 
   /** Describes the answers to a candidate that doesn't win. */
@@ -313,7 +343,7 @@ function nodesOf(candidacies: readonly Candidacy[]): number[] {
 }
 
 /** The first tick after these candidacies. The tick in which a node steps down belongs to them. */
-function endOf(candidacies: readonly Candidacy[]): number {
+function untilOf(candidacies: readonly Candidacy[]): number {
   return Math.max(
     ...candidacies.map(({ until, end }) => (end === "stepped down" ? until + 1 : until)),
   );

@@ -1,4 +1,4 @@
-import { listed, named } from "../parts/narration.ts";
+import { listed, named, type Passage } from "../parts/narration.ts";
 
 /** A command that a leader has proposed and not committed yet. */
 interface OpenProposal {
@@ -85,21 +85,29 @@ export class EntryFates {
     taken.push({ kind: "committed", ...fate, by });
   }
 
-  /** Sentences on the commands that a leader has proposed and not committed, in their order. Asked when the run is over. */
-  sentencesOf(commands: readonly string[], dropping: Dropping = ["drops", "drop"]): string[] {
-    return grouped(commands.map((command) => this.fateOf(command))).map((group) =>
+  /** Sentences on the commands that a leader has proposed and not committed, in their order. `end` is the last tick of the run. */
+  passagesOf(
+    commands: readonly string[],
+    end: number,
+    dropping: Dropping = ["drops", "drop"],
+  ): Passage[] {
+    return grouped(commands.map((command) => this.fateOf(command))).map((group) => [
+      group[0].kind === "open" ? end : beginOf(group),
       fateInWords(group, dropping),
-    );
+    ]);
   }
 
-  /** Lists the commands of other leaders that a node commits in the ticks `from` to `until`: `cmd-0, which node 1 had proposed, in tick 504.` */
-  takenBy(node: number, from: number, until: number): string[] {
+  /** Tells the commands of other leaders that a node commits in the ticks `from` to `until`. */
+  takenBy(node: number, from: number, until: number): Passage[] {
     const taken =
       this.taken.get(node)?.filter((one) => from <= one.from && one.from <= until) ?? [];
     const byProposer = Map.groupBy(taken, ({ by }) => by);
     return [...byProposer].flatMap(([by, own]) =>
       grouped(own).map(
-        (group) => `${namesOf(group)}, which node ${by} had proposed, ${whenOf(group)}.`,
+        (group): Passage => [
+          beginOf(group),
+          `Node ${node} commits ${namesOf(group)}, which node ${by} had proposed, ${whenOf(group)}.`,
+        ],
       ),
     );
   }
@@ -139,8 +147,10 @@ function namesOf(group: Group): string {
   return names.length < 3 ? listed(names) : `${names[0]} to ${names.at(-1)}`;
 }
 
+const beginOf = (group: Group): number => Math.min(...group.map((fate) => fate.from));
+
 function whenOf(group: Group): string {
-  const from = Math.min(...group.map((fate) => fate.from));
+  const from = beginOf(group);
   const until = Math.max(...group.map((fate) => fate.until));
   return from === until ? `in tick ${from}` : `in ticks ${from} to ${until}`;
 }

@@ -1,5 +1,5 @@
 import type { LogEntry } from "../parts/log_entry.ts";
-import { type LogReader, listed, named, spanned } from "../parts/narration.ts";
+import { type LogReader, listed, named, type Passage, spanned } from "../parts/narration.ts";
 import type { LinkCuts } from "./cuts.ts";
 
 /** Logs may be very long, so they are only compared this many entries back. */
@@ -17,8 +17,14 @@ export class Stragglers {
     this.cuts = cuts;
   }
 
-  /** Words for each group of them, which continue a sentence. A cut of their link to the leader in one of `ticks` is named. */
-  of(leader: number, command: string, ticks: readonly number[]): string[] {
+  /** Tells each group of them `when` a leadership ends, and a cut of their link to the leader in one of `ticks`. */
+  of(
+    leader: number,
+    command: string,
+    ticks: readonly number[],
+    led: { from: number; until: number },
+    when: string,
+  ): Passage[] {
     const { log, cuts } = this;
     const entry = firstOf(log(leader, null), (one) => one.command === command);
     if (entry === undefined) return [];
@@ -27,23 +33,30 @@ export class Stragglers {
       for (const tick of ticks) {
         const [to, from] = [cuts.at(leader, node, tick), cuts.at(node, leader, tick)];
         const cut = to ?? from;
-        if (cut) return { isTo: to !== null, when: spanned("tick", cut.from, cut.until) };
+        if (cut) return { isTo: to !== null, from: Math.max(cut.from, led.from), until: cut.until };
       }
       return null;
     };
     const groups = Map.groupBy(behind, (node) =>
       JSON.stringify([cutOf(node), this.lacked(node, leader, entry)]),
     );
-    return [...groups.values()].map((own) => {
+    return [...groups.values()].flatMap((own): Passage[] => {
       const [node = -1] = own;
       const [isOne, cut] = [own.length === 1, cutOf(node)];
       const lack = `${isOne ? "it lacks" : "they lack"} ${this.lacked(node, leader, entry)}`;
-      const who = `${named("node", own)} ${isOne ? "is" : "are"} behind: ${lack}.`;
-      if (cut === null) return who;
-      const [its, it] = isOne ? ["Its", "it"] : ["Their", "them"];
-      const what = cut.isTo ? `The leader's messages to ${it}` : `${its} answers`;
-      const link = cut.isTo ? `${leader} → ${node}` : `${node} → ${leader}`;
-      return `${who} ${what} are lost in ${cut.when}: ${isOne ? `the link ${link} is` : "the links are"} cut.`;
+      const who = named("node", own);
+      const end: Passage = [
+        led.until - 1,
+        `${when}, ${who} ${isOne ? "is" : "are"} behind: ${lack}.`,
+      ];
+      if (cut === null) return [end];
+      const { isTo, from, until } = cut;
+      const span =
+        until < led.until ? `In ${spanned("tick", from, until)}` : `From tick ${from} on`;
+      const what = isTo ? `the leader's messages to ${who}` : `the answers of ${who}`;
+      const link = isTo ? `${leader} → ${node}` : `${node} → ${leader}`;
+      const links = isOne ? `the link ${link} is` : "the links are";
+      return [[from, `${span}, ${what} are lost: ${links} cut.`], end];
     });
   }
 

@@ -14,6 +14,20 @@ export interface Episode {
   readonly title: string;
   /** What happens in it and why, each a whole sentence that is true of the run. */
   readonly sentences: readonly string[];
+  /** By sentence: the step that it is about, in ascending order. It may be outside the episode. */
+  readonly steps?: readonly number[];
+}
+
+/** A step, and sentences about it that must stay together. */
+export type Passage = readonly [step: number, ...sentences: string[]];
+
+/** The sentences of an episode in the order of time. */
+export function inOrder(passages: readonly Passage[]): Pick<Episode, "sentences" | "steps"> {
+  const sorted = passages.toSorted(([a], [b]) => a - b);
+  return {
+    sentences: sorted.flatMap(([, ...sentences]) => sentences),
+    steps: sorted.flatMap(([step, ...sentences]) => sentences.map(() => step)),
+  };
 }
 
 /** By row of the lab's scope: the values of its columns. */

@@ -1,6 +1,14 @@
 import type { ElectionContext, ElectionListener } from "../cluster/cluster_narration.ts";
 import { isMessage, isTimer, type MessageArrival, type RunEvent } from "../parts/events.ts";
-import { capital, counted, type Episode, listed, type Rows } from "../parts/narration.ts";
+import {
+  capital,
+  counted,
+  type Episode,
+  inOrder,
+  listed,
+  type Passage,
+  type Rows,
+} from "../parts/narration.ts";
 
 /** A node looks for a leader in the ticks from <= tick < until. */
 interface Search {
@@ -173,12 +181,13 @@ export class LeaderSearches implements ElectionListener {
     const { nodes } = this.context;
     const votes = voters.length === 1 ? "votes" : "vote";
     const leads = `${leadsIn({ isAccepted })} epoch ${epoch} from tick ${tick} on`;
-    const sentences = [
-      ...reasonsOf(searches, nodes),
+    const sentences =
       nodes === 1
-        ? `Its own vote is a majority: it ${leads}.`
-        : `${capital(counted("node", voters))} ${votes} for node ${node}. Node ${node} now has ${1 + voters.length} of ${nodes} votes, including its own, so it ${leads}.`,
-    ];
+        ? [`Its own vote is a majority: it ${leads}.`]
+        : [
+            `${capital(counted("node", voters))} ${votes} for node ${node}.`,
+            `Node ${node} now has ${1 + voters.length} of ${nodes} votes, including its own, so it ${leads}.`,
+          ];
     if (!isAccepted) sentences.push(`No majority accepts epoch ${epoch}.`);
     return {
       kind: "election",
@@ -186,7 +195,7 @@ export class LeaderSearches implements ElectionListener {
       until: tick + 1,
       nodes: [...new Set([node, ...searches.map((one) => one.node)])].sort((a, b) => a - b),
       title: `Epoch ${epoch}: node ${node} is elected${isAccepted ? "" : ", but no majority accepts the epoch"}`,
-      sentences,
+      ...inOrder([...reasonsOf(searches, nodes), [tick, ...sentences]]),
     };
   }
 
@@ -199,28 +208,33 @@ export class LeaderSearches implements ElectionListener {
     const [only] = nodes as [number];
     const isOne = nodes.length === 1;
     const who = counted("node", nodes);
-    const sentences = reasonsOf(searches, this.context.nodes);
+    const passages = reasonsOf(searches, this.context.nodes);
     const looks = `${capital(who)} ${isOne ? "looks" : "look"} for a leader`;
     const about = { kind: "election", from, nodes };
     if (isOpen) {
       const title = `${looks} and ${isOne ? "finds" : "find"} none`;
-      sentences.push(`When the run ends, ${who} still ${isOne ? "looks" : "look"} for a leader.`);
-      return { ...about, until: last, title, sentences };
+      passages.push([
+        last - 1,
+        `When the run ends, ${who} still ${isOne ? "looks" : "look"} for a leader.`,
+      ]);
+      return { ...about, until: last, title, ...inOrder(passages) };
     }
     const back = isOne ? this.context.cuts.backAt(only, from, last + 1) : null;
-    if (back !== null) sentences.push(`From tick ${back} on none of its links is cut.`);
+    if (back !== null)
+      passages.push([Math.max(from, back), `From tick ${back} on none of its links is cut.`]);
     const leaders = this.victories.filter(({ tick, until }) => tick <= last && last < until);
     const follows = `In tick ${last} ${isOne ? "it follows" : "they follow"}`;
     const lead = leaders.map((one) => `node ${one.node} ${leadsIn(one)} epoch ${one.epoch}`);
-    sentences.push(
+    passages.push([
+      last,
       lead.length === 0
         ? `${follows} another node, but nobody leads yet.`
         : `${follows} again: ${listed(lead)}.`,
-    );
+    ]);
     const found =
       leaders.length === 1 ? ` and ${isOne ? "finds" : "find"} node ${leaders[0]?.node}` : "";
     const title = `${looks}${back === null ? found : " until its links are back"}`;
-    return { ...about, until: last + 1, title, sentences };
+    return { ...about, until: last + 1, title, ...inOrder(passages) };
   }
 }
 
@@ -229,24 +243,24 @@ function leadsIn({ isAccepted }: Pick<Victory, "isAccepted">): string {
 }
 
 /** Says why the first node looks for a leader, and when the others join. */
-function reasonsOf(searches: readonly Search[], nodes: number): string[] {
-  const inOrder = searches.toSorted((a, b) => a.from - b.from);
-  const first = inOrder.find(({ why }) => why.length > 0);
-  const sentences: string[] = [];
-  const always = inOrder.filter(({ why }) => why.length === 0).map(({ node }) => node);
+function reasonsOf(searches: readonly Search[], nodes: number): Passage[] {
+  const sorted = searches.toSorted((a, b) => a.from - b.from);
+  const first = sorted.find(({ why }) => why.length > 0);
+  const passages: Passage[] = [];
+  const always = sorted.filter(({ why }) => why.length === 0).map(({ node }) => node);
   if (always.length > 0) {
     const isAll = always.length === nodes && nodes > 1;
     const who = isAll ? "all nodes" : counted("node", always);
     const look = always.length === 1 ? "looks" : "look";
-    sentences.push(`${capital(who)} ${look} for a leader from the start.`);
+    passages.push([0, `${capital(who)} ${look} for a leader from the start.`]);
   }
-  if (first !== undefined) sentences.push(...first.why);
-  const others = inOrder.filter((one) => one !== first && one.why.length > 0);
-  if (others.length === 0) return sentences;
+  if (first !== undefined) passages.push([first.from, ...first.why]);
+  const others = sorted.filter((one) => one !== first && one.why.length > 0);
+  if (others[0] === undefined) return passages;
   const shown = others.slice(0, NAMED).map(({ node, from }) => `node ${node} in tick ${from}`);
   if (others.length > NAMED) shown.push(`${others.length - NAMED} more`);
   const does = others.length === 1 ? "does" : "do";
-  return [...sentences, `${capital(listed(shown))} ${does} the same.`];
+  return [...passages, [others[0].from, `${capital(listed(shown))} ${does} the same.`]];
 }
 
 /** Groups searches that end at about the same time. */
