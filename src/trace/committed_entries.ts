@@ -43,24 +43,19 @@ type Row = readonly ScopeValue[];
 /** How many entries to search for those that can't be committed yet. */
 const WAITING = 100;
 
-/** For example `node 1 knows that 2 of 3 nodes have`, for the leader `node`. More nodes may have the entry. */
+/** For example `by node 1's count, 2 of 3 nodes have`. More nodes may have the entry, and with a bug also fewer. */
 export function holdersInWords(
   run: Run,
   { scope }: Lab,
   node: number,
   entry: string,
   least = "",
-  knows = `${scope.row_name} ${node} knows that `,
 ): string {
-  const count = run.holders?.(node, entry);
-  if (count === undefined)
-    return `by ${scope.row_name} ${node}'s count, enough ${scope.row_name}s have`;
-  const nodes = run.scope().length;
+  const [count, nodes] = [run.holders?.(node, entry), run.scope().length];
+  // Without messages, a leader sees the other logs.
+  const whose = scope.message_types.length === 0 ? "" : `by ${scope.row_name} ${node}'s count, `;
+  if (count === undefined) return `${whose}enough ${scope.row_name}s have`;
   const all = `${nodes} ${scope.row_name}${nodes === 1 ? "" : "s"}`;
-  const own = entryAt(run, node, entry)?.command;
-  const real = [...run.scope().keys()].filter((id) => entryAt(run, id, entry)?.command === own);
-  const sure = count === nodes || least ? "" : knows;
-  const whose = real.length < count ? `by ${scope.row_name} ${node}'s count, ` : sure;
   return `${whose}${least}${count} of ${all} ${count === 1 ? "has" : "have"}`;
 }
 
@@ -84,10 +79,10 @@ export function waitingEntries(run: Run, lab: Lab, node: number, row: Row): Entr
 export function waitingInWords(run: Run, lab: Lab, node: number, range: EntryRange): string | null {
   const names = entryNames(run, node, range);
   if (names === null) return null;
-  const have = `${holdersInWords(run, lab, node, range.last, "", "")} ${names.text}`;
+  const have = `${holdersInWords(run, lab, node, range.last)} ${names.text}`;
   const they = names.isOne ? "it is" : "they are";
   const { row_name, reign } = lab.scope;
-  return `${capital(row_name)} ${node} knows that ${have}, but can't commit ${them(names)} yet: ${they} ${ofTerms(run, lab, node, range)}, and a leader counts only entries of its own ${reign?.word}`;
+  return `${capital(have)}, but ${row_name} ${node} can't commit ${them(names)} yet: ${they} ${ofTerms(run, lab, node, range)}, and a leader counts only entries of its own ${reign?.word}`;
 }
 
 /** Says what a leader has just committed, and why. Sentences without the last full stop. */

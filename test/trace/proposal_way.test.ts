@@ -39,7 +39,7 @@ test("a command can be followed from its proposal to the commit on each node", (
 test("an entry of an older term waits for one of the new leader's own", () => {
   const query = cutOff(1).replaceAll("330,669", "243,1000");
   expect(wayOf("raft", query, "1").slice(2, 4)).toEqual([
-    "477 Node 2 knows that 2 of 3 nodes have cmd-0, but can't commit it yet: it is of term 1, and a leader counts only entries of its own term",
+    "477 By node 2's count, 2 of 3 nodes have cmd-0, but node 2 can't commit it yet: it is of term 1, and a leader counts only entries of its own term",
     "504 node 2 commits cmd-0, of term 1, together with cmd-2, of its own term",
   ]);
 });

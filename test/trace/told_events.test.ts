@@ -18,12 +18,12 @@ test("a run is told without repetitions", () => {
     "239 Node 0's vote from tick 237 reaches node 1.",
     "239 Node 1 is elected in term 1 with 2 of 3 votes.",
     "240 Node 1 proposes cmd-0 at index 1, in term 1.",
-    "240 Node 1 tells all others that it leads term 1.",
+    "240 Node 1 sends all others a heartbeat as the leader of term 1.",
     "241 Node 2's vote from tick 238 reaches node 1.",
     "242 Node 1 sends all others cmd-0.",
-    "244 Node 0 tells node 1 that it has cmd-0. cmd-0 is committed: node 1 knows that 2 of 3 nodes have it.",
+    "244 Node 0 tells node 1 that it has cmd-0. cmd-0 is committed: by node 1's count, 2 of 3 nodes have it.",
     "244 Node 2 tells node 1 that it has cmd-0.",
-    "290 Node 1 tells all others that it leads term 1, and that it has committed cmd-0.",
+    "290 Node 1 sends all others a heartbeat as the leader of term 1, with word that it has committed cmd-0.",
   ]);
 });
 
@@ -52,11 +52,11 @@ describe("each change belongs to the event that causes it", () => {
   test("with two events in a tick, and with a later arrival", () => {
     expect(toldIn("raft", THREE_NODES, 240, 245)).toEqual([
       ["Node 1 proposes cmd-0 at index 1, in term 1.", "Node 1: log_len 0 → 1, last_term 0 → 1"],
-      ["Node 1 tells all others that it leads term 1.", ""],
+      ["Node 1 sends all others a heartbeat as the leader of term 1.", ""],
       ["Node 2's vote from tick 238 reaches node 1.", ""],
       ["Node 1 sends all others cmd-0.", "Nodes 0 and 2: log_len 0 → 1, last_term 0 → 1"],
       [
-        "Node 0 tells node 1 that it has cmd-0. cmd-0 is committed: node 1 knows that 2 of 3 nodes have it.",
+        "Node 0 tells node 1 that it has cmd-0. cmd-0 is committed: by node 1's count, 2 of 3 nodes have it.",
         "Node 1: commit_index 0 → 1",
       ],
       ["Node 2 tells node 1 that it has cmd-0.", ""],
@@ -72,7 +72,7 @@ describe("each change belongs to the event that causes it", () => {
   test("in paxos to an Accept, not to the Heartbeat before it", () => {
     expect(toldIn("paxos", THREE_NODES, 241, 243)).toEqual([
       ["Node 1 proposes val-0 for slot 0.", "Node 1: accepts_len 0 → 1"],
-      ["Node 1 tells all others that it leads under ballot 1.1.", ""],
+      ["Node 1 sends all others a heartbeat as the leader of ballot 1.1.", ""],
       ["Node 2's promise from tick 238 reaches node 1.", ""],
       ["Node 1 asks all others to accept val-0 in slot 0.", "Nodes 0 and 2: accepts_len 0 → 1"],
     ]);
@@ -107,8 +107,8 @@ test("a returning leader learns of the new term and loses its uncommitted entrie
 test("a leader says why it can't commit an older leader's entry yet, and with which one it does", () => {
   const told = toldIn("raft", `${THREE_NODES}&outage=${cutOff(1, 243, 1000)}`, 477, 505);
   expect([told[0]?.[0], told.at(-1)?.[0]]).toEqual([
-    "Node 0 tells node 2 that it has cmd-0. Node 2 knows that 2 of 3 nodes have cmd-0, but can't commit it yet: it is of term 1, and a leader counts only entries of its own term.",
-    "Node 0 tells node 2 that it has cmd-2. cmd-2 is committed: node 2 knows that 2 of 3 nodes have it. With it cmd-0, of term 1, is committed too.",
+    "Node 0 tells node 2 that it has cmd-0. By node 2's count, 2 of 3 nodes have cmd-0, but node 2 can't commit it yet: it is of term 1, and a leader counts only entries of its own term.",
+    "Node 0 tells node 2 that it has cmd-2. cmd-2 is committed: by node 2's count, 2 of 3 nodes have it. With it cmd-0, of term 1, is committed too.",
   ]);
   const { events } = toldEvents(scenarioById(findLab("raft"), "K02"), 1500);
   expect(events[0]?.sentence).toBe(
@@ -125,7 +125,7 @@ test("what a Raft leader can't commit yet is in a majority of the logs, and of a
     const run = scenario.start();
     for (const { step, sentence } of toldEvents(scenario, 0).events) {
       const words = sentence.match(
-        /Node (\d+) knows that (\d+) of \d+ nodes have (\S+), but can't commit it yet: it is of term (\d+)/,
+        /By node (\d+)'s count, (\d+) of \d+ nodes have (\S+), but node \1 can't commit it yet: it is of term (\d+)/,
       );
       if (words === null) continue;
       waiting++;
@@ -256,7 +256,7 @@ test("in ZAB, the events say whom a node follows and why", () => {
     "Node 0 has enough votes for node 1 and follows it now: among equal histories, the highest id wins.",
   );
   expect(sentences).toContain("Node 2 follows node 1, which leads epoch 2.");
-  expect(told).toContainEqual(["Node 1 tells node 2 that it leads epoch 2.", ""]);
+  expect(told).toContainEqual(["Node 1 sends node 2 a heartbeat as the leader of epoch 2.", ""]);
 });
 
 test("a message has the tick of its sending if its sender has changed its state since", () => {
@@ -320,8 +320,8 @@ test.each(["raft", "zab", "paxos"])("%s says correctly how many nodes have an en
     const run = scenario.start();
     for (const { step, sentence } of toldEvents(scenario, 0).events) {
       const words =
-        sentence.match(/(\S+) (?:is|are) committed: (?:node \d+ knows that )?(\d+) of/) ??
-        sentence.match(/decides (\S+) for slot \d+: (?:node \d+ knows that )?(\d+) of/);
+        sentence.match(/(\S+) (?:is|are) committed: (?:by node \d+'s count, )?(\d+) of/) ??
+        sentence.match(/decides (\S+) for slot \d+: by node \d+'s count, (\d+) of/);
       if (words === null) continue;
       const command = words[1] === "no-op" ? "" : words[1];
       while (run.step_index <= step) run.step();

@@ -93,7 +93,7 @@ describe("from the verdict to the run", () => {
         name: "Tick 715, in both runs: Node 0 tells node 1 that it has cmd-24.",
       })
       .waitFor();
-    await right.locator(".does", { hasText: "but can't commit it yet" }).waitFor();
+    await right.locator(".does", { hasText: "can't commit it yet" }).waitFor();
     await wrong.locator(".does", { hasText: "cmd-24 is committed" }).waitFor();
     expect(await page.locator(".differing").allTextContents()).toEqual(
       [24, 25].map((count) => `Node 1 has committed ${count} entries (commit_index).`),

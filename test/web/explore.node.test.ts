@@ -684,7 +684,7 @@ describe("a run", () => {
     await expect.poll(() => timersOf(page)).toBe(0);
     expect(await violations(page)).toEqual([]);
     await page.getByRole("button", { name: "Play" }).click();
-    await caption(page).getByText("Node 0 tells node 2").waitFor();
+    await caption(page).getByText("Node 0 sends node 2 a heartbeat").waitFor();
     await page.getByRole("button", { name: "Pause" }).waitFor();
     expect(await page.locator(".lesson").count()).toBe(0);
     await page.evaluate((to) => location.assign(to), link);
@@ -876,7 +876,7 @@ test("a link opens on its own event, whatever was selected before", async () => 
   await page.waitForFunction(() => location.hash.endsWith("tick=239.1"));
   await page.goto(`${ORACLE}/${run}&tick=239`);
   await says("Node 0's vote from tick 237");
-  await page.getByRole("button", { name: "node 1, Candidate, term 1, 2 of 3 votes" }).waitFor();
+  await page.getByRole("button", { name: "node 1, Candidate, term 1, 2 votes, enough" }).waitFor();
   await page.goto(`${ORACLE}/${run}&tick=239.1`);
   await says("Node 1 is elected");
   await page.getByText("Node 1: role Candidate → Leader, votes 1 → 2").waitFor();

@@ -241,7 +241,7 @@ test("a row of like events is told as one, with the last one's reason and all ch
     story.events.flatMap(({ step, sentence }) => (step === tick ? sentence : []));
   expect(toldIn(1057)).toEqual([
     "4 proposals in a row. The last: Node 1 proposes cmd-78 at index 37, in term 4.",
-    "Node 1 tells node 0 that it leads term 4.",
+    "Node 1 sends node 0 a heartbeat as the leader of term 4.",
   ]);
   expect(toldIn(1059).map((one) => one.slice(0, 24))).toEqual([
     "4 AppendEntries messages",
@@ -301,6 +301,22 @@ test("each refusal of the second lesson names the entry that is missing", () => 
   ]);
 });
 
+test.each([
+  ["raft", 1, 240, "commit cmd-0"],
+  ["paxos", 1, 241, "decide val-1"],
+  ["zab", 2, 300, "commit zab-1"],
+])(
+  "an unplugged leader of %s is said to be unable to commit what it takes",
+  (id, node, from, what) => {
+    const { events, reasons } = lessonIn(id, node, from, 600);
+    const whys = reasons.flatMap((one, i) => (events[i]?.kind === "injected" ? one?.why : []));
+    expect(whys.join()).toContain(
+      `in touch with no other node, so it can't ${what} while that lasts: 2 of the 3 nodes`,
+    );
+    expect(whys.at(-1)).toContain("and only the leader takes");
+  },
+);
+
 test("a candidate's votes are stale once most nodes are in a later term", () => {
   const scenario = scenarioById(findLab("raft"), "K02");
   const timeline = timelineOf(scenario);
@@ -311,7 +327,7 @@ test("a candidate's votes are stale once most nodes are in a later term", () => 
   expect(all.map(({ reign, votes }) => `${reign} ${votes}`.trim())).toEqual([
     "term 4 1 stale vote",
     "term 4",
-    "term 5 1 of 5 votes",
+    "term 5 1 vote, needs 3",
     "term 5",
     "term 5",
   ]);

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { HIDDEN_IN_WORDS } from "../../src/labs/cluster/hidden_in_words.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { bugsOf } from "../../src/labs/parts/bug.ts";
 import { failingOf, isKnownTo } from "../../src/labs/parts/suite.ts";
@@ -26,7 +27,7 @@ describe("the first event that differs", () => {
     [
       "A",
       "heartbeat-no-commit",
-      "Node 1 tells node 0 that it leads term 1, and that it has committed cmd-0.",
+      "Node 1 sends node 0 a heartbeat as the leader of term 1, with word that it has committed cmd-0.",
       "Node 0 has committed 1 entry (commit_index becomes 1).",
       "Node 0 has committed no entry (commit_index stays 0).",
     ],
@@ -42,7 +43,7 @@ describe("the first event that differs", () => {
       "next-index-plus-one",
       "Node 1 proposes cmd-1 at index 2, in term 1.",
       "Node 1 sends node 0 entry 2.",
-      "Node 1 tells node 0 that it leads term 1.",
+      "Node 1 sends node 0 a heartbeat as the leader of term 1.",
     ],
     [
       "A",
@@ -67,8 +68,10 @@ describe("the first event that differs", () => {
     const { said, sides, reason } = await parting("raft", "K03", "commit-any-term");
     expect(said).toEqual([
       "Node 0 tells node 1 that it has cmd-24.",
-      expect.stringMatching(/^Node 1 knows that 4 of 7 nodes have cmd-24, but can't commit it yet/),
-      "cmd-24 is committed: at least 4 of 7 nodes have it, though it is of term 1.",
+      expect.stringMatching(
+        /^By node 1's count, 4 of 7 nodes have cmd-24, but node 1 can't commit it yet/,
+      ),
+      "cmd-24 is committed: by node 1's count, at least 4 of 7 nodes have it, though it is of term 1.",
     ]);
     expect(sides.map(({ values }) => values)).toEqual(
       [24, 25].map((value) => [
@@ -168,7 +171,7 @@ describe("a bug that first changes hidden state", () => {
     const chain = await chainOf("raft", "E", "append-no-reset");
     const told = chain.map(([label, text]) => `${label}: ${text}`);
     expect(told.slice(0, 5)).toEqual([
-      "Tick 244: Node 1 tells node 2 that it leads term 1.",
+      "Tick 244: Node 1 sends node 2 a heartbeat as the leader of term 1.",
       "With the bug: Node 2 doesn't restart its election timer: it still runs until tick 491.",
       expect.stringContaining(
         "Right run: Node 2 restarts its election timer: it now runs until tick 482.",
@@ -178,12 +181,50 @@ describe("a bug that first changes hidden state", () => {
     ]);
   });
 
+  test.each(LABS)("has plain words for each hidden field of $id", ({ scope, timers = [] }) => {
+    const names = (scope.hidden ?? [])
+      .map(({ name }) => name)
+      .filter((name) => name !== timers[0]?.deadline);
+    expect(Object.keys(HIDDEN_IN_WORDS)).toEqual(expect.arrayContaining(names));
+  });
+
+  test("is drawn with the slots that it is about", async () => {
+    const { decisive } = await parting("paxos", "K07", "votes-kept");
+    const [right, wrong] = decisive?.sides ?? [];
+    expect(wrong?.sentence).toBe(
+      "Node 3 counts 2 acceptors for slot 4 and 2 acceptors for slot 5.",
+    );
+    expect(right?.logs[3]?.entries.map(({ id }) => id)).toEqual(["4", "5"]);
+  });
+
+  test("says that an answer is older than the picture", async () => {
+    const { decisive } = await parting("raft", "K03", "match-from-length");
+    expect(decisive?.reason?.why).toMatch(
+      /^Node 2 sent this answer in tick 71\d, and it confirms 25 entries. The picture shows node 2 with 38/,
+    );
+  });
+
+  test("names the vote that only one run counts, and its term", async () => {
+    const { said } = await parting("raft", "T12", "votes-kept-on-election");
+    expect(said[1]).not.toContain("Only in this run");
+    expect(said[2]).toMatch(
+      /Only in this run, node 0 counts a vote from node \d. The last one that it got from node \d is of term 1.$/,
+    );
+  });
+
+  test("gives the lab's rule as the reason for going back by one entry", async () => {
+    const found = await parting("raft", "T21", "reject-jumps-back");
+    expect((found.decisive ?? found).reason?.why).toMatch(
+      /^In this lab, a leader goes back by one/,
+    );
+  });
+
   test("is told with the value that no dump has", async () => {
     const { decisive } = await parting("paxos", "A", "drop-when-leaderless");
     expect([decisive?.step, ...(decisive?.sides ?? []).map(({ sentence }) => sentence)]).toEqual([
       166,
-      "Node 1's hidden field waiting becomes 1.",
-      "Node 1's hidden field waiting stays 0.",
+      "Node 1 is in a cluster with 1 command waiting for a leader (waiting becomes 1).",
+      "Node 1 is in a cluster with no command waiting for a leader (waiting stays 0).",
     ]);
   });
 });
@@ -464,7 +505,7 @@ describe("the mechanism of a bug", () => {
   test("says that a message is refused if its timer depends on that", async () => {
     const { decisive } = await parting("raft", "T09", "refused-append-no-reset");
     expect(decisive?.cause).toBe(
-      "Node 4 tells node 3 that it leads term 3. Node 3 refuses node 4's message, because their logs don't match: node 3 lacks entry 2 of term 1. Node 3's answer will be lost: the link 3 → 4 is cut.",
+      "Node 4 sends node 3 a heartbeat as the leader of term 3. Node 3 refuses node 4's message, because their logs don't match: node 3 lacks entry 2 of term 1. Node 3's answer will be lost: the link 3 → 4 is cut.",
     );
     expect(decisive?.sides[1].lost).toEqual([decisive?.sides[1].messages[0]?.seq]);
     expect(decisive?.sides.map(({ values }) => values[0])).toMatchObject([
@@ -491,7 +532,7 @@ describe("the mechanism of a bug", () => {
   test("has the copies that a leader knows of, if only one run commits", async () => {
     const { sides } = await parting("raft", "E", "commit-excludes-leader");
     expect(sides[1].sentence).toBe(
-      "Node 1 knows that 2 of 3 nodes have cmd-0, itself included. That is a quorum, but it doesn't commit it.",
+      "By node 1's count, 2 of 3 nodes have cmd-0, itself included. That is a quorum, but it doesn't commit it.",
     );
   });
 
@@ -499,7 +540,7 @@ describe("the mechanism of a bug", () => {
     const { later, sides } = await parting("raft", "K03", "vote-kept-on-new-term");
     expect(sides[1].sentence).toMatch(/enters term 2, but still has given its vote to node 0/);
     expect(later.map(({ sentence }) => sentence).join()).toMatch(
-      /is elected in term \d with 4 of 7 votes. With the bug, it has only [123] of 7 votes then/,
+      /is elected in term \d with 4 of 7 votes. With the bug, it has only [123] of the 4 votes that it needs/,
     );
   });
 

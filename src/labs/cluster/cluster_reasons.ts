@@ -10,9 +10,34 @@ export const LOST: EventReason = [
   "A message that would arrive on a cut link is lost.",
 ];
 
-/** Why a leader must know how much each follower has confirmed. */
-export const CONFIRMED =
-  "The leader uses this value to decide what to commit. If it is too high, the leader counts copies that may not exist; if too low, it commits late.";
+/** Why a leader notes only what a follower has confirmed. `column` has the follower's own value, and `words` describe such a value. */
+export function confirmedOnly(
+  { cause, all }: EventFacts,
+  column: string,
+  confirmed: number | string | undefined,
+  words: (value: number | string) => string,
+): string {
+  const risk =
+    "A leader that notes too much counts copies that may not exist, and one that notes too little commits late.";
+  const own = all[cause?.from ?? -1]?.[column];
+  if (cause === null || confirmed === undefined || own === undefined || own === confirmed)
+    return `The leader uses this value to decide what to commit. ${risk}`;
+  return `Node ${cause.from} sent this answer in tick ${cause.sent}, and it confirms ${words(confirmed)}. The picture shows node ${cause.from} with ${words(own)}, but a leader can't see a follower's log: it only has the answers. ${risk}`;
+}
+
+/** Why a leader takes a client's command, and why it can't commit it if it reaches no quorum. */
+export function taken(
+  known: EventFacts,
+  command: string,
+  nouns = "commands",
+  commit = "commit",
+): string {
+  const { node, all, reached = all.length } = known;
+  if (2 * reached > all.length)
+    return `A client sent ${command}, and only the leader takes ${nouns}.`;
+  const others = reached === 1 ? "no other node" : `only ${reached - 1} of the others`;
+  return `A client sent ${command}, and node ${node} takes it because it still leads. But it is in touch with ${others}, so it can't ${commit} ${command} while that lasts: ${quorumOf(known)} must confirm it.`;
+}
 
 /** `2 of the 3 nodes`. */
 export function quorumOf({ all }: EventFacts): string {

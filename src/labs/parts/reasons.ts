@@ -18,6 +18,8 @@ export interface EventFacts {
   readonly all: readonly NodeValues[];
   /** If it replaces entries: the first of them, and the entry that takes its place. */
   readonly conflict?: readonly (LogEntry | undefined)[];
+  /** How many nodes it can exchange messages with, itself included. Only known in the story of one run. */
+  readonly reached?: number;
   /** All logs before it acts. Only known where two runs are compared. */
   readonly logs?: readonly (readonly LogEntry[])[] | undefined;
 }

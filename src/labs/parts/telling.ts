@@ -51,7 +51,7 @@ export interface ClusterView {
   readonly isRight: boolean;
   /** A node's row of the lab's scope as the event happens. */
   row(node: number): Row;
-  /** How many nodes have an entry of a leader's log, as far as the leader knows: `node 1 knows that 2 of 3 nodes have`. */
+  /** How many nodes have an entry of a leader's log, as far as the leader knows: `by node 1's count, 2 of 3 nodes have`. */
   holders(leader: number, entry: string): string;
 }
 
@@ -98,7 +98,12 @@ export interface Telling {
   /** The column of the scope that says how far a node has committed. */
   readonly committed?: string;
   /** `word` is "votes" or "promises". `of` lists the nodes that gave one to this node, such as `0 2`; it is empty for a follower. */
-  readonly support?: { readonly word: string; of(node: number, row: Row, hidden: Row): string };
+  readonly support?: {
+    readonly word: string;
+    of(node: number, row: Row, hidden: Row): string;
+    /** The term or ballot in which a message gives one; null of other messages. */
+    givenIn?(message: MessageArrival): string | null;
+  };
   /** The entries of the sender's log that a message is about, if it still has them. */
   about?(message: MessageArrival, sender: Row, receiver: Row): readonly EntryRange[];
   /** The ids of the entries that the reason for an event is about, the most important first. No log needs to have them. */

@@ -5,6 +5,7 @@ import {
   quorumOf,
   RESTARTS,
   TIMING,
+  taken,
   unheard,
   unrestarted,
 } from "../cluster/cluster_reasons.ts";
@@ -89,8 +90,7 @@ export const reasons: Reasons = {
     REFUSES,
   ],
   injected: [
-    ({ event }) =>
-      `A client sent ${partsOf<{ value: string }>(event).value}, and only the leader takes values.`,
+    (known) => taken(known, partsOf<{ value: string }>(known.event).value, "values", "decide"),
     "The leader proposes each new value for the next free slot.",
   ],
   filled: [

@@ -64,6 +64,8 @@ export const telling: Telling = {
   support: {
     word: "promises",
     of: (_, [role], own) => (role === "Follower" ? "" : String(own[PROMISES])),
+    givenIn: ({ type, contents }) =>
+      type === "Promise" ? ballotText(contents["ballot"] as Ballot) : null,
   },
   carried: {
     type: "Promise",
@@ -105,7 +107,7 @@ export const telling: Telling = {
       case "Decided":
         return `tells ${to} that ${shown(value)} is decided for slot ${slot}`;
       case "Heartbeat":
-        return `tells ${to} that it leads under ballot ${ballotText(ballot)}`;
+        return `sends ${to} a heartbeat as the leader of ballot ${ballotText(ballot)}`;
       case "CatchUp":
         return `asks ${to} for the decisions from slot ${contents["first_unlearned"]} on`;
       default:

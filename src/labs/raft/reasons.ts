@@ -1,11 +1,12 @@
 import {
-  CONFIRMED,
+  confirmedOnly,
   LOST,
   nodesIn,
   putOff,
   quorumOf,
   RESTARTS,
   TIMING,
+  taken,
   unheard,
   unrestarted,
 } from "../cluster/cluster_reasons.ts";
@@ -137,8 +138,7 @@ export const reasons: Reasons = {
     "A candidate with the votes of a quorum leads the term.",
   ],
   injected: [
-    ({ event }) =>
-      `A client sent ${partsOf<{ payload: string }>(event).payload}, and only the leader takes commands.`,
+    (known) => taken(known, partsOf<{ payload: string }>(known.event).payload),
     "The leader appends each command to its log, and sends it to all others.",
   ],
   no_op: [
@@ -148,8 +148,8 @@ export const reasons: Reasons = {
   ],
   "AppendEntries replaces": [
     (known) => {
-      const [own, taken] = known.conflict ?? [];
-      return `Node ${known.node}'s entry ${own?.id} was of term ${own?.reign}, but the leader's is of term ${taken?.reign}, so it drops its log from there on. That is safe: a leader has every entry that was committed before its term.`;
+      const [own, other] = known.conflict ?? [];
+      return `Node ${known.node}'s entry ${own?.id} was of term ${own?.reign}, but the leader's is of term ${other?.reign}, so it drops its log from there on. That is safe: a leader has every entry that was committed before its term.`;
     },
     DROPS,
     "receiver",
@@ -283,7 +283,10 @@ export const reasons: Reasons = {
     "A candidate counts only the votes that it is granted in its current term, beginning with its own.",
   ],
   "differs match_index": [
-    CONFIRMED,
+    (known) => {
+      const { ok, match } = partsOf<{ ok?: boolean; match: number }>(known.cause);
+      return confirmedOnly(known, "log_len", ok ? match : undefined, counted);
+    },
     "A leader notes for each follower the most entries that this follower has confirmed in its term, and nothing else.",
   ],
   "differs AppendEntries.commit_index": [
@@ -307,7 +310,7 @@ export const reasons: Reasons = {
         return `Node ${node} assumes that all have its log when it is elected, and only their answers change that.`;
       return ok
         ? `Node ${node} sends all that node ${from} hasn't confirmed, and this answer confirms ${counted(match)}. Here next_index counts entries: it is one less than nextIndex in the Raft paper.`
-        : `Node ${node} doesn't know where node ${from}'s log begins to differ, so it goes back by one entry.`;
+        : `In this lab, a leader goes back by one entry after each refusal, whatever log length node ${from} reports. A longer jump can be safe too, but gives another run.`;
     },
     SENDS,
   ],

@@ -142,6 +142,7 @@ export const telling: Telling = {
   support: {
     word: "votes",
     of: (_, [role], own) => (role === "Follower" ? "" : String(own[VOTERS])),
+    givenIn: ({ contents }) => (contents["granted"] === true ? String(contents["term"]) : null),
   },
   request: "RequestVote",
   wrongly(decided, changes) {
@@ -170,8 +171,8 @@ export const telling: Telling = {
       case "AppendEntries": {
         const committed = commands[entries === 0 ? 0 : 1] ?? null;
         if (entries === 0) {
-          const news = committed === null ? "" : `, and that it has committed ${committed}`;
-          return `tells ${to} that it leads term ${term}${news}`;
+          const news = committed === null ? "" : `, with word that it has committed ${committed}`;
+          return `sends ${to} a heartbeat as the leader of term ${term}${news}`;
         }
         const { index } = contents["prev"] as { index: number };
         const last = index + (entries as number);

@@ -1,10 +1,11 @@
 import {
-  CONFIRMED,
+  confirmedOnly,
   LOST,
   nodesIn,
   putOff,
   quorumOf,
   TIMING,
+  taken,
   unheard,
 } from "../cluster/cluster_reasons.ts";
 import { type EventFacts, type EventReason, partsOf, type Reasons } from "../parts/reasons.ts";
@@ -169,8 +170,7 @@ export const reasons: Reasons = {
     "A node that has taken over the leader's history confirms it, and follows.",
   ],
   injected: [
-    ({ event }) =>
-      `A client sent ${partsOf<{ payload: string }>(event).payload}, and only the leader takes commands.`,
+    (known) => taken(known, partsOf<{ payload: string }>(known.event).payload),
     "The leader appends each command to its history, and sends it to all others.",
   ],
   Propose: [
@@ -240,7 +240,11 @@ export const reasons: Reasons = {
     "A node remembers the highest epoch that it has accepted, also its own.",
   ],
   "differs acked": [
-    CONFIRMED,
+    (known) => {
+      const { zxid } = partsOf<{ zxid: Zxid }>(known.cause);
+      const confirmed = known.cause?.type === "Ack" ? zxidText(zxid) : undefined;
+      return confirmedOnly(known, "last_zxid", confirmed, (last) => `transactions up to ${last}`);
+    },
     "A leader notes for each follower the last transaction that this follower has acknowledged.",
   ],
   "differs Commit.last_committed": TOLD,

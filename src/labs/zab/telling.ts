@@ -132,8 +132,8 @@ export const telling: Telling = {
       case "Commit":
         return `tells ${to} to commit ${commands ?? `up to ${zxidText(zxid)}`}`;
       case "Heartbeat": {
-        const news = commands == null ? "" : `, and that it has committed ${commands}`;
-        return `tells ${to} that it leads epoch ${epoch}${news}`;
+        const news = commands == null ? "" : `, with word that it has committed ${commands}`;
+        return `sends ${to} a heartbeat as the leader of epoch ${epoch}${news}`;
       }
       default:
         return null;

@@ -117,7 +117,7 @@ export function toldReason(
   [why, rule]: EventReason,
   act: Act | undefined,
   event: RunEvent | Deed | null,
-  more: Pick<EventFacts, "logs" | "conflict"> = {},
+  more: Pick<EventFacts, "logs" | "conflict" | "reached"> = {},
 ): ToldReason {
   const known = factsOf(act, event);
   if (known === null) return { why: typeof why === "string" ? why : null, rule };

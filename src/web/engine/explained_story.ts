@@ -10,6 +10,7 @@ import { entryAt } from "../../trace/replaced_entries.ts";
 import { beatsOf, foldedRows, withStatesWhenTold } from "../../trace/told_beats.ts";
 import { askedOf, refusalsIn, type ToldEvent, toldEvents } from "../../trace/told_events.ts";
 import { MOST_COLUMNS, type ShownEvent } from "../model/drawn_logs.ts";
+import { cutLinks } from "../model/story.ts";
 import { type Act, actsOfStep, type Deed, inStep, toldReason } from "./acts.ts";
 import type { ExplainedStory, ToldReason } from "./protocol.ts";
 
@@ -29,6 +30,7 @@ export function explainedStory(scenario: Scenario, from: number, last = Infinity
     (event, index) => (event.step <= last && questionOf(lab, event, index)) || [],
   );
   const run = scenario.start();
+  const planned = lab.cuts?.cutsIn(scenario) ?? [];
   let acts: readonly Act[] = [];
   /** A step may have several events of a kind, which are told in their order. */
   const used = new Set<unknown>();
@@ -62,7 +64,11 @@ export function explainedStory(scenario: Scenario, from: number, last = Infinity
     used.add(event);
     const at = acts.indexOf(act as Act);
     const conflict = [entries[at - 1]?.get(index), entries[at]?.get(index)];
-    reasons[index] = toldReason(lab, reason, act, message ?? event, { conflict });
+    const cut = cutLinks(planned, step);
+    const reached =
+      act?.after.filter((_, id) => !cut.has(`${node} ${id}`) && !cut.has(`${id} ${node}`)).length ??
+      0;
+    reasons[index] = toldReason(lab, reason, act, message ?? event, { conflict, reached });
   }
   run.release?.();
   const named = carriedEntries(

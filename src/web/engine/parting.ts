@@ -1,12 +1,10 @@
 import { LONGEST_DELAY } from "../../kernel/message_queue.ts";
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
 import { isMessage } from "../../labs/parts/events.ts";
-import { capital } from "../../labs/parts/narration.ts";
 import { reasonOf } from "../../labs/parts/reasons.ts";
 import { carriedEntries } from "../../trace/carried_entries.ts";
 import { WATCHED_NODES } from "../../trace/causes.ts";
 import { committedInWords, waitingEntries, waitingInWords } from "../../trace/committed_entries.ts";
-import { valueInWords } from "../../trace/consequences.ts";
 import { differingStep } from "../../trace/differing_step.ts";
 import { refusalsIn, toldEvents } from "../../trace/told_events.ts";
 import { deadlineOf, leadingOf } from "../model/timeline.ts";
@@ -23,7 +21,7 @@ import {
 } from "./acts.ts";
 import { hiddenValue, inWords, reasonFor, type Stop, saidOf, withLosses } from "./parting_words.ts";
 import type { ComparedSide, ComparedStep } from "./protocol.ts";
-import { hiddenApart, sidesOf, snapshotOf } from "./snapshots.ts";
+import { sidesOf, snapshotOf } from "./snapshots.ts";
 
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
@@ -127,14 +125,6 @@ export function hiddenParting(
     hiddenValue(lab, own, twin, node, name),
     hiddenValue(lab, twin, own, node, name),
   ] as const;
-  const drawn = ([one, other]: readonly [Stop, Stop]) => {
-    const noted = hiddenApart(lab, one, other);
-    if (noted)
-      return { node, name: noted.field, value: noted.shown, words: valueInWords(lab, noted) };
-    const value = one.values[node]?.[name] ?? "";
-    const words = `${capital(lab.scope.row_name)} ${node} has ${name} ${value}`;
-    return { node, name: name === deadlineOf(lab) ? "deadline" : name, value, words };
-  };
   const { act } = own;
   const handled = act?.node === node ? messageOf(act) : null;
   const isMissed = handled && lab.telling?.isLeader?.(handled, rowOf(lab, act?.before[node]));
@@ -158,7 +148,16 @@ export function hiddenParting(
     { ...answered, sentence: said[1].sentence },
   ] as const;
   const ids = [answer, handled].flatMap((one) => (one ? idsIn(lab, act, one) : []));
-  const sides = sidesOf(lab, [own, twin], each, [], ids, [drawn([own, twin]), drawn([twin, own])]);
+  // In Multi-Paxos, the parts of a hidden field are slots.
+  const slots = lab.tracking?.name === "slot" ? said.flatMap(({ keys }) => keys) : [];
+  const sides = sidesOf(
+    lab,
+    [own, twin],
+    each,
+    [],
+    [...slots, ...ids],
+    [said[0].drawn, said[1].drawn],
+  );
   const unchanged = isMissed ? ["restart"] : ["kept", "timer"];
   const unrestarted = [`${handled?.type}.unrestarted`, "unrestarted"];
   const ofTimer = said[1].isChanged ? (said[0].isChanged ? ["timer"] : unrestarted) : unchanged;
@@ -200,6 +199,23 @@ function stopAt(scenario: Scenario, step: number, index: number, act: Act | unde
   let earlier: Stop["earlier"] = [];
   let stop: Stop | undefined;
   const lost = new Set<number>();
+  const lastVoteOf = (voter: number) =>
+    inStep(scenario, 0, (run) => {
+      let [reign, isOver]: [string | null, boolean] = [null, false];
+      run.observe((event) => {
+        if (isOver) return;
+        if (
+          event.kind === "delivered" &&
+          isMessage(event) &&
+          event.from === voter &&
+          event.to === act?.node
+        )
+          reign = lab.telling?.support?.givenIn?.(event) ?? reign;
+        isOver = event.tick === step && same(event, act?.cause);
+      });
+      while (run.step_index <= Math.min(step, run.steps - 1)) run.step();
+      return reign;
+    });
   const look = (run: Run, ended: number) => {
     if (ended === index - 1 && act?.cause) cause ??= `${inWords(lab, act.cause, { run })}.`;
     if (ended === index - 1) earlier = snapshotOf(run, lab).logs;
@@ -217,7 +233,18 @@ function stopAt(scenario: Scenario, step: number, index: number, act: Act | unde
       open.flatMap(({ id }) => (run.holders ? [[id, run.holders(node, id)]] : [])),
     );
     const committed = range?.last ?? null;
-    stop = { ...snapshot, act, cause, commits, waits, committed, copies, earlier, lost };
+    stop = {
+      ...snapshot,
+      act,
+      cause,
+      commits,
+      waits,
+      committed,
+      copies,
+      earlier,
+      lost,
+      lastVoteOf,
+    };
   };
   inStep(scenario, step, (run) => {
     actsOfStep(run, lab, (ended) => look(run, ended));

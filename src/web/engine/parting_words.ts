@@ -1,8 +1,9 @@
 import { differingMembers, eventRecord } from "../../events/event_lines.ts";
 import { NEVER } from "../../labs/cluster/election_deadline.ts";
-import type { Lab, Run } from "../../labs/lab.ts";
+import { HIDDEN_IN_WORDS } from "../../labs/cluster/hidden_in_words.ts";
+import type { Lab, Run, ScopeValue } from "../../labs/lab.ts";
 import { isMessage, isTimer, type RunEvent } from "../../labs/parts/events.ts";
-import { capital, compareNumbers } from "../../labs/parts/narration.ts";
+import { capital, compareNumbers, named } from "../../labs/parts/narration.ts";
 import { reasonOf } from "../../labs/parts/reasons.ts";
 import { deedOf } from "../../report/runs/deed_words.ts";
 import { plural } from "../../report/words/plural.ts";
@@ -12,7 +13,7 @@ import { refusalsIn } from "../../trace/told_events.ts";
 import { deadlineOf, leadingOf } from "../model/timeline.ts";
 import { type Act, type Deed, isSent, messageOf, rowOf, toldReason } from "./acts.ts";
 import type { NodeValue, Said, ToldReason } from "./protocol.ts";
-import { differingValues, hiddenApart, type Snapshot } from "./snapshots.ts";
+import { differingValues, hiddenApart, type Snapshot, supportersOf } from "./snapshots.ts";
 
 /** One of two runs after the first act that differs. */
 export interface Stop extends Snapshot {
@@ -29,6 +30,8 @@ export interface Stop extends Snapshot {
   readonly earlier: Snapshot["logs"];
   /** The numbers of the messages that are lost in the next steps. */
   readonly lost: ReadonlySet<number>;
+  /** The term of the last vote that the acting node has got from another one; null if it has got none. */
+  lastVoteOf(voter: number): string | null;
 }
 
 /** An event in words. `run` knows the commands that a message is about, and `act` the request that it answers. */
@@ -87,14 +90,36 @@ function uncommitted({ scope }: Lab, { act, logs, copies, values }: Stop, { comm
   if (entry === undefined || count === undefined) return null;
   const have = `${count} of ${plural(values.length, scope.row_name)} ${count === 1 ? "has" : "have"}`;
   const then = 2 * count > values.length ? "That is a quorum, but it" : "That is no quorum, so it";
-  return `${capital(scope.row_name)} ${act?.node} knows that ${have} ${entry.command || "the no-op"}, itself included. ${then} doesn't commit it`;
+  return `By ${scope.row_name} ${act?.node}'s count, ${have} ${entry.command || "the no-op"}, itself included. ${then} doesn't commit it`;
 }
 
 /** What one run does and the other doesn't. `isShared` says that both act on the same cause. */
 export function saidOf(lab: Lab, own: Stop, other: Stop, isShared: boolean): Said {
   const said = withLosses(lab, own, deedSaid(lab, own, other, isShared));
-  const noted = isShared ? notedIn(lab, own, other) : null;
-  return noted === null ? said : { ...said, sentence: `${noted} ${said.sentence}` };
+  if (!isShared) return said;
+  const parts = [notedIn(lab, own, other), said.sentence, ownVotes(lab, own, other)];
+  return { ...said, sentence: parts.filter(Boolean).join(" ") };
+}
+
+/** Says whose votes the acting node counts only in this run; null if there are none, or if it is a candidate in one run only. */
+function ownVotes(lab: Lab, own: Stop, other: Stop): string | null {
+  const { node = -1 } = own.act ?? {};
+  const [ours, theirs] = [supportersOf(lab, own, node), supportersOf(lab, other, node)];
+  const only = ours.filter((id) => !theirs.includes(id)).map(Number);
+  const { word = "", givenIn } = lab.telling?.support ?? {};
+  // A node forgets its votes when it takes another role. The sentence about that role says enough.
+  const isReset = newRole(lab, other, own) !== undefined && newRole(lab, own, other) === undefined;
+  if (only.length === 0 || theirs.length === 0 || isReset) return null;
+  const one = word.slice(0, -1);
+  const origins = only.flatMap((id) => {
+    if (id === node || givenIn === undefined) return [];
+    const reign = own.lastVoteOf(id);
+    return reign === null
+      ? `It has got none from node ${id}.`
+      : `The last one that it got from node ${id} is of ${lab.scope.reign?.word} ${reign}.`;
+  });
+  const counts = `Only in this run, node ${node} counts a ${one} from ${named("node", only)}.`;
+  return [counts, ...origins].join(" ");
 }
 
 /** Marks the messages that will be lost, and says so of an answer or of the first one. */
@@ -205,19 +230,48 @@ function deedSaid(lab: Lab, own: Stop, other: Stop, isShared: boolean): Said {
   return say(`The cluster has ${plural(own.values.length, scope.row_name)}`);
 }
 
-/** Says whether an act changes a node's hidden field. */
+/** Says what an act makes of a node's hidden field. `drawn` is the label in the picture, and `keys` are the peers or slots that differ. */
 export function hiddenValue(lab: Lab, own: Stop, other: Stop, node: number, name: string) {
   const { act, values } = own;
-  const [who, value] = [capital(`${lab.scope.row_name} ${node}`), values[node]?.[name]];
+  const [who, value = ""] = [capital(`${lab.scope.row_name} ${node}`), values[node]?.[name]];
   const isChanged = value !== act?.before[node]?.[name];
-  const [does, runs] = isChanged ? ["restarts", "now"] : ["doesn't restart", "still"];
-  const until = value === NEVER ? "" : `: it ${runs} runs until ${lab.step_name} ${value}`;
-  const sentence =
-    name === deadlineOf(lab)
-      ? `${who} ${does} its election timer${until}.`
-      : (notedIn(lab, own, other) ??
-        `${who}'s hidden field ${name} ${isChanged ? "becomes" : "stays"} ${value}.`);
-  return { sentence, isChanged };
+  const told = (
+    words: string,
+    name: string,
+    value: ScopeValue,
+    sentence: string,
+    keys: string[] = [],
+  ) => ({
+    ...{ sentence, isChanged, keys },
+    drawn: { node, name, value, words },
+  });
+  if (name === deadlineOf(lab)) {
+    const [does, runs] = isChanged ? ["restarts", "now"] : ["doesn't restart", "still"];
+    const until = value === NEVER ? "" : `: it ${runs} runs until ${lab.step_name} ${value}`;
+    const words = `${who}'s election timer ${value === NEVER ? "is off" : `runs until ${lab.step_name} ${value}`}`;
+    return told(words, "deadline", value, `${who} ${does} its election timer${until}.`);
+  }
+  const noted = hiddenApart(lab, own, other);
+  if (noted)
+    return told(valueInWords(lab, noted), noted.field, noted.shown, notedIn(lab, own, other) ?? "");
+  const twins = String(other.values[node]?.[name]).split(" ");
+  const pairs = String(value)
+    .split(" ")
+    .filter((one) => one.includes(":") && !twins.includes(one));
+  const [key, first] = pairs[0]?.split(":") ?? [];
+  const [field, shown] = first === undefined ? [name, value] : [`${name}[${key}]`, first];
+  const words = `${who} ${HIDDEN_IN_WORDS[name]?.(pairs.join(" ") || String(value)) ?? `has ${name} ${value}`}`;
+  const how = String(value).includes(":")
+    ? ""
+    : ` (${name} ${isChanged ? "becomes" : "stays"} ${value})`;
+  const sentence = [`${words}${how}.`, act?.node === node && ownVotes(lab, own, other)];
+  return told(
+    words,
+    field,
+    shown,
+    sentence.filter(Boolean).join(" "),
+    pairs.map((one) => one.split(":")[0] ?? ""),
+  );
 }
 
 /** Why the right run does what the other one doesn't; null if no reason of the lab is about this difference. */

@@ -23,6 +23,13 @@ export function snapshotOf(run: Run, lab: Lab): Snapshot {
 export const snapshotBefore = (scenario: Scenario, step: number): Snapshot =>
   inStep(scenario, step, (run) => snapshotOf(run, scenario.lab));
 
+/** The nodes whose votes or promises a node counts for itself. */
+export function supportersOf(lab: Lab, { values }: Snapshot, node: number): string[] {
+  const own = values[node];
+  const hidden = (lab.scope.hidden ?? []).map(({ name }) => own?.[name] ?? "");
+  return (own && lab.telling?.support?.of(node, rowOf(lab, own), hidden).match(/\d+/g)) ?? [];
+}
+
 /** The values of the lab's scope that are different in the other run. */
 export function differingValues({ scope }: Lab, own: Snapshot, other: Snapshot): NodeValue[] {
   return own.values.flatMap((values, node) =>
@@ -77,8 +84,6 @@ export function sidesOf(
   const deadline = deadlineOf(lab);
   const still = (value: ScopeValue = "") => ({ steps: [-1], values: [value] });
   const { support, committed = "" } = lab.telling ?? {};
-  const hiddenOf = (values: NodeValues) =>
-    (lab.scope.hidden ?? []).map(({ name }) => values[name] ?? "");
   const entries = both.flatMap(({ logs }) => logs.flat());
   const read = ids.flatMap((id) => entries.find((one) => one.id === id)?.place ?? []);
   const sideOf = (own: Snapshot, other: Snapshot, words: Said) => ({
@@ -87,9 +92,7 @@ export function sidesOf(
     timers: deadline === undefined ? [] : own.values.map((values) => still(values[deadline])),
     support: support && {
       word: support.word,
-      tracks: own.values.map((one, node) =>
-        still(support.of(node, rowOf(lab, one), hiddenOf(one))),
-      ),
+      tracks: own.values.map((_, node) => still(supportersOf(lab, own, node).join(" "))),
     },
     logs: comparedLogs(own.logs, other.logs, focus, read).map((log) => ({
       ...log,

@@ -128,7 +128,7 @@ function withVotes(
     .filter(Boolean);
   if (voters.length === 0 || 2 * voters.length > rows.length) return told;
   const run = told.isRight ? called : "in the right run";
-  const has = `${capital(run)}, it has only ${voters.length} of ${rows.length} ${support.word} then.`;
+  const has = `${capital(run)}, it has only ${voters.length} of the ${(rows.length >> 1) + 1} ${support.word} that it needs.`;
   return { ...told, sentence: `${told.sentence} ${has}` };
 }
 

@@ -257,9 +257,10 @@ export function shownOf(
   const later = all.filter((of) => compareNumbers(reignOf(of), reignOf(node)) > 0);
   // Most nodes have moved on, and give no more votes in this term.
   const isStale = 2 * later.length > tracks.length;
+  const [word, quorum] = [support?.word.slice(0, -1) ?? "", (tracks.length >> 1) + 1];
   const count = isStale
-    ? plural(votes, `stale ${support?.word.slice(0, -1)}`)
-    : `${votes} of ${tracks.length} ${support?.word}`;
+    ? plural(votes, `stale ${word}`)
+    : `${plural(votes, word)}, ${votes < quorum ? `needs ${quorum}` : "enough"}`;
   return {
     state,
     isLeading: state === leading,

@@ -112,8 +112,8 @@ export function Stage({
         const lines = [isStacked && reign, value ?? votes].filter(Boolean);
         const outwards = isCrowded ? Math.sign(x - width / 2) * 14 : 0;
         const middle = inside(x + outwards, isStacked ? own : (titles[node] ?? ""), width);
-        // A long value beside the top node shrinks, so that it stays clear of that node and its arrows.
-        const room = Math.abs(x - width / 2) > width * 0.25 && y < height / 2 ? SIDE : width;
+        // A long value beside the top or the bottom node shrinks, so that it stays clear of that node and its arrows.
+        const room = Math.abs(x - width / 2) > width * 0.25 && y < height * 0.7 ? SIDE : width;
         const size = Math.min(1.5, room / ((value?.length ?? 1) * CHARACTER));
         // A leader looks alike in all labs, also where nobody is elected.
         const colour = scope.leader === node ? LEADER : colourOfState(scope, state);
