@@ -659,8 +659,10 @@ describe("a run", () => {
       "all 3 nodes have committed cmd-0.\nYour turn: click the leader, and unplug it.",
     );
     await act(page, 1, "Unplug it");
-    await page.locator(".lesson [aria-current]", { hasText: "New leader" }).waitFor();
     await settled(page);
+    const chapters = page.locator(".lesson li button");
+    await expect.poll(() => chapters.nth(3).isEnabled()).toBe(true);
+    expect(await chapters.last().isEnabled()).toBe(false);
     await page.getByRole("button", { name: "Skip to the new election" }).click();
     await caption(page).getByText("stands for election").waitFor();
     await page.getByRole("button", { name: "Skip to your turn" }).click();
@@ -678,6 +680,13 @@ describe("a run", () => {
     await settled(page);
     await playOn(page);
     await page.locator(".recap").getByText("node 1 took cmd-1 and cmd-2").waitFor();
+    for (let i = 0; i < 6; i++) {
+      await chapters.nth(i).click();
+      await page
+        .locator(".lesson [aria-current] b")
+        .getByText(`${i + 1}`)
+        .waitFor();
+    }
     await page.getByRole("link", { name: "check your own dump" }).waitFor();
     const second = page.locator(".recap").getByRole("link", { name: "See a vote refused" });
     const link = (await second.getAttribute("href")) ?? "";
@@ -721,6 +730,7 @@ describe("a run", () => {
       .locator("html")
       .evaluate((root) => root.scrollWidth - root.getBoundingClientRect().width);
     expect(beyond).toBe(0);
+    expect((await page.locator("#story").boundingBox())?.width).toBeGreaterThan(40);
   });
 
   test.each([6, 7])(

@@ -8,11 +8,18 @@ import type { LabSummary } from "../engine/protocol.ts";
 import { drawnAt, votesAt } from "./story.ts";
 import { leadingOf, type Timeline, type Track, valueAt } from "./timeline.ts";
 
+/** An event by its index, or a step. */
+export type Start = { readonly at: number } | { readonly tick: number };
+
+const startAt = (at = -1): Start | undefined => (at < 0 ? undefined : { at });
+
 /** A lesson at one of its events. Events are named by their indexes, or by -1. */
 export interface Lesson {
   /** Without the recap. */
   readonly chapters: readonly string[];
   readonly chapter: number;
+  /** Where each chapter begins, and then the recap. Undefined while it takes a turn of the user to get there. */
+  readonly starts: readonly (Start | undefined)[];
   /** The node that the user unplugs; null in a lesson that plays by itself. */
   readonly old: number | null;
   /** The step in which it is plugged in again; the end of the run until then. */
@@ -41,6 +48,9 @@ export function fixedLessonOf(
   return {
     ...{ chapters, note, pointer, old: null, back: -1 },
     chapter: beats.findLast(({ at }) => at <= here)?.chapter ?? 0,
+    starts: [...chapters.map((_, i) => beats.find((one) => one.chapter === i)), beats.at(-1)].map(
+      (one) => startAt(one?.at),
+    ),
     beats: beats.map(({ at }) => at),
     isPassed: (event) => beats.every(({ at }) => events[at] !== event),
     recap: () => recap,
@@ -125,13 +135,18 @@ export function lessonOf(
     [
       here > first && first >= 0,
       here >= first && first >= 0 && !isStopAhead,
-      tick >= from,
+      tick > from,
       (cut && isDue) || tick >= back,
     ].lastIndexOf(true) + 1;
   const isAside = (event: ToldEvent) =>
     event.step < (stop?.tick ?? 0) && events.indexOf(event) > first && !normal.told.includes(event);
   const turn = cut ? `click node ${old}, and plug it in again` : "click the leader, and unplug it";
   const loss = during(isLost);
+  // The old leader changes its state, and drops its commands.
+  const beats = [...new Set([learns, ...taken.map(({ text }) => dropOf(text))])]
+    .filter((at) => at >= 0)
+    .sort((a, b) => a - b);
+  const end = back < steps ? { tick: back } : undefined;
   // A long run is loaded in parts, and the lesson needs its beginning.
   if (cut && first < 0 && events.length > 0) return null;
   return {
@@ -150,10 +165,15 @@ export function lessonOf(
           ].find(({ to }) => here < to && tick < back),
     // Only the first lost message is told, and only the main events of the first commit.
     isPassed: (event: ToldEvent) => isAside(event) || (isLost(event) && event !== events[loss]),
-    // The old leader changes its state, and drops its commands.
-    beats: [...new Set([learns, ...taken.map(({ text }) => dropOf(text))])]
-      .filter((at) => at >= 0)
-      .sort((a, b) => a - b),
+    beats,
+    starts: [
+      startAt(Math.min(0, first)),
+      stop && startAt(events.findIndex((one, i) => i > first && !isAside(one))),
+      stop ? { tick: stop.tick } : startAt(first),
+      cut && startAt(during((one, i) => one.step > from && (due < 0 || i < due))),
+      (cut && startAt(due)) ?? end,
+      end && (startAt(beats.at(-1)) ?? end),
+    ],
     recap: () =>
       recapOf({
         ...{ nodes: tracks.length, support: support.word, from, until: back },

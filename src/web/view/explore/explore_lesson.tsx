@@ -1,16 +1,32 @@
 import { EMPTY_STATE, fragmentOf } from "../../../report/page_url.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
-import type { Lesson } from "../../model/lesson.ts";
+import type { Lesson, Start } from "../../model/lesson.ts";
 
-/** Shows where the user is in the lesson. */
-export function Chapters(props: { lesson: Lesson; chapter: number; onLeave(): void }) {
-  const { lesson, chapter, onLeave } = props;
+/** Shows where the user is in the lesson, and leads to the chapters that can be reached. */
+export function Chapters(props: {
+  lesson: Lesson;
+  chapter: number;
+  onStart(start: Start, isRecap: boolean): void;
+  onLeave(): void;
+}) {
+  const {
+    lesson: { chapters, starts },
+    chapter,
+    onStart,
+    onLeave,
+  } = props;
   return (
     <nav class="lesson" aria-label="The lesson">
       <ol>
-        {[...lesson.chapters, "Recap"].map((name, i) => (
+        {[...chapters, "Recap"].map((name, i) => (
           <li key={name} aria-current={i === chapter ? "step" : undefined}>
-            <b>{i + 1}</b> <span>{name}</span>
+            <button
+              type="button"
+              disabled={starts[i] === undefined}
+              onClick={() => onStart(starts[i] as Start, i === chapters.length)}
+            >
+              <b>{i + 1}</b> <span>{name}</span>
+            </button>
           </li>
         ))}
       </ol>

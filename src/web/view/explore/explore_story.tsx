@@ -5,7 +5,7 @@ import { capital } from "../../../labs/parts/narration.ts";
 import type { ToldEvent } from "../../../trace/told_events.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { drawnLogs } from "../../model/drawn_logs.ts";
-import { fixedLessonOf, lessonOf } from "../../model/lesson.ts";
+import { fixedLessonOf, lessonOf, type Start } from "../../model/lesson.ts";
 import {
   effectsInWords,
   eventBeside,
@@ -75,6 +75,11 @@ export function Story(props: StoryProps) {
   const goTo = (index: number) => {
     const { step } = events[index] as ToldEvent;
     run.goTo(step, index - (eventIn(events, step, 0) ?? index));
+  };
+  const onStart = (start: Start, isEnd: boolean) => {
+    const step = "at" in start ? (events[start.at] as ToldEvent).step : start.tick;
+    setProgress([-1, isEnd ? step : -1]);
+    return "at" in start ? goTo(start.at) : run.goTo(step);
   };
   const coming = events[eventBeside(events, tick, at, 1, lesson?.isPassed) ?? -1];
   const go = (direction: 1 | -1) => {
@@ -151,7 +156,7 @@ export function Story(props: StoryProps) {
   const named = explained(lab, [event?.messages[0]?.type]);
   return (
     <section class="story" aria-labelledby="story">
-      {lesson && <Chapters {...{ lesson, chapter }} onLeave={() => setLesson(false)} />}
+      {lesson && <Chapters {...{ lesson, chapter, onStart }} onLeave={() => setLesson(false)} />}
       <Cluster
         {...{ timeline, lab, tick, events, at, cuts, editor, isStale, chosen, setChosen }}
         isQuiet={lesson !== null}
