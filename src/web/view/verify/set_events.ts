@@ -18,12 +18,17 @@ export function useEventsOfSet({ set, opened, openEvents }: HandedOver, isUnexpl
     let isWanted = true;
     const compare = async () => {
       const wrong: HeldInSet[] = [];
-      for (const one of sought) if (isWanted && (await hasWrongEvents(one))) wrong.push(one);
+      for (const one of sought) {
+        const isRight = await areEventsRight(one).catch(() => null);
+        if (!isWanted) return;
+        // Opening a listing that can't be compared says why.
+        if (isRight === null) return openEvents(one);
+        if (!isRight) wrong.push(one);
+      }
       const [first] = wrong.toSorted((a, b) => (a.events?.size ?? 0) - (b.events?.size ?? 0));
-      if (isWanted && first !== undefined) await openEvents(first, wrong);
-      if (isWanted) setCompared(opened);
+      if (first !== undefined) await openEvents(first, wrong);
     };
-    compare();
+    compare().then(() => isWanted && setCompared(opened));
     return () => {
       isWanted = false;
     };
@@ -31,12 +36,7 @@ export function useEventsOfSet({ set, opened, openEvents }: HandedOver, isUnexpl
   return isComparing;
 }
 
-/** A listing that can't be compared counts as wrong: opening it says why. */
-async function hasWrongEvents({ lab, scenario, events }: HeldInSet): Promise<boolean> {
-  try {
-    const listing = new Uint8Array((await events?.arrayBuffer()) ?? []);
-    return !(await ask("are_events_right", { subject: { ...firstOf(lab), scenario }, listing }));
-  } catch {
-    return true;
-  }
+async function areEventsRight({ lab, scenario, events }: HeldInSet): Promise<boolean> {
+  const listing = new Uint8Array((await events?.arrayBuffer()) ?? []);
+  return ask("are_events_right", { subject: { ...firstOf(lab), scenario }, listing });
 }
