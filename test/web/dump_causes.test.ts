@@ -192,7 +192,7 @@ testRows(1, [
 );
 
 test.each([
-  [0, 1, null, "This listing doesn't fit the tested forms of the cause of your dump."],
+  [0, 1, null, "This listing fits no cause of your dump, in the variants that Assay tested."],
   [1, 0, null, "This listing fits the cause of your dump."],
   [1, 2, null, "This listing leaves 1 cause of your dump."],
   [2, 0, null, "This listing fits each of the 2 causes of your dump."],
@@ -200,7 +200,7 @@ test.each([
     0,
     2,
     "scenario A",
-    "If your program is unchanged, this dump doesn't fit the tested forms of the causes of your dump of scenario A.",
+    "If your program is unchanged, this dump fits no cause of your dump of scenario A, in the variants that Assay tested.",
   ],
 ])("%i causes left and %i that no longer fit", (left, out, earlier, text) => {
   expect(leftInWords({ left: Array(left), out: Array(out), earlier, passed: [] })).toBe(text);

@@ -52,7 +52,7 @@ describe("the first screen", () => {
     const written = await seen(page.locator("#page"));
     await plain.close();
     expect(written).not.toContain("raftctl");
-    expect(written).toContain("Write it in any language, by our specification.");
+    expect(written).toContain("Write it in any language, following our specification.");
     expect(written).toContain("Find where your program goes wrong");
     expect(written).toContain("sh dumps.sh ./your-program");
     expect(written).toContain("Nobody leads yet.");

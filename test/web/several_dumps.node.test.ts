@@ -92,7 +92,7 @@ test("the smallest wrong dump comes first; without a cause, its events open if t
   const listing = page.getByRole("heading", { name: /Your listing, line/ });
   await listing.waitFor();
   await page.getByRole("link", { name: "Back to raft-C.bin" }).click();
-  await page.getByRole("button", { name: "Show the first wrong event" }).click();
+  await page.getByRole("button", { name: "Check this run's events" }).click();
   await listing.waitFor();
   await show(page, "A");
   await page.locator(".next-step").getByText("--events > listing.txt").waitFor();

@@ -35,11 +35,11 @@ test("a wrong value is told with the message that the node got, and with where i
     got: { messages: [{ type: "AppendReply", contents: { log_len: 22 } }] },
     right: { messages: [{ contents: { prev: { index: 52 } } }] },
     own: { messages: [{ contents: { prev: { index: 22 } } }] },
-    facts: ["Your 22 equals log_len of the incoming AppendReply."],
+    facts: ["You sent 22, the same as log_len of the incoming AppendReply."],
     rules: [{ section: 'raft.md, "AppendReply{term, ok, match, n}"' }],
     picture: { nodes: [1] },
   });
-  expect(report).toMatch(/clues +your 22 equals log_len of the incoming AppendReply/);
+  expect(report).toMatch(/clues +you sent 22, the same as log_len of the incoming AppendReply/);
 });
 
 test.each([

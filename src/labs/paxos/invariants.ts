@@ -130,10 +130,13 @@ export class InvariantChecker {
       const how = (fault: string) =>
         `node ${id} has accepted ${shown(value)} in slot ${slot} under ${this.named(ballot)}, ${fault}`;
       if (ballot < pvalues.ballot(before))
-        found.push(["nothing-goes-down", how("in place of a higher one")]);
+        found.push(["nothing-goes-down", how("though it had accepted a higher ballot there")]);
       if (ballot > promised) found.push(["accepts-within-promised", how("above its promise")]);
       if (!this.noteAccepted(slot, ballot, value, id)) {
-        found.push(["one-value-per-ballot", how("which already has another value there")]);
+        found.push([
+          "one-value-per-ballot",
+          how("but that slot and ballot already had another value"),
+        ]);
       }
     }
   }

@@ -113,7 +113,7 @@ export class InvariantChecker {
       if (this.isPrefix(same, id)) continue;
       found.push([
         "logs-match",
-        `node ${node.id} has entry ${index} of term ${term} as an earlier log had, but the two logs differ up to there`,
+        `node ${node.id}'s log and a log seen earlier both have entry ${index} of term ${term}, but they differ at or before that entry`,
       ]);
     }
   }

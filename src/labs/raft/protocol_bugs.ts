@@ -502,7 +502,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
   {
     id: "heartbeat-returns-early",
-    title: "An empty AppendEntries is not checked, committed or answered",
+    title: "An empty AppendEntries gets no log check, commit update or reply",
     description:
       "An AppendEntries without entries only sets the role and resets the timer. One of an older term is still refused.",
     effect:

@@ -240,7 +240,7 @@ export function nextOfSet(
   const isOfRun = causes.length === 0 || causes.some(({ finding }) => finding.kind === "protocol");
   const isKnown = isExplained && isFirstKnown(causes);
   if (events !== null && isOfRun && !isKnown) {
-    const text = `Look at your run's events in ${events.name}. The first wrong one leads to its rule.`;
+    const text = `Open ${events.name}. If an event is wrong, Assay shows the first one and its rule.`;
     return { text, command: null, opensEvents: true };
   }
   if (!isSingle && !isKnown) return null;

@@ -196,7 +196,7 @@ export function narrowed(report: Report, found: CausesLeft | null): Report {
 export function closestInWords({ title, gives, misses, spoils }: ClosestBug): string {
   const so =
     spoils === 0
-      ? ". Your program may have a wider form of it, or a second bug"
+      ? ". Your program may make this mistake in more cases, or have a second bug"
       : `. It would also fail ${plural(spoils, "scenario")} that you pass. Your program may have this bug only in some cases`;
   const but =
     misses.length === 0 || misses.length > NAMED_DUMPS ? "" : `, but not ${listed(misses)}`;
@@ -232,5 +232,5 @@ export function leftInWords(found: CausesLeft): string {
     return `${by} leaves ${plural(left.length, "cause")} of ${dump}.`;
   const [of, fits] = [left.length + out.length, left.length > 0];
   if (fits) return `${by} fits ${of === 1 ? "the cause" : `each of the ${of} causes`} of ${dump}.`;
-  return `${by} doesn't fit the tested forms of the ${of === 1 ? "cause" : "causes"} of ${dump}.`;
+  return `${by} fits no cause of ${dump}, in the variants that Assay tested.`;
 }

@@ -86,7 +86,9 @@ export function cluesInWords(
   const equal = (kind: "message" | "state", whose: string): string[] => {
     const places = clues.flatMap((one) => (one.kind === kind ? [one] : []));
     const names = places.map(({ name }) => name).join(" and ");
-    return places.slice(0, 1).map(({ value }) => `your ${value} equals ${names} of ${whose}`);
+    return places
+      .slice(0, 1)
+      .map(({ value }) => `you sent ${value}, the same as ${names} of ${whose}`);
   };
   return [
     ...clues.flatMap((one) =>

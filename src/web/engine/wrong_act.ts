@@ -205,17 +205,17 @@ function comparison(
     return { right: next(expected, "The run has ended."), own: next(actual, ended) };
   }
   const rest = kept === 1 ? "other event here is" : `other ${kept} events here are`;
-  const sideOf = (events: EventRecord[], others: EventRecord[], where: string) => {
+  const sideOf = (events: EventRecord[], others: EventRecord[], who: string) => {
     if (events.length > 0) return saidOf(lab, events);
     const messages = others.length === 1 ? "message" : `${others.length} messages`;
     const what = others.every(({ kind }) => kind === "sent")
-      ? `send the ${messages}`
-      : "do what stands";
-    return say(`Doesn't ${what} ${where}.${kept === 0 ? "" : ` Its ${rest} the same.`}`);
+      ? `send the ${messages} that ${who} sends`
+      : `do what ${who} does`;
+    return say(`Doesn't ${what}.${kept === 0 ? "" : ` Its ${rest} the same.`}`);
   };
   return {
-    right: sideOf(missing, added, "below"),
-    own: actual === null ? say(ended) : sideOf(added, missing, "above"),
+    right: sideOf(missing, added, "yours"),
+    own: actual === null ? say(ended) : sideOf(added, missing, `a right ${lab.scope.row_name}`),
   };
 }
 

@@ -97,7 +97,7 @@ export function NextStep({
             class={action.opensEvents ? "primary" : undefined}
             onClick={onEvents}
           >
-            Show the first wrong event
+            Check this run's events
           </button>
         )}
         {elsewhere.length > 0 && (

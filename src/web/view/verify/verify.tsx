@@ -279,7 +279,7 @@ export function VerifyView({
         {(isTyping ? isChecking : verified === null && !isTold) && jobFault === null && (
           <p class="hint working">Simulating and comparing…</p>
         )}
-        {isHeldBack && <p class="hint working">Comparing the events of all runs…</p>}
+        {isHeldBack && <p class="hint working">Comparing the saved events…</p>}
         {claim !== null && isShown && verified?.report.verdict !== "match" && (
           <Claim finding={claim} />
         )}

@@ -45,7 +45,7 @@ export function Welcome({
         <FileDoor
           {...{ fault, onFiles }}
           title="Check what your program wrote"
-          what="Two files to compare: binary, JSON or logs. Or the dumps from the three steps below."
+          what={`Drop two files to compare them: binary, JSON or logs. To test your own ${name}, follow the three steps below.`}
         >
           <div class="examples">
             <Example onClick={onExample} title={`A ${name} with a bug`}>
@@ -69,7 +69,7 @@ export function Welcome({
         <h2 id="how-to">Test your own {name}</h2>
         <ol>
           <li>
-            <b>Write it</b> in any language, by{" "}
+            <b>Write it</b> in any language, following{" "}
             <a href={specificationOf(subject.lab)}>our specification</a>. Assay also knows{" "}
             {others.map(({ id, name }, i) => [
               i > 0 && (i < others.length - 1 ? ", " : " and "),
@@ -84,7 +84,7 @@ export function Welcome({
             <button type="button" class="link" onClick={onScript}>
               Save dumps.sh
             </button>
-            , then <code>sh dumps.sh ./your-program</code>
+            , then run <code>sh dumps.sh ./your-program</code>
           </li>
           <li>
             <b>Drop the folder</b> <code>dumps/</code> on this page. If Assay finds your bug, it
