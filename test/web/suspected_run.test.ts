@@ -490,7 +490,7 @@ describe("the mechanism of a bug", () => {
     ["A", "quorum-minus-one", /^Node 1 needs the votes of 2 of the 3 nodes, and has 1\./],
     ["K03", "late-vote-elects-again", /leads term 1 already/],
     ["K02", "refusals-counted", /^A wrong count/],
-    ["K02", "denied-vote-resets", /^Node 0 gives no vote here\. If refused requests restarted/],
+    ["K02", "denied-vote-resets", /^Node 0 gives no vote here\. If refusing a vote restarted/],
     ["K03", "reject-no-retry", /lowers next_index by one, to 24, .* from entry 25 on/],
     ["A", "next-index-plus-one", /next_index counts entries/],
     ["T09", "refused-append-no-reset", /alive, even if their logs don't match.* in tick 1106/],

@@ -74,7 +74,7 @@ export function putOff({ node, before, after }: EventFacts, deadline: string): s
 /** What a timer that is left alone may lead to. */
 export function unrestarted({ node, step, before }: EventFacts): string {
   const due = Math.max(step, Number(before["election_deadline"] ?? before["deadline"]));
-  return `Without the restart, node ${node} could start an election ${due > step ? `in tick ${due}` : "at once"}`;
+  return `If it didn't restart its timer, node ${node} could start an election ${due > step ? `in tick ${due}` : "at once"}`;
 }
 
 export const RESTARTS =
@@ -103,7 +103,7 @@ export const TIMING: Reasons = {
     "A command that is due while nobody leads waits for the next leader.",
   ],
   "differs unrestarted": [
-    "This event doesn't show that the node has a leader. A restart could delay an election that is needed.",
+    "This event doesn't show that the node has a leader. Restarting the timer could delay a needed election.",
     RESTARTS,
   ],
   "differs timer": [

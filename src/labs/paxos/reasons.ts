@@ -24,7 +24,7 @@ const ELECTED =
 
 const OUTDATED: EventReason = [
   ({ node, before }) =>
-    `The message's ballot is below ${before["promised"]}, which node ${node} has promised. If it restarted the timer, a replaced leader could delay the next election.`,
+    `Node ${node} has promised ballot ${before["promised"]}, and this message's ballot is lower. If such messages restarted the timer, a replaced leader could delay the next election.`,
   REFUSES,
 ];
 

@@ -307,7 +307,7 @@ export const reasons: Reasons = {
     ({ node, cause }) => {
       const { from, ok, match } = partsOf<{ ok: boolean; match: number }>(cause);
       if (cause?.type !== "AppendReply")
-        return `Node ${node} assumes that all have its log when it is elected, and only their answers change that.`;
+        return `As a new leader, node ${node} assumes that every follower has its whole log. Only a follower's reply changes that.`;
       return ok
         ? `Node ${node} sends all that node ${from} hasn't confirmed, and this answer confirms ${counted(match)}. Here next_index counts entries: it is one less than nextIndex in the Raft paper.`
         : `In this lab, a leader goes back by one entry after each refusal, whatever log length node ${from} reports. A longer jump can be safe too, but gives another run.`;
@@ -316,7 +316,7 @@ export const reasons: Reasons = {
   ],
   "differs RequestVote.unrestarted": [
     ({ node }) =>
-      `Node ${node} gives no vote here. If refused requests restarted its timer, a candidate that can't win could keep it from standing itself.`,
+      `Node ${node} gives no vote here. If refusing a vote restarted the timer, a candidate that can't win could keep node ${node} from starting its own election.`,
     RESTARTS,
   ],
   "differs kept": [

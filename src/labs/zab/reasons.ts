@@ -227,7 +227,7 @@ export const reasons: Reasons = {
   ],
   "differs NewEpoch.epoch": [
     ({ node, after: { new_epoch } }) =>
-      `The highest epoch that node ${node} has accepted or seen in a refusal is ${Number(new_epoch) - 1}, so it takes the next one. Nodes would refuse an epoch that they have given away.`,
+      `The highest epoch that node ${node} has accepted or seen in a refusal is ${Number(new_epoch) - 1}, so it takes the next one. Nodes refuse an epoch that they have accepted from another leader.`,
     NEW_EPOCH[1],
   ],
   "differs NewEpoch": NEW_EPOCH,
