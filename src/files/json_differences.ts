@@ -1,10 +1,12 @@
 import { Numbering } from "../compare/numbering.ts";
 import { differingPairs, isRising } from "../compare/pairing.ts";
+import { firstDifference } from "../dump/bytes.ts";
 import { releaseLarge } from "../kernel/memory.ts";
 import { Pieces, type Work } from "../kernel/work.ts";
 import { LIMITS } from "../limits.ts";
 import { excerpt, excerpts } from "../text/excerpt.ts";
 import { jsonChoice, jsonPaths } from "../text/json_choice.ts";
+import { onOneLine } from "../text/json_line.ts";
 import { OPEN_ARRAY, QUOTE } from "../text/json_scalars.ts";
 import { JsonText, jsonNameKey, type PartChoice } from "../text/json_text.ts";
 import { FORMS } from "./json_forms.ts";
@@ -13,7 +15,6 @@ import {
   type JsonList,
   ListReader,
   nameByKey,
-  onOneLine,
   pairElements,
   readList,
   type TwoLists,
@@ -334,14 +335,15 @@ class Comparing implements JsonDifferences {
     other: number,
   ): readonly [expected: string | null, actual: string | null] {
     if (what === "members" || what === "elements") return [null, null];
-    if (one < 0) return [null, onOneLine(excerpt(this.theirs.valueAt(other)))];
-    if (other < 0) return [onOneLine(excerpt(this.ours.valueAt(one))), null];
+    if (one < 0) return [null, excerpt(onOneLine(this.theirs.valueAt(other)))];
+    if (other < 0) return [excerpt(onOneLine(this.ours.valueAt(one))), null];
     return this.both(one, other);
   }
 
   private both(one: number, other: number): readonly [expected: string, actual: string] {
-    const { texts } = excerpts(this.ours.valueAt(one), this.theirs.valueAt(other));
-    return [onOneLine(texts[0]), onOneLine(texts[1])];
+    const [ours, theirs] = [this.ours.valueAt(one), this.theirs.valueAt(other)];
+    const equal = firstDifference(ours, theirs);
+    return excerpts(onOneLine(ours, equal), onOneLine(theirs, equal)).texts;
   }
 
   /** Adds a difference, or counts it if its kind has one. */

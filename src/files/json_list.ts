@@ -2,6 +2,7 @@ import { GrowingRow, Numbering } from "../compare/numbering.ts";
 import { isRising, type Pairing, pairItems } from "../compare/pairing.ts";
 import type { Pieces, Work } from "../kernel/work.ts";
 import { excerpt } from "../text/excerpt.ts";
+import { onOneLine } from "../text/json_line.ts";
 import type { JsonText, PartChoice } from "../text/json_text.ts";
 import { isPlainName } from "./json_places.ts";
 
@@ -261,15 +262,7 @@ export function nameByKey(text: JsonText, start: number, { name, member }: ListK
   text.read(start, null, (at) => {
     if (text.nameKey === member) value = at;
   });
-  return `${isPlainName(name) ? name : `"${name}"`}=${onOneLine(excerpt(text.valueAt(value)))}`;
-}
-
-/** A value without its indentation. No string of JSON has a line break or a tab. */
-export function onOneLine(value: string): string {
-  return value.replace(
-    /([[{]?) *[\n\r\t][ \n\r\t]*([\]}]?)/g,
-    (_, open, close) => open + close || " ",
-  );
+  return `${isPlainName(name) ? name : `"${name}"`}=${excerpt(onOneLine(text.valueAt(value)))}`;
 }
 
 /** The numbers of the values that the elements have by a name; null if an element has none, or two have the same. */

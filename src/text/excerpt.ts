@@ -1,7 +1,8 @@
 import { firstDifference } from "../dump/bytes.ts";
+import { losslessText } from "./lossless_text.ts";
 
 /** Longer texts are cut. */
-const SHOWN_BYTES = 4096;
+export const SHOWN_BYTES = 4096;
 /** How many equal bytes are kept before the first difference. */
 const BEFORE = 64;
 
@@ -14,12 +15,18 @@ export function characterStart(bytes: Uint8Array, offset: number): number {
 
 /** The text of some bytes, from `from` on; `…` stands for what is cut off. */
 export function excerpt(bytes: Uint8Array, from = 0): string {
-  const start = bytes.length <= SHOWN_BYTES ? 0 : characterStart(bytes, from);
-  const end = Math.min(bytes.length, start + SHOWN_BYTES);
-  const text = new TextDecoder("utf-8", { fatal: false, ignoreBOM: true }).decode(
-    bytes.subarray(start, end),
-  );
-  return `${start > 0 ? "…" : ""}${text}${end < bytes.length ? "…" : ""}`;
+  const start = from === 0 ? 0 : characterStart(bytes, from);
+  for (let size = SHOWN_BYTES; ; size >>>= 1) {
+    const end = start + size < bytes.length ? characterStart(bytes, start + size) : bytes.length;
+    const text = losslessText(bytes.subarray(start, end));
+    // A byte that isn't UTF-8 takes several characters.
+    if (text.length > SHOWN_BYTES) continue;
+    return `${start > 0 ? "…" : ""}${text}${end < bytes.length ? "…" : ""}`;
+  }
+}
+
+function isLong(bytes: Uint8Array): boolean {
+  return bytes.length > SHOWN_BYTES || losslessText(bytes).length > SHOWN_BYTES;
 }
 
 /** Two texts that differ, as far as they fit, and how many of their first bytes are equal. */
@@ -28,7 +35,6 @@ export function excerpts(
   other: Uint8Array,
 ): { readonly texts: readonly [string, string]; readonly equal: number } {
   const equal = firstDifference(one, other);
-  const isLong = Math.max(one.length, other.length) > SHOWN_BYTES;
-  const from = isLong ? Math.max(0, equal - BEFORE) : 0;
+  const from = isLong(one) || isLong(other) ? Math.max(0, equal - BEFORE) : 0;
   return { texts: [excerpt(one, from), excerpt(other, from)], equal };
 }

@@ -1,4 +1,5 @@
 import { MeaningHash } from "./json_spelling.ts";
+import { losslessText } from "./lossless_text.ts";
 
 export const COMMA = 0x2c;
 export const COLON = 0x3a;
@@ -6,7 +7,7 @@ export const QUOTE = 0x22;
 export const [OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] = [
   0x5b, 0x5d, 0x7b, 0x7d,
 ] as const;
-const BACKSLASH = 0x5c;
+export const BACKSLASH = 0x5c;
 const WORDS = ["true", "false", "null", "NaN", "Infinity", "-Infinity"];
 const DECODER = new TextDecoder();
 const ENCODER = new TextEncoder();
@@ -38,7 +39,7 @@ export class JsonScalars {
 
   /** A name without its escapes, and as it is written between the quotes. */
   nameAt(start: number): { readonly name: string; readonly written: string } {
-    const written = DECODER.decode(this.bytes.subarray(start + 1, this.readText(start) - 1));
+    const written = losslessText(this.bytes.subarray(start + 1, this.readText(start) - 1));
     return { name: unescaped(written), written };
   }
 

@@ -2,11 +2,18 @@ import type { JsonDifferences } from "../../files/json_differences.ts";
 import { FORMS } from "../../files/json_forms.ts";
 import type { JsonDifference } from "../../files/json_places.ts";
 import { plural } from "../words/plural.ts";
-import { pairInWords, partsThatDiffer } from "../words/shown_value.ts";
+import { partsThatDiffer } from "../words/shown_value.ts";
 import { shorten } from "../words/visible.ts";
 import { numbersApartInWords } from "./numbers_apart.ts";
+import { toldApart } from "./told_apart.ts";
 
 const SHOWN_CHARACTERS = 60;
+
+/** `is 0, expected 1`. Of long values the part that differs is shown. */
+function pairInWords(actual: string, expected: string): string {
+  const [theirs, ours] = toldApart(partsThatDiffer(actual, expected, SHOWN_CHARACTERS));
+  return `is ${theirs}, expected ${ours}`;
+}
 
 /** A sentence for each difference between JSON values. Only the first one about an order says what to do. */
 export function jsonInWords({ differences }: JsonDifferences): string[] {
@@ -80,7 +87,7 @@ const CELL_CHARACTERS = 200;
 function jsonRow(difference: JsonDifference): JsonRow {
   const { what, path, kind, places, parting, isSame } = difference;
   const [expected, actual] = parting ?? [difference.expected, difference.actual];
-  const [right, wrong] = partsThatDiffer(expected ?? "", actual ?? "", CELL_CHARACTERS);
+  const [right, wrong] = toldApart(partsThatDiffer(expected ?? "", actual ?? "", CELL_CHARACTERS));
   const isOrder = isOfOrder(difference);
   const [, among] = whereInWords(isOrder ? { ...difference, kind: `${kind}.` } : difference);
   const first = isOrder ? " comes first" : "";

@@ -6,12 +6,14 @@ import type {
   MovedLines,
 } from "../../files/line_differences.ts";
 import type { BrokenJson, TextDifferences, TextNote } from "../../files/text_differences.ts";
+import { losslessBytes } from "../../text/lossless_text.ts";
 import { TIMESTAMPS } from "../../text/timestamps.ts";
 import type { Report } from "../schema.ts";
 import { plural } from "../words/plural.ts";
 import { shorten } from "../words/visible.ts";
 import { FROM_A_MAP, jsonInWords, jsonNotes } from "./json_words.ts";
 import { linesApartInWords } from "./numbers_apart.ts";
+import { toldApart } from "./told_apart.ts";
 
 type Files = NonNullable<Report["files"]>;
 
@@ -150,10 +152,11 @@ export function quotedLines(texts: readonly string[]): string[] {
   const isLong = Math.max(one.length, other.length) > SHOWN_CHARACTERS;
   const from = isLong ? Math.max(0, (differing < 0 ? one.length : differing) - BEFORE) : 0;
   const until = from + SHOWN_CHARACTERS;
-  return [one, other].map((line) => {
+  const parts = [one, other].map((line) => {
     const part = quoted(line.slice(from, until).join(""));
     return `${from > 0 ? "..." : ""}${part}${until < line.length ? "..." : ""}`;
   });
+  return toldApart(parts);
 }
 
 function lineInWords(
@@ -298,7 +301,7 @@ function placeOf(
   expected_value: string | null,
   actual_value: string | null,
 ): Place {
-  const bytesOf = (text: string | null) => hex(new TextEncoder().encode(text ?? ""));
+  const bytesOf = (text: string | null) => hex(losslessBytes(text ?? ""));
   return {
     offset,
     offset_hex: hexOffset(offset),

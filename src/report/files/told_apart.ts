@@ -1,0 +1,25 @@
+import { equalWords } from "../../files/changed_words.ts";
+import { visible } from "../words/visible.ts";
+
+/** What a reader sees of a printed text. */
+function lookOf(text: string): string {
+  return visible(text)
+    .replace(/\p{Default_Ignorable_Code_Point}/gu, "")
+    .replace(/\p{Zs}/gu, " ")
+    .normalize();
+}
+
+/** Two texts to print side by side. If they look alike, the characters that differ are given by number, unless they are plain ASCII. */
+export function toldApart([one = "", other = ""]: readonly string[]): [string, string] {
+  if (lookOf(one) !== lookOf(other)) return [one, other];
+  const [before, after] = equalWords([...one], [...other]);
+  const spelled = (text: string) =>
+    [...text]
+      .map((character, i, { length }) => {
+        if (i < before || i >= length - after || /[ -~]/.test(character)) return character;
+        const digits = (character.codePointAt(0) as number).toString(16).toUpperCase();
+        return `‹U+${digits.padStart(4, "0")}›`;
+      })
+      .join("");
+  return [spelled(one), spelled(other)];
+}
