@@ -280,7 +280,7 @@ function checkLeadership(
   const isAgain = sentences[0]?.startsWith("It first proposes") === true;
   const told = sentences.find((one) => one.startsWith(`Node ${node} proposes`)) ?? "";
   if (commands.length === 0)
-    expect(told).toBe(`Node ${node} proposes nothing${isAgain ? " new" : ""}.`);
+    expect(told).toBe(`Node ${node} proposes no ${isAgain ? "new " : ""}command.`);
   else {
     expect(told).toContain(String(commands[0]));
     expect(told).toContain(String(commands.at(-1)));

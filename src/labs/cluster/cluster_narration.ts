@@ -328,7 +328,7 @@ function proposalsInWords(
   committed: readonly (number | null)[],
   isNext: boolean,
 ): string {
-  if (proposed.length === 0) return `proposes nothing${isNext ? " new" : ""}.`;
+  if (proposed.length === 0) return `proposes no ${isNext ? "new " : ""}command.`;
   const proposes = `proposes ${commandsInWords(proposed)}`;
   const it = proposed.length === 1 ? "it" : "them";
   const ticks = committed.filter((tick) => tick !== null);
