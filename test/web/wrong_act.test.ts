@@ -85,3 +85,11 @@ test("a listing that only ends early blames no rule", async () => {
   const { act } = await told(raft, /.*"sent","tick":1316,[\s\S]*/, "");
   expect(act).toMatchObject({ heading: "Check why your listing ends here.", rules: [] });
 });
+
+test("a second answer is shown beside the one that a right node gives", async () => {
+  const refusal = /^(.*"sent".*"AppendReply".*"ok":)false(.*\n)/m;
+  const { act } = await told(raft, refusal, "$&$1true$2");
+  expect(act?.right).toMatchObject({ messages: [{ contents: { ok: false } }] });
+  expect(act?.own).toMatchObject({ messages: [{ contents: { ok: true } }] });
+  expect(act?.own.sentence).toMatch(/^The same, and also: /);
+});

@@ -46,7 +46,8 @@ export function wrongAct(
   const got = messageOf(act);
   const state = act?.before[node];
   const role = state?.[lab.scope.state] as string | undefined;
-  const who = nounOf(lab, role);
+  // If the act changes the node's role, the bug may be in the code of either.
+  const who = nounOf(lab, role === act?.after[node]?.[lab.scope.state] ? role : undefined);
   const all = acts.flatMap(({ cause, deeds }) => [cause ?? [], deeds].flat());
   const [right = [], own = []] = [
     all.map((one) => eventRecord(lab, one)),
@@ -92,7 +93,7 @@ export function wrongAct(
         ? saidOf(lab, [got ? { ...cause.event, kind: "sent" } : cause.event])
         : null,
     handled: got,
-    ...comparison(lab, first, act, { missing, added, kept: own.length - added.length }),
+    ...comparison(lab, first, act, { missing, added, kept: without(own, added) }),
     facts: facts.map((fact) => `${capital(fact)}.`),
     rules: first.expected === null || first.actual === null ? [] : rules,
     picture: after ? sidesOf(lab, [after, after], [said, said], places)[0] : null,
@@ -166,12 +167,12 @@ function saidOf(lab: Lab, events: readonly EventRecord[]): Said {
   };
 }
 
-/** What only the right node does, and what only the program's does. `kept` counts the events that both have in the act. */
+/** What only the right node does, and what only the program's does. `kept` are the events that both have in the act. */
 function comparison(
   lab: Lab,
   first: First,
   act: Act | undefined,
-  { missing, added, kept }: { missing: EventRecord[]; added: EventRecord[]; kept: number },
+  { missing, added, kept }: { missing: EventRecord[]; added: EventRecord[]; kept: EventRecord[] },
 ): Pick<WrongAct, "right" | "own"> {
   const { expected, actual, timer, foundation } = first;
   const say = (sentence: string): Said => ({ sentence, nodes: [], messages: [] });
@@ -204,15 +205,23 @@ function comparison(
   if (missing.length + added.length === 0) {
     return { right: next(expected, "The run has ended."), own: next(actual, ended) };
   }
-  const rest = kept === 1 ? "other event here is" : `other ${kept} events here are`;
+  const rest = kept.length === 1 ? "other event here is" : `other ${kept.length} events here are`;
   const sideOf = (events: EventRecord[], others: EventRecord[], who: string) => {
     if (events.length > 0) return saidOf(lab, events);
     const messages = others.length === 1 ? "message" : `${others.length} messages`;
     const what = others.every(({ kind }) => kind === "sent")
       ? `send the ${messages} that ${who} sends`
       : `do what ${who} does`;
-    return say(`Doesn't ${what}.${kept === 0 ? "" : ` Its ${rest} the same.`}`);
+    return say(`Doesn't ${what}.${kept.length === 0 ? "" : ` Its ${rest} the same.`}`);
   };
+  if (missing.length === 0 && kept.length === 1 && actual !== null) {
+    // One answer beside two shows at once that the program goes on where it should stop.
+    const [right, more] = [saidOf(lab, kept), saidOf(lab, added)];
+    return {
+      right: { ...right, sentence: `${right.sentence} It does nothing else.` },
+      own: { ...more, sentence: `The same, and also: ${more.sentence}` },
+    };
+  }
   return {
     right: sideOf(missing, added, "yours"),
     own: actual === null ? say(ended) : sideOf(added, missing, `a right ${lab.scope.row_name}`),
