@@ -168,3 +168,17 @@ test("two bugs at once may give them all", { tags: "deep" }, async () => {
   await page.getByText(/the same program wrote this dump and those of . and .\.\s*$/).waitFor();
   await page.getByRole("heading", { name: /does not commit \+ / }).waitFor();
 });
+
+test("a cause of one dump is left out if the events of its run contradict it", {
+  tags: "deep",
+}, async () => {
+  const page = await open();
+  const files = {
+    "raft-A.bin": dumpOf("A", "append-no-reset"),
+    "raft-B.bin": dumpOf("B").with(16, 9),
+  };
+  await dropFiles(page, files);
+  await page.getByRole("heading", { name: /^fits this dump An AppendEntries does not/i }).waitFor();
+  await dropFiles(page, { ...files, "raft-A.events": eventsOf("A") });
+  await page.getByRole("heading", { name: "Assay found no cause." }).waitFor();
+});

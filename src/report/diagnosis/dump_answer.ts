@@ -159,6 +159,8 @@ export function causeInRows(
 ): CauseInWords {
   const { isOnly, isOneOfSeveral = false, others = 0, effects = {} } = told;
   const { bug, explanation, evidence, fix } = finding;
+  // The explanation of a single change speaks of the user's program.
+  const isChange = bug === null && finding.gives !== null;
   const effect = bug === null ? undefined : effects[bug];
   const what = isOneOfSeveral
     ? bug !== null
@@ -176,7 +178,7 @@ export function causeInRows(
     title: isOneOfSeveral ? title : `${title}.`,
     name: bugOf(finding),
     rows: [
-      ...(what === null ? [] : [["", what] as const]),
+      ...(what === null ? [] : [[isChange && !isOneOfSeveral ? "If so" : "", what] as const]),
       ...(effect === undefined ? [] : [effect]),
       [bug === null ? "" : isOnly && !isOneOfSeveral ? "Fix" : "Check", fix],
       ...(isOneOfSeveral ? [] : [["Evidence", sure] as const]),
@@ -327,7 +329,7 @@ export function afterRightListing(
     return { text, command: null };
   }
   return {
-    text: "Your events are right, so check how your program stores and writes its state. The digests show when that first goes wrong: drop them on the page.",
+    text: "Your events are right, so the bug is in a value that they don't show, or in how you write the dump. The digests show when the state first goes wrong: drop them on the page.",
     command: command === undefined ? null : `${command} --digests > listing.txt`,
   };
 }

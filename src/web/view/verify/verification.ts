@@ -2,6 +2,7 @@ import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { type CausesLeft, dumpCauses, whyOf } from "../../../report/diagnosis/dump_causes.ts";
 import { isSameRun, type Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
+import { blocksOf, labelled } from "../../../report/words/labelled.ts";
 import type { Result } from "../../engine/client.ts";
 import { abandon, ask, type EngineError } from "../../engine/client.ts";
 import type { Elsewhere } from "../../engine/elsewhere.ts";
@@ -114,12 +115,18 @@ export function useEarlierDump(subject: Subject, shown: EarlierDump | null): Ear
   return lastDump !== null && isSameRun(lastDump.subject, subject) ? lastDump : null;
 }
 
+/** Whether a dump came with others, and the listing of its run if that came too. */
+interface Company {
+  readonly isOfSet: boolean;
+  readonly events: File | null;
+}
+
 /** Finds the causes that give a dump and all earlier ones. If there are none, those that fit the dump before, or the right ones. */
 async function causesBeside(
   own: CheckedDump,
   earlier: CheckedDump | null,
   report: Report,
-  isOfSet: boolean,
+  { isOfSet, events }: Company,
 ): Promise<CausesLeft | null> {
   const others = DUMPS.beside(own.subject);
   const passed = others.filter(({ isRight }) => isRight);
@@ -130,8 +137,12 @@ async function causesBeside(
     // That search tries no two bugs at once, but the dump's own causes may be such pairs.
     const ofAll = await ask("causes_left", { ...own, passed: others });
     if (ofAll.left.length > 0) return ofAll;
-    // Only right dumps speak against a cause now: the other wrong ones may come from another bug.
-    const { left } = await ask("causes_left", { ...own, passed });
+    // Only right dumps and this run's events speak against a cause now: the other wrong dumps may come from another bug.
+    let { left } = await ask("causes_left", { ...own, passed });
+    if (events !== null && left.length > 0) {
+      const listing = new Uint8Array(await events.arrayBuffer());
+      ({ left } = await ask("causes_left", { ...own, causes: left, of: "events", listing }));
+    }
     const closest = await ask("closest_bug", { dumps: [own, ...others] });
     const kept = [closest?.title, ...left.map(({ title }) => title)];
     const run = whyOf(report).causes.filter(({ finding }) => finding.gives !== null);
@@ -149,8 +160,7 @@ async function causesBeside(
 export function useCausesLeft(
   subject: Subject,
   { verified, isDiagnosing }: Verification,
-  /** Whether the dump came with others. */
-  isOfSet: boolean,
+  company: Company,
 ): { readonly left: CausesLeft | null; readonly isComparing: boolean } {
   const report = isDiagnosing ? undefined : verified?.report;
   const [found, setFound] = useState<{ of: Report; left: CausesLeft | null } | null>(null);
@@ -166,7 +176,7 @@ export function useCausesLeft(
     const own = { subject, sha256, causes, isRight, isOnly };
     const earlier = DUMPS.add(own);
     let isWanted = true;
-    causesBeside(own, earlier, report, isOfSet).then(
+    causesBeside(own, earlier, report, company).then(
       (left) => {
         if (!isWanted) return;
         DUMPS.narrow(own, earlier, left);
@@ -194,6 +204,22 @@ interface ToldOfListing {
   readonly fault: JobFault | null;
 }
 
+/** If no cause gives all dumps of the program, none of its listing is sure. Those that its right dumps contradict are left out. */
+async function amongDumps(subject: Subject, told: ToldListing): Promise<ToldListing> {
+  if (DUMPS.closestOf(subject) === undefined) return told;
+  const [first, ...passed] = DUMPS.beside(subject).filter(({ isRight }) => isRight);
+  const run = told.causes.filter(({ names }) => names.length > 0);
+  const { out = [] } =
+    first && run.length > 0 ? await ask("causes_left", { ...first, causes: run, passed }) : {};
+  const note = labelled("but", ...out.map((title) => `your right dumps contradict: ${title}`));
+  return {
+    ...told,
+    isOnly: false,
+    causes: told.causes.filter(({ title }) => !out.includes(title)),
+    report: told.report + blocksOf([note]),
+  };
+}
+
 /** Compares a listing whenever it or the subject changes. Then diagnoses it if it is wrong. */
 export function useListing(
   subject: Subject,
@@ -207,22 +233,18 @@ export function useListing(
   const [fault, setFault] = useAnswer<JobFault | null>(null, question);
   useEffect(() => {
     let isWanted = true;
-    const setIfWanted = (result: ToldListing) => {
-      // A cause that fails the program's other dumps isn't sure.
-      if (isWanted)
-        setTold({ ...result, isOnly: result.isOnly && DUMPS.closestOf(subject) === undefined });
-    };
     const compare = async ({ of, listing }: HeldListing) => {
       const given = { subject, listing };
       const first = await ask(of, { ...given, diagnoses: false });
-      setIfWanted(first);
+      if (isWanted) setTold(first);
       if (isWanted) setDiagnosing(true);
       if (isWanted && earlier !== null) {
         const found = await ask("causes_left", { ...earlier, of, listing });
         if (isWanted) setLeft(found);
       }
       if (!isWanted || first.tick === null) return;
-      setIfWanted(await ask(of, { ...given, diagnoses: true }));
+      const found = await amongDumps(subject, await ask(of, { ...given, diagnoses: true }));
+      if (isWanted) setTold(found);
     };
     if (held !== null) {
       compare(held)

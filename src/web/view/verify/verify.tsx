@@ -65,7 +65,12 @@ export function VerifyView({
   }, [state.beside]);
   const verification = useVerification(subject, held, sha256);
   const { verified, elsewhere } = verification;
-  const { left, isComparing } = useCausesLeft(subject, verification, state.beside !== null);
+  // A dump that comes back from the browser's history is a copy.
+  const ofSet = submission.set.find((one) =>
+    one.isSure ? one.lab === lab.id && one.scenario === subject.scenario : one.dump === held?.dump,
+  );
+  const company = { isOfSet: state.beside !== null, events: ofSet?.events ?? null };
+  const { left, isComparing } = useCausesLeft(subject, verification, company);
   const isSearching = verification.isDiagnosing || isComparing;
   const isUnexplained =
     !isSearching &&
@@ -194,10 +199,9 @@ export function VerifyView({
     ...(guess !== null && { guess: { others: [...guess.others] } }),
   });
   const question = guess && <Guessed {...{ guess, lab, subject }} onSubject={choose} />;
-  // A dump that comes back from the browser's history is a copy.
-  const ofSet = submission.set.find((one) =>
-    one.isSure ? one.lab === lab.id && one.scenario === subject.scenario : one.dump === held?.dump,
-  );
+  // Above a listing, a bug that right dumps contradict would compete with better evidence.
+  const ofAll = listing && ofSet && DUMPS.closestOf(subject);
+  const closest = listing === null ? left?.closest : ofAll?.spoils === 0 ? ofAll : null;
   const together = ofSet && { program: lab.program, events: ofSet.events };
   const isCompared = report !== null || told.told !== null;
   if (!isThere) {
@@ -264,11 +268,7 @@ export function VerifyView({
           </p>
         )}
       </div>
-      <DumpSet
-        {...submission}
-        shown={ofSet}
-        closest={(listing && ofSet ? DUMPS.closestOf(subject) : left?.closest) ?? null}
-      />
+      <DumpSet {...submission} shown={ofSet} closest={closest ?? null} />
       <Announcement
         {...(isShown ? saidOf({ ...verification, isDiagnosing }, told, left) : NOTHING)}
       />
