@@ -30,7 +30,8 @@ test("the script saves every dump with its events, and goes on after a run that 
   const cwd = mkdtempSync(join(tmpdir(), "assay-dumps-"));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   writeFileSync(join(cwd, "dumps.sh"), dumpScript(labSummary(raft)));
-  writeFileSync(join(cwd, "my program"), '[ "$2" != 7 ] && echo "$@"');
+  const crash = '[ "$2" = 1 ] && echo "{}" && exit 139';
+  writeFileSync(join(cwd, "my program"), `${crash}\n[ "$2" != 7 ] && echo "$@"`);
   mkdirSync(join(cwd, "dumps"));
   writeFileSync(join(cwd, "dumps/raft-B.events"), "from an earlier run");
   execFileSync("sh", ["dumps.sh", "sh", "my program"], { cwd, stdio: "pipe" });
@@ -40,6 +41,7 @@ test("the script saves every dump with its events, and goes on after a run that 
   expect(written("K02.bin")).toBe(`${scenarioById(raft, "K02").flags} --dump\n`);
   expect(written("K02.events")).toBe(`${scenarioById(raft, "K02").flags} --events\n`);
   expect(written("B.bin")).toBe("");
+  expect(written("D.events")).toBe("{}\n");
   expect(names).not.toContain("raft-B.events");
 });
 
@@ -82,7 +84,7 @@ test("the smallest wrong dump comes first; without a cause, its events open if t
   const page = await open();
   await dropFiles(page, {
     "raft-A.bin": dumpOf("A").with(16, 9),
-    "raft-A.events": Buffer.from("unknown flag"),
+    "raft-A.events": Buffer.from("0".repeat(64)),
     "raft-C.bin": dumpOf("C").with(16, 7),
     "raft-C.events": eventsOf("C", true),
     "raft-E.bin": dumpOf("E").with(16, 9),
@@ -113,10 +115,40 @@ test("right dumps get no match if the events that came with them are wrong", asy
   };
   await dropFiles(page, { ...files, "raft-C.events": eventsOf("C", true) });
   await page.getByRole("heading", { name: /Your listing, line/ }).waitFor();
-  expect(await page.locator(".dump-set").textContent()).toMatch(/All 2 dumps are right.*wrong:C$/);
+  expect(await page.locator(".dump-set").textContent()).toMatch(
+    /All 2 dumps are right.*unreadable:C$/,
+  );
   expect((await results()).filter((text) => text.startsWith("MATCH"))).toEqual([]);
   await dropFiles(page, { ...files, "raft-C.events": eventsOf("C") });
   await page.locator(".verdict.match").waitFor();
+  await page.getByText("So are the events of 2 runs.").waitFor();
+});
+
+test("an empty or unreadable listing is no pass, and another file doesn't spoil the folder", {
+  tags: "deep",
+}, async () => {
+  const page = await open();
+  const dumps = Object.fromEntries(
+    ["A", "B", "C", "D"].map((id) => [`raft-${id}.bin`, dumpOf(id)]),
+  );
+  await dropFiles(page, { ...dumps, "notes.txt": Buffer.from("hi") });
+  await page.getByText("No events came with them.").waitFor();
+  await page
+    .getByRole("alert")
+    .getByText(/^Left out.*: notes\.txt\.$/)
+    .waitFor();
+  await dropFiles(page, {
+    ...dumps,
+    "raft-A.events": Buffer.from(`debug: starting\n${eventsOf("A")}`),
+    "raft-B.events": new Uint8Array(),
+    "raft-C.events": eventsOf("C").subarray(0, 300),
+    // This run has no events.
+    "raft-D.events": eventsOf("D"),
+  });
+  await expect
+    .poll(() => page.locator(".dump-set button").allInnerTexts())
+    .toEqual(["A", "B", "C"]);
+  await page.locator(".verdict:not(.match)").waitFor();
 });
 
 test("files with any names are recognised, but two dumps of one run are compared", async () => {

@@ -21,7 +21,8 @@ save() {
   dump=dumps/$1 events=dumps/\${1%.bin}.events
   shift
   ${dumpingLine('"$@"', null)} > "$dump" || echo "the run for $dump failed" >&2
-  "$@" --events > "$events" 2>/dev/null || rm -f "$events"
+  "$@" --events > "$events" 2>/dev/null && return
+  if grep -q '^{' "$events"; then echo "the run for $events failed" >&2; else rm -f "$events"; fi
 }
 
 ${runs.join("\n")}

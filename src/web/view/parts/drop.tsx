@@ -15,6 +15,9 @@ export type Taken =
 /** Larger files can't be the output of sha256sum, which is one line with a hash and a path. */
 const HASH_FILE_BYTES = 4_096;
 
+/** The name under which dumps.sh saves a run's events. */
+export const EVENTS_FILE = /\.events$/;
+
 /** Recognises a listing by its first line; null for any other file. */
 function listedIn(beginning: GivenText): HeldListing["of"] | null {
   const [first] = beginning.lines();
@@ -38,7 +41,10 @@ export async function take(file: File): Promise<Taken> {
     if (of !== null) return { name: file.name, of, listing: dump };
     const isSmall = dump.length <= HASH_FILE_BYTES;
     const hash = isSmall ? hashInText(new GivenText(dump).text) : null;
-    return hash === null ? { name: file.name, dump } : { hash };
+    if (hash !== null) return { hash };
+    // Stray output may come first, or the run may have no events.
+    if (EVENTS_FILE.test(file.name)) return { name: file.name, of: "events", listing: dump };
+    return { name: file.name, dump };
   } catch {
     return { fault: `${file.name} cannot be read; expected a file, not a folder` };
   }

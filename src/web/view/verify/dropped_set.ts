@@ -2,7 +2,7 @@ import { LIMITS } from "../../../limits.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
 import { ask } from "../../engine/client.ts";
 import type { GivenFile, SetDump } from "../../engine/protocol.ts";
-import { pathOf, take } from "../parts/drop.tsx";
+import { EVENTS_FILE, pathOf, take } from "../parts/drop.tsx";
 
 /** One of the dumps of several scenarios that came together. */
 export interface HeldInSet extends SetDump {
@@ -10,20 +10,35 @@ export interface HeldInSet extends SetDump {
   readonly dump: Uint8Array;
   /** The listing of the same run's events; null if none came with it, or if the run is a guess. */
   readonly events: File | null;
-  /** Set once they are found to be wrong. */
+  /** Set once they are found to be wrong or unreadable. */
   readonly hasWrongEvents?: boolean;
 }
 
 /** No lab has more scenarios. */
 const MOST_DUMPS = 100;
 
-const EVENTS = /\.events$/;
+/**
+ * The dumps among some files, and the names of those that don't belong to them. Files are only left out beside at least three
+ * that dumps.sh has named, because fewer may be meant for Compare.
+ */
+export async function setAmong(all: readonly File[], labs: readonly FirstLab[]) {
+  const whole = await setOf(all, labs);
+  if (whole.length > 0) return { set: whole, others: [] };
+  const [named = []] = labs
+    .map(({ id }) =>
+      all.filter(({ name }) => new RegExp(`^${id}-[A-Z]\\d*\\.(bin|events)$`).test(name)),
+    )
+    .sort((a, b) => b.length - a.length);
+  const others = all.filter((file) => !named.includes(file)).map(({ name }) => name);
+  const isMost = named.length >= 3 && others.length > 0 && others.length < named.length;
+  return { set: isMost ? await setOf(named, labs) : [], others };
+}
 
 /** The files as dumps of several scenarios of one lab, in the order of their names; none if they are anything else. */
-export async function setOf(all: readonly File[], labs: readonly FirstLab[]): Promise<HeldInSet[]> {
+async function setOf(all: readonly File[], labs: readonly FirstLab[]): Promise<HeldInSet[]> {
   const folders = new Set(all.map((file) => pathOf(file).slice(0, -file.name.length)));
   // A file manager may leave hidden files in the folder.
-  const files = all.filter(({ name }) => !EVENTS.test(name) && !name.startsWith("."));
+  const files = all.filter(({ name }) => !EVENTS_FILE.test(name) && !name.startsWith("."));
   const isLarge =
     files.length > MOST_DUMPS || files.some(({ size }) => size > LIMITS.diagnosed_dump_bytes);
   if (folders.size > 1 || isLarge) return [];
@@ -44,7 +59,7 @@ export async function setOf(all: readonly File[], labs: readonly FirstLab[]): Pr
   });
 }
 
-/** The listing beside a dump. A program that doesn't know `--events` may have written anything into that file. */
+/** The listing beside a dump. A program that doesn't know `--events` may have written its hash into that file. */
 async function eventsOf(dump: File, all: readonly File[]): Promise<File | null> {
   const file = all.find(({ name }) => name === dump.name.replace(/(\.bin)?$/, ".events"));
   if (file === undefined) return null;

@@ -6,7 +6,7 @@ import type { HandedOver } from "./submission.ts";
 
 /**
  * Goes on to the events that came with a set of dumps, if they are wrong and the dumps say too little: all are right, or the open one
- * `isUnexplained`. Returns whether it still compares them.
+ * `isUnexplained`. Returns whether it still compares them, and whether it has found them right.
  */
 export function useEventsOfSet({ set, opened, openEvents }: HandedOver, isUnexplained: boolean) {
   const [compared, setCompared] = useState<HeldInSet | null>(null);
@@ -17,23 +17,25 @@ export function useEventsOfSet({ set, opened, openEvents }: HandedOver, isUnexpl
     if (!isComparing) return;
     let isWanted = true;
     const compare = async () => {
-      const wrong: HeldInSet[] = [];
+      const [wrong, unread]: [HeldInSet[], HeldInSet[]] = [[], []];
       for (const one of sought) {
         const isRight = await areEventsRight(one).catch(() => null);
         if (!isWanted) return;
-        // Opening a listing that can't be compared says why.
-        if (isRight === null) return openEvents(one);
-        if (!isRight) wrong.push(one);
+        if (isRight !== true) (isRight === null ? unread : wrong).push(one);
       }
-      const [first] = wrong.toSorted((a, b) => (a.events?.size ?? 0) - (b.events?.size ?? 0));
-      if (first !== undefined) await openEvents(first, wrong);
+      // Opening a listing that can't be compared says why.
+      const all = [
+        ...wrong.sort((a, b) => (a.events?.size ?? 0) - (b.events?.size ?? 0)),
+        ...unread,
+      ];
+      if (all[0] !== undefined) await openEvents(all[0], all);
     };
     compare().then(() => isWanted && setCompared(opened));
     return () => {
       isWanted = false;
     };
   }, [opened, isComparing]);
-  return isComparing;
+  return { isComparing, areRight: opened !== null && opened === compared };
 }
 
 async function areEventsRight({ lab, scenario, events }: HeldInSet): Promise<boolean> {

@@ -1,4 +1,5 @@
 import { type ClosestBug, closestInWords } from "../../../report/diagnosis/dump_causes.ts";
+import { plural } from "../../../report/words/plural.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { dumpScript } from "../../model/dump_script.ts";
 import { saveFile } from "../parts/copy.tsx";
@@ -29,15 +30,18 @@ export function DumpSet({
   openEvents,
   shown,
   closest,
+  areEventsRight,
 }: Pick<HandedOver, "set" | "open" | "openEvents"> & {
   shown: HeldInSet | undefined;
   closest: ClosestBug | null;
+  areEventsRight: boolean;
 }) {
   const others = set.filter(({ isRight, hasWrongEvents }) => !isRight || hasWrongEvents);
   const right = set.filter(({ isRight }) => isRight).length;
+  const listings = set.filter(({ events }) => events !== null).length;
   const isAll = right === set.length;
   const label = isAll
-    ? "But the events of these runs are wrong:"
+    ? "But the events of these runs are wrong or unreadable:"
     : others.every(({ isSure }) => isSure)
       ? "Wrong:"
       : "The others:";
@@ -50,6 +54,8 @@ export function DumpSet({
             {right === 1 ? "is" : "are"} right.
           </b>
           {others.length > 0 && label}
+          {isAll && listings === 0 && "No events came with them."}
+          {isAll && areEventsRight && `So are the events of ${plural(listings, "run")}.`}
           {others.map((one) => (
             <button
               key={one.name}

@@ -20,7 +20,7 @@ import type { GivenFile, HeldListing, RecognisedSubject } from "../../engine/pro
 import { labRunBy } from "../../model/run_command.ts";
 import { take } from "../parts/drop.tsx";
 import type { ChangeState, HeldDump } from "../parts/props.ts";
-import { begins, firstOfSet, type HeldInSet, setOf } from "./dropped_set.ts";
+import { begins, firstOfSet, type HeldInSet, setAmong } from "./dropped_set.ts";
 import { useLinkedFile } from "./linked_file.ts";
 
 /** The dump, hash or listing that is checked, what Assay recognised it as, and how to replace it. */
@@ -199,11 +199,16 @@ export function useSubmission(
       } else if (files.length === 1 && file !== undefined && !/\.ksy$/i.test(file.name)) {
         await takeFile(file);
       } else {
-        const all = await setOf(files, labs);
+        const { set: all, others } = await setAmong(files, labs);
         const first = firstOfSet(all);
         if (first !== undefined) {
           setSet(all);
-          return open(first, all);
+          open(first, all);
+          if (others.length > 0)
+            setFault(
+              `Left out, because dumps.sh didn't write them for this lab: ${others.join(", ")}.`,
+            );
+          return;
         }
         // Other files belong in Compare, and so does a layout.
         keepFiles(files);
@@ -249,6 +254,8 @@ export function useSubmission(
       if (!taken || !("listing" in taken)) return;
       chosen.current = { ...firstOf(lab), scenario };
       put(null, taken, { subject: chosen.current });
+      // The user may not have read yet which files were left out.
+      setFault(fault);
       setSet(set.map((one) => (wrong.includes(one) ? { ...one, hasWrongEvents: true } : one)));
     },
     isThere,

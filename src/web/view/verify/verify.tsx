@@ -78,7 +78,7 @@ export function VerifyView({
     verified.report.actual.sha256 === submission.opened?.sha256 &&
     !isNarrowing(left) &&
     !whyOf(narrowed(verified.report, left)).isOnly;
-  const hasEventsToCome = useEventsOfSet(submission, isUnexplained);
+  const { isComparing: hasEventsToCome, areRight } = useEventsOfSet(submission, isUnexplained);
   const isDiagnosing = isSearching || hasEventsToCome;
   const told = useListing(subject, listing, listing === null ? null : DUMPS.causesOf(subject));
   const claim = held === null && sha256 !== null ? state.finding : null;
@@ -268,7 +268,7 @@ export function VerifyView({
           </p>
         )}
       </div>
-      <DumpSet {...submission} shown={ofSet} closest={closest ?? null} />
+      <DumpSet {...submission} shown={ofSet} areEventsRight={areRight} closest={closest ?? null} />
       <Announcement
         {...(isShown ? saidOf({ ...verification, isDiagnosing }, told, left) : NOTHING)}
       />
