@@ -116,7 +116,9 @@ test("a leader says why it can't commit an older leader's entry yet, and with wh
   );
 });
 
-test("what a Raft leader can't commit yet is in a majority of the logs, and of an older term", () => {
+test("what a Raft leader can't commit yet is in a majority of the logs, and of an older term", {
+  tags: "deep",
+}, () => {
   const lab = findLab("raft");
   const draws = new Draws({ hi: 0, lo: 12 });
   let waiting = 0;

@@ -179,7 +179,9 @@ test("a right listing after a wrong dump has a next step", { tags: ["deep"] }, a
   expect(await page.locator(".next-step").textContent()).toContain("--digests > listing.txt");
 });
 
-test("a command in UTF-16 names the run; on a phone, the link to a rule stands clear of the text", async () => {
+test("a command in UTF-16 names the run; on a phone, the link to a rule stands clear of the text", {
+  tags: "deep",
+}, async () => {
   const page = await open();
   await page.setViewportSize({ width: 390, height: 844 });
   const command = Buffer.from(
@@ -200,7 +202,9 @@ test("a command in UTF-16 names the run; on a phone, the link to a rule stands c
   expect(gap).toBeGreaterThanOrEqual(4);
 });
 
-test("an impossible count is called so in the text and the report too", async () => {
+test("an impossible count is called so in the text and the report too", {
+  tags: "deep",
+}, async () => {
   const page = await open("#verify?lab=raft&scenario=D");
   await dropFile(page, "dump.bin", dumpWith(scenarioById(raft, "D")).with(8, 200));
   await page.getByRole("heading", { name: "This node_count is impossible." }).waitFor();

@@ -182,7 +182,9 @@ describe("two files", () => {
     await page.getByRole("button", { name: "Stop ignoring pid=" }).waitFor();
   });
 
-  test("of logs with long lines show both values on a phone's first screen, above the buttons that share them", async () => {
+  test("of logs with long lines show both values on a phone's first screen, above the buttons that share them", {
+    tags: "deep",
+  }, async () => {
     const page = await openCompare();
     await page.setViewportSize({ width: 390, height: 844 });
     const path = "/orders".repeat(30);
@@ -366,7 +368,9 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     await said(page, "MISMATCH b.bin, byte 7: trees[1].height is 251, expected 250");
   });
 
-  test("from the example give the verdict that the page promises, and axe finds nothing", async () => {
+  test("from the example give the verdict that the page promises, and axe finds nothing", {
+    tags: "deep",
+  }, async () => {
     const page = await openCompare();
     expect(await violations(page)).toEqual([]);
     const example = page.getByRole("button", { name: "Example Two files" });
@@ -420,7 +424,9 @@ test("inserted bytes are told once, and a changed line isn't read out as only in
   await expect.poll(() => lines.allTextContents()).toEqual(["in A: hp 1", "in B: hp 2"]);
 });
 
-test("after an inserted line, each line has its number in both files", async () => {
+test("after an inserted line, each line has its number in both files", {
+  tags: "deep",
+}, async () => {
   const page = await openCompare();
   await dropFiles(page, { "a.txt": bytes("a\nb\n"), "b.txt": bytes("a\nx\nb\n") });
   const numbers = page.locator(".line-number");

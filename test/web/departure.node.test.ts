@@ -140,7 +140,9 @@ describe("from the verdict to the run", () => {
     expect(await values.count()).toBe(18);
   });
 
-  test("the values in which two messages differ are marked, and the rows of the logs are named", async () => {
+  test("the values in which two messages differ are marked, and the rows of the logs are named", {
+    tags: "deep",
+  }, async () => {
     const page = await open("#explore?lab=zab&scenario=A&bug=current-on-newepoch");
     await expect
       .poll(() => page.locator(".message-line mark").allTextContents())

@@ -722,7 +722,7 @@ describe("a run", () => {
     expect(await page.locator(".turn, .lesson").count()).toBe(0);
   });
 
-  test("as a lesson, is no wider than a phone", async () => {
+  test("as a lesson, is no wider than a phone", { tags: "deep" }, async () => {
     const page = await open("#explore?lab=raft&scenario=A&play=1");
     await page.setViewportSize({ width: 390, height: 844 });
     await page.getByRole("button", { name: "Leave the lesson" }).waitFor();
@@ -831,7 +831,9 @@ describe("a run", () => {
   });
 });
 
-test("the picture changes with its sentence, and an old leader is explained, all within a phone's window", async () => {
+test("the picture changes with its sentence, and an old leader is explained, all within a phone's window", {
+  tags: "deep",
+}, async () => {
   const outage = ["1,0", "1,2", "0,1", "2,1"].map((link) => `393,800,${link}`).join();
   const run = `#explore?lab=raft&seed=42&nodes=3&rounds=1000&proposals=5&outage=${outage}`;
   const page = await open(`${run}&tick=579`);
@@ -861,7 +863,7 @@ test("the picture changes with its sentence, and an old leader is explained, all
   await page.locator(".logs .dropped").waitFor();
 });
 
-test("the player stops in a long wait for a timer, and explains it", async () => {
+test("the player stops in a long wait for a timer, and explains it", { tags: "deep" }, async () => {
   const outage = ["1,0", "1,2", "0,1", "2,1"].map((link) => `300,1000,${link}`).join();
   const page = await open(
     `#explore?lab=raft&seed=42&nodes=3&rounds=1000&proposals=5&outage=${outage}&tick=502`,

@@ -120,7 +120,7 @@ describe("the first screen", () => {
     await page.getByText("sh dumps.sh ./paxosctl").waitFor();
   });
 
-  test("on a phone, leads to the lesson without scrolling", async () => {
+  test("on a phone, leads to the lesson without scrolling", { tags: "deep" }, async () => {
     const page = await open();
     await page.setViewportSize({ width: 390, height: 844 });
     const link = page.getByRole("link", { name: "New to Raft?" });
@@ -415,7 +415,9 @@ test("a dump is checked against its own lab, and a match links to the next scena
   await page.getByText("Checked as Raft").waitFor();
 });
 
-test("a dump that ends early is called so before the page asks for its run", async () => {
+test("a dump that ends early is called so before the page asks for its run", {
+  tags: "deep",
+}, async () => {
   const page = await open();
   await dropFile(page, "cut.bin", WRONG.with(20, 9).subarray(0, 100));
   await page.getByRole("heading", { name: "This dump ends early" }).waitFor();

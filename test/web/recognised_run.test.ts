@@ -33,7 +33,9 @@ test("of several scenarios in which a single change gives the dump, the asked on
   expect(found?.others).toContain(first);
 });
 
-test("it isn't taken if it has other nodes, or is of the earlier run again", async () => {
+test("it isn't taken if it has other nodes, or is of the earlier run again", {
+  tags: "deep",
+}, async () => {
   const own = { seed: "5", nodes: "3", rounds: "700", proposals: "2" };
   const right = dumpWith(raft.scenario(new Map(Object.entries(own))));
   const found = [

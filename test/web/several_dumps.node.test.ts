@@ -45,7 +45,9 @@ test("the script saves every dump with its events, and goes on after a run that 
   expect(names).not.toContain("raft-B.events");
 });
 
-test("they leave the one cause that gives them all, and a link keeps it", async () => {
+test("they leave the one cause that gives them all, and a link keeps it", {
+  tags: "deep",
+}, async () => {
   const page = await open();
   const ids = ["A", "C", "K01", "K02", "K03"];
   const files = ids.map((id) => [`raft-${id}.bin`, dumpOf(id, "commit-any-term")]);
