@@ -49,9 +49,9 @@ export function Welcome({
         >
           <div class="examples">
             <Example onClick={onExample} title={`A ${name} with a bug`}>
+              <Glimpse same="node 0" right="follows" wrong="leads" />
               <b>node 0, current_term is 4, expected 1</b>
               Cause: <span>An AppendEntries does not reset the timer</span>.
-              <Glimpse same="node 0" right="follows" wrong="leads" />
             </Example>
             <TwoFiles onClick={onTwoFiles} />
           </div>
@@ -119,9 +119,9 @@ export function Example({
 export function TwoFiles({ onClick }: { onClick(): void }) {
   return (
     <Example onClick={onClick} title="Two files, from Python and Go">
+      <Glimpse same="fe 89 ff ff" right="d1" wrong="d2" />
       <b>accounts[1].interest is -302, expected -303</b>
       Hint: <span>A division may round toward zero</span>.
-      <Glimpse same="fe 89 ff ff" right="d1" wrong="d2" />
     </Example>
   );
 }
