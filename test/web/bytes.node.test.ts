@@ -79,7 +79,7 @@ describe("a submission", () => {
 });
 
 describe("inserted or lost bytes", () => {
-  test("count as one difference, and have a row in the tree", async () => {
+  test("count as one difference, and have a row in the tree", { tags: "deep" }, async () => {
     const page = await open("#verify?lab=zab&scenario=A");
     await dropFile(page, "dump.bin", inserted(await dumpOf("scenario=A"), 45, 2));
     await page.locator(".count", { hasText: "Difference 1 of 1" }).waitFor();

@@ -151,7 +151,9 @@ describe("two files", () => {
       }).join(""),
     );
 
-  test("of logs show the real difference first, and say what is left out; a click counts that too, also in the link", async () => {
+  test("of logs show the real difference first, and say what is left out; a click counts that too, also in the link", {
+    tags: "deep",
+  }, async () => {
     const page = await openCompare();
     await dropFiles(page, { "a.log": served(10, 387), "b.log": served(11, 381) });
     await said(page, 'MISMATCH b.log: line 41 has "bytes=381", expected "bytes=387"');
@@ -251,7 +253,7 @@ types: { account: { seq: [{ id: id, type: u1 }, { id: balance, type: s1 }] } }`;
       .waitFor();
   });
 
-  test("show each bit field with its own name and value", async () => {
+  test("show each bit field with its own name and value", { tags: "deep" }, async () => {
     const page = await openCompare();
     const layout = `meta: { id: lamp }
 seq: [{ id: is_on, type: b1 }, { id: mode, type: b3, enum: mode }, { id: level, type: b12 }]
@@ -271,7 +273,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     await expect.poll(() => textOf(selected)).toBe("level");
   });
 
-  test("of two folders are compared in pairs; a click opens a pair", async () => {
+  test("of two folders are compared in pairs; a click opens a pair", { tags: "deep" }, async () => {
     const page = await openCompare();
     // Chosen files have the path of their folder, as dropped ones.
     await dropFiles(page, {

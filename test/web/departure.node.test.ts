@@ -203,7 +203,9 @@ describe("from the verdict to the run", () => {
     expect(await page.locator(".halo").count()).toBe(0);
   });
 
-  test("one click shows both runs side by side, in the first step that differs", async () => {
+  test("one click shows both runs side by side, in the first step that differs", {
+    tags: "deep",
+  }, async () => {
     const page = await open("#verify?lab=zab&scenario=D");
     await page.getByRole("button", { name: "Example" }).click();
     await page.locator(".finding.reproduces").first().waitFor();

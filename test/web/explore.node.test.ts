@@ -268,7 +268,7 @@ describe("a folded part", () => {
 });
 
 describe("every lab", () => {
-  testRows(1, [
+  testRows(0, [
     ["raft", "A", "node"],
     ["zab", "E", "node"],
     ["kv", "B", "replica"],
@@ -878,7 +878,7 @@ test("the player stops in a long wait for a timer, and explains it", { tags: "de
   await page.locator(".caption", { hasText: "stands for election" }).waitFor();
 });
 
-test("a link opens on its own event, whatever was selected before", async () => {
+test("a link opens on its own event, whatever was selected before", { tags: "deep" }, async () => {
   const run = "#explore?lab=raft&scenario=A";
   const page = await open(`${run}&tick=237`);
   const says = (words: string) => page.locator(".caption", { hasText: words }).waitFor();

@@ -288,7 +288,9 @@ describe("a dropped file", () => {
     await page.getByText("Checked as Raft, scenario K02").waitFor();
   });
 
-  test("is refused if it is empty, compared if it is from no lab, and checked as its command says", async () => {
+  test("is refused if it is empty, compared if it is from no lab, and checked as its command says", {
+    tags: "deep",
+  }, async () => {
     const page = await open();
     await dropFile(page, "dump.bin", new Uint8Array());
     await page.locator(".dropzone").getByText("dump.bin is empty").waitFor();

@@ -30,6 +30,15 @@ const log = ["tick 1", "tick 2", "hp 40", "tick 3"];
 
 testRows<[string, string, () => Promise<Files>, string]>(1, [
   [
+    "two texts",
+    "The link holds both files",
+    async () => ({
+      "a.log": Buffer.from(log.join("\n")),
+      "b.log": Buffer.from(log.with(2, "hp 39").join("\n")),
+    }),
+    'line 3 is "hp 39", expected "hp 40"',
+  ],
+  [
     "a dump that a link can only hold packed",
     "The link holds your dump. A click opens it only on this computer.",
     async () => {
@@ -47,15 +56,6 @@ testRows<[string, string, () => Promise<Files>, string]>(1, [
       return { "events.txt": Buffer.from(text.replace('"epoch":1', '"epoch":2')) };
     },
     "line 34: in tick 4 node 2 sends NewEpoch to node 0, and its epoch is 2",
-  ],
-  [
-    "two texts",
-    "The link holds both files",
-    async () => ({
-      "a.log": Buffer.from(log.join("\n")),
-      "b.log": Buffer.from(log.with(2, "hp 39").join("\n")),
-    }),
-    'line 3 is "hp 39", expected "hp 40"',
   ],
 ])(
   "the link and the saved report show others the same result: %s",
