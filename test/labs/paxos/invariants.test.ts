@@ -18,14 +18,18 @@ const SETTLING = 800;
 const UNDER_WAY = 10;
 
 /** The lab's random outages, without a partition, so that all faults end. */
-const faults: fc.Arbitrary<PaxosParameters> = fc.nat(0xffff_ffff).map((seed) => {
+function faultsOf(seed: number): PaxosParameters {
   const given = paxos.random(new Draws({ hi: 0, lo: seed }));
   const lasting = new Map([...given].filter(([name]) => name !== "partition"));
   const parameters = resolve(readParameters(declaration, lasting));
   // The schedule spreads the values over the whole run, so some fall due while the cluster settles.
   const ends = Math.max(0, ...parameters.outage.map(({ until }) => until));
   return { ...parameters, rounds: ends + SETTLING };
-});
+}
+
+const faults = fc.nat(0xffff_ffff).map(faultsOf);
+/** Few runs decide a no-op, so the samples may have none. This one does. */
+const WITH_NO_OP = faultsOf(35);
 
 function expectSettled(cluster: Cluster, scheduledBefore: number): void {
   const { nodes, pvalues, ballots } = cluster;
@@ -70,11 +74,11 @@ describe("under faults", () => {
           expectSettled(cluster, scheduledBefore);
           if (cluster.nodes.some(({ learned }) => learned.no_ops > 0)) noOps++;
         }),
-        samples,
+        { ...samples, examples: [[WITH_NO_OP]] },
       );
       // The test only means something if leaders change while values are under way.
       expect(recovered).toBeGreaterThan(samples.numRuns / 4);
-      if (samples.numRuns > 100) expect(noOps).toBeGreaterThan(0);
+      expect(noOps).toBeGreaterThan(0);
     },
   );
 });
