@@ -47,6 +47,10 @@ const FORMS: readonly Reader[] = [
     () => ({ what: "line" }),
   ],
   [/^(line \d+ ends|\d+ lines end) with .*, expected /, () => ({ what: "line" })],
+  [
+    /^the values are the same, but the spelling of (?<path>.+?) is (?<actual>\S+), expected (?<expected>[^\s;]+)/,
+    ({ path = "", actual = "", expected = "" }) => ({ what: "value", path, actual, expected }),
+  ],
   [/^the values are the same, but .* in another order/, () => ({ what: "space" })],
   [/^only white space between the values of the JSON differs$/, () => ({ what: "space" })],
   [

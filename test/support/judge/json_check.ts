@@ -18,10 +18,11 @@ type Two = readonly [expected: Json, actual: Json];
 export async function checkJson({ areLines, values, files }: JsonPair): Promise<Falsehood[]> {
   const texts = files.map(({ text }) => new TextEncoder().encode(text)) as [Uint8Array, Uint8Array];
   const { findings, report, line } = await examined(texts);
-  // Members that only the actual file has are told after other values, but before the order of members.
-  const shared = withoutExtra(values[1], values[0]);
-  const theirs = firstIn(values[0], shared, "") === null ? values[1] : shared;
-  const firsts = [firstIn(values[0], theirs, ""), firstIn(theirs, values[0], "")];
+  // Other values are told first, then members that only the actual file has, then spellings, then the order of members.
+  const [right, own] = [respelled(values[0]), respelled(values[1])];
+  const stages: Two[] = [[right, withoutExtra(own, right)], [right, own], values];
+  const [ours, theirs] = stages.find(([one, other]) => firstIn(one, other, "") !== null) ?? values;
+  const firsts = [firstIn(ours, theirs, ""), firstIn(theirs, ours, "")];
   const doubts = new Doubts(line, `the first value that differs: ${firsts.join(" or ")}`);
   doubts.check("verdict", (files[0].text === files[1].text) === (report.verdict === "match"));
   const json = findings.text?.json;
@@ -71,6 +72,14 @@ function withIndexes(found: JsonDifferences): JsonDifferences {
 
 function isSingle({ places }: JsonDifference): boolean {
   return places === 1;
+}
+
+/** A value in which `1.0` is `1`. No other two values of the model differ only in spelling. */
+function respelled(value: Json): Json {
+  if (value.is === "plain") return value.text === "1.0" ? { ...value, text: "1" } : value;
+  if (value.is === "array") return { ...value, items: value.items.map(respelled) };
+  const members = value.members.map((member) => ({ ...member, value: respelled(member.value) }));
+  return { ...value, members };
 }
 
 /** A value without the members that another one lacks in the same place. */
@@ -151,6 +160,9 @@ function isSpelled(value: Json | null, text: string): boolean {
  */
 function isTrue({ what, path, expected, actual }: JsonDifference, [ours, theirs]: Two): boolean {
   const value = valueAt(theirs, path);
+  if (what === "spelling") {
+    return [expected, actual].sort().join() === "1,1.0" && isSpelled(value, actual ?? "");
+  }
   if (what !== "value") return value !== null && value.is !== "plain";
   if (actual !== null) return isSpelled(value, actual) && actual !== expected;
   // In an element that was moved, a path may be one of either file.
@@ -170,7 +182,7 @@ function isLostMember(theirs: Json, path: string): boolean {
  * must be the expected state.
  */
 function isRestSame({ differences }: JsonDifferences, [ours, theirs]: Two): boolean {
-  const values = differences.filter(({ what }) => what === "value");
+  const values = differences.filter(({ what }) => what === "value" || what === "spelling");
   const changes = new Map<Json, string | null>();
   const lost = new Set<Json>();
   let members = "";
@@ -183,7 +195,7 @@ function isRestSame({ differences }: JsonDifferences, [ours, theirs]: Two): bool
     } else if (value !== null) lost.add(value);
     else return true;
   }
-  const isOrdered = members === "" && differences.every(({ what }) => what === "value");
+  const isOrdered = members === "" && values.length === differences.length;
   const [one, other] = [without(ours, lost), changed(theirs, changes) + members];
   return isOrdered ? one === other : sorted(one) === sorted(other);
 }
