@@ -1,12 +1,6 @@
 import { SHOWN_BYTES } from "./excerpt.ts";
-import {
-  BACKSLASH,
-  CLOSE_ARRAY,
-  CLOSE_OBJECT,
-  OPEN_ARRAY,
-  OPEN_OBJECT,
-  QUOTE,
-} from "./json_scalars.ts";
+import { CLOSE_ARRAY, CLOSE_OBJECT, OPEN_ARRAY, OPEN_OBJECT, QUOTE } from "./json_scalars.ts";
+import { BACKSLASH } from "./json_spelling.ts";
 
 const SPACE = 0x20;
 const isSpace = (byte = 0): boolean =>

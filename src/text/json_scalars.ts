@@ -1,4 +1,4 @@
-import { MeaningHash } from "./json_spelling.ts";
+import { BACKSLASH, MeaningHash } from "./json_spelling.ts";
 import { losslessText } from "./lossless_text.ts";
 
 export const COMMA = 0x2c;
@@ -7,7 +7,6 @@ export const QUOTE = 0x22;
 export const [OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] = [
   0x5b, 0x5d, 0x7b, 0x7d,
 ] as const;
-export const BACKSLASH = 0x5c;
 const WORDS = ["true", "false", "null", "NaN", "Infinity", "-Infinity"];
 const DECODER = new TextDecoder();
 const ENCODER = new TextEncoder();

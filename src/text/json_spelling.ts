@@ -1,4 +1,4 @@
-const BACKSLASH = 0x5c;
+export const BACKSLASH = 0x5c;
 const [PLUS, MINUS, POINT, ZERO, E, U] = [0x2b, 0x2d, 0x2e, 0x30, 0x65, 0x75] as const;
 /** The letters that may follow a backslash, and what they stand for. */
 const [LETTERS, MEANT] = ['"\\/bfnrt', '"\\/\b\f\n\r\t'] as const;

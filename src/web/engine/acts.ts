@@ -86,6 +86,9 @@ export function actsOfStep(run: Run, lab: Lab, onEnd?: (index: number) => void):
   return acts;
 }
 
+/** Whether two events, or other plain data, are equal. */
+export const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
+
 /** The acts of a step of a scenario. */
 export function actsIn(scenario: Scenario, step: number): Act[] {
   return inStep(scenario, step, (run) => actsOfStep(run, scenario.lab));

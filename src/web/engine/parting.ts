@@ -17,13 +17,12 @@ import {
   isSent,
   messageOf,
   rowOf,
+  same,
   toldReason,
 } from "./acts.ts";
 import { hiddenValue, inWords, reasonFor, type Stop, saidOf, withLosses } from "./parting_words.ts";
 import type { ComparedSide, ComparedStep } from "./protocol.ts";
 import { sidesOf, snapshotOf } from "./snapshots.ts";
-
-const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /** Shows the first act in which two runs differ in a step. They are the same before that step. */
 export function partingIn(right: Scenario, other: Scenario, step: number): ComparedStep {

@@ -1,4 +1,4 @@
-import { differingMembers, eventRecord } from "../../events/event_lines.ts";
+import { differingMembers, eventRecord, withoutNumber } from "../../events/event_lines.ts";
 import { NEVER } from "../../labs/cluster/election_deadline.ts";
 import { HIDDEN_IN_WORDS } from "../../labs/cluster/hidden_in_words.ts";
 import type { Lab, Run, ScopeValue } from "../../labs/lab.ts";
@@ -55,7 +55,7 @@ export function inWords(
   return words == null ? plain : capital(`${scope.row_name} ${event.from} ${words}`);
 }
 
-const textOf = (deed?: Deed) => JSON.stringify({ ...deed, seq: null });
+const textOf = (deed?: Deed) => withoutNumber({ ...deed });
 
 /** The deeds of an act that the other run's act lacks. */
 function ownDeeds({ act }: Stop, other: Stop): readonly Deed[] {

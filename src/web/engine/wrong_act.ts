@@ -18,7 +18,7 @@ import {
 } from "../../report/runs/events_words.ts";
 import type { SoughtSteps } from "../model/rule_quote.ts";
 import { leadingOf } from "../model/timeline.ts";
-import { type Act, actsOfStep, inStep, isSent, messageOf } from "./acts.ts";
+import { type Act, actsIn, actsOfStep, inStep, isSent, messageOf, same } from "./acts.ts";
 import { explainedStory } from "./explained_story.ts";
 import type { Said, WrongAct } from "./protocol.ts";
 import { type Snapshot, sidesOf, snapshotOf } from "./snapshots.ts";
@@ -36,11 +36,11 @@ export function wrongAct(
   const node = Number(actorOf(wrong));
   const cause = (first.foundation === null && first.timer?.cause) || first.cause;
   const tick = (first.foundation === null ? first.timer?.tick : null) ?? first.tick;
-  const acts = inStep(scenario, tick, (run) => actsOfStep(run, lab));
+  const acts = actsIn(scenario, tick);
   const isOfAct = (one: Act) =>
     cause.event === null
-      ? one.deeds.some((deed) => isSame(eventRecord(lab, deed), wrong))
-      : one.cause !== null && isSame(eventRecord(lab, one.cause), cause.event);
+      ? one.deeds.some((deed) => same(eventRecord(lab, deed), wrong))
+      : one.cause !== null && same(eventRecord(lab, one.cause), cause.event);
   const index = first.foundation === null && lab.messages?.length ? acts.findIndex(isOfAct) : -1;
   const act = acts[index];
   const got = messageOf(act);
@@ -56,7 +56,7 @@ export function wrongAct(
   const [missing, added] = [without(right, own), without(own, right)];
   const [before, after] = snapshotsAround(scenario, act, index);
   const setter = act && setterOf(scenario, first);
-  const earlier = setter?.action && !isSame(setter.action.cause, cause) ? setter : undefined;
+  const earlier = setter?.action && !same(setter.action.cause, cause) ? setter : undefined;
   const { row_name } = lab.scope;
   const [entry, done] =
     lab.tracking?.name === "slot" ? ["a slot", "learned"] : ["an entry", "committed"];
@@ -109,7 +109,6 @@ function nounOf({ scope }: Lab, role: string | undefined): string {
 }
 
 const actorOf = (event: EventRecord) => event["node"] ?? event["from"];
-const isSame = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.stringify(other);
 
 /** The events of a step that a node has because of `cause`. */
 function deedsAmong(lab: Lab, events: readonly EventRecord[], cause: EventCause, node: number) {
@@ -118,7 +117,7 @@ function deedsAmong(lab: Lab, events: readonly EventRecord[], cause: EventCause,
     const { by, event: behind } = follower.causeOf(event);
     follower.follow(event);
     const isOwn = actorOf(event) === node && !follower.isAction(event);
-    return isOwn && by === cause.by && isSame(behind, cause.event);
+    return isOwn && by === cause.by && same(behind, cause.event);
   });
 }
 

@@ -5,6 +5,7 @@ import { plural } from "../../../report/words/plural.ts";
 import { visible } from "../../../report/words/visible.ts";
 import type { LineDiff, LineRow } from "../../model/line_diff.ts";
 import { Steps } from "../bytes/browsing.tsx";
+import { breakable } from "../parts/rule_text.tsx";
 import { Scroll } from "../parts/scroll.tsx";
 
 const differs = (row?: LineRow) => row?.expected === null || row?.actual === null;
@@ -92,11 +93,7 @@ export function JsonTable({ rows, more, names, offers }: Table) {
         <tbody>
           {rows.map(({ path, expected, actual, remark }, i) => (
             <tr key={i}>
-              <th scope="row">
-                {visible(path)
-                  .split(/(?=\.)/)
-                  .map((step) => [step, <wbr />])}
-              </th>
+              <th scope="row">{breakable(visible(path))}</th>
               {cell(expected, "removed")}
               {cell(actual, "added")}
               <td>

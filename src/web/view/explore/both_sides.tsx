@@ -1,3 +1,4 @@
+import { withoutNumber } from "../../../events/event_lines.ts";
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import { plural } from "../../../report/words/plural.ts";
 import type { ComparedStep, Departure, Harm } from "../../engine/protocol.ts";
@@ -75,7 +76,7 @@ function Side({
   const more = values.filter((one) => !firsts.includes(one));
   const [message, other] = [side, twin].map((one) => one.messages[0] ?? handled ?? undefined);
   const drawn = handled === null ? messages : [handled, ...messages];
-  const textOf = (one: object) => JSON.stringify({ ...one, seq: null });
+  const textOf = (one: object) => withoutNumber({ ...one });
   const twins = new Set([handled ?? [], twin.messages].flat().map(textOf));
   const shared = drawn.filter((one) => twins.has(textOf(one)));
   const listOf = (some: typeof values) => (

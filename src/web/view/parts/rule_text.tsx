@@ -25,3 +25,7 @@ export function SectionLink({ section }: { section: string }) {
     </a>
   );
 }
+
+/** Lets a long path break before each of its dots. */
+export const breakable = (path: string) =>
+  path.split(/(?=\.)/).map((part) => [<wbr key={part} />, part]);

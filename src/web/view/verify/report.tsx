@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { skippedInWords, toldOf } from "../../../report/files/alignment_words.ts";
 import type { Report } from "../../../report/schema.ts";
 import { impossibleInWords, violationsInWords } from "../../../report/sentence.ts";
-import { unbroken } from "../parts/rule_text.tsx";
+import { breakable, unbroken } from "../parts/rule_text.tsx";
 
 /** The heading of a result: the verdict and its sentence. */
 export function Verdict({ verdict, children }: { verdict: string; children: ComponentChildren }) {
@@ -112,7 +112,7 @@ export function ValueTable({
       <tbody>
         {rows.map(([field, first, second], i) => (
           <tr key={i}>
-            <th scope="row">{field.split(/(?=\.)/).map((part) => [<wbr key={part} />, part])}</th>
+            <th scope="row">{breakable(field)}</th>
             <td>{first}</td>
             <td>{second}</td>
           </tr>
