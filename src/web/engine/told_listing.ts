@@ -116,8 +116,9 @@ function rightStep(scenario: Scenario, account: Account): RightStep {
   const acts = inStep(scenario, step, (run) => {
     let state = run.digestInput();
     return actsOfStep(run, lab, (index) => {
-      if (!areEqual(state, run.digestInput())) changing.add(index);
-      state = run.digestInput();
+      const next = run.digestInput();
+      if (!areEqual(state, next)) changing.add(index);
+      state = next;
     });
   }).flatMap((act, i) =>
     changing.has(i) && act.cause !== null ? [{ ...act, cause: act.cause }] : [],
