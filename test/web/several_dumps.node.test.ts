@@ -216,3 +216,20 @@ test("a cause of one dump is left out if the events of its run contradict it", {
   await dropFiles(page, { ...files, "raft-A.events": eventsOf("A") });
   await page.getByRole("heading", { name: "Assay found no cause." }).waitFor();
 });
+
+test("events that can no longer be read are not called right", { tags: "deep" }, async () => {
+  const page = await open();
+  // As if the file changed on disk after its beginning was read.
+  await page.evaluate(() => {
+    let reads = 0;
+    File.prototype.arrayBuffer = function () {
+      const isGone = this.name === "raft-B.events" && reads++ > 0;
+      return isGone ? Promise.reject(new Error("changed")) : Blob.prototype.arrayBuffer.call(this);
+    };
+  });
+  const dumps = { "raft-A.bin": dumpOf("A"), "raft-B.bin": dumpOf("B") };
+  await dropFiles(page, { ...dumps, "raft-B.events": eventsOf("B") });
+  await page.getByRole("alert").getByText("raft-B.events cannot be read").waitFor();
+  await settled(page);
+  expect(await page.locator(".dump-set").textContent()).toMatch(/right\.But .* unreadable:B$/);
+});

@@ -35,7 +35,10 @@ export function useEventsOfSet({ set, opened, openEvents }: HandedOver, isUnexpl
       isWanted = false;
     };
   }, [opened, isComparing]);
-  return { isComparing, areRight: opened !== null && opened === compared };
+  return {
+    isComparing,
+    areRight: opened !== null && opened === compared && !set.some((one) => one.hasWrongEvents),
+  };
 }
 
 async function areEventsRight({ lab, scenario, events }: HeldInSet): Promise<boolean> {

@@ -250,12 +250,12 @@ export function useSubmission(
     opened,
     async openEvents({ lab, scenario, events }, wrong = []) {
       const taken = events && (await take(events));
-      if (taken && "fault" in taken) setFault(taken.fault);
-      if (!taken || !("listing" in taken)) return;
-      chosen.current = { ...firstOf(lab), scenario };
-      put(null, taken, { subject: chosen.current });
+      if (taken && "listing" in taken) {
+        chosen.current = { ...firstOf(lab), scenario };
+        put(null, taken, { subject: chosen.current });
+      }
       // The user may not have read yet which files were left out.
-      setFault(fault);
+      setFault(taken && "fault" in taken ? taken.fault : fault);
       setSet(set.map((one) => (wrong.includes(one) ? { ...one, hasWrongEvents: true } : one)));
     },
     isThere,
