@@ -143,7 +143,7 @@ export interface CausesLeft {
   readonly passed: readonly (string | null)[];
   /** How many different bugs and changes fit, if all were tried. */
   readonly classes?: number;
-  /** Present if the dumps came together, so that the program is the same, and no cause gives them all. */
+  /** Present if the dumps came together and no cause gives them all. Assay assumes that one program wrote them. */
   readonly closest?: ClosestBug | null;
   /** The command of the wrong dump. */
   readonly command: string;
@@ -163,7 +163,7 @@ export function isNarrowing(found: CausesLeft | null): boolean {
 
 /**
  * Keeps only the causes that also give the earlier dumps. If there are none, the report stays as it is, unless the dumps came
- * together: then it keeps the closest known bug, and the causes that no right dump contradicts.
+ * together: then it keeps the closest known bug, and the causes in `found.left`.
  */
 export function narrowed(report: Report, found: CausesLeft | null): Report {
   const { diagnosis } = report;

@@ -217,7 +217,7 @@ function comparison(
     // One answer beside two shows at once that the program goes on where it should stop.
     const [right, more] = [saidOf(lab, kept), saidOf(lab, added)];
     return {
-      right: { ...right, sentence: `${right.sentence} It does nothing else.` },
+      right: { ...right, sentence: `${right.sentence} It has no other event here.` },
       own: { ...more, sentence: `The same, and also: ${more.sentence}` },
     };
   }

@@ -206,7 +206,7 @@ export function useSubmission(
           open(first, all);
           if (others.length > 0)
             setFault(
-              `Left out, because dumps.sh didn't write them for this lab: ${others.join(", ")}.`,
+              `Left out, because they aren't named like this lab's dumps: ${others.join(", ")}.`,
             );
           return;
         }

@@ -87,8 +87,8 @@ export function Welcome({
             , then run <code>sh dumps.sh ./your-program</code>
           </li>
           <li>
-            <b>Drop the folder</b> <code>dumps/</code> on this page. If Assay finds your bug, it
-            replays it beside the right run.
+            <b>Drop the folder</b> <code>dumps/</code> on this page. Assay looks for your bug, and
+            can often replay it beside the right run.
           </li>
         </ol>
       </section>
