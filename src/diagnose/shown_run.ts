@@ -5,10 +5,10 @@ import { OutOfFuel } from "../mutants/switch.ts";
 /** What JavaScript prints for a read beyond the end of a table, and for a division of integers that leaves a rest. */
 const MEANINGLESS = /undefined|NaN|-?Infinity|\d+\.\d{9,}/g;
 
-/** A log is read backwards. If its places fail to go down so often, it is taken to run in a circle. */
+/** A log is read backwards. If the place doesn't go down this many times, the log counts as a loop. */
 const REPEATS = 10_000;
 
-/** Puts `?` in place of each value that a program with integers and arrays can't have. */
+/** Replaces values such as `undefined` and `NaN` with `?`: a program with integers and arrays can't have them. */
 function shown<T>(value: T): T;
 function shown(value: unknown): unknown {
   if (value === undefined) return "?";

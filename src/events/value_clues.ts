@@ -56,7 +56,7 @@ export function valueClues(
   ];
 }
 
-/** Of a column with a value for each peer, such as `0:22 2:53`, the name and the value for one peer. Other columns stay as they are. */
+/** Picks one peer's name and value from a column such as `0:22 2:53`. Returns other columns as they are. */
 export function ofPeer(column: string, value: string, peer: unknown): [string, string] {
   const own = value.split(" ").find((one) => one.startsWith(`${peer}:`));
   return own === undefined ? [column, value] : [`${column}[${peer}]`, own.split(":")[1] ?? ""];

@@ -395,7 +395,7 @@ describe("the harm of a bug", () => {
     const { harm, end } = await parting("paxos", "K05", "recovery-first-promise");
     const words = "Node 2 has committed val-1 at slot 1, where node 1 committed val-2 in tick 614.";
     expect(harm).toMatchObject({ tick: 651, isHere: true, words });
-    expect(end).toBe("With the bug: Node 2 has committed val-1 at slot 1, in place of val-2.");
+    expect(end).toBe("With the bug: Node 2 has committed val-1 at slot 1, instead of val-2.");
   });
 
   test("names the leader and the entry that it lacks, and the steps that lead there", async () => {

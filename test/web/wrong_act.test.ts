@@ -49,7 +49,7 @@ test.each([
   // That is the term, which no program takes for an index.
   [6, []],
   [40, []],
-])("%i in place of 52 has the clues %j", async (index, facts) => {
+])("%i instead of 52 has the clues %j", async (index, facts) => {
   expect((await withIndex(1316, 52, index)).act?.facts).toEqual(facts);
 });
 

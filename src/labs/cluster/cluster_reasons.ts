@@ -71,7 +71,7 @@ export function putOff({ node, before, after }: EventFacts, deadline: string): s
   return `Without it, node ${node}'s timer would have run out in tick ${before[deadline]} and started an election.`;
 }
 
-/** What a timer that is left alone may lead to. */
+/** Says when a node could start an election if it didn't restart its timer. */
 export function unrestarted({ node, step, before }: EventFacts): string {
   const due = Math.max(step, Number(before["election_deadline"] ?? before["deadline"]));
   return `If it didn't restart its timer, node ${node} could start an election ${due > step ? `in tick ${due}` : "at once"}`;

@@ -1,7 +1,7 @@
 import { equalWords } from "../../files/changed_words.ts";
 import { visible } from "../words/visible.ts";
 
-/** What a reader sees of a printed text. */
+/** Reduces a text to what a reader can see. */
 function lookOf(text: string): string {
   return visible(text)
     .replace(/\p{Default_Ignorable_Code_Point}/gu, "")

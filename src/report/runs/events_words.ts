@@ -68,7 +68,7 @@ export function timerInWords(
   }
 }
 
-/** What a node did, after "when it". */
+/** Says what a node did, in words that follow "when it". */
 export function doingInWords(row: string, { by, event }: EventCause): string {
   if (by === "message") return `handled ${event?.["type"]} of ${row} ${event?.["from"]}`;
   if (by === "command") return "proposed a command";

@@ -99,7 +99,7 @@ export function messageOf(act: Act | undefined): MessageArrival | null {
   return act?.cause && isMessage(act.cause) ? act.cause : null;
 }
 
-/** What is known of an event of an act; null if the values aren't known. */
+/** Collects the facts about an act's event. Returns null if the node's values aren't known. */
 function factsOf(act: Act | undefined, event: RunEvent | Deed | null): EventFacts | null {
   const [before, after] = [act?.before[act.node], act?.after[act.node]];
   if (!act || !before || !after) return null;

@@ -93,7 +93,7 @@ function inLogs(
       const [own, twin = own] = [shown(command), commands.get(place)];
       const at = `${tracking?.name ?? "index"} ${id}`;
       if (own !== twin)
-        return [`${row_name} ${node} has committed ${own} at ${at}, in place of ${twin}`];
+        return [`${row_name} ${node} has committed ${own} at ${at}, instead of ${twin}`];
     }
   }
   const [should, is] = [right, wrong].map((logs) =>

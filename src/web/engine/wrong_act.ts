@@ -25,7 +25,7 @@ import { type Snapshot, sidesOf, snapshotOf } from "./snapshots.ts";
 
 type First = EventDifferenceDocument;
 
-/** What a node does in a right run and in a listing, where that first goes wrong. For a wrong timer, that may be long before it runs out. */
+/** Compares a right node with the program's at the listing's first wrong event. For a wrong timer, it looks at the event that sets the timer. */
 export function wrongAct(
   scenario: Scenario,
   first: First,

@@ -71,7 +71,7 @@ export function ResultHead({
   children: ComponentChild;
 }) {
   const report = narrowed(given, left);
-  // What the other dumps say of this one's causes stands below these.
+  // The note about the other dumps goes below this dump's causes.
   const isBelow = report.verdict !== "match" && left !== null && left.passed.length > 0;
   const [chosen, setChosen] = useState(0);
   const isDamaged = wasDamaged(report);

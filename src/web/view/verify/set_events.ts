@@ -5,8 +5,8 @@ import type { HeldInSet } from "./dropped_set.ts";
 import type { HandedOver } from "./submission.ts";
 
 /**
- * Goes on to the events that came with a set of dumps, if they are wrong and the dumps say too little: all are right, or the open one
- * `isUnexplained`. Returns whether it still compares them, and whether it has found them right.
+ * Compares the events that came with a set of dumps if all dumps are right, or if the open one `isUnexplained`. Opens wrong events.
+ * Returns whether it still compares them, and whether it has found them right.
  */
 export function useEventsOfSet({ set, opened, openEvents }: HandedOver, isUnexplained: boolean) {
   const [compared, setCompared] = useState<HeldInSet | null>(null);

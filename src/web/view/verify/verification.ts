@@ -37,7 +37,7 @@ const NOTHING: Verification = {
   complete: new Promise(() => undefined),
 };
 
-/** A state that is `none` again as soon as its question changes, so that no render shows an answer to another one. */
+/** Keeps the answer to a question. It returns `none` as soon as the question changes, so no render shows an old answer. */
 function useAnswer<T>(none: T, question: readonly unknown[]): [T, (answer: T) => void] {
   const asked = useMemo(() => ({}), question);
   const [kept, keep] = useState({ asked, answer: none });
@@ -204,7 +204,7 @@ interface ToldOfListing {
   readonly fault: JobFault | null;
 }
 
-/** If no cause gives all dumps of the program, none of its listing is sure. Those that its right dumps contradict are left out. */
+/** If no cause gives all of the program's dumps, no cause of its listing is sure. Leaves out the causes that its right dumps contradict. */
 async function amongDumps(subject: Subject, told: ToldListing): Promise<ToldListing> {
   if (DUMPS.closestOf(subject) === undefined) return told;
   const [first, ...passed] = DUMPS.beside(subject).filter(({ isRight }) => isRight);

@@ -9,10 +9,10 @@ import { Logs, PictureKey } from "../explore/explore_logs.tsx";
 import { Stage } from "../explore/explore_stage.tsx";
 import { unbroken } from "../parts/rule_text.tsx";
 
-/** Of more messages, only the number is told. */
+/** Further messages are only counted. */
 const SHOWN = 2;
 
-/** What a node gets, what a right node does then, and what the program's did. */
+/** Shows what a node gets, and how a right node and the program's node react. */
 export function ActCompared({
   lab: { scope, step_name },
   act: { tick, got, right, own, facts },
