@@ -102,6 +102,26 @@ function labReference(lab: Lab, shared: ReadonlySet<string>): string {
   ].join("\n\n");
 }
 
+const GLOSSARY = [
+  [
+    "lab",
+    "A simulation that Assay knows, or a folder with the expected dumps of your own program.",
+  ],
+  ["oracle", "Assay as a server: the API and the web UI."],
+  ["scenario", "The parameters of one run, such as `--seed 42 --nodes 3 …`."],
+  ["tick", "One step of a run, counted from 0. In `kv` it is an operation."],
+  ["dump", "A run's state as bytes."],
+  ["layout", "The description of a dump's fields."],
+  ["digests", "A hash of the state after each tick: the output of `--digests`."],
+  ["event log", "Every message, timer and proposal of a run: the output of `--events`."],
+  ["suite", "A list of scenarios with their expected hashes."],
+  ["case", "One scenario in an exam, such as `zab/A`."],
+  ["published", "Taken from the original lab's own page, not added by Assay."],
+  ["runbook", "A lab's offset table: what a first difference in each field usually means."],
+  ["known bug", "A catalogued mistake, with its cause and fix. `assay bugs` lists them."],
+  ["mutation", "A small edit of Assay's simulation, tried to see whether it gives your bytes."],
+];
+
 /** The whole text of docs/reference.md. */
 export function reference(): string {
   const shared = sharedRows(LABS.map((lab) => documentOf(lab).runbook));
@@ -115,5 +135,7 @@ export function reference(): string {
     "A runbook says what the first difference usually means. Each lab below has further rows. Their source is `published` if they come from the lab's own page, else `assay`.",
     runbookTable(shared),
     ...LABS.map((lab) => labReference(lab, places)),
+    "## Glossary",
+    table(["word", "meaning"], GLOSSARY),
   ].join("\n\n")}\n`;
 }
