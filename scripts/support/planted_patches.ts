@@ -6,7 +6,7 @@ import type { Lab } from "../../src/labs/lab.ts";
 /** The folder of the planted bugs: `<lab>/<port>/<name>.patch`. */
 export const PLANTED = join(ROOT, "conformance/planted");
 
-/** A bug that was put into a port by hand. */
+/** A model-written bug, as a patch for a port. */
 export interface Plant {
   /** The file's path without its ending: `zab/go/timer-modulo-151`. */
   readonly id: string;

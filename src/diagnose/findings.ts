@@ -39,7 +39,7 @@ export type Ground =
   | { readonly kind: "runbook"; readonly row: Pick<RunbookRow, "id" | "where" | "culprit"> };
 
 /**
- * How certain a finding is (docs/diagnosis.md, "Certainties").
+ * How certain a finding is (docs/diagnosis.md, "How sure an answer is").
  * - `proven`: all states in all suites are known, nothing else explains them, and the finding predicted fresh scenarios correctly.
  * - `reproduces`: it explains all evidence.
  * - `consistent`: it explains a part.

@@ -75,7 +75,10 @@ export function isTelling({ steps }: Scenario): boolean {
 /**
  * Searches for changes that together reproduce everything that was seen of a wrong program. It starts with no change, adds
  * every single change in turn, and accepts the sets with which more states agree. The sets that agree longest are extended
- * first. It misses most pairs of changes of which neither alone improves anything.
+ * first.
+ *
+ * It misses two changes that only help together, unless one of them is in the encoding; three changes that all show in the first
+ * state; and two changes of the same place in the source.
  */
 export async function severalGiving(
   evidence: Evidence,

@@ -68,6 +68,13 @@ interface OpenValue {
 /**
  * Reads JSON in place, without building its values: a file may have millions. Each value gets a hash that is the same with other
  * white space, and in `high` and `low` also with other spellings, and with the members of objects in another order.
+ *
+ * It checks the structure, also of ignored members: one or more objects or lists, without comments or trailing commas. It doesn't
+ * validate scalars, and compares malformed ones as they are written. Beyond the standard, it accepts:
+ * - a byte order mark, and a form feed or vertical tab as white space;
+ * - a name that occurs twice;
+ * - in strings, any escape, raw control characters, and bytes that aren't UTF-8;
+ * - as a number, up to 4096 digits and `+ - . e E` in any order; `NaN`, `Infinity` and `-Infinity`.
  */
 export class JsonText extends JsonScalars {
   /** The hash of the name that was read last, without its escapes; in `nameExact` with them. */

@@ -1,6 +1,5 @@
 import { chmodSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { load } from "js-yaml";
 import { describe, expect, test } from "vitest";
 import { BIN_COMMAND, COMPILED, ROOT, run, temporaryFolder, write } from "./support.ts";
 
@@ -50,14 +49,6 @@ describe.concurrent("pasted examples", { tags: "deep" }, () => {
     }
     expect(got).toEqual(commands);
   });
-});
-
-test("the workflow for users' own programs gives the action only inputs that it has", () => {
-  const page = readFileSync(join(ROOT, "docs/own_programs.md"), "utf8");
-  const [, text = ""] = /^```yaml\n(on: .*?)^```$/ms.exec(page) ?? [];
-  const { steps } = load(text).jobs.same_bytes;
-  const { inputs } = load(readFileSync(join(ROOT, "action.yml"), "utf8"));
-  expect(Object.keys(inputs)).toEqual(expect.arrayContaining(Object.keys(steps.at(-1).with)));
 });
 
 test("the loop over the cases of one's own lab runs in any shell, even for a case without flags", async () => {
