@@ -13,7 +13,6 @@ import { LIBRARY_PAGE, withPrinted } from "./support/library_example.ts";
 // On its first run, bin/assay prints what it installs. That must not appear in an example.
 execFileSync(join(ROOT, "bin/assay"), ["--help"], { stdio: "ignore" });
 
-const limits = readFileSync(join(ROOT, "src/limits.ts"), "utf8");
 const whole = wholeDocuments();
 for (const [path, text] of Object.entries(whole)) writeFileSync(join(ROOT, path), text);
 
@@ -26,7 +25,7 @@ try {
     if (path in whole) continue;
     const file = join(ROOT, path);
     const document = readFileSync(file, "utf8");
-    writeFileSync(file, withGenerated(await withExamples(document, oracle.url), limits));
+    writeFileSync(file, withGenerated(await withExamples(document, oracle.url)));
   }
 } finally {
   await oracle.stop();

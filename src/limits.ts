@@ -1,5 +1,5 @@
 /**
- * Every bound of the oracle, each with its reason: `npm run docs` copies both to docs/limits.md. Work is counted in messages, ticks
+ * Every bound of the oracle, each with its reason. docs/limits.md lists those that users meet. Work is counted in messages, ticks
  * and bytes, not in milliseconds: the clock of a deployed Worker stands still while it computes.
  */
 export const LIMITS = {

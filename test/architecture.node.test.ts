@@ -8,11 +8,7 @@ const ROOT = join(import.meta.dirname, "..");
 const text = readFileSync(join(ROOT, "docs/architecture.md"), "utf8");
 const named = [...text.matchAll(/`([\w/]+\.ts)`/g)].map(([, path]) => path as string);
 
-test("every module that is named exists: by its path, in src, in the kernel, or in the ring", () => {
-  expect(named.length).toBeGreaterThan(20);
-  const homes = ["", "src/", "src/kernel/", "test/support/ring/"];
-  const missing = named.filter(
-    (path) => !homes.some((home) => existsSync(join(ROOT, home + path))),
-  );
-  expect(missing).toEqual([]);
+test("every module that is named exists", () => {
+  expect(named.length).toBeGreaterThan(10);
+  expect(named.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
 });

@@ -1,5 +1,15 @@
-# Publishes the package when a version is tagged, with the provenance of this run. npm's trusted publishing needs no token. The
-# package must already exist on npm: CONTRIBUTING.md, "The first release".
+# Publishes the package when a version is tagged, with the provenance of this run. npm's trusted publishing needs no token.
+#
+# npm trusts a workflow only for a package that exists, so publish a prerelease yourself before you push the first tag. You need
+# npm 11.15 or later, and an account with two-factor authentication:
+#
+#   npm login
+#   npm version --no-git-tag-version X.Y.Z-0
+#   npm publish --tag next --provenance=false # only a CI job can prove where a package comes from
+#   npm trust github assay --file release.yml --repository OWNER/assay --allow-publish
+#   git restore package.json package-lock.json
+#
+# Until then nobody owns the name `assay` on npm, so never tell anybody to install it from there.
 name: Release
 
 on:

@@ -2,22 +2,16 @@ import type { Lab } from "../../src/labs/lab.ts";
 import type { EventMember, TimerForm } from "../../src/labs/parts/events.ts";
 import type { ValueForm } from "../../src/labs/parts/message_shapes.ts";
 
-/** Documents a lab's listing of events in two tables. Labs without messages only have one. */
-export function eventTables({ id, messages = [], timers = [], events, step_name }: Lab): string {
-  const types = messages.map(
-    ({ name, section, contents }) => `| \`${name}\` | \`${formText(contents)}\` | ${section} |`,
-  );
+/** Documents a lab's event log: the contents of its messages, if it has any, and a table of its other events. */
+export function eventTables({ id, messages = [], timers = [], events }: Lab): string {
+  const types = messages.map(({ name, contents }) => `- \`${name}\`: \`${formText(contents)}\``);
   const rows = [
     ...timers.map((timer) => kindRow("timer", `"timer":"${timer.name}"`, timer)),
     ...events.map((event) => kindRow(event.kind, event.members.map(memberText).join(","), event)),
   ];
-  const page = `[${id}.md](../docs/specification/${id}.md)`;
   return [
-    ...(types.length === 0
-      ? [`\`${id}\` has no messages and no timers; \`tick\` is the ${step_name}.`]
-      : [`| type | contents | handled in ${page} by |`, "| --- | --- | --- |", ...types]),
-    "",
-    `| kind | members after \`node\` | when | section of ${page} |`,
+    ...(types.length === 0 ? [] : [...types, ""]),
+    `| kind | members after \`node\` | when | section of [${id}.md](../docs/specification/${id}.md) |`,
     "| --- | --- | --- | --- |",
     ...rows,
   ].join("\n");

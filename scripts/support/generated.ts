@@ -1,8 +1,9 @@
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { eventTables } from "./event_reference.ts";
+import { limitTables } from "./limit_tables.ts";
 import { pinList, withPins } from "./pins.ts";
-import { limitTables, reference } from "./reference.ts";
+import { reference } from "./reference.ts";
 import { suiteTable } from "./suite_table.ts";
 
 /** Documents that are completely generated, by path. */
@@ -10,11 +11,11 @@ export function wholeDocuments(): Readonly<Record<string, string>> {
   return { "docs/reference.md": reference() };
 }
 
-/** The parts between `<!-- generated: name -->` and `<!-- end -->`. `limits` is the source of src/limits.ts. */
-function partsOf(limits: string): ReadonlyMap<string, string> {
+/** The parts between `<!-- generated: name -->` and `<!-- end -->`. */
+function partsOf(): ReadonlyMap<string, string> {
   return new Map([
     ["suites", suiteTable()],
-    ["limits", limitTables(limits)],
+    ["limits", limitTables()],
     ...LABS.map((lab) => [`events ${lab.id}`, eventTables(lab)] as const),
     ...LABS.map((lab) => [`pins ${lab.id}`, pinList(lab)] as const),
     ...LABS.map((lab) => [`words ${lab.id}`, rulesInWords(lab)] as const),
@@ -30,8 +31,8 @@ function rulesInWords({ reasons = {} }: Lab): string {
 const PART = /<!-- generated: ([\w -]+?) -->\n[\s\S]*?<!-- end -->/g;
 
 /** Updates a document's generated parts, and its links to bugs that break a rule. */
-export function withGenerated(document: string, limits: string): string {
-  const parts = partsOf(limits);
+export function withGenerated(document: string): string {
+  const parts = partsOf();
   const whole = document.replace(PART, (_, name: string) => {
     const content = parts.get(name);
     if (content === undefined)

@@ -6,7 +6,10 @@ import type { Lab } from "../../src/labs/lab.ts";
 /** The folder of the planted bugs: `<lab>/<port>/<name>.patch`. */
 export const PLANTED = join(ROOT, "conformance/planted");
 
-/** A model-written bug, as a patch for a port. */
+/**
+ * A model-written patch of a port that imitates a programmer's mistake, to measure how well Assay explains it. The headers `Title`,
+ * `Rule`, `Is` and `Shown by` stand before the diff, and become the members below.
+ */
 export interface Plant {
   /** The file's path without its ending: `zab/go/timer-modulo-151`. */
   readonly id: string;

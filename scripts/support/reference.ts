@@ -1,7 +1,6 @@
 import { PROBLEMS } from "../../src/errors.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import { LIMITS } from "../../src/limits.ts";
 import { labDocument } from "../../src/routes/documents.ts";
 
 /** Generates parts of the documents from the program's own data, for `npm run docs`. */
@@ -14,35 +13,13 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
 
 export const code = (text: string): string => `\`${text}\``;
 
-/**
- * A table of limits and reasons for each group. The headings and reasons are the comments in src/limits.ts; `source` is the text of
- * that file.
- */
-export function limitTables(source: string): string {
-  const groups: { title: string; rows: string[][] }[] = [];
-  for (const [, title, reason, name] of source.matchAll(LIMIT)) {
-    if (title !== undefined) groups.push({ title, rows: [] });
-    else {
-      const value = String(LIMITS[name as keyof typeof LIMITS]);
-      groups.at(-1)?.rows.push([code(name as string), value, reason as string]);
-    }
-  }
-  return groups
-    .map(({ title, rows }) => `## ${title}\n\n${table(["limit", "value", "reason"], rows)}`)
-    .join("\n\n");
-}
-
-/** Matches the heading of a group, or a limit with its reason. */
-const LIMIT = /^ {2}\/\/ (.*)$|^ {2}\/\*\* (.*) \*\/\n {2}(\w+):/gm;
-
-export function problemTable(): string {
-  const rows = Object.entries(PROBLEMS).map(([name, { status, exit, title }]) => [
+function problemTable(): string {
+  const rows = Object.entries(PROBLEMS).map(([name, { status, title }]) => [
     code(name),
     String(status),
-    String(exit),
     title,
   ]);
-  return table(["code", "HTTP status", "exit code", "meaning"], rows);
+  return table(["code", "HTTP status", "meaning"], rows);
 }
 
 type LabDocument = ReturnType<typeof labDocument>;
@@ -63,42 +40,11 @@ function sharedRows([first, ...others]: readonly Runbook[]): Runbook {
   return (first ?? []).filter((row) => others.every((runbook) => isIn(runbook, row)));
 }
 
-function labReference(lab: Lab, shared: ReadonlySet<string>): string {
-  const { title, summary, parameters, layout, scope, runbook, invariants, not_pinned } =
-    documentOf(lab);
+function labRunbook(lab: Lab, shared: ReadonlySet<string>): string {
+  const { title, runbook } = documentOf(lab);
   return [
-    `## ${code(lab.id)}, ${title}`,
-    `${summary} The specification is [specification/${lab.id}.md](specification/${lab.id}.md).`,
-    "### Parameters",
-    table(
-      ["name", "flag", "expected", "default", "meaning"],
-      parameters.map((p) => [
-        code(p.name),
-        code(p.flag),
-        p.expected,
-        p.default ?? "required",
-        `${p.description}${p.extension ? " (Our extension.)" : ""}`,
-      ]),
-    ),
-    "### Layout of a dump",
-    table(
-      ["field", "type", "bytes", "note"],
-      layout.map((row) => [code(row.field), code(row.type), row.size, row.note]),
-    ),
-    `### What a trace shows of a ${scope.row_name}`,
-    table(
-      ["name", "type", "meaning"],
-      scope.columns.map((column) => [code(column.name), column.type, column.description]),
-    ),
-    "### Runbook",
+    `### [${code(lab.id)}](specification/${lab.id}.md), ${title}`,
     runbookTable(runbook.filter(({ where }) => !shared.has(where))),
-    "### Invariants",
-    table(
-      ["id", "statement"],
-      invariants.map((row) => [code(row.id), row.statement]),
-    ),
-    "### What the published hashes don't check",
-    not_pinned.map((statement) => `- ${statement}`).join("\n"),
   ].join("\n\n");
 }
 
@@ -128,14 +74,16 @@ export function reference(): string {
   const places = new Set(shared.map(({ where }) => where));
   return `${[
     "# Reference",
-    "`npm run docs` writes this page from the source code. [Limits](limits.md) have a page of their own.",
-    "## Error codes",
-    problemTable(),
-    "## Runbook of all labs",
-    "A runbook says what the first difference usually means. Each lab below has further rows. Their source is `published` if they come from the lab's own page, else `assay`.",
-    runbookTable(shared),
-    ...LABS.map((lab) => labReference(lab, places)),
+    "`npm run docs` writes this page. See also [the contract](../conformance/README.md) and [limits](limits.md). The [specification](specification/README.md) has each lab's parameters, dump layout and invariants; `GET /v1/labs/{lab}` has them as JSON, with the columns of a trace.",
     "## Glossary",
     table(["word", "meaning"], GLOSSARY),
+    "## Error codes",
+    "On the command line, an error means [no verdict](cli.md#exit-codes).",
+    problemTable(),
+    "## Runbooks",
+    "A report names the row that its first wrong byte falls into. A row's source is `published` if it comes from the original lab's page, else `assay`.",
+    ...LABS.map((lab) => labRunbook(lab, places)),
+    "### All labs",
+    runbookTable(shared),
   ].join("\n\n")}\n`;
 }

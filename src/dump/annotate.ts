@@ -6,7 +6,7 @@ import { decodeValue, hexOffset, isTextType } from "./value.ts";
 const LINE_BYTES = 8;
 
 /**
- * Lists one of our dumps the way the runbook prints it by hand: one line per field with its offset, bytes, path and
+ * Lists one of our dumps the way the runbook prints it: one line per field with its offset, bytes, path and
  * value. Long fields continue on lines of their own. Ends with a newline.
  */
 export function annotate(map: FieldMap, dump: Uint8Array): string {

@@ -5,7 +5,10 @@ import { ArgumentError, type Arguments, checkArgument } from "./arguments.ts";
 import { type Ask, type Tool, toolsOf } from "./tools.ts";
 import { answerMessage, LEGACY, META, MODERN, RpcError, type RpcRequest } from "./transport.ts";
 
-/** The methods of the Model Context Protocol that a server with nothing but tools needs. */
+/**
+ * The methods of the Model Context Protocol that a server with nothing but tools needs. The protocol's SDK would make the Worker
+ * much larger, so we add new revisions ourselves.
+ */
 
 /** Calls the API as a client would. */
 export type AskApi = (ask: Ask) => Promise<Response>;

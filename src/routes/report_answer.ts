@@ -14,7 +14,7 @@ const OFFERS = (["json", ...FORMAT_NAMES] as const)
   Offer<FormatName>,
 ];
 
-/** Written out by hand, because the Worker is built without schemas. */
+/** Written out, because the Worker is built without schemas. */
 const REPORT_CONTENT = {
   "text/plain": { example: null },
   "application/json": { schema: reportSchema },

@@ -101,8 +101,8 @@ test("the release workflow runs only for a tag of its version, can't write here,
   for (const line of lines) expect(line).not.toContain("${{");
   expect(lines.at(-1)).toMatch(/^test .*\nnpm pkg set .*\nnpm publish\n$/);
   // npm lets only the registered workflow publish.
-  const page = readFileSync(join(ROOT, "CONTRIBUTING.md"), "utf8");
-  expect(page).toMatch(/^npm trust github assay --file release\.yml .*--allow-publish$/m);
+  const source = readFileSync(join(ROOT, ".github/workflows/release.yml"), "utf8");
+  expect(source).toMatch(/^# +npm trust github assay --file release\.yml .*--allow-publish$/m);
 });
 
 test("the workflow for changes may only read, and runs no expression", () => {

@@ -19,7 +19,7 @@ interface State {
   readonly keys: readonly string[];
 }
 
-/** Small enough to write by hand: "M", a mood, a count, and the keys with their lengths. */
+/** Small enough to write out: "M", a mood, a count, and the keys with their lengths. */
 const layout: Layout<State> = [
   magic("M"),
   enum8("mood", ["Calm", "Glad", "Sad"], ({ mood }) => mood),

@@ -61,7 +61,7 @@ const table: fc.Arbitrary<Table> = fc.record({
   }),
 });
 
-/** A naive reference: the fields of the same layout, written out by hand. */
+/** A naive reference: the fields of the same layout, written out one by one. */
 function expectedFields({ big, cells }: Table): [path: string, value: unknown, size: number][] {
   return [
     ["magic", "MAGIC", 5],

@@ -27,6 +27,7 @@ right run does in that tick.
 
 Your program needs --dump-after. If it has --digests too, every state is compared. Without it, a long run is searched by
 halves: the tick found is wrong and the one before it right, but earlier ones may be wrong too.
+In dumps that are JSON, it looks past members in another order, to the first wrong value.
 
   --program CMD         the command that starts your program, as a shell takes it
   --endpoint URL        ask an oracle over HTTP instead of the built-in engine

@@ -13,6 +13,10 @@ export const help = `assay events --lab LAB (--scenario ID | parameters) [option
 Prints every message, timer and proposal of a right run, one line of JSON each, as a program does with --events
 (conformance/README.md). With --program, finds your program's first wrong event instead.
 
+If a handler changes something and sends nothing, the first wrong event is the next message with the wrong value:
+assay trace --fields all shows the states in between. There is no verdict if your program has no --events, or prints a
+line in another form.
+
   --program CMD         the command that starts your program; it runs with --events
   --from T, --until T   from tick (operation) T, up to before T (default: the whole run)
   --timeout SECONDS     for the run of the program (default 60)

@@ -35,6 +35,7 @@ The program takes the flags and --dump, and writes its dump to standard output. 
 change from run to run.
 
 A dump that layout.ksy doesn't fit isn't recorded. A recorded dump stays until --update names it, or its flags change.
+A change in ignored fields alone is no change. If another assay record works in the folder, this one waits.
 
   --program CMD         the command that starts the reference program, as a shell takes it
   --update GLOB         replace the recorded dumps of these cases, even if the layout doesn't fit; '*' is all.

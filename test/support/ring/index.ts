@@ -12,7 +12,24 @@ import { randomScenario } from "./random.ts";
 import { MESSAGE_FORMS, MESSAGE_NAMES, MOODS, RIGHT, Ring } from "./ring.ts";
 import { suites } from "./suites.ts";
 
-/** A lab for the tests that differs much from the others. docs/architecture.md describes it step by step. */
+/**
+ * A lab for the tests that differs much from the others, and the model for a new one (CONTRIBUTING.md, "Add a lab"). Write its files in
+ * this order: parameters.ts, ring.ts, layout.ts, bugs.ts, dump_invariants.ts, random.ts, this one, suites.ts.
+ *
+ * `defineLab` puts the parts together, and names everything that doesn't fit. A cluster with links starts from cluster_lab.ts.
+ *
+ * Every lab has the events `sent`, `delivered`, `lost` and `timer`. Describe messages with message_shapes.ts, and other events with
+ * parts/events.ts. A lab may also declare:
+ * - `tracking`: how to follow a proposal from node to node;
+ * - `directed`: scenarios that `random` rarely draws;
+ * - `outcome`: a dump in a few words, such as "nobody leads";
+ * - `digestParts`: a digest that covers several dumps;
+ * - `views`: a parameter that only selects which dump is shown;
+ * - a method `log` of the run, so that sentences name the commands in a node's log;
+ * - for the web UI, episodes (narration.ts), single events (telling.ts), their reasons (reasons.ts), and the links that a user may cut
+ *   (cut_plan.ts). src/labs/cluster has those that clusters with a leader share. Every sentence must be true of the run:
+ *   episodes.test.ts compares episodes with the trace.
+ */
 
 class RingRun implements Run {
   readonly steps: number;

@@ -17,6 +17,11 @@ import {
 import { utf8Length } from "../../../src/dump/utf8_bytes.ts";
 import { MOODS, type Ring, type Station } from "./ring.ts";
 
+/**
+ * A layout is the encoder, the field map and the documented table in one. Counts and lengths name an earlier field. Keys are written
+ * in the order in which you give them, so sort them.
+ */
+
 interface Visit {
   readonly lap: number;
   readonly times: number;

@@ -10,6 +10,11 @@ import {
   type Values,
 } from "../../../src/labs/parts/parameter_types.ts";
 
+/**
+ * Declare each parameter once: type, flag, description, example and default. A cluster with links takes them from cluster_parameters.ts.
+ * reserved.ts lists the names that endpoints and options have taken. A bound narrower than the specification's belongs in src/limits.ts.
+ */
+
 export interface RingParameters {
   readonly seed: U64;
   readonly stations: number;

@@ -1,7 +1,7 @@
 import type { Draws } from "../../../src/kernel/draws.ts";
 import { randomPartition } from "../../../src/labs/cluster/fault_plans.ts";
 
-/** A random valid scenario. One in four has broken links. */
+/** Draws any valid scenario of moderate size. One in four has broken links. */
 export function randomScenario(draws: Draws): Map<string, string> {
   const stations = draws.between(2, 9);
   const given = new Map([

@@ -15,6 +15,17 @@ import {
 } from "../../../src/labs/parts/message_shapes.ts";
 import type { RingParameters } from "./parameters.ts";
 
+/**
+ * The simulation: a class with a method `step()`. A new object is in the state before the first step. Use no clock, BigInt or fractions,
+ * and no randomness but the seed's. Allocate nothing for a message, and make no event if there is no observer.
+ *
+ * SimulatedNetwork delivers messages of integers in order, loses them on cut links, and bounds the work. Keep larger contents, such as a
+ * log, in a table and send the index; don't change them after sending. src/kernel also has partitions, sets of nodes and due times.
+ *
+ * Put each rule that a known bug changes into RIGHT. bugs.ts copies it with one member changed. All copies have the same shape, so a
+ * correct run stays fast.
+ */
+
 /** The rules that known bugs break. */
 export interface Rules {
   readonly valueIsNegated: boolean;

@@ -2,7 +2,24 @@ import type { Suite } from "../../../src/labs/parts/suite.ts";
 import { suitesOf } from "../../../src/labs/parts/suite_data.ts";
 import found from "./suites.json" with { type: "json" };
 
-/** Chosen by hand. The hashes come from the simulation, since none are published. */
+/**
+ * Give `suitesOf` the published scenarios, or [], and the lab's data/<id>/suites.json. These commands write that file:
+ *
+ *   npm run suites -- catalogue src/labs/<id>
+ *   node scripts/mutants.ts classify <id> 100
+ *   npm run suites -- thorough src/labs/<id> --seconds 1200
+ *
+ * `catalogue` searches for a few small scenarios that together show every known bug. If it can't show one, the bug, its `is_observable`
+ * or random.ts is wrong. `thorough` adds scenarios for the mutations that the others miss; list the sources to mutate as
+ * src/labs/zab/simulation.ts does.
+ *
+ * The hashes are only as correct as the simulation, so an independent program confirms them in fixtures/<id>/. A line of
+ * - vectors.tsv has flags, and the size and SHA-256 of the final dump;
+ * - listings.tsv has flags, and the SHA-256 of the whole output of --digests;
+ * - bugs.tsv has a bug, its reading, flags, size and SHA-256. It covers every reading that can show.
+ */
+
+/** Fixed examples. The hashes come from the simulation, since none are published. */
 const examples: Suite = {
   id: "examples",
   version: "1",

@@ -1,0 +1,75 @@
+import { LIMITS } from "../../src/limits.ts";
+import { code, table } from "./reference.ts";
+
+type Bounded = Partial<Record<keyof typeof LIMITS, string>>;
+
+/** The limits that a user can meet, by section of docs/limits.md, and what each bounds. */
+const SECTIONS: Readonly<Record<string, Bounded>> = {
+  Scenarios: {
+    nodes: "nodes",
+    rounds: "ticks",
+    proposals: "client commands",
+    ops: "operations of `kv`",
+    outages: "outages; a URL holds some 700, so POST more",
+    request_ticks: "ticks in `--request`",
+    messages: "messages of a run",
+    messages_under_way: "messages under way at once",
+    dump_bytes: "the expected dump",
+  },
+  Requests: {
+    body_bytes: "a posted dump, decompressed",
+    recorded_body_bytes: "a dump posted to your own lab",
+    diffed_dump_bytes: "each file for `/v1/diff`",
+    served_layout_steps: "fields that a layout reads over HTTP",
+    verified_events: "lines of a posted event log",
+    explain_body_bytes: "the observations for `explain`",
+    mcp_body_bytes: "a message to `/mcp`",
+    held_bodies_bytes: "large bodies in memory at once; further ones wait",
+    waiting_seconds: "seconds behind other requests, before 429",
+  },
+  Answers: {
+    digest_lines: "digests",
+    event_lines: "events",
+    annotated_dump_bytes: "a dump listed field by field",
+    trace_rows: "rows of a trace",
+    full_trace_rows: "rows with `fields=all`",
+    diagram_steps: "ticks of a drawing",
+    mcp_answer_bytes: "an answer of `/mcp`; a longer one is refused, not cut",
+  },
+  Diagnosis: {
+    diagnosed_dump_bytes: "a dump whose cause is looked for",
+    weighed_dump_bytes: "a dump checked for partial explanations, pairs of bugs and invariants",
+    kept_submission_bytes: "a dump searched for inserted and lost bytes",
+    diagnosed_cases: "failing cases of an exam that get a diagnosis",
+    listed_differences: "differing fields that a report lists; all are counted",
+  },
+  "Your own files": {
+    file_bytes: "a file on the command line",
+    shown_dump_bytes: "a dump that the web UI shows byte by byte",
+    asset_bytes: "a file of a deployed lab",
+    layout_characters: "a layout",
+    layout_files: "a layout and its imports",
+    layout_levels: "nested structures, such as a linked list",
+    layout_steps: "fields read from a dump, plus 16 for each byte",
+    waiting_elements: "elements of a list in which another order is looked for",
+  },
+};
+
+export function limitTables(): string {
+  const sections = Object.entries(SECTIONS).map(([title, bounded]) => {
+    const rows = Object.entries(bounded).map(([name, what]) => [
+      code(name),
+      valueText(name as keyof typeof LIMITS),
+      what,
+    ]);
+    return `## ${title}\n\n${table(["limit", "value", "bounds"], rows)}`;
+  });
+  return sections.join("\n\n");
+}
+
+function valueText(name: keyof typeof LIMITS): string {
+  const value = LIMITS[name];
+  if (!name.endsWith("_bytes")) return value.toLocaleString("en-US");
+  const kibibytes = value / 1024;
+  return kibibytes < 1024 ? `${kibibytes} KiB` : `${kibibytes / 1024} MiB`;
+}
