@@ -167,7 +167,6 @@ const STATES: Readonly<Record<string, State>> = {
 /** The pictures in the documents: a state, and the part of it to show. */
 const PICTURES = {
   "verify.png": { state: "verify-example", from: 48, height: 768 },
-  "explore.png": { state: "explore-election", from: 48, height: 800 },
   "departure.png": { state: "explore-departure", from: 48, height: 800 },
 } as const;
 
