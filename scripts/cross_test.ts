@@ -1,12 +1,13 @@
 /**
  * The main CI job. It starts the oracle under Miniflare, builds the ports, and examines them on all published scenarios, the
- * suite `catalogue` and the vectors in fixtures/. The oracle judges over HTTP. Finally it must find one damaged byte in a dump
- * of each port. deep_exam.ts has the slower checks.
+ * suite `catalogue` and the vectors in fixtures/. The oracle judges over HTTP. It must find one damaged byte in a dump of
+ * each port, and the manual's curl job must pass the ports and fail a wrong one. deep_exam.ts has the slower checks.
  */
 import { selectCases } from "../src/cli/exam/cases.ts";
 import { startOracle } from "../src/cli/oracles/local_oracle.ts";
 import { Draws } from "../src/kernel/draws.ts";
 import { LABS } from "../src/labs/index.ts";
+import { examineCurlJob } from "./exam/curl_job.ts";
 import { examineExampleLab } from "./exam/example_lab.ts";
 import { examineDamage, missedBy, refusedBy, reportOn } from "./exam/judged.ts";
 import { build, missingTool, PORTS, type Port, programOf } from "./exam/ports.ts";
@@ -79,6 +80,8 @@ try {
     const said = await examineDamage(tally, draws, oracle.url, program, scenario);
     console.log(`damaged dump of ${port.name} ${lab.program}: ${said}`);
   }
+  console.log("\nthe curl job of docs/ci.md");
+  await examineCurlJob(tally, oracle.url, built);
 } finally {
   await oracle.stop();
 }

@@ -15,13 +15,17 @@ import { row } from "./table.ts";
 
 const JOBS = 2;
 
-/** A rule to break in the Go port, by replacing a piece of its source. */
-interface Mutation {
-  readonly lab: string;
-  readonly bug: string;
+/** Replaces a piece of the Go port's source. */
+export interface Edit {
   readonly file: string;
   readonly from: string;
   readonly to: string;
+}
+
+/** An edit that gives a known bug, and a scenario that shows it. */
+interface Mutation extends Edit {
+  readonly lab: string;
+  readonly bug: string;
   readonly flags: string;
 }
 
@@ -98,7 +102,12 @@ function run(file: string, words: readonly string[], cwd: string): Promise<Ended
 }
 
 /** Builds a lab's program with one broken rule, in a copy of the port. Returns the program's path. */
-async function buildBroken(port: Port, lab: Lab, folder: string, one: Mutation): Promise<string> {
+export async function buildBroken(
+  port: Port,
+  lab: Lab,
+  folder: string,
+  one: Edit,
+): Promise<string> {
   cpSync(folderOf(port), folder, { recursive: true });
   const file = join(folder, one.file);
   const source = readFileSync(file, "utf8");

@@ -26,6 +26,11 @@ export function documentPaths(): string[] {
   return ["README.md", "CONTRIBUTING.md", "conformance/README.md", ...docs.toSorted()];
 }
 
+/** The files that a document prints, by name. */
+export function filesOf(document: string): Map<string, string> {
+  return new Map([...document.matchAll(FILES)].map(([, text = "", name = ""]) => [name, text]));
+}
+
 /** The commands of a `console` block, with the output below each. */
 function examplesOf(block: string): Example[] {
   return block
@@ -64,9 +69,7 @@ async function inTemporaryFolder<T>(
 ): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), "assay-examples-"));
   for (const name of LINKED) symlinkSync(join(ROOT, name), join(folder, name));
-  for (const [, text = "", name = ""] of document.matchAll(FILES)) {
-    writeFileSync(join(folder, name), text);
-  }
+  for (const [name, text] of filesOf(document)) writeFileSync(join(folder, name), text);
   try {
     return await work(folder);
   } finally {

@@ -36,16 +36,21 @@ function repository(paths: { package: string; program: string }, damage?: Damage
 }
 
 // The main job runs the programs of depot, which need compilers. README.md uses sketch.ksy.
+// post_dumps.node.test.ts runs post_dumps.sh and its workflows.
 test("every example is tested", () => {
   expect(readdirSync(EXAMPLES).toSorted()).toEqual(
     [
       "cpp.yml",
+      "cpp_curl.yml",
       "depot",
       "exam.sh",
       "gitlab.yml",
       "go.yml",
+      "go_curl.yml",
       "life",
+      "post_dumps.sh",
       "rust.yml",
+      "rust_curl.yml",
       "sketch.ksy",
     ].toSorted(),
   );

@@ -1,0 +1,85 @@
+import { execFile } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { selectCases } from "../../src/cli/exam/cases.ts";
+import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { findLab, LABS } from "../../src/labs/index.ts";
+import type { Lab } from "../../src/labs/lab.ts";
+import { buildBroken, type Edit } from "./broken_ports.ts";
+import { filesOf } from "./examples.ts";
+import { type Port, programOf } from "./ports.ts";
+import { mark, row } from "./table.ts";
+import type { Tally } from "./tally.ts";
+
+const SUITE = "catalogue";
+const TIMEOUT_MILLISECONDS = 60_000;
+
+/** The leader's Commit carries the previous zxid. No known bug does that, so the log can only help by naming the field. */
+const STALE_COMMIT: Edit = {
+  file: "internal/zab/node.go",
+  from: "\t\tn.lastCommitted = z\n\t\tn.broadcast(Commit{l.newEpoch, z})\n",
+  to: "\t\tn.broadcast(Commit{l.newEpoch, n.lastCommitted})\n\t\tn.lastCommitted = z\n",
+};
+const FIRST_DIVERGENCE = "nodes[1].last_committed.counter is 97, expected 98";
+
+interface Job {
+  readonly code: number | null;
+  readonly log: string;
+}
+
+/** Runs the job as docs/ci.md prints it. `program` is relative to `cwd`, because the job splits it at spaces. */
+function runJob(origin: string, lab: Lab, cwd: string, program: string): Promise<Job> {
+  const job = filesOf(readFileSync(join(ROOT, "docs/ci.md"), "utf8")).get("post_dumps.sh");
+  if (job === undefined) throw new Error("docs/ci.md doesn't print post_dumps.sh");
+  const env = { ...process.env, ORACLE: origin, LAB: lab.id, SUITE, PROGRAM: program };
+  const options = { cwd, env, timeout: TIMEOUT_MILLISECONDS };
+  return new Promise((resolve) => {
+    const child = execFile("bash", ["-c", job], options, (_, stdout, stderr) => {
+      resolve({ code: child.exitCode, log: stdout + stderr });
+    });
+  });
+}
+
+async function passes(tally: Tally, origin: string, lab: Lab, port: Port): Promise<boolean> {
+  const program = programOf(port, lab.program);
+  const { code, log } = await runJob(origin, lab, dirname(program), `./${lab.program}`);
+  const passed = log.match(/^ok /gm)?.length;
+  return tally.check(
+    code === 0 && passed === selectCases(lab, SUITE).length,
+    `the curl job with ${program} ended with ${code}:\n${log}`,
+  );
+}
+
+async function examineWrongPort(tally: Tally, origin: string, go: Port): Promise<void> {
+  const lab = findLab("zab");
+  const folder = mkdtempSync(join(tmpdir(), "assay-broken-"));
+  try {
+    const program = await buildBroken(go, lab, folder, STALE_COMMIT);
+    const { code, log } = await runJob(origin, lab, dirname(program), `./${lab.program}`);
+    const isFound = tally.check(
+      code === 1 && log.includes(FIRST_DIVERGENCE),
+      `the curl job with a wrong port ended with ${code}; expected 1 and "${FIRST_DIVERGENCE}":\n${log}`,
+    );
+    row("a wrong port", [isFound ? `fails: ${FIRST_DIVERGENCE}` : "NOT FOUND"]);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** The job must pass every port in every lab, and name the first wrong field of the Go port with a bug. */
+export async function examineCurlJob(
+  tally: Tally,
+  origin: string,
+  ports: readonly Port[],
+): Promise<void> {
+  for (const lab of LABS) {
+    const results = await Promise.all(ports.map((port) => passes(tally, origin, lab, port)));
+    row(
+      `${lab.id} ${SUITE}`,
+      results.map((hasPassed) => mark(Number(hasPassed), 1)),
+    );
+  }
+  const go = ports.find(({ name }) => name === "go");
+  if (go !== undefined) await examineWrongPort(tally, origin, go);
+}
