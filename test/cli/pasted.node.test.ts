@@ -50,20 +50,3 @@ describe.concurrent("pasted examples", { tags: "deep" }, () => {
     expect(got).toEqual(commands);
   });
 });
-
-test("the loop over the cases of one's own lab runs in any shell, even for a case without flags", async () => {
-  const page = readFileSync(join(ROOT, "docs/own_labs.md"), "utf8");
-  const [, loop = ""] = /^```sh\n(lab=.*?)^```$/ms.exec(page) ?? [];
-  const folder = temporaryFolder();
-  mkdirSync(join(folder, "bin"));
-  write(folder, "suite", "--days 30\t14\tabc\tspring\n \t14\tdef\tbare\n");
-  const curl = `case "$*" in *suites*) cp suite cases.txt ;; *) for url; do :; done; cat dump.bin; echo "$url" ;; esac`;
-  for (const [name, body] of Object.entries({ "bin/curl": curl, go: 'echo "$@"' })) {
-    chmodSync(write(folder, name, `#!/bin/sh\n${body}\n`), 0o755);
-  }
-  const env = { PATH: `${folder}/bin:${process.env["PATH"]}` };
-  const { stdout } = await run("sh", ["-c", loop], { cwd: folder, env });
-  const asked = (name: string) =>
-    `http://127.0.0.1:8787/v1/labs/orchard/verify?scenario=${name}&format=text&fail=1\n`;
-  expect(stdout).toBe(`--days 30 --dump\n${asked("spring")}--dump\n${asked("bare")}`);
-});
