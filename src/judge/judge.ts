@@ -10,12 +10,12 @@ import {
 import type { Diagnosis } from "../diagnose/findings.ts";
 import { isReadable } from "../dump/fields.ts";
 import { readDump } from "../dump/read_dump.ts";
-import type { Lab, RunbookRow } from "../labs/lab.ts";
+import type { Lab } from "../labs/lab.ts";
 import { labBegunIn, type Registry } from "../labs/lab_entry.ts";
 import { LIMITS } from "../limits.ts";
 import type { Expected } from "../oracle/expected.ts";
 import { type Pace, paced } from "../oracle/pace.ts";
-import { kindsOf, rowOf, rowOfForeign } from "./runbook_row.ts";
+import { kindsOf, type RunbookRows, rowOfForeign, rowsOf } from "./runbook_row.ts";
 import type { Submission } from "./submission.ts";
 
 /**
@@ -35,14 +35,12 @@ export interface NotKept {
 }
 
 /** The findings about a submission. */
-export interface Findings {
+export interface Findings extends RunbookRows {
   readonly expected: Expected;
   readonly submission: Submission;
   readonly verdict: Verdict;
   /** Where the dump differs; null for a hash. */
   readonly comparison: Comparison | null;
-  /** The lab's runbook row for the first difference. */
-  readonly row: RunbookRow | null;
   /** A pattern in the differences; null for a hash, or if there is no pattern. */
   readonly shape: DifferenceShape | null;
   /** The lab's invariants that the dump breaks. Empty for a hash and for a dump that wasn't kept. */
@@ -94,15 +92,15 @@ function located(expected: Expected, submission: Submission, registry: Registry)
   const kinds = kindsOf(scenario.lab, dump, bytes);
   const other = bytes && labBegunIn(registry, bytes);
   const isForeign = other !== null && other.id !== scenario.lab.id;
-  const row = isForeign
-    ? rowOfForeign(other)
-    : comparison && rowOf(scenario.lab, dump, comparison, kinds);
+  const rows = rowsOf(scenario.lab, dump, comparison, kinds);
+  const row = isForeign ? rowOfForeign(other) : rows.row;
   return {
     expected,
     submission,
     verdict,
     comparison,
     row,
+    published_row: rows.published_row,
     shape: isForeign
       ? null
       : comparison && (otherParameter(scenario, comparison, row) ?? shapeOf(comparison, kinds)),

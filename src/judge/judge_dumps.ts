@@ -4,14 +4,14 @@ import { readingFault } from "../dump/fields.ts";
 import { sha256Hex } from "../dump/sha256.ts";
 import type { GivenDump } from "../files/files_findings.ts";
 import { listedScenarios } from "../labs/define.ts";
-import type { Lab, RunbookRow } from "../labs/lab.ts";
+import type { Lab } from "../labs/lab.ts";
 import { type LabEntry, labBegunIn, type Registry } from "../labs/lab_entry.ts";
 import { LIMITS } from "../limits.ts";
 import { type Pace, paced } from "../oracle/pace.ts";
-import { kindsOf, rowOf } from "./runbook_row.ts";
+import { kindsOf, type RunbookRows, rowsOf } from "./runbook_row.ts";
 
 /** The findings about two dumps, without a scenario. */
-export interface GivenFindings {
+export interface GivenFindings extends RunbookRows {
   readonly lab: Lab;
   readonly expected: GivenDump;
   readonly actual: GivenDump;
@@ -20,7 +20,6 @@ export interface GivenFindings {
   /** The listed scenario whose right dump is the expected side; null if none is known. */
   readonly right_in: string | null;
   readonly comparison: Comparison;
-  readonly row: RunbookRow | null;
   readonly alignment: Alignment | NoAlignment;
 }
 
@@ -78,7 +77,7 @@ export async function judgeDumps(
     swapped,
     right_in: (swapped === null ? right : otherRight) ?? null,
     comparison,
-    row: rowOf(lab, expected.bytes, comparison, kindsOf(lab, expected.bytes, actual.bytes)),
+    ...rowsOf(lab, expected.bytes, comparison, kindsOf(lab, expected.bytes, actual.bytes)),
     alignment: await paced(
       aligningDumps(lab.field_map, expected.bytes, actual.bytes, limits),
       pace,

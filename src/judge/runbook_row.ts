@@ -33,18 +33,25 @@ export function kindsOf(
   });
 }
 
-/**
- * The first row of the lab's runbook that matches the first difference; null if none does, or for a match. `kinds` has all differing
- * fields if they are known; some rows depend on them.
- */
-export function rowOf(
+/** The rows of a lab's runbook that the first wrong byte falls into. Both are null for a match. */
+export interface RunbookRows {
+  /** The most specific row; null if none matches. */
+  readonly row: RunbookRow | null;
+  /** The published row for that place, which may be `row` itself; null if the lab has none. */
+  readonly published_row: RunbookRow | null;
+}
+
+const NO_ROWS: RunbookRows = { row: null, published_row: null };
+
+/** `comparison` is null for a hash. `kinds` has all differing fields if they are known; some rows depend on them. */
+export function rowsOf(
   lab: Lab,
   expected: Uint8Array,
-  comparison: Comparison,
+  comparison: Comparison | null,
   kinds: readonly KindDifferences[] | null,
-): RunbookRow | null {
+): RunbookRows {
+  if (comparison === null || comparison.first === null) return NO_ROWS;
   const { first, verdict, actual_size_bytes } = comparison;
-  if (first === null) return null;
   const { leaf } = first;
   const place = {
     kind: leaf?.kind ?? first.path,
@@ -58,10 +65,16 @@ export function rowOf(
     is_named: leaf && isNamed(leaf, first.actual),
     kinds,
   };
-  return lab.runbook.find((row) => row.matches(place)) ?? null;
+  const matching = lab.runbook
+    .filter((row) => row.matches(place))
+    .map((row) => ({ ...row, culprit: row.culpritAt?.(place) ?? row.culprit }));
+  return {
+    row: matching[0] ?? null,
+    published_row: matching.find(({ source }) => source === "published") ?? null,
+  };
 }
 
-/** The row for a dump of another lab, to which this lab's runbook doesn't apply. */
+/** The row for a dump of another lab. */
 export function rowOfForeign({ id, name }: LabEntry): RunbookRow {
   return {
     id: "other-lab",

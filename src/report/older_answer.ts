@@ -74,10 +74,11 @@ function diagnosisOfToday({ tried, ...rest }: Members): Members {
 export function asVersion02(answer: Members): Members {
   const later = ["schema_version", "step_name", "violations", "alignment_skipped", "unseen"];
   const { diagnosis, ...rest } = without(answer, ...later);
-  const { part, reproduce } = rest;
+  const { part, reproduce, first_divergence: first } = rest;
   return {
     ...rest,
     ...(isObject(part) && { part: without(part, "stride") }),
+    ...(isObject(first) && { first_divergence: without(first, "published_row") }),
     ...(isObject(reproduce) && { reproduce: without(reproduce, "command") }),
     // Only reports on dumps had one.
     ...("alignment" in rest && {

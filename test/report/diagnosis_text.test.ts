@@ -40,15 +40,15 @@ test("what a field usually means is a hint, and no cause of a dump that nothing 
   const dump = expected.dump.slice();
   dump[0x29] = 19;
   const report = reportOf(await judgedDump(expected, dump), await versionsOf(raft), null);
-  const [, cause, command, hint] = renderText(report).split("\n");
+  const [, cause, command, , hint] = renderText(report).split("\n");
   expect(cause).toBe(
     "  cause     Nothing that was tried gives this dump. Is this the command that was run?",
   );
   expect(command?.trim()).toBe(`${expected.scenario.command} --dump`);
-  expect(hint).toMatch(/^ {2}hint {6}A first difference here usually means: Only truncate /);
+  expect(hint).toMatch(/^ {2}runbook {3}Published row "a node's log_len" suggests: Only truncate /);
   // Assay ran the program of an exam itself.
   const examined = renderDetails(report, false, true);
-  expect(examined).toMatch(/^ {2}cause {5}not found: no known bug fits\n {2}hint /);
+  expect(examined).toMatch(/^ {2}cause {5}not found: no known bug fits\n {2}next .*\n {2}runbook /);
   expect(report.diagnosis?.findings).toMatchObject([{ certainty: "likely", bug: null }]);
 });
 

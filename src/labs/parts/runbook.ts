@@ -41,7 +41,7 @@ function isReversed({ type, expected, actual }: Place): boolean {
 }
 
 /** Whether a text is the expected one with a few wrong characters. */
-export function isMisspelt({ expected, actual }: Place): boolean {
+function isMisspelt({ expected, actual }: Place): boolean {
   const agreeing = expected.filter((byte, i) => byte === actual[i]).length;
   return agreeing * 2 >= expected.length;
 }
@@ -56,7 +56,8 @@ export function nodeCountRow(source: RunbookRow["source"]): RunbookRow {
   return {
     id: "node_count",
     where: "0x08-0x0b, node_count",
-    culprit: "Your run has another number of nodes. Check the scenario and how --nodes is read.",
+    culprit:
+      "It can't differ if --nodes is read correctly. Check the scenario, and that the magic before it has 8 bytes.",
     source,
     parameter: "nodes",
     matches: kinds("node_count"),

@@ -18,13 +18,18 @@ const ROUNDS = kinds("nodes[].promised.round", "nodes[].my_ballot.round");
 /** If a round differs by no more than this, an election probably came at another time. */
 const FEW_ROUNDS = 8;
 
+const LEARNED_FEWER =
+  "If it is too low: Decided is not broadcast, CatchUp is missing or counts the learned slots instead of finding the first gap, or a Heartbeat does not repeat the undecided Accepts.";
+const LEARNED_MORE =
+  "If it is too high: a quorum is nodes/2 + 1 distinct acceptors of one ballot, and a follower learns by Decided, not by accepting.";
+
 /** The rows of the lab's own pages. Our additions come before them, because they are more specific. */
 export const runbook: readonly RunbookRow[] = [
   ...sharedRows,
   {
     id: "magic",
     where: "0x00-0x07, the magic",
-    culprit: "A typing error: the magic must be DSEPAX01, eight bytes without a NUL.",
+    culprit: "The magic must be DSEPAX01, eight bytes without a NUL.",
     source: "published",
     matches: kinds("magic"),
   },
@@ -45,7 +50,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "promised",
     where: "a node's promised",
     culprit:
-      "Prepare or Accept doesn't check b >= promised, or doesn't raise promised, or Nack doesn't. promised never goes down.",
+      "Prepare or Accept doesn't check b >= promised, or doesn't raise promised. promised never goes down. Assay adds: a Nack raises it too.",
     source: "published",
     matches: kinds("nodes[].promised.round", "nodes[].promised.proposer"),
   },
@@ -102,7 +107,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "slot",
     where: "the slot of an accept or of a learned value",
     culprit:
-      "The slots aren't sorted (Go maps), or sorted as text instead of as numbers. If a slot below others is missing, its gap wasn't filled with a no-op.",
+      "The slots aren't sorted (Go maps), or sorted as text instead of as numbers. Assay adds: if a slot below others is missing, its gap wasn't filled with a no-op.",
     source: "published",
     matches: kinds("nodes[].accepts[].slot", "nodes[].learned[].slot"),
   },
@@ -116,7 +121,8 @@ export const runbook: readonly RunbookRow[] = [
   {
     id: "no-op",
     where: "a value_len that is not 0 where a no-op stands",
-    culprit: "A no-op must be the empty value, not a text.",
+    culprit:
+      "A no-op must be the empty value, not a text. Or this slot has a value where it should have a no-op.",
     source: "assay",
     matches: (place) =>
       kinds("nodes[].accepts[].value_len", "nodes[].learned[].value_len")(place) &&
@@ -132,10 +138,10 @@ export const runbook: readonly RunbookRow[] = [
   {
     id: "learned_len",
     where: "a node's learned_len",
-    culprit:
-      "Decided is not broadcast, CatchUp is missing or counts the learned slots instead of finding the first gap, or a Heartbeat does not repeat the undecided Accepts.",
+    culprit: `${LEARNED_FEWER} ${LEARNED_MORE}`,
     source: "assay",
     matches: kinds("nodes[].learned_len"),
+    culpritAt: (place) => (excess(place) > 0 ? LEARNED_MORE : LEARNED_FEWER),
   },
   {
     id: "learned-value",

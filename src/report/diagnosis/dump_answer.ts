@@ -20,7 +20,7 @@ import {
   type Why,
   whyOf,
 } from "./dump_causes.ts";
-import { askedCommand, isOnlyHint, NOTHING_FITS, USUALLY } from "./field_hint.ts";
+import { askedCommand, isOnlyHint, NOTHING_FITS } from "./field_hint.ts";
 
 /** Why a dump is wrong, in words. The page, its saved report and its copied text all show this, so they agree. */
 
@@ -49,8 +49,6 @@ export interface Answer {
   /** Says that there are several causes, or none. */
   readonly heading: string | null;
   readonly causes: readonly CauseInWords[];
-  /** What usually causes such a difference. */
-  readonly hint: string | null;
 }
 
 /** What a report doesn't hold. */
@@ -78,7 +76,7 @@ export function answerOf(report: Report, beside: BesideReport = {}): Answer {
       ["Check", `The line that writes ${field}, and whether the file was changed afterwards.`],
     ];
     const title = `This ${field} is impossible.`;
-    return { heading: null, causes: [{ ...plain, title, rows }], hint: null };
+    return { heading: null, causes: [{ ...plain, title, rows }] };
   }
   const isOneOfSeveral = isExplained && causes.length > 1;
   // No cause gives all dumps that came together.
@@ -98,7 +96,6 @@ export function answerOf(report: Report, beside: BesideReport = {}): Answer {
       ? `${severalInWords(causes, others ? "your dumps" : undefined)}${isPartial ? ", but none gives all your dumps." : `. ${UNDECIDED}`}`
       : none,
     causes: all,
-    hint: hint === null || isCause ? null : `${USUALLY} ${hint.text}`,
   };
 }
 
@@ -133,18 +130,17 @@ export function listingAnswer(
   return {
     heading: isOneOfSeveral ? `${severalInWords(causes, "this listing")}.` : null,
     causes: some ? [some] : causesInRows(causes, { isOnly, isOneOfSeveral, effects }),
-    hint: null,
   };
 }
 
 /** Answers for a listing of digests that no cause gives. `reason` says what is wrong in it. */
 export function unknownAnswer(reason: string | null): Answer {
-  if (reason === null) return { heading: "No cause was found.", causes: [], hint: null };
+  if (reason === null) return { heading: "No cause was found.", causes: [] };
   const rows: AnswerRow[] = [
     ["", "This is read from your listing. No bug that was tried gives it."],
   ];
   const cause = { label: "likely", title: `${capital(reason)}.`, name: null, rows, finding: null };
-  return { heading: null, causes: [cause], hint: null };
+  return { heading: null, causes: [cause] };
 }
 
 export function causeInRows(
@@ -400,10 +396,9 @@ export function rowInWords([label, text]: AnswerRow): string {
 }
 
 /** The answer as lines of a text report. */
-export function answerLines({ heading, causes, hint, way, next }: WholeAnswer): string[] {
+export function answerLines({ heading, causes, way, next }: WholeAnswer): string[] {
   return [
     ...labelled("cause", ...(heading === null ? [] : [heading]), ...causes.flatMap(causeLines)),
-    ...(hint === null ? [] : labelled("hint", hint)),
     ...(way === null ? [] : labelled("run", way.heading, ...way.rows.map(rowInWords))),
     ...nextLines(next),
   ];

@@ -51,15 +51,11 @@ export interface Why {
 }
 
 export function whyOf(report: Pick<Report, "first_divergence" | "alignment" | "diagnosis">): Why {
-  const { diagnosis, first_divergence: first } = report;
+  const { diagnosis } = report;
   const explaining = diagnosis === null ? [] : dumpCauses(diagnosis);
   const { shapes, culprit } = likelyIn(report);
   if (diagnosis !== null && explaining.length > 0) {
-    const isOnly = isOnlyCause(diagnosis);
-    // The state of a distant step may match by chance.
-    const isChance = explaining[0]?.finding.bug === "wrong-step" && !isOnly;
-    const hint = isChance ? (first?.culprit ?? null) : null;
-    return { causes: explaining, isExplained: true, isOnly, hint };
+    return { causes: explaining, isExplained: true, isOnly: isOnlyCause(diagnosis), hint: null };
   }
   const partial = diagnosis?.findings.filter(({ certainty }) => certainty === "consistent") ?? [];
   const causes = [...shapes, ...partial].map(causeOf);

@@ -5,9 +5,6 @@ import { visible } from "../words/visible.ts";
 
 type Culprit = NonNullable<Report["first_divergence"]>["culprit"];
 
-/** Before a hint of the runbook. */
-export const USUALLY = "A first difference here usually means:";
-
 export const NOTHING_FITS = "Nothing that was tried gives this dump.";
 
 /**
@@ -25,16 +22,41 @@ export function askedCommand({ reproduce, after }: Pick<Report, "reproduce" | "a
     : dumpingLine(reproduce.command, after);
 }
 
+type Placed = Pick<Report, "first_divergence" | "files">;
+
 /**
- * The hint that was written for the first wrong field: the user's own layout says what to look at, or the lab's runbook says
- * what it usually means. Empty if neither says anything.
+ * A line for each row of a lab's runbook that the first wrong byte falls into, the published one first. One line only names them if
+ * it `isBrief`, or if the bytes themselves show the cause: what a field usually means would then mislead.
  */
-export function culpritInWords({
-  first_divergence: first,
-  files,
-}: Pick<Report, "first_divergence" | "files">): string {
-  const text = visible(first?.culprit?.text ?? "");
-  if (text === "") return "";
-  const isHint = files !== undefined || isOnlyHint(first?.culprit ?? null);
-  return `${isHint ? "hint" : "likely"}: ${text}`;
+export function runbookInWords(
+  { first_divergence: first, files }: Placed,
+  isBrief = false,
+): string[] {
+  if (first === null || files !== undefined) return [];
+  const { culprit, published_row: published } = first;
+  const rows = (published?.id === culprit?.id ? [culprit] : [published, culprit]).filter(
+    (row) => row != null,
+  );
+  if (rows.length === 0) return [];
+  if (isBrief || !isOnlyHint(culprit)) return [visible(rows.map(nameOf).join("; "))];
+  return rows.map((row) => visible(`${nameOf(row)} suggests: ${row.text}`));
+}
+
+/** The same as one labelled line, or none, for formats that lack the whole report. */
+export function runbookNote(report: Placed, isBrief = false): string[] {
+  const lines = runbookInWords(report, isBrief);
+  return lines.length === 0 ? [] : [`runbook: ${lines.join(" ")}`];
+}
+
+function nameOf({ source, where }: NonNullable<Culprit>): string {
+  return `${source === "published" ? "Published" : "Assay's"} row "${where}"`;
+}
+
+/** What the user's own layout or the lab's runbook says of the first wrong field. */
+export function hintsInWords(report: Placed): string[] {
+  const culprit = report.first_divergence?.culprit ?? null;
+  if (culprit === null) return [];
+  if (report.files !== undefined) return [`hint: ${visible(culprit.text)}`];
+  const cause = isOnlyHint(culprit) ? [] : [`likely: ${visible(culprit.text)}`];
+  return [...cause, ...runbookNote(report)];
 }

@@ -1,5 +1,5 @@
 import { listed } from "../../labs/parts/narration.ts";
-import { culpritInWords } from "../diagnosis/field_hint.ts";
+import { hintsInWords, runbookNote } from "../diagnosis/field_hint.ts";
 import { folderCommand } from "../words/local_commands.ts";
 import { plural } from "../words/plural.ts";
 import { shellWord } from "../words/shell_word.ts";
@@ -79,10 +79,11 @@ export function firstFailures({ programs }: ProgramsExam): FirstFailure[] {
   });
 }
 
-/** What the layout or the lab's runbook says of the field, if no cause is known. */
+/** What the layout or the lab's runbook says of the field. If a cause is known, the runbook's rows are only named. */
 function likelyCause({ report }: Case): string {
-  const culprit = report === null ? "" : culpritInWords(report);
-  return culprit === "" || reproducedBy(report) !== "" ? "" : `; ${culprit}`;
+  if (report === null) return "";
+  const hints = reproducedBy(report) === "" ? hintsInWords(report) : runbookNote(report, true);
+  return hints.length === 0 ? "" : `; ${hints.join(" ")}`;
 }
 
 /** The command that shows the whole report of a case. */

@@ -199,7 +199,7 @@ function firstOf({ comparison, base, wrong, text }: FilesFindings): Report["firs
   const row =
     culprit === null ? null : { id: kind, where: kind, culprit, source: "published" as const };
   const values = wrong && { expected_value: wrong.expected, actual_value: wrong.actual };
-  const first = divergence(comparison, row, values ?? undefined);
+  const first = divergence(comparison, { row, published_row: null }, values ?? undefined);
   if (first === null) return null;
   const offset = first.offset + base;
   const moved = {

@@ -1,4 +1,4 @@
-import { culpritInWords } from "../diagnosis/field_hint.ts";
+import { hintsInWords, runbookNote } from "../diagnosis/field_hint.ts";
 import { concludingLines } from "../exam/conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import {
@@ -57,12 +57,15 @@ export function renderGithub(exam: Exam, more: readonly string[] = []): string {
 function message(one: Case): string[] {
   const lines = [shorten(caseSummary(one), SUMMARY_LENGTH), `rerun: ${shownCommand(one)}`];
   const bugs = foremostFindings(one.report);
-  const culprit = one.report === null ? "" : culpritInWords(one.report);
   for (const { title, fix, bug } of bugs) lines.push(bug === null ? fix : `${title}. ${fix}`);
   const alignment = one.report?.alignment ?? null;
   if (bugs.length === 0 && alignment !== null) {
     for (const told of toldOf(alignment).slice(0, 1)) lines.push(visible(told));
-  } else if (bugs.length === 0 && culprit !== "") lines.push(culprit);
+  }
+  if (one.report !== null) {
+    const isUnexplained = bugs.length === 0 && alignment === null;
+    lines.push(...(isUnexplained ? hintsInWords(one.report) : runbookNote(one.report, true)));
+  }
   lines.push(...stderrLines(one.trouble?.stderr ?? ""));
   return lines;
 }

@@ -12,6 +12,7 @@ import {
   scenarioAsKnown,
   type WholeAnswer,
 } from "../diagnosis/dump_answer.ts";
+import { runbookInWords } from "../diagnosis/field_hint.ts";
 import { sectionAddresses } from "../diagnosis/specification_address.ts";
 import { concludingLines } from "../exam/conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
@@ -270,6 +271,7 @@ function reportParts(
     ...(earlier === null ? [] : earlierParts(earlier)),
     unseen === "" ? "" : `<p>${escaped(unseen)}</p>`,
     ...(isMatch ? [] : why(report, isExamined, dumps?.answer ?? null)),
+    ...list("Runbook", runbookInWords(report)),
     ...(dumps === undefined ? [] : [...differingFields(dumps), ...dumpParts(dumps)]),
     ...(first === null || dumps?.rows.length ? [] : place(first)),
     ...(isMatch ? [] : commands(report)),
@@ -341,8 +343,8 @@ function folded(summary: string, body: string, isOpen = false): string {
   return `<details${isOpen ? ' open=""' : ""}><summary>${summary}</summary>${body}</details>`;
 }
 
-function answerParts(answer: WholeAnswer): string[] {
-  const { heading, causes, hint, way, rule, next } = answer;
+function answerParts(answer: WholeAnswer & Partial<Pick<EarlierAnswer, "hint">>): string[] {
+  const { heading, causes, hint = null, way, rule, next } = answer;
   const told = (text: string): string =>
     text
       .split("`")

@@ -1,5 +1,5 @@
 import { listed } from "../../labs/parts/narration.ts";
-import { culpritInWords } from "../diagnosis/field_hint.ts";
+import { hintsInWords } from "../diagnosis/field_hint.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
 import { agreements, commandOfCase, type SharedCase, sharedCases } from "../exam/programs_exam.ts";
 import {
@@ -87,11 +87,11 @@ function cell(one: Case | null, exam: Exam): string {
   if (!isBad(one.outcome)) {
     return `<td${one.outcome === "passed" ? ' class="ok"' : ""}>${escaped(outcomeWords(one))}</td>`;
   }
-  const hint = one.report === null ? "" : culpritInWords(one.report);
+  const hints = one.report === null ? [] : hintsInWords(one.report);
   const command = one.report === null ? shownCommand(one) : commandOfCase(exam, one);
   const parts = [
     `<p>${escaped(caseSummary(one))}</p>`,
-    hint === "" ? "" : `<p>${escaped(hint)}</p>`,
+    ...hints.map((hint) => `<p>${escaped(hint)}</p>`),
     `<pre>${escaped(command)}</pre>`,
   ];
   const field = shownDivergence(one.report)?.field ?? outcomeWords(one);

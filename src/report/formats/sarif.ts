@@ -1,5 +1,6 @@
 import { HI, LO, splitmix64 } from "../../kernel/splitmix64.ts";
 import { nameOf, wrongRule } from "../diagnosis/diagnosis_text.ts";
+import { runbookNote } from "../diagnosis/field_hint.ts";
 import { concludingLines } from "../exam/conclusion.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
 import { labelledExams } from "../exam/programs_exam.ts";
@@ -92,6 +93,8 @@ function runOf(exam: Exam): object {
   };
 }
 
+const IN_ROW = "The first wrong byte falls into this row of the lab's runbook.";
+
 function ruleOf(exam: Exam, one: Case): Rule {
   const { outcome, report, trouble } = one;
   const lab = shownName(report?.lab ?? exam.lab);
@@ -135,7 +138,9 @@ function ruleOf(exam: Exam, one: Case): Rule {
   }
   const culprit = report.first_divergence?.culprit ?? null;
   if (culprit !== null) {
-    return { id: `${lab}/${shownName(culprit.id)}`, short: culprit.where, full: culprit.text };
+    // A runbook's advice may depend on the field, so each result has its own.
+    const full = report.files === undefined ? IN_ROW : culprit.text;
+    return { id: `${lab}/${shownName(culprit.id)}`, short: culprit.where, full };
   }
   return {
     id: `${lab}/${report.verdict}`,
@@ -150,11 +155,13 @@ function result(exam: Exam, one: Case, ruleId: string, ruleIndex: number): objec
   const field = report?.first_divergence?.field ?? "";
   // What makes it the same problem in another run (3.27.17): not the offset, which moves.
   const identity = [exam.program, one.name, ruleId, field].map((part) => visible(part)).join(" ");
+  const rows = report === null ? [] : runbookNote(report);
+  const parts = [`${shownName(one.name)}: ${caseSummary(one)}`, ...rows];
   return {
     ruleId,
     ruleIndex,
     level: "error",
-    message: { text: messageText(`${shownName(one.name)}: ${caseSummary(one)}`) },
+    message: { text: messageText(parts.join("; ")) },
     locations: locationsOf(exam, one),
     // GitHub reads the first alone, which its own action would make of the line: all of ours are the same line.
     partialFingerprints: { primaryLocationLineHash: `${hashOf(identity)}:1`, "case/v1": identity },

@@ -20,7 +20,7 @@ import { DumpBrowser } from "../bytes/browser.tsx";
 import type { ViewProps } from "../parts/props.ts";
 import { Background, Share, withLink } from "../parts/share.tsx";
 import { CauseToCheck } from "../verify/causes.tsx";
-import { Alignment, Announcement, Rows, Verdict } from "../verify/report.tsx";
+import { Alignment, Announcement, Rows, Runbook, Verdict } from "../verify/report.tsx";
 import { JsonTable, LineDiffView } from "./compare_lines.tsx";
 import { CheckEach, KnownCause } from "./known_cause.tsx";
 import type { FilesState } from "./linked_files.ts";
@@ -121,6 +121,7 @@ export function ComparedResult({
                 <CauseToCheck lab="" cause={cause} />
               </ul>
             )}
+            {report !== null && <Runbook report={report} />}
             <Notes {...{ compared, onIgnore }} />
             {report !== null && compared.read_as !== "text" && addsToVerdict(report) && (
               <Alignment report={report} />
@@ -218,8 +219,10 @@ function addsToVerdict(report: Report): boolean {
 function causeOf(report: Report): (CauseInWords & { label: string }) | null {
   const found = causeOfFiles(report);
   const culprit = report.first_divergence?.culprit ?? null;
+  const isHint = report.files !== undefined;
+  // The hints of a lab have their own place, under "Runbook".
+  if (!isHint && isOnlyHint(culprit)) return null;
   const title = found === null ? (culprit?.text ?? report.files?.hint) : `${capital(found)}.`;
-  const isHint = report.files !== undefined || isOnlyHint(culprit);
   const label = found !== null ? "found" : isHint ? "hint" : "likely";
   return title === undefined ? null : { label, title, name: null, rows: [], finding: null };
 }

@@ -8,7 +8,7 @@ const UNKNOWN = "Your program may have several bugs, or one that Assay doesn't k
 
 /** Why a dump or a listing is wrong: one list of causes, each with how to check it. */
 export function Causes({
-  answer: { heading, causes, hint },
+  answer: { heading, causes },
   lab,
   isWorking,
   onChosen,
@@ -38,12 +38,6 @@ export function Causes({
         ))}
       </ul>
       {isWorking && <p class="searching">Still searching for the exact cause…</p>}
-      {hint !== null && !isWorking && (
-        <details class="other-causes">
-          <summary>General advice on this field</summary>
-          <p>{hint}</p>
-        </details>
-      )}
     </section>
   );
 }

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from "preact";
+import { runbookInWords } from "../../../report/diagnosis/field_hint.ts";
 import { skippedInWords, toldOf } from "../../../report/files/alignment_words.ts";
 import type { Report } from "../../../report/schema.ts";
 import { impossibleInWords, violationsInWords } from "../../../report/sentence.ts";
@@ -28,6 +29,12 @@ export function Announcement({
       {verdict !== null && <span>{verdict}</span>} {cause !== null && <span>{cause}</span>}
     </p>
   );
+}
+
+/** The rows of the lab's runbook that the first wrong byte falls into. */
+export function Runbook({ report }: { report: Report }) {
+  const rows = runbookInWords(report).map((line, i) => [i === 0 ? "Runbook" : "", line] as const);
+  return <Rows kind="note" rows={rows} />;
 }
 
 const TOLD_EDITS = 5;

@@ -34,7 +34,7 @@ import { Background } from "../parts/share.tsx";
 import { Causes, Left } from "./causes.tsx";
 import { ENDS_EARLY, openRun } from "./intake.tsx";
 import { type Diagnosed, Next, NextStep, Way } from "./next_step.tsx";
-import { Alignment, ValueTable, Verdict, Violations } from "./report.tsx";
+import { Alignment, Runbook, ValueTable, Verdict, Violations } from "./report.tsx";
 import { AllScenarios } from "./several_dumps.tsx";
 import { DUMPS } from "./verification.ts";
 
@@ -151,6 +151,7 @@ export function ResultHead({
               onChosen={setChosen}
               isWorking={isDiagnosing && !isUnreadable}
             />
+            <Runbook report={report} />
             {isBelow && earlier}
             {isNextLeft && next}
           </div>
