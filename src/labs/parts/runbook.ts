@@ -46,42 +46,6 @@ function isMisspelt({ expected, actual }: Place): boolean {
   return agreeing * 2 >= expected.length;
 }
 
-/** Returns a function that tells whether a place has one of these kinds. */
-export function kinds(...list: readonly string[]) {
-  return ({ kind }: Place): boolean => list.includes(kind);
-}
-
-/** Rows for labs whose dump is a list of nodes. Some labs have published the first one. */
-export function nodeCountRow(source: RunbookRow["source"]): RunbookRow {
-  return {
-    id: "node_count",
-    where: "0x08-0x0b, node_count",
-    culprit:
-      "It can't differ if --nodes is read correctly. Check the scenario, and that the magic before it has 8 bytes.",
-    source,
-    parameter: "nodes",
-    matches: kinds("node_count"),
-  };
-}
-
-export const nodeIdRow: RunbookRow = {
-  id: "node-id",
-  where: "a node's id",
-  culprit: "The nodes aren't sorted by id, or the bytes before them are too many or too few.",
-  source: "assay",
-  matches: kinds("nodes[].id"),
-};
-
-/** A row for labs whose dump ends with the last node. */
-export const afterEnd: RunbookRow = {
-  id: "end",
-  where: "after the last byte of the dump",
-  culprit:
-    "Something was written after the dump: a trailing newline, or additional data that isn't in the layout.",
-  source: "assay",
-  matches: kinds("end_of_dump"),
-};
-
 export const sharedRows: readonly RunbookRow[] = [
   {
     id: "empty",

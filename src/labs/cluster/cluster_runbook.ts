@@ -1,0 +1,38 @@
+import type { Place, RunbookRow } from "../lab.ts";
+
+/** Runbook rows for labs whose dump is a list of nodes. */
+
+/** Returns a function that tells whether a place has one of these kinds. */
+export function kinds(...list: readonly string[]) {
+  return ({ kind }: Place): boolean => list.includes(kind);
+}
+
+/** Some labs have published this row. */
+export function nodeCountRow(source: RunbookRow["source"]): RunbookRow {
+  return {
+    id: "node_count",
+    where: "0x08-0x0b, node_count",
+    culprit:
+      "It can't differ if --nodes is read correctly. Check the scenario, and that the magic before it has 8 bytes.",
+    source,
+    parameter: "nodes",
+    matches: kinds("node_count"),
+  };
+}
+
+export const nodeIdRow: RunbookRow = {
+  id: "node-id",
+  where: "a node's id",
+  culprit: "The nodes aren't sorted by id, or the bytes before them are too many or too few.",
+  source: "assay",
+  matches: kinds("nodes[].id"),
+};
+
+export const afterEnd: RunbookRow = {
+  id: "end",
+  where: "after the last byte of the dump",
+  culprit:
+    "Something was written after the dump: a trailing newline, or additional data that isn't in the layout.",
+  source: "assay",
+  matches: kinds("end_of_dump"),
+};
