@@ -38,7 +38,13 @@ async function savedBy(page: Page, name: string): Promise<string> {
 async function sharedBy(page: Page): Promise<string[]> {
   const text = await copiedBy(page.getByRole("button", { name: "Copy as text" }));
   const html = await savedBy(page, "Save report");
-  return [text, html.replace(/<[^>]*>/g, "").replaceAll("&#39;", "'")];
+  return [
+    text,
+    html
+      .replace(/<[^>]*>/g, "")
+      .replaceAll("&#39;", "'")
+      .replaceAll("&quot;", '"'),
+  ];
 }
 
 test("a guessed scenario stays a guess in a link and on other tabs, until somebody confirms it", {
@@ -292,6 +298,7 @@ test("a program with several bugs gets the nearest scenario, the right tick and 
   await page.getByRole("button", { name: "It was scenario A" }).click();
   const explain = page.getByText("assay explain --lab raft --program ./raftctl");
   await explain.waitFor();
+  await page.getByText(`Runbook: Published row "a node's current_term"`).waitFor();
   expect(await page.getByText("splitmix64").isVisible()).toBe(false);
   await dropFile(page, "digests.txt", await listingOf(wrong));
   await page.getByRole("heading", { name: "in part The quorum is one too small" }).waitFor();

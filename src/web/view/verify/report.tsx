@@ -31,10 +31,13 @@ export function Announcement({
   );
 }
 
-/** The rows of the lab's runbook that the first wrong byte falls into. */
+/** Names the rows of the lab's runbook that the first wrong byte falls into, and opens to their advice. */
 export function Runbook({ report }: { report: Report }) {
-  const rows = runbookInWords(report).map((line, i) => [i === 0 ? "Runbook" : "", line] as const);
-  return <Rows kind="note" rows={rows} />;
+  const [names] = runbookInWords(report, true);
+  if (names === undefined) return null;
+  const lines = runbookInWords(report);
+  if (lines[0] === names) return <p class="note runbook">Runbook: {names}</p>;
+  return folded("runbook", `Runbook: ${names}`, "", lines);
 }
 
 const TOLD_EDITS = 5;
