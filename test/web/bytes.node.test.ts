@@ -259,7 +259,7 @@ describe("the bytes", () => {
     expect(await violations(page)).toEqual([]);
   });
 
-  test("can be searched by hex, text, value and offset, and are shown as numbers", {
+  test("can be searched by hex, text, value and offset", {
     tags: "deep",
   }, async () => {
     const page = await open("#verify?lab=zab&scenario=D");
@@ -280,9 +280,6 @@ describe("the bytes", () => {
     await expect.poll(() => textOf(page.locator(".told"))).toMatch(/^byte \d+ of expected$/);
     expect(await look("value", "4")).toMatch(/^nodes\[0\]/);
     expect(await look("hex", "44 53 45")).toMatch(/magic/);
-    await page.getByText("The selected bytes as numbers").click();
-    const row = page.locator(".inspector > div", { hasText: "u32be" });
-    await expect.poll(() => textOf(row)).toContain(String(0x4453455a));
     expect(await violations(page)).toEqual([]);
     await look("hex", "xyz");
     await expect

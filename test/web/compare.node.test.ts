@@ -151,29 +151,29 @@ describe("two files", () => {
       }).join(""),
     );
 
-  test("of logs show the real difference first, and say what is left out; a click counts that too, also in the link", {
+  async function ignoreTimeAndPid(page: Page): Promise<void> {
+    for (const name of ["timestamps", "pid="]) {
+      await page.getByRole("button", { name: `Ignore ${name}` }).click();
+      await page.getByRole("button", { name: `Stop ignoring ${name}` }).waitFor();
+    }
+  }
+
+  test("of logs say where the first other difference is, and show it once time and pid are ignored", {
     tags: "deep",
   }, async () => {
     const page = await openCompare();
     await dropFiles(page, { "a.log": served(10, 387), "b.log": served(11, 381) });
+    await verdict(page).getByText("line 1 and 57 more lines differ").waitFor();
+    await page.getByText("pid= values, the first difference is in line 41.").waitFor();
+    await ignoreTimeAndPid(page);
     await said(page, 'MISMATCH b.log: line 41 has "bytes=381", expected "bytes=387"');
-    expect(await page.locator(".result .note").allInnerTexts()).toEqual([
-      "Also different, but left out: timestamps, pid= values. Compare these too",
-    ]);
     expect(await page.locator(".lines mark").allInnerTexts()).toEqual(["387", "381", "387", "381"]);
     await page.getByRole("button", { name: "Previous difference" }).click();
     await page.locator(".lines [aria-current]").getByText("/55").waitFor();
     expect(await violations(page)).toEqual([]);
-    await page.waitForFunction(() => location.hash.includes("files="));
-    const { hash } = new URL(page.url());
-    await page.getByRole("button", { name: "Compare these too" }).click();
-    await verdict(page).getByText("line 1 and 57 more lines differ").waitFor();
-    await page.waitForFunction((before) => location.hash !== before, hash);
-    const other = await open(new URL(page.url()).hash);
-    await other.getByText("pid= values, the first difference is in line 41.").waitFor();
   });
 
-  test("of logs that differ only in noise don't match until it is ignored", async () => {
+  test("of logs that differ only in time and pid don't match until both are ignored", async () => {
     const page = await openCompare();
     await dropFiles(page, { "a.log": served(10, 387), "b.log": served(11, 387) });
     await said(page, "MISMATCH b.log: the lines differ only in timestamps and pid= values");
@@ -191,6 +191,7 @@ describe("two files", () => {
     await page.setViewportSize({ width: 390, height: 844 });
     const path = "/orders".repeat(30);
     await dropFiles(page, { "a.log": served(10, 387, path), "b.log": served(11, 381, path) });
+    await ignoreTimeAndPid(page);
     const wrong = page.locator(".lines .added mark").first();
     await wrong.waitFor();
     await settled(page);
@@ -419,8 +420,6 @@ test("inserted bytes are told once, and a changed line isn't read out as only in
   await dropFiles(page, { "a.bin": right, "b.bin": wrong });
   await verdict(page).getByText("were inserted").waitFor();
   expect(await page.locator(".result").getByText("were inserted").count()).toBe(1);
-  // Inserted bytes have no number to be compared with.
-  expect(await page.locator(".inspector").isVisible()).toBe(false);
   await dropFiles(page, { "a.txt": bytes("hp 1\n"), "b.txt": bytes("hp 2\n") });
   const lines = page.locator(".line-text");
   await expect.poll(() => lines.allTextContents()).toEqual(["in A: hp 1", "in B: hp 2"]);

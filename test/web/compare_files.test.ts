@@ -69,21 +69,18 @@ types:
   );
 });
 
-function comparedTexts(one: string, other: string, ignore: string[] = [], rules = {}) {
+function comparedTexts(one: string, other: string, ignore: string[] = []) {
   const [a, b] = [one, other].map((text) => Uint8Array.from(text, (one) => one.charCodeAt(0)));
   const file = (name: string, bytes = new Uint8Array()) => ({ name, bytes });
-  return comparedFiles({ files: [file("a", a), file("b", b)], layouts: [], ignore, ...rules });
+  return comparedFiles({ files: [file("a", a), file("b", b)], layouts: [], ignore });
 }
 
-const STRICT = { is_strict: true };
 const tableOf = ({ values }: ComparedFiles) => values?.rows.map((row) => Object.values(row));
 
 test("JSON is shown as a table of its values, however the files are formatted", async () => {
   const found = await comparedTexts(
     '{"v":1,"u":[{"r":1.0,"t":1},{"r":1.0,"t":2}],"z":{\n  "k": 3\n}}',
     '{\n "u": [{"r": 1, "t": 5}, {"r": 1, "t": 6}],\n "v": 15,\n "n": ""\n}',
-    [],
-    STRICT,
   );
   expect(tableOf(found)).toEqual([
     ["v", "1", "15", ""],
@@ -113,46 +110,9 @@ test("if timestamps count, the first other one is shown, and then what differs a
     "9:00:01 a\n9:00:02 b\n9:00:03 hp=7 at 9:00:04\n",
     "10:00:01 a\n10:00:02 b\n10:00:03 hp=12 at 10:00:04\n",
   ] as const;
-  const found = await comparedTexts(...logs, [], STRICT);
+  const found = await comparedTexts(...logs);
   expect(changedIn(found)).toEqual(["9:00:01 a", "10", "9:00:03 hp=7 at 9:00:04", "12"]);
-  expect(changedIn(await comparedTexts(...logs))?.slice(1)).toEqual(["12"]);
-});
-
-/** Twenty lines of each of two runs. Line 16 of the second is wrong if `isWrong`. */
-function runs(line: (run: number, i: number, hp: number) => string, isWrong = true) {
-  const text = (run: number) =>
-    Array.from({ length: 20 }, (_, i) => `${line(run, i, isWrong && i === 15 ? run : 1)}\n`);
-  return [text(1).join(""), text(2).join("")] as const;
-}
-
-test.each<[string, Parameters<typeof runs>[0]]>([
-  ["timestamps", (run, i, hp) => `1${run}:00:00 #${i} hp ${hp}`],
-  ["pid= values", (run, i, hp) => `pid=${run} #${i} hp ${hp}`],
-  ["line[].at", (run, i, hp) => JSON.stringify({ at: `2026-01-0${run}T10:00:00Z`, i, hp })],
-  ["line[].time, line[].pid", (run, i, hp) => JSON.stringify({ time: run, pid: run, i, hp })],
-  ["line[].op (only in B)", (run, i, hp) => JSON.stringify({ i, hp, ...(run > 1 && { op: 0 }) })],
-  ["member order", (run, i, hp) => JSON.stringify(run > 1 ? { hp, i } : { i, hp })],
-  ["value spelling", (run, i, hp) => `{"i":${i}${run > 1 ? ".0" : ""},"hp":${hp}}`],
-])("noise is left out only if something else differs too: %s", async (parts, line) => {
-  const { headline, left_out, report } = await comparedTexts(...runs(line));
-  expect(headline).toMatch(/^b: line.16\b/);
-  expect(left_out).toBe(`Also different, but left out: ${parts}.`);
-  expect(report?.reproduce.program).toContain("--ignore");
-  const alone = await comparedTexts(...runs(line, false));
-  expect([alone.report?.verdict, alone.left_out]).toEqual(["mismatch", undefined]);
-  expect((await comparedTexts(...runs(line), [], STRICT)).left_out).toBeUndefined();
-});
-
-test.each<[string, Parameters<typeof runs>[0]]>([
-  ["a sum that goes wrong in line 2", (run, i, hp) => `#${i} sum=${i && run * 100 + i} hp ${hp}`],
-  ["one wrong time", (run, i, hp) => JSON.stringify({ i, due: `1${i === 1 ? run : 0}:00:00`, hp })],
-  ["a number that is always wrong", (run, i, hp) => JSON.stringify({ i, gas: run, hp })],
-])("a likely bug isn't left out as noise: %s", async (_, line) => {
-  const { headline, left_out } = await comparedTexts(...runs(line));
-  expect([headline, left_out]).toEqual([
-    expect.stringMatching(/^b: (line.2\b|gas is 2)/),
-    undefined,
-  ]);
+  expect(changedIn(await comparedTexts(...logs, ["timestamps"]))?.slice(1)).toEqual(["12"]);
 });
 
 const SENT = "the server has sent its answer";
@@ -240,7 +200,7 @@ test.each([
   ],
   ['{"a":1,"ab":1}', '{"a":2,"ab":2}', { a: "a", ab: "ab" }],
 ])("no name is offered that hides another difference: %s", async (a, b, offered) => {
-  const { values, ignorable = [] } = await comparedTexts(a, b, [], STRICT);
+  const { values, ignorable = [] } = await comparedTexts(a, b);
   const rows = values?.rows.map(({ path }, i) => [path, ignorable[i]]);
   expect(Object.fromEntries(rows ?? [])).toEqual(offered);
 });
@@ -333,6 +293,6 @@ test.each([300, 9000])(
 );
 
 test("a link keeps what is ignored", async () => {
-  const set = { ...NO_FILES, ignore: ["u[].t"], is_strict: true as const };
+  const set = { ...NO_FILES, ignore: ["u[].t"] };
   expect(await unpackFiles((await packFiles(set)) ?? "")).toEqual(set);
 });

@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type HexRows, lineAt, lineOf, rowsAround } from "../../src/web/model/hex_rows.ts";
-import { alignedAround, inspect } from "../../src/web/model/inspect.ts";
 
 /** Every line as text: the number of a row, or "…" with the number of hidden rows. */
 function linesOf(rows: HexRows): string[] {
@@ -79,37 +78,4 @@ describe("the rows of a hex pane", () => {
   test("are all shown if one place covers them", () => {
     expect(linesOf(rowsAround([{ from: 0, until: 20 }], 3, 8))).toEqual(["0", "1", "2"]);
   });
-});
-
-test("a byte inside an aligned number is read as that number", () => {
-  const dump = new Uint8Array(Float64Array.of(1, 49.75).buffer);
-  expect(alignedAround(dump, 13)).toContainEqual({ name: "f64le at 8", value: "49.75" });
-  expect(alignedAround(dump, 12).map(({ name }) => name)).toEqual(["u64le at 8", "f64le at 8"]);
-  expect(alignedAround(dump, 8)).toEqual([]);
-  expect(alignedAround(dump.subarray(0, 14), 13)).toEqual([]);
-});
-
-test("bytes are read as every kind of number that they are long enough for", () => {
-  const read = (...bytes: number[]) =>
-    Object.fromEntries(inspect(Uint8Array.from(bytes)).map(({ name, value }) => [name, value]));
-  expect(read(0xff, 0x41, 0, 0x80, 0, 0, 0, 1, 0x0a)).toEqual({
-    bits: "11111111",
-    u8: "255",
-    i8: "-1",
-    u16le: "16895",
-    u16be: "65345",
-    u32le: "2147500543",
-    u32be: "4282450048",
-    i32le: "-2147466753",
-    u64le: "72057596185428479",
-    u64be: "18392982902913630209",
-    f32le: "-2.3675e-41",
-    f32be: "-2.565436e+38",
-    f64le: "7.291125496261654e-304",
-    f64be: "-9.327482425556459e+304",
-    text: "·A·······",
-  });
-  expect(read(7)).toMatchObject({ u8: "7", u16le: "", u64be: "", text: "·" });
-  expect(read(0xcd, 0xcc, 0xcc, 0x3d)).toMatchObject({ f32le: "0.1" });
-  expect(read()).toMatchObject({ bits: "", u8: "", text: "" });
 });

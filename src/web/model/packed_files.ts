@@ -10,14 +10,12 @@ export interface FileSet {
   readonly layouts: readonly GivenLayout[];
   /** Names of fields or members that may differ, as for --ignore. */
   readonly ignore?: readonly string[];
-  /** Whether noise such as timestamps counts like any other difference. */
-  readonly is_strict?: true;
 }
 
 export const NO_FILES: FileSet = { files: [null, null], layouts: [] };
 
 /** The header before the bytes: JSON on one line. */
-interface Head extends Pick<FileSet, "ignore" | "is_strict"> {
+interface Head extends Pick<FileSet, "ignore"> {
   /** The version of this format. */
   readonly assay: 1;
   readonly files: readonly (readonly [name: string, size: number] | null)[];
@@ -76,7 +74,7 @@ export async function unpackFiles(text: string): Promise<FileSet> {
     return { name, text: new TextDecoder().decode(bytes) };
   });
   const ignore = head.ignore && { ignore: head.ignore.map(String) };
-  return { files: [a, b], layouts, ...ignore, ...(head.is_strict && { is_strict: true }) };
+  return { files: [a, b], layouts, ...ignore };
 }
 
 function xored(bytes: Uint8Array, other: Uint8Array = new Uint8Array()): Uint8Array {

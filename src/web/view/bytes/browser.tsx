@@ -23,7 +23,6 @@ import { type Browsing, Check, Steps } from "./browsing.tsx";
 import { FieldTree } from "./field_tree.tsx";
 import { Find } from "./find.tsx";
 import { HexPanes } from "./hex_panes.tsx";
-import { Inspector } from "./inspector.tsx";
 
 /** Shows one or two dumps: their bytes, a tree of their fields, and the selected field as text. */
 export function DumpBrowser({
@@ -114,12 +113,6 @@ export function DumpBrowser({
       </div>
       {sides.isPart && (
         <p class="hint">Too large to show whole. This part begins at byte {startOf(fields, 0)}.</p>
-      )}
-      {selection !== null && (
-        <details class="inspect" open={!isNamed && selection.field !== null}>
-          <summary>The selected bytes as numbers</summary>
-          <Inspector {...browsing} />
-        </details>
       )}
     </>
   );

@@ -4,7 +4,6 @@ import type { Sides } from "../../engine/protocol.ts";
 import { type Cell, cellsOf } from "../../model/columns.ts";
 import { fieldAt } from "../../model/dump_fields.ts";
 import type { Line } from "../../model/hex_rows.ts";
-import { characterOf } from "../../model/inspect.ts";
 import type { Shape } from "../../model/shape.ts";
 import { sized } from "../parts/virtual.ts";
 import type { Browsing } from "./browsing.tsx";
@@ -179,4 +178,10 @@ function hexOf(sides: Sides, side: Side, cells: readonly Cell[]): string {
   return cells
     .map(({ [side]: at }) => (at === null ? "··" : HEX[sides[side]?.[at] ?? 0]))
     .join(" ");
+}
+
+/** Shows printable ASCII as it is, any other byte as a dot, and a gap as a space. */
+function characterOf(byte: number | undefined): string {
+  if (byte === undefined) return " ";
+  return byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : "·";
 }

@@ -15,7 +15,6 @@ import { renderText } from "../../../report/text.ts";
 import { plural } from "../../../report/words/plural.ts";
 import { ask } from "../../engine/client.ts";
 import type { ComparedFiles, GivenFile } from "../../engine/protocol.ts";
-import type { FileSet } from "../../model/packed_files.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import type { ViewProps } from "../parts/props.ts";
 import { Background, Share, withLink } from "../parts/share.tsx";
@@ -54,14 +53,11 @@ export function ComparedResult({
     return withLink((await ask("explain", { subject, submission, origin: null })).report, link);
   };
   const result = useRef<HTMLDivElement>(null);
-  const choose = (rules: Pick<FileSet, "ignore" | "is_strict">) => {
+  const onIgnore: OnIgnore = (name, isIgnored) => {
     // The button that has the focus goes away.
     result.current?.focus({ preventScroll: true });
-    put((before) => ({ ...before, ...rules }));
-  };
-  const onIgnore: OnIgnore = (name, isIgnored) => {
     const others = (set.ignore ?? []).filter((one) => one !== name);
-    choose({ ignore: isIgnored ? [...others, name] : others });
+    put((before) => ({ ...before, ignore: isIgnored ? [...others, name] : others }));
   };
   const offers = (compared?.ignorable ?? []).map((name) => offer(name, onIgnore));
   const sentence = report && (compared?.headline ?? inWords(report, first, second));
@@ -72,11 +68,7 @@ export function ComparedResult({
     <>
       <Announcement
         verdict={report && `${capital(report.verdict)}. ${sentence}`}
-        cause={
-          known === null && cause
-            ? `${capital(cause.label)}: ${cause.title}`
-            : (compared?.left_out ?? null)
-        }
+        cause={known === null && cause ? `${capital(cause.label)}: ${cause.title}` : null}
       />
       <div class="result" ref={result} tabIndex={-1}>
         {compared !== null && (
@@ -85,14 +77,6 @@ export function ComparedResult({
               <Alone {...view} {...{ compared }} name={first} />
             ) : (
               <Verdict verdict={report.verdict}>{sentence}</Verdict>
-            )}
-            {compared.left_out !== undefined && (
-              <p class="note">
-                {compared.left_out}{" "}
-                <button type="button" onClick={() => choose({ is_strict: true })}>
-                  Compare these too
-                </button>
-              </p>
             )}
             {known !== null && actual !== undefined && report !== null && (
               <>

@@ -40,9 +40,7 @@ export function Runbook({ report }: { report: Report }) {
   return folded("runbook", `Runbook: ${names}`, "", lines);
 }
 
-const TOLD_EDITS = 5;
-
-/** Lists what was inserted, removed or reordered, or says why this wasn't searched for. */
+/** Names the edit that turns one file into the other, if a single one does, or says why none was searched for. */
 export function Alignment({ report }: { report: Report }) {
   const { alignment, alignment_skipped } = report;
   const skipped = skippedInWords(alignment_skipped);
@@ -50,13 +48,7 @@ export function Alignment({ report }: { report: Report }) {
     return skipped === null ? null : <p class="note hint">{skipped}</p>;
   }
   const told = toldOf(alignment);
-  if (told.length < 2) return <p class="note alignment">{told[0]}</p>;
-  const hidden = told.length - TOLD_EDITS;
-  const more = hidden > 0 ? [`and ${hidden} more, in the report`] : [];
-  return folded("alignment", "All differences in words", "", [
-    ...told.slice(0, TOLD_EDITS),
-    ...more,
-  ]);
+  return told.length === 1 ? <p class="note alignment">{told[0]}</p> : null;
 }
 
 /** Says how many invariants the dump breaks, and opens to a line for each. */
