@@ -3,6 +3,7 @@
  * comparison, then the CPU time of a request to each endpoint. Only compare figures from the same run. Ports that
  * cross_test.sh hasn't built are left out.
  *   -- cpu: only the CPU time of requests.
+ *   -- load: requests a second for a mixed load from 1, 8 and 128 clients at once.
  *   -- verify: the CPU time of `assay verify` for wrong dumps, until its first line and until its end.
  *   -- random: how long `assay random` takes, beside the same runs from a shell loop.
  *   -- diff: the CPU time and the memory of `assay diff`, for files of 5 and of 50 MB. `-- diff JSON`: only for JSON.
@@ -16,6 +17,7 @@ import type { Lab } from "../src/labs/lab.ts";
 import { PORTS, programOf } from "./exam/ports.ts";
 import { cpuRows } from "./support/cpu_per_endpoint.ts";
 import { diffRows } from "./support/diff_cpu.ts";
+import { loadRows } from "./support/mixed_load.ts";
 import { randomRows } from "./support/random_speed.ts";
 import { verifyRows } from "./support/verify_cpu.ts";
 
@@ -187,11 +189,12 @@ async function diagnosisRows(client: Client): Promise<void> {
 }
 
 const [only, word] = process.argv.slice(2);
-if (only !== undefined && !/^(cpu|verify|diff|random)$/.test(only)) {
-  throw new Error(`there is no part ${only}; expected cpu, verify, diff or random`);
+if (only !== undefined && !/^(cpu|load|verify|diff|random)$/.test(only)) {
+  throw new Error(`there is no part ${only}; expected cpu, load, verify, diff or random`);
 }
 if (only === undefined) await speedRows();
 if (only === "verify") verifyRows();
 if (only === undefined || only === "diff") diffRows(word);
 if (only === undefined || only === "random") randomRows();
+if (only === undefined || only === "load") await loadRows();
 if (only === undefined || only === "cpu") await cpuRows();

@@ -19,8 +19,8 @@ import { dirname, join } from "node:path";
 import { build, type Plugin } from "vite";
 import { toJSONSchema } from "zod";
 import { PAGE as BUILT_PAGE, buildPage } from "../src/bundle/build_page.ts";
-import { bundle, compatibilityDate, ROOT } from "../src/cli/oracles/local_oracle.ts";
-import { PAGE, SETTINGS, WORKER, type WorkerSettings } from "../src/cli/packaged/local_oracle.ts";
+import { bundle, compatibility, ROOT } from "../src/cli/oracles/local_oracle.ts";
+import { PAGE, SETTINGS, WORKER } from "../src/cli/packaged/local_oracle.ts";
 import { reportSchema } from "../src/report/schema.ts";
 import { declarationsOf } from "./support/schema_types.ts";
 
@@ -82,7 +82,6 @@ async function buildCommands(): Promise<void> {
 
 async function buildWorker(): Promise<void> {
   const folder = dirname(await bundle("src/worker.ts"));
-  const settings: WorkerSettings = { compatibilityDate: compatibilityDate() };
   const into = dirname(join(DIST, WORKER));
   for (const module of globSync("**/*.js", { cwd: folder })) {
     // Leave out the source map: it is larger than everything else together.
@@ -90,7 +89,7 @@ async function buildWorker(): Promise<void> {
     mkdirSync(dirname(join(into, module)), { recursive: true });
     writeFileSync(join(into, module), code.replace(/\n\/\/# sourceMappingURL=.*\n?$/, ""));
   }
-  writeFileSync(join(DIST, SETTINGS), `${JSON.stringify(settings)}\n`);
+  writeFileSync(join(DIST, SETTINGS), `${JSON.stringify(compatibility())}\n`);
 }
 
 /** Makes the command line use the Worker's tables of single changes, which are large and identical. */

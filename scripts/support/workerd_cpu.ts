@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { compatibilityDate, ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
+import { compatibility, ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { type Oracle, startWorker } from "../../src/cli/oracles/miniflare_oracle.ts";
 
 /**
@@ -21,16 +21,18 @@ function workerds(): number[] {
   });
 }
 
-/** The CPU time of one thread, in milliseconds. */
-function cpuOf(pid: number, thread: number): number {
-  const [nanoseconds] = readFileSync(`/proc/${pid}/task/${thread}/schedstat`, "utf8").split(" ");
-  return Number(nanoseconds) / 1e6;
+/** How long one thread has run, and how long it has waited for a free core, in milliseconds. */
+function timesOf(pid: number, thread: number): { running: number; delayed: number } {
+  const [running, delayed] = readFileSync(`/proc/${pid}/task/${thread}/schedstat`, "utf8").split(
+    " ",
+  );
+  return { running: Number(running) / 1e6, delayed: Number(delayed) / 1e6 };
 }
 
 /** The CPU time of all threads of a process. */
 function cpuOfAll(pid: number): number {
   const threads = readdirSync(`/proc/${pid}/task`).map(Number);
-  return threads.reduce((sum, thread) => sum + cpuOf(pid, thread), 0);
+  return threads.reduce((sum, thread) => sum + timesOf(pid, thread).running, 0);
 }
 
 /** CPU time in milliseconds. */
@@ -46,6 +48,8 @@ export interface Counted {
   readonly url: string;
   /** The CPU time since the process began. */
   cpu(): Cpu;
+  /** How long the Worker's thread has waited for a core that other processes had, in milliseconds. */
+  delayed(): number;
   stop(): Promise<void>;
 }
 
@@ -56,7 +60,12 @@ async function counted(start: () => Promise<Oracle>): Promise<Counted> {
   if (pid === undefined) throw new Error("no workerd was started");
   // Wait until it has started: it answers this request without doing any work.
   await (await fetch(`${url}/nothing`)).arrayBuffer();
-  return { url, cpu: () => ({ own: cpuOf(pid, pid), all: cpuOfAll(pid) }), stop };
+  return {
+    url,
+    cpu: () => ({ own: timesOf(pid, pid).running, all: cpuOfAll(pid) }),
+    delayed: () => timesOf(pid, pid).delayed,
+    stop,
+  };
 }
 
 /** Starts the built Worker in a new isolate. */
@@ -73,7 +82,7 @@ function startEmpty(): Promise<Counted> {
   return counted(() =>
     startWorker({
       scriptPath,
-      compatibilityDate: compatibilityDate(),
+      compatibility: compatibility(),
       page: null,
       port: 0,
       bindings: {},

@@ -3,7 +3,7 @@ import { LIMITS } from "../limits.ts";
 import { MULTIPART_TYPE, rightCommand } from "./diff_url.ts";
 import { type FormPart, readParts } from "./multipart.ts";
 import { originOf } from "./origin.ts";
-import type { RequestPace } from "./turns.ts";
+import type { RequestPace } from "./request_pace.ts";
 import { readWhole } from "./whole_body.ts";
 
 /** The form's parts: how many of each are allowed, and their maximum size. */

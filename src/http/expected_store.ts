@@ -10,7 +10,7 @@ import { paced } from "../oracle/pace.ts";
 import { deploymentOf } from "./conditional.ts";
 import { StreamedDigest } from "./digest.ts";
 import { RecentlyUsed } from "./recently_used.ts";
-import type { RequestPace } from "./turns.ts";
+import type { RequestPace } from "./request_pace.ts";
 
 /** Whether an expected dump was computed for this request or for an earlier one. */
 export type Origin = "computed" | "cached";

@@ -1,7 +1,7 @@
 import { PROBLEMS, type Problem, type ProblemItem } from "../errors.ts";
 import { visible, visibleJson } from "../report/words/visible.ts";
 import { apiResponse } from "./headers.ts";
-import type { RequestPace } from "./turns.ts";
+import type { RequestPace } from "./request_pace.ts";
 
 /** How many bytes to make or send at a time. */
 const PIECE_BYTES = 64 * 1024;
@@ -86,7 +86,7 @@ export function inPieces(bytes: Uint8Array, pace: RequestPace): ReadableStream<U
   return streamed(next, bytes.length, pace);
 }
 
-/** Sends `size` bytes in pieces; `next` returns null after the last. The request keeps its turn while a large body is sent. */
+/** Sends `size` bytes in pieces; `next` returns null after the last. The request keeps its memory while a large body is sent. */
 function streamed(
   next: () => Uint8Array | null,
   size: number,

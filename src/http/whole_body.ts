@@ -6,7 +6,7 @@ import { GivenText } from "../text/given_text.ts";
 import { planBody, readBody } from "./body.ts";
 import { parseJson } from "./json_body.ts";
 import { membersOf, text as textOf } from "./json_shape.ts";
-import type { RequestPace } from "./turns.ts";
+import type { RequestPace } from "./request_pace.ts";
 
 /** Room for the first bytes of a body whose length is unknown. */
 const FIRST_BYTES = 16 * 1024;

@@ -6,7 +6,7 @@ import { NothingCompared } from "../files/text_differences.ts";
 import { type DiffForm, readDiffForm } from "../http/diff_form.ts";
 import { diffUrl } from "../http/diff_url.ts";
 import type { FormPart } from "../http/multipart.ts";
-import type { RequestPace } from "../http/turns.ts";
+import type { RequestPace } from "../http/request_pace.ts";
 import { type Chosen, ignoringOf, OnlyNames } from "../judge/chosen_names.ts";
 import { labOfDumps } from "../judge/judge_dumps.ts";
 import type { Work } from "../kernel/work.ts";

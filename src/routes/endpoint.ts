@@ -6,7 +6,7 @@ import { negotiate } from "../http/negotiate.ts";
 import { type QueryDeclaration, type QueryValues, readQuery } from "../http/query.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
 import { PIECES } from "../http/request_log.ts";
-import { RequestPace } from "../http/turns.ts";
+import { RequestPace } from "../http/request_pace.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
 import { findLabIn, type Registry } from "../labs/lab_entry.ts";
 import type { Content } from "./declarations.ts";
@@ -161,7 +161,6 @@ async function read(
   const format = offers && {
     format: values["format"] ?? negotiate(c.req.header("Accept"), offers),
   };
-  const scenario = run?.simulation;
-  if (scenario) pace.weigh(scenario.weight, (scenario.after ?? scenario.steps - 1) + 1);
+  pace.weigh(run?.simulation?.weight ?? 0);
   return { run, query: { ...values, ...format }, bodyType };
 }

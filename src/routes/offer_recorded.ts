@@ -3,7 +3,7 @@ import { Problem } from "../errors.ts";
 import { revalidated } from "../http/conditional.ts";
 import { originOf } from "../http/origin.ts";
 import { labFile, openServedLab } from "../http/recorded_labs.ts";
-import type { RequestPace } from "../http/turns.ts";
+import type { RequestPace } from "../http/request_pace.ts";
 import { readHash, readText, readWhole } from "../http/whole_body.ts";
 import { dumpFileLine } from "../labs/parts/dumping_line.ts";
 import { LIMITS } from "../limits.ts";

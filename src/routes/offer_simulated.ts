@@ -9,8 +9,8 @@ import { conditional, DOCUMENT_CACHE } from "../http/conditional.ts";
 import { StreamedDigest } from "../http/digest.ts";
 import { expectedOf } from "../http/expected_store.ts";
 import { originOf } from "../http/origin.ts";
+import type { RequestPace } from "../http/request_pace.ts";
 import { scenarioOf, scenarioParameters } from "../http/scenario_query.ts";
-import type { RequestPace } from "../http/turns.ts";
 import { readHash } from "../http/whole_body.ts";
 import { judge } from "../judge/judge.ts";
 import { judgeListing } from "../judge/judge_listing.ts";
@@ -98,7 +98,7 @@ function simulatedRun(
         ? { kind: "hash" as const, sha256: await readHash(c.req.raw, pace) }
         : null;
       const { expected } = await expectedOf(c, scenario, pace);
-      pace.leave();
+      pace.release();
       const given = hash ?? (await readDump(c.req.raw, plan, expected));
       const findings = await judge(expected, given ?? rightDump(expected), until, registry, pace);
       const report = reportOf(findings, await versionsOf(lab), origin);

@@ -99,9 +99,9 @@ export const verifyAny = defineEndpoint({
         ? await recogniseHash(sha256 ?? "", registry)
         : await recognise(dump, registry, pace);
     const { lab, scenario } = known(found, dump);
-    pace.weigh(scenario.weight, scenario.steps);
+    pace.weigh(scenario.weight);
     const { expected } = await expectedOf(c, scenario, pace);
-    pace.leave();
+    pace.release();
     const submission =
       dump === null
         ? { kind: "hash" as const, sha256: sha256 ?? "" }

@@ -2,9 +2,16 @@ import { exports } from "cloudflare:workers";
 
 const ORIGIN = "https://oracle.test";
 
-/** Sends a request to the Worker's fetch handler in workerd. */
-export async function call(path: string, init: RequestInit = {}): Promise<Response> {
-  return exports.default.fetch(new Request(`${ORIGIN}${path}`, init));
+let latest: Promise<unknown> = Promise.resolve();
+
+/**
+ * Sends a request to the Worker's fetch handler in workerd, after earlier ones have been answered. Cloudflare's plugin for vitest
+ * turns off the waking of one request by another, which the scheduler needs; test/cli/many_requests.node.test.ts sends several at once.
+ */
+export function call(path: string, init: RequestInit = {}): Promise<Response> {
+  const response = latest.then(() => exports.default.fetch(new Request(`${ORIGIN}${path}`, init)));
+  latest = response.catch(() => undefined);
+  return response;
 }
 
 export async function getJson<T>(path: string, status = 200): Promise<T> {

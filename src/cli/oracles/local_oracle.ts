@@ -4,7 +4,12 @@ import { buildLabs } from "../../bundle/build_labs.ts";
 import { buildPage, PAGE } from "../../bundle/build_page.ts";
 import { buildWorker } from "../../bundle/build_worker.ts";
 import { UsageError } from "../usage.ts";
-import { type Oracle, type OracleSettings, startWorker } from "./miniflare_oracle.ts";
+import {
+  type Compatibility,
+  type Oracle,
+  type OracleSettings,
+  startWorker,
+} from "./miniflare_oracle.ts";
 
 export type { Oracle } from "./miniflare_oracle.ts";
 
@@ -25,10 +30,13 @@ export async function bundle(main: string): Promise<string> {
   }
 }
 
-/** The Worker's compatibility date in wrangler.toml. */
-export function compatibilityDate(): string {
-  const { compatibility_date } = unstable_readConfig({ config: join(ROOT, "wrangler.toml") });
-  return compatibility_date as string;
+/** The Worker's compatibility date and flags in wrangler.toml. */
+export function compatibility(): Compatibility {
+  const config = unstable_readConfig({ config: join(ROOT, "wrangler.toml") });
+  return {
+    compatibilityDate: config.compatibility_date as string,
+    compatibilityFlags: config.compatibility_flags,
+  };
 }
 
 /** Builds a Worker and starts it under Miniflare on 127.0.0.1. */
@@ -44,7 +52,7 @@ export async function startOracle({
   return startWorker({
     ...settings,
     scriptPath: await bundle(main),
-    compatibilityDate: compatibilityDate(),
+    compatibility: compatibility(),
     page: hasPage ? PAGE : null,
   });
 }

@@ -1,18 +1,13 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import packageJson from "../../../package.json" with { type: "json" };
-import type { Oracle, OracleSettings } from "../oracles/miniflare_oracle.ts";
+import type { Compatibility, Oracle, OracleSettings } from "../oracles/miniflare_oracle.ts";
 import { UsageError } from "../usage.ts";
 
 /** The oracle's files in the package. scripts/package.ts puts them there. */
 export const WORKER = "worker/worker.js";
 export const SETTINGS = "worker/settings.json";
 export const PAGE = "web";
-
-/** The settings for the package's Worker. */
-export interface WorkerSettings {
-  readonly compatibilityDate: string;
-}
 
 /**
  * Starts the oracle that was built with the package, where this file replaces cli/oracles/local_oracle.ts. The Workers runtime
@@ -27,11 +22,11 @@ export async function startOracle(given: OracleSettings = {}): Promise<Oracle> {
     );
   });
   const root = join(import.meta.dirname, "..");
-  const settings: WorkerSettings = JSON.parse(readFileSync(join(root, SETTINGS), "utf8"));
+  const compatibility: Compatibility = JSON.parse(readFileSync(join(root, SETTINGS), "utf8"));
   return startWorker({
     ...given,
     scriptPath: join(root, WORKER),
-    compatibilityDate: settings.compatibilityDate,
+    compatibility,
     page: join(root, PAGE),
   });
 }

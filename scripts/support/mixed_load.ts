@@ -1,0 +1,151 @@
+import { formOf } from "../worst/two_files.ts";
+import { type Counted, IS_COUNTED, startCounted } from "./workerd_cpu.ts";
+
+/** What many CI jobs ask of one oracle. Every number of clients gets the same requests, so the rates can be compared. */
+
+const CLIENTS = [1, 8, 128];
+/** Enough that most are sent after the first rush, in which all clients ask at the same moment. */
+const REQUESTS = 1_240;
+/** These compile the code and fill the caches first. */
+const WARM_UP = 124;
+
+interface Kind {
+  readonly name: string;
+  /** How many of the requests are of this kind, relative to the others. */
+  readonly share: number;
+  /** Whether its median latency is shown. */
+  readonly isCheap?: true;
+  /** `serial` is new for each request, so that an answer can't come from a cache. */
+  request(serial: number): readonly [path: string, body?: BodyInit];
+}
+
+async function kindsOf(url: string): Promise<Kind[]> {
+  const lab = "/v1/labs/zab";
+  const dump = await (await fetch(`${url}${lab}/expected?scenario=F&format=dump`)).bytes();
+  const digests = await (await fetch(`${url}${lab}/digests?scenario=A&format=text`)).text();
+  const wrongDigests = digests.replace(/[0-9a-f]{64}\n$/, `${"0".repeat(64)}\n`);
+  const changed = (serial: number) =>
+    dump.map((byte, at) => (at === 50 + (serial % 800) ? ~byte : byte));
+  const rows = Array.from({ length: 2_000 }, (_, id) => ({ id, height: id % 300 }));
+  const expected = JSON.stringify(rows);
+  const actual = JSON.stringify(rows.with(1_500, { id: 1_500, height: 7 }));
+  const own = "nodes=3&rounds=1000&proposals=5";
+  return [
+    {
+      name: "published hash",
+      share: 8,
+      isCheap: true,
+      request: () => [`${lab}/expected?scenario=B&format=text`],
+    },
+    {
+      name: "own hash",
+      share: 4,
+      isCheap: true,
+      request: (serial) => [`${lab}/expected?seed=${serial}&${own}&format=text`],
+    },
+    {
+      name: "right dump",
+      share: 8,
+      isCheap: true,
+      request: () => [`${lab}/verify?scenario=F`, dump],
+    },
+    {
+      name: "wrong dump",
+      share: 4,
+      request: (serial) => [`${lab}/verify?scenario=F`, changed(serial)],
+    },
+    { name: "digests", share: 2, request: () => [`${lab}/digests?scenario=A&format=text`] },
+    {
+      name: "wrong digests",
+      share: 1,
+      request: () => [`${lab}/digests/verify?scenario=A`, wrongDigests],
+    },
+    { name: "diff", share: 4, request: () => ["/v1/diff", formOf({ expected, actual })] },
+  ];
+}
+
+/** Times are in milliseconds. */
+interface Measured {
+  readonly elapsed: number;
+  /** The Worker neither ran nor waited for a core. */
+  readonly idle: number;
+  readonly answers: readonly { kind: Kind; latency: number }[];
+}
+
+let serial = 0;
+
+async function measure(
+  oracle: Counted,
+  kinds: readonly Kind[],
+  clients: number,
+  requests: number,
+): Promise<Measured> {
+  const deck = kinds.flatMap((kind) => Array<Kind>(kind.share).fill(kind));
+  const answers: { kind: Kind; latency: number }[] = [];
+  let sent = 0;
+  const client = async (): Promise<void> => {
+    while (sent < requests) {
+      // A step that shares no factor with the deck's length mixes the kinds.
+      const kind = deck[(7 * sent++) % deck.length] as Kind;
+      const [path, body] = kind.request(serial++);
+      const start = performance.now();
+      const response = await fetch(
+        oracle.url + path,
+        body === undefined ? {} : { method: "POST", body },
+      );
+      const text = await response.text();
+      if (!response.ok) throw new Error(`${kind.name}: ${response.status} ${text}`);
+      answers.push({ kind, latency: performance.now() - start });
+    }
+  };
+  const busy = (): number => oracle.cpu().own + oracle.delayed();
+  const [start, busyBefore] = [performance.now(), busy()];
+  await Promise.all(Array.from({ length: clients }, client));
+  const elapsed = performance.now() - start;
+  return { elapsed, idle: Math.max(0, elapsed - (busy() - busyBefore)), answers };
+}
+
+function medianOf(kind: Kind, { answers }: Measured): number {
+  const latencies = answers.filter((one) => one.kind === kind).map(({ latency }) => latency);
+  return latencies.sort((a, b) => a - b)[latencies.length >> 1] ?? 0;
+}
+
+function print(cells: readonly string[]): void {
+  console.log(cells.map((cell) => cell.padStart(16)).join(""));
+}
+
+/** Prints a row for each number of clients: the rate, and the median latency of the cheap kinds. */
+export async function loadRows(): Promise<void> {
+  if (!IS_COUNTED) {
+    console.log("mixed load: not measured, this system doesn't count the CPU time of threads");
+    return;
+  }
+  const oracle = await startCounted({});
+  try {
+    const kinds = await kindsOf(oracle.url);
+    const cheap = kinds.filter(({ isCheap }) => isCheap);
+    await measure(oracle, kinds, 1, WARM_UP);
+    print([
+      "clients at once",
+      "requests/s",
+      "of one client",
+      "idle",
+      ...cheap.map(({ name }) => name),
+    ]);
+    let alone: number | undefined;
+    for (const clients of CLIENTS) {
+      const measured = await measure(oracle, kinds, clients, REQUESTS);
+      const { elapsed, idle } = measured;
+      alone ??= elapsed;
+      print([
+        String(clients),
+        ((1_000 * REQUESTS) / elapsed).toFixed(0),
+        (alone / elapsed).toFixed(2),
+        `${((100 * idle) / elapsed).toFixed(0)} %`,
+        ...cheap.map((kind) => `${medianOf(kind, measured).toFixed(0)} ms`),
+      ]);
+    }
+  } finally {
+    await oracle.stop();
+  }
+}

@@ -1,0 +1,148 @@
+/**
+ * Decides which request of an isolate works next.
+ *
+ * Requests take turns, one piece of work each, and a turn ends with the next round of the event loop, so new requests get in between
+ * any two. A request gives way to later ones for as many turns as it has had, so cheap requests go first and costly ones still finish.
+ * A request that needs memory from a pool waits until there is room, and keeps that room until it is answered or overdue.
+ *
+ * Nobody polls: workerd resumes a request whose promise another request resolves (`handle_cross_request_promise_resolution`, on since
+ * 2024-10-14). A timer, though, ends with the request that set it, so each request sets its own.
+ */
+
+/** Memory that requests share. A claim that is larger than the pool gets it alone. */
+export interface Pool {
+  readonly capacity: number;
+}
+
+export interface Claim {
+  readonly pool: Pool;
+  readonly amount: number;
+}
+
+/** One request, as the scheduler sees it. */
+export class Task {
+  turns = 0;
+  readonly held = new Map<Pool, number>();
+  /** When it is overdue, unless it asks for a turn before. */
+  deadline = 0;
+  /** Called if it loses its memory because it is overdue. */
+  onOverdue: (() => void) | null = null;
+}
+
+interface Wait {
+  /** The lowest goes first. */
+  readonly rank: number;
+  readonly claim: Claim | null;
+  readonly giveUpAt: number;
+  resume(isGranted: boolean): void;
+}
+
+/** A request gives way for at most this many turns, so a flood of cheap requests leaves it 1 turn in about 20. */
+const MOST_TURNS_GIVEN = 20;
+/** The runtime ends a request that exceeds its CPU limit, and tells nobody. A request that is silent for this long is overdue. */
+export const SILENT_MS = 2_000;
+/** How often a waiting request shows that it is alive. Without a timer of its own, workerd would also end it as hung. */
+const HEARTBEAT_MS = SILENT_MS / 4;
+
+export class Scheduler {
+  private readonly waiting = new Map<Task, Wait>();
+  private readonly holders = new Set<Task>();
+  private running: Task | null = null;
+  private turns = 0;
+
+  /** Waits for a turn, and for the claimed memory if the task doesn't hold it yet. Returns false if it has waited `patienceMs` in vain. */
+  async turn(task: Task, claim: Claim | null, patienceMs: number): Promise<boolean> {
+    const { promise, resolve } = Promise.withResolvers<boolean>();
+    const rank = this.turns + Math.min(task.turns, MOST_TURNS_GIVEN);
+    const isNew = claim !== null && !task.held.has(claim.pool);
+    const giveUpAt = Date.now() + patienceMs;
+    this.waiting.set(task, { rank, claim: isNew ? claim : null, giveUpAt, resume: resolve });
+    const beat = (): void => {
+      task.deadline = Date.now() + SILENT_MS;
+      this.dispatch();
+    };
+    const heartbeat = setInterval(beat, HEARTBEAT_MS);
+    beat();
+    const isGranted = await promise;
+    clearInterval(heartbeat);
+    // workerd reads its sockets only when nothing else is ready. Requests that just woke each other would keep new ones out, so
+    // a timer ends the turn, though even one of 0 ms costs about a millisecond.
+    if (isGranted) setTimeout(() => this.endTurn(task), 0);
+    return isGranted;
+  }
+
+  /** Counts memory that the task has taken, whether it fits or not. */
+  hold(task: Task, { pool, amount }: Claim): void {
+    task.held.set(pool, amount);
+    this.holders.add(task);
+  }
+
+  /** Gives back what the task holds of one pool. */
+  release(task: Task, pool: Pool): void {
+    task.held.delete(pool);
+    this.dispatch();
+  }
+
+  /** Ends the task's turn or its wait, and gives back all its memory. */
+  leave(task: Task): void {
+    this.endWait(task, false);
+    task.held.clear();
+    this.holders.delete(task);
+    this.endTurn(task);
+  }
+
+  endTurn(task: Task): void {
+    if (this.running === task) this.running = null;
+    this.dispatch();
+  }
+
+  /** Gives the turn to the first task that can run, unless somebody has it. */
+  private dispatch(): void {
+    const now = Date.now();
+    if (this.running !== null && now < this.running.deadline) return;
+    this.running = null;
+    // Later claims don't pass one that has to wait: small ones would keep a large one out for ever.
+    const full = new Set<Pool>();
+    for (const [task, wait] of [...this.waiting].sort(([, a], [, b]) => a.rank - b.rank)) {
+      const { claim, giveUpAt } = wait;
+      if (now >= giveUpAt) this.endWait(task, false);
+      // A silent task keeps its place: its heartbeat may only be late, after somebody's long piece of work.
+      else if (now >= task.deadline) continue;
+      else if (claim !== null && (full.has(claim.pool) || !this.makeRoom(claim, now)))
+        full.add(claim.pool);
+      else {
+        this.grant(task, claim);
+        return;
+      }
+    }
+  }
+
+  /** Whether the claim fits. If it doesn't, overdue tasks lose their part of the pool. */
+  private makeRoom({ pool, amount }: Claim, now: number): boolean {
+    const holders = [...this.holders].filter(({ held }) => held.has(pool));
+    const fits = (): boolean => {
+      const used = holders.reduce((sum, { held }) => sum + (held.get(pool) ?? 0), 0);
+      return used === 0 || used + amount <= pool.capacity;
+    };
+    for (const holder of holders) {
+      if (now < holder.deadline || fits()) continue;
+      holder.held.delete(pool);
+      if (holder.held.size === 0) this.holders.delete(holder);
+      holder.onOverdue?.();
+    }
+    return fits();
+  }
+
+  private grant(task: Task, claim: Claim | null): void {
+    if (claim !== null) this.hold(task, claim);
+    this.running = task;
+    this.turns++;
+    task.turns++;
+    this.endWait(task, true);
+  }
+
+  private endWait(task: Task, isGranted: boolean): void {
+    this.waiting.get(task)?.resume(isGranted);
+    this.waiting.delete(task);
+  }
+}
