@@ -81,7 +81,15 @@ describe("the tarball", () => {
       ["assay"],
     );
     expect(packageJson.dependencies).toBeUndefined();
-    expect(packageJson.peerDependencies.miniflare).toBe(packageJson.devDependencies.miniflare);
+  });
+
+  test("accepts the stable runtimes that know the Worker's compatibility date", () => {
+    const [, major, oldest] =
+      /^\^(\d+)\.(\d{8})\./.exec(packageJson.peerDependencies.miniflare) ?? [];
+    expect(packageJson.devDependencies.miniflare).toMatch(new RegExp(`^${major}\\.\\d+\\.\\d+$`));
+    const settings = join(folder, "node_modules/assay/dist/worker/settings.json");
+    const { compatibilityDate } = JSON.parse(readFileSync(settings, "utf8"));
+    expect(Number(compatibilityDate.replaceAll("-", ""))).toBeLessThanOrEqual(Number(oldest));
   });
 });
 
@@ -134,7 +142,7 @@ describe("the installed command line", () => {
   }, async () => {
     const without = await assay(["serve", "--port", "0"]);
     expect(without).toMatchObject({ code: 2, stdout: "" });
-    const runtime = `miniflare@${packageJson.peerDependencies.miniflare}`;
+    const runtime = `miniflare@${packageJson.devDependencies.miniflare}`;
     expect(without.stderr).toBe(
       `starting ...\nassay serve: the Workers runtime is not installed; expected the package ${runtime} beside assay: npm install ${runtime}\n`,
     );

@@ -16,7 +16,7 @@ export const PAGE = "web";
 export async function startOracle(given: OracleSettings = {}): Promise<Oracle> {
   const { startWorker } = await import("../oracles/miniflare_oracle.ts").catch((error) => {
     if (error.code !== "ERR_MODULE_NOT_FOUND" || !error.message.includes("miniflare")) throw error;
-    const runtime = `miniflare@${packageJson.peerDependencies.miniflare}`;
+    const runtime = `miniflare@${packageJson.devDependencies.miniflare}`;
     throw new UsageError(
       `the Workers runtime is not installed; expected the package ${runtime} beside assay: npm install ${runtime}`,
     );
