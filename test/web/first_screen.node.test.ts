@@ -1,24 +1,29 @@
+import { execSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import type { Locator, Page } from "playwright-core";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { EARLY_SCRIPT } from "../../src/http/headers.ts";
+import { scenarioById } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
+import { paxos } from "../../src/labs/paxos/index.ts";
 import { raft } from "../../src/labs/raft/index.ts";
+import { SHOWN_FIRST } from "../../src/labs/registry.ts";
 import {
   API_PAGE,
   SPECIFICATION,
   specificationOf,
 } from "../../src/report/diagnosis/specification_address.ts";
+import { exampleFiles } from "../../src/web/model/example_files.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { testRows } from "../support/deep.ts";
 import { published } from "../support/scenarios.ts";
 import { isWide, violations } from "./axe.ts";
-import { paste, playOn, recorded, settled } from "./page_clock.ts";
+import { copiedBy, paste, recorded, settled } from "./page_clock.ts";
 import { context, ORACLE, open, openUrl } from "./pages.ts";
 import { dropFile, dropFiles, VIEWPORT } from "./support.ts";
 
@@ -51,14 +56,13 @@ describe("the first screen", () => {
     await page.goto(ORACLE);
     const written = await seen(page.locator("#page"));
     await plain.close();
-    expect(written).not.toContain("raftctl");
-    expect(written).toContain("Write it in any language, following our specification.");
     expect(written).toContain("Find where your program goes wrong");
-    expect(written).toContain("sh dumps.sh ./your-program");
-    expect(written).toContain("Nobody leads yet.");
+    expect(written).toContain(published(raft, "A").listed?.sha256);
     const scripted = await open();
     await settled(scripted);
-    expect(await seen(scripted.locator("#page"))).toBe(written);
+    expect(await seen(scripted.locator("#page"))).toBe(
+      written.replaceAll("http://127.0.0.1:8787", ORACLE),
+    );
   });
 
   test("loads in two rounds of requests, with less than 80 kB of JavaScript and without zod", async () => {
@@ -107,27 +111,44 @@ describe("the first screen", () => {
     await page.close();
   });
 
-  test("saves the script that writes the dumps of all scenarios", async () => {
+  test("has the hashes of each lab to copy, and the script that writes all its dumps", async () => {
     const page = await open();
+    await settled(page);
+    for (const { name, scenarios } of LABS) {
+      await page.getByRole("button", { name, exact: true }).click();
+      const hashes = page.getByRole("list", { name: `Scenarios of ${name}` }).locator("code");
+      await expect.poll(() => hashes.allInnerTexts()).toEqual(scenarios.map((one) => one.sha256));
+    }
+    await page.getByRole("button", { name: "Multi-Paxos" }).click();
+    const copied = await copiedBy(page.getByRole("button", { name: "the hash of B" }));
+    expect(copied).toBe(paxos.scenarios[1]?.sha256);
     const saved = page.waitForEvent("download");
-    await page.getByRole("button", { name: "Save dumps.sh" }).click();
-    expect(await text(await (await saved).createReadStream())).toContain("save raft-K03.bin");
+    await page.getByRole("button", { name: "save dumps.sh" }).click();
+    expect(await text(await (await saved).createReadStream())).toContain("save paxos-K04.bin");
+    await page.locator(".hashes a").nth(1).click();
+    await page.getByText(`${published(paxos, "B").command} --dump > dump.bin`).waitFor();
   });
 
-  test("leads to the script of each other lab", async () => {
+  test("has curl commands that give the same answers as its examples and its list", async () => {
+    const cwd = mkdtempSync(join(tmpdir(), "assay-curl-"));
+    onTestFinished(() => rmSync(cwd, { recursive: true }));
+    const { files, layouts } = exampleFiles();
+    for (const file of files) if (file) writeFileSync(join(cwd, file.name), file.bytes);
+    for (const layout of layouts) writeFileSync(join(cwd, layout.name), layout.text);
+    const { example, bug } = SHOWN_FIRST;
+    writeFileSync(
+      join(cwd, "dump.bin"),
+      dumpWith(scenarioById(raft, example), { bug, variant: 0 }),
+    );
     const page = await open();
-    await page.getByRole("link", { name: "Multi-Paxos" }).click();
-    await page.getByText("sh dumps.sh ./paxosctl").waitFor();
-  });
-
-  test("on a phone, leads to the lesson without scrolling", { tags: "deep" }, async () => {
-    const page = await open();
-    await page.setViewportSize({ width: 390, height: 844 });
-    const link = page.getByRole("link", { name: "New to Raft?" });
-    expect((await link.boundingBox())?.y).toBeLessThan(400);
-    expect(await isWide(page)).toBe(false);
-    await link.click();
-    await page.locator(".story").waitFor();
+    await page.getByText(ORACLE).first().waitFor();
+    const commands = await page.locator(".copy code").allInnerTexts();
+    const answers = commands.map((line) => execSync(line, { cwd, stdio: "pipe" }).toString());
+    expect(answers).toEqual([
+      expect.stringContaining(bug),
+      expect.stringContaining("accounts[1].interest"),
+      expect.stringContaining(await seen(page.locator(".hashes code").first())),
+    ]);
   });
 
   test("has an example with two files, whose buttons to share it are in view", async () => {
@@ -144,37 +165,8 @@ describe("the first screen", () => {
     expect((share?.y ?? Infinity) + (share?.height ?? 0)).toBeLessThan(VIEWPORT.height);
   });
 
-  test("has two doors: one takes files, the other plays an election and leads to it", async () => {
+  test("leads old links to the tab of the API to its manual", async () => {
     const page = await open();
-    const main = page.locator("#content");
-    expect(await main.getByRole("heading", { level: 2 }).allInnerTexts()).toEqual([
-      "Check what your program wrote",
-      "See how Raft elects a leader",
-      "Test your own Raft",
-    ]);
-    // Nothing competes with them: the files, their specification, the script, three other labs, two examples, the pause and the run.
-    expect(await main.locator(":is(a, button, input, select):visible").count()).toBe(10);
-    const election = page.locator(".election");
-    const height = await election.evaluate((part) => part.clientHeight);
-    const timers = () => election.locator(".timer").first().getAttribute("stroke-dasharray");
-    await settled(page);
-    const waited = await timers();
-    await playOn(page);
-    await election.getByText("hears from no leader and stands for election").waitFor();
-    expect(await timers()).not.toBe(waited);
-    await election.getByRole("button", { name: "Pause" }).click();
-    expect(await election.evaluate((part) => part.clientHeight)).toBe(height);
-
-    await page.emulateMedia({ reducedMotion: "reduce" });
-    await page.reload();
-    await settled(page);
-    expect(await seen(election)).toContain("Node 1 is elected in term 1 with 2 of 3 votes.");
-    await election.getByRole("img", { name: /node 1: Leader/ }).waitFor();
-    expect(await violations(page)).toEqual([]);
-    await page.getByRole("link", { name: "Play it" }).click();
-    await page.locator(".story").waitFor();
-    await page.waitForFunction(() => !location.hash.includes("play"));
-    // Old links to the tab of the API lead to its manual.
     await page.goto(`${ORACLE}/#api?lab=kv`);
     await page.getByRole("heading", { name: "The API", exact: true }).waitFor();
   });

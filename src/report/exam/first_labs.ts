@@ -19,6 +19,7 @@ export interface FirstScenario {
   readonly id: string;
   readonly title: string;
   readonly command: string;
+  readonly sha256: string;
 }
 
 export function firstLabsOf(labs: Labs): FirstLab[] {
@@ -31,6 +32,7 @@ export function firstLabsOf(labs: Labs): FirstLab[] {
     scenarios: lab.scenarios.map((scenario) => ({
       id: scenario.id,
       title: scenario.title,
+      sha256: scenario.sha256,
       command: scenarioOfSuite(lab, scenario).command,
     })),
   }));

@@ -1,33 +1,29 @@
-import type { VNode } from "preact";
-import type { Scenario } from "../../labs/lab.ts";
+import type { ComponentChildren, VNode } from "preact";
 import type { FirstLab } from "../../report/exam/first_labs.ts";
-import { type FirstElection, firstElection } from "../model/first_election.ts";
 import { Frame } from "./frame.tsx";
-import { ElectionPicture } from "./verify/election.tsx";
 import { shownFirst, Welcome } from "./verify/welcome.tsx";
 
 const nothing = (): void => {};
 
-/**
- * The first screen, which the build writes into the HTML, and the data of its election. `App` renders the same with working
- * buttons.
- */
-export function firstScreen(
-  labs: readonly FirstLab[],
-  scenario: Scenario,
-): { readonly view: VNode; readonly election: FirstElection } {
-  const election = firstElection(scenario);
-  const picture = (
-    <ElectionPicture election={election} at={0}>
-      <Button name="Pause" />
-    </ElectionPicture>
-  );
-  const view = (
-    <Frame tab="verify" kept={{ subject: shownFirst(labs) }} theme={<Button name="Theme: auto" />}>
+/** The build doesn't know where the page is deployed. `App` replaces this address. */
+const DEFAULT_ORIGIN = "http://127.0.0.1:8787";
+
+/** The first screen, which the build writes into the HTML. `App` renders the same with working buttons. */
+export function firstScreen(labs: readonly FirstLab[]): VNode {
+  const subject = shownFirst(labs);
+  return (
+    <Frame tab="verify" kept={{ subject }} theme={<Button>Theme: auto</Button>}>
       <Welcome
         labs={labs}
+        chosen={subject.lab}
+        origin={DEFAULT_ORIGIN}
         fault={null}
-        election={picture}
+        Copy={({ label }) => (
+          <Button>
+            Copy<span class="unseen"> {label}</span>
+          </Button>
+        )}
+        onLab={nothing}
         onFiles={nothing}
         onExample={nothing}
         onScript={nothing}
@@ -35,13 +31,12 @@ export function firstScreen(
       />
     </Frame>
   );
-  return { view, election };
 }
 
-function Button({ name }: { name: string }) {
+function Button({ children }: { children: ComponentChildren }) {
   return (
     <button type="button" class="quiet">
-      {name}
+      {children}
     </button>
   );
 }

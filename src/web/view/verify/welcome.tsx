@@ -4,95 +4,120 @@ import type { FirstLab } from "../../../report/exam/first_labs.ts";
 import { EMPTY_STATE, firstOf, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { FilesButton } from "../parts/drop.tsx";
 
-/**
- * The first screen: one half is for people with files, the other for people who want to see how a cluster works. It has no state, because
- * the build writes it into the HTML.
- */
+/** Copies a text. It is passed in, because the real button has state. */
+type CopyButton = (props: { text: string; label: string }) => ComponentChildren;
+
+/** The first screen: a place for files, and the expected hashes. It has no state, because the build writes it into the HTML. */
 export function Welcome({
   labs,
+  chosen,
+  origin,
   fault,
-  election,
+  Copy,
+  onLab,
   onFiles,
   onExample,
   onScript,
   onTwoFiles,
 }: Pick<ComponentProps<typeof FileDoor>, "fault" | "onFiles"> & {
   labs: readonly FirstLab[];
-  /** The election that plays. */
-  election: ComponentChildren;
+  /** The id of the lab whose scenarios are shown. */
+  chosen: string;
+  /** The address of the oracle, for the curl commands. */
+  origin: string;
+  Copy: CopyButton;
+  onLab(id: string): void;
   onExample(): void;
-  /** Saves the script that writes the dumps of all scenarios. */
+  /** Saves the script that writes the dumps of all scenarios of the chosen lab. */
   onScript(): void;
   /** Opens the example with two files. */
   onTwoFiles(): void;
 }) {
-  const subject = shownFirst(labs);
-  const name = labs.find(({ id }) => id === subject.lab)?.name ?? "";
-  const others = labs.filter(({ id }) => id !== subject.lab);
-  const lesson = fragmentOf({ ...EMPTY_STATE, tab: "explore", subject, play: true });
+  const example = exampleOf(labs);
+  const lab = labs.find(({ id }) => id === chosen) as FirstLab;
+  const curl = (label: string, options: string, path: string) => {
+    const text = `curl ${options}'${origin}/v1/${path}format=text'`;
+    return (
+      <div class="copy">
+        <code>{text}</code>
+        <Copy text={text} label={`the curl command ${label}`} />
+      </div>
+    );
+  };
   return (
     <div class="welcome">
       <h1>Find where your program goes wrong</h1>
       <p>
-        Compare any two outputs, or test a {name} that follows our specification.
-        <br />
-        Assay names the first wrong value, and in {name} often the bug.
+        Assay checks your ZAB, Raft, Multi-Paxos or key/value store against its own simulation, and
+        names the first wrong byte, its field and often the bug.
       </p>
-      <a class="to-lesson" href={lesson}>
-        New to {name}? See how it works
-      </a>
       <div class="doors">
         <FileDoor
           {...{ fault, onFiles }}
           title="Check what your program wrote"
-          what={`Drop two files to compare them: binary, JSON or logs. To test your own ${name}, follow the three steps below.`}
+          what="A dump (your program's final state), a folder of dumps, or any two files that should be equal."
         >
-          <div class="examples">
-            <Example onClick={onExample} title={`A ${name} with a bug`}>
-              <Glimpse same="node 0" right="follows" wrong="leads" />
+          <div>
+            <Example onClick={onExample} title="A Raft with a bug">
               <b>node 0, current_term is 4, expected 1</b>
               Cause: <span>An AppendEntries does not reset the timer</span>.
             </Example>
+            {curl(
+              "for a dump",
+              "--data-binary @dump.bin ",
+              `labs/${example.lab}/verify?scenario=${example.scenario}&`,
+            )}
+          </div>
+          <div>
             <TwoFiles onClick={onTwoFiles} />
+            {curl(
+              "for two files",
+              "-F expected=@python.bin -F actual=@go.bin -F layout=@ledger.ksy ",
+              "diff?",
+            )}
           </div>
         </FileDoor>
-        <section class="door" aria-labelledby="election">
-          <h2 id="election">See how {name} elects a leader</h2>
-          <p class="hint">{name} keeps the same data on several computers, even if some fail.</p>
-          {election}
-          <a class="button primary" href={lesson}>
-            Play it, and unplug the leader
-          </a>
+        <section class="door" aria-labelledby="hashes">
+          <h2 id="hashes">Get an expected hash</h2>
+          <p class="actions labs">
+            {labs.map(({ id, name }) => (
+              <button key={id} type="button" aria-pressed={id === chosen} onClick={() => onLab(id)}>
+                {name}
+              </button>
+            ))}
+            <a href={specificationOf(lab.id)}>Specification</a>
+          </p>
+          <Hashes {...{ lab, Copy }} />
+          {curl("for a hash", "", `labs/${lab.id}/expected?scenario=${lab.scenarios[0]?.id}&`)}
+          <p class="hint">
+            To check every scenario,{" "}
+            <button type="button" class="link" onClick={onScript}>
+              save dumps.sh
+            </button>
+            , run <code>sh dumps.sh ./{lab.program}</code> and drop the folder.
+          </p>
         </section>
       </div>
-      <section class="how-to" aria-labelledby="how-to">
-        <h2 id="how-to">Test your own {name}</h2>
-        <ol>
-          <li>
-            <b>Write it</b> in any language, following{" "}
-            <a href={specificationOf(subject.lab)}>our specification</a>. Assay also knows{" "}
-            {others.map(({ id, name }, i) => [
-              i > 0 && (i < others.length - 1 ? ", " : " and "),
-              <a key={id} href={fragmentOf({ ...EMPTY_STATE, subject: firstOf(id) })}>
-                {name}
-              </a>,
-            ])}
-            .
-          </li>
-          <li>
-            <b>Run it.</b> Each test run ends in a dump: the state of all nodes.{" "}
-            <button type="button" class="link" onClick={onScript}>
-              Save dumps.sh
-            </button>
-            , then run <code>sh dumps.sh ./your-program</code>
-          </li>
-          <li>
-            <b>Drop the folder</b> <code>dumps/</code> on this page. Assay looks for your bug, and
-            can often replay it beside the right run.
-          </li>
-        </ol>
-      </section>
     </div>
+  );
+}
+
+/** The published scenarios of a lab. Each links to its command. */
+function Hashes({ lab, Copy }: { lab: FirstLab; Copy: CopyButton }) {
+  const addressOf = (scenario: string) =>
+    fragmentOf({ ...EMPTY_STATE, subject: { ...firstOf(lab.id), scenario } });
+  return (
+    <ul class="hashes" aria-label={`Scenarios of ${lab.name}`}>
+      {lab.scenarios.map(({ id, title, sha256 }) => (
+        <li key={id}>
+          <a href={addressOf(id)}>
+            <b>{id}</b> {title}
+          </a>
+          <code>{sha256}</code>
+          <Copy text={sha256} label={`the hash of ${id}`} />
+        </li>
+      ))}
+    </ul>
   );
 }
 
@@ -119,23 +144,9 @@ export function Example({
 export function TwoFiles({ onClick }: { onClick(): void }) {
   return (
     <Example onClick={onClick} title="Two files, from Python and Go">
-      <Glimpse same="fe 89 ff ff" right="d1" wrong="d2" />
       <b>accounts[1].interest is -302, expected -303</b>
       Hint: <span>A division may round toward zero</span>.
     </Example>
-  );
-}
-
-/** The right and the wrong output of an example, up to their difference. */
-function Glimpse({ same, ...last }: { same: string; right: string; wrong: string }) {
-  return (
-    <span class="glimpse" aria-hidden="true">
-      {Object.entries(last).map(([side, value]) => (
-        <span key={side} class={side}>
-          {same} <mark>{value}</mark>
-        </span>
-      ))}
-    </span>
   );
 }
 
@@ -181,9 +192,10 @@ export function FileDoor({
   );
 }
 
-/** The scenario that is shown if the address names none. */
-export function shownFirst(labs: readonly FirstLab[]): Subject {
-  const lab = labs.find(({ example }) => example !== null) ?? labs[0];
+/** The scenario that is shown if the address names none: the first of the `chosen` lab, or of the lab with the example. */
+export function shownFirst(labs: readonly FirstLab[], chosen?: string): Subject {
+  const lab =
+    labs.find(({ id, example }) => (chosen ? id === chosen : example !== null)) ?? labs[0];
   const scenario = lab?.scenarios[0]?.id ?? null;
   return { lab: lab?.id ?? "", scenario, parameters: {}, after: null };
 }
