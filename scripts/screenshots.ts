@@ -105,12 +105,9 @@ const STATES: Readonly<Record<string, State>> = {
       await page.locator(".caption:not(:empty)").waitFor();
     },
   },
-  "explore-unfolded": {
-    address: "#explore?lab=zab&scenario=A&tick=168&open=messages,fields,dump,scenario",
-    async reach(page) {
-      await shown(".space-time .arrow")(page);
-      await shown(".panes")(page);
-    },
+  "explore-diagram": {
+    address: "#explore?lab=zab&scenario=A&tick=168",
+    reach: shown(".diagram img"),
   },
   "explore-operations": {
     address: "#explore?lab=kv&scenario=B",

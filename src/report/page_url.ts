@@ -25,10 +25,11 @@ export const PAGE_PARAMETERS = [
   "tick",
   "from",
   "until",
-  "play",
   "bug",
-  "open",
   "unplugged",
+  // Released links may have these. They are ignored, so that they don't count as parameters of the lab.
+  "play",
+  "open",
   "follow",
 ] as const;
 
@@ -96,16 +97,10 @@ export interface PageState {
   readonly until: number | null;
   /** The chosen event's place among those told of the tick; null for the first. */
   readonly event: number | null;
-  /** Whether the run is to play as soon as it is there. */
-  readonly play: true | null;
   /** The run of a program that has this bug stands beside the right one: `ID`, `ID:READING`, or the id of a single change. */
   readonly bug: string | null;
-  /** The folded parts of the view that are open: `messages,dump`. */
-  readonly open: string | null;
   /** The unplugged nodes, where the scenario's parameters can't tell which they are: `TICK,NODE,…`. */
   readonly unplugged: string | null;
-  /** The proposal whose way through the run is shown. */
-  readonly follow: string | null;
   /** A sentence for each part of the address that cannot be read. */
   readonly faults: readonly string[];
 }
@@ -125,18 +120,15 @@ export const EMPTY_STATE: PageState = {
   from: null,
   until: null,
   event: null,
-  play: null,
   bug: null,
-  open: null,
   unplugged: null,
-  follow: null,
   faults: [],
 };
 
 /** The fragment of a state, with its `#`. What is null is left out. */
 export function fragmentOf(state: PageState): string {
   const { tab, subject, sha256, dump, dump_b, files, beside, finding, at } = state;
-  const { tick, event, from, until, play, bug, open, unplugged, follow } = state;
+  const { tick, event, from, until, bug, unplugged } = state;
   const pairs: [string, string | null][] = [];
   if (subject !== null) {
     pairs.push(["lab", subject.lab], ["scenario", subject.scenario]);
@@ -157,11 +149,8 @@ export function fragmentOf(state: PageState): string {
     ["tick", tick === null ? null : `${tick}${event === null ? "" : `.${event}`}`],
     ["from", from === null ? null : String(from)],
     ["until", until === null ? null : String(until)],
-    ["play", play && "1"],
     ["bug", bug],
-    ["open", open],
     ["unplugged", unplugged],
-    ["follow", follow],
   );
   const query = pairs
     .flatMap(([name, text]) => (text === null ? [] : [`${escaped(name)}=${escaped(text)}`]))
@@ -230,11 +219,8 @@ export function stateOf(fragment: string): PageState {
     ...(read("tick", momentIn, "a whole number") ?? { tick: null, event: null }),
     from: read("from", wholeNumber, "a whole number"),
     until: read("until", wholeNumber, "a whole number"),
-    play: read("play", (text) => (text === "1" ? true : null), "1"),
     bug: given.get("bug") ?? null,
-    open: given.get("open") ?? null,
     unplugged: given.get("unplugged") ?? null,
-    follow: given.get("follow") ?? null,
     faults,
   };
 }

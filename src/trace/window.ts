@@ -1,8 +1,8 @@
 import { Problem } from "../errors.ts";
 import { LONGEST_DELAY } from "../kernel/message_queue.ts";
 import { finished, type Work } from "../kernel/work.ts";
-import type { Lab, Run, Scenario, ScopeValue } from "../labs/lab.ts";
-import { isMessage, isTimer, type LocalEvent, type MessageArrival } from "../labs/parts/events.ts";
+import type { Run, Scenario, ScopeValue } from "../labs/lab.ts";
+import { isMessage, type LocalEvent, type MessageArrival } from "../labs/parts/events.ts";
 import { LIMITS } from "../limits.ts";
 import { advance } from "../oracle/expected.ts";
 
@@ -15,79 +15,34 @@ export interface TraceWindow {
   /** The messages that are sent or arrive in the window. */
   readonly messages: readonly MessageArrival[];
   readonly events: readonly LocalEvent[];
-  /** The ids of the proposals among the events. */
-  readonly proposals: ReadonlyMap<LocalEvent, string>;
-  /** By type of message: how many are sent or arrive in the window, including those that are left out. */
-  readonly counts: ReadonlyMap<string, number>;
 }
-
-/** Selects the messages of a window. */
-export interface WantedMessages {
-  /** If a type has more messages than this, all of them are left out. */
-  mostOf(type: string): number;
-  /** Whether to include a message even if its type is left out. */
-  isWanted(message: MessageArrival): boolean;
-}
-
-const ALL: WantedMessages = { mostOf: () => Number.POSITIVE_INFINITY, isWanted: () => false };
 
 /**
  * Collects the steps from <= step < until of a run. Throws a Problem if they exceed LIMITS.diagram_steps, LIMITS.diagram_messages or a
  * limit of the simulation.
  */
-export function* windowing(
-  scenario: Scenario,
-  from: number,
-  until: number,
-  selection: WantedMessages = ALL,
-): Work<TraceWindow> {
+export function* windowing(scenario: Scenario, from: number, until: number): Work<TraceWindow> {
   if (until - from > LIMITS.diagram_steps) {
     throw tooLarge(from, until, `${LIMITS.diagram_steps} ${scenario.lab.step_name}s`);
   }
   const run = scenario.start();
   try {
-    return yield* looking(scenario.lab, run, from, until, selection);
+    return yield* looking(run, from, until);
   } finally {
     run.release?.();
   }
 }
 
-function* looking(
-  lab: Lab,
-  run: Run,
-  from: number,
-  until: number,
-  { mostOf, isWanted }: WantedMessages,
-): Work<TraceWindow> {
-  const wanted: MessageArrival[] = [];
-  const byType = new Map<string, MessageArrival[]>();
-  const counts = new Map<string, number>();
-  let kept = 0;
-  const take = (message: MessageArrival): void => {
-    const { type } = message;
-    const count = (counts.get(type) ?? 0) + 1;
-    counts.set(type, count);
-    const own = byType.get(type) ?? [];
-    byType.set(type, own);
-    if (isWanted(message)) wanted.push(message);
-    else if (count <= mostOf(type)) own.push(message);
-    else {
-      kept -= own.length;
-      own.length = 0;
-      return;
-    }
-    if (++kept > LIMITS.diagram_messages) {
-      throw tooLarge(from, until, `${LIMITS.diagram_messages} messages`);
-    }
-  };
+function* looking(run: Run, from: number, until: number): Work<TraceWindow> {
+  const messages: MessageArrival[] = [];
   const events: LocalEvent[] = [];
-  const proposals = new Map<LocalEvent, string>();
   yield* advance(run, from);
   // Count during the step, because a single step may have a million events.
   run.observe((event) => {
     if (isMessage(event)) {
       if (event.sent >= until) return;
-      return take(event);
+      if (messages.push(event) <= LIMITS.diagram_messages) return;
+      throw tooLarge(from, until, `${LIMITS.diagram_messages} messages`);
     }
     if (event.tick >= until) return;
     if (events.push(event) <= LIMITS.diagram_events) return;
@@ -96,17 +51,10 @@ function* looking(
   const states = [run.scope()];
   const end = Math.min(until + LONGEST_DELAY, run.steps);
   while (run.step_index < end) {
-    const before = events.length;
     run.step();
-    for (const event of events.slice(before)) {
-      const proposal = proposalOf(lab, run, event);
-      if (proposal !== null) proposals.set(event, proposal);
-    }
     if (run.step_index <= until) states.push(run.scope());
   }
-  // Sort all types together by arrival.
-  const messages = [wanted, ...byType.values()].flat().sort(inOrder);
-  return { from, until, states, messages, events, proposals, counts };
+  return { from, until, states, messages: messages.sort(inOrder), events };
 }
 
 /** Sorts messages by arrival: by tick, then by sender, then by number. */
@@ -115,13 +63,8 @@ function inOrder(a: MessageArrival, b: MessageArrival): number {
 }
 
 /** Like {@link windowing}, without pauses. */
-export function windowOf(
-  scenario: Scenario,
-  from: number,
-  until: number,
-  selection?: WantedMessages,
-): TraceWindow {
-  return finished(windowing(scenario, from, until, selection));
+export function windowOf(scenario: Scenario, from: number, until: number): TraceWindow {
+  return finished(windowing(scenario, from, until));
 }
 
 function tooLarge(from: number, until: number, limit: string): Problem {
@@ -146,16 +89,4 @@ export function defaultWindow(
   const before = given.until === null ? (mark ?? 0) - BEFORE_MARK : given.until - USUAL_STEPS;
   const from = given.from ?? Math.max(0, before);
   return { from, until: given.until ?? Math.min(steps, from + USUAL_STEPS) };
-}
-
-/** The id of the proposal that a node has just made, from the state after the step; null for other events. */
-export function proposalOf({ tracking }: Lab, run: Run, event: LocalEvent): string | null {
-  if (tracking === undefined || isTimer(event)) return null;
-  const [named] = tracking.ofEvent(event);
-  const command = tracking.commandIn?.(event) ?? null;
-  if (named !== undefined || command === null) return named ?? null;
-  for (const entry of run.log?.(event.node, null) ?? []) {
-    if (entry.command === command) return entry.id;
-  }
-  return null;
 }

@@ -222,10 +222,8 @@ test.each(LABS)(
   },
 );
 
-test.each(LABS)("every message and column of $id has plain words", ({ scope, telling }) => {
-  const { glossary = {}, values = {} } = telling ?? {};
-  const words = [...scope.message_types, ...(scope.reign ? [scope.reign.word] : [])];
-  expect(words.filter((word) => !(word in glossary))).toEqual([]);
+test.each(LABS)("every column of $id has plain words", ({ scope, telling }) => {
+  const { values = {} } = telling ?? {};
   const hidden = (scope.hidden ?? []).map(({ name }) => name);
   expect(Object.keys(values).filter((name) => !hidden.includes(name))).toEqual(
     scope.columns.map(({ name }) => name),

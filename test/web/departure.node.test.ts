@@ -158,18 +158,15 @@ describe("from the verdict to the run", () => {
     );
   });
 
-  test("the heading names the tick of Verify's button, and the lanes show where the runs differ", {
+  test("the heading names the tick of Verify's button", {
     tags: "deep",
   }, async () => {
-    const page = await open("#explore?lab=raft&scenario=K02&bug=vote-ignores-log&open=runs");
+    const page = await open("#explore?lab=raft&scenario=K02&bug=vote-ignores-log");
     const name = "With this bug the run stays wrong from tick 1275 on";
     await page.getByRole("heading", { name }).waitFor();
     await expect.poll(() => tickIn(page)).toBe("1275");
     await side(page, "The right run").locator("mark", { hasText: "granted false" }).waitFor();
     await side(page, "With the bug").locator("mark", { hasText: "granted true" }).waitFor();
-    expect(await page.locator(".overview .apart title").allTextContents()).toContain(
-      "the runs first differ in tick 779",
-    );
   });
 
   test("a single change has its id and our code only in the fold", { tags: "deep" }, async () => {
@@ -194,8 +191,6 @@ describe("from the verdict to the run", () => {
     await page.getByText("The harm: Node 2 has committed val-1 at slot 1").waitFor();
     await page.getByRole("button", { name: "Tick 651" }).click();
     await side(page, "With the bug").getByText("Node 2 decides val-1 for slot 1").waitFor();
-    await page.getByText("Both runs from start to end").click();
-    await expect.poll(() => page.locator(".overview").count()).toBe(2);
     await page.getByRole("button", { name: "Tick 647" }).click();
     await expect.poll(() => tickIn(page)).toBe("647");
     await page.getByRole("button", { name: "Previous event" }).click();

@@ -191,47 +191,6 @@ describe("a dropped dump", () => {
   });
 });
 
-describe("a run", () => {
-  const explored = "#explore?lab=zab&scenario=E";
-
-  test("shows its nodes, messages and dump after any step", { tags: "deep" }, async () => {
-    const page = await open(`${explored}&open=messages,fields,dump`);
-    await page.locator(".overview .name", { hasText: "node 2" }).waitFor();
-    await page.getByRole("slider").fill("999");
-    await page.getByRole("heading", { name: "At the end" }).waitFor();
-    await expect
-      .poll(() => textOf(page.locator(".explore tbody tr").nth(2)))
-      .toMatch(/^2\s+Leading\s+1/);
-    await page.getByRole("slider").fill("2");
-    await page.getByRole("heading", { name: /^Tick 2(, after event|$)/ }).waitFor();
-    await expect
-      .poll(() => textOf(page.locator(".explore tbody tr").nth(2)))
-      .toMatch(/^2\s+Looking\s+0/);
-    await page.getByRole("heading", { name: "After tick 2" }).waitFor();
-    await page.getByRole("button", { name: "Next event" }).click();
-    await page.getByRole("treeitem", { name: /node_count/ }).click();
-    await expect.poll(() => textOf(current(page))).toBe("node_count");
-    expect(page.url()).toMatch(/tick=\d+$|tick=\d+&|at=8/);
-  });
-
-  test("can be zoomed: a window shows its messages as arrows", { tags: "deep" }, async () => {
-    const page = await open(`${explored}&tick=10&from=0&until=20`);
-    await page.getByRole("group", { name: "The drawing of ticks 0 to 19" }).waitFor();
-    await page.locator(".space-time .arrow").first().waitFor();
-    await page.getByRole("button", { name: "Later" }).click();
-    await page.getByRole("heading", { name: "In detail: ticks 10 to 29" }).waitFor();
-    const overview = page.locator(".overview svg");
-    await overview.scrollIntoViewIfNeeded();
-    const box = await overview.boundingBox();
-    if (box === null) throw new Error("the overview is not there");
-    await page.mouse.move(box.x + 200, box.y + 50);
-    await page.mouse.down();
-    await page.mouse.move(box.x + 260, box.y + 50, { steps: 3 });
-    await page.mouse.up();
-    await page.getByRole("heading", { name: /In detail: ticks 1\d\d to 2\d\d/ }).waitFor();
-  });
-});
-
 test("axe finds nothing in the example on a dark phone", { tags: "deep" }, async () => {
   const page = await open();
   await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });

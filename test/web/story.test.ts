@@ -1,12 +1,10 @@
 import { expect, test } from "vitest";
 import { scenarioById, scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
-import type { FixedLesson } from "../../src/labs/parts/fixed_lesson.ts";
 import { withStatesWhenTold } from "../../src/trace/told_beats.ts";
 import { type ToldEvent, toldEvents } from "../../src/trace/told_events.ts";
 import { explainedStory } from "../../src/web/engine/explained_story.ts";
 import { drawnLogs, logInWords } from "../../src/web/model/drawn_logs.ts";
-import { fixedLessonOf, lessonOf } from "../../src/web/model/lesson.ts";
 import {
   cutStep,
   drawnAt,
@@ -91,120 +89,34 @@ test("Multi-Paxos shows what a promise carries, and what a node has accepted bes
   );
 });
 
-/** The lesson in a run like A, whose first leader is unplugged from `from` to `until`. */
-function lessonIn(id: string, node: number, from: number, until: number) {
+/** The events of a run like A, in which a node is unplugged from `from` to `until`. */
+function storyWithout(id: string, node: number, from: number, until: number) {
   const lab = findLab(id);
   const others = [0, 1, 2].filter((other) => other !== node);
   const links = others.flatMap((other) => [`${node},${other}`, `${other},${node}`]);
   const outage = links.map((link) => `${from},${until},${link}`);
   const scenario = scenarioOfFlags(lab, `${scenarioById(lab, "A").flags} --outage ${outage}`);
-  const cut = { from, until, nodes: [node], links: [], unplugged: [node], words: "" };
-  const story = explainedStory(scenario, 0);
-  return { ...story, lesson: lessonOf(story, timelineOf(scenario), [cut], lab, until, 0) };
+  return explainedStory(scenario, 0);
 }
 
-test.each([
-  [
-    "raft",
-    1,
-    240,
-    504,
-    [
-      "Node 1 was elected for term 1 with 2 of 3 votes.",
-      "You unplugged it in tick 240. Alone, it could commit nothing: that takes 2 of the 3 nodes.",
-      "The others went on without it: node 0 was elected for term 2 with 2 of 3 votes.",
-      "You plugged node 1 in again in tick 504, and it stepped down in tick 532.",
-      "While unplugged, node 1 took cmd-0 and cmd-1. It dropped them uncommitted in tick 532, so a client must send them again.",
-    ],
-  ],
-  [
-    "raft",
-    1,
-    240,
-    335,
-    [
-      "The others elected nobody while it was unplugged.",
-      "You plugged node 1 in again in tick 335, and it went on leading.",
-      expect.stringMatching(/took cmd-0 and cmd-1. They were committed in tick 3\d\d.$/),
-    ],
-  ],
-  [
-    "paxos",
-    1,
-    241,
-    503,
-    [
-      "The others went on without it: node 0 was elected for ballot 2.0 with 2 of 3 promises.",
-      expect.stringContaining("took val-0 and val-1. It dropped them uncommitted by tick 667"),
-    ],
-  ],
-  [
-    "zab",
-    2,
-    5,
-    277,
-    [
-      expect.stringMatching(/elected for epoch 1 .* It hadn't heard of node 2's epoch 1.$/),
-      "Node 2 stepped down by itself in tick 269.",
-      "Node 2 got no command while it was unplugged.",
-    ],
-  ],
-])(
-  "the recap of %s is made from the run: node %i is away from %i to %i",
-  (id, node, from, until, said) => {
-    const { lesson } = lessonIn(id, node, from, until);
-    expect(lesson?.recap()).toEqual(expect.arrayContaining(said));
-  },
+/** Node 2 misses two entries, and a new leader repairs its log. */
+const REPAIR = scenarioOfFlags(
+  findLab("raft"),
+  "--seed 4 --nodes 3 --rounds 1200 --proposals 0 --request 300,400,450 " +
+    "--outage 380,890,2,0,380,890,0,2,380,890,2,1,380,890,1,2",
 );
 
-test("the lesson tells one lost message, and ends with two beats", () => {
-  const { events, lesson } = lessonIn("raft", 1, 240, 504);
-  const told = events.filter((one) => !lesson?.isPassed(one));
-  expect(told.filter(({ sentence }) => sentence.includes("lost")).length).toBe(1);
-  expect(lesson?.beats.map((at) => events[at]?.sentence.slice(0, 12))).toEqual([
-    "Node 1 steps",
-    "Node 1 drops",
-  ]);
-});
-
-test("there is no lesson if a follower is unplugged", () => {
-  expect(lessonIn("raft", 0, 240, 504).lesson).toBeNull();
-});
-
-test("the second lesson shows refused votes and a repaired log, with the leader's real next_index", () => {
-  const lab = findLab("raft");
-  const fixed = lab.telling?.lesson as FixedLesson;
-  const runOf = (more = {}) =>
-    lab.scenario(new Map(Object.entries({ ...fixed.parameters, ...more })));
-  const story = explainedStory(runOf(), 0);
-  const { beats, recap } = fixedLessonOf(fixed, story, 0);
-  const shown = beats.map((at) => ({ ...story.events[at], ...fixedLessonOf(fixed, story, at) }));
-  expect(story.events.findIndex(({ step }) => step === fixed.tick)).toBe(beats[0]);
-  expect(beats).toEqual(beats.toSorted((a, b) => a - b));
-  expect(shown.map(({ chapter }) => chapter).join("")).toBe("000011112233333");
-  const refused = shown.filter(({ sentence }) => sentence?.includes("refuses"));
-  expect(refused.map(({ kind, nodes }) => `${kind} ${nodes}`)).toEqual([
-    ...["RequestVoteReply 1", "RequestVoteReply 0", "AppendReply 2", "AppendReply 2"],
-  ]);
-  const run = runOf().start();
-  const column = lab.scope.hidden?.findIndex(({ name }) => name === "next_index") ?? -1;
-  for (const { step = 0, note } of refused.slice(2)) {
-    while (run.step_index <= step) run.step();
-    const [, next] = /2:(\d+)/.exec(String(run.hidden?.()[1]?.[column])) ?? [];
-    expect(note).toContain(`next_index from ${Number(next) + 1} to ${next}`);
-  }
-  expect(shown.flatMap(({ pointer }) => pointer?.place ?? [])).toEqual([3, 3, 2, 2, 1, 1]);
-  expect(shown.filter(({ note }) => note?.includes("one less than nextIndex")).length).toBe(1);
-  expect(story.reasons[beats.at(-1) ?? -1]?.why).toContain("Node 2 lacked entries 2 and 3,");
-  const [assumed, , retried] = beats.slice(-5).map((at) => story.reasons[at]);
-  expect(assumed?.why).toContain("Node 1 assumed that node 2 had its whole log, up to entry 3,");
-  expect(assumed?.rule).toContain("one entry earlier after a refusal");
-  expect(retried).toMatchObject({
+test("the repair of a log is explained step by step", () => {
+  const { reasons } = explainedStory(REPAIR, 0);
+  const reasonWith = (words: string) => reasons.find((one) => one?.why?.includes(words));
+  expect(
+    reasonWith("Node 1 assumed that node 2 had its whole log, up to entry 3,")?.rule,
+  ).toContain("one entry earlier after a refusal");
+  expect(reasonWith("Node 2 had refused an earlier message")).toMatchObject({
     why: "Node 2 had refused an earlier message, so node 1 went back and sent its log from entry 3 on.",
     ids: ["2", "3"],
   });
-  expect(recap().join(" ")).toMatch(/nodes 0 and 1 refused.* from 3 to 1\..* took the 2 entries/);
-  expect(explainedStory(runOf({ seed: "5" }), 0).course).toBeNull();
+  expect(reasonWith("Node 2 lacked entries 2 and 3,")).toBeDefined();
 });
 
 test("a tick without events names its messages, and a lost refusal isn't taken for the request", () => {
@@ -255,34 +167,6 @@ test("a row of like events is told as one, with the last one's reason and all ch
   expect(story.events[at]?.effects.length).toBe(4);
 });
 
-test.each(["raft", "paxos", "zab"])(
-  "the lesson of %s shows a commit on all nodes before the user's turn",
-  (id) => {
-    const lab = findLab(id);
-    const scenario = scenarioById(lab, "A");
-    const [story, timeline] = [explainedStory(scenario, 0), timelineOf(scenario)];
-    const lessonAt = (tick: number) =>
-      lessonOf(
-        story,
-        timeline,
-        [],
-        lab,
-        tick,
-        story.events.findLastIndex(({ step }) => step <= tick),
-      );
-    const { stop: { tick = 0 } = {}, isPassed } = lessonAt(0) ?? {};
-    const won = story.events.findIndex(({ kind }) => kind === "elected" || kind === "Leading");
-    const told = story.events.filter((one, i) => i > won && one.step < tick && !isPassed?.(one));
-    expect(told.map(({ sentence }) => /\w-0/.test(sentence))).toEqual([true, true, true]);
-    expect([lessonAt(tick - 1)?.turn, lessonAt(tick)?.turn]).toEqual([
-      null,
-      expect.stringContaining("unplug"),
-    ]);
-    const logs = drawnLogs(story, tick, null, true);
-    expect(logs.map(({ entries }) => entries[0]?.isCommitted)).toEqual([true, true, true]);
-  },
-);
-
 test("a node that a leader's messages still reach isn't said to hear from no leader", () => {
   const scenario = scenarioById(findLab("paxos"), "K06");
   const { events, reasons } = explainedStory(scenario, 1102, 1102);
@@ -292,9 +176,8 @@ test("a node that a leader's messages still reach isn't said to hear from no lea
   ]);
 });
 
-test("each refusal of the second lesson names the entry that is missing", () => {
-  const { parameters } = findLab("raft").telling?.lesson ?? {};
-  const { events } = toldEvents(findLab("raft").scenario(new Map(Object.entries(parameters))), 0);
+test("each refusal names the entry that is missing", () => {
+  const { events } = toldEvents(REPAIR, 0);
   expect(events.flatMap(({ sentence }) => sentence.match(/lacks entry .*/) ?? [])).toEqual([
     "lacks entry 3 of term 1.",
     "lacks entry 2 of term 1.",
@@ -308,7 +191,7 @@ test.each([
 ])(
   "an unplugged leader of %s is said to be unable to commit what it takes",
   (id, node, from, what) => {
-    const { events, reasons } = lessonIn(id, node, from, 600);
+    const { events, reasons } = storyWithout(id, node, from, 600);
     const whys = reasons.flatMap((one, i) => (events[i]?.kind === "injected" ? one?.why : []));
     expect(whys.join()).toContain(
       `in touch with no other node, so it can't ${what} while that lasts: 2 of the 3 nodes`,

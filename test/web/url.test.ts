@@ -76,12 +76,9 @@ const state: fc.Arbitrary<PageState> = fc
     ),
     from: number,
     until: number,
-    play: fc.constantFrom(null, true as const),
     bug: fc.option(text),
-    open: fc.constantFrom(null, "messages", "fields,dump"),
     beside: fc.constantFrom(null, "A", `A,K03:${"0".repeat(64)}`),
     unplugged: fc.constantFrom(null, "300,1,300,2"),
-    follow: fc.option(text),
     faults: fc.constant([]),
   })
   .map(({ moment, ...rest }) => ({ ...rest, ...moment }))
@@ -96,6 +93,11 @@ describe("the address", () => {
         expect(stateOf(fragment)).toEqual(given);
       }),
     );
+  });
+
+  test("of a released link may name parts that the page no longer has", () => {
+    const run = "#explore?lab=raft&seed=1&tick=5";
+    expect(stateOf(`${run}&play=1&open=messages,dump&follow=3`)).toEqual(stateOf(run));
   });
 
   test("can be any text", () => {

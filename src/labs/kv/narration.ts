@@ -137,17 +137,10 @@ function cutOff(rows: Rows): number[] {
 export const tracking: ProposalTracking = {
   name: "entry",
   ofMessage: () => [],
-  ofEvent: ({ tick }) => [String(tick + 1)],
 };
 
 /** docs/specification/kv.md, "Workload". */
 export const telling: Telling = {
-  glossary: {
-    operation: "one step of the run: Put gives a key a value, Del removes a key.",
-    log: "each replica's list of operations, the boxes here.",
-    quorum: "more than half of the replicas.",
-    committed: "applied to the store. A filled box means that the replica has applied it.",
-  },
   committed: "commit_index",
   values: {
     network: (state) => `is ${state}`,

@@ -1,6 +1,5 @@
 import type { BugVariant } from "./bug.ts";
 import type { LabEvent, MessageArrival, RunEvent, TimerExpiry } from "./events.ts";
-import type { FixedLesson } from "./fixed_lesson.ts";
 import type { EntryRange, LogEntry } from "./log_entry.ts";
 import type { EventFacts, NodeValues } from "./reasons.ts";
 
@@ -57,11 +56,8 @@ export interface ClusterView {
 
 /** Tells events to a person who watches a run. Each text follows the name of the node. */
 export interface Telling {
-  readonly lesson?: FixedLesson;
   /** Whether a message is a heartbeat that its type doesn't name as one. */
   isHeartbeat?(message: Pick<MessageArrival, "type" | "contents">): boolean;
-  /** What the lab's own words and the names of its messages mean. */
-  readonly glossary?: Readonly<Record<string, string>>;
   /**
    * By column of the scope: what its value says about a node, for example `has committed 2 entries`. A hidden column listed here is
    * told when two runs differ in it, the first one that does. For a column with a value per peer, the function gets one `peer:value`.

@@ -17,12 +17,10 @@ const MEMBERS: Readonly<Record<string, string>> = {
 /** A proposal's id is its slot, whatever the ballot. */
 export const tracking: ProposalTracking = {
   name: "slot",
-  commit: "learn",
   ofMessage({ type, contents }) {
     const member = MEMBERS[type];
     return member === undefined ? [] : [String((contents[member] as { slot: number }).slot)];
   },
-  ofEvent: ({ slot }) => (slot === undefined ? [] : [String(slot)]),
 };
 
 /** Watches the slots of values that their leaders haven't decided: each node may replace a value in any of them. */

@@ -34,20 +34,6 @@ export const proposesAgain: NonNullable<Telling["proposesAgain"]> = ({ kind, nex
 
 /** docs/specification/paxos.md, "Handlers". */
 export const telling: Telling = {
-  glossary: {
-    ballot: "the number of a candidacy: 2.1 is round 2 of node 1. The higher one wins.",
-    log: "each node's list of values, the boxes here. A slot is a place in it.",
-    committed:
-      "decided, so no later leader may replace the value. A filled box means that the node knows this.",
-    Prepare: "a candidate's request to obey no lower ballot.",
-    Promise: "says yes to a candidate, with all values that the node has accepted.",
-    Accept: "a leader's request to accept a value in a slot.",
-    Accepted: "says yes to a leader's value.",
-    Decided: "says which value a slot has for good.",
-    Heartbeat: "a leader's sign of life.",
-    CatchUp: "a request for missed decisions.",
-    Nack: "says no to a ballot that is too low.",
-  },
   values: {
     role: (role) => `is a ${String(role).toLowerCase()}`,
     promised: (ballot) => `has promised ${ballot === "0.0" ? "no ballot" : `ballot ${ballot}`}`,

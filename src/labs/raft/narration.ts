@@ -56,8 +56,4 @@ export const tracking: ProposalTracking = {
     const isMatch = type === "AppendReply" && contents["ok"] === true && contents["match"] !== 0;
     return isMatch ? [String(contents["match"])] : [];
   },
-  ofEvent: ({ kind, index }) => (kind === "injected" || kind === "no_op" ? [String(index)] : []),
-  isCommitted: (index, [, , , , , , commit_index]) => Number(commit_index) >= Number(index),
-  tellsCommit: ({ type, contents }, index) =>
-    type === "AppendEntries" && Number(contents["commit"]) >= Number(index),
 };

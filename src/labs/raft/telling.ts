@@ -5,7 +5,6 @@ import type { Rows } from "../parts/narration.ts";
 import { partsOf } from "../parts/reasons.ts";
 import { counted, type DecidedRequest, type Telling } from "../parts/telling.ts";
 import { protocolBugs } from "./protocol_bugs.ts";
-import { lesson } from "./repair_lesson.ts";
 import { RIGHT } from "./rules.ts";
 import { hidden } from "./scope.ts";
 
@@ -93,16 +92,7 @@ export const isLeader: IsLeader = ({ type, contents }, [, term]) =>
 
 /** docs/specification/raft.md, "Handlers". */
 export const telling: Telling = {
-  lesson,
   isHeartbeat: ({ type, contents }) => type === "AppendEntries" && contents["entries"] === 0,
-  glossary: {
-    term: "a numbered period. Each election begins one, and only one node may lead it.",
-    RequestVote: "a candidate's request for a vote.",
-    RequestVoteReply: "the answer to a candidate, yes or no.",
-    AppendEntries:
-      "a leader's message with new entries; prev is the entry before them. Without entries, it is a heartbeat.",
-    AppendReply: "a follower's answer to its leader.",
-  },
   values: {
     role: (role) => `is a ${String(role).toLowerCase()}`,
     current_term: (term) => `is in term ${term}`,

@@ -31,9 +31,6 @@ export const tracking: ProposalTracking = {
     if (type === "Ack" || type === "Commit") return [text(contents["zxid"] as Zxid)];
     return [];
   },
-  // The leader hasn't numbered the command yet.
-  ofEvent: () => [],
-  commandIn: ({ kind, payload }) => (kind === "injected" ? String(payload) : null),
 };
 
 function text({ epoch, counter }: Zxid): string {

@@ -57,22 +57,6 @@ function whyPreferred(
 
 /** docs/specification/zab.md, "Handlers". */
 export const telling: Telling = {
-  glossary: {
-    epoch: "a numbered period. Each leader begins a new one.",
-    log: "each node's list of commands, the boxes here. ZAB calls it a history of transactions; 1.2 is transaction 2 of epoch 1.",
-    LookForLeader: "the vote of a node without a leader.",
-    Vote: "names the leader to a node that looks for one.",
-    NewEpoch: "a leader's request to accept its epoch.",
-    AckEpoch: "accepts an epoch, and asks for the leader's history.",
-    RejectEpoch: "refuses an epoch.",
-    NewLeader: "carries the leader's whole history.",
-    AckLeader: "confirms the leader's history.",
-    Propose: "carries a new transaction from the leader.",
-    Ack: "confirms a transaction.",
-    Commit: "tells a follower what is committed.",
-    Heartbeat: "a leader's sign of life.",
-    HeartbeatAck: "a follower's answer to its leader's sign of life.",
-  },
   values: {
     role: (role) =>
       role === "Looking" ? "looks for a leader" : `is ${String(role).toLowerCase()}`,

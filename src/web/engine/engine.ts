@@ -13,8 +13,6 @@ import { runInWords } from "../../report/runs/asked_run.ts";
 import { outcomeInWords } from "../../report/runs/outcome_words.ts";
 import type { Report } from "../../report/schema.ts";
 import { versionsOf } from "../../version.ts";
-import type { TypeChoices } from "../model/drawn_window.ts";
-import type { Span } from "../model/timeline.ts";
 import type { About, Submitted, Suspected, Tell, Verified } from "./protocol.ts";
 import { labOf, scenarioOfRun, scenarioOfSubject } from "./subject.ts";
 import { labSummary, suiteSummary } from "./summaries.ts";
@@ -28,14 +26,6 @@ interface Checked extends About {
 }
 
 type WithCuts = About & { readonly unplugged: string | null };
-
-interface Drawn extends About, Span {
-  readonly choices: TypeChoices;
-  /** The followed proposal, whose messages are always drawn. */
-  readonly followed: string | null;
-  /** The numbers of the messages in the picture of the cluster, which are drawn too. */
-  readonly played: readonly number[];
-}
 
 /** The last simulated scenario. The diagnosis needs it again after the verdict. */
 let last: { readonly key: string; readonly expected: Expected } | null = null;
@@ -175,37 +165,7 @@ export const HANDLERS = {
 
   compared_step: loaded(async () => (await import("./suspected_run.ts")).comparedStep),
 
-  /** The fields that no dump has, by node, before and after a step. */
-  async hidden({ subject, step }: About & { readonly step: number }) {
-    const { inStep } = await import("./acts.ts");
-    return inStep(await scenarioOfSubject(subject), step, (run) => {
-      const before = run.hidden?.() ?? [];
-      if (run.step_index < run.steps) run.step();
-      return { step, before, after: run.hidden?.() ?? [] };
-    });
-  },
-
-  async window({ subject, from, until, choices, followed, played }: Drawn) {
-    const { drawnWindowOf } = await import("../model/drawn_window.ts");
-    const scenario = await scenarioOfSubject(subject);
-    return drawnWindowOf(scenario, { from, until }, choices, followed, played);
-  },
-
-  /** Follows one proposal through the whole run. */
-  async way({ subject, proposal }: About & { readonly proposal: string }) {
-    const { proposalWay } = await import("../../trace/proposal_way.ts");
-    return proposalWay(await scenarioOfSubject(subject), proposal);
-  },
-
-  /** Draws a window of the run as a separate SVG file. */
-  async diagram({ subject, mark, from, until }: About & Span & { readonly mark: number }) {
-    const scenario = await scenarioOfSubject(subject);
-    const [{ diagram }, { windowOf }] = await Promise.all([
-      import("../../report/runs/diagram.ts"),
-      import("../../trace/window.ts"),
-    ]);
-    return { svg: diagram(scenario, windowOf(scenario, from, until), mark), from, until };
-  },
+  diagram: loaded(async () => (await import("./diagram.ts")).diagramAround),
 
   /** The cuts of a scenario, what can be cut in it, who would get a request, and its command line. */
   async cuts({ subject, unplugged }: WithCuts) {
@@ -249,19 +209,14 @@ export const HANDLERS = {
     return episodesOf(scenario);
   },
 
-  /** The dump of a scenario, beside that of a program with a bug if one is given. */
-  async state({ subject, bug }: Suspected) {
+  /** The dump of a scenario beside that of a program with a bug. `sides` is null if they are too large to show. */
+  async dumps({ subject, bug }: Suspected) {
     const expected = await expectedOf(subject);
-    const { scenario, dump, sha256, provenance } = expected;
-    let [other, alignment]: [Uint8Array | null, Findings["alignment"]] = [null, null];
-    if (bug !== null) {
-      other = runOf(await scenarioOfRun({ subject, bug }, "scenario")).dump();
-      const submission = await submissionOf(expected, other);
-      ({ alignment } = await judge(expected, submission, "alignment", REGISTRY));
-    }
+    const other = runOf(await scenarioOfRun({ subject, bug }, "scenario")).dump();
+    const submission = await submissionOf(expected, other);
+    const { alignment } = await judge(expected, submission, "alignment", REGISTRY);
     const { sidesOf } = await import("./sides.ts");
-    const sides = sidesOf(scenario.lab.field_map, dump, other, alignment);
-    return { sides, expected: dump, sha256, provenance, after: subject.after };
+    return { sides: sidesOf(expected.scenario.lab.field_map, expected.dump, other, alignment) };
   },
 
   async suites({ lab: id }: { readonly lab: string }) {

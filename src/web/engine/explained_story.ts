@@ -1,6 +1,5 @@
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
 import type { RunEvent } from "../../labs/parts/events.ts";
-import { isRunOf } from "../../labs/parts/fixed_lesson.ts";
 import type { LogEntry } from "../../labs/parts/log_entry.ts";
 import { reasonOf } from "../../labs/parts/reasons.ts";
 import { carriedEntries } from "../../trace/carried_entries.ts";
@@ -84,11 +83,8 @@ export function explainedStory(scenario: Scenario, from: number, last = Infinity
   );
   const rows = isPlayed ? foldedRows(shown) : shown.map((event, at) => ({ at, event }));
   const events = rows.map(({ event }) => event);
-  const { lesson } = lab.telling ?? {};
-  const isLesson = isPlayed && from === 0 && lesson && isRunOf(lesson, scenario.query);
-  const course = isLesson ? lesson.courseOf(events) : null;
   const quiet = isPlayed ? quietSteps(scenario, story) : {};
-  return { ...story, events, reasons: rows.map(({ at }) => reasons[at] ?? null), course, quiet };
+  return { ...story, events, reasons: rows.map(({ at }) => reasons[at] ?? null), quiet };
 }
 
 /** Adds the places that an event is about, and the entries around them that are too old for the ends of the logs. */

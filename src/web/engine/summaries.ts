@@ -13,14 +13,13 @@ import { suiteSha256 } from "../../version.ts";
 /** What the page needs of a lab, without its functions, which can't be sent. */
 export function labSummary(lab: Lab) {
   const { id, name, program, step_name, scope } = lab;
-  const { courseOf: _, ...lesson } = lab.telling?.lesson ?? {};
   return {
     id,
     name,
     program,
     step_name,
     scope,
-    /** The name of the value by which a proposal is followed; null if the lab has no proposals to follow. */
+    /** What the lab calls the id of a log entry; null if it has no log. */
     tracked_by: lab.tracking?.name ?? null,
     parameters: Object.entries(lab.parameters).map(([name, { type, ...parameter }]) => ({
       ...parameter,
@@ -31,10 +30,6 @@ export function labSummary(lab: Lab) {
     scenarios: [...ownScenarios(lab.suites)].flatMap(([suite, own]) =>
       scenariosOf(lab, suite, own),
     ),
-    /** What the lab's own words and the names of its messages mean. */
-    glossary: lab.telling?.glossary ?? {},
-    /** The lesson that plays a fixed run; null if the lab has none. */
-    lesson: "title" in lesson ? lesson : null,
     /** What the known protocol bugs lead to, by id. */
     effects: Object.fromEntries(bugsOf(lab.bugs, "protocol").map((bug) => [bug.id, harmOf(bug)])),
   };

@@ -16,16 +16,15 @@ export function eventIn(events: readonly ToldEvent[], step: number, place: numbe
   return events[first + place]?.step === step ? first + place : first;
 }
 
-/** The next or previous event that isn't passed over; null at the ends of the story. */
+/** The next or previous event; null at the ends of the story. */
 export function eventBeside(
   events: readonly ToldEvent[],
   step: number,
   at: number | null,
   direction: 1 | -1,
-  isPassed?: (event: ToldEvent) => boolean,
 ): number | null {
   const fits = (event: ToldEvent, i: number) =>
-    (at === null ? event.step - step : i - at) * direction > 0 && !isPassed?.(event);
+    (at === null ? event.step - step : i - at) * direction > 0;
   const found = direction === 1 ? events.findIndex(fits) : events.findLastIndex(fits);
   return found < 0 ? null : found;
 }
@@ -81,7 +80,7 @@ export function lossIn(
 }
 
 /** `log_len 0 → 1, last_term 0 → 1`. */
-export function changesInWords(changes: readonly ColumnChange[]): string {
+function changesInWords(changes: readonly ColumnChange[]): string {
   return changes.map(({ name, before, after }) => `${name} ${before} → ${after}`).join(", ");
 }
 
@@ -115,44 +114,6 @@ export function effectsInWords(
   );
   const more = all.length - EFFECTS;
   return capital(all.slice(0, EFFECTS).join("; ") + (more > 0 ? `; and ${more} more` : ""));
-}
-
-/** The meanings that a lab has unless it gives its own. */
-const GLOSSARY: LabSummary["glossary"] = {
-  tick: "one step of the run.",
-  leader: "the node that puts all commands in order.",
-  log: "each node's list of commands, the boxes here. An index is a place in it.",
-  "no-op": "an entry without a command.",
-  quorum: "more than half of the nodes.",
-  committed: "no later leader may replace the entry. A filled box means that the node knows this.",
-};
-
-export type ExplainedWord = readonly [word: string, meaning: string];
-
-/** Those of these words that have a meaning in the lab. */
-export function explained(
-  { glossary }: Pick<LabSummary, "glossary">,
-  words: readonly (string | false | undefined)[],
-): ExplainedWord[] {
-  return [...new Set(words)].flatMap((word) => {
-    const meaning = word && (glossary[word] ?? GLOSSARY[word]);
-    return word && meaning ? [[word, meaning] as const] : [];
-  });
-}
-
-/** The words of the field that an event brings up. */
-export function newWordsIn({ kind, effects }: ToldEvent, lab: LabSummary): ExplainedWord[] {
-  const entries = kind === "timer" ? [] : effects.flatMap(({ log }) => log);
-  const isCommitted = entries.some((entry) => entry.isCommitted);
-  return explained(lab, [
-    lab.step_name,
-    kind === "timer" && "leader",
-    lab.scope.reign?.word,
-    entries.length > 0 && "log",
-    entries.some(({ command }) => command === "") && "no-op",
-    (kind === "elected" || kind === leadingOf(lab.scope) || isCommitted) && "quorum",
-    isCommitted && "committed",
-  ]);
 }
 
 const cutsIn = (planned: readonly PlannedCut[], step: number) =>

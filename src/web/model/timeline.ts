@@ -1,14 +1,7 @@
-import type { Lab, Run, Scenario, ScopeValue } from "../../labs/lab.ts";
-import {
-  type EventMark,
-  isMessage,
-  isTimer,
-  kindOf,
-  type LocalEvent,
-} from "../../labs/parts/events.ts";
+import type { Lab, Scenario, ScopeValue } from "../../labs/lab.ts";
+import { isMessage, isTimer, kindOf } from "../../labs/parts/events.ts";
 import { LIMITS } from "../../limits.ts";
-import { type ColumnChange, type ScopeRows, WATCHED_NODES } from "../../trace/causes.ts";
-import { proposalOf } from "../../trace/window.ts";
+import { type ScopeRows, WATCHED_NODES } from "../../trace/causes.ts";
 import { lastWhere } from "./last_where.ts";
 
 /** A value over a run, with the steps that change it. */
@@ -24,16 +17,7 @@ export interface Span {
   readonly until: number;
 }
 
-/** An event of a single node, such as a timer or a proposal. */
-export interface Mark {
-  readonly step: number;
-  readonly node: number;
-  readonly text: string;
-  /** The id by which a proposal can be followed; null for other marks. */
-  readonly proposal: string | null;
-}
-
-/** A whole run, ready to draw: the states and events of all nodes, but not their messages. */
+/** A whole run, ready to draw: the states and proposals of all nodes, but not their messages. */
 export interface Timeline {
   readonly steps: number;
   /** By node, then by column of the lab's scope. */
@@ -43,34 +27,27 @@ export interface Timeline {
   /** By node: whose votes it has, see `Telling.support`. Absent without elections, and in a large cluster. */
   readonly support?: { readonly word: string; readonly tracks: readonly Track[] } | undefined;
   /** At most LIMITS.trace_events. */
-  readonly marks: readonly Mark[];
-  readonly messages: number;
-  readonly lost: number;
-  /** The step in which the first message arrives or is lost; null if there is none. */
-  readonly first_arrival: number | null;
+  readonly proposals: readonly { readonly step: number; readonly node: number }[];
+  /** The first step in which a message arrives or is lost, or a node acts; null if there is none. */
+  readonly first_event: number | null;
 }
 
 /** Simulates the run. Throws a WorkLimitError if it is too large. */
 export function timelineOf(scenario: Scenario): Timeline {
-  const marks: Mark[] = [];
-  /** Events of the current step. They are marked after it, when the place of new proposals in the log is known. */
-  const events: LocalEvent[] = [];
-  let [messages, lost] = [0, 0];
-  let first_arrival: number | null = null;
+  const { lab } = scenario;
+  const proposals: Timeline["proposals"][number][] = [];
+  let first_event: number | null = null;
   /** Whether anything happens in the current step. Only then can a timer be set. */
   let isBusy = true;
   const run = scenario.start();
   run.observe((event) => {
     isBusy = true;
-    if (isMessage(event)) {
-      messages++;
-      first_arrival ??= event.tick;
-      if (event.kind === "lost") lost++;
-    } else if (marks.length + events.length < LIMITS.trace_events) events.push(event);
+    first_event ??= event.tick;
+    if (isMessage(event) || isTimer(event) || proposals.length >= LIMITS.trace_events) return;
+    if (kindOf(lab.events, event).begins) proposals.push({ step: event.tick, node: event.node });
   });
   const first = run.scope();
   const tracks = first.map((row) => row.map((value) => ({ steps: [-1], values: [value] })));
-  const { lab } = scenario;
   const deadline = (lab.scope.hidden ?? []).findIndex(({ name }) => name === deadlineOf(lab));
   const timers: { steps: number[]; values: ScopeValue[] }[] = [];
   const votes = first.length <= WATCHED_NODES ? lab.telling?.support : undefined;
@@ -89,8 +66,6 @@ export function timelineOf(scenario: Scenario): Timeline {
     run.step();
     const rows = run.scope();
     if (isBusy) readHidden(step, rows);
-    for (const event of events) marks.push(markOf(lab, run, event));
-    events.length = 0;
     for (const [node, row] of rows.entries()) {
       for (const [column, value] of row.entries()) {
         const track = tracks[node]?.[column];
@@ -99,7 +74,7 @@ export function timelineOf(scenario: Scenario): Timeline {
     }
   }
   const support = votes && { word: votes.word, tracks: voters };
-  return { steps: run.steps, tracks, timers, support, marks, messages, lost, first_arrival };
+  return { steps: run.steps, tracks, timers, support, proposals, first_event };
 }
 
 /** Adds the value after a step, if it is a new one. */
@@ -119,48 +94,6 @@ export function leadingOf({ columns, state }: Pick<Lab["scope"], "columns" | "st
   return columns.find(({ name }) => name === state)?.values?.at(-1);
 }
 
-function markOf(lab: Lab, run: Run, event: LocalEvent): Mark {
-  const { tick: step, node } = event;
-  if (isTimer(event)) {
-    return { step, node, text: `${event.timer} timer`, proposal: null };
-  }
-  const kind = kindOf(lab.events, event);
-  const mark = kind.mark(event);
-  const proposal = kind.begins === true ? proposalOf(lab, run, event) : null;
-  return { step, node, text: mark.label, proposal };
-}
-
-/** The command of a proposal; null if the run has none with this id, or several with different commands. */
-export function commandOf({ marks }: Pick<Timeline, "marks">, proposal: string): string | null {
-  const commands = marks.flatMap((mark) => (mark.proposal === proposal ? [mark.text] : []));
-  return new Set(commands).size === 1 ? (commands[0] as string) : null;
-}
-
-/** The shape in which a mark is drawn. */
-export function shapeOfMark({ isFilled, isElection }: EventMark): "filled" | "open" | "star" {
-  if (isElection) return "star";
-  return isFilled ? "filled" : "open";
-}
-
-/** The spans in which any value of a node differs between two runs. */
-export function spansApart(one: Timeline, other: Timeline, node: number): Span[] {
-  const [own = [], twin = []] = [one.tracks[node], other.tracks[node]];
-  const end = Math.min(one.steps, other.steps);
-  const changes = new Set(
-    [...own, ...twin].flatMap(({ steps }) => steps.map((step) => Math.max(0, step))),
-  );
-  const spans: { from: number; until: number }[] = [];
-  for (const step of [...changes].filter((step) => step < end).sort((a, b) => a - b)) {
-    const isApart = own.some(
-      (track, i) => valueAt(track, step) !== (twin[i] && valueAt(twin[i], step)),
-    );
-    const open = spans.at(-1)?.until === end ? spans.at(-1) : undefined;
-    if (isApart && open === undefined) spans.push({ from: step, until: end });
-    else if (!isApart && open !== undefined) open.until = step;
-  }
-  return spans;
-}
-
 /** The index of the value that a track has after a step; -1 before the first. */
 function placeAt({ steps }: Track, step: number): number {
   return lastWhere(steps.length, (index) => (steps[index] as number) <= step);
@@ -170,11 +103,6 @@ export function valueAt(track: Track, step: number): ScopeValue {
   return track.values[placeAt(track, step)] as ScopeValue;
 }
 
-/** Whether the step changes the value. */
-export function changesIn(track: Track, step: number): boolean {
-  return step >= 0 && track.steps[placeAt(track, step)] === step;
-}
-
 /** Keeps steps that are at least `gap` apart, since marks on top of each other can't be told apart. */
 export function thinned(steps: readonly number[], gap: number): number[] {
   let last = -Infinity;
@@ -182,19 +110,5 @@ export function thinned(steps: readonly number[], gap: number): number[] {
     if (step - last < gap) return false;
     last = step;
     return true;
-  });
-}
-
-/** The values of a node that change in a step, in the order of the columns. */
-export function changesAt(
-  { tracks }: Timeline,
-  columns: readonly { readonly name: string }[],
-  node: number,
-  step: number,
-): ColumnChange[] {
-  return columns.flatMap(({ name }, i) => {
-    const track = tracks[node]?.[i];
-    if (track === undefined || !changesIn(track, step)) return [];
-    return [{ name, before: valueAt(track, step - 1), after: valueAt(track, step) }];
   });
 }

@@ -20,7 +20,7 @@ import { suites } from "./suites.ts";
  *
  * Every lab has the events `sent`, `delivered`, `lost` and `timer`. Describe messages with message_shapes.ts, and other events with
  * parts/events.ts. A lab may also declare:
- * - `tracking`: how to follow a proposal from node to node;
+ * - `tracking`: what the id of a log entry is called, and which entries a message is about;
  * - `directed`: scenarios that `random` rarely draws;
  * - `outcome`: a dump in a few words, such as "nobody leads";
  * - `digestParts`: a digest that covers several dumps;

@@ -2,7 +2,7 @@ import { withoutNumber } from "../../../events/event_lines.ts";
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import { plural } from "../../../report/words/plural.ts";
 import type { ComparedStep, Departure, Harm } from "../../engine/protocol.ts";
-import { cutLinks, explained, FLIGHT } from "../../model/story.ts";
+import { cutLinks, FLIGHT } from "../../model/story.ts";
 import "../../style/both.css";
 import type { RunProps } from "../parts/props.ts";
 import { MessageLine, Why } from "./event_words.tsx";
@@ -25,9 +25,6 @@ export function BothSides({
 }: Pick<RunProps, "lab"> & { shown: ComparedStep; departure: Departure }) {
   const { planned, parting } = departure;
   const harm = parting?.harm;
-  const sent = [shown.handled, ...shown.sides.map(({ messages }) => messages[0])].map(
-    (one) => one?.type,
-  );
   return (
     <>
       {/* Each side shows the message that it sends, or else this one. */}
@@ -43,12 +40,7 @@ export function BothSides({
         harmed={harm?.isHere && harm.tick === shown.step ? harm.entry : null}
       />
       <PictureKey lab={lab} isCompared isWithin={shown.isWithin} />
-      <Why
-        lab={lab}
-        reason={shown.reason}
-        title="Why the right run does that"
-        words={explained(lab, [lab.scope.reign?.word, "quorum", "committed", ...sent])}
-      />
+      <Why lab={lab} reason={shown.reason} title="Why the right run does that" />
     </>
   );
 }

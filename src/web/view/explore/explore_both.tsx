@@ -4,7 +4,7 @@ import { EMPTY_STATE, fragmentOf } from "../../../report/page_url.ts";
 import type { ComparedStep, Departure, Parting } from "../../engine/protocol.ts";
 import { changesOf } from "../../model/moment.ts";
 import type { Timeline } from "../../model/timeline.ts";
-import type { RunProps, ViewProps } from "../parts/props.ts";
+import type { RunProps } from "../parts/props.ts";
 import { BothSides, calledIn } from "./both_sides.tsx";
 import { useSettled } from "./explore_hooks.ts";
 import { Playback, Player } from "./explore_player.tsx";
@@ -14,15 +14,13 @@ export function BothRuns({
   other,
   departure,
   parting,
-  state,
   ...run
-}: RunProps &
-  Pick<ViewProps, "state"> & {
-    /** The run with the bug. */
-    readonly other: Timeline;
-    readonly departure: Departure;
-    readonly parting: Parting;
-  }) {
+}: RunProps & {
+  /** The run with the bug. */
+  readonly other: Timeline;
+  readonly departure: Departure;
+  readonly parting: Parting;
+}) {
   const { subject, lab, timeline, tick, goTo } = run;
   const { decisive, harm } = parting;
   const later = stepsOf(parting);
@@ -46,7 +44,7 @@ export function BothRuns({
     <section class="both" aria-labelledby="moment" aria-busy={shown.step !== tick}>
       <div class="bar play">
         <Player
-          {...{ state, tick }}
+          tick={tick}
           isHeld={false}
           isWaiting={shown.step !== tick}
           hasBefore={before !== undefined}

@@ -20,9 +20,6 @@ interface ClusterProps extends CutProps, Pick<RunProps, "timeline" | "lab" | "ti
   events: readonly ToldEvent[];
   /** The index of the shown event; null if the step has none. */
   at: number | null;
-  /** Whether the lesson says what to try. */
-  isQuiet: boolean;
-  onChanged(): void;
   /** The node whose menu is open. */
   chosen: number | null;
   setChosen(node: number | null): void;
@@ -45,9 +42,7 @@ export function Cluster(props: ClusterProps) {
   const pressed = (node: number, other: number | null) =>
     pressedOf(cut, unplugged, nodes, node, other);
   const changing = (change: () => void) => () => {
-    if (isStale) return;
-    props.onChanged();
-    change();
+    if (!isStale) change();
   };
   const switchTo = (change: CutSwitch) => changing(() => editor.turn(change))();
   const turn = (node: number, other: number | null) => {
@@ -78,7 +73,6 @@ export function Cluster(props: ClusterProps) {
     if (stale !== undefined) {
       return `${capital(row_name)} ${stale}'s ${timeline.support?.word} are stale: it is still in ${reignOf(stale)}, and most ${row_name}s are in a later one.`;
     }
-    if (props.isQuiet) return "";
     if (off !== undefined) {
       return `Play on, and see what the others do. Click ${row_name} ${off} to plug it in again.`;
     }

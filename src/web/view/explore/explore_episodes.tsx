@@ -1,7 +1,6 @@
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type Episode, spanned } from "../../../labs/parts/narration.ts";
-import { firstStepOf, markedIn, openedOf } from "../../model/moment.ts";
-import type { Span } from "../../model/timeline.ts";
+import { firstStepOf, markedIn, openedAt } from "../../model/moment.ts";
 import type { RunProps } from "../parts/props.ts";
 import { useSettled } from "./explore_hooks.ts";
 import { focusPlayer } from "./explore_player.tsx";
@@ -12,8 +11,8 @@ const MOST_CUTS = 2;
 const MOST_LISTED = 24;
 
 /** Tells the run as a list of episodes. */
-export function EpisodeList(props: RunProps & { onOpen(span: Span): void }) {
-  const { timeline, lab, subject, tick, onOpen } = props;
+export function EpisodeList(props: RunProps) {
+  const { timeline, lab, subject, tick, goTo } = props;
   const { result, fault } = useSettled("episodes", { subject });
   const [isWhole, setWhole] = useState(false);
   const [clicked, setClicked] = useState<Episode>();
@@ -60,7 +59,7 @@ export function EpisodeList(props: RunProps & { onOpen(span: Span): void }) {
           aria-current={episode === current ? "step" : undefined}
           onClick={({ detail }) => {
             setClicked(episode);
-            onOpen(openedOf(episode, first));
+            goTo(openedAt(episode, first));
             // After a click, Space plays from there.
             if (detail > 0) focusPlayer();
           }}
@@ -77,7 +76,7 @@ export function EpisodeList(props: RunProps & { onOpen(span: Span): void }) {
                   type="button"
                   aria-label={`Go to ${lab.step_name} ${step}`}
                   onClick={() => {
-                    onOpen({ from: step, until: step + 1 });
+                    goTo(step);
                     focusPlayer();
                   }}
                 >

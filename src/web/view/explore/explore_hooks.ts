@@ -5,7 +5,7 @@ import { abandon, ask, type EngineError } from "../../engine/client.ts";
 import type { JobFault } from "../../engine/protocol.ts";
 import { type Moment, momentOf } from "../../model/moment.ts";
 import type { Timeline } from "../../model/timeline.ts";
-import type { ViewProps } from "../parts/props.ts";
+import type { RunProps, ViewProps } from "../parts/props.ts";
 
 /**
  * How long a step must stay selected before it is loaded and put into the address, in milliseconds. A slider passes many steps.
@@ -86,23 +86,19 @@ export function useSettled<N extends JobName>(name: N, given: Given<N> | null) {
 }
 
 /**
- * The selected event and window, kept in step with the address. The address changes after a short pause, because browsers limit
- * how often it may change. It only holds the window if one is drawn. `first` is the step at which a run opens if the address
- * names none.
+ * The selected event, kept in step with the address. The address changes after a short pause, because browsers limit how often
+ * it may change. `first` is the step at which a run opens if the address names none.
  */
 export function useMoment(
   timeline: Timeline,
   first: number,
   isStale: boolean,
-  hasWindow: boolean,
   { state, change }: Pick<ViewProps, "state" | "change">,
-): [Moment, (moment: Moment) => void] {
-  const address = [state.tick, state.event, state.from, state.until].join();
-  const linked = () => momentOf(timeline.steps, state, first);
+): [Moment, RunProps["goTo"]] {
+  const address = [state.tick, state.event].join();
+  const linked = () => momentOf(timeline.steps, state.tick ?? state.from ?? first, state.event);
   const [moment, setMoment] = useState(linked);
   const known = useRef({ address, timeline });
-  const isDrawn = useRef(hasWindow);
-  isDrawn.current = hasWindow;
   const [wanted, setWanted] = useState<Moment | null>(null);
   useEffect(() => {
     // The address already belongs to the next run.
@@ -116,21 +112,19 @@ export function useMoment(
     // A step that was selected just before another scenario doesn't belong to it.
     if (wanted === null || isStale) return;
     const timer = setTimeout(() => {
-      const { from, until } = isDrawn.current ? wanted : { from: null, until: null };
-      const next = { tick: wanted.tick, event: wanted.event || null, from, until };
+      const next = { tick: wanted.tick, event: wanted.event || null };
       known.current = { address: Object.values(next).join(), timeline };
       change(next);
     }, SETTLED);
     return () => clearTimeout(timer);
   }, [wanted, isStale]);
-  const move = (to: Moment) => {
-    // A move of the window alone keeps the event.
-    const next = { event: (to.tick === moment.tick && moment.event) || 0, ...to };
+  const goTo = (step: number, event = 0) => {
+    const next = momentOf(timeline.steps, step, event);
     setMoment(next);
     setWanted(next);
   };
-  const isThere = moment.until <= timeline.steps;
-  return [isThere ? moment : momentOf(timeline.steps, moment, first), move];
+  // For one render after the run changes, the step may be beyond its end.
+  return [momentOf(timeline.steps, moment.tick, moment.event), goTo];
 }
 
 /** In such a window, all parts of a run are below each other. The same width is in explore.css and story.css. */

@@ -1,4 +1,3 @@
-import type { Pointer } from "../../../labs/parts/fixed_lesson.ts";
 import type { Harm, LabSummary } from "../../engine/protocol.ts";
 import {
   coloursOf,
@@ -26,7 +25,6 @@ export function Logs({
   nodes,
   harmed = null,
   twins = [],
-  pointer,
 }: {
   /** Empty until they are loaded. They keep their place until then. */
   logs: readonly DrawnLog[];
@@ -39,7 +37,6 @@ export function Logs({
   harmed?: Harm["entry"];
   /** The logs of the other run, which share the colours. */
   twins?: readonly DrawnLog[];
-  pointer?: Pointer | undefined;
 }) {
   const { row_name, reign } = lab.scope;
   const idName = lab.tracked_by ?? "index";
@@ -85,13 +82,6 @@ export function Logs({
               {...{ log, lab, colours }}
               harmed={harmed?.node === log.node ? harmed.place : null}
             />
-            {pointer?.node === log.node && places.includes(pointer.place) && (
-              <span class="row pointer" aria-hidden="true">
-                <b style={{ gridColumn: places.indexOf(pointer.place) + 2 }}>
-                  <small>▲</small> {pointer.name} {pointer.place}
-                </b>
-              </span>
-            )}
           </li>
         ))}
       </ul>

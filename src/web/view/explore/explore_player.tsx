@@ -1,14 +1,11 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { typedStep } from "../../model/moment.ts";
 import { SPEEDS } from "../../model/story.ts";
-import type { RunProps, ViewProps } from "../parts/props.ts";
+import type { RunProps } from "../parts/props.ts";
 
 interface PlayerProps {
-  readonly state: Pick<ViewProps["state"], "play">;
   /** Whether the user is changing the run, or the changed run is being simulated. A run that plays goes on afterwards. */
   readonly isHeld: boolean;
-  /** Set while the run waits for the user. Play calls it, and goes on. */
-  readonly onSkip?: (() => void) | undefined;
   /** Whether the next events are being loaded. */
   readonly isWaiting: boolean;
   readonly hasBefore: boolean;
@@ -30,22 +27,11 @@ let lastSpeed: Speed | null = null;
 
 /** Plays a run event by event. Has buttons and keys. */
 export function Player(props: PlayerProps) {
-  const { state, hasBefore, hasNext, go, onRestart, onSkip } = props;
+  const { hasBefore, hasNext, go, onRestart } = props;
   const [speed, setSpeed] = useState(lastSpeed ?? "normal");
-  const { isPlaying: isOn, setPlaying } = usePlaying(props, speed);
-  const isPlaying = isOn && onSkip === undefined;
-  const playButton = useRef<HTMLButtonElement>(null);
-  useEffect(() => {
-    if (state.play !== true) return;
-    // A beginner must have time to read the lesson.
-    setSpeed(lastSpeed ?? "slow");
-    // The button that started the run is gone or has changed. With the focus here, Space pauses.
-    playButton.current?.focus({ preventScroll: true });
-    if (!matchMedia("(prefers-reduced-motion: reduce)").matches) setPlaying(true);
-  }, [state.play]);
+  const { isPlaying, setPlaying } = usePlaying(props, speed);
   const play = () => {
     if (!isPlaying && !hasNext) onRestart();
-    onSkip?.();
     setPlaying(!isPlaying);
   };
   const step = (direction: 1 | -1) => {
@@ -57,7 +43,7 @@ export function Player(props: PlayerProps) {
       <button type="button" title="Key: ←" aria-disabled={!hasBefore} onClick={() => step(-1)}>
         ◂ Previous<span class="unseen"> event</span>
       </button>
-      <button ref={playButton} type="button" class="primary" title="Key: Space" onClick={play}>
+      <button type="button" class="primary" title="Key: Space" onClick={play}>
         {isPlaying ? "❚❚ Pause" : "▶ Play"}
       </button>
       <button type="button" title="Key: →" aria-disabled={!hasNext} onClick={() => step(1)}>
@@ -69,7 +55,7 @@ export function Player(props: PlayerProps) {
           value={speed}
           onChange={({ currentTarget }) => {
             lastSpeed = currentTarget.value as Speed;
-            setPlaying(isOn);
+            setPlaying(isPlaying);
             setSpeed(lastSpeed);
           }}
         >

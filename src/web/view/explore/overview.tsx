@@ -1,8 +1,8 @@
-import { useMemo, useRef, useState } from "preact/hooks";
+import { useMemo, useRef } from "preact/hooks";
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import { colourOfState } from "../../../report/runs/palette.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
-import { type Span, spansApart, type Timeline, thinned } from "../../model/timeline.ts";
+import { type Span, type Timeline, thinned } from "../../model/timeline.ts";
 import type { RunProps } from "../parts/props.ts";
 import { sized, useView } from "../parts/virtual.ts";
 
@@ -16,40 +16,19 @@ const AXIS_STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500] as const;
 /** The least distance between marks, in pixels. */
 const MARK = 10;
 const AXIS_LABEL = 64;
-/** A drag over fewer pixels counts as a click. */
-const DRAG = 6;
 
-/**
- * The whole run, with a lane for each node. Colours show the node's state in each step. A click selects a step, and dragging
- * selects a window.
- */
+/** The whole run, with a lane for each node. Colours show the node's state in each step. A click selects a step. */
 export function Overview({
   timeline,
   lab,
   tick,
-  window,
+  goTo,
   planned,
-  onTick,
-  onWindow,
-  rival,
-  parting,
-  hasLegend = true,
-}: {
-  timeline: Timeline;
-  lab: LabSummary;
-  tick: number;
-  window: Span | null;
+}: RunProps & {
   /** The cuts of the scenario. */
   planned: readonly PlannedCut[];
-  onTick(tick: number): void;
-  onWindow?(window: Span): void;
-  /** The run that this one is compared with, and the step in which they first differ. */
-  rival?: Timeline;
-  parting?: number;
-  hasLegend?: boolean;
 }) {
   const ref = useRef<HTMLDivElement>(null);
-  const [drag, setDrag] = useState<Drag | null>(null);
   const { width, scale } = useView(ref);
   const plot = Math.max(120, width - LABEL - RIGHT);
   const all = Math.max(width, LABEL + plot);
@@ -63,10 +42,9 @@ export function Overview({
     return Math.max(0, Math.min(steps - 1, at));
   };
   const lanes = useMemo(
-    () => tracks.map((_, node) => <Lane key={node} {...{ timeline, lab, node, plot, rival, x }} />),
-    [timeline, lab, plot, rival],
+    () => tracks.map((_, node) => <Lane key={node} {...{ timeline, lab, node, plot, x }} />),
+    [timeline, lab, plot],
   );
-  const zoomed = drag === null ? window : spanOf(drag);
   return (
     <>
       <div class="overview" ref={ref}>
@@ -74,50 +52,23 @@ export function Overview({
           viewBox={`0 0 ${all} ${height}`}
           style={{ width: sized(all), height: sized(height) }}
           role="img"
-          aria-label={`The run of ${steps} ${step_name}s: a lane for each ${scope.row_name}, its ${scope.state} as colour. A click goes to a ${step_name}${onWindow ? ", dragging chooses a window" : ""}.`}
-          onPointerDown={(event) => {
-            event.currentTarget.setPointerCapture(event.pointerId);
-            setDrag({ from: stepOf(event), to: stepOf(event) });
-          }}
-          onPointerMove={(event) => drag && setDrag({ ...drag, to: stepOf(event) })}
-          onPointerUp={(event) => {
-            if (drag === null) return;
-            setDrag(null);
-            const to = stepOf(event);
-            if (Math.abs(x(to) - x(drag.from)) < DRAG || !onWindow) onTick(to);
-            else onWindow(spanOf({ ...drag, to }));
-          }}
-          onPointerCancel={() => setDrag(null)}
+          aria-label={`The run of ${steps} ${step_name}s: a lane for each ${scope.row_name}, its ${scope.state} as colour. A click goes to a ${step_name}.`}
+          onPointerUp={(event) => goTo(stepOf(event))}
         >
           <Axis {...{ steps, plot, height, x }} />
-          {zoomed && (
-            <rect class="zoomed" {...across(zoomed, x, 2)} y={TOP - 4} height={height - TOP} />
-          )}
           {lanes}
           {planned.map((cut, i) => (
             <CutOnLanes key={i} {...{ cut, x }} />
           ))}
-          {parting !== undefined && (
-            <path class="apart" d={`M${x(parting + 1)} ${TOP + 2}l6 -10h-12z`}>
-              <title>{`the runs first differ in ${step_name} ${parting}`}</title>
-            </path>
-          )}
           <line class="now" x1={x(tick + 1)} x2={x(tick + 1)} y1={TOP - 6} y2={height} />
         </svg>
       </div>
-      {hasLegend && <Legend {...{ lab, timeline, rival }} hasCuts={planned.length > 0} />}
+      <Legend {...{ lab, timeline }} hasCuts={planned.length > 0} />
     </>
   );
 }
 
-type Run = Pick<RunProps, "timeline" | "lab"> & { rival: Timeline | undefined };
-
-/** The steps where a drag began and where it is. */
-type Drag = Readonly<{ from: number; to: number }>;
-
-function spanOf({ from, to }: Drag): Span {
-  return { from: Math.min(from, to), until: Math.max(from, to) + 1 };
-}
+type Run = Pick<RunProps, "timeline" | "lab">;
 
 /** Where the steps of a run are in the drawing. */
 interface Scale {
@@ -170,8 +121,8 @@ function Axis({ steps, plot, height, x }: Scale & { steps: number; height: numbe
   );
 }
 
-/** Draws the state and the proposals of one node, and where it differs from another run. */
-function Lane({ timeline, lab, node, plot, rival, x }: Scale & Run & { node: number }) {
+/** Draws the state and the proposals of one node. */
+function Lane({ timeline, lab, node, plot, x }: Scale & Run & { node: number }) {
   const { scope } = lab;
   const { steps, tracks } = timeline;
   const row = tracks[node] ?? [];
@@ -186,18 +137,6 @@ function Lane({ timeline, lab, node, plot, rival, x }: Scale & Run & { node: num
       <text class="name" x={LABEL - 8} y={bar + BAR - 3}>
         {scope.row_name} {node}
       </text>
-      {rival &&
-        spansApart(timeline, rival, node).map(({ from, until }) => (
-          <rect
-            key={from}
-            class="apart"
-            {...across({ from, until }, x, 3)}
-            y={bar - 4}
-            height={BAR + 8}
-          >
-            <title>{`${scope.row_name} ${node} differs from the other run, ${from} to ${until - 1}`}</title>
-          </rect>
-        ))}
       {track?.steps.map((step, i) => {
         const [from, until] = [Math.max(0, step), track.steps[i + 1] ?? steps];
         const value = String(track.values[i]);
@@ -221,16 +160,15 @@ function Lane({ timeline, lab, node, plot, rival, x }: Scale & Run & { node: num
 }
 
 /** None in a lab without messages, where every step is a proposal. */
-function proposalsIn({ marks }: Timeline, { scope }: Pick<LabSummary, "scope">) {
-  return scope.message_types.length === 0 ? [] : marks.filter(({ proposal }) => proposal !== null);
+function proposalsIn({ proposals }: Timeline, { scope }: Pick<LabSummary, "scope">) {
+  return scope.message_types.length === 0 ? [] : proposals;
 }
 
 /** Explains the colours and marks. */
-function Legend({ lab: { scope }, timeline, rival, hasCuts }: Run & { hasCuts: boolean }) {
+function Legend({ lab: { scope }, timeline, hasCuts }: Run & { hasCuts: boolean }) {
   const states = scope.columns.find(({ name }) => name === scope.state)?.values ?? [];
   const blocks = states.map((state) => [`state${colourOfState(scope, state)}`, state]);
   if (hasCuts) blocks.push(["planned", "cut off; a thin line if only one link is cut"]);
-  if (rival) blocks.push(["apart", "its fields differ from the other run; ▼ first difference"]);
   return (
     <ul class="key legend" aria-label="What the colours and marks mean">
       {blocks.map(([name, words]) => (

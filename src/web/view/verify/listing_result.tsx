@@ -90,7 +90,6 @@ export function ListingResult({
     subject,
     tick: act?.tick ?? tick,
     event: act?.event ?? null,
-    open: "messages",
   } as const;
   const button = tick !== null && asked === null && !isDiagnosing && (
     <a class="button primary" href={fragmentOf(state)}>

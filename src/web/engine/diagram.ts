@@ -1,0 +1,25 @@
+import { LIMITS } from "../../limits.ts";
+import type { PageState } from "../../report/page_url.ts";
+import { diagram } from "../../report/runs/diagram.ts";
+import { defaultWindow, windowOf } from "../../trace/window.ts";
+import type { About } from "./protocol.ts";
+import { scenarioOfSubject } from "./subject.ts";
+
+interface Marked extends About, Pick<PageState, "from" | "until"> {
+  readonly mark: number;
+}
+
+/** Draws the steps around `mark` as SVG. The window of a link is used while it contains that step, unless it is too wide. */
+export async function diagramAround({ subject, mark, from, until }: Marked) {
+  const scenario = await scenarioOfSubject(subject);
+  const isLinked =
+    from !== null &&
+    until !== null &&
+    from <= mark &&
+    mark < until &&
+    until - from <= LIMITS.diagram_steps;
+  const span = isLinked
+    ? { from, until: Math.min(until, scenario.steps) }
+    : defaultWindow(scenario, { from: null, until: null }, mark);
+  return { ...span, svg: diagram(scenario, windowOf(scenario, span.from, span.until), mark) };
+}

@@ -1,0 +1,40 @@
+import type { RunProps, ViewProps } from "../parts/props.ts";
+import { Scroll } from "../parts/scroll.tsx";
+import { useSettled } from "./explore_hooks.ts";
+
+/** The space-time diagram of `assay trace`, around the selected step. */
+export function Diagram({ lab, subject, tick, state }: RunProps & Pick<ViewProps, "state">) {
+  const { from, until } = state;
+  const { result, fault } = useSettled("diagram", { subject, mark: tick, from, until });
+  const name = "Space-time diagram";
+  const title = result && `${name}, ${lab.step_name}s ${result.from} to ${result.until - 1}`;
+  return (
+    <section class="diagram">
+      <h2>{title ?? name}</h2>
+      {fault !== null && (
+        <p class="hint">
+          Not drawn: {fault}. Use <code>assay trace</code> with <code>--from</code> and{" "}
+          <code>--until</code>.
+        </p>
+      )}
+      {result !== null && (
+        <Scroll label={name}>
+          {/* As an image, its styles can't affect the page. */}
+          <img
+            src={`data:image/svg+xml,${encodeURIComponent(result.svg)}`}
+            alt={`A line for each ${lab.scope.row_name}, time from left to right. The player above tells the same events.`}
+            onLoad={({ currentTarget }) =>
+              reveal(currentTarget, (tick - result.from) / (result.until - result.from))
+            }
+          />
+        </Scroll>
+      )}
+    </section>
+  );
+}
+
+/** In a narrow window, scrolls to the selected step. `at` is its place, from 0 (left) to 1 (right). */
+function reveal(image: HTMLImageElement, at: number): void {
+  const box = image.parentElement as HTMLElement;
+  box.scrollLeft = at * image.width - box.clientWidth / 2;
+}
