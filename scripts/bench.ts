@@ -2,6 +2,8 @@
  * `npm run bench` measures the simulation, the encoder and a diagnosis in workerd, with a plain fetch handler and the ports for
  * comparison, then the CPU time of a request to each endpoint. Only compare figures from the same run. Ports that
  * cross_test.sh hasn't built are left out.
+ *   -- --short: every part with little work, to see that it runs.
+ *   -- speed: only the simulation, the encoder, small requests and the diagnosis.
  *   -- cpu: only the CPU time of requests.
  *   -- load: requests a second for a mixed load from 1, 8 and 128 clients at once.
  *   -- verify: the CPU time of `assay verify` for wrong dumps, until its first line and until its end.
@@ -10,21 +12,23 @@
  */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
+import { parseArgs } from "node:util";
 import { startOracle } from "../src/cli/oracles/local_oracle.ts";
 import type { Diagnosis } from "../src/diagnose/findings.ts";
 import { LABS } from "../src/labs/index.ts";
 import type { Lab } from "../src/labs/lab.ts";
 import { PORTS, programOf } from "./exam/ports.ts";
+import { sample, sized } from "./support/bench_size.ts";
 import { cpuRows } from "./support/cpu_per_endpoint.ts";
 import { diffRows } from "./support/diff_cpu.ts";
 import { loadRows } from "./support/mixed_load.ts";
 import { randomRows } from "./support/random_speed.ts";
 import { verifyRows } from "./support/verify_cpu.ts";
 
-const LARGE = "seed=7&nodes=5&rounds=1000000&proposals=100000";
+const LARGE = `seed=7&nodes=5&${sized("rounds=1000000&proposals=100000", "rounds=1000&proposals=100")}`;
 const SMALL = "scenario=A";
-const RUNS = 7;
-const REQUESTS = 400;
+const RUNS = sized(7, 1);
+const REQUESTS = sized(400, 3);
 
 interface Figure {
   readonly median: number;
@@ -87,7 +91,10 @@ class Client {
   }
 
   async get(path: string): Promise<string> {
-    return (await fetch(this.url + path)).text();
+    const response = await fetch(this.url + path);
+    const text = await response.text();
+    if (!response.ok) throw new Error(`${path} answered ${response.status}: ${text}`);
+    return text;
   }
 
   async dumpOf(query: string): Promise<Uint8Array<ArrayBuffer>> {
@@ -175,8 +182,8 @@ async function requestRows(client: Client): Promise<void> {
 }
 
 async function diagnosisRows(client: Client): Promise<void> {
-  for (const { id, scenarios } of LABS) {
-    for (const scenario of scenarios) {
+  for (const { id, scenarios } of sample(LABS)) {
+    for (const scenario of sample(scenarios)) {
       const path = `/diagnose?${new URLSearchParams({ lab: id, ...scenario.parameters })}`;
       const { tried } = JSON.parse(await client.get(path)) as Diagnosis;
       const compared = Object.values(tried).reduce((sum, number) => sum + number);
@@ -188,13 +195,31 @@ async function diagnosisRows(client: Client): Promise<void> {
   }
 }
 
-const [only, word] = process.argv.slice(2);
-if (only !== undefined && !/^(cpu|load|verify|diff|random)$/.test(only)) {
-  throw new Error(`there is no part ${only}; expected cpu, load, verify, diff or random`);
+interface Part {
+  readonly run: (word?: string) => void | Promise<void>;
+  /** Takes so long that a full run leaves it out. */
+  readonly isOptional?: true;
 }
-if (only === undefined) await speedRows();
-if (only === "verify") verifyRows();
-if (only === undefined || only === "diff") diffRows(word);
-if (only === undefined || only === "random") randomRows();
-if (only === undefined || only === "load") await loadRows();
-if (only === undefined || only === "cpu") await cpuRows();
+
+const PARTS: Readonly<Record<string, Part>> = {
+  speed: { run: speedRows },
+  verify: { run: verifyRows, isOptional: true },
+  diff: { run: diffRows },
+  random: { run: randomRows },
+  load: { run: loadRows },
+  cpu: { run: cpuRows },
+};
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { short: { type: "boolean", default: false } },
+});
+const [only, word] = positionals;
+if (only !== undefined && !Object.hasOwn(PARTS, only)) {
+  console.error(`there is no part ${only}; expected one of ${Object.keys(PARTS).join(", ")}`);
+  process.exit(2);
+}
+if (values.short) console.log("a short run: its figures mean nothing");
+for (const [name, { run, isOptional }] of Object.entries(PARTS)) {
+  if (only === undefined ? values.short || !isOptional : only === name) await run(word);
+}

@@ -1,17 +1,20 @@
 import { createApp } from "../../src/app.ts";
-import { diagnose } from "../../src/diagnose/diagnose.ts";
 import { release } from "../../src/kernel/memory.ts";
-import { LABS } from "../../src/labs/index.ts";
 import type { Run, Scenario } from "../../src/labs/lab.ts";
+import { loadLabs } from "../../src/labs/lab_entry.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { seal, simulate } from "../../src/oracle/expected.ts";
 
 /**
  * The oracle with additional paths for `npm run bench`: a plain handler for comparison, and the stages of the core without HTTP. The
  * caller measures the time, because the clock doesn't advance in workerd.
+ *
+ * Like the Worker, it must not import labs/index.ts. That module awaits the labs, which import the chunk that it is bundled into, so
+ * the start would never end.
  */
 
 const app = createApp();
+const LABS = await loadLabs(REGISTRY);
 let finished: Run | null = null;
 
 function scenarioOf(parameters: URLSearchParams): Scenario {
@@ -23,6 +26,7 @@ function scenarioOf(parameters: URLSearchParams): Scenario {
 
 /** Diagnoses a hash that nothing explains, so that every known bug, pair, scenario and step is tried. */
 async function diagnoseNothing(scenario: Scenario): Promise<Response> {
+  const { diagnose } = await import("../../src/diagnose/diagnose.ts");
   const expected = await seal(scenario, simulate(scenario));
   const evidence = { sha256: "0".repeat(64), bytes: null, isHash: true, row: null, shape: null };
   return Response.json(await diagnose(expected, evidence, REGISTRY));

@@ -3,6 +3,7 @@ import { scenarioOfSuite } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { simulate } from "../../src/oracle/expected.ts";
+import { sample, sized } from "./bench_size.ts";
 import { type Counted, type Cpu, IS_COUNTED, startCounted } from "./workerd_cpu.ts";
 
 /**
@@ -11,11 +12,11 @@ import { type Counted, type Cpu, IS_COUNTED, startCounted } from "./workerd_cpu.
  */
 
 /** How many requests to send for a scenario and endpoint. The first third is a warm-up and doesn't count. */
-const REQUESTS = 39;
+const REQUESTS = sized(39, 3);
 /** The same for a diagnosis without a limit, which takes a second or two. */
 const LONG_REQUESTS = 3;
 /** How many isolates to start for each lab to measure the first request. The lowest value counts. */
-const STARTS = 3;
+const STARTS = sized(3, 1);
 
 interface Ask {
   readonly path: string;
@@ -92,8 +93,8 @@ async function send(origin: string, { path, body }: Ask): Promise<void> {
   if (!response.ok) throw new Error(`${path} answered ${response.status}`);
 }
 
-const SCENARIOS = LABS.flatMap((lab) =>
-  lab.scenarios.map((one) => ({
+const SCENARIOS = sample(LABS).flatMap((lab) =>
+  sample(lab.scenarios).map((one) => ({
     name: `${lab.id}/${one.id}`,
     scenario: scenarioOfSuite(lab, one),
   })),
@@ -120,7 +121,7 @@ export async function cpuRows(): Promise<void> {
     } finally {
       await oracle.stop();
     }
-    for (const endpoint of endpoints.filter(([name]) => name.includes("simulated"))) {
+    for (const endpoint of sample(endpoints.filter(([name]) => name.includes("simulated")))) {
       await firstRow(bindings, endpoint);
     }
   }

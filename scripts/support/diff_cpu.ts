@@ -2,9 +2,10 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { sample, sized } from "./bench_size.ts";
 
 /** The sizes of the compared files. */
-const MEGABYTES = [5, 50] as const;
+const MEGABYTES = sized([5, 50], [0.01, 0.1]);
 const ROOT = join(import.meta.dirname, "../..");
 
 /** Is loaded into the command to print what it used to file descriptor 3. */
@@ -140,7 +141,7 @@ export function diffRows(word = ""): void {
   spawnSync(join(ROOT, "bin/assay"), ["--version"]);
   const sizes = MEGABYTES.map((size) => `${size} MB`.padStart(18)).join("");
   console.log(`${"".padEnd(42)}${sizes}${"ratio".padStart(8)}`);
-  for (const shape of SHAPES.filter(({ name }) => name.includes(word))) {
+  for (const shape of sample(SHAPES.filter(({ name }) => name.includes(word)))) {
     const [small, large] = MEGABYTES.map((size) => usedFor(shape, size * 1_000_000)) as [
       Used,
       Used,

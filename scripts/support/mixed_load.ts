@@ -1,13 +1,14 @@
 import { formOf } from "../worst/two_files.ts";
+import { sized } from "./bench_size.ts";
 import { type Counted, IS_COUNTED, startCounted } from "./workerd_cpu.ts";
 
 /** What many CI jobs ask of one oracle. Every number of clients gets the same requests, so the rates can be compared. */
 
 const CLIENTS = [1, 8, 128];
 /** Enough that most are sent after the first rush, in which all clients ask at the same moment. */
-const REQUESTS = 1_240;
+const REQUESTS = sized(1_240, 31);
 /** These compile the code and fill the caches first. */
-const WARM_UP = 124;
+const WARM_UP = sized(124, 1);
 
 interface Kind {
   readonly name: string;

@@ -2,11 +2,12 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { sized } from "./bench_size.ts";
 
 const LAB = "conformance/examples/depot";
 /** The main job builds it. */
 const PROGRAM = join(ROOT, "build/depot/reference");
-const RUNS = 1_000;
+const RUNS = sized(1_000, 10);
 
 /**
  * Measures `assay random` with a program that agrees with itself, beside the same runs from a shell loop. Each random run starts the

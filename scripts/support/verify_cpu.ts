@@ -8,6 +8,7 @@ import { LABS } from "../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import type { Bug } from "../../src/labs/parts/bug.ts";
 import { runOf, simulate } from "../../src/oracle/expected.ts";
+import { sample, sized } from "./bench_size.ts";
 
 /**
  * Measures the CPU seconds of `assay verify` for wrong dumps, including its start: until the first line, and until the end. The dumps
@@ -86,15 +87,20 @@ function shown(lab: Lab, bug: Bug): { scenario: Scenario; dump: Uint8Array } | n
 }
 
 export function verifyRows(): void {
+  // After a change of the source, the first start builds the command, and would be measured too.
+  spawnSync(join(ROOT, "bin/assay"), ["--version"]);
   console.log(`${"CPU seconds of assay verify".padEnd(44)}first line       end`);
-  for (const lab of LABS) {
-    for (const listed of lab.scenarios) {
+  for (const lab of sample(LABS)) {
+    for (const listed of sample(lab.scenarios)) {
       const scenario = scenarioOfSuite(lab, listed);
-      row(`${lab.id}/${listed.id}, one damaged byte`, secondsOf(scenario, damaged(scenario), 3));
+      row(
+        `${lab.id}/${listed.id}, one damaged byte`,
+        secondsOf(scenario, damaged(scenario), sized(3, 1)),
+      );
     }
   }
-  for (const lab of LABS) {
-    const figures = lab.bugs.flatMap((bug) => {
+  for (const lab of sample(LABS)) {
+    const figures = sample(lab.bugs).flatMap((bug) => {
       const found = shown(lab, bug);
       if (found === null) return [];
       const what = `${lab.id}/${found.scenario.listed?.id}, ${bug.id}`;
