@@ -91,23 +91,26 @@ export function updated(
   // Only classes with the same outcomes as a new change or a known bug can equal it, so only they run.
   const sought = new Set([...seen, ...bugs].map(({ outcomes }) => shapeOf(outcomes)));
   const alike = classes.filter(({ outcomes }) => sought.has(shapeOf(outcomes)));
-  const signatures = signaturesIn(lab, mutants, table, alike.map(numberOf));
+  const byNumber = signaturesIn(lab, mutants, table, alike.map(numberOf));
+  // Keyed by the class itself: its first member changes when a new one sorts before it.
+  const signatures = new Map(alike.map((row) => [row, byNumber.get(numberOf(row))]));
   for (const { number, made, outcomes } of seen) {
     const key = keyOf(mutants.idOf(number));
     const signature = signatureOf(made);
     // Outcomes in random scenarios alone don't show which changes are alike.
     const isTold = made.some(({ outcome }) => outcome !== "same");
     const like = classes.find(
-      (row) => isTold && row.outcomes === outcomes && signatures.get(numberOf(row)) === signature,
+      (row) => isTold && row.outcomes === outcomes && signatures.get(row) === signature,
     );
     if (like !== undefined) like.members = [...like.members, key].sort(byId);
     else {
-      classes.push({ members: [key], outcomes, bugs: [] });
-      signatures.set(number, signature);
+      const row = { members: [key], outcomes, bugs: [] };
+      classes.push(row);
+      signatures.set(row, signature);
     }
   }
   for (const row of classes) {
-    const signature = signatures.get(numberOf(row));
+    const signature = signatures.get(row);
     row.bugs = bugs.filter((one) => one.signature === signature).map(({ bug }) => bug);
   }
   return {
