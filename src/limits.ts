@@ -66,6 +66,8 @@ export const LIMITS = {
   verified_events: 100_000,
   /** A message of a coding agent: a dump of 1 MB as base64. */
   mcp_body_bytes: 2 * 1024 * 1024,
+  /** Messages in a batch of a coding agent. They share the CPU time of one request, and each may need seconds. */
+  mcp_batch_messages: 10,
   /** How long a request waits for others before it is refused (429). Our command line doesn't wait longer for an answer. */
   waiting_seconds: 60,
 

@@ -24,6 +24,7 @@ const SECTIONS: Readonly<Record<string, Bounded>> = {
     verified_events: "lines of a posted event log",
     explain_body_bytes: "the observations for `explain`",
     mcp_body_bytes: "a message to `/mcp`",
+    mcp_batch_messages: "messages in a batch to `/mcp`",
     held_bodies_bytes: "large bodies in memory at once; further ones wait",
     waiting_seconds: "seconds behind other requests, before 429",
   },

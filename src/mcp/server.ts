@@ -3,7 +3,15 @@ import { isObject } from "../text/given_text.ts";
 import { ENGINE_VERSION } from "../version.ts";
 import { ArgumentError, type Arguments, checkArgument } from "./arguments.ts";
 import { type Ask, type Tool, toolsOf } from "./tools.ts";
-import { answerMessage, LEGACY, META, MODERN, RpcError, type RpcRequest } from "./transport.ts";
+import {
+  answerBody,
+  LEGACY,
+  META,
+  MODERN,
+  type RpcBody,
+  RpcError,
+  type RpcRequest,
+} from "./transport.ts";
 
 /**
  * The methods of the Model Context Protocol that a server with nothing but tools needs. The protocol's SDK would make the Worker
@@ -19,21 +27,21 @@ const INSTRUCTIONS =
   "to the rule that the program gets wrong. Answers say how much is known: only what is called proven is.";
 
 const SERVER = { name: "assay", title: "Assay", version: ENGINE_VERSION };
-const ABOUT = { capabilities: { tools: { listChanged: true } }, instructions: INSTRUCTIONS };
+const ABOUT = { capabilities: { tools: { listChanged: false } }, instructions: INSTRUCTIONS };
 const ANNOTATIONS = { readOnlyHint: true, idempotentHint: true, openWorldHint: false };
 /** Served labs may change at any time. */
 const NOT_KEPT = { ttlMs: 0, cacheScope: "private" };
 
 type Content = { content: { type: "text"; text: string }[]; isError?: true };
 
-/** Answers a request. Its body has been read already and is passed as `message`. */
+/** Answers a request. Its body has been read already and is passed as `body`. */
 export function answerMcp(
   { headers }: Request,
-  message: Arguments,
+  body: RpcBody,
   labs: readonly string[],
   askApi: AskApi,
 ): Promise<Response> {
-  return answerMessage(headers, message, async (request) => {
+  return answerBody(headers, body, async (request) => {
     const result = await resultOf(request, toolsOf(labs), askApi);
     if (!request.isModern) return result;
     return { ...result, resultType: "complete", _meta: { [`${META}serverInfo`]: SERVER } };
@@ -66,7 +74,7 @@ async function resultOf(
   if (isModern && method === "server/discover") {
     return { supportedVersions: [MODERN], ...ABOUT, ...NOT_KEPT };
   }
-  // Nothing ever changes, so there is nothing to subscribe to.
+  // We declare nothing that a client could subscribe to.
   if (isModern && method === "subscriptions/listen") {
     throw new RpcError("limit", "Subscription limit reached");
   }

@@ -40,37 +40,76 @@ export class RpcError extends Error {
 }
 
 export interface RpcRequest {
+  readonly id: string | number;
   readonly method: string;
   readonly params: Arguments;
   readonly isModern: boolean;
 }
 
-/** Answers a message. `resultOf` gives the result of a request, or throws an RpcError. */
-export async function answerMessage(
+/** One message, or a batch of them as revision 2025-03-26 allows. */
+export type RpcBody = Arguments | Arguments[];
+
+/** Gives the result of a request, or throws an RpcError. */
+type ResultOf = (request: RpcRequest) => Promise<object>;
+
+interface Answer {
+  readonly message: object;
+  readonly status: number;
+}
+
+/** Answers the requests in a body, one after another. If a message of a batch is invalid, none is answered. */
+export async function answerBody(
   headers: Headers,
-  message: Arguments,
-  resultOf: (request: RpcRequest) => Promise<object>,
+  body: RpcBody,
+  resultOf: ResultOf,
 ): Promise<Response> {
-  const id = isId(message["id"]) ? message["id"] : null;
-  // Earlier revisions get the answer to a valid request as an event, even if it is an error.
-  let isStream = false;
-  const answer = (content: object, status: number): Response => {
-    const value = { ...content, jsonrpc: "2.0", id };
-    if (!isStream) return Response.json(value, { status });
-    return new Response(`event: message\ndata: ${JSON.stringify(value)}\n\n`, {
-      headers: { "Content-Type": "text/event-stream", "Cache-Control": "no-cache, no-transform" },
-    });
-  };
+  let requests: RpcRequest[];
   try {
-    const request = requestOf(headers, message);
-    if (request === null) return new Response(null, { status: 202 });
-    isStream = !request.isModern;
-    return answer({ result: await resultOf(request) }, 200);
+    requests = requestsOf(headers, body);
   } catch (error) {
-    if (!(error instanceof RpcError)) throw error;
-    const [code, status] = ERRORS[error.kind];
-    return answer({ error: { code, message: error.message, data: error.data } }, status);
+    const id = !Array.isArray(body) && isId(body["id"]) ? body["id"] : null;
+    return asJson(refusal(error, id));
   }
+  const [first] = requests;
+  if (first === undefined) return new Response(null, { status: 202 });
+  if (first.isModern) return asJson(await answerOf(first, resultOf));
+  // Earlier revisions get the answer to a valid request as an event, even if it is an error.
+  let events = "";
+  for (const request of requests) {
+    const { message } = await answerOf(request, resultOf);
+    events += `event: message\ndata: ${JSON.stringify(message)}\n\n`;
+  }
+  return new Response(events, {
+    headers: { "Content-Type": "text/event-stream", "Cache-Control": "no-cache, no-transform" },
+  });
+}
+
+async function answerOf(request: RpcRequest, resultOf: ResultOf): Promise<Answer> {
+  const { id } = request;
+  try {
+    return { message: { result: await resultOf(request), jsonrpc: "2.0", id }, status: 200 };
+  } catch (error) {
+    return refusal(error, id);
+  }
+}
+
+/** The answer for an RpcError. Throws any other error again. */
+function refusal(error: unknown, id: RpcRequest["id"] | null): Answer {
+  if (!(error instanceof RpcError)) throw error;
+  const [code, status] = ERRORS[error.kind];
+  const { message, data } = error;
+  return { message: { error: { code, message, data }, jsonrpc: "2.0", id }, status };
+}
+
+function asJson({ message, status }: Answer): Response {
+  return Response.json(message, { status });
+}
+
+function requestsOf(headers: Headers, body: RpcBody): RpcRequest[] {
+  const isBatch = Array.isArray(body);
+  const messages = isBatch ? body : [body];
+  if (messages.length === 0) throw new RpcError("message", "the batch has no message");
+  return messages.flatMap((message) => requestOf(headers, message, isBatch) ?? []);
 }
 
 function isId(id: unknown): id is string | number {
@@ -78,7 +117,7 @@ function isId(id: unknown): id is string | number {
 }
 
 /** Checks a message and its headers. Returns null for a notification or a response, which need no answer. */
-function requestOf(headers: Headers, message: Arguments): RpcRequest | null {
+function requestOf(headers: Headers, message: Arguments, isInBatch: boolean): RpcRequest | null {
   if (!/^application\/json\s*(;|$)/i.test(headers.get("Content-Type") ?? "")) {
     throw new RpcError("media-type", "Content-Type must be application/json");
   }
@@ -92,9 +131,12 @@ function requestOf(headers: Headers, message: Arguments): RpcRequest | null {
   const meta = isObject(params["_meta"]) ? params["_meta"] : {};
   const named = meta[`${META}protocolVersion`];
   const isModern = named !== undefined || (header !== null && header >= MODERN);
+  if (isModern && isInBatch) {
+    throw new RpcError("message", `revision ${MODERN} has no batches; expected one message`);
+  }
   if (!isModern) checkLegacy(headers, method === "initialize" ? null : header);
-  if (!isCall || id === undefined) return null;
-  const request = { method, params, isModern };
+  if (!isCall || !isId(id)) return null;
+  const request = { id, method, params, isModern };
   if (isModern) checkModern(headers, request, meta);
   return request;
 }

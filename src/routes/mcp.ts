@@ -1,7 +1,8 @@
 import { parseJson } from "../http/json_body.ts";
-import { anything, recordOf } from "../http/json_shape.ts";
+import { anything, type BodyShape, listOf, recordOf } from "../http/json_shape.ts";
 import { originOf, requireOwnOrigin } from "../http/origin.ts";
 import { apiOf } from "../http/own_api.ts";
+import { admit } from "../http/rate_limit.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
 import { readText } from "../http/whole_body.ts";
 import { LIMITS } from "../limits.ts";
@@ -10,7 +11,14 @@ import { plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 const EXPECTED =
-  'one message of JSON-RPC 2.0, not an array: {"jsonrpc": "2.0", "id": 1, "method": "tools/list", "params": {}}';
+  'a message of JSON-RPC 2.0, or an array of them: {"jsonrpc": "2.0", "id": 1, "method": "tools/list", "params": {}}';
+
+type Message = Record<string, unknown>;
+
+const MESSAGE = recordOf(anything);
+const BATCH = listOf(MESSAGE, LIMITS.mcp_batch_messages);
+const BODY: BodyShape<Message | Message[]> = (value, path, flaws) =>
+  (Array.isArray(value) ? BATCH : MESSAGE)(value, path, flaws);
 
 export const mcp = defineEndpoint({
   method: "POST",
@@ -23,7 +31,7 @@ export const mcp = defineEndpoint({
   query: {},
   takes: "nothing",
   requestBody: {
-    description: `A message of JSON-RPC 2.0, at most ${LIMITS.mcp_body_bytes} bytes.`,
+    description: `A message of JSON-RPC 2.0 or a batch of up to ${LIMITS.mcp_batch_messages}, at most ${LIMITS.mcp_body_bytes} bytes.`,
     content: { "application/json": { example: null, is: "a message of JSON-RPC 2.0" } },
   },
   isForOwnPages: true,
@@ -32,7 +40,7 @@ export const mcp = defineEndpoint({
   },
   responses: {
     200: {
-      description: "The answer, as JSON or as one event of a stream",
+      description: "The answer, as JSON or as a stream with an event for each request",
       content: plain("application/json", "text/event-stream"),
     },
     202: { description: "The notification was accepted", content: {} },
@@ -41,14 +49,16 @@ export const mcp = defineEndpoint({
     requireOwnOrigin(c.req.header("Origin"), c.req.url);
     const origin = originOf(c.req.url);
     const { text } = await readText(c.req.raw, LIMITS.mcp_body_bytes, pace);
-    const message = withExactIntegers(parseJson(text, recordOf(anything), EXPECTED), text);
+    const messages = withExactIntegers(parseJson(text, BODY, EXPECTED), text);
+    // Each message counts for the rate limit. The first was counted with the request.
+    if (Array.isArray(messages)) for (const _ of messages.slice(1)) await admit(c);
     // The requests that follow from the message have places of their own.
     pace.end();
     const labs = [...registry, ...(await servedLabs(c))].map(({ id }) => id);
     const api = apiOf(registry);
     // Only agents need this code.
     const { answerMcp } = await import("../mcp/server.ts");
-    return answerMcp(c.req.raw, message, labs, async ({ path, type, body }) => {
+    return answerMcp(c.req.raw, messages, labs, async ({ path, type, body }) => {
       const method = body === undefined ? "GET" : "POST";
       const headers = type === undefined ? {} : { "Content-Type": type };
       const { signal } = c.req.raw;
@@ -60,22 +70,26 @@ export const mcp = defineEndpoint({
   },
 });
 
-type Message = Record<string, unknown>;
-
 /** JSON.parse with what the types of ES2024 lack: the text of a number, before it is rounded. */
 const parse = JSON.parse as (
   text: string,
   reviver: (name: string, value: unknown, context: { readonly source: string }) => unknown,
-) => Message;
+) => unknown;
 
 /**
- * Gives a message the exact integers of its text: JSON.parse rounds those above 2^53. In the arguments of a tool they become texts,
+ * Gives messages the exact integers of their text: JSON.parse rounds those above 2^53. In the arguments of a tool they become texts,
  * which stand for numbers of any size.
  */
-function withExactIntegers(message: Message, text: string): Message {
-  const { params } = parse(text, (_, value, { source }) =>
+function withExactIntegers(body: Message | Message[], text: string): Message | Message[] {
+  const exact = parse(text, (_, value, { source }) =>
     Number.isInteger(value) && !Number.isSafeInteger(value) ? source : value,
   );
+  return Array.isArray(body)
+    ? body.map((message, at) => withArgumentsOf((exact as Message[])[at] as Message, message))
+    : withArgumentsOf(exact as Message, body);
+}
+
+function withArgumentsOf({ params }: Message, message: Message): Message {
   const given = message["params"];
   if (!isObject(params) || !isObject(given) || !Object.hasOwn(params, "arguments")) return message;
   return { ...message, params: { ...given, arguments: params["arguments"] } };

@@ -13,12 +13,15 @@ import { ENGINE_VERSION } from "../../src/version.ts";
 
 const LABS = ["zab", "kv"];
 const TOOLS = toolsOf(LABS);
-const ours = (request: Request, message: Arguments) =>
+const ours = (request: Request, message: Arguments | Arguments[]) =>
   answerMcp(request, message, LABS, async ({ path }) => new Response(path));
 
 const sdk = createMcpHandler(
   () => {
-    const server = new McpServer({ name: "assay", title: "Assay", version: ENGINE_VERSION });
+    const server = new McpServer(
+      { name: "assay", title: "Assay", version: ENGINE_VERSION },
+      { capabilities: { tools: { listChanged: false } } },
+    );
     for (const { name, title, description, input, ask } of TOOLS) {
       const inputSchema = fromJsonSchema<Arguments>(input as never);
       const annotations = { readOnlyHint: true, idempotentHint: true, openWorldHint: false };
@@ -134,6 +137,35 @@ test.each<[object, HeaderList]>([
   [{ method: "ping" }, { Accept: "application/json" }],
   [{ method: "ping" }, { Accept: null }],
 ])("the odd message %j with %j gets the SDK's answer", compare);
+
+const PING = { jsonrpc: "2.0", id: 1, method: "ping" };
+const NOTIFICATION = { jsonrpc: "2.0", method: "notifications/initialized" };
+
+test.each<[string, Arguments[], string]>([
+  ["one request", [PING], "2025-03-26"],
+  ["requests and a notification", [PING, NOTIFICATION, { ...PING, id: "b" }], "2025-03-26"],
+  ["an unknown method", [{ ...PING, id: 2, method: "none" }, PING], "2025-03-26"],
+  ["only notifications", [NOTIFICATION, NOTIFICATION], "2025-03-26"],
+  ["no message", [], "2025-03-26"],
+  ["an invalid message", [PING, { id: 2 }], "2025-03-26"],
+  ["a modern message", [{ ...PING, params: { _meta: metaOf(MODERN) } }], MODERN],
+])("a batch with %s gets the SDK's answers", async (_, batch, revision) => {
+  const headers = {
+    "Content-Type": "application/json",
+    Accept: "application/json, text/event-stream",
+    "MCP-Protocol-Version": revision,
+  };
+  const request = () => new Request("http://oracle.test/mcp", { method: "POST", headers });
+  const gistsOf = async (response: Response) => {
+    const events = (await response.text()).trim().split("\n\n");
+    return Promise.all(events.map((event) => gistOf(new Response(event || null, response))));
+  };
+  const expected = await gistsOf(await sdk.fetch(request(), { parsedBody: batch }));
+  // The SDK answers in any order.
+  const answers = await gistsOf(await ours(request(), batch));
+  expect(answers).toHaveLength(expected.length);
+  expect(answers).toEqual(expect.arrayContaining(expected));
+});
 
 test.each([
   [LEGACY[0], {}],

@@ -173,6 +173,21 @@ test.each(["18446744073709551615", "9007199254740993", "9007199254740992"])(
   },
 );
 
+test("a batch is answered in order, and its numbers stay exact", async () => {
+  const seeds = ["9007199254740993", "7"];
+  const calls = seeds.map((seed, id) => {
+    const given = `{"lab": "zab", "parameters": {"seed": ${seed}, "nodes": 3, "rounds": 90, "proposals": 5}}`;
+    return rpc("tools/call", { name: "expected", arguments: 0 }, id).replace("0}", `${given}}`);
+  });
+  const events = await (await post("/mcp", `[${calls}]`, JSON_RPC)).text();
+  const answers = [...events.matchAll(/^data: (.*)$/gm)].map(([, data = ""]) => JSON.parse(data));
+  expect(answers.map(({ id }) => id)).toEqual([0, 1]);
+  for (const [id, seed] of seeds.entries()) {
+    const single = await call(`/v1/labs/zab/expected?seed=${seed}&nodes=3&rounds=90&proposals=5`);
+    expect(answers[id].result.content[0].text).toBe(await single.text());
+  }
+});
+
 describe("an invalid MCP request", () => {
   const refusal = async (body: string, headers: Record<string, string> = JSON_RPC) => {
     const response = await post("/mcp", body, headers);
@@ -181,7 +196,13 @@ describe("an invalid MCP request", () => {
 
   test.each([
     ["text that isn't JSON", "{", 400, "invalid-body"],
-    ["an array of messages", `[${rpc("tools/list")},${rpc("tools/list")}]`, 400, "invalid-body"],
+    [
+      "a batch over the limit",
+      `[${Array(LIMITS.mcp_batch_messages + 1).fill(rpc("ping"))}]`,
+      400,
+      "invalid-body",
+    ],
+    ["a batch in a batch", `[[${rpc("ping")}]]`, 400, "invalid-body"],
     ["a duplicate member", '{"jsonrpc":"2.0","method":"ping","id":1,"id":2}', 400, "invalid-body"],
     ["endless levels", "[".repeat(100_000), 400, "invalid-body"],
     ["a body over the limit", `"${"x".repeat(LIMITS.mcp_body_bytes)}"`, 413, "body-too-large"],
