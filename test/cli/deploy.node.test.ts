@@ -9,6 +9,7 @@ const ENVIRONMENTS = ["", "paid", "local"] as const;
 
 interface Config {
   readonly name: string;
+  readonly cache?: { readonly enabled: boolean };
   readonly vars: Readonly<Record<string, unknown>>;
   readonly ratelimits: readonly {
     readonly namespace_id: string;
@@ -27,6 +28,10 @@ test.each(ENVIRONMENTS)(
     expect(periods).toEqual([RATE_PERIOD_SECONDS]);
   },
 );
+
+test.each(ENVIRONMENTS)("the cache, which would bill static files, is off: env %j", (env) => {
+  expect(read(env).cache).toMatchObject({ enabled: false });
+});
 
 test("only the free plan has less than the full diagnosis budget", () => {
   const [free, ...full] = ENVIRONMENTS.map((env) => read(env).vars["DIAGNOSIS_WORK"]);
