@@ -25,7 +25,7 @@ inputs:
     default: ""
   # A release sets its own version and hash as defaults. Other commits have none.
   package:
-    description: "Where npm gets Assay: an exact version (assay@1.2.3), or the URL or path of a tarball. Empty for this action's own checkout, which it builds first."
+    description: "Where npm gets Assay: an exact version with its owner's scope (@OWNER/assay@1.2.3), or the URL or path of a tarball. Empty for this action's own checkout, which it builds first."
     default: ""
   integrity:
     description: "The hash that the package's tarball must have, as npm prints it: sha512-… Empty for any."

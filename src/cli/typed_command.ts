@@ -4,7 +4,7 @@ import { shellWord } from "../report/words/shell_word.ts";
 
 /**
  * How assay was called, for commands that readers can paste: `bin/assay` in a checkout (it says so in ASSAY_COMMAND), `npx
- * assay`, or `assay` if it is in the PATH. A package installed elsewhere, mostly for one run, is called by its file or URL.
+ * assay`, or `assay` if it is in the PATH. A package installed elsewhere, mostly for one run, is called by its source.
  */
 export function typedCommand(
   { ASSAY_COMMAND, npm_command, PATH = "" }: Readonly<Record<string, string | undefined>>,
@@ -19,16 +19,24 @@ export function typedCommand(
   return npm_command === undefined ? shellWord(path) : "npx assay";
 }
 
-/** The file or URL that npm installed the package from; null if it is unknown or came from a registry. */
+/**
+ * What npm installed the package from: a file, a URL, or a name with a scope. Returns null if it is unknown or the bare name, which
+ * isn't ours on npm.
+ */
 function sourceOf(file: string): string | null {
   const folder = resolve(dirname(file), "../..");
-  let source: unknown;
+  let dependencies: Readonly<Record<string, unknown>>;
   try {
-    source = JSON.parse(readFileSync(join(folder, "package.json"), "utf8")).dependencies?.assay;
+    dependencies =
+      JSON.parse(readFileSync(join(folder, "package.json"), "utf8")).dependencies ?? {};
   } catch {
     return null;
   }
-  if (typeof source !== "string" || !source.includes(":")) return null;
+  const name = Object.keys(dependencies).find((one) => /^(@[^/]+\/)?assay$/.test(one)) ?? "assay";
+  const source = dependencies[name];
+  if (typeof source !== "string") return null;
+  if (!source.includes(":")) return name === "assay" ? null : `${name}@${source}`;
+  if (source.startsWith("npm:")) return source.slice("npm:".length);
   if (!source.startsWith("file:")) return source;
   const path = relative(process.cwd(), resolve(folder, source.slice("file:".length)));
   // npm would take `ci/assay.tgz` for a repository on GitHub, so the path needs `./`.

@@ -25,8 +25,8 @@ test.each([
 test("the printed command names a package that npm installed for one run", () => {
   const folder = temporaryFolder();
   const file = join(folder, "node_modules/.bin/assay");
-  const typed = (source: string, env = {}) => {
-    write(folder, "package.json", JSON.stringify({ dependencies: { assay: source } }));
+  const typed = (source: string, env = {}, name = "assay") => {
+    write(folder, "package.json", JSON.stringify({ dependencies: { [name]: source } }));
     return typedCommand(env, file);
   };
   const tarball = `file:${relative(folder, join(process.cwd(), "ci/assay.tgz"))}`;
@@ -36,6 +36,9 @@ test("the printed command names a package that npm installed for one run", () =>
   const url = "https://example.org/assay.tgz";
   expect(typed(url, npx)).toBe(`npx --package ${url} assay`);
   expect(typed("^1.0.0", npx)).toBe("npx assay");
+  const scoped = "npx --package @owner/assay@1.0.0 assay";
+  expect(typed("1.0.0", npx, "@owner/assay")).toBe(scoped);
+  expect(typed("npm:@owner/assay@1.0.0", npx)).toBe(scoped);
 });
 
 test("reports print commands that begin with it", async () => {
