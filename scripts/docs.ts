@@ -1,6 +1,6 @@
 /**
  * `npm run docs` writes the generated documents and parts of documents again. It starts an oracle and runs all examples in the
- * documents to get their output.
+ * documents to get their output. `npm run docs -- docs/api.md` runs only the examples of the named pages.
  */
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -9,6 +9,13 @@ import { ROOT, startOracle } from "../src/cli/oracles/local_oracle.ts";
 import { documentPaths, withExamples } from "./exam/examples.ts";
 import { wholeDocuments, withGenerated } from "./support/generated.ts";
 import { LIBRARY_PAGE, withPrinted } from "./support/library_example.ts";
+
+const named = process.argv.slice(2);
+const unknown = named.find((path) => !documentPaths().includes(path));
+if (unknown !== undefined) {
+  console.error(`there is no page ${unknown}; expected some of ${documentPaths().join(", ")}`);
+  process.exit(2);
+}
 
 // On its first run, bin/assay prints what it installs. That must not appear in an example.
 execFileSync(join(ROOT, "bin/assay"), ["--help"], { stdio: "ignore" });
@@ -21,7 +28,7 @@ writeFileSync(library, withPrinted(readFileSync(library, "utf8")));
 
 const oracle = await startOracle();
 try {
-  for (const path of documentPaths()) {
+  for (const path of named.length > 0 ? named : documentPaths()) {
     if (path in whole) continue;
     const file = join(ROOT, path);
     const document = readFileSync(file, "utf8");

@@ -61,6 +61,6 @@ const changes = sum((run) => run.judged.changes);
 const failed = sum((run) => run.judged.failed);
 const passed = sum((run) => run.done) - failed;
 console.log(`judge: ${changes} changes, ${falsities} false statements`);
-// `npm run deep` adds these pairs to its totals, and takes their absence for a failure.
+// deep.sh and nightly.sh add these pairs to their totals, and take their absence for a failure.
 console.log(`judge: ${passed} passed, ${failed} failed`);
 process.exitCode = falsities === 0 ? 0 : 1;

@@ -1,6 +1,7 @@
+# The three stages of .ci/run, side by side. release.yml calls this workflow too.
 name: CI
 
-on: [push, pull_request]
+on: [push, pull_request, workflow_call]
 
 permissions:
   contents: read
@@ -33,3 +34,20 @@ jobs:
       # The runner already has rustup, a C++ compiler and CMake.
       - run: rustup toolchain install stable --profile minimal && rustup default stable
       - run: bash scripts/cross_test.sh
+
+  deep:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
+        with:
+          node-version: 24
+          cache: npm
+      - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
+        with:
+          go-version: stable
+          cache: false
+      # The runner already has rustup, a C++ compiler, CMake and Chrome.
+      - run: rustup toolchain install stable --profile minimal --component clippy,rustfmt && rustup default stable
+      - run: bash scripts/deep.sh

@@ -1,16 +1,17 @@
-# Runs the slow tests every night.
+# Runs the checks that take hours, every night and before a release.
 name: Nightly
 
 on:
   schedule:
     - cron: "17 3 * * *"
   workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read
 
 jobs:
-  deep:
+  nightly:
     runs-on: ubuntu-latest
     timeout-minutes: 350
     steps:
@@ -23,6 +24,6 @@ jobs:
         with:
           go-version: stable
           cache: false
-      # The runner already has rustup, a C++ compiler, CMake and Chrome.
-      - run: rustup toolchain install stable --profile minimal --component clippy,rustfmt && rustup default stable
-      - run: npm run deep
+      # The runner already has rustup, a C++ compiler and CMake.
+      - run: rustup toolchain install stable --profile minimal && rustup default stable
+      - run: npm run nightly

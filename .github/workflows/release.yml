@@ -1,15 +1,18 @@
-# Publishes the package when a version is tagged, with the provenance of this run. npm's trusted publishing needs no token.
+# Publishes the package when a version is tagged and all checks have passed, with the provenance of this run. npm's trusted
+# publishing needs no token.
+#
+# The bare name `assay` on npm is not ours, so never tell anybody to install it. The package is published as @OWNER/assay, where
+# OWNER is the owner of this repository in lower case. That must also be your user or organization on npm.
 #
 # npm trusts a workflow only for a package that exists, so publish a prerelease yourself before you push the first tag. You need
 # npm 11.15 or later, and an account with two-factor authentication:
 #
 #   npm login
 #   npm version --no-git-tag-version X.Y.Z-0
+#   npm pkg set name=@OWNER/assay
 #   npm publish --tag next --provenance=false # only a CI job can prove where a package comes from
-#   npm trust github assay --file release.yml --repository OWNER/assay --allow-publish
+#   npm trust github @OWNER/assay --file release.yml --repository OWNER/assay --allow-publish
 #   git restore package.json package-lock.json
-#
-# Until then nobody owns the name `assay` on npm, so never tell anybody to install it from there.
 name: Release
 
 on:
@@ -18,10 +21,19 @@ on:
 
 permissions:
   contents: read
-  id-token: write
 
 jobs:
+  ci:
+    uses: ./.github/workflows/ci.yml
+
+  nightly:
+    uses: ./.github/workflows/nightly.yml
+
   publish:
+    needs: [ci, nightly]
+    permissions:
+      contents: read
+      id-token: write
     runs-on: ubuntu-latest
     timeout-minutes: 20
     steps:
@@ -31,9 +43,9 @@ jobs:
           node-version: 24
           registry-url: https://registry.npmjs.org
       - run: npm ci
-      - run: node scripts/pack_try.ts
       # The tag must match the package's version. Provenance requires the URL of this repository.
       - run: |
           test "$GITHUB_REF_NAME" = "v$(npm pkg get version | tr -d '"')"
+          npm pkg set "name=@${GITHUB_REPOSITORY_OWNER,,}/assay"
           npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
           npm publish

@@ -38,7 +38,7 @@ tests() {
   passed=$((passed + tests_passed))
   failed=$((failed + tests_failed))
   echo "    $((SECONDS - start)) s: $tests_passed passed, $tests_failed failed"
-  if [ "$kind" = quick ]; then echo "    $left slow tests did not run; npm run deep runs them"; fi
+  if [ "$kind" = quick ]; then echo "    $left slow tests did not run here; npm run deep and .ci/run run them"; fi
 }
 
 # counted NAME COMMAND...: runs a command that prints its own totals, `NAME: N passed, N failed`, and adds them.

@@ -84,10 +84,10 @@ describe("action.yml", () => {
 /** What a release writes into action.yml: its own version and the hash of its tarball, or neither. */
 test("the action installs the package of its own version by its hash, or runs the checkout", () => {
   const { package: spec, integrity } = action.inputs;
-  const { name, version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
+  const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
   if (spec?.default === "") expect(integrity?.default).toBe("");
   else {
-    expect(spec?.default).toBe(`${name}@${version}`);
+    expect(spec?.default?.replace(/^@[a-z0-9-]+/, "@OWNER")).toBe(`@OWNER/assay@${version}`);
     expect(integrity?.default).toMatch(/^sha512-[A-Za-z0-9+/]{86}==$/);
   }
 });
@@ -95,20 +95,25 @@ test("the action installs the package of its own version by its hash, or runs th
 test("the release workflow runs only for a tag of its version, can't write here, and runs no expression", () => {
   const workflow = load(readFileSync(join(ROOT, ".github/workflows/release.yml"), "utf8"));
   expect(workflow.on).toEqual({ push: { tags: ["v*"] } });
-  expect(workflow.permissions).toEqual({ contents: "read", "id-token": "write" });
+  expect(workflow.permissions).toEqual({ contents: "read" });
+  expect(workflow.jobs.publish.permissions).toEqual({ contents: "read", "id-token": "write" });
   const steps: Step[] = workflow.jobs.publish.steps;
   const lines = steps.map(({ run: line = "" }) => line);
   for (const line of lines) expect(line).not.toContain("${{");
-  expect(lines.at(-1)).toMatch(/^test .*\nnpm pkg set .*\nnpm publish\n$/);
+  expect(lines.at(-1)).toMatch(
+    /^test .*\nnpm pkg set "name=@.*\/assay"\nnpm pkg set .*\nnpm publish\n$/,
+  );
   // npm lets only the registered workflow publish.
   const source = readFileSync(join(ROOT, ".github/workflows/release.yml"), "utf8");
-  expect(source).toMatch(/^# +npm trust github assay --file release\.yml .*--allow-publish$/m);
+  expect(source).toMatch(
+    /^# +npm trust github @OWNER\/assay --file release\.yml .*--allow-publish$/m,
+  );
 });
 
 test("the workflow for changes may only read, and runs no expression", () => {
   const workflow = load(readFileSync(join(ROOT, ".github/workflows/ci.yml"), "utf8"));
   expect(workflow).toMatchObject({
-    on: ["push", "pull_request"],
+    on: ["push", "pull_request", "workflow_call"],
     permissions: { contents: "read" },
   });
   const jobs = Object.values<{ steps: Step[] }>(workflow.jobs);
@@ -117,11 +122,18 @@ test("the workflow for changes may only read, and runs no expression", () => {
   }
 });
 
-test("the workflows of this repository run all tests, the slow ones at night", () => {
+test("the workflows run every stage of .ci/run, and a release waits for them and the nightly checks", () => {
   const text = (name: string) => readFileSync(join(ROOT, ".github/workflows", name), "utf8");
-  expect(text("ci.yml")).toContain("run: bash scripts/verify.sh");
-  expect(text("ci.yml")).toContain("run: bash scripts/cross_test.sh");
-  expect(text("nightly.yml")).toContain("run: npm run deep");
+  const stages = readFileSync(join(ROOT, ".ci/run"), "utf8").match(/(?<=^run )\w+$/gm) ?? [];
+  expect(stages).toEqual(["verify", "cross_test", "deep"]);
+  for (const stage of stages) expect(text("ci.yml")).toContain(`run: bash scripts/${stage}.sh`);
+  expect(text("nightly.yml")).toContain("run: npm run nightly");
+  const { jobs } = load(text("release.yml"));
+  expect(jobs.publish.needs.map((job: string) => jobs[job].uses)).toEqual([
+    "./.github/workflows/ci.yml",
+    "./.github/workflows/nightly.yml",
+  ]);
+  expect(load(text("nightly.yml")).on).toHaveProperty("workflow_call");
 });
 
 describe.concurrent("scripts/action.sh", () => {
@@ -308,6 +320,12 @@ describe.concurrent("scripts/action.sh", () => {
       }
     },
   );
+
+  test.each(["assay", "assay@1.2.3"])("refuses %s, which isn't ours on npm", async (name) => {
+    const { code, stderr } = await act({ program: RIGHT, package: name });
+    expect(code).toBe(2);
+    expect(stderr).toContain("the package assay on npm is not this project");
+  });
 
   test("does not run a hostile value of package", async () => {
     const { code, root } = await act({ program: RIGHT, package: HOSTILE });

@@ -7,6 +7,7 @@ import { hex } from "../../src/dump/value.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import type { Expected } from "../../src/oracle/expected.ts";
 import { dumpWith, readings } from "../support/bugs.ts";
+import { DEEP_SEED } from "../support/deep.ts";
 import {
   crlf,
   expectedOf,
@@ -49,7 +50,7 @@ test("the findings for a damaged dump really reproduce it", { tags: "deep" }, as
         }
       },
     ),
-    { numRuns: 2000, seed: Date.now() },
+    { numRuns: 2000, seed: DEEP_SEED },
   );
   // Truncated dumps and appended newlines are always recognised.
   expect(proofs).toBeGreaterThan(20);

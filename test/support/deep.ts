@@ -14,7 +14,10 @@ export interface Samples {
   readonly seed: number;
 }
 
-/** A property that needs many samples. Usually a tenth is tested, always the same ones; `npm run deep` tests all, with new ones. */
+/** Fixed, so that a commit always gets the same verdict. */
+export const DEEP_SEED = Number(globalThis.process?.env["TEST_SEED"] ?? 2);
+
+/** A property that needs many samples. The quick tests try a tenth; `npm run deep` tries all, with another seed. */
 export function sampled(
   name: string,
   numRuns: number,
@@ -22,6 +25,6 @@ export function sampled(
 ): void {
   test(name, () => check({ numRuns: Math.ceil(numRuns / 10), seed: 1 }));
   test(`${name} (${numRuns} new samples)`, { tags: "deep" }, () =>
-    check({ numRuns, seed: Date.now() }),
+    check({ numRuns, seed: DEEP_SEED }),
   );
 }

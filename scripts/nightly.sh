@@ -1,0 +1,12 @@
+#!/usr/bin/env bash
+# `npm run nightly`: the checks that take hours, for a nightly job and before a release. Has the same needs as cross_test.sh. Ends
+# with `=== OK ===`.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+. scripts/setup.sh
+. scripts/support/steps.sh
+
+counted judge node scripts/judge.ts 1000000 --seed "$(date +%s)"
+step "planted bugs: nothing else is called proven" node scripts/planted.ts
+finish nightly
+echo "=== OK ==="

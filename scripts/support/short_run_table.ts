@@ -1,0 +1,37 @@
+/** A script of CONTRIBUTING.md with so little work that it ends within seconds. */
+export interface ShortRun {
+  /** For a shell. It begins with the command as CONTRIBUTING.md names it. */
+  readonly command: string;
+  /** What it prints only if it did some work, so that a filter that matches nothing can't pass. */
+  readonly prints?: RegExp;
+  /** It may change tracked files, so it runs in a copy of the checkout. */
+  readonly isWriting?: true;
+  /** It never ends by itself, so it is stopped once it has printed. */
+  readonly isServer?: true;
+}
+
+export const SHORT_RUNS: readonly ShortRun[] = [
+  { command: "npm run bench -- --short", prints: /CPU of a request|CPU per endpoint/ },
+  { command: "node scripts/worst.ts 'kv trace, as many steps'", prints: / 200 / },
+  { command: "npm run fuzz -- 30", prints: /30 bodies/ },
+  { command: "node scripts/pack_try.ts", prints: /to the first verdict/ },
+  { command: "npm run planted -- kv/go/commit-index-big-endian", prints: /1 of 1: kv/ },
+  { command: "node scripts/several.ts 1 kv", prints: /^\| kv \|/m },
+  { command: "npm run check", prints: /check: 2 passed/ },
+  { command: "npm test -- --project core test/kernel/splitmix64.test.ts", prints: /\d+ passed/ },
+  {
+    command: "npx wrangler dev --env local --port 0 --inspector-port 0",
+    prints: /Ready on/,
+    isServer: true,
+  },
+  { command: "npm run docs -- docs/api.md", isWriting: true },
+  { command: "node scripts/screenshots.ts docs/images verify", isWriting: true },
+  { command: "npm run golden", prints: /: mismatch/, isWriting: true },
+  { command: "npm run format", prints: /Checked [1-9]/, isWriting: true },
+  // These change data/, after which the others would build everything again.
+  { command: "npm run suites -- keep src/labs/kv", isWriting: true },
+  { command: "node scripts/mutants.ts update kv", prints: /changes are new/, isWriting: true },
+  { command: "node scripts/mutants.ts classify kv 1 1", prints: /^kv: \d+/m, isWriting: true },
+  // Last: after a change of the lock file, other scripts would install the packages again.
+  { command: "npm run lock", isWriting: true },
+];

@@ -1,0 +1,22 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { SHORT_RUNS } from "../scripts/support/short_run_table.ts";
+
+/** The stages of CI, and what they run themselves. */
+const RUN_WHOLE = [
+  "bash .ci/run",
+  "bash scripts/verify.sh",
+  "bash scripts/cross_test.sh",
+  "npm run deep",
+  "npm run nightly",
+  "node scripts/judge.ts",
+];
+
+test("CI runs every script that CONTRIBUTING.md names", () => {
+  const page = readFileSync("CONTRIBUTING.md", "utf8");
+  const named = page.match(/(?<=`)(npm (run |test)|npx |node |bash )[^`]*(?=`)/g) ?? [];
+  expect(named).toContain("npm run bench");
+  const commands = [...RUN_WHOLE, ...SHORT_RUNS.map(({ command }) => command)];
+  const isRun = (name: string) => commands.some((command) => `${command} `.startsWith(`${name} `));
+  expect(named.filter((name) => !isRun(name.replace(" LAB", "")))).toEqual([]);
+});
