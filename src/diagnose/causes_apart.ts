@@ -7,8 +7,7 @@ import { LIMITS } from "../limits.ts";
 import { isEnded } from "../mutants/run.ts";
 import { simulate } from "../oracle/expected.ts";
 import type { Pace } from "../oracle/pace.ts";
-import { type ChangedScenario, changedScenarios } from "./changed_scenario.ts";
-import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
+import type { Hypothesis } from "./hypotheses.ts";
 
 /** A possible bug, with the names of the wrong runs that it may lead to (changed_scenario.ts). */
 export interface Cause {
@@ -16,46 +15,15 @@ export interface Cause {
   readonly names: readonly string[];
 }
 
-/** The variants of a cause that give the dump. A known bug may have several variants. */
-export async function runsGiving(
-  scenario: Scenario,
-  { names }: Cause,
-  sha256: string,
-): Promise<readonly ChangedScenario[]> {
-  const found: ChangedScenario[] = [];
-  for (const name of names) {
-    for (const one of await changedScenarios(scenario, name)) {
-      const dump = finalDump(one.scenario);
-      if (dump !== null && (await sha256Hex(dump)) === sha256) found.push(one);
-    }
-  }
-  return found;
-}
-
 /** A cause as the variants that a program with it may have. A cause outside the program has none, and changes no other dump. */
 export type Rival = readonly Hypothesis[];
-
-/** The rivals that causes stand for: one for each known bug, and one for each change. */
-export async function rivalsOf(lab: Lab, causes: readonly Cause[]): Promise<Rival[]> {
-  const { bugs, changes } = await hypothesesOf(lab);
-  const byName = new Map<string, Hypothesis>();
-  for (const one of changes) {
-    for (const { id } of one.members?.each ?? [one]) byName.set(id, one);
-  }
-  for (const one of bugs) {
-    if ("reading" in one.part)
-      byName.set(`${one.part.reading.bug}:${one.part.reading.variant}`, one);
-  }
-  const found = causes.flatMap(({ names }) => names.flatMap((name) => byName.get(name) ?? []));
-  return [...Map.groupBy(found, (one) => one.bugs[0] ?? one).values()];
-}
 
 /** The share of a diagnosis's work that may go into steps of runs whose dumps no table has. */
 const SHARE = 1 / 100;
 
 /**
  * The id of the listed scenario whose dump tells the most causes apart, known bugs before all others; null if none tells any apart.
- * The page and the reports ask this. `all` has the likeliest first, and `seen` the scenarios that were run.
+ * `all` has the likeliest first, and `seen` the scenarios that were run.
  */
 export async function bestScenario(
   lab: Lab,

@@ -30,17 +30,6 @@ export function unseenBy({ lab, listed, after }: Scenario): Unseen | null {
   };
 }
 
-/** The scenario that detects most of the known bugs that the `passed` scenarios don't; null if none is left. */
-export function strongestScenario(
-  { lab }: Pick<Scenario, "lab">,
-  passed: readonly string[] = [],
-): Unseen["next"] {
-  const isOpen = (bug: string) =>
-    !lab.suites.some((suite) => failingOf(suite, bug).always.some((id) => passed.includes(id)));
-  const observable = lab.bugs.filter(({ is_observable }) => is_observable).map(({ id }) => id);
-  return bestOf(lab.suites, observable.filter(isOpen));
-}
-
 function changesBy({ mutation }: Suite, id: string): Unseen["changes"] {
   const shown = mutation?.by_scenario[id];
   return mutation === null || shown === undefined

@@ -4,14 +4,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
 import { digestsOf } from "../../src/digests/digests.ts";
 import { wholeRun } from "../../src/digests/listing_comparator.ts";
-import { listedEvents } from "../../src/events/events_of_run.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { raft } from "../../src/labs/raft/index.ts";
-import { zab } from "../../src/labs/zab/index.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { violations } from "./axe.ts";
@@ -34,6 +31,12 @@ async function savedBy(page: Page, name: string): Promise<string> {
   return content;
 }
 
+/** Names the scenario in the list below a guess. */
+async function confirm(page: Page, id: string): Promise<void> {
+  await page.getByLabel("You ran").selectOption(id);
+  await page.getByRole("button", { name: "Confirm" }).click();
+}
+
 /** The copied text, and the text of the saved report. */
 async function sharedBy(page: Page): Promise<string[]> {
   const text = await copiedBy(page.getByRole("button", { name: "Copy as text" }));
@@ -52,12 +55,12 @@ test("a guessed scenario stays a guess in a link and on other tabs, until somebo
 }, async () => {
   const page = await open();
   await dropFile(page, "dump.bin", dumpOf("K02", "commit-any-term"));
-  await page.getByText("Did you run scenario K02?").waitFor();
+  await page.getByText("Scenario K02 is a guess").waitFor();
   await page
     .locator(".meaning")
     .getByText(/raftctl --seed \d+ --nodes 5/)
     .waitFor();
-  await page.getByRole("button", { name: "No", exact: true }).click();
+  await confirm(page, "other flags…");
   await page.locator(".pasted textarea:focus").waitFor();
   const linkOf = async (of: Page) =>
     new URL(await copiedBy(of.getByRole("button", { name: "Copy link" }))).hash;
@@ -67,9 +70,9 @@ test("a guessed scenario stays a guess in a link and on other tabs, until somebo
   await other.getByRole("heading", { name: "Suites", exact: true }).waitFor();
   await other.getByRole("link", { name: "Verify", exact: true }).first().click();
   await other.getByRole("heading", { name: "if this is scenario K02" }).waitFor();
-  await other.getByRole("button", { name: "Yes, I ran K02" }).click();
+  await confirm(other, "K02");
   await other.getByText("Checked as Raft, scenario K02").waitFor();
-  expect(await other.locator(".result").textContent()).not.toMatch(/Did you run|if this is/);
+  expect(await other.locator(".result").textContent()).not.toMatch(/is a guess|if this is/);
   expect(await linkOf(other)).not.toContain("guess");
 });
 
@@ -78,17 +81,15 @@ test("a dump that fits two scenarios offers both, and no candidate cause is a fa
 }, async () => {
   const page = await open();
   await dropFile(page, "dump.bin", dumpOf("K02", "vote-by-length"));
-  await page.getByText("Did you run scenario K02?").waitFor();
+  await page.getByText("Scenario K02 is a guess").waitFor();
   await page.getByText("a candidate with many stale entries can win").waitFor();
   await page.getByText("Only with the bug: Node 0 is elected in term 4").waitFor();
   expect(await page.locator("a.way").getAttribute("href")).toContain("tick=1275");
   const harm = await page.getByRole("link", { name: "The harm" }).getAttribute("href");
   expect(harm).toMatch(/scenario=T14.*tick=887/);
-  await page.getByText("Read the rule").click();
-  await page.getByText("What the names mean").click();
-  await page.getByText("f: the node that sent the message.").waitFor();
+  await page.getByText("Read the rule").first().click();
   await page.locator(".broken", { hasText: "compared lexicographically" }).waitFor();
-  expect(await page.locator(".read-rule").textContent()).not.toContain("`");
+  expect(await page.locator(".read-rule").first().textContent()).not.toContain("`");
   expect(await violations(page)).toEqual([]);
   for (const text of await sharedBy(page)) {
     expect(text).toContain("scenario K02 (guessed)");
@@ -98,91 +99,58 @@ test("a dump that fits two scenarios offers both, and no candidate cause is a fa
   expect(reportSchema.parse(JSON.parse(await savedBy(page, "Report (JSON)"))).guess).toEqual({
     others: ["T17"],
   });
-  await page.getByRole("button", { name: "No, I ran T17" }).click();
+  expect(await page.locator("[label=Closest] option").allTextContents()).toEqual([
+    expect.stringMatching(/^K02/),
+    expect.stringMatching(/^T17/),
+  ]);
+  await confirm(page, "T17");
   await page.getByText("With the first cause, the run has the right events").waitFor();
   for (const text of await sharedBy(page)) expect(text).not.toContain("guess");
 });
 
-test("the page, its text and its report agree, and the next dump narrows the causes down", {
+test("the page, its text and its report agree", {
   tags: "deep",
 }, async () => {
   const page = await open("#verify?lab=raft&scenario=K02");
   await dropFile(page, "dump.bin", dumpOf("K02", "commit-any-term"));
   await page.locator("a.way").waitFor();
-  const parts = ".finding h3 b, #replay, .does p, .chain dd, .next-step p:not(.all-scenarios)";
+  const parts = ".finding h3 b, #replay, .does p, .chain dd, .next-step p";
   const said = await page.locator(".result").locator(parts).allTextContents();
   expect(said).toContain("How the first cause would give your dump");
-  // Without unfolding anything: one cause, its way to the wrong value, one step, and the first fields that differ.
-  expect(await page.locator(".finding > [open] h3").allTextContents()).toEqual([
+  // Without unfolding anything: one cause, its way to the wrong value, one step, and the bytes.
+  expect(await page.locator(".finding h3:visible").allTextContents()).toEqual([
     "likely Entries of earlier terms wrongly commit by counting",
   ]);
-  expect(await page.locator(".finding h3:visible").count()).toBe(5);
+  expect(await page.locator(".other-causes .finding").count()).toBe(4);
   expect(await page.locator(".replay .moment").textContent()).toMatch(/^Tick 1462, in both runs/);
   expect(await page.locator(".chain dt:visible").last().textContent()).toBe("The harm");
-  await page.getByRole("row", { name: "First 4 of 20 differing fields Expected Yours" }).waitFor();
-  await page.getByRole("row", { name: "nodes[0].commit_index 2 1" }).waitFor();
-  const before = await page.locator(".finding h3 b").allTextContents();
-  expect(await page.locator(".replay dfn").allTextContents()).toEqual(
-    expect.arrayContaining(["Term", "Quorum", "Committed"]),
-  );
+  await page.locator(".panes .actual .differs").first().waitFor();
+  await page.locator(".next-step").getByText("sh dumps.sh ./raftctl").waitFor();
   expect(said.join(" ")).toMatch(
     /Only in the right run: Node 2 appends a no-op.*stays 1 to the end/,
   );
   const shared = await sharedBy(page);
   for (const text of shared) {
-    expect(said.filter((one) => !text.includes(one.replace(/^(Next|Or): ?/, "")))).toEqual([]);
+    expect(said.filter((one) => !text.includes(one.replace(/^Next: ?/, "")))).toEqual([]);
     expect(text).not.toContain("changes");
   }
   // The last of its 20 differences.
   expect(shared[1]).toMatch(/8 more differences.*nodes\[4\]\.log\[1\]\.payload_len0missing/s);
   expect(shared[1]).toContain("the own entry N has term == current_term");
-
-  const [, id = ""] = /Run scenario (\w+)/.exec(said.join(" ")) ?? [];
-  await dropFile(page, "next.bin", dumpOf(id, "commit-any-term"));
-  const left = page.getByRole("region", { name: "The causes of your earlier dump" });
-  const narrowing = "Assay assumes that the same program wrote this dump and that of K02.";
-  await left.getByText(narrowing).waitFor();
-  expect(await page.locator(".finding h3").allTextContents()).toEqual([`found ${before[0]}.`]);
-  // The page has asked for this scenario.
-  expect(await page.getByText("Did you run scenario").count()).toBe(0);
-  expect(await violations(page)).toEqual([]);
-  for (const text of await sharedBy(page)) expect(text).toContain(narrowing);
-  await page.getByText("No other cause that was tried fits all your dumps.").waitFor();
-  expect(await page.locator("[aria-live]").first().textContent()).toContain(`Found: ${before[0]}`);
   await page.locator("a.way").click();
   await page.locator("#departure").waitFor();
   await page.goBack();
-  await left.getByText(narrowing).waitFor();
+  await page.locator("a.way").waitFor();
 });
 
-test("a right dump counts against an unsure cause, whether it comes before or after the wrong one", {
-  tags: ["deep"],
-}, async () => {
-  const [wrong, right] = [dumpOf("K02", "commit-any-term"), dumpWith(scenarioById(raft, "K03"))];
+test("an earlier dump doesn't change the causes of the next one", { tags: "deep" }, async () => {
   const page = await open();
-  const left = page.getByRole("region", { name: "The causes of your earlier dump" });
-  await dropFile(page, "right.bin", right);
-  await page.getByText("Another way").click();
-  await page.getByText("assay exam --lab raft --program ./raftctl --suite thorough").waitFor();
-  await dropFile(page, "wrong.bin", wrong);
-  await left.getByText(/the same program wrote this dump and that of K03/).waitFor();
-  await left.getByText(/only part of what you dropped/).click();
-  await left.getByText(/Entries of earlier terms/).waitFor();
-  expect(await page.locator(".next-step").textContent()).not.toContain("K03");
-  expect(await page.locator(".finding", { hasText: "Entries of earlier" }).count()).toBe(0);
-  await dropFile(page, "right.bin", right);
-  await left.getByText(/of your dump of scenario K02/).waitFor();
-});
-
-test("a right listing after a wrong dump has a next step", { tags: ["deep"] }, async () => {
-  const scenario = scenarioById(raft, "A");
-  const page = await open("#verify?lab=raft&scenario=A");
-  await dropFile(page, "dump.bin", dumpWith(scenario).with(16, 9));
+  // The bug would fail K03, but the program may have changed in between.
+  await dropFile(page, "right.bin", dumpWith(scenarioById(raft, "K03")));
+  await page.locator(".verdict.match").waitFor();
+  await dropFile(page, "wrong.bin", dumpOf("K02", "commit-any-term"));
   await page.locator(".why[aria-busy=false]").waitFor();
-  const events = [...listedEvents(scenario, wholeRun(scenario))].join("");
-  await dropFile(page, "events.txt", Buffer.from(events));
-  await page.getByText(/Your events are right/).waitFor();
-  expect(await page.locator(".next-step").textContent()).toContain("--digests > listing.txt");
+  expect(await page.locator(".finding h3:visible").textContent()).toContain("Entries of earlier");
 });
 
 test("a command in UTF-16 names the run; on a phone, the link to a rule stands clear of the text", {
@@ -241,11 +209,10 @@ test("the page asks before its verdict if a single change gives a dump that may 
   const results = await recorded(page, ".result");
   await dropFile(page, "dump.bin", dumpWith(raft.scenario(new Map(Object.entries(own)))));
   await page.getByRole("heading", { name: "Did you run scenario A?" }).waitFor();
-  await page.getByRole("button", { name: "more possible scenarios" }).click();
-  await page.getByRole("button", { name: "It was scenario T07" }).waitFor();
+  await page.getByLabel("You ran").locator("[value=T07]").waitFor({ state: "attached" });
   expect(await violations(page)).toEqual([]);
   expect((await results()).join("\n")).not.toContain("MISMATCH");
-  await page.getByRole("button", { name: "It was scenario A" }).click();
+  await confirm(page, "A");
   await page.getByText("MISMATCH", { exact: true }).waitFor();
 });
 
@@ -256,29 +223,6 @@ async function listingOf(scenario: Scenario): Promise<Uint8Array> {
   }
   return Buffer.from(text);
 }
-
-test("a listing without a right line is checked with the guessed scenario of the dump before", {
-  tags: "deep",
-}, async () => {
-  const [{ scenario }] = await changedScenarios(
-    scenarioById(zab, "A"),
-    "counter-from-zero+role-u32",
-  );
-  const page = await open();
-  await dropFile(page, "dump.bin", dumpWith(scenario));
-  const headline = page.getByRole("heading", { name: "node 0, role is 4 bytes wide, expected 1" });
-  await headline.waitFor();
-  await page.getByText("Another way").click();
-  await page.getByText("use --digests").waitFor();
-  await dropFile(page, "digests.txt", await listingOf(scenario));
-  await page.getByRole("heading", { name: "the first wrong line is line 1" }).waitFor();
-  await page.getByText("Did you run scenario A?").waitFor();
-  await page
-    .getByRole("heading", { name: "Counters begin at 0 instead of 1 + The role is a u32" })
-    .waitFor();
-  await page.getByRole("link", { name: "Back to dump.bin" }).click();
-  await headline.waitFor();
-});
 
 test("a program with several bugs gets the nearest scenario, the right tick and its first bug", {
   tags: "deep",
@@ -291,18 +235,18 @@ test("a program with several bugs gets the nearest scenario, the right tick and 
   const wrong: Scenario = { ...right, start: (options) => right.start({ ...options, bugs }) };
   const page = await open();
   await dropFile(page, "dump.bin", dumpWith(right).with(24, 9).with(16, 7).with(33, 9));
-  await page.getByRole("button", { name: "It was scenario A" }).waitFor();
-  // Other published scenarios have more nodes or fewer commands.
-  expect(await page.locator(".offered button").allTextContents()).toEqual(["It was scenario A"]);
-  await page.getByText("Most similar. If so: node 0, current_term is 7, expected 1.").waitFor();
-  await page.getByRole("button", { name: "It was scenario A" }).click();
-  const explain = page.getByText("assay explain --lab raft --program ./raftctl");
-  await explain.waitFor();
+  await page.getByText("Which run wrote this dump?").waitFor();
+  const list = page.getByLabel("You ran");
+  expect(await list.inputValue()).toBe("A");
+  // B has more nodes.
+  expect(await list.locator("[value=B]").count()).toBe(0);
+  await confirm(page, "A");
+  await page.locator(".next-step").getByText("--events > listing.txt").waitFor();
   await page.getByText(`Runbook: Published row "a node's current_term"`).waitFor();
   expect(await page.getByText("splitmix64").isVisible()).toBe(false);
   await dropFile(page, "digests.txt", await listingOf(wrong));
   await page.getByRole("heading", { name: "in part The quorum is one too small" }).waitFor();
-  await explain.waitFor();
+  await page.getByText("Another bug may then show.").waitFor();
   await page.getByText("stands for election in the next term").waitFor();
   await page.getByRole("row", { name: "nodes[1].current_term 0 1" }).waitFor();
   expect(await violations(page)).toEqual([]);
@@ -312,7 +256,6 @@ test("a program with several bugs gets the nearest scenario, the right tick and 
 test("a narrowed field has its value, and isn't called missing", { tags: "deep" }, async () => {
   const page = await open("#verify?lab=raft&scenario=A");
   await dropFile(page, "dump.bin", dumpOf("A", "term-u32"));
-  await page.getByRole("row", { name: "nodes[0].current_term 1 1 (only 4 of 8 bytes)" }).waitFor();
   await page.getByText("1 (only 4 of 8 bytes), expected 1").first().waitFor();
   expect(await page.locator(".verify").textContent()).not.toContain("incomplete");
 });

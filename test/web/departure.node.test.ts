@@ -25,7 +25,7 @@ const isInView = (part: Locator) =>
     return top >= 0 && Math.floor(bottom) <= innerHeight;
   });
 
-test("each cause quotes its rule, and a listing narrows the causes down", {
+test("one cause is open and quotes its rule, and a listing has its own cause", {
   tags: "deep",
 }, async () => {
   const scenario = scenarioById(findLab("raft"), "A");
@@ -33,30 +33,22 @@ test("each cause quotes its rule, and a listing narrows the causes down", {
   const page = await open("#verify?lab=raft&scenario=A");
   await dropFile(page, "dump.bin", runOf(changed).dump());
   await page.locator(".causes").getByText("causes give exactly this dump").waitFor();
-  const opened = page.locator(".finding > [open] h3 b");
+  const opened = page.locator(".finding h3 b:visible");
   expect(await opened.allInnerTexts()).toEqual(["The quorum is one too small"]);
-  // Each cause has a name, and says what to check.
-  expect(await page.locator(".finding:visible:has(h3 b)", { hasText: "Check" }).count()).toBe(5);
   await page.locator(".causes").getByText("Read the rule").first().click();
   await expect.poll(() => page.locator(".causes blockquote").textContent()).toContain("quorum");
-  // The steps beside the list are those of the cause that is open.
-  const other = page.locator(".finding", { hasText: "voted_for = from is left out" });
-  await other.locator("summary h3").click();
-  await page.getByText(/How cause \d would give your dump/).waitFor();
-  expect(await opened.count()).toBe(1);
-  expect(await page.locator("a.way").getAttribute("href")).toContain("onRequestVote");
-  await page.getByText("Run scenario T17, and drop its dump on the page").waitFor();
+  await page.locator(".other-causes > summary").click();
+  // Each cause has a name, and says what to check.
+  expect(await page.locator(".finding:visible:has(h3 b)", { hasText: "Check" }).count()).toBe(5);
   expect(await violations(page)).toEqual([]);
   let listing = "";
   for await (const { step, sha256 } of digestsOf(changed, wholeRun(scenario))) {
     listing += `${step} ${sha256}\n`;
   }
   await dropFile(page, "digests.txt", new TextEncoder().encode(listing));
-  await expect
-    .poll(() => page.locator(".causes-left").textContent())
-    .toMatch(/^This listing leaves 1 cause of your dump\./);
+  await page.getByRole("heading", { name: /Your listing/ }).waitFor();
   await page.locator(".finding", { hasText: "The quorum is one too small" }).waitFor();
-  await page.getByRole("heading", { name: "What this cause does to the run" }).waitFor();
+  await page.getByRole("heading", { name: /^What .* cause does to the run/ }).waitFor();
   await page.close();
 });
 

@@ -3,7 +3,6 @@ import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
 import { digestsOf } from "../../src/digests/digests.ts";
 import { sha256Hex } from "../../src/dump/sha256.ts";
 import { utf8Bytes } from "../../src/dump/utf8_bytes.ts";
-import { listedEvents } from "../../src/events/events_of_run.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { simulate } from "../../src/oracle/expected.ts";
@@ -12,7 +11,6 @@ import { answerOf, causeInRows, nextAction } from "../../src/report/diagnosis/du
 import {
   causeOf,
   dumpCauses,
-  leftInWords,
   severalInWords,
   whyOf,
 } from "../../src/report/diagnosis/dump_causes.ts";
@@ -20,7 +18,6 @@ import type { FindingDocument } from "../../src/report/schema.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { testRows } from "../support/deep.ts";
-import { hypothesis } from "../support/evidence.ts";
 
 const scenario = scenarioById(findLab("raft"), "A");
 const subject = { lab: "raft", scenario: "A", parameters: {}, after: null };
@@ -53,27 +50,24 @@ test.each([
   expect(cause.rows.at(-1)).toEqual(["Evidence", `This gives exactly your dump. ${reason}`]);
 });
 
-test("the step after a fix has a command, and names no scenario that has failed already", async () => {
+test("the step after a fix is to run the same again: one scenario, or all that came together", async () => {
   const submission = { dump: Uint8Array.of(1), sha256: null };
   const { report } = await HANDLERS.verify({ subject, submission, origin: null });
-  const causes = [causeOf(finding({ confirm: ["K02", "K05"] }))];
-  const why = { causes, isExplained: true, isOnly: true, hint: null };
-  const scenarios = ["K02", "K05"].map((id) => ({ id, command: `run ${id}` }));
-  const after = (...failed: string[]) => nextAction(report, why, scenarios, failed);
-  expect(after()).toMatchObject({ scenario: "K02", command: "run K02 --dump > dump.bin" });
-  expect(after("K02").text).toContain("run scenario K05 too");
-  expect(after("K02", "K05")).toEqual({
+  const why = { causes: [causeOf(finding({}))], isExplained: true, isOnly: true, hint: null };
+  expect(nextAction(report, why, "raftctl")).toEqual({
     text: "Fix it, and check the new dump.",
-    command: expect.stringMatching(/^raftctl .* --dump/),
+    command: `${scenario.command} --dump > dump.bin`,
   });
-  const unsure = nextAction(report, { ...why, isOnly: false }, scenarios);
-  expect(unsure.text).toContain("run scenario K02 before any fix");
+  expect(nextAction(report, { ...why, isOnly: false }, "raftctl", { events: null })).toEqual({
+    text: "If your code has this bug, fix it. Then save new dumps, and drop them.",
+    command: "sh dumps.sh ./raftctl",
+  });
 });
 
 test("the step after an unexplained hash is to send the dump of the same run", async () => {
   const submission = { dump: null, sha256: "0".repeat(64) };
   const { report } = await HANDLERS.verify({ subject, submission, origin: null });
-  expect(nextAction(report, whyOf(report), [])).toEqual({
+  expect(nextAction(report, whyOf(report), "raftctl")).toEqual({
     text: expect.stringMatching(/^Run the same command with --dump, and drop the file/),
     command: `${scenario.command} --dump > dump.bin`,
   });
@@ -84,13 +78,12 @@ test("no listing is promised to narrow down causes that no scenario tells apart"
   const submission = { dump, sha256: null };
   const { report } = await HANDLERS.verify({ subject, submission, origin: null });
   const causes = ["one", "other"].map((bug) => causeOf(finding({ bug })));
-  const { text, or } = nextAction(
+  const { text } = nextAction(
     report,
     { causes, isExplained: true, isOnly: false, hint: null },
-    [],
+    "raftctl",
   );
   expect(text).toMatch(/^Check each cause in your code: /);
-  expect(or?.text).toMatch(/^To look for a wrong event/);
 });
 
 test("changes that break the same rule count as one cause", () => {
@@ -129,40 +122,6 @@ test("a scenario that is confirmed by its flags keeps its findings", async () =>
   expect(report.diagnosis).not.toBeNull();
 });
 
-/** Diagnoses the dump of a program with a bug, and tries the causes on both listings of the same program. */
-async function shownBy(bug: string) {
-  const [{ scenario: changed }] = await changedScenarios(scenario, bug);
-  const dump = simulate(changed);
-  const submission = { dump, sha256: null };
-  const { report } = await HANDLERS.explain({ subject, submission, origin: "http://localhost" });
-  const causes = dumpCauses(report.diagnosis ?? { findings: [] });
-  const range = { from: 0, until: scenario.steps };
-  let digests = "";
-  for await (const { step, sha256 } of digestsOf(changed, { ...range, stride: 1 })) {
-    digests += `${step} ${sha256}\n`;
-  }
-  const events = [...listedEvents(changed, range)].join("");
-  const given = { subject, causes, sha256: report.actual.sha256 };
-  const left = (of: "digests" | "events", text: string) =>
-    HANDLERS.causes_left({ ...given, of, listing: utf8Bytes(text) });
-  // What the command line prints for the same listing.
-  const printed = await HANDLERS.digests({ subject, listing: utf8Bytes(digests), diagnoses: true });
-  return { digests: await left("digests", digests), events: await left("events", events), printed };
-}
-
-test("a listing rules out causes, and the page suggests a run that tells the others apart", async () => {
-  const { digests, events, printed } = await shownBy("heartbeat-no-commit");
-  expect(printed.report).toContain(`Run scenario ${digests.next?.id}:`);
-  expect(digests).toMatchObject({ out: [], left: { length: 4 }, next: { id: "T11" } });
-  expect(events).toMatchObject({
-    out: { length: 3 },
-    left: [{ title: "An empty AppendEntries does not commit" }],
-  });
-  const quorum = await shownBy("quorum-minus-one");
-  expect(quorum.digests.out).not.toEqual([]);
-  expect(quorum.digests.left[0]?.title).toBe("The quorum is one too small");
-});
-
 testRows(1, [
   ["kv", "A", "commit-late"],
   // Two of its causes misread a parameter, and no table has their dumps.
@@ -175,56 +134,31 @@ testRows(1, [
     const of = (scenario: string) => ({ ...subject, lab, scenario });
     const dumpIn = (one: string) => dumpWith(scenarioById(findLab(lab), one), { bug, variant: 0 });
     const submission = { dump: dumpIn(id), sha256: null };
-    const { diagnosis, actual } = (
-      await HANDLERS.explain({ subject: of(id), submission, origin: null })
-    ).report;
+    const { diagnosis } = (await HANDLERS.explain({ subject: of(id), submission, origin: null }))
+      .report;
     if (diagnosis === null) throw new Error("there is no diagnosis");
     const next = nextStep(diagnosis)?.id ?? "";
-    const { left, out } = await HANDLERS.causes_left({
-      subject: of(id),
-      causes: dumpCauses(diagnosis).filter(({ names }) => names.length > 0),
-      sha256: actual.sha256,
-      later: [{ subject: of(next), sha256: await sha256Hex(dumpIn(next)) }],
-    });
-    expect(out).not.toEqual([]);
-    expect(left.map(({ finding }) => finding.bug)).toEqual([bug]);
+    const beside = `${next}:${await sha256Hex(dumpIn(next))}`;
+    const both = await HANDLERS.explain({ subject: of(id), submission, beside, origin: null });
+    expect(dumpCauses(diagnosis).length).toBeGreaterThan(1);
+    expect(whyOf(both.report).causes.map(({ finding }) => finding.bug)).toEqual([bug]);
+    expect(both.ofSet).toContain("all 2 dumps, and judged them together");
   },
 );
 
-test.each([
-  [0, 1, null, "This listing fits no cause of your dump, in the variants that Assay tested."],
-  [1, 0, null, "This listing fits the cause of your dump."],
-  [1, 2, null, "This listing leaves 1 cause of your dump."],
-  [2, 0, null, "This listing fits each of the 2 causes of your dump."],
-  [
-    0,
-    2,
-    "scenario A",
-    "If your program is unchanged, this dump fits no cause of your dump of scenario A, in the variants that Assay tested.",
-  ],
-])("%i causes left and %i that no longer fit", (left, out, earlier, text) => {
-  expect(leftInWords({ left: Array(left), out: Array(out), earlier, passed: [] })).toBe(text);
-});
-
-test("a listing fits the cause of any change that has the same dumps in the suites", async () => {
-  const run = scenarioById(findLab("raft"), "K03");
-  const asked = { ...subject, scenario: "K03" };
-  const withChange = async (id: string) => (await changedScenarios(run, id))[0].scenario;
-  // To grant every vote in the reply, and to count refusals, gives the same states by other messages.
-  const { id } = await hypothesis(run.lab, "`isGranted ? 1 : 1`");
-  const submission = { dump: simulate(await withChange(id)), sha256: null };
-  const { report } = await HANDLERS.explain({ subject: asked, submission, origin: null });
-  const causes = dumpCauses(report.diagnosis ?? { findings: [] });
-  const titles = new Set<string | undefined>();
-  for (const change of causes[0]?.finding.changes ?? []) {
-    const events = listedEvents(await withChange(change.id), { from: 0, until: run.steps });
-    const listing = utf8Bytes([...events].join(""));
-    const given = { subject: asked, causes, sha256: report.actual.sha256 };
-    titles.add((await HANDLERS.causes_left({ ...given, of: "events", listing })).left[0]?.title);
-  }
-  expect(titles.size).toBe(2);
-  expect(titles).toContain("Votes are granted or denied wrongly");
-  expect(titles).not.toContain(undefined);
+test("no cause is sure if another dump of the set speaks against it", async () => {
+  const dump = dumpWith(scenario, { bug: "append-no-reset", variant: 0 });
+  const given = { subject, submission: { dump, sha256: null }, origin: null };
+  const labelWith = async (beside: string) => {
+    const { report, ofSet } = await HANDLERS.explain({ ...given, beside });
+    return [answerOf(report).causes[0]?.label, ofSet];
+  };
+  // A link may name scenarios that the lab doesn't have.
+  expect(await labelWith("A,X9")).toEqual(["found", null]);
+  expect(await labelWith(`B:${"0".repeat(64)}`)).toEqual([
+    "likely",
+    "Assay found no single bug that gives all 2 dumps, so it judged this one alone.",
+  ]);
 });
 
 test("of equally good scenarios, a dump and its listing name the one that shows the likeliest cause", {
@@ -265,5 +199,4 @@ test("the state of a distant step comes after every other cause, and equal cause
   expect(causes.length).toBeGreaterThan(2);
   expect(causes.filter(({ label }) => label !== null)).toEqual([]);
   expect(elsewhere).toEqual([]);
-  expect(nextAction(report, whyOf(report), []).or?.command).toMatch(/ --events > listing\.txt$/);
 });

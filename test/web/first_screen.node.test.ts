@@ -98,15 +98,11 @@ describe("the first screen", () => {
     run();
     await page.getByText("example.bin, 366 bytes").waitFor();
     await expect.poll(() => seen(page.locator(".verdict").first())).toContain(said);
-    await page.getByText("current_term: the latest term that it knows.").waitFor();
     await page.getByRole("heading", { name: `found ${cause}` }).waitFor();
-    expect(await violations(page)).toEqual([]);
     expect(await isWide(page)).toBe(false);
     const replayed = await page.locator(".replay .wrong .stage").boundingBox();
     expect(replayed?.y).toBeLessThan(VIEWPORT.height - 200);
-    expect(await page.locator(".panes").count()).toBe(0);
-    await page.getByRole("button", { name: "Show the bytes" }).click();
-    await page.locator(".panes:focus .actual .differs").first().waitFor();
+    await page.locator(".panes .actual .differs").first().waitFor();
     expect(await violations(page)).toEqual([]);
     await page.close();
   });
@@ -245,10 +241,10 @@ describe("a dropped file", () => {
     await dropFile(page, "own.bin", dumpWith(raft.scenario(new Map(Object.entries(own)))));
     await page.getByRole("heading", { name: "Did you run scenario" }).waitFor();
     await page.waitForFunction(() => !location.hash.includes("scenario="));
-    const command = page.getByLabel("Paste the command you ran");
+    const command = page.getByLabel("Paste your program's flags");
     await expect.poll(() => isFocused(command)).toBe(true);
     expect(await field("nodes").count()).toBe(0);
-    await page.getByRole("button", { name: "Choose a scenario, or enter the flags" }).click();
+    await page.getByRole("button", { name: "Choose a lab, or fill in the flags" }).click();
     expect(await field("nodes").inputValue()).toBe("3");
     expect(await violations(page)).toEqual([]);
     for (const [name, value] of Object.entries({ ...own, seed: "5x" })) {
@@ -276,7 +272,7 @@ describe("a dropped file", () => {
     await page.getByText("raftctl has no --fast").waitFor();
     await page.getByRole("button", { name: "Check", exact: true }).click();
     await expect.poll(() => isFocused(command)).toBe(true);
-    await command.fill("assay verify --lab raft --scenario K02 dump.bin");
+    await command.fill("./raft --scenario K02");
     await page.getByText("Checked as Raft, scenario K02").waitFor();
   });
 
@@ -305,7 +301,7 @@ describe("a dropped file", () => {
       Object.assign(window, { setTimeout: (run: () => void, time = 900) => start(run, time) });
     });
     const dump = dumpWith(published(raft, "A"));
-    const command = Buffer.from("assay verify --lab raft --scenario B dump.bin\n");
+    const command = Buffer.from("raftctl --scenario B --dump > dump.bin\n");
     await dropFiles(page, { "dump.bin": dump, "run.sh": command });
     await page.getByText("Checked as Raft, scenario B").waitFor();
     await page.locator(".verdict.mismatch").waitFor();
@@ -380,7 +376,7 @@ test("a pasted hash is recognised", async () => {
   await page.locator(".verdict.match").waitFor();
 });
 
-test("a dump is checked against its own lab, and a match links to the next scenario", {
+test("a dump is checked against its own lab, and a match asks for all scenarios", {
   tags: "deep",
 }, async () => {
   const page = await open("#verify?lab=zab&scenario=A");
@@ -394,12 +390,10 @@ test("a dump is checked against its own lab, and a match links to the next scena
   expect(await page.locator(".panes").count()).toBe(0);
   expect(await violations(page)).toEqual([]);
   await page.getByRole("button", { name: "Show the bytes" }).click();
-  await page.locator(".panes").waitFor();
-  await page.getByRole("link", { name: "Go on with K03" }).click();
-  await page
-    .locator(".door")
-    .getByText(/^raftctl .* --dump > dump.bin$/)
-    .waitFor();
+  await page.locator(".panes:focus").waitFor();
+  const saved = page.waitForEvent("download");
+  await page.locator(".next-step").getByRole("button", { name: "Save dumps.sh" }).click();
+  expect((await saved).suggestedFilename()).toBe("dumps.sh");
 
   const cut = Buffer.from(WRONG.subarray(0, 900)).toString("base64url");
   await page.goto(`${ORACLE}/#verify?lab=zab&scenario=A&dump=${cut}`);
@@ -433,8 +427,6 @@ test("the page says that it is still searching for the cause, and a saved report
   const page = await open(`#verify?lab=raft&scenario=B&dump=${dump}`);
   const search = page.getByText("Still searching for the exact cause…");
   await search.waitFor();
-  // A hint for the field would point away from the cause that is about to be found.
-  expect(await page.locator(".causes:has(.searching) > .hint").count()).toBe(0);
   const saved = page.waitForEvent("download");
   await page.getByText("Files, commands and background").click();
   await page.getByRole("button", { name: "Report (JSON)" }).click();

@@ -14,12 +14,9 @@ function quoted(lab: string, bug: string) {
   return quoteOf(rule, rules, (step) => step.includes(`#${lab}-${bug})`));
 }
 
-test("a quote begins with what its message says, and explains its own names only", () => {
-  const { lead, names } = quoted("raft", "vote-ignores-log");
+test("a quote begins with what its message says", () => {
+  const { lead } = quoted("raft", "vote-ignores-log");
   expect(lead).toMatch(/^RequestVote: a candidate asks for a vote\..*`l` is the term of the last/);
-  expect(names).toContain("`f`: the node that sent the message.");
-  expect(names).toContain("`t`: the current tick.");
-  expect(names.join()).not.toMatch(/AppendEntries|commit_index/);
 });
 
 test("of a long rule, only the broken step is quoted, with what belongs to it", () => {

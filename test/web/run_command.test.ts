@@ -37,38 +37,16 @@ test("--dump-after, lists and the flags of other labs are read too", () => {
 });
 
 test.each([
-  ["assay verify --lab raft --scenario K02 dump.bin", { scenario: "K02" }],
-  [
-    "$ bin/assay verify --lab=raft --scenario=raft/K02 --after 7 dump.bin",
-    { scenario: "K02", after: "7" },
-  ],
-  ["npx assay exam --lab raft --program './raftctl --fast' --scenario K02", { scenario: "K02" }],
-  ["assay expected --lab raft --scenario A --format dump --output expected.bin", { scenario: "A" }],
-  [
-    "assay verify --lab raft --seed 5 --nodes 3 dump.bin",
-    { parameters: { seed: "5", nodes: "3" } },
-  ],
-  ["assay mutant raft some-bug --seed 5 --dump > x.bin", { parameters: { seed: "5" } }],
-  [
-    "curl -sS --data-binary @dump.bin 'http://127.0.0.1:8787/v1/labs/raft/verify?scenario=K02&format=text'",
-    { scenario: "K02" },
-  ],
-])("commands that Assay prints name the run: %s", (text, expected) => {
-  expect(read(text)).toEqual({
-    scenario: null,
-    parameters: {},
-    after: null,
-    faults: [],
-    ...expected,
-  });
-  expect(labRunBy(text, firstLabsOf(LABS))?.id).toBe("raft");
+  "assay verify --lab raft --scenario K02 dump.bin",
+  "curl -sS --data-binary @dump.bin 'http://127.0.0.1:8787/v1/labs/raft/verify?scenario=K02'",
+])("a command of another program is an error: %s", (text) => {
+  expect(read(text)?.faults[0]).toMatch(/^raftctl has no --/);
 });
 
-test("an unknown scenario, or none, is an error and no default", () => {
+test("an unknown scenario, or one with other flags, is an error and no default", () => {
   expect(read("./build/raft --scenario B --dump")).toMatchObject({ scenario: "B", faults: [] });
   expect(read("./build/raft --scenario X")?.faults).toHaveLength(1);
-  expect(read("assay verify --lab raft --scenario K0222 dump.bin")?.faults).toHaveLength(1);
-  expect(read("assay exam --lab raft --program ./raftctl")?.faults).toHaveLength(1);
+  expect(read("raftctl --scenario B --seed 5")?.faults).toHaveLength(1);
 });
 
 test("each invalid part of a command gets an error", () => {

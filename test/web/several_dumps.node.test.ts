@@ -58,13 +58,12 @@ test("they leave the one cause that gives them all, and a link keeps it", {
     "K03",
     "K04 (empty)",
   ]);
-  const together = "the same program wrote this dump and your 4 others";
+  const together = "one program wrote all 5 dumps, and judged them together";
   await page.getByText(together).waitFor();
   await page.getByText("Checked as Raft, scenario K02").waitFor();
   expect(await page.locator(".finding h3").allInnerTexts()).toEqual([
     expect.stringContaining("Entries of earlier terms"),
   ]);
-  await page.getByText("This gives exactly your dump and 4 others.").waitFor();
   await page.locator(".next-step").getByText("sh dumps.sh ./raftctl").waitFor();
   expect(await violations(page)).toEqual([]);
   await show(page, "K03");
@@ -80,7 +79,7 @@ function eventsOf(id: string, isWrong = false): Buffer {
   return Buffer.from(isWrong ? events.replace('"term":1', '"term":7') : events);
 }
 
-test("the smallest wrong dump comes first; without a cause, its events open if they are wrong", {
+test("the smallest wrong dump comes first; without a cause, its events are the next step", {
   tags: "deep",
 }, async () => {
   const page = await open();
@@ -94,17 +93,15 @@ test("the smallest wrong dump comes first; without a cause, its events open if t
     ".DS_Store": Uint8Array.of(0),
   });
   const listing = page.getByRole("heading", { name: /Your listing, line/ });
-  await listing.waitFor();
-  await page.getByRole("link", { name: "Back to raft-C.bin" }).click();
   await page.getByRole("button", { name: "Check this run's events" }).click();
   await listing.waitFor();
   await show(page, "A");
   await page.locator(".next-step").getByText("--events > listing.txt").waitFor();
   await show(page, "E");
   await page.getByText("Checked as Raft, scenario E").waitFor();
-  await page.getByRole("heading", { name: "Assay found no cause." }).waitFor();
-  await settled(page);
-  expect(await page.locator(".verdict").textContent()).toContain("current_term is 9");
+  await page.getByRole("button", { name: "Check this run's events" }).click();
+  await page.getByText(/Your events are right/).waitFor();
+  expect(await page.locator(".next-step").textContent()).toContain("--digests > listing.txt");
 });
 
 test("right dumps get no match if the events that came with them are wrong", async () => {
@@ -161,35 +158,7 @@ test("files with any names are recognised, but two dumps of one run are compared
   await page.waitForURL(/#compare/);
 });
 
-test("if no cause gives them all, the closest known bug is named, and right dumps rule causes out", {
-  tags: "deep",
-}, async () => {
-  const page = await open();
-  const bugs = { A: "append-no-reset", B: "", C: "append-no-reset", K02: "commit-any-term" };
-  const files = Object.entries(bugs).map(([id, bug]) => [`raft-${id}.bin`, dumpOf(id, bug)]);
-  await dropFiles(page, Object.fromEntries(files));
-  await page.getByText("Checked as Raft, scenario C").waitFor();
-  await show(page, "A");
-  await page.getByText("Checked as Raft, scenario A").waitFor();
-  await page.getByText("No cause that was tried gives them all.").waitFor();
-  await page
-    .getByText("2 of your 3 wrong dumps, but not K02. It would also fail 1 scenario")
-    .waitFor();
-  expect(await page.locator(".finding h3").allTextContents()).toEqual([
-    "likely An AppendEntries does not reset the timer.",
-  ]);
-  await show(page, "K02");
-  // No right dump speaks against the second bug.
-  await page.getByRole("heading", { name: /Entries of earlier terms/ }).waitFor();
-  await page.getByText("No cause that was tried gives them all.").waitFor();
-  const right = { "raft-K02.bin": dumpOf("K02", "delay-by-seq"), "raft-K03.bin": dumpOf("K03") };
-  await dropFiles(page, { ...right, "raft-C.bin": dumpOf("C", "append-no-reset") });
-  await show(page, "K02");
-  await page.getByText(/only part of what you dropped/).waitFor();
-  expect(await page.getByRole("heading", { name: /Delays are drawn by seq/ }).count()).toBe(0);
-});
-
-test("two bugs at once may give them all", { tags: "deep" }, async () => {
+test("if no single bug gives them all, each is judged alone", { tags: "deep" }, async () => {
   const page = await open();
   const both = async (id: string) => {
     const [{ scenario }] = await changedScenarios(
@@ -199,22 +168,8 @@ test("two bugs at once may give them all", { tags: "deep" }, async () => {
     return [`raft-${id}.bin`, runOf(scenario).dump()];
   };
   await dropFiles(page, Object.fromEntries(await Promise.all(["A", "B", "E"].map(both))));
-  await page.getByText(/the same program wrote this dump and those of . and .\.\s*$/).waitFor();
+  await page.getByText("no single bug that gives all 3 dumps").waitFor();
   await page.getByRole("heading", { name: /does not commit \+ / }).waitFor();
-});
-
-test("a cause of one dump is left out if the events of its run contradict it", {
-  tags: "deep",
-}, async () => {
-  const page = await open();
-  const files = {
-    "raft-A.bin": dumpOf("A", "append-no-reset"),
-    "raft-B.bin": dumpOf("B").with(16, 9),
-  };
-  await dropFiles(page, files);
-  await page.getByRole("heading", { name: /^fits this dump An AppendEntries does not/i }).waitFor();
-  await dropFiles(page, { ...files, "raft-A.events": eventsOf("A") });
-  await page.getByRole("heading", { name: "Assay found no cause." }).waitFor();
 });
 
 test("events that can no longer be read are not called right", { tags: "deep" }, async () => {

@@ -3,19 +3,14 @@ import { capital } from "../../labs/parts/narration.ts";
 import type { GuessedScenario, PageState } from "../page_url.ts";
 import { alsoFitsInWords } from "../runs/asked_run.ts";
 import type { Report } from "../schema.ts";
-import { nextOfCause } from "../sentence.ts";
 import { labelled } from "../words/labelled.ts";
 import { plural } from "../words/plural.ts";
 import { bugOf, nextStep } from "./diagnosis_text.ts";
 import {
-  type CausesLeft,
   causeOf,
-  closestInWords,
   type DumpCause,
   isDamagedOnly,
-  isNarrowing,
   labelOf,
-  leftInWords,
   severalInWords,
   type Why,
   whyOf,
@@ -57,15 +52,12 @@ export interface BesideReport {
   readonly effects?: Readonly<Record<string, AnswerRow>>;
   /** Whether the first wrong number contradicts the rest of the dump. No run gives that, whatever its parameters. */
   readonly isImpossible?: boolean;
-  /** What the user's other dumps say. The report has only the causes that they leave. */
-  readonly left?: CausesLeft | null;
 }
 
 const UNDECIDED = "Any of them may be your bug.";
 
 export function answerOf(report: Report, beside: BesideReport = {}): Answer {
-  const { effects, isImpossible, left = null } = beside;
-  const others = isNarrowing(left) ? left?.passed.length : 0;
+  const { effects, isImpossible } = beside;
   const { causes, isExplained, isOnly, hint } = whyOf(report);
   const first = report.first_divergence;
   const plain = { label: null, name: null, finding: null };
@@ -79,22 +71,14 @@ export function answerOf(report: Report, beside: BesideReport = {}): Answer {
     return { heading: null, causes: [{ ...plain, title, rows }] };
   }
   const isOneOfSeveral = isExplained && causes.length > 1;
-  // No cause gives all dumps that came together.
-  const isPartial = left?.closest !== undefined;
   const isCause = hint !== null && !isOnlyHint(hint);
   const all = [
     ...(isCause ? [{ ...plain, label: "likely", title: hint.text, rows: [] }] : []),
-    ...causesInRows(causes, { isOnly, isOneOfSeveral, others, effects }).map((cause) =>
-      isPartial && cause.finding?.gives === "dump" && cause.name !== left.closest?.id
-        ? { ...cause, label: "fits this dump" }
-        : cause,
-    ),
+    ...causesInRows(causes, { isOnly, isOneOfSeveral, effects }),
   ];
-  const none = all.length > 0 ? null : isPartial ? "Assay found no cause." : NOTHING_FITS;
+  const none = all.length > 0 ? null : NOTHING_FITS;
   return {
-    heading: isOneOfSeveral
-      ? `${severalInWords(causes, others ? "your dumps" : undefined)}${isPartial ? ", but none gives all your dumps." : `. ${UNDECIDED}`}`
-      : none,
+    heading: isOneOfSeveral ? `${severalInWords(causes)}. ${UNDECIDED}` : none,
     causes: all,
   };
 }
@@ -148,12 +132,10 @@ export function causeInRows(
   told: {
     readonly isOnly: boolean;
     readonly isOneOfSeveral?: boolean;
-    /** How many other dumps it gives too. */
-    readonly others?: number | undefined;
     readonly effects?: BesideReport["effects"] | undefined;
   },
 ): CauseInWords {
-  const { isOnly, isOneOfSeveral = false, others = 0, effects = {} } = told;
+  const { isOnly, isOneOfSeveral = false, effects = {} } = told;
   const { bug, explanation, evidence, fix } = finding;
   // The explanation of a single change speaks of the user's program.
   const isChange = bug === null && finding.gives !== null;
@@ -163,10 +145,8 @@ export function causeInRows(
       ? explanation
       : example && `${finding.detail === title ? "Or" : "For example"}: ${example}.`
     : explanation;
-  // Listings may have come with the dumps, but only the dumps were compared.
-  const gives = others > 0 ? `gives exactly your dump and ${plural(others, "other")}` : evidence;
-  const ground = finding.gives === null ? capital(evidence) : `This ${gives}`;
-  const sure = `${ground}.${whySoSure(finding, isOnly, others > 0)}`;
+  const ground = finding.gives === null ? capital(evidence) : `This ${evidence}`;
+  const sure = `${ground}.${whySoSure(finding, isOnly)}`;
   return {
     label: isOneOfSeveral
       ? bug && (finding.kind === "transport" ? null : "known bug")
@@ -199,105 +179,93 @@ function editsOf(findings: DumpCause["findings"]): string[] {
 }
 
 /** Why a cause that gives the dump is called found, or only likely. */
-function whySoSure(
-  { certainty, bug }: DumpCause["finding"],
-  isOnly: boolean,
-  isNarrowed: boolean,
-): string {
+function whySoSure({ certainty, bug }: DumpCause["finding"], isOnly: boolean): string {
   if (certainty !== "reproduces") return "";
   if (!isOnly) return " Other causes may do so too.";
   return bug === null
     ? " It is no known bug, so a similar mistake may do so too."
-    : ` No other cause that was tried fits${isNarrowed ? " all your dumps" : ""}.`;
+    : " No other cause that was tried fits.";
 }
 
-/** What to do after a wrong dump. `scenario` is the id of another one to run. */
+/** What to do after a verdict. */
 export interface NextAction {
   readonly text: string;
   readonly command: string | null;
-  readonly scenario?: string;
-  /** Another way to get further. */
-  readonly or?: NextAction | undefined;
-  /** Whether the step is to open the listing that came with the dump. */
-  readonly opensEvents?: boolean;
+  /** The button that goes with it: to save dumps.sh, or to open the listing that came with the dump. */
+  readonly button?: "script" | "events";
 }
 
-/** What came with a dump that `dumps.sh` wrote. */
+/** The dumps that came together with the checked one. */
 export interface Together {
-  readonly program: string;
+  /** The listing of the checked run; null if none came. */
   readonly events: { readonly name: string } | null;
 }
 
-/** What to do after a wrong dump that came with those of other scenarios; null if it is the same as for a single one. */
-export function nextOfSet(
-  { causes, isExplained, isOnly }: Why,
-  { program, events }: Together,
-): NextAction | null {
-  const isSingle = isExplained && causes.length === 1;
-  // Events can't show a fault in writing the dump.
-  const isOfRun = causes.length === 0 || causes.some(({ finding }) => finding.kind === "protocol");
-  const isKnown = isExplained && isFirstKnown(causes);
-  if (events !== null && isOfRun && !isKnown) {
-    const text = `Open ${events.name}. If an event is wrong, Assay shows the first one and its rule.`;
-    return { text, command: null, opensEvents: true };
-  }
-  if (!isSingle && !isKnown) return null;
-  const fix = isOnly ? "Fix it" : `If your code has ${isSingle ? "this" : "the first"} bug, fix it`;
-  return {
-    text: `${fix}. Then save new dumps, and drop them.`,
-    command: `sh dumps.sh ./${program}`,
-  };
-}
-
-/** `seen` has the scenarios of which the user has shown a dump already. */
+/** What to do after a wrong dump. `together` is null if it came alone. */
 export function nextAction(
   report: Report,
   { causes, isExplained, isOnly }: Why,
-  scenarios: readonly { readonly id: string; readonly command: string }[],
-  seen: readonly string[] = [],
+  program: string,
+  together: Together | null = null,
 ): NextAction {
   const { diagnosis, first_divergence: first, after } = report;
   const { command } = report.reproduce;
   const again = command === undefined ? askedCommand(report) : dumpFileLine(command, after);
-  if (report.actual.size_bytes === null && !(isExplained && causes.length === 1)) {
+  const isSingle = isExplained && causes.length === 1;
+  if (report.actual.size_bytes === null && !isSingle) {
     const text =
       "Run the same command with --dump, and drop the file on the page. A hash can't show what is wrong.";
     return { text, command: again };
   }
-  // A dump that is wrong from its first field on isn't from this run, whatever the step.
-  const isOfRun = command !== undefined && after === null && (first?.field_offset ?? 0) > 0;
-  const isOfProtocol = causes.some(({ finding }) => finding.kind === "protocol");
-  const events = isOfRun && (isOfProtocol || !isExplained) ? eventsAction(command) : undefined;
-  const [cause] = causes;
-  if (isExplained && cause !== undefined && causes.length === 1) {
-    const id = cause.finding.confirm.find((one) => !seen.includes(one));
-    const other = scenarios.find((one) => one.id === id);
-    const or = isOnly && cause.finding.bug !== null ? undefined : events;
-    if (other === undefined) {
-      const text = isOnly
-        ? nextOfCause([])
-        : "If your code has this bug, fix it and check the new dump.";
-      return { text, command: again, or };
-    }
-    const text = isOnly
-      ? nextOfCause([other.id])
-      : `To test this, run scenario ${other.id} before any fix, and drop its dump.`;
-    return { text, command: dumpFileLine(other.command), scenario: other.id };
+  const isKnown = isExplained && isFirstKnown(causes);
+  // Events can't show a fault in writing the dump.
+  const isOfProtocol =
+    causes.length === 0 || causes.some(({ finding }) => finding.kind === "protocol");
+  if (together?.events && isOfProtocol && !isKnown) {
+    const text = `Open ${together.events.name}. If an event is wrong, Assay shows the first one and its rule.`;
+    return { text, command: null, button: "events" };
+  }
+  const fix = isOnly ? "Fix it" : "If your code has this bug, fix it";
+  if (together !== null && (isSingle || isKnown)) {
+    return { text: `${fix}. Then save new dumps, and drop them.`, command: scriptLine(program) };
   }
   // The run is right if the dump has all its values, so its events can't help.
-  if (!isExplained && cause?.finding.certainty === "likely" && cause.finding.kind === "encoding") {
-    return { text: nextOfCause([]), command: again };
+  const finding = causes[0]?.finding;
+  const isOfEncoding =
+    !isExplained && finding?.certainty === "likely" && finding.kind === "encoding";
+  if (isSingle || isOfEncoding) return { text: `${fix}, and check the new dump.`, command: again };
+  if (isExplained && together === null && diagnosis && nextStep(diagnosis)?.ask === "scenario") {
+    return allScenariosAction("To narrow down the causes", program);
   }
-  const next = diagnosis && nextStep(diagnosis);
-  const scenario = scenarios.find(({ id }) => next?.ask === "scenario" && id === next.id);
-  if (isExplained && scenario !== undefined) {
-    if (events !== undefined && seen.includes(scenario.id)) return events;
-    const text = `Run scenario ${scenario.id}, and drop its dump on the page. It may narrow down the causes.`;
-    return { text, command: dumpFileLine(scenario.command), scenario: scenario.id, or: events };
-  }
+  // A dump that is wrong from its first field on isn't from this run, whatever the step.
+  const isOfRun = command !== undefined && after === null && (first?.field_offset ?? 0) > 0;
   if (!isOfRun) return { text: "Is this the command that you ran?", command: again };
   const text = "Check each cause in your code: no scenario that was tried tells them apart.";
-  return isExplained ? { text, command: null, or: events } : eventsAction(command);
+  return isExplained ? { text, command: null } : eventsAction(command);
+}
+
+/** What to run after a match. `isAll`: the dumps of all listed scenarios are right. */
+export function afterMatch(
+  { id, program }: { readonly id: string; readonly program: string },
+  isAll: boolean,
+): NextAction {
+  if (!isAll) return allScenariosAction("To look for bugs that don't show here", program);
+  return {
+    text: "Some bugs pass every listed scenario. To look for them, let Assay run your program on random ones.",
+    command: `assay random --lab ${id} --program ./${program} --count 1000`,
+  };
+}
+
+function allScenariosAction(purpose: string, program: string): NextAction {
+  return {
+    text: `${purpose}, check all scenarios: save dumps.sh, run it, and drop the folder dumps/ on the page.`,
+    command: scriptLine(program),
+    button: "script",
+  };
+}
+
+function scriptLine(program: string): string {
+  return `sh dumps.sh ./${program}`;
 }
 
 /** Asks for the listing of a run, which shows what the program does and not only how it ends. */
@@ -336,13 +304,12 @@ interface WayToDump {
   readonly rows: readonly AnswerRow[];
 }
 
-/** Names a cause by its index. */
-export function causeNamed(count: number, chosen: number): string {
-  if (count <= 1) return "this cause";
-  return chosen === 0 ? "the first cause" : `cause ${chosen + 1}`;
+/** Names the first of `count` causes. */
+export function causeNamed(count: number): string {
+  return count <= 1 ? "this cause" : "the first cause";
 }
 
-/** Tells what the chosen cause does to the run. It only says "your run" if no other cause is possible. */
+/** Tells what the first cause does to the run. It only says "your run" if no other cause is possible. */
 export function wayOf(
   report: Report,
   isOtherRun: boolean,
@@ -352,13 +319,12 @@ export function wayOf(
     readonly steps: { readonly right: number; readonly other: number } | null;
     readonly chain: readonly AnswerRow[];
   } | null,
-  chosen = 0,
 ): WayToDump | null {
   const { step_name = "step" } = report;
   const { causes, isExplained, isOnly } = whyOf(report);
-  const finding = causes[chosen]?.finding;
+  const finding = causes[0]?.finding;
   if (finding === undefined) return null;
-  const which = causeNamed(causes.length, chosen);
+  const which = causeNamed(causes.length);
   const given = isOnly && causes.length === 1 ? "Your run" : `With ${which}, the run`;
   if (!isOtherRun && (finding.kind === "encoding" || isDamagedOnly(finding))) {
     const fault =
@@ -400,87 +366,22 @@ export function answerLines({ heading, causes, way, next }: WholeAnswer): string
   return [
     ...labelled("cause", ...(heading === null ? [] : [heading]), ...causes.flatMap(causeLines)),
     ...(way === null ? [] : labelled("run", way.heading, ...way.rows.map(rowInWords))),
-    ...nextLines(next),
+    ...(next === null ? [] : labelled("next", next.text, ...(next.command ? [next.command] : []))),
   ];
 }
 
-export function causeLines({ label, title, name, rows }: CauseInWords): string[] {
+function causeLines({ label, title, name, rows }: CauseInWords): string[] {
   return [
     `${label === null ? "" : `${label}: `}${title}${name === null ? "" : ` (${name})`}`,
     ...rows.map((row) => `  ${rowInWords(row)}`),
   ];
 }
 
-function nextLines(next: NextAction | null): string[] {
-  const linesOf = (label: string, one: NextAction | null | undefined) =>
-    one ? labelled(label, one.text, ...(one.command ? [one.command] : [])) : [];
-  return [...linesOf("next", next), ...linesOf("or", next?.or)];
-}
-
-/** What a listing or a later dump says about the causes of an earlier dump. */
-export interface EarlierAnswer {
-  readonly heading: string;
-  /** Those that are still possible. */
-  readonly causes: readonly CauseInWords[];
-  /** The titles of those that no longer fit. Another form of one may still be the bug. */
-  readonly out: readonly string[];
-  readonly hint: string | null;
-  readonly next: NextAction | null;
-}
-
-/**
- * `verdict` is that on a later dump; null for a listing. `effects` is as in {@link BesideReport}. Unless `isAlone`, the submission has
- * causes of its own, so the earlier ones are only named.
- */
-export function earlierAnswer(
-  found: CausesLeft,
-  verdict: Report["verdict"] | null,
-  effects?: BesideReport["effects"],
-  isAlone = verdict === "match",
-): EarlierAnswer {
-  const { left, out, earlier, passed } = found;
-  // The dump's own causes are listed already.
-  if (passed.length > 0) {
-    return {
-      heading: leftInWords(found),
-      causes: [],
-      out: left.length > 0 || found.closest !== undefined ? out : [],
-      hint: found.closest ? closestInWords(found.closest) : null,
-      next: null,
-    };
-  }
-  // A wrong dump has its own next step.
-  const next = isAlone || verdict === null ? found.next : null;
-  const isUndecided = next === null && left.length > 1 && verdict === null;
-  const isOpen = left.length === 0 && earlier !== null;
-  const stillOpen = `Your dump of ${earlier} is still unexplained. Your bug may be another form of ${out.length === 1 ? "that cause" : "one of these causes"}.`;
-  return {
-    heading: leftInWords(found),
-    causes: left.map((cause) => ({
-      ...causeInRows(cause, { isOnly: false, isOneOfSeveral: true, effects }),
-      label: verdict === null ? "fits both" : "still possible",
-      ...(!isAlone && { label: "fits both", rows: [], finding: null }),
-    })),
-    out,
-    hint: isUndecided ? "No scenario that was tried tells them apart." : isOpen ? stillOpen : null,
-    next:
-      isOpen && isAlone
-        ? eventsAction(found.command)
-        : next && {
-            text: `Run scenario ${next.id}, and drop its dump to narrow them down.`,
-            command: dumpFileLine(next.command),
-            scenario: next.id,
-          },
-  };
-}
-
-/** Before a cause that no longer fits. Assay tries only some of the ways in which a rule can be broken. */
-export const NO_LONGER = "doesn't fit in the forms that were tested";
-
 /** What the page knows beside the submission itself. */
 export interface Circumstances {
   readonly guess: GuessedScenario | null;
-  readonly earlier: EarlierAnswer | null;
+  /** Says whether the causes also give the dumps that came with it; null if it came alone. */
+  readonly ofSet: string | null;
 }
 
 export function guessInWords({ id, others }: GuessedScenario): string {
@@ -497,14 +398,9 @@ export function scenarioAsKnown(
 }
 
 /** The same as lines of a text report, for right below its verdict. */
-export function circumstanceLines({ guess, earlier }: Circumstances): string[] {
-  const guessed = guess === null ? [] : labelled("scenario", guessInWords(guess));
-  if (earlier === null) return guessed;
-  const { heading, causes, out, hint, next } = earlier;
-  const lines = [...causes.flatMap(causeLines), ...out.map((title) => `${NO_LONGER}: ${title}`)];
+export function circumstanceLines({ guess, ofSet }: Circumstances): string[] {
   return [
-    ...guessed,
-    ...labelled("earlier", heading, ...lines, ...(hint === null ? [] : [hint])),
-    ...nextLines(next),
+    ...(guess === null ? [] : labelled("scenario", guessInWords(guess))),
+    ...(ofSet === null ? [] : labelled("dumps", ofSet)),
   ];
 }

@@ -1,5 +1,4 @@
 import { magicOf } from "../../dump/layout.ts";
-import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Labs } from "../../labs/lab_entry.ts";
 import { SHOWN_FIRST } from "../../labs/registry.ts";
 
@@ -18,7 +17,6 @@ export interface FirstLab {
 export interface FirstScenario {
   readonly id: string;
   readonly title: string;
-  readonly command: string;
   readonly sha256: string;
 }
 
@@ -33,7 +31,6 @@ export function firstLabsOf(labs: Labs): FirstLab[] {
       id: scenario.id,
       title: scenario.title,
       sha256: scenario.sha256,
-      command: scenarioOfSuite(lab, scenario).command,
     })),
   }));
 }

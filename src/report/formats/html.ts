@@ -6,9 +6,7 @@ import {
   type AnswerRow,
   answerOf,
   type Circumstances,
-  type EarlierAnswer,
   guessInWords,
-  NO_LONGER,
   scenarioAsKnown,
   type WholeAnswer,
 } from "../diagnosis/dump_answer.ts";
@@ -255,7 +253,7 @@ function reportParts(
   report: Report,
   isExamined = false,
   dumps?: SavedDumps,
-  { guess, earlier }: Circumstances = { guess: null, earlier: null },
+  { guess, ofSet }: Circumstances = { guess: null, ofSet: null },
 ): string[] {
   const { verdict, alignment, first_divergence: first } = report;
   const sentence =
@@ -268,7 +266,7 @@ function reportParts(
     verdictLine(verdict, sentence),
     ...(guess === null ? [] : [`<p><b>${escaped(guessInWords(guess))}</b></p>`]),
     linkTo(report.reproduce.page),
-    ...(earlier === null ? [] : earlierParts(earlier)),
+    ...(ofSet === null ? [] : [`<p>${escaped(ofSet)}</p>`]),
     unseen === "" ? "" : `<p>${escaped(unseen)}</p>`,
     ...(isMatch ? [] : why(report, isExamined, dumps?.answer ?? null)),
     ...list("Runbook", runbookInWords(report)),
@@ -327,24 +325,11 @@ function why(report: Report, isExamined: boolean, given: WholeAnswer | null): st
   ];
 }
 
-function earlierParts({ out, ...answer }: EarlierAnswer): string[] {
-  const unfitting = out.map((title) => ({
-    label: NO_LONGER,
-    title,
-    name: null,
-    rows: [],
-    finding: null,
-  }));
-  const causes = [...answer.causes, ...unfitting];
-  return answerParts({ ...answer, causes, way: null, rule: null });
-}
-
 function folded(summary: string, body: string, isOpen = false): string {
   return `<details${isOpen ? ' open=""' : ""}><summary>${summary}</summary>${body}</details>`;
 }
 
-function answerParts(answer: WholeAnswer & Partial<Pick<EarlierAnswer, "hint">>): string[] {
-  const { heading, causes, hint = null, way, rule, next } = answer;
+function answerParts({ heading, causes, way, rule, next }: WholeAnswer): string[] {
   const told = (text: string): string =>
     text
       .split("`")
@@ -364,7 +349,6 @@ function answerParts(answer: WholeAnswer & Partial<Pick<EarlierAnswer, "hint">>)
       const summary = `${sure}<b>${escaped(title)}</b>${code}`;
       return rows.length === 0 ? `<p>${summary}</p>` : folded(summary, rowsOf(rows), i === 0);
     }),
-    hint === null ? "" : rowsOf([["", hint]]),
     way === null ? "" : `<h3>${escaped(way.heading)}</h3>${table(null, way.rows.map(stepRow))}`,
     rule === null
       ? ""
@@ -372,10 +356,8 @@ function answerParts(answer: WholeAnswer & Partial<Pick<EarlierAnswer, "hint">>)
           `The rule: ${escaped(rule.title)}`,
           rowsOf(rule.paragraphs.map((text) => ["", text])),
         ),
-    ...[next, next?.or].flatMap((one, i) => [
-      one ? rowsOf([[i === 0 ? "Next" : "Or", one.text]]) : "",
-      one?.command ? `<pre>${escaped(one.command)}</pre>` : "",
-    ]),
+    next === null ? "" : rowsOf([["Next", next.text]]),
+    next?.command ? `<pre>${escaped(next.command)}</pre>` : "",
   ];
 }
 

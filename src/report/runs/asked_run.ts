@@ -54,20 +54,6 @@ export function isExplained({ violations, alignment, differences, diagnosis }: R
   );
 }
 
-/** The bytes that must agree, in percent: below it, the guessed scenario is only the least different one. */
-const AGREEING_PERCENT = 75;
-
-/** Whether so many bytes are as in the guessed scenario that it is worth offering. */
-export function isCloseGuess(report: Report): boolean {
-  const { expected, actual, differences, alignment, scenario } = report;
-  if (scenario === null || actual.size_bytes === null || differences === null) return false;
-  const common = Math.min(expected.size_bytes, actual.size_bytes);
-  const inPlace = common - differences.bytes;
-  const agreeing = Math.max(inPlace, alignment?.equal_bytes ?? 0);
-  const most = Math.max(expected.size_bytes, actual.size_bytes);
-  return agreeing * 100 >= most * AGREEING_PERCENT;
-}
-
 /** Cuts that are told one by one. */
 const TOLD_CUTS = 2;
 /** Steps of a list that are told one by one. */

@@ -2,7 +2,6 @@ import { countDifferences } from "../../dump/bytes.ts";
 import { endsEarly, readingFault } from "../../dump/fields.ts";
 import { type Findings, judge, judgeFurther, type Stage } from "../../judge/judge.ts";
 import { submissionOf } from "../../judge/submission.ts";
-import { strongestScenario } from "../../judge/unseen.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
 import type { CutSwitch, NewCut, Recut } from "../../labs/parts/cut_plan.ts";
 import { recipientsIn } from "../../labs/parts/recipients.ts";
@@ -13,14 +12,12 @@ import { runInWords } from "../../report/runs/asked_run.ts";
 import { outcomeInWords } from "../../report/runs/outcome_words.ts";
 import type { Report } from "../../report/schema.ts";
 import { versionsOf } from "../../version.ts";
-import type { About, Submitted, Suspected, Tell, Verified } from "./protocol.ts";
+import type { About, Explained, Submitted, Suspected, Tell, Verified } from "./protocol.ts";
 import { labOf, scenarioOfRun, scenarioOfSubject } from "./subject.ts";
 import { labSummary, suiteSummary } from "./summaries.ts";
 
 interface Checked extends About {
   readonly submission: Submitted;
-  /** The ids of other scenarios whose dumps were right. */
-  readonly passed?: readonly string[];
   /** The address of the oracle for commands and links; null if only this computer can open it. */
   readonly origin: string | null;
 }
@@ -68,6 +65,14 @@ async function documentOf(findings: Findings, origin: string | null): Promise<Re
   return reportOf(findings, await versionsOf(findings.expected.scenario.lab), origin);
 }
 
+/** No cause of a dump is the only possible one if the program's other dumps speak against it. */
+function withoutSureCause(report: Report): Report {
+  const { diagnosis } = report;
+  if (diagnosis === null) return report;
+  const shared = { ...diagnosis.shared, classes: Math.max(2, diagnosis.shared.classes) };
+  return { ...report, diagnosis: { ...diagnosis, shared } };
+}
+
 /** Whether a dump can't be read with its first wrong number, but can with the right one. */
 function hasImpossibleNumber(
   { first_divergence: first, verdict }: Report,
@@ -108,42 +113,38 @@ export const HANDLERS = {
     const map = expected.scenario.lab.field_map;
     const sides = sidesOf(map, expected.dump, given.submission.dump, alignment);
     const run = runInWords(expected.scenario);
-    const { listed, after } = expected.scenario;
-    const passed = [
-      ...(given.passed ?? []),
-      ...(listed !== null && after === null ? [listed.id] : []),
-    ];
-    const strongest =
-      report.verdict === "match" ? strongestScenario(expected.scenario, passed) : null;
-    // The report's own advice only knows this dump.
-    if (given.passed?.length) report.unseen = null;
     const isImpossible = hasImpossibleNumber(report, expected, given.submission.dump);
     const isCut = given.submission.dump !== null && endsEarly(map, given.submission.dump);
     const outcome = outcomeInWords(expected.scenario.lab, expected.dump, given.submission.dump);
-    return { report, run, strongest, isImpossible, isCut, outcome, sides, expected: expected.dump };
+    return { report, run, isImpossible, isCut, outcome, sides, expected: expected.dump };
   },
 
-  /** The report on the same submission with its diagnosis, and other subjects that the submission fits. */
-  async explain(given: Checked) {
-    const findings = await findingsOf(given, "diagnosis");
+  /** The report on the same submission with its diagnosis. `beside` has the dumps that came with it, as a link names them. */
+  async explain(given: Checked & { readonly beside?: string | null }): Promise<Explained> {
+    let exam = null;
+    if (given.beside) {
+      const { examOfSet } = await import("./exam_of_set.ts");
+      const { expected, submission } = await findingsOf(given, "alignment");
+      exam = await examOfSet(expected.scenario, submission.sha256, given.beside);
+    }
+    const findings = await findingsOf(given, exam?.diagnosis ? "alignment" : "diagnosis");
+    const report = await documentOf(findings, given.origin);
+    if (exam?.diagnosis) {
+      const ofSet = `Assay assumes that one program wrote all ${exam.dumps} dumps, and judged them together.`;
+      return { report: { ...report, diagnosis: exam.diagnosis }, elsewhere: [], ofSet };
+    }
     const { elsewhereOf } = await import("./elsewhere.ts");
-    return {
-      report: await documentOf(findings, given.origin),
-      elsewhere: await elsewhereOf(findings, given.submission.dump),
-    };
+    const elsewhere = await elsewhereOf(findings, given.submission.dump);
+    if (exam === null) return { report, elsewhere, ofSet: null };
+    const ofSet = `Assay found no single bug that gives all ${exam.dumps} dumps, so it judged this one alone.`;
+    return { report: withoutSureCause(report), elsewhere, ofSet };
   },
 
   events: loaded(async () => (await import("./told_listing.ts")).toldEventListing),
 
   digests: loaded(async () => (await import("./told_listing.ts")).toldDigests),
 
-  are_events_right: loaded(async () => (await import("./causes_left.ts")).areEventsRight),
-
-  causes_left: loaded(async () => (await import("./causes_left.ts")).causesLeft),
-
-  causes_of_all: loaded(async () => (await import("./causes_left.ts")).causesOfAll),
-
-  closest_bug: loaded(async () => (await import("./causes_left.ts")).closestBug),
+  are_events_right: loaded(async () => (await import("./told_listing.ts")).areEventsRight),
 
   /** A wrong dump of the scenario, as a program with a known bug writes it. */
   async example({ subject }: About) {

@@ -1,10 +1,8 @@
 import { type Recognised, recognise, recogniseHash } from "../../diagnose/recognise.ts";
 import { isPossible } from "../../diagnose/shown_parameters.ts";
-import { areEqual } from "../../dump/bytes.ts";
 import { endsEarly, readingFault } from "../../dump/fields.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import { runOf } from "../../oracle/expected.ts";
 import { firstOf, type Subject } from "../../report/page_url.ts";
 import type { HeldListing, RecognisedSubject, Submitted } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
@@ -13,21 +11,17 @@ interface Given extends Submitted {
   readonly listing: Pick<HeldListing, "of" | "listing"> | null;
   /** The subject shown before, because a listing is often from the same run. */
   readonly likely: Subject | null;
-  /** The scenario of that lab whose dump the page has asked for. */
-  readonly awaited?: string | null;
 }
 
 /** The lab and the likeliest scenario of a submission; null if it fits no lab. */
 export async function recognisedRun(given: Given): Promise<RecognisedSubject | null> {
   const found = await recognisedIn(given);
   if (found === null) return null;
-  const { lab, scenario, others = [], ...rest } = (await asAwaited(found, given)) ?? found;
-  const isBacked = given.dump !== null && (!found.is_guess || found.is_fitting === true);
+  const { lab, scenario, others = [], ...rest } = found;
   const possible = listedScenarios(lab).filter((one) => isPossible(one, found.shown));
   return {
     ...rest,
     subject: { ...firstOf(lab.id), scenario: scenario?.id ?? null },
-    isAwaited: isBacked && others.length === 0 && found.scenario?.id === given.awaited,
     fault: given.dump && readingFault(lab.field_map, given.dump),
     isCut: given.dump !== null && endsEarly(lab.field_map, given.dump),
     others: others.map(({ id }) => id),
@@ -47,24 +41,4 @@ async function recognisedIn({ dump, sha256, listing, likely }: Given): Promise<R
   if (right !== null) return right;
   const { recogniseWrongHash } = await import("../../judge/recognise_wrong_hash.ts");
   return recogniseWrongHash(sha256 ?? "", REGISTRY);
-}
-
-/** Takes a dump as that of the scenario that the page has asked for; null if the dump points to another run. */
-async function asAwaited(found: Recognised, { dump, likely, awaited }: Given) {
-  const { lab, shown, others = [] } = found;
-  const scenario = listedScenarios(lab).find(({ id }) => id === awaited);
-  if (dump === null || likely?.lab !== lab.id || scenario === undefined) return null;
-  const swapped =
-    others.includes(scenario) && found.scenario !== null
-      ? others.with(others.indexOf(scenario), found.scenario)
-      : null;
-  if (!found.is_guess) return swapped && { ...found, scenario, others: swapped };
-  if (!isPossible(scenario, shown)) return null;
-  // The user may have mended the program, and run the same scenario again.
-  const isAgain =
-    likely.scenario === null
-      ? areEqual(runOf(await scenarioOfSubject(likely)).dump(), dump)
-      : swapped === null && found.scenario?.id === likely.scenario;
-  const rest = swapped ?? (found.scenario === scenario ? others : []);
-  return isAgain ? null : { ...found, scenario, others: rest, is_guess: false, is_fitting: false };
 }

@@ -1,10 +1,12 @@
 import { changedScenarios } from "../../diagnose/changed_scenario.ts";
 import { diagnoseEvents } from "../../diagnose/diagnose_events.ts";
 import { digestsOf } from "../../digests/digests.ts";
-import { wholeRun } from "../../digests/listing_comparator.ts";
+import { comparisonBy } from "../../digests/feed.ts";
+import { ListingComparator, wholeRun } from "../../digests/listing_comparator.ts";
 import { areEqual } from "../../dump/bytes.ts";
 import { WorkLimitError } from "../../errors.ts";
 import { sectionReference } from "../../events/event_cause.ts";
+import { EventComparator } from "../../events/event_comparator.ts";
 import type { EventRecord } from "../../events/event_lines.ts";
 import { judgeEvents } from "../../judge/judge_events.ts";
 import { judgeListing } from "../../judge/judge_listing.ts";
@@ -26,12 +28,14 @@ import type { DiagnosisDocument, FindingDocument } from "../../report/schema.ts"
 import type { Account } from "../../trace/account.ts";
 import { versionsOf } from "../../version.ts";
 import { actsOfStep, inStep, messageOf } from "./acts.ts";
-import { firstWrongStep, UNBOUNDED } from "./causes_left.ts";
 import { explainedStory } from "./explained_story.ts";
 import { inWords } from "./parting_words.ts";
 import type { About, RightStep, ToldListing } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 import { wrongAct } from "./wrong_act.ts";
+
+/** The files are on the user's own machine, so their size is the only limit. */
+const UNBOUNDED = Number.POSITIVE_INFINITY;
 
 interface Listed extends About {
   readonly listing: Uint8Array;
@@ -195,4 +199,20 @@ async function digestIn(scenario: Scenario, step: number): Promise<string | null
     return sha256;
   }
   return null;
+}
+
+export async function areEventsRight({
+  subject,
+  listing,
+}: About & { readonly listing: Uint8Array }) {
+  const run = await scenarioOfSubject(subject);
+  const comparator = new EventComparator(run, wholeRun(run), { mostLines: UNBOUNDED });
+  return (await comparisonBy(comparator, (push) => push(listing))).difference === null;
+}
+
+/** The first step whose digest a run doesn't give; null if it gives all. */
+async function firstWrongStep(run: Scenario, listing: Uint8Array): Promise<number | null> {
+  const limits = { lines: UNBOUNDED, hashed_bytes: UNBOUNDED };
+  const comparator = new ListingComparator(run, wholeRun(run), limits);
+  return (await comparisonBy(comparator, (push) => push(listing))).divergence?.step ?? null;
 }

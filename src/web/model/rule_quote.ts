@@ -13,8 +13,6 @@ export interface RuleQuote {
   /** What the message says that the rule handles; null for other rules. */
   readonly lead: string | null;
   readonly paragraphs: readonly { readonly text: string; readonly isBroken: boolean }[];
-  /** What the other names in the quote stand for. */
-  readonly names: readonly string[];
 }
 
 /** The steps of a rule that lead to an effect, such as a message. */
@@ -78,26 +76,19 @@ export function quoteOf(
   const broken = steps.filter((step, i) => isBroken(step) || (i === 0 && rule.name !== null));
   const shown = all.length > most && all.some(isBroken) ? broken.join("\n").split("\n") : all;
   const paragraphs = shown.map((text) => ({ text: plainText(text), isBroken: isBroken(text) }));
-  const defined = definedIn(rules);
-  const message = defined.find(({ name }) => rule.section.startsWith(`${name}{`));
-  const isNamed = (name: string) =>
-    !message?.contents.includes(`\`${name}\``) &&
-    paragraphs.some(({ text }) => hasWord(text.replaceAll("'t", ""), [name]));
+  const message = definedIn(rules).find(({ name }) => rule.section.startsWith(`${name}{`));
   return {
     title: titleOf(rule),
     lead: message ? `${message.name}: ${message.meaning}. ${message.contents}` : null,
     paragraphs,
-    names: defined
-      .filter((one) => one !== message && isNamed(one.name))
-      .map(({ name, meaning }) => `\`${name}\`: ${meaning}.`),
   };
 }
 
-/** The rows of a page's table of names, and the fields of a node that aren't plain words. */
+/** The rows of a page's table of names. */
 function definedIn(rules: readonly RuleText[]) {
   return rules
-    .filter(({ section }) => section === "Names" || section === "Node state")
-    .flatMap(({ lines }) => lines.filter((line) => /^\| (`|\w+_)/.test(line)))
+    .filter(({ section }) => section === "Names")
+    .flatMap(({ lines }) => lines.filter((line) => line.startsWith("| `")))
     .map((line) => {
       const [, name = "", meaning = "", contents = ""] = line.split(/ *\| */);
       return { name: name.replaceAll("`", ""), meaning, contents };

@@ -1,14 +1,17 @@
 import { didYouMean } from "../../text/near_names.ts";
 import type { LabSummary, ParameterSummary } from "../engine/protocol.ts";
-import {
-  assayCommandIn,
-  labNamedIn,
-  type NamedLab,
-  type NamedRun,
-  requestIn,
-} from "./assay_command.ts";
 
-interface Flagged extends NamedLab, Pick<LabSummary, "program"> {
+/** The run that a program's flags name: a listed scenario, or parameters. */
+interface NamedRun {
+  readonly scenario: string | null;
+  readonly parameters: Readonly<Record<string, string>>;
+  readonly after: string | null;
+  /** A sentence for each part that wasn't understood. */
+  readonly faults: readonly string[];
+}
+
+interface Flagged extends Pick<LabSummary, "id" | "program"> {
+  readonly scenarios: readonly { readonly id: string }[];
   readonly parameters: readonly Pick<ParameterSummary, "name" | "flag">[];
 }
 
@@ -23,16 +26,9 @@ const OUTPUTS = ["--dump", "--digests", "--events"];
 const AFTER = "--dump-after";
 const SCENARIO = "--scenario";
 
-/**
- * Reads the command that ran a program, or a command of Assay or curl that names the run. The program may be anywhere in the text.
- * `faults` has a sentence for each part that wasn't understood. Returns null if the text has no flags.
- */
+/** Reads the flags of the command that ran a program, which may be anywhere in the text. Returns null if the text has no flags. */
 export function runCommandIn(text: string, lab: Flagged): NamedRun | null {
   const { program, parameters } = lab;
-  for (const words of commandsIn(text)) {
-    const named = assayCommandIn(words, lab) ?? requestIn(words, lab);
-    if (named !== null) return named;
-  }
   const names = new Map([
     ...parameters.map(({ flag, name }) => [flag, name] as const),
     [AFTER, AFTER],
@@ -71,8 +67,13 @@ export function runCommandIn(text: string, lab: Flagged): NamedRun | null {
   given.delete(AFTER);
   const scenario = given.get(SCENARIO);
   if (names.get(SCENARIO) === SCENARIO && scenario !== undefined) {
-    const named = assayCommandIn(["assay", `--scenario=${scenario}`], lab);
-    return { scenario, parameters: {}, after, faults: [...faults, ...(named?.faults ?? [])] };
+    const ids = lab.scenarios.map(({ id }) => id);
+    if (!ids.includes(scenario)) {
+      const hint = didYouMean(scenario, ids, `expected one such as ${ids[0]}.`);
+      faults.push(`${lab.id} has no scenario ${JSON.stringify(scenario)}; ${hint}`);
+    }
+    if (given.size > 1) faults.push(`Give ${SCENARIO} or the flags of a run, not both.`);
+    return { scenario, parameters: {}, after, faults };
   }
   return { scenario: null, parameters: Object.fromEntries(given), after, faults };
 }
@@ -109,12 +110,8 @@ function isFlag(word: string): boolean {
   return word.startsWith("--");
 }
 
-/** The lab that a command names, or whose program it runs; undefined if there is none. */
-export function labRunBy<
-  L extends { readonly id: string; readonly scenarios: readonly { readonly command: string }[] },
->(text: string, labs: readonly L[]): L | undefined {
-  const named = labNamedIn(text);
-  if (named !== null) return labs.find(({ id }) => id === named);
+/** The lab whose program a command runs; undefined if there is none. */
+export function labRunBy<L extends { readonly program: string }>(text: string, labs: readonly L[]) {
   const words = text.split(/[^\w-]+/);
-  return labs.find(({ scenarios: [first] }) => words.includes(first?.command.split(" ")[0] ?? ""));
+  return labs.find(({ program }) => words.includes(program));
 }

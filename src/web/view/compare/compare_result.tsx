@@ -101,9 +101,9 @@ export function ComparedResult({
               </div>
             )}
             {cause !== null && known === null && (
-              <ul class="causes">
+              <div class="causes">
                 <CauseToCheck lab="" cause={cause} />
-              </ul>
+              </div>
             )}
             {report !== null && <Runbook report={report} />}
             <Notes {...{ compared, onIgnore }} />

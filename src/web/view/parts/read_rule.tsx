@@ -59,7 +59,6 @@ function Quotes({
 }) {
   const [quotes, setQuotes] = useState<readonly RuleQuote[] | null>(null);
   const [rule, ...called] = quotes ?? [];
-  const names = [...new Set(quotes?.flatMap((one) => one.names))];
   const isMarked = quotes?.some(({ paragraphs }) => paragraphs.some(({ isBroken }) => isBroken));
   const told = (text: string, kind?: string) => (
     <p key={text} class={kind}>
@@ -89,12 +88,6 @@ function Quotes({
         <blockquote key={one.paragraphs[0]?.text}>{stepsOf(one)}</blockquote>
       ))}
       {legend !== undefined && isMarked && told(legend, "hint")}
-      {names.length > 0 && (
-        <details class="hint">
-          <summary>What the names mean</summary>
-          {names.map((text) => told(text))}
-        </details>
-      )}
     </details>
   );
 }

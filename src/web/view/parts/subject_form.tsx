@@ -75,7 +75,7 @@ export function SubjectForm({
         <p class="actions pasted">
           {!isOpen && check}
           <button type="button" aria-expanded={isOpen} onClick={() => setUnfolded(!isUnfolded)}>
-            Choose a scenario, or enter the flags
+            Choose a lab, or fill in the flags
           </button>
         </p>
       )}

@@ -6,7 +6,7 @@ import { ask } from "../../engine/client.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { labRunBy, runCommandIn } from "../../model/run_command.ts";
 
-const NO_FLAGS = "This has no flags; expected the whole command.";
+const NO_FLAGS = "This has no flags; expected the command that ran your program.";
 
 /** The run that a command names; null if a part can't be read. `lab` is taken if the command names none. */
 export async function readCommand(
@@ -55,7 +55,7 @@ export function CommandField({
   };
   return (
     <div class="field pasted">
-      <label for={id}>Paste the command you ran</label>
+      <label for={id}>Paste your program's flags</label>
       <textarea
         id={id}
         rows={2}

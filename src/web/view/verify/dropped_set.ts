@@ -1,5 +1,6 @@
 import { LIMITS } from "../../../limits.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
+import { firstOf } from "../../../report/page_url.ts";
 import { ask } from "../../engine/client.ts";
 import type { GivenFile, SetDump } from "../../engine/protocol.ts";
 import { EVENTS_FILE, pathOf, take } from "../parts/drop.tsx";
@@ -10,7 +11,7 @@ export interface HeldInSet extends SetDump {
   readonly dump: Uint8Array;
   /** The listing of the same run's events; null if none came with it, or if the run is a guess. */
   readonly events: File | null;
-  /** Set once they are found to be wrong or unreadable. */
+  /** Whether they are wrong or unreadable. They are only compared if all dumps are right. */
   readonly hasWrongEvents?: boolean;
 }
 
@@ -53,10 +54,23 @@ async function setOf(all: readonly File[], labs: readonly FirstLab[]): Promise<H
   )?.id;
   if (lab === undefined) return [];
   const found = await ask("dump_set", { lab, files: given }).catch(() => null);
-  return given.flatMap(({ bytes, events }, i) => {
+  const set = given.flatMap(({ bytes, events }, i) => {
     const one = found?.[i];
     return one ? { ...one, lab, dump: bytes, events: one.isSure ? events : null } : [];
   });
+  if (!set.every(({ isRight }) => isRight)) return set;
+  // A run can go wrong and recover, which only its events show.
+  const checked: HeldInSet[] = [];
+  for (const one of set) {
+    checked.push({ ...one, hasWrongEvents: !(await areEventsRight(one).catch(() => false)) });
+  }
+  return checked;
+}
+
+async function areEventsRight({ lab, scenario, events }: HeldInSet): Promise<boolean> {
+  if (events === null) return true;
+  const listing = new Uint8Array(await events.arrayBuffer());
+  return ask("are_events_right", { subject: { ...firstOf(lab), scenario }, listing });
 }
 
 /** The listing beside a dump. A program that doesn't know `--events` may have written its hash into that file. */
@@ -69,7 +83,7 @@ async function eventsOf(dump: File, all: readonly File[]): Promise<File | null> 
 
 /** The dump to open first: the smallest wrong one, because its run tends to be the easiest to follow. */
 export function firstOfSet(set: readonly HeldInSet[]): HeldInSet | undefined {
-  const wrong = set.filter(({ isRight }) => !isRight);
+  const wrong = set.filter(({ isRight, hasWrongEvents }) => !isRight || hasWrongEvents);
   const known = wrong.filter(({ scenario, dump }) => scenario !== null && dump.length > 0);
   return known.sort((a, b) => a.dump.length - b.dump.length)[0] ?? wrong[0] ?? set[0];
 }

@@ -1,12 +1,10 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { firstOf, type GuessedScenario, type Subject } from "../../../report/page_url.ts";
-import { alsoFitsInWords, isCloseGuess, shownInWords } from "../../../report/runs/asked_run.ts";
+import { firstOf, type Subject } from "../../../report/page_url.ts";
+import { shownInWords } from "../../../report/runs/asked_run.ts";
 import type { Report } from "../../../report/schema.ts";
-import { wrongFieldIn } from "../../../report/sentence.ts";
-import { plural } from "../../../report/words/plural.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
-import { isFitting, isOfNone, type RunOrigin } from "../../model/unknown_run.ts";
+import { isFitting, type RunOrigin } from "../../model/unknown_run.ts";
 import { isFocusFree } from "../parts/view_focus.ts";
 import { Violations } from "./report.tsx";
 import type { HandedOver } from "./submission.ts";
@@ -78,50 +76,66 @@ export function SubjectLine({
   );
 }
 
-/** Asks whether a guessed scenario is the one that the user ran. */
-export function Guessed({
-  guess: { id, others },
+/** The value of the option for a run that isn't listed. */
+const OTHER_FLAGS = "";
+
+/** One list in which the user confirms or changes a scenario that is only a guess. */
+export function ScenarioList({
   lab,
-  subject,
+  likely,
+  possible,
   onSubject,
 }: {
-  guess: GuessedScenario;
   lab: LabSummary;
-  subject: Subject;
+  /** The ids of the scenarios that fit best, the likeliest first. */
+  likely: readonly string[];
+  /** The ids of all that the submission may be from; null if that isn't known. */
+  possible: readonly string[] | null;
   onSubject(subject: Subject): void;
 }) {
+  const groups = {
+    Closest: likely.flatMap((id) => lab.scenarios.filter((one) => one.id === id)),
+    Others: lab.scenarios.filter(
+      ({ id }) => !likely.includes(id) && (possible?.includes(id) ?? true),
+    ),
+  };
+  const all = Object.values(groups).flat();
+  const [id, setId] = useState(likely[0] ?? OTHER_FLAGS);
+  const chosen = all.find((one) => one.id === id);
+  if (all.length === 0) return null;
   return (
-    <p class="actions">
-      <span>
-        <b>Did you run scenario {id}?</b> <Command {...{ lab, id }} />{" "}
-        {others.length > 0 && alsoFitsInWords(others)}
-      </span>
-      {[subject, ...others.map((scenario) => ({ ...subject, scenario }))].map((one) => (
-        <button key={one.scenario} type="button" onClick={() => onSubject(one)}>
-          {one === subject ? "Yes" : "No"}, I ran {one.scenario}
-        </button>
-      ))}
-      <button type="button" onClick={openRun}>
-        No
+    <div class="actions scenario-list">
+      <label>
+        <b>You ran</b>{" "}
+        <select value={id} onChange={({ currentTarget }) => setId(currentTarget.value)}>
+          {Object.entries(groups).map(
+            ([label, scenarios]) =>
+              scenarios.length > 0 && (
+                <optgroup key={label} label={label}>
+                  {scenarios.map((one) => (
+                    <option key={one.id} value={one.id}>
+                      {one.id}: {one.title}
+                    </option>
+                  ))}
+                </optgroup>
+              ),
+          )}
+          <option value={OTHER_FLAGS}>other flags…</option>
+        </select>
+      </label>
+      <button
+        type="button"
+        onClick={() => (chosen ? onSubject({ ...firstOf(lab.id), scenario: id }) : openRun())}
+      >
+        Confirm
       </button>
-    </p>
-  );
-}
-
-/** Characters of a command. The list of outages at its end may fill several lines. */
-const SHOWN = 90;
-
-function Command({ lab, id }: { lab: LabSummary; id: string | null }) {
-  const command = lab.scenarios.find((one) => one.id === id)?.command ?? "";
-  return (
-    <code class="flags" title={command}>
-      {command.length > SHOWN ? `${command.slice(0, SHOWN)}…` : command}
-    </code>
+      {chosen && <code title={chosen.command}>{chosen.command}</code>}
+    </div>
   );
 }
 
 /** Opens the form with the parameters above the result. */
-export function openRun(): void {
+function openRun(): void {
   const form = document.querySelector<HTMLDetailsElement>("details.asked");
   if (form === null) return;
   form.open = true;
@@ -158,7 +172,7 @@ export function Question({ what, recognised }: Pick<HandedOver, "recognised"> & 
         <p>
           It is not the right hash of any listed scenario. Run the same command with{" "}
           <code>--dump &gt; dump.bin</code>, and drop that file on the page: a dump shows where it
-          is wrong. To check only the hash, paste the command.
+          is wrong. To check only the hash, paste your program's flags.
         </p>
       )}
       {fault !== null && (
@@ -174,65 +188,6 @@ export function Question({ what, recognised }: Pick<HandedOver, "recognised"> & 
         </p>
       )}
     </div>
-  );
-}
-
-/**
- * Offers every listed scenario that the submission may be from. Those in which a bug gives the dump come first, or else the most similar
- * one. The large suite is folded, and so are all others if a bug fits.
- */
-export function Offered({
-  lab,
-  subject,
-  recognised,
-  report,
-  onSubject,
-}: Pick<HandedOver, "recognised"> & {
-  lab: LabSummary;
-  /** The most similar scenario. */
-  subject: Subject;
-  /** Null for a listing. */
-  report: Report | null;
-  onSubject(subject: Subject): void;
-}) {
-  const { possible = [], others = [] } = recognised === "unknown" ? {} : (recognised ?? {});
-  const fitting = isFitting(recognised) ? [subject.scenario, ...others] : [];
-  const isClose = !isOfNone(recognised) && (report === null || isCloseGuess(report));
-  const closest = isClose && fitting.length === 0 ? subject.scenario : null;
-  const wrong = report && wrongFieldIn(report);
-  const first = lab.scenarios.filter(({ id }) => id === closest || fitting.includes(id));
-  const rest = lab.scenarios.filter((one) => possible.includes(one.id) && !first.includes(one));
-  const folded = rest.filter(({ suite }) => fitting.length > 0 || suite === "thorough");
-  const shown = [...first, ...rest.filter((one) => !folded.includes(one))];
-  const [isOpen, setOpen] = useState(false);
-  const list = (scenarios: typeof shown, label: string) => (
-    <ul class="offered" aria-label={label}>
-      {scenarios.map(({ id }) => (
-        <li key={id}>
-          <button type="button" onClick={() => onSubject({ ...firstOf(lab.id), scenario: id })}>
-            It was scenario {id}
-          </button>
-          <div>
-            <Command {...{ lab, id }} />
-            {id === closest && <p class="hint">Most similar{wrong && `. If so: ${wrong.text}`}.</p>}
-            {fitting.includes(id) && <p class="hint">A bug gives exactly your dump.</p>}
-          </div>
-        </li>
-      ))}
-    </ul>
-  );
-  return (
-    <>
-      {shown.length > 0 && list(shown, "Scenarios that it may be from")}
-      {folded.length > 0 && (
-        <p class="actions">
-          <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-            {plural(folded.length, `${shown.length > 0 ? "more " : ""}possible scenario`)}
-          </button>
-        </p>
-      )}
-      {isOpen && list(folded, "More scenarios that it may be from")}
-    </>
   );
 }
 

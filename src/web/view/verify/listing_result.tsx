@@ -1,24 +1,21 @@
 import type { ComponentChild } from "preact";
-import { useState } from "preact/hooks";
 import { capital } from "../../../labs/parts/narration.ts";
 import {
   AFTER_PARTIAL,
   afterRightListing,
   causeNamed,
-  earlierAnswer,
   listingAnswer,
   unknownAnswer,
 } from "../../../report/diagnosis/dump_answer.ts";
-import { type CausesLeft, runnableIn } from "../../../report/diagnosis/dump_causes.ts";
+import { runnableIn } from "../../../report/diagnosis/dump_causes.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { plural } from "../../../report/words/plural.ts";
 import type { HeldListing, LabSummary, RightStep, ToldListing } from "../../engine/protocol.ts";
 import { ReadRule, ReadSteps } from "../parts/read_rule.tsx";
 import { SectionLink } from "../parts/rule_text.tsx";
-import { Causes, Left } from "./causes.tsx";
+import { Causes } from "./causes.tsx";
 import { Explain, Next, RunOfCause } from "./next_step.tsx";
 import { Rows, ValueTable, Verdict } from "./report.tsx";
-import type { EarlierDump } from "./verification.ts";
 import { ActCompared, ActPictured } from "./wrong_act.tsx";
 
 /** The result for a listing: its first wrong line, the cause, and what the right run does there. */
@@ -38,8 +35,7 @@ export function ListingResult({
     partial,
     act = null,
   },
-  left,
-  dump,
+  isDumpWrong,
   isDiagnosing,
   question,
   children,
@@ -48,26 +44,20 @@ export function ListingResult({
   subject: Subject;
   of: HeldListing["of"];
   told: ToldListing;
-  /** The causes of the dump checked before that also fit the listing; null if there are none to try. */
-  left: CausesLeft | null;
-  dump: EarlierDump | null;
+  /** Whether it came with a wrong dump of the same run. */
+  isDumpWrong: boolean;
   isDiagnosing: boolean;
   question: ComponentChild;
   /** The buttons that share the result. */
   children: ComponentChild;
 }) {
-  const [chosen, setChosen] = useState(0);
-  const [earlier] = left?.left ?? [];
-  // Causes that also give the dump come first, unless the listing alone is sure.
-  const isOwn = isOnly || earlier === undefined;
   const answer = listingAnswer({ causes, isOnly, partial }, lab.effects);
-  const own = answer.causes[chosen]?.finding ?? null;
-  const bug = isOwn ? own && runnableIn(own) : (earlier?.names[0] ?? null);
+  const own = answer.causes[0]?.finding ?? null;
+  const bug = own && runnableIn(own);
   const isDone = tick !== null && !isDiagnosing;
   const asked =
     bug === null || !isDone ? null : { subject, bug, sha256: null, field: null, isFirst: true };
-  const isOpen = isDone && causes.length === 0 && earlier === undefined;
-  const rivals = isOwn ? causes : (left?.left ?? []);
+  const isOpen = isDone && causes.length === 0;
   const isUnknown = isOpen && partial === null;
   const lines = (
     <Rows
@@ -96,23 +86,16 @@ export function ListingResult({
       See the right run in {lab.step_name} {state.tick}
     </a>
   );
-  const ofEarlier = left !== null && (
-    <Left
-      answer={earlierAnswer(left, null, lab.effects, !isOwn || causes.length === 0)}
-      lab={lab.id}
-    />
-  );
+  const command = lab.scenarios.find(({ id }) => id === subject.scenario)?.command;
   const why = (
     <div>
-      {isOwn && tick !== null && (
+      {tick !== null && (
         <Causes
           answer={isUnknown ? unknownAnswer(reason) : answer}
           lab={lab.id}
           isWorking={isDiagnosing}
-          onChosen={setChosen}
         />
       )}
-      {ofEarlier}
       {isUnknown && right?.section != null && (
         <ReadRule
           key={right.section}
@@ -121,8 +104,8 @@ export function ListingResult({
           finding={{ kind: "protocol", bug: null, changes: [{ section: right.section, word: "" }] }}
         />
       )}
-      {isOpen && partial !== null && <Next action={AFTER_PARTIAL} />}
-      {isOpen && <Explain lab={lab} label={partial === null ? "Next" : "Or"} />}
+      {isOpen &&
+        (partial === null ? <Explain lab={lab} /> : <Next action={AFTER_PARTIAL} lab={lab} />)}
     </div>
   );
   const wrongLines = (
@@ -148,10 +131,7 @@ export function ListingResult({
         {question}
       </div>
       {tick === null ? (
-        <>
-          {lines}
-          {left !== null && why}
-        </>
+        lines
       ) : isUnknown && act !== null ? (
         <>
           <div class="why" aria-busy={false}>
@@ -161,9 +141,8 @@ export function ListingResult({
               {verdict === "mismatch" && (
                 <p class="hint">Assay found no known bug that gives your listing.</p>
               )}
-              {ofEarlier}
               {folded}
-              <Explain lab={lab} label="Next" />
+              <Explain lab={lab} />
             </div>
             <div class="rules-of-act">
               {act.rules.map((sought) => (
@@ -184,19 +163,12 @@ export function ListingResult({
           key={bug}
           {...{ lab, asked }}
           headingOf={(found) =>
-            found?.parting
-              ? `What ${causeNamed(rivals.length, isOwn ? chosen : 0)} does to the run`
-              : null
+            found?.parting ? `What ${causeNamed(causes.length)} does to the run` : null
           }
         />
       )}
-      {verdict === "match" && dump?.isRight === false && (
-        <Next action={afterRightListing(of, dump.command)} />
-      )}
-      {dump !== null && (
-        <p class="note">
-          {dump.sentence} <a href={dump.address}>Back to {dump.name}</a>
-        </p>
+      {verdict === "match" && isDumpWrong && (
+        <Next action={afterRightListing(of, command)} lab={lab} />
       )}
       {children}
     </>

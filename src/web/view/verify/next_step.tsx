@@ -3,7 +3,6 @@ import { useState } from "preact/hooks";
 import {
   type NextAction,
   nextAction,
-  nextOfSet,
   type Together,
   wayOf,
 } from "../../../report/diagnosis/dump_answer.ts";
@@ -16,8 +15,7 @@ import type { Departure, LabSummary } from "../../engine/protocol.ts";
 import { useSettled } from "../explore/explore_hooks.ts";
 import { CopyLine } from "../parts/copy.tsx";
 import { useLoaded } from "../parts/lazy.ts";
-import { useAwaitedScenario } from "./submission.ts";
-import { DUMPS } from "./verification.ts";
+import { saveScript } from "./several_dumps.tsx";
 
 /** A wrong dump after the search for its causes. */
 export interface Diagnosed {
@@ -26,20 +24,18 @@ export interface Diagnosed {
   readonly lab: LabSummary;
   /** Other scenarios and steps that the dump fits. */
   readonly elsewhere: readonly Elsewhere[];
-  /** The index of the cause that the user looks at. */
-  readonly chosen?: number;
   /** Set if it came with dumps of other scenarios. */
   readonly together?: Together | undefined;
 }
 
 const loadReplay = () => import("./replay.tsx");
 
-/** What the chosen cause of a dump does to the run. */
+/** What the first cause of a dump does to the run. */
 export function Way(all: Diagnosed) {
-  const { report, lab, elsewhere, chosen } = all;
+  const { report, lab, elsewhere } = all;
   const asked = askedRun(all);
   const headingOf = (found: Departure | null) =>
-    wayOf(report, elsewhere.length > 0, found, chosen)?.heading ?? null;
+    wayOf(report, elsewhere.length > 0, found)?.heading ?? null;
   return <RunOfCause key={JSON.stringify(asked)} {...{ lab, asked, headingOf }} />;
 }
 
@@ -75,91 +71,69 @@ export function RunOfCause({
 export function NextStep({
   onSubject,
   onEvents,
-  children,
   ...all
-}: Diagnosed & {
-  onSubject(subject: Subject): void;
-  onEvents?(): void;
-  children?: ComponentChild;
-}) {
-  const { report, lab, elsewhere, together } = all;
+}: Diagnosed & { onSubject(subject: Subject): void; onEvents?(): void }) {
+  const { lab, elsewhere } = all;
   const action = nextOf(all);
-  const { causes, isExplained, isOnly } = whyOf(report);
-  const events = isOnly ? null : together?.events;
-  // A cause that is only likely comes from the look of the bytes, and has its own advice.
-  const isOpen = !isExplained && causes.every(({ finding }) => finding.certainty !== "likely");
   return (
-    <>
-      <Next action={action} isPrimary={askedRun(all) === null} other={children}>
-        {events && (
-          <button
-            type="button"
-            class={action.opensEvents ? "primary" : undefined}
-            onClick={onEvents}
-          >
-            Check this run's events
-          </button>
-        )}
-        {elsewhere.length > 0 && (
-          <div class="actions">
-            {elsewhere.map(({ subject: other, title }, i) => (
-              <button
-                key={title}
-                type="button"
-                class={i === 0 ? "primary" : undefined}
-                onClick={() => onSubject(other)}
-              >
-                Verify against {title}
-              </button>
-            ))}
-          </div>
-        )}
-      </Next>
-      {elsewhere.length === 0 && isOpen && !events && <Explain lab={lab} label="Or" />}
-    </>
+    <Next {...{ lab, action }}>
+      {action.button === "events" && (
+        <button type="button" class="primary" onClick={onEvents}>
+          Check this run's events
+        </button>
+      )}
+      {elsewhere.length > 0 && (
+        <div class="actions">
+          {elsewhere.map(({ subject: other, title }, i) => (
+            <button
+              key={title}
+              type="button"
+              class={i === 0 ? "primary" : undefined}
+              onClick={() => onSubject(other)}
+            >
+              Verify against {title}
+            </button>
+          ))}
+        </div>
+      )}
+    </Next>
   );
 }
 
 /** Offers the command line, which gets further than the page because it can run the program. */
-export function Explain({ lab: { id, program }, label }: { lab: LabSummary; label: string }) {
+export function Explain({ lab: { id, program } }: { lab: LabSummary }) {
   return (
     <div class="next">
       <p>
-        <b>{label}:</b> Let Assay run your program, to find several bugs at once.
+        <b>Next:</b> Let Assay run your program, to find several bugs at once.
       </p>
       <CopyLine text={`assay explain --lab ${id} --program ./${program}`} label="assay explain" />
     </div>
   );
 }
 
-/** One step, with its command. `children` are buttons, and `other` does the same in another way. */
+/** One step, with its command. `children` are buttons. */
 export function Next({
-  action: { text, command, scenario, or },
-  isPrimary = true,
-  other,
+  action: { text, command, button },
+  lab,
   children,
 }: {
   action: NextAction;
-  isPrimary?: boolean;
-  other?: ComponentChild;
+  lab: LabSummary;
   children?: ComponentChild;
 }) {
-  useAwaitedScenario(scenario ?? null);
   return (
     <div class="next next-step">
       <p>
         <b>Next:</b> {text}
       </p>
-      {command !== null && <CopyLine text={command} label="the command" {...{ isPrimary }} />}
-      {children}
-      {other}
-      {or && (
-        <details class="or">
-          <summary>Another way</summary>
-          <p>{or.text}</p>
-          {or.command && <CopyLine text={or.command} label="the other command" />}
-        </details>
+      {button === "script" && (
+        <button type="button" onClick={() => saveScript(lab)}>
+          Save dumps.sh
+        </button>
       )}
+      {command !== null && <CopyLine text={command} label="the command" />}
+      {children}
     </div>
   );
 }
@@ -169,15 +143,12 @@ export function nextOf({ report, lab, elsewhere, together }: Diagnosed): NextAct
     const text = "This dump may be from another run. Check your scenario and parameters.";
     return { text, command: null };
   }
-  const why = whyOf(report);
-  const ofSet = together && nextOfSet(why, together);
-  return ofSet ?? nextAction(report, why, lab.scenarios, DUMPS.scenariosOf(lab.id));
+  return nextAction(report, whyOf(report), lab.program, together);
 }
 
-/** The run to compare with the right one: that of the chosen cause, or of another scenario; null if there is none. */
-export function askedRun(all: Diagnosed): Given<"departure"> | null {
-  const { report, subject, elsewhere } = all;
-  const finding = whyOf(report).causes[all.chosen ?? 0]?.finding;
+/** The run to compare with the right one: that of the first cause, or of another scenario; null if there is none. */
+export function askedRun({ report, subject, elsewhere }: Diagnosed): Given<"departure"> | null {
+  const finding = whyOf(report).causes[0]?.finding;
   const bug = finding && (elsewhere[0] === undefined ? runnableIn(finding) : elsewhere[0].bug);
   if (finding === undefined || bug == null) return null;
   const sha256 = finding.certainty === "consistent" ? null : report.actual.sha256;

@@ -1,46 +1,28 @@
 import type { ComponentChild } from "preact";
-import { useMemo, useState } from "preact/hooks";
 import { decodeValue, hex, hexOffset } from "../../../dump/value.ts";
-import { dumpFileLine } from "../../../labs/parts/dumping_line.ts";
 import { triedInWords } from "../../../report/diagnosis/diagnosis_text.ts";
-import { answerOf, earlierAnswer, type NextAction } from "../../../report/diagnosis/dump_answer.ts";
-import {
-  type CausesLeft,
-  isDamagedOnly,
-  narrowed,
-  whyOf,
-} from "../../../report/diagnosis/dump_causes.ts";
+import { afterMatch, answerOf } from "../../../report/diagnosis/dump_answer.ts";
+import { isDamagedOnly, whyOf } from "../../../report/diagnosis/dump_causes.ts";
 import { linkedValue } from "../../../report/page_link.ts";
-import {
-  EMPTY_STATE,
-  firstOf,
-  fragmentOf,
-  type LinkedFinding,
-  type Subject,
-} from "../../../report/page_url.ts";
+import type { LinkedFinding, Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import { sentenceOf, wrongFieldIn } from "../../../report/sentence.ts";
-import { unseenInWords } from "../../../report/text.ts";
 import { plural } from "../../../report/words/plural.ts";
 import { shownValue } from "../../../report/words/shown_value.ts";
 import type { Elsewhere } from "../../engine/elsewhere.ts";
 import type { LabSummary, Sides, Verified } from "../../engine/protocol.ts";
-import { differencesOf } from "../../model/differences.ts";
 import { endOf, fieldAt, leafOf, pathOf, startOf } from "../../model/dump_fields.ts";
-import { differenceInWords } from "../../model/field_values.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import { DownloadButton } from "../parts/copy.tsx";
 import { Background } from "../parts/share.tsx";
-import { Causes, Left } from "./causes.tsx";
-import { ENDS_EARLY, openRun } from "./intake.tsx";
+import { Causes } from "./causes.tsx";
+import { ENDS_EARLY } from "./intake.tsx";
 import { type Diagnosed, Next, NextStep, Way } from "./next_step.tsx";
-import { Alignment, Runbook, ValueTable, Verdict, Violations } from "./report.tsx";
-import { AllScenarios } from "./several_dumps.tsx";
-import { DUMPS } from "./verification.ts";
+import { Alignment, Runbook, Verdict, Violations } from "./report.tsx";
 
 /** The answer: right or wrong, the first wrong field, why, and what to do next. */
 export function ResultHead({
-  verified: { report: given, run, strongest, isImpossible, isCut, outcome, sides, expected },
+  verified: { report, run, isImpossible, isCut, outcome, sides, expected },
   subject,
   lab,
   elsewhere,
@@ -48,7 +30,8 @@ export function ResultHead({
   isDiagnosing,
   question,
   together,
-  left,
+  ofSet,
+  isAllRight,
   onEvents,
   onSubject,
   children,
@@ -64,43 +47,19 @@ export function ResultHead({
   question: ComponentChild;
   together: Diagnosed["together"];
   onEvents(): void;
-  /** What this dump says of the causes of an earlier one. */
-  left: CausesLeft | null;
+  /** Says whether the causes also give the dumps that came with this one. */
+  ofSet: string | null;
+  /** Whether the dumps of all listed scenarios came together, and are right. */
+  isAllRight: boolean;
   onSubject(subject: Subject): void;
   /** The buttons that share the result. */
   children: ComponentChild;
 }) {
-  const report = narrowed(given, left);
-  // The note about the other dumps goes below this dump's causes.
-  const isBelow = report.verdict !== "match" && left !== null && left.passed.length > 0;
-  const [chosen, setChosen] = useState(0);
-  const isDamaged = wasDamaged(report);
-  const wrong = isDamaged ? null : wrongFieldIn(report);
-  const name = wrong?.node == null ? null : wrong.field.split(".")[1];
-  // Values with names, such as roles, explain themselves.
-  const column = lab.scope.columns.find((one) => one.name === name && one.values === undefined);
+  const wrong = wasDamaged(report) ? null : wrongFieldIn(report);
   const isUnreadable = isImpossible && !whyOf(report).isExplained;
   const isDone = !isDiagnosing && !isUnreadable;
-  const answer = answerOf(report, { isImpossible, left, effects: lab.effects });
-  const differences = useMemo(() => (sides === null ? [] : differencesOf(sides)), [sides]);
-  // The verdict already names a single field.
-  const hasTable = report.verdict === "mismatch" && !isDamaged && differences.length > 1;
-  // The next step goes into the shorter column.
-  const isNextLeft = hasTable && answer.causes.length === 0;
-  const isUndecided = !together && elsewhere.length === 0 && answer.causes.length > 1;
-  const next = isDone && (
-    <NextStep {...{ report, subject, lab, elsewhere, together, onSubject, onEvents }}>
-      {isUndecided && <AllScenarios lab={lab} />}
-    </NextStep>
-  );
-  const said = left && earlierAnswer(left, report.verdict, lab.effects);
-  // The closest known bug stands above the verdict.
-  const earlier = said && (
-    <Left answer={left.closest ? { ...said, hint: null } : said} lab={lab.id} />
-  );
-  // After a match, the open causes of the earlier dump come before any other scenario.
-  const more =
-    left === null && report.verdict === "match" ? afterMatch({ report, strongest }, lab) : null;
+  const answer = answerOf(report, { isImpossible, effects: lab.effects });
+  const diagnosed = { report, subject, lab, elsewhere, together };
   return (
     <>
       {finding !== null && report.verdict === "mismatch" ? (
@@ -117,89 +76,35 @@ export function ResultHead({
         </Verdict>
       )}
       <div class="note meaning">
-        {(column ?? outcome) !== null && (
-          <p>
-            {column && (
-              <>
-                A {lab.scope.row_name}'s <code>{column.name}</code>:{" "}
-                {column.description.replace(/^./, (letter) => letter.toLowerCase())}.{" "}
-              </>
-            )}
-            {outcome}
-          </p>
-        )}
+        {outcome !== null && <p>{outcome}</p>}
         {isCut && !isDiagnosing && !isImpossible && !whyOf(report).isExplained && (
           <b>{ENDS_EARLY}</b>
         )}
         {question}
       </div>
-      {!isBelow && earlier}
       {report.verdict === "match" ? (
-        <p class="note">
-          {`This is the dump of ${subject.scenario === null ? "your run" : `scenario ${subject.scenario}`}: ${run}. `}
-          You ran something else?{" "}
-          <button type="button" class="quiet" onClick={openRun}>
-            Enter your command
-          </button>
-        </p>
+        <>
+          <p class="note">
+            This is the dump of{" "}
+            {subject.scenario === null ? "your run" : `scenario ${subject.scenario}`}: {run}.
+          </p>
+          <Next action={afterMatch(lab, isAllRight)} lab={lab} />
+        </>
       ) : (
-        <div class="why" aria-busy={isDiagnosing}>
-          <div>
-            <Causes
-              answer={answer}
-              lab={lab.id}
-              onChosen={setChosen}
-              isWorking={isDiagnosing && !isUnreadable}
-            />
-            <Runbook report={report} />
-            {isBelow && earlier}
-            {isNextLeft && next}
+        <>
+          <div class="why" aria-busy={isDiagnosing}>
+            <div>
+              <Causes answer={answer} lab={lab.id} isWorking={isDiagnosing && !isUnreadable} />
+              {ofSet !== null && <p class="hint">{ofSet}</p>}
+              <Runbook report={report} />
+            </div>
+            <div>{isDone && <NextStep {...diagnosed} {...{ onSubject, onEvents }} />}</div>
           </div>
-          <div>
-            {sides !== null && hasTable && <DifferingFields sides={sides} all={differences} />}
-            {!isNextLeft && next}
-          </div>
-        </div>
-      )}
-      {report.verdict !== "match" && isDone && (
-        <Way {...{ report, subject, lab, elsewhere, chosen }} />
-      )}
-      {more !== null && (
-        <Next action={more} isPrimary={false} other={more.scenario && <AllScenarios lab={lab} />}>
-          {more.scenario && (
-            <a
-              class="button primary"
-              href={fragmentOf({
-                ...EMPTY_STATE,
-                subject: { ...firstOf(lab.id), scenario: more.scenario },
-              })}
-            >
-              Go on with {more.scenario}
-            </a>
-          )}
-        </Next>
+          {isDone && <Way {...diagnosed} />}
+        </>
       )}
       {children}
     </>
-  );
-}
-
-/** Rows of the table; the tree below has all fields. */
-const SHOWN_FIELDS = 4;
-
-/** The first fields that differ. */
-function DifferingFields({ sides, all }: { sides: Sides; all: ReturnType<typeof differencesOf> }) {
-  const total = all.length;
-  const shown = all.slice(0, SHOWN_FIELDS).map((one) => differenceInWords(one, sides));
-  return (
-    <ValueTable
-      heads={[
-        `${total > SHOWN_FIELDS ? `First ${SHOWN_FIELDS} of ` : ""}${total} differing fields`,
-        "Expected",
-        "Yours",
-      ]}
-      rows={shown.map((one) => [one.field, one.expected, one.actual])}
-    />
   );
 }
 
@@ -214,38 +119,6 @@ export function verdictInWords(report: Report): string {
 function wasDamaged({ verdict, diagnosis }: Report): boolean {
   const first = diagnosis?.findings[0];
   return verdict === "mismatch" && first !== undefined && isDamagedOnly(first);
-}
-
-/** What to run after a match. */
-function afterMatch(
-  { report, strongest }: Pick<Verified, "report" | "strongest">,
-  lab: LabSummary,
-): NextAction {
-  const exam = `assay exam --lab ${lab.id} --program ./${lab.program} --suite thorough`;
-  const next = lab.scenarios.find(({ id }) => id === strongest?.scenario);
-  const seen = DUMPS.scenariosOf(lab.id);
-  if (lab.scenarios.every(({ id }) => id === report.scenario || seen.includes(id))) {
-    const text =
-      "Some bugs pass every listed scenario. To look for them, let Assay run your program on random ones.";
-    return {
-      text,
-      command: `assay random --lab ${lab.id} --program ./${lab.program} --count 1000`,
-    };
-  }
-  if (strongest === null || next === undefined) {
-    const text =
-      "No other scenario is sure to catch a known bug that you may still have. To look for other mistakes, let Assay run your program on a whole suite.";
-    return { text, command: exam };
-  }
-  return {
-    text:
-      report.unseen?.next?.scenario === next.id
-        ? unseenInWords(report)
-        : `Run scenario ${next.id} too: it catches ${plural(strongest.sees, "known bug")} that your right dumps so far may let pass.`,
-    command: dumpFileLine(next.command),
-    scenario: next.id,
-    or: { text: "Let Assay run your program on a whole suite.", command: exam },
-  };
 }
 
 /** Checks a link without its dump: says whether the right dump has the expected value that the link names. */
@@ -281,7 +154,7 @@ export function ResultBody({
 }: {
   verified: Verified;
   at: string | null;
-  /** Whether to hide the bytes, because the dump is right or a picture explains it. */
+  /** Whether to hide the bytes, because the dump is right. */
   isFolded: boolean;
   finding: LinkedFinding | null;
   /** The report after the search for causes. */

@@ -5,13 +5,12 @@ import {
   answerOf,
   type BesideReport,
   circumstanceLines,
-  earlierAnswer,
   listingAnswer,
   scenarioAsKnown,
   type WholeAnswer,
   wayOf,
 } from "../../../report/diagnosis/dump_answer.ts";
-import { type CausesLeft, narrowed, whyOf } from "../../../report/diagnosis/dump_causes.ts";
+import { whyOf } from "../../../report/diagnosis/dump_causes.ts";
 import { renderVerdict } from "../../../report/exam/verdict_text.ts";
 import { linkedFinding, pageUrl } from "../../../report/page_link.ts";
 import {
@@ -25,13 +24,12 @@ import type { Report } from "../../../report/schema.ts";
 import { parametersInWords, renderDetails } from "../../../report/text.ts";
 import { blocksOf } from "../../../report/words/labelled.ts";
 import { ask } from "../../engine/client.ts";
-import type { HeldListing, ToldListing, Verified } from "../../engine/protocol.ts";
+import type { Explained, HeldListing, ToldListing, Verified } from "../../engine/protocol.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
 import type { HeldDump } from "../parts/props.ts";
 import { ruleOf } from "../parts/read_rule.tsx";
 import { Share, withLink } from "../parts/share.tsx";
 import { askedRun, type Diagnosed, nextOf } from "./next_step.tsx";
-import type { Explained } from "./verification.ts";
 
 /** How many characters of the parameters a file name may have. */
 const NAME_LENGTH = 60;
@@ -43,16 +41,13 @@ interface Checked {
   readonly state: PageState;
   /** Whether the submission doesn't fit into a link. */
   readonly isTooLarge: boolean;
-  /** What it says about the causes of an earlier dump. */
-  readonly left: CausesLeft | null;
 }
 
 /** The link to a verdict on a dump or a hash. */
 export function linkOfChecked(
-  { subject, state: { files, at, guess } }: Pick<Checked, "subject" | "state">,
+  { subject, state: { files, at, guess, beside } }: Pick<Checked, "subject" | "state">,
   held: HeldDump | null,
   report: Report,
-  beside: string | null,
 ): string {
   if (files !== null) return addressOf({ ...EMPTY_STATE, subject, files, at, guess, beside });
   if (subject === null) {
@@ -91,22 +86,16 @@ export function ShareDump({
   const holds = heldInWords(held, checked);
   const { lab, scenario } = report;
   const run = scenario ?? parametersInWords(report);
-  const [guess, { left }] = [guessIn(checked.state), checked];
-  const said = left && earlierAnswer(left, report.verdict, summary.effects);
-  // Omit the causes that don't fit: above the others, they would look like the answer.
-  const earlier = said && left.passed.length > 0 ? { ...said, out: [] } : said;
+  const guess = guessIn(checked.state);
   const named = scenarioAsKnown(scenario, guess);
-  const complete = async () => {
-    const found = withLink((await explained).report, link);
-    // As on the page, the open causes of the earlier dump come before any other scenario.
-    return earlier === null ? found : { ...found, unseen: null };
-  };
+  const complete = async () => withLink((await explained).report, link);
+  const circumstances = async () => ({ guess, ofSet: (await explained).ofSet });
   const answerTo = async (found: Report) => {
     const [{ subject }, { elsewhere }] = [checked, await explained];
     if (subject === null || found.verdict === "match") return null;
     return wholeAnswer(
-      { report: narrowed(found, left), subject, lab: summary, elsewhere, together },
-      { isImpossible, left },
+      { report: found, subject, lab: summary, elsewhere, together },
+      { isImpossible },
     );
   };
   const text = async () => {
@@ -114,7 +103,7 @@ export function ShareDump({
     const answer = await answerTo(found);
     const head =
       renderVerdict({ ...found, scenario: named }) +
-      blocksOf([circumstanceLines({ guess, earlier })]);
+      blocksOf([circumstanceLines(await circumstances())]);
     if (answer === null) return head + renderDetails(found);
     // The counts of tried changes would look like another number of causes.
     const details = renderDetails({ ...found, diagnosis: null }, true);
@@ -132,7 +121,7 @@ export function ShareDump({
     ];
     const title = named === null ? `${lab}, ${run}` : `${lab}/${named}`;
     const dumps = savedDumps(files, sides, await answerTo(found));
-    return htmlOfReport(found, title, dumps, { guess, earlier });
+    return htmlOfReport(found, title, dumps, await circumstances());
   };
   return (
     <Share
@@ -162,7 +151,7 @@ async function wholeAnswer(all: Diagnosed, beside: BesideReport): Promise<WholeA
       : wayOf(all.report, all.elsewhere.length > 0, asked && (await ask("departure", asked))),
     rule: rule && {
       title: rule.title,
-      paragraphs: [rule.lead ?? [], rule.paragraphs.map(({ text }) => text), rule.names].flat(),
+      paragraphs: [rule.lead ?? [], rule.paragraphs.map(({ text }) => text)].flat(),
     },
     next: isUnreadable ? null : nextOf(all),
   };
@@ -181,15 +170,13 @@ export function ShareListing({
   lab,
   ...checked
 }: Checked & { lab: Diagnosed["lab"]; listing: HeldListing; told: ToldListing }) {
-  const { subject, state, isTooLarge, left } = checked;
+  const { subject, state, isTooLarge } = checked;
   const guess = guessIn(state);
-  const isOwn = isOnly || !left?.left.length;
   // The report on digests has its causes already.
-  const isListed = isOwn && (listing.of === "events" || partial !== null);
+  const isListed = listing.of === "events" || partial !== null;
   const answer = listingAnswer({ causes, isOnly, partial }, lab.effects);
-  const earlier = left && earlierAnswer(left, null, {}, !isOwn || causes.length === 0);
   const beside = blocksOf([
-    circumstanceLines({ guess, earlier }),
+    circumstanceLines({ guess, ofSet: null }),
     isListed && answer.causes.length > 0
       ? answerLines({ ...answer, way: null, rule: null, next: null })
       : [],

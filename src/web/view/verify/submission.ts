@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import { areEqual } from "../../../dump/bytes.ts";
 import { HASH_EXPECTED, hashInText } from "../../../dump/hash_text.ts";
 import { LIMITS } from "../../../limits.ts";
@@ -29,12 +29,12 @@ export interface HandedOver {
   readonly listing: HeldListing | null;
   /** Dumps of several scenarios that came together; empty if there are none. */
   readonly set: readonly HeldInSet[];
-  /** Checks one of them. */
+  /** Checks one of them, or its events if only these are wrong. */
   open(one: HeldInSet): void;
-  /** The one that {@link open} has just opened; null once anything else is checked. */
-  readonly opened: HeldInSet | null;
-  /** Checks the listing that came with one of them. `wrong` are known to have wrong events. */
-  openEvents(one: HeldInSet, wrong?: readonly HeldInSet[]): Promise<void>;
+  /** Checks the listing that came with one of them. */
+  openEvents(one: HeldInSet): void;
+  /** Whether dropped files are being compared with their scenarios. */
+  readonly isSorting: boolean;
   /** Whether there is a dump, a listing or a hash. */
   readonly isThere: boolean;
   /** False while the file of a link is unpacked, or the browser's storage is searched for it. */
@@ -88,11 +88,11 @@ export function useSubmission(
   const [recognised, setRecognised] = useState<HandedOver["recognised"]>(null);
   const [fault, setFault] = useState<string | null>(null);
   const [set, setSet] = useState<readonly HeldInSet[]>([]);
-  const [opened, setOpened] = useState<HeldInSet | null>(null);
+  const [isSorting, setSorting] = useState(false);
+  /** Counts submissions, so that a slow folder never replaces a newer one. */
+  const submissions = useRef(0);
   /** The subject that the user or a link has chosen. New dumps are checked against it, unless they are from another lab. */
   const chosen = useRef(state.guess === null ? state.subject : null);
-  /** The scenario that the page was asking for when the dump came. */
-  const asked = useRef<string | null>(null);
   const isRestored = useKeptDump(state, held, setHeld);
   const packed = useLinkedFile(state, packedFile(held, listing), change, async (file) => {
     const taken = file === null ? null : await take(file);
@@ -112,7 +112,8 @@ export function useSubmission(
     (dump: HeldDump | null, other: HeldListing | null, address: Partial<PageState>) => {
       setFault(null);
       setRecognised(null);
-      setOpened(null);
+      submissions.current++;
+      setSorting(false);
       setSet((before) => (before.some((one) => one.dump === dump?.dump) ? before : []));
       setHeld(dump);
       last = dump ?? last;
@@ -125,7 +126,6 @@ export function useSubmission(
     (next: Subject) => {
       chosen.current = next;
       setRecognised(null);
-      setOpened(null);
       setFault(null);
       change({ tab: "verify", subject: next, at: null, finding: null, guess: null }, "push");
     },
@@ -164,26 +164,26 @@ export function useSubmission(
         );
       }
       const begun = labs.find(({ magic }) => begins(dump, magic));
-      asked.current = awaited;
-      const isElsewhere =
-        begun !== undefined && (begun.id !== own?.lab || (await isAwaited(dump, own)));
+      const isElsewhere = begun !== undefined && begun.id !== own?.lab;
       const address = { subject: isElsewhere ? null : own, dump: linked(dump) };
       put({ name, dump, sha256: null }, null, address);
     },
     [labs, own, put, takeHash],
   );
+  /** Checks a dump of a set, or its events. Falls back to the dump if they can't be read. */
   const open = useCallback(
-    (own: HeldInSet, all: readonly HeldInSet[]) => {
-      const { name, dump, lab, scenario, isSure } = own;
-      chosen.current = isSure ? { ...firstOf(lab), scenario } : null;
-      asked.current = null;
-      const beside = besideOf(all.filter((one) => one.dump !== dump && one.dump.length > 0));
-      put({ name, dump, sha256: null }, null, {
-        subject: chosen.current,
-        dump: linked(dump),
-        beside,
-      });
-      setOpened(own);
+    async (one: HeldInSet, all: readonly HeldInSet[], isOfEvents = one.hasWrongEvents) => {
+      const { name, dump, lab, scenario, isSure, events } = one;
+      const taken = isOfEvents && events !== null ? await take(events) : null;
+      const subject = isSure ? { ...firstOf(lab), scenario } : null;
+      chosen.current = subject;
+      if (taken !== null && "listing" in taken) put(null, taken, { subject });
+      else {
+        const beside = besideOf(all.filter((other) => other !== one && other.dump.length > 0));
+        put({ name, dump, sha256: null }, null, { subject, dump: linked(dump), beside });
+      }
+      setSet(all);
+      if (taken !== null && "fault" in taken) setFault(taken.fault);
     },
     [put],
   );
@@ -199,15 +199,17 @@ export function useSubmission(
       } else if (files.length === 1 && file !== undefined && !/\.ksy$/i.test(file.name)) {
         await takeFile(file);
       } else {
+        const turn = ++submissions.current;
+        setSorting(files.length > 2);
         const { set: all, others } = await setAmong(files, labs);
+        if (turn !== submissions.current) return;
+        setSorting(false);
         const first = firstOfSet(all);
         if (first !== undefined) {
-          setSet(all);
-          open(first, all);
-          if (others.length > 0)
-            setFault(
-              `Left out, because they aren't named like this lab's dumps: ${others.join(", ")}.`,
-            );
+          await open(first, all);
+          if (others.length === 0) return;
+          const note = `Left out, because they aren't named like this lab's dumps: ${others.join(", ")}.`;
+          setFault((before) => (before === null ? note : `${before} ${note}`));
           return;
         }
         // Other files belong in Compare, and so does a layout.
@@ -224,15 +226,14 @@ export function useSubmission(
   useEffect(() => {
     if (!isAsked) return;
     let isWanted = true;
-    const before = { likely: lastSubject.current, awaited: asked.current };
-    ask("recognise", { dump, sha256, listing, ...before }).then(
+    ask("recognise", { dump, sha256, listing, likely: lastSubject.current }).then(
       (found) => {
         if (!isWanted) return;
         if (found === null && held !== null) return compareAlone(held, change);
         setRecognised(found ?? "unknown");
         // Unknown hashes and listings are checked against the default subject.
         const id = found?.is_right ? null : found?.subject.scenario;
-        const guess = id == null || found?.isAwaited ? null : { id, others: found?.others ?? [] };
+        const guess = id == null ? null : { id, others: found?.others ?? [] };
         change({ subject: found?.subject ?? shown, guess });
       },
       ({ message }: EngineError) => isWanted && setFault(message),
@@ -247,17 +248,8 @@ export function useSubmission(
     listing,
     set,
     open: (one) => open(one, set),
-    opened,
-    async openEvents({ lab, scenario, events }, wrong = []) {
-      const taken = events && (await take(events));
-      if (taken && "listing" in taken) {
-        chosen.current = { ...firstOf(lab), scenario };
-        put(null, taken, { subject: chosen.current });
-      }
-      // The user may not have read yet which files were left out.
-      setFault(taken && "fault" in taken ? taken.fault : fault);
-      setSet(set.map((one) => (wrong.includes(one) ? { ...one, hasWrongEvents: true } : one)));
-    },
+    openEvents: (one) => open(one, set, true),
+    isSorting,
     isThere,
     isRestored: isRestored && !packed.isComing,
     isTooLarge: packed.isTooLarge,
@@ -307,27 +299,6 @@ export function useSubmission(
       });
     },
   };
-}
-
-/** The scenario whose dump the page asks for; null if there is none. */
-let awaited: string | null = null;
-
-/** While the page asks for the dump of a scenario, that dump isn't checked against the chosen one. */
-export function useAwaitedScenario(id: string | null): void {
-  useLayoutEffect(() => {
-    if (id === null) return;
-    awaited = id;
-    return () => {
-      awaited = null;
-    };
-  }, [id]);
-}
-
-async function isAwaited(dump: Uint8Array, likely: Subject): Promise<boolean> {
-  const id = awaited;
-  if (id === null) return false;
-  const given = { dump, sha256: null, listing: null, likely, awaited: id };
-  return (await ask("recognise", given).catch(() => null))?.subject.scenario === id;
 }
 
 /** Checks an example: the dump of a program with a known bug. */

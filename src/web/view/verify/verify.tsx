@@ -3,23 +3,11 @@ import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { dumpFileLine } from "../../../labs/parts/dumping_line.ts";
 import { capital } from "../../../labs/parts/narration.ts";
 import { LIMITS } from "../../../limits.ts";
-import {
-  type CausesLeft,
-  causeInWords,
-  isNarrowing,
-  narrowed,
-  whyOf,
-} from "../../../report/diagnosis/dump_causes.ts";
+import { guessInWords } from "../../../report/diagnosis/dump_answer.ts";
+import { causeInWords } from "../../../report/diagnosis/dump_causes.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
 import { fragmentOf, guessIn, type LinkedFinding } from "../../../report/page_url.ts";
-import {
-  askedIn,
-  hintsIn,
-  isGuess,
-  isOfNone,
-  runOfDump,
-  runOfListing,
-} from "../../model/unknown_run.ts";
+import { askedIn, hintsIn, isGuess, runOfDump, runOfListing } from "../../model/unknown_run.ts";
 import { CopyLine } from "../parts/copy.tsx";
 import { FilesButton } from "../parts/drop.tsx";
 import { useLoaded } from "../parts/lazy.ts";
@@ -28,21 +16,13 @@ import { withLink } from "../parts/share.tsx";
 import { SubjectForm } from "../parts/subject_form.tsx";
 import { CommandField } from "./command_field.tsx";
 import { useEntry } from "./entry.ts";
-import { Guess, Guessed, Offered, QUESTION, Question, SubjectLine } from "./intake.tsx";
-import { askedRun } from "./next_step.tsx";
+import { Guess, QUESTION, Question, ScenarioList, SubjectLine } from "./intake.tsx";
 import { Announcement, Verdict } from "./report.tsx";
 import { ResultBody, ResultHead, verdictInWords } from "./result.tsx";
-import { useEventsOfSet } from "./set_events.ts";
-import { AllScenarios, DumpSet } from "./several_dumps.tsx";
+import { DumpSet } from "./several_dumps.tsx";
 import { linkOfChecked, ShareDump, ShareListing } from "./share_checked.tsx";
 import { type HandedOverProps, useExample } from "./submission.ts";
-import {
-  DUMPS,
-  useCausesLeft,
-  useEarlierDump,
-  useListing,
-  useVerification,
-} from "./verification.ts";
+import { useListing, useVerification } from "./verification.ts";
 import { Example, FileDoor } from "./welcome.tsx";
 
 const loadListing = () => import("./listing_result.tsx");
@@ -60,27 +40,13 @@ export function VerifyView({
   const [ownFault, setOwnFault] = useState<string | null>(null);
   const [bytesShownOf, showBytesOf] = useState<unknown>(null);
   const sha256 = held === null && listing === null ? state.sha256 : null;
-  useLayoutEffect(() => {
-    if (state.beside !== null) DUMPS.replace(lab, state.beside);
-  }, [state.beside]);
-  const verification = useVerification(subject, held, sha256);
-  const { verified, elsewhere } = verification;
+  const verification = useVerification(subject, held, sha256, state.beside);
+  const { verified, elsewhere, isDiagnosing, ofSet } = verification;
   // A dump that comes back from the browser's history is a copy.
-  const ofSet = submission.set.find((one) =>
+  const inSet = submission.set.find((one) =>
     one.isSure ? one.lab === lab.id && one.scenario === subject.scenario : one.dump === held?.dump,
   );
-  const company = { isOfSet: state.beside !== null, events: ofSet?.events ?? null };
-  const { left, isComparing } = useCausesLeft(subject, verification, company);
-  const isSearching = verification.isDiagnosing || isComparing;
-  const isUnexplained =
-    !isSearching &&
-    verified?.report.verdict === "mismatch" &&
-    verified.report.actual.sha256 === submission.opened?.sha256 &&
-    !isNarrowing(left) &&
-    !whyOf(narrowed(verified.report, left)).isOnly;
-  const { isComparing: hasEventsToCome, areRight } = useEventsOfSet(submission, isUnexplained);
-  const isDiagnosing = isSearching || hasEventsToCome;
-  const told = useListing(subject, listing, listing === null ? null : DUMPS.causesOf(subject));
+  const told = useListing(subject, listing);
   const claim = held === null && sha256 !== null ? state.finding : null;
   const Told = useLoaded(listing !== null, loadListing, setOwnFault);
   const isTold = told.told !== null && Told !== null;
@@ -99,24 +65,11 @@ export function VerifyView({
   }, [isThere]);
 
   const { recognised } = submission;
-  const ofDump = runOfDump(recognised, verified?.report ?? null);
-  const dump = useEarlierDump(
-    subject,
-    held === null || verified === null || ofDump !== "known"
-      ? null
-      : {
-          subject,
-          name: held.name,
-          sentence: verdictInWords(verified.report),
-          isRight: verified.report.verdict === "match",
-          command: verified.report.reproduce.command,
-          address: fragmentOf(state),
-        },
-  );
+  const report = verified?.report ?? null;
   const run =
     listing === null
-      ? ofDump
-      : runOfListing(recognised, told.told, told.isDiagnosing, dump !== null);
+      ? runOfDump(recognised, report)
+      : runOfListing(recognised, told.told, told.isDiagnosing);
   const what = listing !== null ? "listing" : held !== null ? "dump" : "hash";
   const isAsking = isThere && run === "asked";
   const asked = isAsking ? askedIn(lab.id, recognised) : null;
@@ -161,19 +114,9 @@ export function VerifyView({
     </SubjectForm>
   );
   // While the scenario is a guess, nothing looks like a verdict: the dump may be right for other parameters.
-  const report = verified?.report ?? null;
-  // A right dump gets its verdict once the events that came with it are right too.
-  const isHeldBack = hasEventsToCome && report?.verdict === "match";
-  const isShown = !isTyping && run === "known" && !isHeldBack;
-  // The bytes add little to a right dump, or to the replay of a cause.
-  const isReplayed =
-    report !== null &&
-    !isDiagnosing &&
-    askedRun({ report: narrowed(report, left), subject, lab, elsewhere }) !== null;
-  const isFolded =
-    (report?.verdict === "match" || isDiagnosing || isReplayed) &&
-    state.at === null &&
-    bytesShownOf !== given;
+  const isShown = !isTyping && run === "known";
+  // The bytes add little to a right dump.
+  const isFolded = report?.verdict === "match" && state.at === null && bytesShownOf !== given;
   useLayoutEffect(() => {
     if (bytesShownOf !== null) goToBytes();
   }, [bytesShownOf]);
@@ -185,24 +128,31 @@ export function VerifyView({
   const { isTooLarge } = submission;
   const guess = guessIn(state);
   const shared = { subject: isAsking ? null : subject, state, isTooLarge };
-  const link =
-    verified === null
-      ? ""
-      : linkOfChecked(
-          shared,
-          held,
-          verified.report,
-          state.beside ?? (isNarrowing(left) ? DUMPS.linkedBeside(subject) : null),
-        );
+  const link = report === null ? "" : linkOfChecked(shared, held, report);
   const complete = async () => ({
     ...withLink((await verification.complete).report, link),
     ...(guess !== null && { guess: { others: [...guess.others] } }),
   });
-  const question = guess && <Guessed {...{ guess, lab, subject }} onSubject={choose} />;
-  // Above a listing, a bug that right dumps contradict would compete with better evidence.
-  const ofAll = listing && ofSet && DUMPS.closestOf(subject);
-  const closest = listing === null ? left?.closest : ofAll?.spoils === 0 ? ofAll : null;
-  const together = ofSet && { program: lab.program, events: ofSet.events };
+  const found = recognised === "unknown" ? null : recognised;
+  const likely = guess === null ? [] : [guess.id, ...guess.others];
+  const scenarios = (
+    <ScenarioList
+      key={String(likely)}
+      {...{ lab, likely }}
+      possible={found?.possible ?? null}
+      onSubject={choose}
+    />
+  );
+  const question = guess && (
+    <>
+      <p>{guessInWords(guess)}</p>
+      {scenarios}
+    </>
+  );
+  const together = state.beside === null ? undefined : { events: inSet?.events ?? null };
+  const isAllRight = lab.scenarios.every(({ id }) =>
+    submission.set.some((one) => one.scenario === id && one.isRight && !one.hasWrongEvents),
+  );
   const isCompared = report !== null || told.told !== null;
   if (!isThere) {
     const command = lab.scenarios.find(({ id }) => id === subject.scenario)?.command ?? null;
@@ -221,7 +171,6 @@ export function VerifyView({
               <p class="hint">
                 <code>{lab.program}</code> stands for your own program.
               </p>
-              <AllScenarios lab={lab} />
             </>
           }
           onFiles={submission.takeFiles}
@@ -256,10 +205,8 @@ export function VerifyView({
           isOpen={jobFault !== null || isTyping}
         >
           {isAsking && <Question {...{ what, recognised }} />}
+          {isAsking && found !== null && scenarios}
           {form}
-          {isAsking && !isChecking && (isCompared || isOfNone(recognised)) && (
-            <Offered {...{ lab, report, subject, recognised }} onSubject={choose} />
-          )}
         </SubjectLine>
         <FilesButton onFiles={submission.takeFiles}>Another dump…</FilesButton>
         {wrong !== null && (
@@ -268,10 +215,8 @@ export function VerifyView({
           </p>
         )}
       </div>
-      <DumpSet {...submission} shown={ofSet} areEventsRight={areRight} closest={closest ?? null} />
-      <Announcement
-        {...(isShown ? saidOf({ ...verification, isDiagnosing }, told, left) : NOTHING)}
-      />
+      <DumpSet {...submission} shown={inSet} />
+      <Announcement {...(isShown ? saidOf(verification, told) : NOTHING)} />
       <div class="result">
         {isTyping && !isAsking && !isChecking && jobFault === null && (
           <p class="hint">Enter the parameters of your run, then press "Check".</p>
@@ -279,7 +224,6 @@ export function VerifyView({
         {(isTyping ? isChecking : verified === null && !isTold) && jobFault === null && (
           <p class="hint working">Simulating and comparing…</p>
         )}
-        {isHeldBack && <p class="hint working">Comparing the saved events…</p>}
         {claim !== null && isShown && verified?.report.verdict !== "match" && (
           <Claim finding={claim} />
         )}
@@ -288,14 +232,14 @@ export function VerifyView({
         )}
         {verified !== null && isShown && (
           <ResultHead
-            {...{ verified, elsewhere, subject, lab, isDiagnosing, left, question }}
-            together={together}
-            onEvents={() => ofSet && submission.openEvents(ofSet)}
+            {...{ verified, elsewhere, subject, lab, isDiagnosing, question }}
+            {...{ together, ofSet, isAllRight }}
+            onEvents={() => inSet && submission.openEvents(inSet)}
             finding={claim}
             onSubject={choose}
           >
             <ShareDump
-              {...{ ...shared, held, verified, lab, link, left, together }}
+              {...{ ...shared, held, verified, lab, link, together }}
               explained={verification.complete}
             >
               {verified.sides !== null && isFolded && (
@@ -308,11 +252,12 @@ export function VerifyView({
         )}
         {isTold && isShown && listing !== null && (
           <Told.ListingResult
-            {...{ lab, subject, question, dump, ...told }}
+            {...{ lab, subject, question, ...told }}
+            isDumpWrong={inSet?.isRight === false}
             of={listing.of}
             told={told.told}
           >
-            <ShareListing {...{ ...shared, lab, listing }} told={told.told} left={told.left} />
+            <ShareListing {...{ ...shared, lab, listing }} told={told.told} />
           </Told.ListingResult>
         )}
       </div>
@@ -344,7 +289,6 @@ const NOTHING = { verdict: null, cause: null };
 function saidOf(
   { verified, isDiagnosing }: ReturnType<typeof useVerification>,
   { told, isDiagnosing: isSearching }: ReturnType<typeof useListing>,
-  left: CausesLeft | null,
 ): ComponentProps<typeof Announcement> {
   if (told !== null) {
     const { verdict, sentence, causes } = told;
@@ -356,7 +300,7 @@ function saidOf(
   const isDone = report.verdict !== "match" && !isDiagnosing;
   return {
     verdict: `${labelOf(report.verdict)} ${verdictInWords(report)}`,
-    cause: isDone ? causeInWords(narrowed(report, left), isImpossible) : null,
+    cause: isDone ? causeInWords(report, isImpossible) : null,
   };
 }
 
