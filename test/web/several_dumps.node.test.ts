@@ -64,6 +64,7 @@ test("they leave the one cause that gives them all, and a link keeps it", {
   expect(await page.locator(".finding h3").allInnerTexts()).toEqual([
     expect.stringContaining("Entries of earlier terms"),
   ]);
+  await page.getByText("This gives exactly your 5 dumps.").waitFor();
   await page.locator(".next-step").getByText("sh dumps.sh ./raftctl").waitFor();
   expect(await violations(page)).toEqual([]);
   await show(page, "K03");

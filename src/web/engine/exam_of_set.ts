@@ -40,7 +40,11 @@ export async function examOfSet(
   if (last?.key === key) return last.exam;
   const found = await judgeProgram({ lab, cases }, { work: LIMITS.exam_work });
   const isFound = found !== null && found.findings.length > 0 && found.left_out.length === 0;
-  const exam = { dumps: cases.length, diagnosis: isFound ? diagnosisDocument(lab, found) : null };
+  const diagnosis = isFound ? diagnosisDocument(lab, found) : null;
+  // An exam speaks of all that the program printed. Events may have come with the dumps, but weren't compared.
+  for (const one of diagnosis?.findings ?? [])
+    one.evidence = `gives exactly your ${cases.length} dumps`;
+  const exam = { dumps: cases.length, diagnosis };
   last = { key, exam };
   return exam;
 }
