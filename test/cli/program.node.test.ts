@@ -47,6 +47,8 @@ describe.concurrent("runProgram", () => {
     ["reads its empty standard input", "cat; printf done", "done", ""],
     ["closes standard output after printing", "printf x; exec >&-; sleep 0", "x", ""],
     ["lets a child print", "(printf a; printf b >&2) & wait", "a", "b"],
+    ["opens its streams by name", "printf x >/dev/stdout; printf y >/dev/stderr", "x", "y"],
+    ["opens standard output twice", "printf x >/dev/stdout; printf y >/dev/stdout", "xy", ""],
     ["closes standard error", "exec 2>&-; printf x", "x", ""],
     ["leaves a child that keeps standard output open", "sleep 60 & printf x", "x", ""],
     ["leaves a child that keeps standard error open", "sleep 60 >&- & printf x", "x", ""],

@@ -3,6 +3,7 @@ import { mkdtempSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
+import { type NamedPipe, NamedPipes } from "./named_pipes.ts";
 import type { ProcessEnd } from "./program_failure.ts";
 
 /**
@@ -15,6 +16,8 @@ interface Start {
   readonly line: string;
   readonly cwd: string;
   readonly env: NodeJS.ProcessEnv;
+  /** The paths of the pipes for standard output and standard error. A stream without one gets a connection. */
+  readonly pipes: readonly (string | null)[];
 }
 
 /** What the launcher says about a program. */
@@ -32,12 +35,12 @@ const LONGEST_FOLDER = 80;
 
 /**
  * Runs in the launcher process, which gets this function as text, so it can't use anything else in this module. A program writes
- * directly into two connections to our process. When our process ends, however that happens, the launcher ends all programs and itself.
+ * directly into two pipes or connections to our process. When our process ends, however that happens, the launcher ends all programs and itself.
  */
 function launcher(folder: string, address: string, headerBytes: number): void {
   const { spawn } = process.getBuiltinModule("node:child_process");
   const { connect } = process.getBuiltinModule("node:net");
-  const { rmSync } = process.getBuiltinModule("node:fs");
+  const { closeSync, constants, openSync, rmSync } = process.getBuiltinModule("node:fs");
   const groups = new Map<number, number>();
   const tell = (news: News): void => {
     if (process.connected) process.send?.(news);
@@ -47,15 +50,19 @@ function launcher(folder: string, address: string, headerBytes: number): void {
       const socket = connect(address).on("error", reject);
       socket.write(header.padStart(headerBytes), () => resolve(socket));
     });
-  const start = async ({ id, line, cwd, env }: Start): Promise<void> => {
-    const stdout = await connection(`${id} 1`);
-    const stderr = await connection(`${id} 2`);
+  const start = async ({ id, line, cwd, env, pipes }: Start): Promise<void> => {
+    const outputs: (number | Socket)[] = [];
+    // Never waits for a reader that has gone. Node makes a child's standard streams blocking again.
+    const mode = constants.O_WRONLY | constants.O_NONBLOCK;
     try {
+      for (const [i, path] of pipes.entries()) {
+        outputs.push(path === null ? await connection(`${id} ${i + 1}`) : openSync(path, mode));
+      }
       // Its own process group, so that all its children can be ended with it.
       const child = spawn(line, {
         shell: true,
         detached: true,
-        stdio: ["ignore", stdout, stderr],
+        stdio: ["ignore", ...outputs],
         cwd,
         env,
       });
@@ -67,8 +74,10 @@ function launcher(folder: string, address: string, headerBytes: number): void {
       }
     } finally {
       // If they stayed open after a refused start, our process would never end.
-      stdout.destroy();
-      stderr.destroy();
+      for (const output of outputs) {
+        if (typeof output === "number") closeSync(output);
+        else output.destroy();
+      }
     }
   };
   process.on("message", (message: Start | { readonly ended: number }) => {
@@ -164,6 +173,7 @@ export class StartedProgram {
 
 class Launcher {
   private readonly child: ChildProcess;
+  private readonly pipes: NamedPipes;
   private readonly expected = new Map<number, Expected>();
   private readonly programs = new Map<number, StartedProgram>();
   private last = 0;
@@ -174,6 +184,7 @@ class Launcher {
     const folder = mkdtempSync(
       join(tmpdir().length < LONGEST_FOLDER ? tmpdir() : "/tmp", "assay-"),
     );
+    this.pipes = new NamedPipes(folder);
     const isWindows = process.platform === "win32";
     const address = isWindows ? `\\\\.\\pipe\\${basename(folder)}` : join(folder, "programs");
     createServer((socket) => this.accept(socket))
@@ -201,15 +212,22 @@ class Launcher {
     this.expected.set(id, expected);
     // Otherwise nothing would keep this process running until the program has ended.
     this.child.channel?.ref();
-    this.child.send({ id, line, cwd, env } satisfies Start);
     const forget = (): void => {
       this.expected.delete(id);
       this.programs.delete(id);
       this.child.send({ ended: id });
       if (this.expected.size === 0) this.child.channel?.unref();
     };
+    const unread: (NamedPipe | null)[] = [];
     try {
+      for (const _ of expected.streams) unread.push(this.pipes.take());
+      const pipes = unread.map((pipe) => pipe?.path ?? null);
+      this.child.send({ id, line, cwd, env, pipes } satisfies Start);
       const group = await expected.group.promise;
+      for (const stream of expected.streams) {
+        const pipe = unread.shift();
+        if (pipe) stream.resolve(pipe.read());
+      }
       const [stdout, stderr] = expected.streams;
       const streams = [await stdout.promise, await stderr.promise] as const;
       const program = new StartedProgram(group, streams, expected.ending.promise, forget);
@@ -217,6 +235,7 @@ class Launcher {
       if (id <= this.lastUnwanted) program.kill();
       return program;
     } catch (error) {
+      for (const pipe of unread) pipe?.discard();
       forget();
       throw error;
     }

@@ -1,0 +1,56 @@
+import { spawnSync } from "node:child_process";
+import { closeSync, constants, openSync, rmSync } from "node:fs";
+import { Socket } from "node:net";
+import { join } from "node:path";
+
+/** A named pipe for one stream of one program. It is open for reading, so a writer doesn't have to wait. */
+export class NamedPipe {
+  readonly path: string;
+  private readonly fd: number;
+
+  constructor(path: string) {
+    this.path = path;
+    this.fd = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
+  }
+
+  /** Starts to read. The writer must have opened the pipe, or it would seem to have ended. */
+  read(): Socket {
+    rmSync(this.path, { force: true });
+    return new Socket({ fd: this.fd, readable: true, writable: false }).on("error", () => {});
+  }
+
+  /** Call this instead of {@link read} if no program has started. */
+  discard(): void {
+    rmSync(this.path, { force: true });
+    closeSync(this.fd);
+  }
+}
+
+/** One call of mkfifo makes this many pipes, because the call costs more than a short program's run. */
+const BATCH = 128;
+
+/**
+ * Makes pipes in a folder. On Linux, a program can't open /dev/stdout if that is a socket, and Node's own "pipes" are sockets. No pipe
+ * is used twice: a child of an earlier program may still write into it.
+ */
+export class NamedPipes {
+  private readonly folder: string;
+  private readonly unused: string[] = [];
+  private made = 0;
+  private isPossible = process.platform === "linux";
+
+  constructor(folder: string) {
+    this.folder = folder;
+  }
+
+  /** The next pipe; null on other systems, or if mkfifo fails. */
+  take(): NamedPipe | null {
+    if (this.unused.length === 0 && this.isPossible) {
+      const paths = Array.from({ length: BATCH }, () => join(this.folder, `pipe-${this.made++}`));
+      this.isPossible = spawnSync("mkfifo", paths, { stdio: "ignore" }).status === 0;
+      if (this.isPossible) this.unused.push(...paths);
+    }
+    const path = this.unused.pop();
+    return path === undefined ? null : new NamedPipe(path);
+  }
+}
