@@ -9,7 +9,9 @@ dump=$(mktemp) || exit 1
 trap 'rm -f "$dump"' EXIT
 status=0
 while IFS=$'\t' read -r flags size sha256 id; do
-  $PROGRAM $flags --dump </dev/null >"$dump" || { echo "CRASHED  $id: exit code $?"; status=1; continue; }
+  words=() # xargs reads quotes, and expands nothing
+  while IFS= read -rd '' word; do words+=("$word"); done < <(xargs printf '%s\0' <<<"$flags --dump")
+  $PROGRAM "${words[@]}" </dev/null >"$dump" || { echo "CRASHED  $id: exit code $?"; status=1; continue; }
   report=$(curl -sS --data-binary @"$dump" "$url/verify?scenario=$id&format=text") || report="no answer"
   if [[ $report == MATCH* ]]; then echo "ok  $id"; else echo "FAILED  $id"; echo "$report"; status=1; fi
 done <<<"$suite"

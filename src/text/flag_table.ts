@@ -75,7 +75,7 @@ function orderOf(cells: readonly string[]): number[] | null {
 
 /**
  * What separates the columns; null if nothing certainly does. Commas and semicolons may belong to flags: they separate only if there
- * is a heading, a quoted cell or a hash beside them, or a word after a semicolon, which would end a shell's command.
+ * is a heading, a quoted cell or a hash beside them, or a word after a semicolon.
  */
 function separatorOf(text: string): Separator | null {
   const lines = text.split("\n").filter((line) => !/^\s*("?#|$)/.test(line));
@@ -104,7 +104,7 @@ interface Row {
 const QUOTED = String.raw`[^\S\n\t]*"((?:[^"]|"")*)"[^\S\n\t]*(?=`;
 /**
  * Flags that a spreadsheet has put in quotes: they begin with `-`, or their own quotes are doubled. Other quotes in a table with tabs
- * belong to the program's shell.
+ * belong to the flags.
  */
 const QUOTED_FLAGS = /^\s*-.* |""/s;
 

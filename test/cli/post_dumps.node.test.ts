@@ -94,6 +94,16 @@ test.each([
   expect([code, stdout + stderr]).toEqual([1, expect.stringContaining(word)]);
 });
 
+test("the program gets the words that Assay gives it", async () => {
+  const url = await standIn((request, response) => {
+    if (request.method === "GET") response.end(`'#fff' '$5' * "a b" 'it'\\''s' ''\t1\tabc\tA\n`);
+    else request.pipe(response);
+  });
+  const echo = script(folder, "echo.sh", `printf '<%s>' "$@"`);
+  const { stdout } = await job({ ORACLE: url, PROGRAM: echo });
+  expect(stdout).toContain("<#fff><$5><*><a b><it's><><--dump>");
+});
+
 const ONE_SCENARIO = "--seed 1\t1\tabc\tA\n";
 
 test.each<[string, RequestListener, string]>([

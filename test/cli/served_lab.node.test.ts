@@ -49,6 +49,9 @@ test("a lab that isn't there, and flags that a shell would run, are refused", as
   const none = await within(["expected", "--endpoint", url, "--lab", "meadow"]);
   expect([none.code, none.stderr]).toEqual([2, `assay expected: ${url}: there is none\n`]);
   files.set("cases.tsv", "--days 90; echo gone\tspring\n");
+  // As if an earlier version had recorded it.
+  const manifest = String(files.get("golden/manifest.json"));
+  files.set("golden/manifest.json", manifest.replace("--days 90", "--days 90; echo gone"));
   const odd = await within(["exam", "--endpoint", url, "--lab", "orchard", "--program", "true"]);
   expect([odd.code, odd.stderr]).toEqual([
     2,

@@ -31,8 +31,8 @@ Runs your reference program on every case of a lab in a folder, and keeps its du
 then on, assay exam --lab FOLDER compares other programs with them.
 
 FOLDER has cases.tsv, a case a line: the program's flags, a tab, a name. layout.ksy names the fields, if there is one.
-The program takes the flags and --dump, and writes its dump to standard output. Each case runs twice, to find fields that
-change from run to run.
+Quotes keep a word of the flags together, and nothing is expanded. The program takes the flags and --dump, and writes its
+dump to standard output. Each case runs twice, to find fields that change from run to run.
 
 A dump that layout.ksy doesn't fit isn't recorded. A recorded dump stays until --update names it, or its flags change.
 A change in ignored fields alone is no change. If another assay record works in the folder, this one waits.

@@ -2,7 +2,7 @@ import { basename, resolve } from "node:path";
 import type { Ignoring } from "../../files/files_findings.ts";
 import { LabFileError } from "../../recorded/lab_files.ts";
 import { type RecordedCase, readCases } from "../../recorded/read_cases.ts";
-import { type RecordedLab, recordedCase } from "../../recorded/recorded_lab.ts";
+import { type OtherCases, type RecordedLab, recordedCase } from "../../recorded/recorded_lab.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { shellWord } from "../../report/words/shell_word.ts";
 import { readText } from "../files.ts";
@@ -19,7 +19,7 @@ import { OwnProgram } from "../program/own_program.ts";
 import { programWord } from "../program/program_word.ts";
 import { type Invocation, UsageError } from "../usage.ts";
 import { endOfOptions, isServedLab } from "./lab_option.ts";
-import { openLabFolder } from "./open_folder.ts";
+import { openLabFolder, tellWarnings } from "./open_folder.ts";
 import { RightDumps } from "./right_dumps.ts";
 
 /** A command line about a lab in a folder. */
@@ -44,6 +44,7 @@ export function folderLineOf(
   const timeout = timeoutOf(line);
   const typed = line.text("reference");
   const reference = typed === undefined ? null : new OwnProgram(programWord(typed), timeout);
+  tellWarnings(folder, lab);
   const right = new RightDumps(folder, lab, reference);
   return { line, folder, isGiven, lab, right, ignoring: ignoredOf(line, lab.layout) };
 }
@@ -78,7 +79,7 @@ export async function readFolderLine(
   if (isGiven && line.text("scenario") !== undefined) {
     throw new UsageError("--scenario is given beside flags after --; expected one or the other");
   }
-  const lab = await openLabFolder(folder, isGiven ? [caseOfFlags(flags)] : suiteOfLine(line));
+  const lab = await openLabFolder(folder, isGiven ? () => [caseOfFlags(flags)] : suiteOfLine(line));
   return folderLineOf(line, folder, lab, isGiven);
 }
 
@@ -121,15 +122,17 @@ export function folderOf({
 }
 
 /** Reads the cases of `--suite FILE`. undefined means the lab's own suite. */
-function suiteOfLine(line: CommandLine): readonly RecordedCase[] | undefined {
+function suiteOfLine(line: CommandLine): OtherCases | undefined {
   const suite = line.text("suite");
   if (suite === undefined || suite === "published") return undefined;
   const text = readText("--suite", suite, "expected published, for all cases, or a file of cases");
-  try {
-    return readCases(suite, text);
-  } catch (error) {
-    throw error instanceof LabFileError ? new UsageError(error.message) : error;
-  }
+  return (recorded) => {
+    try {
+      return readCases(suite, text, { recorded });
+    } catch (error) {
+      throw error instanceof LabFileError ? new UsageError(error.message) : error;
+    }
+  };
 }
 
 /** The case that a command line names. */

@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { OpenQuoteError, splitWords } from "../../text/split_words.ts";
 import { readText } from "../files.ts";
 import { UsageError } from "../usage.ts";
 
@@ -141,13 +142,11 @@ function textPiece(range: string): PatternPiece {
 /** Divides the text of `random.txt` into words. Quotes keep a word together, as in a shell; `#` starts a comment. */
 export function wordsOfFile(file: string, text: string): string[] {
   return text.split("\n").flatMap((line, i) => {
-    const words = line.matchAll(/#.*|(?:'[^']*'|"[^"]*"|[^\s'"])+|['"]/g);
-    return [...words].flatMap(([word]) => {
-      if (word.startsWith("#")) return [];
-      if (word === "'" || word === '"') {
-        throw new UsageError(`${file}:${i + 1}: a quote has no end; expected another ${word}`);
-      }
-      return [word.replaceAll(/'([^']*)'|"([^"]*)"/g, "$1$2")];
-    });
+    try {
+      return splitWords(line, { hasComments: true });
+    } catch (error) {
+      if (!(error instanceof OpenQuoteError)) throw error;
+      throw new UsageError(`${file}:${i + 1}: ${error.message}`);
+    }
   });
 }

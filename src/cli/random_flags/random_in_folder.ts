@@ -98,7 +98,7 @@ function boundsOf(line: CommandLine, interruption: Interruption) {
 
 /** Opens the lab for its layout. Its cases play no part. */
 async function askedOf(folder: string, line: CommandLine): Promise<FolderLine> {
-  const lab = await openLabFolder(folder, []);
+  const lab = await openLabFolder(folder, () => []);
   const recordedBy = lab.manifest?.program;
   const hint = recordedBy
     ? `, such as ${JSON.stringify(recordedBy)}, which wrote the recorded dumps`

@@ -1,0 +1,48 @@
+/** A quote in a line of flags is never closed. */
+export class OpenQuoteError extends Error {
+  constructor(quote: string) {
+    super(`a quote has no end; expected another ${quote}`);
+    this.name = "OpenQuoteError";
+  }
+}
+
+/** A part of a word. A backslash before a letter or digit is no escape, so that `\d` and `C:\saves` stay whole. */
+const PIECE =
+  /'(?<single>[^']*)'|"(?<double>(?:[^"\\]|\\.)*)"|\\(?<escaped>[^A-Za-z0-9])|(?<bare>.)/gs;
+
+/**
+ * Splits flags into words. Quotes and backslashes keep a word together as in a shell, but nothing is expanded: `$`, `*` and `>` are
+ * text. So is `#`, unless the line `hasComments`. Throws an OpenQuoteError.
+ */
+export function splitWords(line: string, { hasComments = false } = {}): string[] {
+  const words: string[] = [];
+  let word: string | null = null;
+  for (const { groups } of line.matchAll(PIECE)) {
+    const { single, double, escaped, bare = "" } = groups ?? {};
+    if (bare === "'" || bare === '"') throw new OpenQuoteError(bare);
+    if (bare === "#" && hasComments && word === null) break;
+    if (/\s/.test(bare)) {
+      if (word !== null) words.push(word);
+      word = null;
+    } else {
+      const text = single ?? double?.replaceAll(/\\([\\"$`])/g, "$1") ?? escaped ?? bare;
+      word = `${word ?? ""}${text}`;
+    }
+  }
+  return word === null ? words : [...words, word];
+}
+
+/** What a shell takes as it is, outside of quotes. */
+const PLAIN = /[\w@%+=:,./ \t-]|[^\0-\x7f\s]/;
+
+/** The first character for which a shell may get other words than {@link splitWords}, or run something; null if there is none. */
+export function shellSyntaxIn(line: string): string | null {
+  for (const { groups } of line.matchAll(PIECE)) {
+    const { double, escaped, bare } = groups ?? {};
+    if (bare !== undefined && !PLAIN.test(bare)) return bare;
+    if (escaped === "\n") return escaped;
+    const [active] = double?.replaceAll(/\\[^\n]/g, "").match(/[$`\\]/) ?? [];
+    if (active !== undefined) return active;
+  }
+  return null;
+}
