@@ -109,10 +109,10 @@ describe("scenarioOfFlags", () => {
 
 describe("a suite in a file", () => {
   const OTHER = FLAGS.replace("--seed 42", "--seed 43");
-  const names = (text: string) => parseSuite(zab, text, "x").map(({ name }) => name);
+  const names = (text: string) => parseSuite(zab, text, "x", () => {}).map(({ name }) => name);
 
   test("has a case for each scenario, and may have comments, blank lines and other columns", () => {
-    const text = `# ${FLAGS}\n\n${OTHER}\n  ${FLAGS}\t366\thash --unread\r\n\t\n#\n${FLAGS}`;
+    const text = `# ${FLAGS}\n\n${OTHER}\n  ${FLAGS}\t366\t${"0".repeat(64)}\r\n\t\n#\n${FLAGS}`;
     const cases = parseSuite(zab, text, "x");
     expect(cases.map(({ scenario }) => scenario.command)).toEqual([
       `zabctl ${OTHER}`,
@@ -156,6 +156,31 @@ describe("a suite in a file", () => {
       "zab/K01",
     ]);
     expect(names(`${FLAGS}\tone\n${FLAGS}\ttwo\n${FLAGS}\tone`)).toEqual(["zab/one", "zab/two"]);
+  });
+
+  test.each(["seven\tchecked", "seven\tchecked\tby_me", "\tseven", `${"0".repeat(64)}\tseven`])(
+    "finds the name among the columns %j",
+    (cells) => expect(names(`${OTHER}\t${cells}`)).toEqual(["zab/seven"]),
+  );
+
+  test("keeps the name that earlier versions gave to a line with remarks as an alias", () => {
+    const cases = parseSuite(zab, `${OTHER}\tseven\tchecked`, "x");
+    expect(select(cases, { scenario: "zab/x-95e03cb7" })).toEqual(cases);
+  });
+
+  test("may have quotes around a word", () => {
+    expect(names(FLAGS.replace("42", "'42'"))).toEqual(["zab/A"]);
+  });
+
+  test("warns of each name that it doesn't use", () => {
+    const warnings: string[] = [];
+    parseSuite(zab, `${FLAGS}\tfast\n${OTHER}\tfast\n${OTHER}\ta b`, "x", (one) =>
+      warnings.push(one),
+    );
+    expect(warnings).toEqual([
+      'assay: x, line 2: "fast" is the name of another scenario; the case is zab/x-95e03cb7',
+      `assay: x, line 3: "a b" can't be a name, which has up to 80 letters a-z, digits, ".", "_" and "-"; the case is zab/x-95e03cb7`,
+    ]);
   });
 
   test("ignores text after a tab that can't be a name or is another scenario's name", () => {
