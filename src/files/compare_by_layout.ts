@@ -215,6 +215,7 @@ function readingOf(fields: ReadFields): LayoutReading {
   const { shortness, fault, unread, breaches } = fields;
   return {
     shortness,
+    warnings: fields.kinds.layout.warnings,
     fault,
     unread: unread < 0 ? null : fields.path(unread),
     breaches: breaches.map(({ path, offset, rule }) => `${path} at byte ${offset} ${rule}`),
@@ -230,21 +231,23 @@ function isShifted(alignment: Alignment | NoAlignment): boolean {
 
 type Read = readonly [fields: ReadFields, dump: Uint8Array];
 
-/** The first texts behind whose ends two dumps have different bytes. Such bytes are no part of the value. */
+/** The first texts after whose terminators two dumps have different bytes, where the layout allows that. */
 function differingLeftovers(one: Read, other: Read): IgnoredField[] {
   const [ours, theirs] = [leftoversOf(one), leftoversOf(other)];
-  const paths = new Set<string>();
+  const reasons = new Map<string, string>();
   for (const [all, others, fields] of [
     [ours, theirs, one[0]],
     [theirs, ours, other[0]],
   ] as const) {
     for (const [i, { at, bytes }] of all.entries()) {
-      if (paths.size === LIMITS.listed_ignored) break;
+      if (reasons.size === LIMITS.listed_ignored) break;
       const same = others[i]?.bytes;
-      if (same === undefined || !areEqual(bytes, same)) paths.add(fields.path(at));
+      if (same !== undefined && areEqual(bytes, same)) continue;
+      const reason = fields.kind(at).field?.ignoredLeftover;
+      reasons.set(fields.path(at), `only after its terminator: ${reason}`);
     }
   }
-  return [...paths].map((path) => ({ path, reason: "only behind its end" }));
+  return [...reasons].map(([path, reason]) => ({ path, reason }));
 }
 
 function leftoversOf([fields, dump]: Read) {

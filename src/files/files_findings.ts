@@ -30,6 +30,8 @@ export interface Ignoring extends NamedParts {
 export interface LayoutReading {
   /** A message if the layout ends before the dump; otherwise null. */
   readonly shortness: string | null;
+  /** What was passed over in the layout itself. */
+  readonly warnings: readonly string[];
   readonly fault: string | null;
   /** The path of the field at which the reading stopped; null if it didn't. */
   readonly unread: string | null;

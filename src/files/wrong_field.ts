@@ -12,6 +12,7 @@ import { isComparedLeaf, type SameValues } from "../compare/same_values.ts";
 import { unnamedPath } from "../dump/unnamed_bytes.ts";
 import { hex } from "../dump/value.ts";
 import type { Leaf } from "../dump/walk.ts";
+import { leftoverHint } from "../layout_language/causes/leftover_hint.ts";
 import type { ReadFields } from "../layout_language/walk/read_fields.ts";
 
 /** The first field that differs, as the layout reads both dumps. */
@@ -72,7 +73,9 @@ export function wrongField(
     field_offset: actual_offset - (side === one ? expected_offset : actual_offset) + side.start,
     last_agreeing_field: pathBefore(fields, at),
   };
-  const about = { kind: leaf.kind, doc: leaf.doc, culprit: leaf.culprit };
+  const isPair = one.leaf !== null && other.leaf !== null;
+  const culprit = (isPair ? leftoverHint(leaf, expected, actual) : null) ?? leaf.culprit;
+  const about = { kind: leaf.kind, doc: leaf.doc, culprit };
   const [run] = areBlocks(leaf, expected, actual) ? differingRuns(expected, actual) : [];
   if (run !== undefined) return blockOf(place, run, [expected, actual], about);
   const first = { ...place, expected, actual };

@@ -27,7 +27,7 @@ export function didYouMean(
 }
 
 /** How many letters to insert, delete, replace or swap with the next one to turn one text into the other. */
-function distance(from: string, to: string): number {
+export function distance(from: string, to: string): number {
   let before: number[] = [];
   let row = Array.from({ length: to.length + 1 }, (_, i) => i);
   for (const [i, letter] of [...from].entries()) {

@@ -30,6 +30,7 @@ const IGNORED_LIST = `seq:
 const RANKS = "seq: [{id: hp, type: u1}, {id: rank, type: u1, repeat: eos}]";
 const NAME = "seq: [{id: name, type: strz}, {id: hp, type: u1}]";
 const FIXED = "seq: [{id: name, type: strz, size: 4}, {id: hp, type: u1}]";
+const MARKED = FIXED.replace("size: 4", "size: 4, -assay-ignore-after-terminator: old");
 const WIDE = `seq:
   - {id: hps, type: u2, repeat: expr, repeat-expr: 2}
   - {id: name, type: strz}
@@ -68,8 +69,15 @@ describe("the first line has values as each file has them", () => {
       'byte 4: name is "annabel", expected "anna"',
     ],
     ["a shorter text", NAME, "616e6e610001", "616e0001", 'byte 2: name is "an", expected "anna"'],
-    ["other bytes behind the end of a text", FIXED, "616e000007", "616e00cc07", "match"],
-    ["after them", FIXED, "616e000007", "616e00cc08", "byte 4: hp is 8, expected 7"],
+    [
+      "other bytes after a terminator",
+      FIXED,
+      "616e000007",
+      "616e00cc07",
+      "byte 3: name is 616e00cc, expected 616e0000",
+    ],
+    ["such bytes where they may differ", MARKED, "616e000007", "616e00cc07", "match"],
+    ["after them", MARKED, "616e000007", "616e00cc08", "byte 4: hp is 8, expected 7"],
     [
       "a missing field before one that can't be read",
       MISSING,
@@ -341,4 +349,32 @@ test("a cause doesn't claim ignored bytes", async () => {
   expect(reportOfFiles(found, NAMES, "").files?.cause?.description).toBe(
     "the other byte order of hp gives exactly these bytes, apart from ignored ones",
   );
+});
+
+test("a report says how to allow other bytes after a terminator, and then lists them", async () => {
+  expect((await judged(FIXED, "616e000007", "616e00cc07")).wrong?.culprit).toBe(
+    'name is "an" in both files, but the bytes after its terminator differ. They may be uninitialised. To allow that, add -assay-ignore-after-terminator: REASON to name in the layout.',
+  );
+  expect((await judged(FIXED, "616e000007", "616f00cc07")).wrong?.culprit).toBeNull();
+  expect((await judged(MARKED, "616e000007", "616e00cc07")).ignored).toEqual([
+    { path: "name", reason: "only after its terminator: old" },
+  ]);
+});
+
+test.each([
+  [
+    "seq: [{id: n, type: u1}]\nauthor: Kim",
+    "t.ksy:3: the layout has the unknown key author, which has no effect; write -author to keep it as a remark",
+  ],
+  ["seq: [{id: n, type: u1, min: 3}]", "t.ksy:2: n has the unknown key min"],
+  ["seq: [{id: n, type: u1, size: 1}]", "t.ksy:2: n has size, but its type is u1"],
+  ["seq: [{id: n, size: 1, encoding: ASCII}]", "t.ksy:2: n has encoding, but its type is bytes"],
+  [
+    "seq: [{id: n, type: u1}]\nenums: {e: {1: {id: a, size: big}}}",
+    "t.ksy:3: 1 has the unknown key size",
+  ],
+])("a key without effect only gets a warning: %j", async (fields, warning) => {
+  const report = reportOfFiles(await judged(fields, "02", "03"), NAMES, "");
+  expect(report.first_divergence?.field).toBe("n");
+  expect(report.files?.notes).toEqual([expect.stringContaining(warning)]);
 });

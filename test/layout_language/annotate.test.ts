@@ -102,3 +102,46 @@ seq: [{id: name, type: strz}, {id: hp, type: u1}, {id: ram, size: 40}, {id: n, t
   const after = lines(`616200 05 ${ram} 07`);
   expect(after.filter((line) => !before.includes(line))).toEqual(['name = "ab"']);
 });
+
+const captioned = (caption: string, rest: string) => `
+seq: [{id: x, type: v}]
+types: {v: {-webide-representation: "${caption}", ${rest}}}`;
+const BYTES = "seq: [{id: a, type: u1}, {id: b, type: u1}]";
+
+test.each([
+  ["{kind}", `${BYTES}, instances: {kind: {value: a & 3}}`, "x.a = 65\nx.b = 66\n"],
+  ["{0x10} {a b} {}", BYTES, "x.a = 65\nx.b = 66\n"],
+  ["{a:hex} 0x{b:hex}", BYTES, 'x = "0x41 0x42" [4142]\n'],
+  ["{a:str}", "seq: [{id: a, size: 2}]", 'x = "AB" [4142]\n'],
+])("the caption %s", (caption, rest, text) => {
+  expect(written(namesAndValues, captioned(caption, rest), "4142").text).toBe(text);
+});
+
+test.each([
+  captioned("{sum}", `${BYTES}, instances: {sum: {value: a + b}}`),
+  ...[
+    "type: strz, size: 3, encoding: ASCII",
+    "type: strz, size-eos: true, encoding: UTF-8",
+    "type: strz, eos-error: false, encoding: UTF-8",
+    "type: str, size-eos: true, encoding: UTF-16LE",
+    "type: str, size-eos: true, encoding: UTF-32LE",
+    "type: str, size-eos: true, encoding: Shift_JIS",
+    "size: 3, terminator: 0, pad-right: 0x7f",
+    "size: 3, terminator: 0, include: true",
+    "size-eos: true, pad-right: 0",
+    "type: f4le",
+    "type: b3",
+    "type: b3le, repeat: expr, repeat-expr: 3",
+    "type: b3}, {id: b, type: b2le}, {id: c, type: u1",
+  ].map((keys) => `seq: [{id: a, ${keys}}]`),
+])("different dumps get different names and values: %s", (layout) => {
+  const longer = (dumps: string[]) =>
+    dumps.flatMap((dump) => ["00", "41", "7f", "d8"].map((byte) => dump + byte));
+  const dumps = [""];
+  for (let last = [""], size = 1; size <= 4; size++) {
+    last = longer(last);
+    dumps.push(...last);
+  }
+  const listings = new Set(dumps.map((dump) => written(namesAndValues, layout, dump).text));
+  expect(listings.size).toBe(dumps.length);
+});

@@ -204,7 +204,7 @@ describe("the error for an invalid layout has the line and a remedy", () => {
       "t.ksy:2: a has enum, but its type is bytes; expected that only on whole numbers",
     ],
     [
-      "seq:\n  - {id: a, type: u1, size: 1}",
+      "seq:\n  - {id: a, type: u1, size: 2}",
       "t.ksy:2: a has size, but its type is u1; expected that only on texts, bytes, constants",
     ],
     [
@@ -222,6 +222,13 @@ describe("the error for an invalid layout has the line and a remedy", () => {
     [
       "seq:\n  - {id: a, type: {switch_on: 1, cases: {1: u1}}}",
       "t.ksy:2: the type has the unknown key switch_on; did you mean switch-on?",
+    ],
+    ["endian: le\nseq: []", "t.ksy:1: the layout has the unknown key endian"],
+    ["seq:\n  - {id: a, type: u1, until: _ == 0}", "t.ksy:2: a has the unknown key until"],
+    ["seq:\n  - {id: a, type: u1, assay-ignore: b}", "t.ksy:2: a has the unknown key assay-ignore"],
+    [
+      "seq:\n  - {id: a, size: 2, -assay-ignore-after-terminator: b}",
+      "t.ksy:2: a has -assay-ignore-after-terminator; expected that only on a text or bytes with a size and a terminator",
     ],
     ["a: *b\nseq: []", "t.ksy:1: *b names no anchor; expected &b before it"],
     ["seq:\n  - {id: a, type: u1, valid: {in-enum: true}}", "t.ksy:2: a has in-enum, but no enum"],

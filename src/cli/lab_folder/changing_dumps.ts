@@ -2,6 +2,7 @@ import { haveSameValues } from "../../compare/same_values.ts";
 import { areEqual } from "../../dump/bytes.ts";
 import type { Ignoring } from "../../files/files_findings.ts";
 import { judgeFiles } from "../../files/judge_files.ts";
+import { LEFTOVER_MARK } from "../../layout_language/layout/field_type.ts";
 import type { LayoutFile } from "../../layout_language/layout/read_layout.ts";
 import { compareDigests } from "../../recorded/digest_list.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
@@ -29,7 +30,7 @@ export function agree(
 export interface ChangeOfRuns {
   readonly what: string;
   /** The advice depends on it: a layout can't ignore values of JSON. */
-  readonly kind: "fields" | "json" | "order";
+  readonly kind: "fields" | "json" | "order" | "leftover";
 }
 
 /** What changed between two runs of one command; null if nothing did but ignored fields. */
@@ -56,6 +57,8 @@ export async function changedBetween(
   const hidden = names.length - LISTED_NAMES;
   const more = hidden > 0 ? ` and ${hidden} more` : "";
   const what = `${names.slice(0, LISTED_NAMES).join(", ")}${more}`;
+  const isLeftover = findings.wrong?.culprit?.includes(LEFTOVER_MARK) === true;
+  if (isLeftover && names.length === 1) return { what, kind: "leftover" };
   return { what, kind: values.length > 0 ? "json" : "fields" };
 }
 

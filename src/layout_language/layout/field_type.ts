@@ -13,6 +13,21 @@ export interface FieldExtent {
   readonly pad: number | null;
 }
 
+/** The key that lets the bytes after a terminator differ. */
+export const LEFTOVER_MARK = "-assay-ignore-after-terminator";
+
+/** Whether a field of this type may have bytes after its terminator. */
+export function mayHaveLeftover(type: FieldType): boolean {
+  if (type.kind === "switch") {
+    return [...type.cases.map(([, one]) => one), type.other].some(
+      (one) => one !== null && mayHaveLeftover(one),
+    );
+  }
+  if (type.kind !== "text" && type.kind !== "bytes") return false;
+  const { terminator, size, isToEnd } = type.extent;
+  return terminator !== null && (size !== null || isToEnd);
+}
+
 /** The type of a field. `label` is how reports show it, with its byte order: `u4le`. */
 export type FieldType =
   | {
@@ -75,6 +90,8 @@ export interface LayoutField extends SourcePlace {
   readonly doc: string | null;
   /** Why the field may differ (-assay-ignore); null if it may not. */
   readonly ignored: string | null;
+  /** Why the bytes after its terminator may differ (-assay-ignore-after-terminator); null if they may not. */
+  readonly ignoredLeftover: string | null;
   /** The field that identifies the list's elements (-assay-key); null if the layout names none. */
   readonly key: string | null;
   /** The layout's hint at the cause of a first mismatch here (-assay-culprit). */
@@ -116,7 +133,8 @@ export interface LayoutParam extends SourcePlace {
 export interface ShownPart {
   readonly text: string;
   readonly value: Expression | null;
-  readonly isHex: boolean;
+  /** `hex` applies to whole numbers, `str` to bytes. */
+  readonly format: "hex" | "str" | null;
 }
 
 /** A structure: the layout itself, or an entry of `types`. */

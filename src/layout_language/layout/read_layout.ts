@@ -16,12 +16,12 @@ import type {
   LayoutInstance,
   LayoutParam,
   LayoutType,
-  ShownPart,
 } from "./field_type.ts";
 import { refuse, type SourcePlace } from "./layout_error.ts";
-import { checkFieldKeys, checkKeys, KEYS } from "./layout_keys.ts";
+import { checkFieldKeys, checkKeys, KEYS, type Warn } from "./layout_keys.ts";
 import { LayoutNames } from "./layout_names.ts";
 import { importsIn } from "./main_layout.ts";
+import { shownPartsOf } from "./shown_parts.ts";
 import {
   itemsOf,
   membersOf,
@@ -51,6 +51,8 @@ export interface LayoutFile {
   readonly hasIgnored: boolean;
   /** Whether any instance has a position. */
   readonly hasPlaced: boolean;
+  /** Keys that have no effect, each with its file and line. */
+  readonly warnings: readonly string[];
   /** The text of the main file. */
   readonly text: string;
   /** The most fields to read from a dump. If missing, the limit depends on the size of the dump. */
@@ -72,6 +74,10 @@ export function* readingLayout(
   const files = new Map<string, LayoutType>();
   const seen = new Set([file]);
   const mentioned = new Set<string>();
+  const warnings = new Set<string>();
+  const warn: Warn = (place, message) => {
+    if (warnings.size < MOST_WARNINGS) warnings.add(`${place.file}:${place.line}: ${message}`);
+  };
   function* reading(name: string, source: string): Work<LayoutType> {
     if (source.length > LIMITS.layout_characters) {
       refuse(
@@ -83,7 +89,7 @@ export function* readingLayout(
     if (root.kind !== "map") refuse(root, "this isn't a layout; expected meta: and seq:");
     if (pieces.isFull(source.length >>> 2)) yield;
     mentionedNames(root, mentioned);
-    const type = yield* readingType(root, fileId(name), null, FREE, pieces);
+    const type = yield* readingType(root, fileId(name), null, { ...FREE, warn }, pieces);
     files.set(type.name, type);
     files.set(fileId(name), type);
     for (const item of importsIn(root)) {
@@ -114,6 +120,7 @@ export function* readingLayout(
     mentioned,
     hasIgnored: all.some(({ fields }) => fields.some(({ ignored }) => ignored !== null)),
     hasPlaced: all.some(({ placed }) => placed.length > 0),
+    warnings: [...warnings],
     text,
   };
 }
@@ -123,7 +130,10 @@ function typesIn(type: LayoutType): LayoutType[] {
   return [type, ...[...type.types.values()].flatMap(typesIn)];
 }
 
-const FREE: FieldDefaults = { endian: null, bitEndian: "be", encoding: null };
+const FREE = { endian: null, bitEndian: "be", encoding: null } as const;
+
+/** A layout may have a remark on every field; more warnings would bury the report. */
+const MOST_WARNINGS = 3;
 
 /** The id of `formats/unit.ksy` is `unit`. */
 function fileId(file: string): string {
@@ -138,9 +148,10 @@ function* readingType(
   pieces: Pieces,
 ): Work<LayoutType> {
   if (pieces.isFull(UNITS_OF_A_PART)) yield;
-  checkKeys(outer === null ? "the layout" : fallback, entries, KEYS.type);
+  const { warn } = outside;
+  checkKeys(outer === null ? "the layout" : fallback, entries, KEYS.type, warn);
   const meta = membersOf(entries.get("meta"), "meta");
-  checkKeys("meta", meta, KEYS.meta);
+  checkKeys("meta", meta, KEYS.meta, warn);
   const defaults = defaultsOf(meta, outside);
   const id = meta.get("id");
   const types = new Map<string, LayoutType>();
@@ -157,13 +168,13 @@ function* readingType(
     outer,
     file,
     line,
-    params: itemsOf(entries.get("params"), "params").map(paramOf),
+    params: itemsOf(entries.get("params"), "params").map((one) => paramOf(one, warn)),
     fields,
     types,
-    enums: enumsOf(entries.get("enums")),
+    enums: enumsOf(entries.get("enums"), warn),
     encoding: defaults.encoding,
-    endian: computedEndian(meta.get("endian")),
-    shown: shownPartsOf(entries.get("-webide-representation"), fields, new Set(withKey("value"))),
+    endian: computedEndian(meta.get("endian"), warn),
+    shown: shownPartsOf(entries.get("-webide-representation"), fields, instances),
     placed: withKey("pos"),
     instances: instancesOf(instances, defaults),
   };
@@ -187,13 +198,14 @@ function defaultsOf(meta: ReadonlyMap<string, YamlNode>, outside: FieldDefaults)
           : orderOf(endian, "endian"),
     bitEndian: bitEndian === undefined ? outside.bitEndian : orderOf(bitEndian, "bit-endian"),
     encoding: encoding === undefined ? outside.encoding : readEncoding(encoding),
+    warn: outside.warn,
   };
 }
 
 /** `endian: {switch-on: …, cases: …}`; null for other byte orders. */
-function computedEndian(node: YamlNode | undefined): ComputedEndian | null {
+function computedEndian(node: YamlNode | undefined, warn: Warn): ComputedEndian | null {
   if (node?.kind !== "map") return null;
-  checkKeys("endian", node.entries, KEYS.switch);
+  checkKeys("endian", node.entries, KEYS.switch, warn);
   const on = node.entries.get("switch-on") ?? refuse(node, "endian has no switch-on");
   const cases = [...membersOf(node.entries.get("cases"), "cases")];
   return {
@@ -229,10 +241,10 @@ function idOf(node: YamlNode, fallback: string | null): string {
   return fallback ?? refuse(node, "id is missing");
 }
 
-function paramOf(node: YamlNode): LayoutParam {
+function paramOf(node: YamlNode, warn: Warn): LayoutParam {
   const id = idOf(node, null);
   const members = membersOf(node, "a param");
-  checkKeys(id, members, KEYS.param);
+  checkKeys(id, members, KEYS.param, warn);
   const value = members.get("-assay-value");
   const rule = value === undefined ? null : expressionOf(value, "-assay-value");
   return { id, value: rule, file: node.file, line: node.line };
@@ -243,7 +255,7 @@ function sequenceField(node: YamlNode, index: number, defaults: FieldDefaults): 
   return readField(members, idOf(node, `_unnamed${index}`), node, defaults);
 }
 
-function enumsOf(node: YamlNode | undefined): ReadonlyMap<string, LayoutEnum> {
+function enumsOf(node: YamlNode | undefined, warn: Warn): ReadonlyMap<string, LayoutEnum> {
   const enums = new Map<string, LayoutEnum>();
   for (const [name, values] of membersOf(node, "enums")) {
     const members = new Map<string, number | bigint>();
@@ -251,7 +263,7 @@ function enumsOf(node: YamlNode | undefined): ReadonlyMap<string, LayoutEnum> {
     for (const [key, value] of membersOf(values, name)) {
       if (key.startsWith("-") && wholeNumberOf(key) === null) continue;
       const number = exact(wholeNumberOf(key) ?? refuse(value, `${key} is no whole number`));
-      if (value.kind === "map") checkKeys(key, value.entries, KEYS.member);
+      if (value.kind === "map") checkKeys(key, value.entries, KEYS.member, warn);
       const id = value.kind === "map" ? value.entries.get("id") : value;
       const member = nameOf(textOf(id ?? refuse(value, "id is missing"), "a member"), value);
       members.set(member, number);
@@ -269,8 +281,8 @@ function instancesOf(
   const instances = new Map<string, () => LayoutInstance>();
   for (const [name, given] of all) {
     const members = membersOf(given, name);
-    if (members.has("value")) checkKeys(name, members, KEYS.value);
-    else checkFieldKeys(name, members, true);
+    if (members.has("value")) checkKeys(name, members, KEYS.value, defaults.warn);
+    else checkFieldKeys(name, members, true, defaults.warn);
     let known: LayoutInstance | null = null;
     instances.set(name, () => {
       known ??= instanceOf(name, given, defaults);
@@ -301,31 +313,6 @@ function instanceOf(name: string, node: YamlNode, defaults: FieldDefaults): Layo
         ? { ...readField(members, name, place, defaults, true), condition: null }
         : null,
   };
-}
-
-/**
- * Reads `-webide-representation: "{value:dec}"`, by which Kaitai's tools show a structure. Returns null for a mere caption: the text must
- * have every field, or only values that are calculated from them.
- */
-function shownPartsOf(
-  node: YamlNode | undefined,
-  fields: readonly LayoutField[],
-  calculated: ReadonlySet<string>,
-): readonly ShownPart[] | null {
-  if (node?.kind !== "text" || !node.text.includes("{")) return null;
-  const parts = node.text.split(/\{([^{}]*)\}/).map((part, i): ShownPart => {
-    if (i % 2 === 0) return { text: part, value: null, isHex: false };
-    const [, name = "", format] = /^([^:]*)(?::(.*))?$/.exec(part) ?? [];
-    return { text: name, value: parseExpression(name, node), isHex: format === "hex" };
-  });
-  const names = parts
-    .filter(({ value }) => value !== null)
-    .map(({ text }) => text.replace(/\W.*$/, ""));
-  const isValue =
-    names.every((name) => calculated.has(name)) || fields.every(({ id }) => names.includes(id));
-  // Then only a part of the value is compared.
-  const isIgnored = fields.some(({ ignored }) => ignored !== null);
-  return isValue && !isIgnored ? parts.filter(({ text }) => text !== "") : null;
 }
 
 /** Keys whose text is never an expression. */

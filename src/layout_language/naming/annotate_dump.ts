@@ -6,6 +6,7 @@ import type { LayoutFile } from "../layout/read_layout.ts";
 import type { FoundField } from "../walk/found_field.ts";
 import { type DumpReading, listed } from "../walk/list_fields.ts";
 import { DumpWalk } from "../walk/walk_dump.ts";
+import { hidesBytes, UnusedBitLines } from "./hidden_bytes.ts";
 import { NamedBytes } from "./named_bytes.ts";
 import { jsonOf, shownField, shownFound } from "./shown_field.ts";
 
@@ -30,7 +31,10 @@ export function* annotatedText(
 /** Longer bytes are shown in parts of this size, so that a change marks only its own part. */
 const PART_BYTES = 32;
 
-/** A dump as names and values, a line each. Unlike offsets, they stay the same if something before them grows. */
+/**
+ * A dump as names and values, a line each. Unlike offsets, they stay the same if something before them grows. Different dumps get
+ * different lines, or git would hide a change.
+ */
 export function* namesAndValues(
   layout: LayoutFile,
   dump: Uint8Array,
@@ -50,13 +54,17 @@ export function* namesAndValues(
   const unnamed = new UnnamedBytes(layout, dump, (start, end) => {
     addParts(start, end, (at) => `@${hexOffset(at)}`);
   });
+  const unused = new UnusedBitLines(dump, (path, bits) => add(path, " = ", bits));
   yield* listed(walkFor(layout, dump).withValues(), reading, text, (found, ...path) => {
     const { start, end, type } = found;
+    unused.take(found);
     unnamed.name(start, end);
     if (type.kind !== "bytes" || end - start <= PART_BYTES) {
-      add(...path, " = ", shownValue(found));
+      const bytes = hidesBytes(found, dump) ? ` [${hex(dump.subarray(start, end))}]` : "";
+      add(...path, " = ", shownValue(found), bytes);
     } else addParts(start, end, (at) => `${path.join("")}[${hexOffset(at - start)}]`);
   });
+  unused.end();
   if (reading.fault !== null) add("The layout reads no further: ", reading.fault);
   unnamed.end();
   yield text.take();

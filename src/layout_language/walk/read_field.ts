@@ -1,22 +1,31 @@
 import type { Expression } from "../expressions/parse_expression.ts";
 import { parseExpression } from "../expressions/parse_expression.ts";
-import type {
-  FieldExtent,
-  FieldRepeat,
-  FieldType,
-  LayoutField,
-  ValidRule,
+import {
+  type FieldExtent,
+  type FieldRepeat,
+  type FieldType,
+  type LayoutField,
+  LEFTOVER_MARK,
+  mayHaveLeftover,
+  type ValidRule,
 } from "../layout/field_type.ts";
 import { refuse, type SourcePlace } from "../layout/layout_error.ts";
-import { checkFieldKeys, checkKeys, checkKeysOfType, KEYS } from "../layout/layout_keys.ts";
+import {
+  checkFieldKeys,
+  checkKeys,
+  checkKeysOfType,
+  KEYS,
+  type Warn,
+} from "../layout/layout_keys.ts";
 import { flagOf, textOf, wholeNumberOf, type YamlNode } from "../layout/yaml_node.ts";
 import { encodingNamed } from "./decode_text.ts";
 
-/** The defaults that `meta` gives to all fields below it. */
+/** The defaults that `meta` gives to all fields below it, and where their warnings go. */
 export interface FieldDefaults {
   readonly endian: "le" | "be" | "computed" | null;
   readonly bitEndian: "le" | "be";
   readonly encoding: string | null;
+  readonly warn: Warn;
 }
 
 type Members = ReadonlyMap<string, YamlNode>;
@@ -45,7 +54,7 @@ export function readField(
   defaults: FieldDefaults,
   isInstance = false,
 ): LayoutField {
-  checkFieldKeys(id, members, isInstance);
+  checkFieldKeys(id, members, isInstance, defaults.warn);
   const process = members.get("process");
   if (process !== undefined) {
     refuse(
@@ -58,7 +67,14 @@ export function readField(
     return node === undefined ? null : textOf(node, key).trim();
   };
   const type = new TypeReader(members, id, place, defaults).type();
-  checkKeysOfType(id, members, type);
+  checkKeysOfType(id, members, type, defaults.warn);
+  const ignoredLeftover = text(LEFTOVER_MARK);
+  if (ignoredLeftover !== null && !mayHaveLeftover(type)) {
+    refuse(
+      place,
+      `${id} has ${LEFTOVER_MARK}; expected that only on a text or bytes with a size and a terminator`,
+    );
+  }
   const isEnum = members.has("enum");
   const valid = rulesOf(members.get("valid"));
   if (!isEnum && valid.some(({ kind }) => kind === "in-enum")) {
@@ -75,6 +91,7 @@ export function readField(
     valid,
     doc: text("doc"),
     ignored: text("-assay-ignore"),
+    ignoredLeftover,
     culprit: text("-assay-culprit"),
     key: text("-assay-key"),
   };
@@ -150,7 +167,7 @@ class TypeReader {
   }
 
   private switch(entries: Members, place: SourcePlace): FieldType {
-    checkKeys("the type", entries, KEYS.switch);
+    checkKeys("the type", entries, KEYS.switch, this.defaults.warn);
     const on = entries.get("switch-on") ?? refuse(place, "the type has no switch-on");
     const cases = entries.get("cases") ?? refuse(place, "the type has no cases");
     if (cases.kind !== "map") refuse(cases, "cases isn't a map; expected VALUE: TYPE");

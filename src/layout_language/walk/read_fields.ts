@@ -5,7 +5,7 @@ import { finished, type Work } from "../../kernel/work.ts";
 import { DumpFault } from "../expressions/dump_expressions.ts";
 import type { LayoutValue, ReadStruct } from "../expressions/layout_value.ts";
 import { type FieldKind, FieldKinds, type LayoutLeaf, leafFrom } from "../layout/field_kinds.ts";
-import type { FieldExtent, LayoutField } from "../layout/field_type.ts";
+import { type FieldExtent, type LayoutField, mayHaveLeftover } from "../layout/field_type.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
 import { unusedAfter, unusedType } from "../layout/unused_bits.ts";
 import type { FoundField } from "./found_field.ts";
@@ -19,7 +19,7 @@ interface OpenStruct {
   readonly at: number;
 }
 
-/** Bytes behind the end of a text that belong to its size, but not to its value. `at` is the number of the text. */
+/** Bytes after the terminator of a text that the layout lets differ. `at` is the number of the text. */
 export interface Leftover {
   readonly at: number;
   readonly start: number;
@@ -52,7 +52,7 @@ export class ReadFields {
   unnamed_end = 0;
   /** The number of what can't be read; -1 if there is nothing. */
   unread = -1;
-  /** What the program left behind the ends of texts of a fixed size: the first of it. */
+  /** The first leftovers that aren't padding. */
   readonly leftovers: Leftover[] = [];
   /** The dump with padding in their places; null if there are none. */
   private padded: Uint8Array | null = null;
@@ -237,7 +237,7 @@ export class ReadFields {
     const { kind } = this.enter(holder);
     const start = type.kind === "bits" ? found.firstBit : 8 * found.start;
     const at = this.add(this.kinds.of(kind, field, type, holder, index), index, start);
-    if ("extent" in type && type.extent.terminator !== null && type.extent.size !== null) {
+    if (field.ignoredLeftover !== null && "extent" in type && mayHaveLeftover(type)) {
       this.addLeftover(at, found, type.extent);
     }
     this.holder = holder;

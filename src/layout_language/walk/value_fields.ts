@@ -2,8 +2,9 @@ import { isWhole } from "../expressions/arithmetic.ts";
 import { DumpFault, UnreadInstance } from "../expressions/dump_expressions.ts";
 import { type ExpressionHost, evaluate } from "../expressions/evaluate.ts";
 import { ByteRange, type LayoutValue, type ReadStruct } from "../expressions/layout_value.ts";
-import type { LayoutType } from "../layout/field_type.ts";
+import type { LayoutType, ShownPart } from "../layout/field_type.ts";
 import { shownField } from "../naming/shown_field.ts";
+import { decodeText } from "./decode_text.ts";
 import type { ValueType } from "./found_field.ts";
 import { rootStruct } from "./read_struct.ts";
 
@@ -79,13 +80,14 @@ export function valueOfStruct(struct: ReadStruct, host: ExpressionHost): LayoutV
   const scope = { self: struct, item: null, index: -1, host };
   let text = "";
   try {
-    for (const { text: words, value: rule, isHex } of shown) {
+    for (const { text: words, value: rule, format } of shown) {
       const given = rule === null ? words : evaluate(rule, scope);
       const isStruct = given !== null && typeof given === "object" && "struct" in given;
       const value = isStruct ? valueOfStruct(given.struct, host) : given;
       if (value === null || Array.isArray(value)) return null;
-      if (shown.length === 1 && !isHex) return value;
-      text += isHex && isWhole(value) ? value.toString(16) : shownField(value);
+      const part = formatted(value, format, text);
+      if (shown.length === 1) return part;
+      text += shownField(part);
     }
     return text;
   } catch (error) {
@@ -93,4 +95,12 @@ export function valueOfStruct(struct: ReadStruct, host: ExpressionHost): LayoutV
     if (error instanceof UnreadInstance || (error as Error).name === "Error") return null;
     throw error;
   }
+}
+
+/** A value in the format that its caption asks for, after the text `before`. */
+function formatted(value: LayoutValue, format: ShownPart["format"], before: string): LayoutValue {
+  if (format === "str" && value instanceof Uint8Array) return decodeText(value, "UTF-8");
+  if (format !== "hex" || !isWhole(value)) return value;
+  const digits = value.toString(16);
+  return before.endsWith("0x") ? digits : digits.replace(/^-?/, "$&0x");
 }

@@ -100,6 +100,7 @@ export function reportOfFiles(
           (list) =>
             `${list} is compared by index only, because more than ${LIMITS.waiting_elements} elements may differ; assay diff also finds missing and moved ones`,
         ),
+        ...(readings?.[0]?.warnings ?? []),
         ...(readings ?? []).flatMap(({ fault, breaches, shortness }, i) => {
           const file = i === 0 ? expected : actual;
           // The cause explains why the layout doesn't fit.

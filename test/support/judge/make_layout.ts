@@ -40,7 +40,16 @@ class Making {
       case 2:
         return this.marked([plain(id, this.text({ by: "zero" }))]);
       case 3:
-        return this.marked([plain(id, this.text({ by: "size", size: 2 + 2 * choices.below(4) }))]);
+        return this.marked([
+          plain(
+            id,
+            this.text({
+              by: "size",
+              size: 2 + 2 * choices.below(4),
+              isRestIgnored: choices.below(2) === 0,
+            }),
+          ),
+        ]);
       case 4: {
         const kind = this.sized({ by: "length", of: `len_${id}` });
         return this.marked([plain(`len_${id}`, this.counting(id)), plain(id, kind)]);

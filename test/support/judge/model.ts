@@ -25,7 +25,7 @@ export type Repeat =
 /** `of` is the earlier field that counts bytes. A text of a fixed `size` ends at its first zero. */
 export type Extent =
   | { readonly by: "length"; readonly of: string }
-  | { readonly by: "size"; readonly size: number }
+  | { readonly by: "size"; readonly size: number; readonly isRestIgnored: boolean }
   | { readonly by: "zero" }
   | { readonly by: "end" };
 
@@ -155,7 +155,10 @@ function extentKeys(extent: Extent): string[] {
     case "length":
       return [`size: ${extent.of}`];
     case "size":
-      return [`size: ${extent.size}`];
+      return [
+        `size: ${extent.size}`,
+        ...(extent.isRestIgnored ? ["-assay-ignore-after-terminator: x"] : []),
+      ];
     case "end":
       return ["size-eos: true"];
     case "zero":

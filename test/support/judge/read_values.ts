@@ -172,9 +172,10 @@ class Reader {
           this.file.subarray(start, end),
         );
         const next = this.at;
-        if (extent.by === "size") this.at = Math.min(next, end + unitOf(encoding));
+        if (extent.by === "size" && extent.isRestIgnored)
+          this.at = Math.min(next, end + unitOf(encoding));
         this.add(place, kind, start, value);
-        // What follows the end of a text in its size is no part of it.
+        // The layout lets the rest of its size differ.
         if (this.at < next) this.unnamed(next, { ...place, ignored: LEFTOVER });
         break;
       }

@@ -1,0 +1,52 @@
+import { parseExpression } from "../expressions/parse_expression.ts";
+import type { LayoutField, ShownPart } from "./field_type.ts";
+import { LayoutError } from "./layout_error.ts";
+import { membersOf, type YamlNode } from "./yaml_node.ts";
+
+/**
+ * Reads `-webide-representation: "{value:dec}"`, by which Kaitai's tools show a structure. Returns null for a mere caption: the text must
+ * have every field, or only values that are calculated from all of them.
+ */
+export function shownPartsOf(
+  node: YamlNode | undefined,
+  fields: readonly LayoutField[],
+  instances: ReadonlyMap<string, YamlNode>,
+): readonly ShownPart[] | null {
+  if (node?.kind !== "text" || !node.text.includes("{")) return null;
+  const parts = partsOf(node.text, node);
+  // If a field is ignored, only a part of the value is compared.
+  if (parts === null || fields.some(({ ignored }) => ignored !== null)) return null;
+  const names = parts
+    .filter(({ value }) => value !== null)
+    .map(({ text }) => text.replace(/\W.*$/, ""));
+  const used = new Set(names);
+  if (names.every((name) => ruleOf(instances, name) !== null)) {
+    // The loop also visits the names that it adds.
+    for (const name of used) {
+      for (const [other] of ruleOf(instances, name)?.matchAll(/[A-Za-z_]\w*/g) ?? [])
+        used.add(other);
+    }
+  }
+  return fields.every(({ id }) => used.has(id)) ? parts.filter(({ text }) => text !== "") : null;
+}
+
+/** null if something in braces is no expression, which Kaitai's tools tolerate. */
+function partsOf(caption: string, node: YamlNode): ShownPart[] | null {
+  try {
+    return caption.split(/\{([^{}]*)\}/).map((part, i): ShownPart => {
+      if (i % 2 === 0) return { text: part, value: null, format: null };
+      const [, name = "", given] = /^([^:]*)(?::([^:]*))?/.exec(part) ?? [];
+      const format = given === "hex" || given === "str" ? given : null;
+      return { text: name, value: parseExpression(name, node), format };
+    });
+  } catch (error) {
+    if (error instanceof LayoutError) return null;
+    throw error;
+  }
+}
+
+/** The expression of a calculated instance; null for any other name. */
+function ruleOf(instances: ReadonlyMap<string, YamlNode>, name: string): string | null {
+  const rule = membersOf(instances.get(name), name).get("value");
+  return rule?.kind === "text" ? rule.text : null;
+}
