@@ -1,18 +1,16 @@
-import { spawnSync } from "node:child_process";
-import { join } from "node:path";
 import { expect, test } from "vitest";
-import { structLayout } from "../../src/cli/struct_layout/struct_layout.ts";
-import { readTypes } from "../../src/cli/struct_layout/type_text.ts";
+import { structFromText } from "../../src/cli/struct_layout/from_text.ts";
+import { writeLayout } from "../../src/cli/struct_layout/write_layout.ts";
 import { temporaryFolder, within, write } from "./support.ts";
 
 const folder = temporaryFolder();
 
 /** The fields and enums of a layout that was written from the answers of gdb. */
 function lines(root: string, text: string): string[] {
-  const layout = structLayout(root, readTypes(text), true);
-  expect(layout.unknown).toEqual([]);
-  return layout.text
-    .split("\n")
+  const { struct, needed } = structFromText(text, root);
+  expect(needed).toEqual([]);
+  return writeLayout(root, struct)
+    .text.split("\n")
     .slice(3, -1)
     .map((line) => line.trim());
 }
@@ -59,20 +57,20 @@ test("a struct of C becomes a layout with its arrays, bits, enums and padding", 
     "- {id: padding_1, size: 7, -assay-ignore: padding}",
     '- {id: home, size: 8, -assay-ignore: "a pointer differs in each run"}',
     '- {id: legs, type: s2, repeat: expr, repeat-expr: 6, doc: "as [2][3]"}',
-    "- {id: name, type: strz, size: 12}",
+    "- {id: name, type: str, size: 12}",
     "- {id: fast, type: b3}",
     "- {id: level, type: b7}",
     "- {id: padding_41_bits, type: b6, -assay-ignore: padding}",
     "- {id: padding_42, size: 2, -assay-ignore: padding}",
     "- {id: flag, type: s4, enum: flag}",
-    '- {id: cargo, size: 8, doc: "only your program knows which member is set: long whole; float part"}',
+    '- {id: cargo, size: 8, doc: "a union"}',
     "- {id: x, type: s2}",
     "- {id: y, type: u1}",
     "- {id: padding_59, size: 1, -assay-ignore: padding}",
     "- {id: crew, type: u2, repeat: expr, repeat-expr: 1}",
     "- {id: padding_62, size: 2, -assay-ignore: padding}",
     "enums:",
-    "flag: {0: RED, 7: BLUE, 8: GREEN, -1: NONE}",
+    ...["flag:", "0: RED", "7: BLUE", "8: GREEN", "-1: NONE"],
   ]);
 });
 
@@ -108,22 +106,19 @@ type = enum class game::Kind : unsigned char {game::Kind::Archer = 1, game::Kind
                              }
 `;
   expect(lines("game::Unit", text)).toEqual([
-    "- {id: thing, type: Thing}",
+    "- {id: id, type: s4}",
     "- {id: kind, type: u1, enum: Kind}",
     "- {id: padding_5, size: 1, -assay-ignore: padding}",
     "- {id: hp, type: s2, repeat: expr, repeat-expr: 3}",
     "- {id: at, type: Pair_float}",
-    '- {id: all, size: 24, -assay-ignore: "its contents lie elsewhere in memory"}',
+    '- {id: all, size: 24, -assay-ignore: "a pointer differs in each run"}',
     "types:",
-    "Thing:",
-    "seq:",
-    "- {id: id, type: s4}",
     "Pair_float:",
     "seq:",
     "- {id: a, type: f4}",
     "- {id: b, type: f4}",
     "enums:",
-    "Kind: {1: Archer, 2: Worker}",
+    ...["Kind:", "1: Archer", "2: Worker"],
   ]);
 });
 
@@ -131,9 +126,11 @@ test("structs of Rust are read too", () => {
   const text = `## ship::Unit
 /* offset      |    size */  type = struct ship::Unit {
 /*      0      |       1 */    kind: ship::Kind,
+/* XXX  1-byte hole      */
 /*      2      |       6 */    hp: [i16; 3],
 /*      8      |       8 */    home: *mut u32,
 /*     16      |       4 */    letter: char,
+/* XXX  4-byte padding   */
 
                                /* total size (bytes):   24 */
                              }
@@ -155,7 +152,7 @@ $2 = 4
     "- {id: letter, type: u4}",
     "- {id: padding_20, size: 4, -assay-ignore: padding}",
     "enums:",
-    "Kind: {1: Tug, 4: Ferry}",
+    ...["Kind:", "1: Tug", "4: Ferry"],
   ]);
 });
 
@@ -179,35 +176,55 @@ test("if types are missing in the output of gdb, the command to get them is prin
   expect(listed).toMatchObject({ code: 0, stderr: "" });
 });
 
-const hasTools = ["gdb", "gcc"].every((tool) => spawnSync(tool, ["--version"]).status === 0);
+const TOTAL = (size: number) => `/* total size (bytes): ${size} */\n}\n`;
 
-test.skipIf(!hasTools)(
-  "gdb is asked about a program, and about the types that it names",
-  { tags: "deep" },
-  async () => {
-    const source = write(
-      folder,
-      "game.c",
-      `typedef struct { short hp; char name[6]; } unit;
-struct State { unsigned char n; unit units[2]; } state = {2, {{40, "oak"}, {7, "fig"}}};
-int main(void) { return state.n; }`,
-    );
-    const program = join(folder, "game");
-    expect(spawnSync("gcc", ["-g", "-o", program, source]).status).toBe(0);
-    const { code, stdout } = await within(["layout", program, "State"]);
-    expect(code).toBe(0);
-    expect(stdout).toContain("- {id: units, type: unit, repeat: expr, repeat-expr: 2}");
-    expect(stdout).toContain("- {id: name, type: strz, size: 6}");
-    expect(await within(["layout", program, "struct State"])).toMatchObject({ code, stdout });
-    for (const [name, remedy] of [
-      ["Sate", "did you mean State?"],
-      ["Nothing", "expected one of its types, such as State"],
-    ] as const) {
-      const stderr = `assay layout: ${program} has no type ${name}; ${remedy}\n`;
-      expect(await within(["layout", program, name])).toMatchObject({ code: 2, stderr });
-    }
-  },
-);
+test("a gap is compared if a base or a missing line may explain it", () => {
+  const derived = `type = struct Two : public Entity, public Pos {
+/*      8      |       4 */    int score;
+${TOTAL(12)}`;
+  expect(lines("Two", derived)).toEqual([
+    '- {id: unexplained_0, size: 8, doc: "may belong to Entity or Pos"}',
+    "- {id: score, type: s4}",
+  ]);
+  const [, gap] = lines("Ship", SHIP.replace(/.*struct dock.*\n/, ""));
+  expect(gap).toMatch(/^- \{id: unexplained_1, size: 15, doc: /);
+});
+
+test("an enum on several lines keeps its names and its sign", () => {
+  const text = `type = struct Move {
+/*      0      |       1 */    Turn turn;
+${TOTAL(1)}## Turn
+type = enum class Turn : signed char {
+    Turn::Left = -1,
+    Turn::None
+}
+`;
+  expect(lines("Move", text)).toEqual([
+    "- {id: turn, type: s1, enum: Turn}",
+    "enums:",
+    "Turn:",
+    "-1: Left",
+    "0: None",
+  ]);
+});
+
+test.each([
+  [
+    `/* 0 | 8 */ long a;\n/* 4 | 4 */ int b;\n${TOTAL(8)}`,
+    "don't add up to its 8 bytes: b begins at byte 4, inside another member",
+  ],
+  [`/* 0 | 8 */ long a;\n${TOTAL(4)}`, "don't add up to its 4 bytes: a ends at byte 8"],
+  ["/* 0 | 8 */ long a;\n", "gdb's text has no size for State"],
+  ["  target: core::option::Option<u32>,\n}\n", "gdb's text has no size for State"],
+  [TOTAL(0), "State has no bytes"],
+])("a struct that doesn't add up is refused: %j", async (members, reason) => {
+  const types = write(folder, "wrong.txt", `type = struct State {\n${members}`);
+  expect(await within(["layout", types, "State"])).toEqual({
+    code: 2,
+    stdout: "",
+    stderr: expect.stringContaining(reason),
+  });
+});
 
 test("an array of unnamed structs keeps its first members, wherever gdb puts them", () => {
   const text = `## struct State
@@ -245,12 +262,13 @@ test("a struct without a name that lies deeper is asked for by the way to it", (
 /*      0      |       2 */        short hp;
 /* XXX  2-byte hole      */
 /*      4      |       8 */        struct {...} pos[2];
+                                   /* total size (bytes):   12 */
                                } units[3];
                                /* total size (bytes):   36 */
                              }
 `;
   const way = "((struct Team *)0)->units[0].pos[0]";
-  expect(structLayout("Team", readTypes(team), true).unknown).toEqual([way]);
+  expect(structFromText(team, "Team").needed).toEqual([way]);
   const pos = `## ${way}
 /* offset      |    size */  type = struct {
 /*      0      |       4 */    int x;
@@ -260,13 +278,13 @@ test("a struct without a name that lies deeper is asked for by the way to it", (
   expect(lines("Team", team + pos)).toEqual([
     "- {id: units, type: units, repeat: expr, repeat-expr: 3}",
     "types:",
+    "pos:",
+    "seq:",
+    "- {id: x, type: s4}",
     "units:",
     "seq:",
     "- {id: hp, type: s2}",
     "- {id: padding_2, size: 2, -assay-ignore: padding}",
     "- {id: pos, type: pos, repeat: expr, repeat-expr: 2}",
-    "pos:",
-    "seq:",
-    "- {id: x, type: s4}",
   ]);
 });

@@ -28,14 +28,14 @@ export function typeCommand(program: string, names: readonly string[]): string {
   return ["gdb", ...typeArguments(program, names)].map(shellWord).join(" ");
 }
 
-function gdbArguments(program: string, commands: readonly string[]): string[] {
+export function gdbArguments(program: string, commands: readonly string[]): string[] {
   const each = commands.flatMap((command) => ["-ex", command]);
   return ["-batch", "-nx", ...SETTINGS, ...each, "--", program];
 }
 
 /** What gdb prints; null if there is no gdb. */
 export function askGdb(given: readonly string[]): string | null {
-  const { error, stdout } = spawnSync("gdb", given, {
+  const { error, signal, stdout } = spawnSync("gdb", given, {
     encoding: "utf8",
     timeout: TIMEOUT_MS,
     maxBuffer: MOST_BYTES,
@@ -43,6 +43,8 @@ export function askGdb(given: readonly string[]): string | null {
   });
   if ((error as NodeJS.ErrnoException | undefined)?.code === "ENOENT") return null;
   if (error !== undefined) throw new UsageError(`gdb gives no answer: ${error.message}`);
+  if (signal !== null)
+    throw new UsageError(`gdb crashed with ${signal}; try another version of it`);
   return stdout;
 }
 

@@ -1,3 +1,4 @@
+import type { DataType } from "./data_type.ts";
 import { listed } from "./type_text.ts";
 
 /** The name and type of a member. */
@@ -10,11 +11,19 @@ export interface Declared {
   readonly isPointer: boolean;
 }
 
-/** The name of a member whose type is described in place: `anon`, `table[4]`, or nothing. */
+/** What follows a struct that is described in place: `anon`, `table[4]`, `*next`, or nothing. */
 export function readInnerName(text: string): Declared {
-  const [, name = "", arrays = ""] = /^(\w*)((?:\[\d*\])*)/.exec(text) ?? [];
-  const counts = [...arrays.matchAll(/\d+/g)].map(Number);
-  return { name, type: "", counts, isPointer: false };
+  const name = /\b(?!const\b|volatile\b)[A-Za-z_]\w*/.exec(text)?.[0] ?? "";
+  return { name, type: "", counts: countsOf(text), isPointer: /[*&]/.test(text) };
+}
+
+/** A type without a member's name: `unsigned char`, `int [4]`, `void (*)(int)`. */
+export function readTypeName(text: string): Declared {
+  return ofC(text.replace(/((?:\s*\[\d*\])*)$/, " x$1"));
+}
+
+function countsOf(text: string): number[] {
+  return [...text.matchAll(/\[(\d*)\]/g)].map(([, count]) => Number(count));
 }
 
 /** Reads a declaration of C, C++ or Rust. */
@@ -33,16 +42,21 @@ function ofRust(name: string, text: string): Declared {
     counts.push(Number(count));
     type = inner;
   }
-  return { name, type, counts, isPointer: /^(?:\*(?:mut|const) |&)/.test(type) };
+  // gdb prints a thin reference as `*mut T`. Other references and slices have a length beside their pointer.
+  const isPointer = /^\*(?:mut|const) (?!\[[^;]*\]$|str$)/.test(type);
+  return { name, type, counts, isPointer };
 }
 
 function ofC(text: string): Declared {
-  const [, target] = /\(\s*[*&]+\s*(?:const\s+)?(\w*)[^)]*\)/.exec(text) ?? [];
+  // A function pointer among a template's arguments doesn't make the member a pointer.
+  const outside = text.replace(/<.*>/, "");
+  const [, target] = /\(\s*(?:[\w:]+::)?[*&]+\s*(?:const\s+)?(\w*)[^)]*\)/.exec(outside) ?? [];
   if (target !== undefined) return { name: target, type: text, counts: [], isPointer: true };
   const [, before = text, arrays = ""] = /^(.*?)((?:\s*\[\d*\])*)$/.exec(text) ?? [];
   const [, type = before, name = ""] = /^(.*?[\s*&>])(\w+)(?:\s*:\s*\d+)?$/.exec(before) ?? [];
-  const counts = [...arrays.matchAll(/\[(\d*)\]/g)].map(([, count]) => Number(count));
-  return { name, type: type.trim(), counts, isPointer: /[*&]\s*(?:const)?\s*$/.test(type.trim()) };
+  // `int unit::*` is an offset, and the same in each run.
+  const isPointer = /(?<!::)[*&]\s*(?:(?:const|volatile|restrict)\s*)*$/.test(type.trim());
+  return { name, type: type.trim(), counts: countsOf(arrays), isPointer };
 }
 
 /** The bits of a bit field; null for others. */
@@ -52,22 +66,27 @@ export function bitsOf(text: string): number | null {
 }
 
 /** `std::array<short, 3>` is an array of short. */
-export function arrayOf(type: string): { readonly type: string; readonly count: number } | null {
-  const [, inside] = /^(?:struct |class )?std::array<(.*)>$/.exec(type) ?? [];
+export function arrayOf(type: string): Declared | null {
+  const [, inside] = /^std::array<(.*)>$/.exec(type) ?? [];
   const [element, count = ""] = inside === undefined ? [] : listed(inside);
-  return element === undefined ? null : { type: element, count: Number.parseInt(count, 10) };
+  if (element === undefined) return null;
+  const inner = readTypeName(element);
+  return { ...inner, counts: [Number.parseInt(count, 10), ...inner.counts] };
 }
 
-/** Types whose contents lie elsewhere in memory. */
-const HOLDERS =
-  /^(?:class |struct )?(?:std::(?:__\w+::)?(?:vector|basic_string|string|w?string|map|set|multimap|multiset|unordered_\w+|list|forward_list|deque|queue|stack|priority_queue|unique_ptr|shared_ptr|weak_ptr|function|any|thread|mutex)|alloc::|std::collections|hashbrown::)/;
+/** Types of C++'s library that consist of pointers, if they have the usual size. gdb's text doesn't show their members. */
+const POINTER_COUNTS: readonly (readonly [RegExp, number])[] = [
+  [/^std::(?:__\w+::)?vector<(?!bool\b).*>$/, 3],
+  [/^std::(?:__\w+::)?(?:shared|weak)_ptr<.*>$/, 2],
+  [/^std::(?:__\w+::)?unique_ptr<.*>$/, 1],
+];
 
-export function holdsPointers(type: string): boolean {
-  return HOLDERS.test(type);
+export function isLibraryPointer(type: string, size: number): boolean {
+  return POINTER_COUNTS.some(([name, count]) => name.test(type) && [4, 8].includes(size / count));
 }
 
 /** Numbers that a layout can't name. */
-export const LARGE = /^(?:long double|(?:unsigned )?__int128|[iu]128)$/;
+const LARGE = /^(?:long double|(?:unsigned )?__int128|[iu]128)$/;
 
 const SIGNED =
   /^(?:int(?:8|16|32|64)_t|ssize_t|ptrdiff_t|intptr_t|off_t|time_t|i(?:8|16|32|64|size)|wchar_t)$/;
@@ -76,14 +95,16 @@ const UNSIGNED =
 const WORDS =
   /^(?:(?:un)?signed|char|short|int|long)(?: (?:unsigned|signed|char|short|int|long))*$/;
 
-/** The number that a type of C, C++ or Rust is in a layout: `u4` for `uint32_t`. null if it is none that we know. */
-export function numberOf(type: string, size: number): string | null {
+/** A built-in number of C, C++ or Rust; null for other types. */
+export function numberOf(type: string, size: number): DataType | null {
+  if (LARGE.test(type)) return { kind: "opaque", size, what: `of type ${type}` };
   if (![1, 2, 4, 8].includes(size)) return null;
-  if (/^(?:float|double|f32|f64)$/.test(type)) return `f${size}`;
-  if (SIGNED.test(type)) return `s${size}`;
-  if (UNSIGNED.test(type)) return `u${size}`;
+  if (/^(?:float|double|f32|f64)$/.test(type)) return { kind: "float", size };
+  if (SIGNED.test(type)) return { kind: "signed", size };
+  if (UNSIGNED.test(type)) return { kind: "unsigned", size };
   // `char` has 4 bytes in Rust.
-  if (type === "char") return size === 4 ? "u4" : "s1";
+  if (type === "char")
+    return size === 4 ? { kind: "unsigned", size } : { kind: "char", size, isSigned: true };
   if (!WORDS.test(type)) return null;
-  return /\bunsigned\b/.test(type) ? `u${size}` : `s${size}`;
+  return { kind: /\bunsigned\b/.test(type) ? "unsigned" : "signed", size };
 }

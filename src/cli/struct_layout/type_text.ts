@@ -16,23 +16,26 @@ export interface StructText {
   readonly kind: "struct" | "union";
   /** Empty if it has none. */
   readonly name: string;
-  readonly bases: readonly string[];
+  readonly bases: readonly { readonly name: string; readonly isVirtual: boolean }[];
   /** The parameters of a template: `T = double`. */
   readonly given: ReadonlyMap<string, string>;
   readonly members: readonly StructMember[];
-  readonly size: number;
+  /** null if gdb printed none. */
+  readonly size: number | null;
+  /** The gaps that gdb reports between its members, and after the last one. */
+  readonly holeBits: number;
+  readonly paddingBits: number;
+  /** What follows its last bracket: a member's name, or the `*` or `[4]` of a typedef. */
+  readonly declarator: string;
 }
 
 /** gdb's answer to `ptype /o`. */
-export type TypeText =
-  | StructText
-  | { readonly kind: "enum"; readonly members: readonly EnumText[] }
-  | { readonly kind: "plain"; readonly text: string };
+export type TypeText = StructText | EnumText | { readonly kind: "plain"; readonly text: string };
 
-/** A member of an enum. gdb tells no values in Rust. */
 export interface EnumText {
-  readonly name: string;
-  readonly value: bigint | null;
+  readonly kind: "enum";
+  /** gdb tells no values in Rust. */
+  readonly members: readonly { readonly name: string; readonly value: bigint | null }[];
 }
 
 /** Comes before each answer, with the name that was asked for. */
@@ -54,7 +57,9 @@ export function readTypes(text: string): Map<string, TypeText> {
     if (start === undefined) continue;
     const type = readType(start, lines);
     if (asked !== null) types.set(plainName(asked), type);
-    if (type.kind === "struct" && type.name !== "") types.set(plainName(type.name), type);
+    if (type.kind === "struct" && type.name !== "" && !types.has(plainName(type.name))) {
+      types.set(plainName(type.name), { ...type, declarator: "" });
+    }
     asked = null;
   }
   return types;
@@ -82,27 +87,33 @@ class Lines {
 }
 
 function readType(start: string, lines: Lines): TypeText {
-  if (/^enum\b[^{]*\{.*\}$/.test(start)) return { kind: "enum", members: membersOfEnum(start) };
-  if (!/[{(]$/.test(start)) return { kind: "plain", text: start };
-  const { type, names } = readStruct(start, lines);
-  const isPlainEnum = start.startsWith("enum") && type.members.length === 0;
-  return isPlainEnum
-    ? { kind: "enum", members: names.map((name) => ({ name, value: null })) }
-    : type;
+  if (!/[{(]$/.test(start)) return readEnum(start) ?? { kind: "plain", text: start };
+  const { type, others } = readStruct(start, lines);
+  if (type.size !== null || !/^(?:(?:const|volatile) )*enum\b/.test(start)) return type;
+  // Rust ends each name with a comma. Since gdb 18, the enums of C take several lines too.
+  if (others.every((line) => /^\w+,$/.test(line))) {
+    return {
+      kind: "enum",
+      members: others.map((line) => ({ name: line.slice(0, -1), value: null })),
+    };
+  }
+  return readEnum(`${start}${others.join(" ")}}${type.declarator}`) ?? type;
 }
 
-function membersOfEnum(text: string): EnumText[] {
-  let next = 0n;
-  const [, inside = ""] = /\{(.*)\}/.exec(text) ?? [];
-  return inside
-    .split(",")
-    .filter((part) => part.trim() !== "")
-    .map((part) => {
-      const [name = "", given] = part.split("=");
-      const value = given === undefined ? next : BigInt(given.trim().replace(/^\((.*)\)$/, "$1"));
-      next = value + 1n;
-      return { name: name.trim().replace(/^.*::/, ""), value };
+/** An enum of C or C++; null for other text. */
+function readEnum(text: string): EnumText | null {
+  const [, inside] = /^(?:(?:const|volatile) )*enum\b[^{]*\{([^{}]*)\}$/.exec(text) ?? [];
+  if (inside === undefined) return null;
+  const members: { name: string; value: bigint }[] = [];
+  for (const part of listed(inside)) {
+    const [, name, given] = /^(?:.*::)?(\w+)(?: = \(?(-?\d+)\)?)?$/.exec(part) ?? [];
+    if (name === undefined) return null;
+    members.push({
+      name,
+      value: given === undefined ? (members.at(-1)?.value ?? -1n) + 1n : BigInt(given),
     });
+  }
+  return { kind: "enum", members };
 }
 
 const MEMBER = /^\/\*\s+(?:(\d+)(?::\s*(\d+))?\s*\|)?\s*(\d+)\s*\*\/\s*(.*)$/;
@@ -110,10 +121,8 @@ const HEAD = /^(?:(?:const|volatile)\s+)*(struct|class|union|enum)?\s*(.*?)\s*[{
 
 interface ReadStruct {
   readonly type: StructText;
-  /** What follows its last bracket: the name of the member. */
-  readonly after: string;
-  /** Lines without an offset, such as the members of an enum in Rust. */
-  readonly names: readonly string[];
+  /** Lines without an offset, such as the members of an enum. */
+  readonly others: readonly string[];
 }
 
 function readStruct(start: string, lines: Lines): ReadStruct {
@@ -121,38 +130,46 @@ function readStruct(start: string, lines: Lines): ReadStruct {
   const [, name = "", given = "", bases = ""] =
     /^(.*?)(?: \[with (.*?)\])?(?: : (.*))?$/.exec(head) ?? [];
   const members: StructMember[] = [];
-  const names: string[] = [];
-  let size = 0;
-  let after = "";
+  const others: string[] = [];
+  let size: number | null = null;
+  const gapBits = { hole: 0, padding: 0 };
+  let declarator = "";
   for (let line = lines.next(); line !== null; line = lines.next()) {
     const [, bytes] = /total size \(bytes\):\s*(\d+)/.exec(line) ?? [];
     const [, offset = "0", bit, memberSize, declaration = ""] = MEMBER.exec(line) ?? [];
+    const [, gap, unit, place] = /^\/\* XXX\s+(\d+)-(bit|byte) (hole|padding)/.exec(line) ?? [];
     if (bytes !== undefined) size = Number(bytes);
+    else if (place === "hole" || place === "padding")
+      gapBits[place] += Number(gap) * (unit === "byte" ? 8 : 1);
     else if (memberSize !== undefined) {
       const inner = /[{(]$/.test(declaration) ? readStruct(declaration, lines) : null;
       members.push({
-        declaration: (inner?.after ?? declaration).replace(/[;,]\s*$/, ""),
+        declaration: (inner?.type.declarator ?? declaration).replace(/[;,]\s*$/, ""),
         offset: Number(offset),
         bit: bit === undefined ? null : Number(bit),
         size: Number(memberSize),
         inner: inner?.type ?? null,
       });
     } else if (/^[})]/.test(line)) {
-      after = line.slice(1).trim();
+      declarator = line.slice(1).trim();
       break;
-    } else if (/^\w+,$/.test(line)) names.push(line.slice(0, -1));
+    } else if (line !== "") others.push(line);
   }
   const type: StructText = {
     kind: keyword === "union" || keyword === "enum" ? "union" : "struct",
     name: name.trim(),
-    bases: listed(bases).map((base) =>
-      base.replace(/^(?:(?:public|private|protected|virtual)\s+)+/, ""),
-    ),
+    bases: listed(bases).map((base) => ({
+      name: base.replace(/^(?:(?:public|private|protected|virtual)\s+)+/, ""),
+      isVirtual: /^(?:\w+ )?virtual /.test(base),
+    })),
     given: new Map(listed(given).map((part) => part.split(" = ") as [string, string])),
     members,
     size,
+    holeBits: gapBits.hole,
+    paddingBits: gapBits.padding,
+    declarator,
   };
-  return { type, after, names };
+  return { type, others };
 }
 
 /** Splits a list at its commas, but not at those inside brackets. */

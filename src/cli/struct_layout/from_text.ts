@@ -1,0 +1,300 @@
+import { UsageError } from "../usage.ts";
+import type { DataType, EnumType, Member, ProgramStruct, StructType } from "./data_type.ts";
+import {
+  arrayOf,
+  bitsOf,
+  type Declared,
+  isLibraryPointer,
+  numberOf,
+  readDeclaration,
+  readInnerName,
+  readTypeName,
+} from "./declaration.ts";
+import { partsOf } from "./struct_parts.ts";
+import {
+  type EnumText,
+  plainName,
+  readTypes,
+  type StructMember,
+  type StructText,
+  type TypeText,
+  VALUE,
+} from "./type_text.ts";
+
+/** What gdb's text says about a struct. */
+export interface TextAnswer {
+  /** null if the text has no struct of this name. */
+  readonly struct: ProgramStruct | null;
+  /** Names that the text doesn't explain and that gdb wasn't asked about yet. */
+  readonly missing: readonly string[];
+  /** Those of them that are the struct's own members. Base classes and types of the standard library aren't. */
+  readonly needed: readonly string[];
+}
+
+const LIBRARY = /^(?:std|alloc|hashbrown)::/;
+/** A chain of typedefs that is longer is a loop. */
+const MOST_TYPEDEFS = 32;
+const SMALLEST_POINTER_BITS = 32;
+
+/** Reads a struct from the output of `ptype /o`. That leaves out some facts, such as the offsets of base classes. */
+export function structFromText(text: string, name: string): TextAnswer {
+  const reader = new TextReader(text);
+  const root = reader.lookUp(name, true);
+  if (root?.kind === "struct" && root.size === null) {
+    throw new UsageError(
+      `gdb's text has no size for ${name}. Either it is cut off, or this gdb prints no offsets for this struct; run assay layout on the program, with a gdb that has Python`,
+    );
+  }
+  const isStruct = root?.kind === "struct" && root.declarator === "";
+  const type = isStruct ? reader.structOf(root, name, wayInto(root, name), 0, true) : null;
+  return {
+    struct: type && { type, isLittleEndian: !/\bbig endian/.test(text) },
+    missing: [...reader.missing],
+    needed: [...reader.needed],
+  };
+}
+
+/** Where a type is used. */
+interface Use {
+  /** gdb's expression for the member; we ask by it if the type has no name. */
+  readonly way: string;
+  readonly isNeeded: boolean;
+  readonly typedefs: number;
+}
+
+class TextReader {
+  readonly missing = new Set<string>();
+  readonly needed = new Set<string>();
+  private readonly types: ReadonlyMap<string, TypeText>;
+  private readonly asked: ReadonlySet<string | undefined>;
+  /** The structs being read. Two types with one name could make a struct contain itself. */
+  private readonly open = new Set<StructText>();
+
+  constructor(text: string) {
+    this.types = readTypes(text);
+    this.asked = new Set([...text.matchAll(/^## (.*?)\s*$/gm)].map(([, name]) => name));
+  }
+
+  lookUp(name: string, isNeeded: boolean): TypeText | null {
+    const type = this.types.get(plainName(name)) ?? null;
+    if (type !== null || this.asked.has(name)) return type;
+    this.missing.add(name);
+    if (isNeeded && !LIBRARY.test(plainName(name))) this.needed.add(name);
+    return null;
+  }
+
+  /** `start` is the offset that gdb gives the struct's first byte. */
+  structOf(
+    text: StructText,
+    name: string,
+    way: string,
+    start: number,
+    isNeeded: boolean,
+  ): StructType {
+    this.open.add(text);
+    const members = text.members.map((member) => this.memberOf(member, text, way, start, isNeeded));
+    const own: StructType = {
+      kind: "struct",
+      name: text.name || name,
+      size: text.size ?? 0,
+      members,
+      unplaced: unplacedIn(text, members),
+    };
+    const whole = text.bases.length === 0 ? withVirtualPointer(own) : this.withBases(own, text);
+    this.open.delete(text);
+    return whole;
+  }
+
+  /** An only base is at offset 0, unless a pointer to virtual functions comes first. Other bases stay unplaced. */
+  private withBases(own: StructType, { bases }: StructText): StructType {
+    const unplaced = { ...own, unplaced: [...own.unplaced, ...bases.map((base) => base.name)] };
+    const [base, ...others] = bases;
+    if (base === undefined || base.isVirtual || others.length > 0) return unplaced;
+    const text = this.lookUp(base.name, false);
+    if (text?.kind !== "struct" || text.size === null || this.open.has(text)) return unplaced;
+    const type = this.structOf(text, base.name, wayInto(text, base.name), 0, false);
+    const parts = partsOf(type) ?? [];
+    const end = parts.findLast((part) => part.kind !== "padding")?.to ?? 0;
+    const room = Math.min(8 * own.size, ...own.members.map((member) => member.offsetBits));
+    const isFirst = room < end + SMALLEST_POINTER_BITS;
+    if (!isFirst || end > room || type.unplaced.length > 0) return unplaced;
+    return {
+      ...own,
+      members: [{ name: "", offsetBits: 0, widthBits: null, type }, ...own.members],
+    };
+  }
+
+  private memberOf(
+    member: StructMember,
+    owner: StructText,
+    outerWay: string,
+    start: number,
+    isNeeded: boolean,
+  ): Member {
+    const { inner, size, bit } = member;
+    const declaration = withGivenTypes(member.declaration, owner);
+    const declared = inner === null ? readDeclaration(declaration) : readInnerName(declaration);
+    const { name, counts } = declared;
+    const way =
+      name === ""
+        ? outerWay.replace(/\.$/, "")
+        : `${outerWay}${name}${"[0]".repeat(counts.length)}`;
+    const use = { way, isNeeded: isNeeded && bit === null && size > 0, typedefs: 0 };
+    const type = shaped(declared, size, (one) => {
+      if (inner === null) return this.named(declared.type, one, use);
+      return this.described(
+        inner,
+        "",
+        one,
+        use,
+        counts.length === 0 ? member.offset : startInArray(inner),
+      );
+    });
+    const offsetBits = 8 * (member.offset - start) + (bit ?? 0);
+    return { name, offsetBits, widthBits: bit === null ? null : bitsOf(declaration), type };
+  }
+
+  private named(name: string, size: number, use: Use): DataType {
+    const plain = plainName(name);
+    const known = numberOf(plain, size) ?? this.libraryType(plain, size, use);
+    if (known !== null) return known;
+    // gdb can't look up Rust's tuples and slices, or pointers to members.
+    if (/^[(&*]|::\*$/.test(plain)) return { kind: "opaque", size, what: `of type ${plain}` };
+    const isUnnamed = plain === "{...}";
+    const text =
+      use.typedefs < MOST_TYPEDEFS ? this.lookUp(isUnnamed ? use.way : name, use.isNeeded) : null;
+    if (text === null)
+      return { kind: "opaque", size, what: `of type ${plain}, which gdb's text doesn't describe` };
+    if (text.kind === "enum") return this.enumOf(text, isUnnamed ? "" : plain, size, use);
+    if (text.kind === "plain") {
+      const other = readTypeName(text.text);
+      if (plainName(other.type) === plain && !other.isPointer)
+        return { kind: "opaque", size, what: `of type ${plain}` };
+      return shaped(other, size, (one) =>
+        this.named(other.type, one, { ...use, typedefs: use.typedefs + 1 }),
+      );
+    }
+    // A typedef of a pointer or an array: `struct unit {...} *`.
+    return shaped(readInnerName(text.declarator), size, (one) =>
+      this.described(text, isUnnamed ? "" : plain, one, use, 0),
+    );
+  }
+
+  private described(
+    text: StructText,
+    name: string,
+    size: number,
+    use: Use,
+    start: number,
+  ): DataType {
+    const known = text.name || name;
+    const library = this.libraryType(known, size, use);
+    if (library !== null) return library;
+    if (text.kind === "union")
+      return {
+        kind: "opaque",
+        size,
+        what: known ? `of type ${known}, whose members share bytes` : "a union",
+      };
+    if (text.size !== size || this.open.has(text)) {
+      return {
+        kind: "opaque",
+        size,
+        what: `of type ${known || "struct"}, for which gdb's text has no offsets`,
+      };
+    }
+    const outer = use.way.endsWith("->") ? use.way : `${use.way}.`;
+    const isNeeded = use.isNeeded && !LIBRARY.test(known);
+    return this.structOf(text, name, known === "" ? outer : wayInto(text, name), start, isNeeded);
+  }
+
+  /** gdb can't look up the members of these types. */
+  private libraryType(name: string, size: number, use: Use): DataType | null {
+    if (isLibraryPointer(name, size)) return { kind: "pointer", size };
+    const array = arrayOf(name);
+    return array && shaped(array, size, (one) => this.named(array.type, one, use));
+  }
+
+  private enumOf(text: EnumText, name: string, size: number, { isNeeded }: Use): DataType {
+    if (numberOf("int", size)?.kind !== "signed")
+      return { kind: "opaque", size, what: `of type ${name}` };
+    const values = text.members.flatMap((member): EnumType["values"] => {
+      if (member.value !== null) return [{ name: member.name, value: `${member.value}` }];
+      const answer = this.lookUp(`${VALUE}${name}::${member.name}`, isNeeded);
+      return answer?.kind === "plain" ? [{ name: member.name, value: answer.text }] : [];
+    });
+    return {
+      kind: "enum",
+      size,
+      name,
+      values,
+      isSigned: values.some(({ value }) => value.startsWith("-")),
+    };
+  }
+}
+
+/** The parts of a struct for which gdb's text gives no place or no size. */
+function unplacedIn(
+  { size, holeBits, paddingBits }: StructText,
+  members: readonly Member[],
+): string[] {
+  // gdb gives 0 as the size of a type that is only declared.
+  const names = members
+    .filter(({ type }) => type.kind === "opaque" && type.size === 0)
+    .map(({ name }) => name);
+  // From the first member on, gdb reports each gap.
+  const first = Math.min(...members.map(({ offsetBits }) => offsetBits));
+  const explained = members.reduce(
+    (sum, { widthBits, type }) => sum + (widthBits ?? 8 * type.size),
+    first + holeBits + paddingBits,
+  );
+  return explained < 8 * (size ?? 0) ? [...names, "a member that gdb's text doesn't show"] : names;
+}
+
+/** Applies the pointers and arrays of a declaration. `element` gets the size of one element. */
+function shaped(
+  { counts, isPointer }: Omit<Declared, "name">,
+  size: number,
+  element: (size: number) => DataType,
+): DataType {
+  if (isPointer) return { kind: "pointer", size };
+  const [count, ...inner] = counts;
+  if (count === undefined) return element(size);
+  if (size === 0) return { kind: "array", size, count: 0, element: { kind: "unsigned", size: 1 } };
+  if (size % count !== 0)
+    return { kind: "opaque", size, what: "an array whose length doesn't fit its size" };
+  const one = shaped({ type: "", counts: inner, isPointer }, size / count, element);
+  return { kind: "array", size, count, element: one };
+}
+
+/** The one member that gdb doesn't print is the pointer to virtual functions. Without bases, nothing else precedes the first member. */
+function withVirtualPointer(type: StructType): StructType {
+  const size = Math.min(type.size, ...type.members.map((member) => member.offsetBits / 8));
+  if (size !== 4 && size !== 8) return type;
+  const pointer: Member = {
+    name: "vptr",
+    offsetBits: 0,
+    widthBits: null,
+    type: { kind: "pointer", size },
+  };
+  return { ...type, members: [pointer, ...type.members] };
+}
+
+/** In an array of unnamed structs, gdb counts offsets from an arbitrary place. The struct's end tells where it starts. */
+function startInArray({ members, size, paddingBits }: StructText): number {
+  const ends = members.map(
+    (one) =>
+      8 * one.offset + (one.bit === null ? 8 * one.size : one.bit + (bitsOf(one.declaration) ?? 0)),
+  );
+  return Math.ceil((Math.max(...ends) + paddingBits) / 8) - (size ?? 0);
+}
+
+/** How gdb's expressions for the members of a named type begin. In C, a struct may only have the name of a typedef. */
+function wayInto({ name }: StructText, other: string): string {
+  return `((${name === "" ? other : `struct ${name}`} *)0)->`;
+}
+
+/** Puts the types that a template was given in the place of its parameters. */
+function withGivenTypes(declaration: string, { given }: StructText): string {
+  return declaration.replace(/^\w+(?=[\s*&])/, (name) => given.get(name) ?? name);
+}
