@@ -117,10 +117,14 @@ function writeDeclarations(): void {
   const read = (path: string): string => readFileSync(join(emitted, path), "utf8");
   const library = read("library/index.d.ts")
     .replaceAll("../report/schema.ts", "./report.js")
+    .replaceAll("../front_door/compare_options.ts", "./compare_options.js")
     .replaceAll("../errors.ts", "./errors.js");
-  const left = /^(?:im|ex)port .*from "(?!\.\/(?:report|errors)\.js")[^"]*"/m.exec(library);
+  const left = /^(?:im|ex)port .*from "(?!\.\/(?:report|errors|compare_options)\.js")[^"]*"/m.exec(
+    library,
+  );
   if (left !== null) throw new Error(`the library's declarations import ${left[0]}`);
   writeFileSync(join(DIST, "library.d.ts"), library);
+  writeFileSync(join(DIST, "compare_options.d.ts"), read("front_door/compare_options.d.ts"));
   writeFileSync(join(DIST, "errors.d.ts"), read("errors.d.ts"));
   writeFileSync(join(DIST, "report.d.ts"), declarationsOf("Report", toJSONSchema(reportSchema)));
 }

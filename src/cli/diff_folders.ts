@@ -1,5 +1,6 @@
 import { join } from "node:path";
-import type { OnlyNames } from "../judge/chosen_names.ts";
+import { Problem } from "../errors.ts";
+import type { Comparer } from "../front_door/compare.ts";
 import type { Case } from "../report/exam/exam.ts";
 import { examOf, examOfReport } from "../report/exam/exam_of.ts";
 import {
@@ -16,10 +17,9 @@ import { plural } from "../report/words/plural.ts";
 import { visible } from "../report/words/visible.ts";
 import { artifactOf } from "./artifact.ts";
 import { pairsOf } from "./files.ts";
-import { checkOnly } from "./ignored.ts";
 import type { CommandLine } from "./options.ts";
 import { writeOutputs } from "./output.ts";
-import { EXIT, UsageError } from "./usage.ts";
+import { EXIT, messagesOf, UsageError } from "./usage.ts";
 
 /** Compares all files of two folders in pairs. Shows the first that differ, and a table of all. Returns the exit code. */
 export async function diffFolders(
@@ -27,13 +27,13 @@ export async function diffFolders(
   b: string,
   line: CommandLine,
   reportOn: (a: string, b: string) => Promise<Report>,
-  chosen: OnlyNames,
+  comparer: Comparer,
 ): Promise<number> {
   const { pairs, only, notes } = pairsOf(a, b);
   const cases: Case[] = [];
   const wrong: WrongFile[] = [];
   const partly: PartlyEqual[] = [];
-  const faults: UsageError[] = [];
+  const faults: Error[] = [];
   /** The first pair that differs, or else the last one. */
   let shown: Report | null = null;
   const leaveOut = (name: string, finding: string, message: string): void => {
@@ -53,9 +53,10 @@ export async function diffFolders(
       }
     } catch (error) {
       // Other files can still be compared.
-      if (!(error instanceof UsageError)) throw error;
+      if (!(error instanceof UsageError || error instanceof Problem)) throw error;
       faults.push(error);
-      leaveOut(name, `not compared: ${error.message}`, error.message);
+      const message = messagesOf(error).join("; ");
+      leaveOut(name, `not compared: ${message}`, message);
     }
   }
   if (shown === null) throw faults[0];
@@ -65,7 +66,7 @@ export async function diffFolders(
       leaveOut(name, finding, `${name} ${finding}`);
     }
   }
-  if (wrong.length === 0) checkOnly(chosen);
+  if (wrong.length === 0) comparer.confirmMatch();
   const isMatch = shown.verdict === "match";
   const agreeing = cases.length - wrong.length;
   const [first, ...others] = wrong;
@@ -81,7 +82,7 @@ export async function diffFolders(
   const told = (paint: Paint) => [
     isMatch
       ? `${paint(tone, verdict)}  ${visible(`${b}: ${agree}${total}`)}\n`
-      : renderText(shown, paint),
+      : renderText(shown, paint, line.has("details")),
     others.length > 0 ? wrongFilesTable(wrong) : "",
     end.join(""),
   ];

@@ -1,3 +1,5 @@
+import { Problem } from "../errors.ts";
+import { OptionError } from "../front_door/option_error.ts";
 import type { Exam } from "../report/exam/exam.ts";
 import { visible } from "../report/words/visible.ts";
 
@@ -24,6 +26,15 @@ export class RefusedError extends OracleError {}
 
 /** The reader of standard output has gone, as in `assay … | head`. Nobody waits for the rest. */
 export class ReaderGone extends Error {}
+
+/** What is wrong, a line for each fault. An option is written as its flag. */
+export function messagesOf(error: Error): string[] {
+  if (error instanceof OptionError) {
+    const { option, value, fault } = error;
+    return [`--${option}${value === null ? "" : ` ${value}`} ${fault}`];
+  }
+  return error instanceof Problem ? error.items.map(({ detail }) => detail) : [error.message];
+}
 
 /** Exit codes of every command. */
 export const EXIT = { match: 0, divergence: 1, trouble: 2 } as const;

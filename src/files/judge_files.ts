@@ -70,7 +70,7 @@ function isTakenForNoJson({ text }: Compared): boolean {
 }
 
 /** Shows the file's real bytes. For the comparison, ignored ones were replaced with the expected ones. */
-function inGivenBytes(comparison: Comparison, base: number, actual: Uint8Array): Comparison {
+export function inGivenBytes(comparison: Comparison, base: number, actual: Uint8Array): Comparison {
   const { first } = comparison;
   if (first === null) return comparison;
   const context = first.context.map((row) => {
@@ -81,7 +81,11 @@ function inGivenBytes(comparison: Comparison, base: number, actual: Uint8Array):
 }
 
 /** `before` bytes of the files come before the given parts. */
-function withoutSpans([expected, actual]: TwoFiles, spans: readonly ByteSpan[], before: number) {
+export function withoutSpans(
+  [expected, actual]: TwoFiles,
+  spans: readonly ByteSpan[],
+  before: number,
+) {
   const differing: IgnoredField[] = [];
   if (spans.length === 0) return { actual, differing };
   const changed = new Uint8Array(actual);

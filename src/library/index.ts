@@ -1,22 +1,25 @@
 /**
- * Assay as a library: `import { expected, verify } from "assay"`. The types are declared here in full, so that the package's
+ * Assay as a library: `import { diff, expected, verify } from "assay"`. The types are declared here in full, so that the package's
  * declarations need no other package. The report's types are generated from its schema.
  */
 
 import { hashInText } from "../dump/hash_text.ts";
 import { Problem } from "../errors.ts";
+import type { OptionsBy } from "../front_door/compare_options.ts";
+import * as assay from "../index.ts";
 import { afterStep, scenarioById } from "../labs/define.ts";
 import { findLab } from "../labs/index.ts";
 import type { Scenario } from "../labs/lab.ts";
+import { REGISTRY } from "../labs/registry.ts";
 import type { Report } from "../report/schema.ts";
 import { renderText } from "../report/text.ts";
-import { LocalJudge } from "./local_judge.ts";
+import { checkedFile, checkedOptions, refused } from "./checked_arguments.ts";
 
 export { Problem } from "../errors.ts";
 export type { Report } from "../report/schema.ts";
 
-/** How commands in reports begin: the package includes the command line. */
-const ASSAY = "npx assay";
+/** Commands in reports begin with npx: the package includes the command line. */
+const CONTEXT = { registry: REGISTRY, assay: "npx assay" };
 
 /** Names a scenario: either one of a suite by its id, or any by the lab's parameters. */
 export interface ScenarioRequest {
@@ -44,7 +47,7 @@ export interface ExpectedDump {
 
 /** Computes the right dump of a scenario. Throws a {@link Problem} that names what is wrong with the request. */
 export async function expected(request: ScenarioRequest): Promise<ExpectedDump> {
-  const { sha256, dump, provenance } = await new LocalJudge().expected(scenarioOf(request));
+  const { sha256, dump, provenance } = await assay.expected(scenarioOf(request));
   return { sha256, dump, provenance };
 }
 
@@ -57,16 +60,40 @@ export async function verify(
   submission: Uint8Array | string,
 ): Promise<Report> {
   const scenario = scenarioOf(request);
-  const judge = new LocalJudge(ASSAY);
-  if (typeof submission === "string")
-    return judge.onHash(scenario, hashOf(submission), "diagnosis");
-  if (submission instanceof Uint8Array) return judge.onDump(scenario, submission, "diagnosis");
-  throw refused("submission", submission, "a Uint8Array, or 64 hex digits");
+  if (typeof submission !== "string" && !(submission instanceof Uint8Array)) {
+    throw refused("submission", submission, "a Uint8Array, or 64 hex digits");
+  }
+  const given = typeof submission === "string" ? hashOf(submission) : submission;
+  return assay.verify(await assay.expected(scenario), given, CONTEXT);
 }
 
-/** Formats a report as text, as `assay verify` prints it. Ends with a newline. */
-export function asText(report: Report): string {
-  return renderText(report);
+/** A file to compare: its bytes, its text, or its bytes with a name for the report. */
+export type DiffFile = Uint8Array | string | { readonly name: string; readonly bytes: Uint8Array };
+
+/** The options of `assay diff`, by the names of its flags. A file is given as its text, or as named texts if it has imports. */
+export type DiffOptions = OptionsBy<{
+  flag: boolean;
+  text: string;
+  list: readonly string[];
+  file: string | readonly { readonly name: string; readonly text: string }[];
+}>;
+
+/**
+ * Compares two files of any program. Returns the report that `assay diff --format json` prints; a difference is a verdict, not an
+ * error. Throws a {@link Problem} that names an argument or option that can't be used.
+ */
+export async function diff(
+  expected: DiffFile,
+  actual: DiffFile,
+  options: DiffOptions = {},
+): Promise<Report> {
+  const files = [checkedFile("expected", expected), checkedFile("actual", actual)] as const;
+  return assay.compare(...files, checkedOptions(options), CONTEXT);
+}
+
+/** Formats a report as text, as `assay verify` and `assay diff` print it. Ends with a newline. With `details`, it lists all differences of texts. */
+export function asText(report: Report, options: { readonly details?: boolean } = {}): string {
+  return renderText(report, undefined, options.details);
 }
 
 function scenarioOf({ lab: id, scenario, parameters, after }: ScenarioRequest): Scenario {
@@ -93,15 +120,4 @@ function hashOf(text: string): string {
   const hash = hashInText(text);
   if (hash !== null) return hash;
   throw refused("submission", text, "64 hex digits, or the dump as a Uint8Array");
-}
-
-function refused(parameter: string, value: unknown, expected: string): Problem {
-  const shown = typeof value === "string" ? JSON.stringify(value.slice(0, 80)) : shownValue(value);
-  const detail = `${parameter} is ${shown}; expected ${expected}`;
-  return new Problem("invalid-parameters", [{ parameter, detail }]);
-}
-
-/** Objects are not spelled out: they may be long, or not be JSON. */
-function shownValue(value: unknown): string {
-  return typeof value === "object" && value !== null ? "an object" : String(value);
 }

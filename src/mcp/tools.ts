@@ -1,4 +1,9 @@
 import { bytesOfHex } from "../dump/value.ts";
+import {
+  COMPARE_OPTIONS,
+  type CompareOption,
+  optionInWords,
+} from "../front_door/compare_options.ts";
 import { ArgumentError, type ArgumentSchema, type Arguments } from "./arguments.ts";
 
 /** The tools for coding agents. Each calls an endpoint of the API and so has the API's limits and errors. */
@@ -110,19 +115,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
         {
           expected_base64: { type: "string", description: "The right dump (RFC 4648, section 4)" },
           actual_base64: { type: "string", description: "The dump that may be wrong" },
-          layout: { type: "string", description: "The text of a .ksy file" },
-          ignore: {
-            type: "array",
-            items: { type: "string" },
-            description:
-              "Ignores differences in these fields of the layout or members of JSON, such as units[].x, in JSON's member order or value spelling (by these names), in bytes, such as 16..23, or in parts of lines of text: timestamps, or a word such as pid=",
-          },
-          only: {
-            type: "array",
-            items: { type: "string" },
-            description:
-              "Compares only these fields of the layout or members of JSON, such as units[].x",
-          },
+          ...Object.fromEntries(COMPARE_OPTIONS.map((one) => [one.name, argumentOf(one)])),
           format: FORMAT,
         },
         ["expected_base64", "actual_base64"],
@@ -250,17 +243,34 @@ function verifying(given: Arguments): Ask {
   return { path, type: "application/octet-stream", body };
 }
 
+function argumentOf(option: CompareOption): ArgumentSchema {
+  const description = optionInWords(option);
+  switch (option.kind) {
+    case "flag":
+      return { type: "boolean", description };
+    case "text":
+      return { type: "string", description };
+    case "list":
+      return { type: "array", items: { type: "string" }, description };
+    case "file":
+      return { type: "string", description: `The text of ${option.fileName}. ${description}` };
+  }
+}
+
 function comparing(given: Arguments): Ask {
   const body = new FormData();
   for (const name of ["expected", "actual"]) {
     const argument = `${name}_base64`;
     body.append(name, new Blob([fromBase64(String(given[argument]), argument)]), name);
   }
-  const { layout, ignore = [], only = [], format = "text" } = given;
-  if (layout !== undefined) body.append("layout", new Blob([String(layout)]), "layout.ksy");
-  for (const one of ignore as unknown[]) body.append("ignore", String(one));
-  for (const one of only as unknown[]) body.append("only", String(one));
-  return { path: `/v1/diff?format=${format}`, body };
+  for (const option of COMPARE_OPTIONS) {
+    const { name } = option;
+    for (const value of [given[name] ?? []].flat()) {
+      if (option.kind === "file") body.append(name, new Blob([String(value)]), option.fileName);
+      else body.append(name, String(option.kind === "flag" ? Number(value) : value));
+    }
+  }
+  return { path: `/v1/diff?format=${given["format"] ?? "text"}`, body };
 }
 
 function fromBase64(content: string, argument: string): Uint8Array<ArrayBuffer> {

@@ -1,4 +1,9 @@
 import * as z from "zod";
+import {
+  COMPARE_OPTIONS,
+  type CompareOption,
+  optionInWords,
+} from "../front_door/compare_options.ts";
 import { MULTIPART_TYPE, rightCommand } from "../http/diff_url.ts";
 import { originOf } from "../http/origin.ts";
 import { LIMITS } from "../limits.ts";
@@ -6,30 +11,21 @@ import { BODY_HEADERS } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import { REPORT_QUERY, REPORT_RESPONSES, reportResponse } from "./report_answer.ts";
 
+function partOf(option: CompareOption) {
+  const schemas = {
+    flag: z.enum(["0", "1"]),
+    text: z.string(),
+    list: z.array(z.string()),
+    file: z.array(z.file()),
+  };
+  return schemas[option.kind].optional().describe(optionInWords(option));
+}
+
 const formSchema = z
   .strictObject({
     expected: z.file().describe("The right dump"),
     actual: z.file().describe("The dump that may be wrong"),
-    layout: z
-      .array(z.file())
-      .optional()
-      .describe("A layout in the language of Kaitai Struct, with its imports. It names the fields"),
-    ignore: z
-      .array(z.string())
-      .optional()
-      .describe(
-        "A field or a member of JSON that may differ, `member order` or `value spelling` in JSON, `timestamps` or a word such as `pid=` in text, or bytes as FROM..TO",
-      ),
-    only: z
-      .array(z.string())
-      .optional()
-      .describe("Compares only these fields of the layout or members of JSON, such as line[].gas"),
-    lab: z
-      .string()
-      .optional()
-      .describe(
-        "The built-in lab that the dumps are from; by default, recognised by their first bytes",
-      ),
+    ...Object.fromEntries(COMPARE_OPTIONS.map((option) => [option.name, partOf(option)])),
   })
   .meta({ id: "DiffSubmission" });
 
@@ -54,8 +50,8 @@ export const diff = defineEndpoint({
     const origin = originOf(c.req.url);
     // Few requests need this code. It includes the layout language.
     const { reportOnTwo } = await import("./diff_report.ts");
-    const report = await reportOnTwo(c.req.raw, registry, origin, pace);
+    const { report, isDetailed } = await reportOnTwo(c.req.raw, registry, origin, pace);
     const name = `${report.lab}/diff`;
-    return reportResponse(report, query, [name, report.reproduce.program]);
+    return reportResponse(report, query, [name, report.reproduce.program], isDetailed);
   },
 });

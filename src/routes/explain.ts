@@ -18,7 +18,6 @@ import { scenarioById } from "../labs/define.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
 import { LIMITS } from "../limits.ts";
 import { explainAnswerSchema, explainRequestSchema } from "../report/explain/explain_schema.ts";
-import { versionsOf } from "../version.ts";
 import { BODY_HEADERS, formatOf, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
@@ -89,16 +88,13 @@ export const explainProgram = defineEndpoint({
       bytes: LIMITS.observed_bytes,
     };
     // This is much code, and no other endpoint needs it.
-    const [{ explain }, { explainAnswer }, { renderAnswerText }, { renderAnswerMarkdown }] =
-      await Promise.all([
-        import("../explain/explain.ts"),
-        import("../report/explain/explain_document.ts"),
-        import("../report/explain/explain_text.ts"),
-        import("../report/explain/explain_markdown.ts"),
-      ]);
+    const [{ explain }, { renderAnswerText }, { renderAnswerMarkdown }] = await Promise.all([
+      import("../front_door/explain.ts"),
+      import("../report/explain/explain_text.ts"),
+      import("../report/explain/explain_markdown.ts"),
+    ]);
     const fresh_work = LIMITS.fresh_work;
-    const found = await explain(lab, seen, { pace, limits, fresh_work });
-    const answer = explainAnswer(found, await versionsOf(lab), origin);
+    const answer = await explain(lab, seen, { pace, limits, fresh_work }, origin);
     if (format !== "markdown")
       return jsonOrText(format, answer, () => renderAnswerText(lab, answer));
     const headers = { ...NOT_STORED, "Content-Type": "text/markdown; charset=utf-8" };

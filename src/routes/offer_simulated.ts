@@ -4,6 +4,7 @@ import type { Feed } from "../digests/feed.ts";
 import { annotate } from "../dump/annotate.ts";
 import { areEqual } from "../dump/bytes.ts";
 import { hex } from "../dump/value.ts";
+import { verify } from "../front_door/verify.ts";
 import { type BodyPlan, planBody, readBody } from "../http/body.ts";
 import { conditional, DOCUMENT_CACHE } from "../http/conditional.ts";
 import { StreamedDigest } from "../http/digest.ts";
@@ -12,7 +13,6 @@ import { originOf } from "../http/origin.ts";
 import type { RequestPace } from "../http/request_pace.ts";
 import { scenarioOf, scenarioParameters } from "../http/scenario_query.ts";
 import { readHash } from "../http/whole_body.ts";
-import { judge } from "../judge/judge.ts";
 import { judgeListing } from "../judge/judge_listing.ts";
 import { type DumpSubmission, SubmissionReader } from "../judge/submission.ts";
 import { listedScenarios, scenarioOfSuite } from "../labs/define.ts";
@@ -21,7 +21,6 @@ import type { Registry } from "../labs/lab_entry.ts";
 import { type SuiteScenario, withOlderIds } from "../labs/parts/suite.ts";
 import { LIMITS } from "../limits.ts";
 import type { Expected } from "../oracle/expected.ts";
-import { reportOf } from "../report/build.ts";
 import { listingReport, renderListingReport } from "../report/runs/listing_report.ts";
 import { versionsOf } from "../version.ts";
 import { find } from "./declarations.ts";
@@ -94,14 +93,12 @@ function simulatedRun(
       const plan = planBody(c.req.raw.headers);
       const origin = originOf(c.req.url);
       // Read a hash before simulating anything. A dump is compared while it arrives.
-      const hash = isHash
-        ? { kind: "hash" as const, sha256: await readHash(c.req.raw, pace) }
-        : null;
+      const hash = isHash ? await readHash(c.req.raw, pace) : null;
       const { expected } = await expectedOf(c, scenario, pace);
       pace.release();
       const given = hash ?? (await readDump(c.req.raw, plan, expected));
-      const findings = await judge(expected, given ?? rightDump(expected), until, registry, pace);
-      const report = reportOf(findings, await versionsOf(lab), origin);
+      const context = { registry, until, pace, origin };
+      const report = await verify(expected, given ?? rightDump(expected), context);
       return { report, command, lasting: given === null ? expected.dump : null };
     },
     async judgeListing(range, diagnoses) {

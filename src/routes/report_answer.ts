@@ -43,10 +43,13 @@ export async function reportResponse(
   report: Report,
   { format, fail }: QueryValues<typeof REPORT_QUERY>,
   [name, command]: readonly [name: string, command: string],
+  isDetailed = false,
 ): Promise<Response> {
   const { status, headers } = judged(report, fail);
   if (format === "json") return jsonResponse(report, status, headers);
-  if (format === "text") return textResponse(renderText(report), status, headers);
+  if (format === "text") {
+    return textResponse(renderText(report, undefined, isDetailed), status, headers);
+  }
   // Few requests need the other formats.
   const [{ examOfReport }, { FORMATS }] = await Promise.all([
     import("../report/exam/exam_of.ts"),

@@ -2,19 +2,16 @@ import * as z from "zod";
 import type { Recognised } from "../diagnose/recognise.ts";
 import { SHA256_DIGITS } from "../dump/hash_text.ts";
 import { Problem } from "../errors.ts";
+import { verify as verifyDump } from "../front_door/verify.ts";
 import { expectedOf } from "../http/expected_store.ts";
 import { hotAnswersOf } from "../http/hot_answers.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
 import { readHash, readWhole } from "../http/whole_body.ts";
-import { judge } from "../judge/judge.ts";
-import { submissionOf } from "../judge/submission.ts";
 import { scenarioOfSuite } from "../labs/define.ts";
 import { choice } from "../labs/parts/parameter_types.ts";
 import { LIMITS } from "../limits.ts";
-import { reportOf } from "../report/build.ts";
 import { shownInWords } from "../report/runs/asked_run.ts";
-import { versionsOf } from "../version.ts";
 import { BODY_HEADERS } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import { REPORT_QUERY, REPORT_RESPONSES, reportResponse } from "./report_answer.ts";
@@ -102,12 +99,7 @@ export const verifyAny = defineEndpoint({
     pace.weigh(scenario.weight);
     const { expected } = await expectedOf(c, scenario, pace);
     pace.release();
-    const submission =
-      dump === null
-        ? { kind: "hash" as const, sha256: sha256 ?? "" }
-        : await submissionOf(expected, dump);
-    const findings = await judge(expected, submission, "diagnosis", registry, pace);
-    const report = reportOf(findings, await versionsOf(lab), origin);
+    const report = await verifyDump(expected, dump ?? sha256 ?? "", { registry, pace, origin });
     const name = `${lab.id}/${report.scenario}`;
     return reportResponse(report, query, [name, scenario.command]);
   },

@@ -4,10 +4,10 @@ import { commandOf, examine, examinerOf } from "../../src/cli/exam/examine_scena
 import { shrink } from "../../src/cli/exam/shrink.ts";
 import { OracleError } from "../../src/cli/usage.ts";
 import { WorkLimitError } from "../../src/errors.ts";
+import { LocalJudge } from "../../src/front_door/local_judge.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
-import { LocalJudge } from "../../src/library/local_judge.ts";
 import { LIMITS } from "../../src/limits.ts";
 import { simulate } from "../../src/oracle/expected.ts";
 import { flip, HASH_OF_A, program, published, script, temporaryFolder, write } from "./support.ts";

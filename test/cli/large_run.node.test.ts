@@ -4,8 +4,8 @@ import { largeCaseOf } from "../../src/cli/exam/exam_simulated.ts";
 import { examineLargeRun } from "../../src/cli/exam/examine.ts";
 import { examinerOf } from "../../src/cli/exam/examine_scenario.ts";
 import { sha256Hex } from "../../src/dump/sha256.ts";
+import { LocalJudge } from "../../src/front_door/local_judge.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { LocalJudge } from "../../src/library/local_judge.ts";
 import { simulate } from "../../src/oracle/expected.ts";
 
 const raft = findLab("raft");

@@ -5,7 +5,7 @@ import { afterAll, expect, test } from "vitest";
 import { partsOfLong, reportOnLong } from "../../src/cli/long_files.ts";
 import { sha256Hex } from "../../src/dump/sha256.ts";
 import type { ByteSpan } from "../../src/files/files_findings.ts";
-import { absentMembers } from "../../src/judge/chosen_names.ts";
+import { absentMembers } from "../../src/front_door/chosen_names.ts";
 import { renderText } from "../../src/report/text.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "assay-long-"));

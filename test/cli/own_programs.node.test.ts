@@ -174,7 +174,7 @@ test.each([
   [
     GAME,
     ["--only", "x"],
-    "needs --layout: a file is binary or not UTF-8, so its parts have no names; add --layout LAYOUT.ksy\n",
+    "needs a layout: a file is binary or not UTF-8, so its parts have no names; expected a layout\n",
   ],
   [
     GAME,
@@ -362,9 +362,9 @@ test("assay diff compares only the chosen fields of a layout", async () => {
 });
 
 test.each([
-  [["--ignore", "x"], "--ignore x needs --layout"],
+  [["--ignore", "x"], "--ignore x needs a layout"],
   [["--ignore", "9..3"], "--ignore 9..3 ends before it begins"],
-  [["--layout", layout, "--lab", "kv"], "--lab is given beside --layout, --ignore or --only"],
+  [["--layout", layout, "--lab", "kv"], "--lab is given beside a layout"],
   [["--layout", layout, "--only", "x"], "--only x is no field of the layout"],
   [["--layout", layout, "--only", "units[1].hp"], "--only units[1].hp has an index"],
   [

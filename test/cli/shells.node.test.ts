@@ -4,11 +4,11 @@ import { type Examination, examineAndDiagnose } from "../../src/cli/exam/examine
 import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { RemoteJudge } from "../../src/cli/oracles/remote_judge.ts";
 import { concatenated } from "../../src/dump/bytes.ts";
+import { LocalJudge } from "../../src/front_door/local_judge.ts";
 import { Draws } from "../../src/kernel/draws.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
-import { LocalJudge } from "../../src/library/local_judge.ts";
 import { LIMITS } from "../../src/limits.ts";
 import { simulate } from "../../src/oracle/expected.ts";
 import { queryOf } from "../../src/report/build.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { LocalJudge } from "../../src/front_door/local_judge.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { asText, expected, Problem, verify } from "../../src/library/index.ts";
-import { LocalJudge } from "../../src/library/local_judge.ts";
 import { renderText } from "../../src/report/text.ts";
 import { published } from "../support/scenarios.ts";
 

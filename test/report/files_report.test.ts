@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { judgeFiles } from "../../src/files/judge_files.ts";
+import { diffCommand } from "../../src/front_door/diff_command.ts";
 import { readLayout } from "../../src/layout_language/layout/read_layout.ts";
 import { filesSentence } from "../../src/report/exam/verdict_text.ts";
-import { diffCommand } from "../../src/report/files/diff_of_two.ts";
 import { reportOfFiles } from "../../src/report/files/files_report.ts";
 import { renderText } from "../../src/report/text.ts";
 
@@ -83,7 +83,10 @@ test("a line of text is quoted to its end, also where the other is longer", asyn
 });
 
 test("the command for a comparison works with any names of files", () => {
-  const command = diffCommand(["-x", "it's"], { layout: ["-l.ksy"], ignore: ["-y"] });
+  const command = diffCommand(["-x", "it's"], {
+    layout: [{ name: "-l.ksy", text: "" }],
+    ignore: ["-y"],
+  });
   expect(command).toMatch(/ diff \.\/-x 'it'\\''s' --layout -l\.ksy --ignore -y$/);
 });
 

@@ -138,7 +138,7 @@ test.each<[string, readonly Part[], string]>([
   [
     "a part is unknown",
     [...BOTH, ["labs", "zab"]],
-    "400 labs is not known; expected one of expected, actual, layout, ignore, only, lab",
+    "400 labs is not known; expected one of expected, actual, layout, ignore, only, lab, details",
   ],
   [
     "a parameter is a part",
@@ -163,7 +163,7 @@ test.each<[string, readonly Part[], string]>([
   [
     "a field has no layout",
     [...BOTH, ["ignore", "saved_at"]],
-    '400 ignore is "saved_at", but there is no layout; expected a layout, or bytes such as 16..23',
+    '400 ignore is "saved_at", which needs a layout: a file is binary or not UTF-8, so its parts have no names; expected a layout, or bytes such as 16..23',
   ],
   [
     "nothing has a name",
@@ -172,7 +172,7 @@ test.each<[string, readonly Part[], string]>([
       ["actual", "[]", "b.json"],
       ["only", "hp"],
     ],
-    "400 only compares nothing: neither file has hp; expected a member of a.json",
+    "400 only compares nothing: neither file has hp",
   ],
   [
     "an ignored field isn't there",
@@ -195,7 +195,7 @@ test("members of JSON may differ, or are all that is compared", async () => {
   expect((await reportWith(["only", "[].hp"])).verdict).toBe("match");
   const mistyped = await send([...files, ["only", "[].hp"], ["only", "[].di"]]);
   expect(mistyped.status).toBe(400);
-  expect(await mistyped.text()).toContain("neither file has [].di");
+  expect(await mistyped.text()).toContain("no file has it");
   const { verdict, reproduce } = await reportWith(["only", "[].id"]);
   expect(verdict).toBe("mismatch");
   expect(reproduce.program).toBe("assay diff a.json b.json --only '[].id'");
@@ -214,9 +214,9 @@ test("a lab may be named", async () => {
   const report = await (await send(parts(dump, wrong))).json<Report>();
   expect([report.lab, report.first_divergence?.field]).toEqual(["zab", "magic"]);
   expect(report.reproduce.curl).toContain("-F lab=zab ");
-  expect(await problemOf(await send(parts(dump.slice(0, 20), dump)))).toContain(
-    "expected is no dump of zab",
-  );
+  const swapped = await (await send(parts(dump.slice(0, 20), dump))).json<Report>();
+  expect([swapped.verdict, swapped.notes?.length]).toEqual(["truncated", 1]);
+  expect(await problemOf(await send(parts(wrong, wrong)))).toMatch(/^400 neither file reads/);
 });
 
 test("a body that isn't a form gets an example of the right command", async () => {

@@ -1,7 +1,7 @@
 import { areEqual } from "../../dump/bytes.ts";
 import { judgeFiles } from "../../files/judge_files.ts";
 import type { TextDifferences } from "../../files/text_differences.ts";
-import { absentMembers } from "../../judge/chosen_names.ts";
+import { absentMembers } from "../../front_door/chosen_names.ts";
 import type { FolderLine } from "../lab_folder/folder_line.ts";
 
 /** How two states differ. */

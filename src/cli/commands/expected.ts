@@ -1,4 +1,4 @@
-import { simulatedLab } from "../../library/local_judge.ts";
+import { simulatedLab } from "../../front_door/local_judge.ts";
 import type { AnyLab } from "../../oracle/any_lab.ts";
 import { digestText } from "../../recorded/digest_list.ts";
 import { mayDiffer } from "../../recorded/judge_recorded.ts";

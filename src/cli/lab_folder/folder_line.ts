@@ -1,12 +1,12 @@
 import { basename, resolve } from "node:path";
 import type { Ignoring } from "../../files/files_findings.ts";
+import { ignoringOf } from "../../front_door/chosen_names.ts";
 import { LabFileError } from "../../recorded/lab_files.ts";
 import { type RecordedCase, readCases } from "../../recorded/read_cases.ts";
 import { type OtherCases, type RecordedLab, recordedCase } from "../../recorded/recorded_lab.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { shellWord } from "../../report/words/shell_word.ts";
 import { readText } from "../files.ts";
-import { ignoredOf } from "../ignored.ts";
 import {
   type CommandLine,
   type LineReading,
@@ -46,7 +46,11 @@ export function folderLineOf(
   const reference = typed === undefined ? null : new OwnProgram(programWord(typed), timeout);
   tellWarnings(folder, lab);
   const right = new RightDumps(folder, lab, reference);
-  return { line, folder, isGiven, lab, right, ignoring: ignoredOf(line, lab.layout) };
+  const ignoring = ignoringOf(
+    { ignore: line.texts("ignore"), only: line.texts("only") },
+    lab.layout,
+  );
+  return { line, folder, isGiven, lab, right, ignoring };
 }
 
 /** Reads a command line and opens its lab. If flags follow `--`, they are the only case. */

@@ -1,12 +1,11 @@
 import { setImmediate } from "node:timers/promises";
-import { type ExplainMemory, type ExplainOptions, explain } from "../../explain/explain.ts";
+import type { ExplainMemory, ExplainOptions } from "../../explain/explain.ts";
 import type { Observation } from "../../explain/observations.ts";
+import { explain } from "../../front_door/explain.ts";
 import { Pieces } from "../../kernel/work.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { LIMITS } from "../../limits.ts";
-import { explainAnswer } from "../../report/explain/explain_document.ts";
 import { type ExplainAnswer, explainAnswerSchema } from "../../report/explain/explain_schema.ts";
-import { versionsOf } from "../../version.ts";
 import { OracleError, RefusedError } from "../usage.ts";
 import { readEndpoint } from "./http_oracle.ts";
 import { askOnLab } from "./remote_judge.ts";
@@ -59,7 +58,7 @@ class LocalExplainOracle implements ExplainOracle {
     const more = { single: LOCAL_BUDGET, several_work: SEVERAL_WORK, memory };
     const options = { pace, ...more, ...asking, onSeveral };
     try {
-      return explainAnswer(await explain(lab, observations, options), await versionsOf(lab), null);
+      return await explain(lab, observations, options);
     } catch (error) {
       if (error instanceof Ended) return null;
       throw error;

@@ -1,5 +1,5 @@
+import { LocalJudge } from "../../front_door/local_judge.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { LocalJudge } from "../../library/local_judge.ts";
 import type { Pace } from "../../oracle/pace.ts";
 import type { Report } from "../../report/schema.ts";
 import type { CommandLine } from "../options.ts";

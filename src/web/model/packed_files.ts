@@ -1,21 +1,32 @@
 import { concatenated } from "../../dump/bytes.ts";
 import { utf8Bytes } from "../../dump/utf8_bytes.ts";
+import {
+  COMPARE_OPTIONS,
+  type CompareOption,
+  type CompareOptions,
+  type OptionValue,
+  optionsFrom,
+} from "../../front_door/compare_options.ts";
 import { LIMITS } from "../../limits.ts";
 import { fromBase64Url, toBase64Url } from "../../report/page_url.ts";
 import type { GivenFile, GivenLayout } from "../engine/protocol.ts";
 
-/** Two files to compare (null until chosen), and their layout with its imports. */
-export interface FileSet {
+/** The options in a link's header, under their names. The layout has its own editor, and follows the files as bytes. */
+type LinkedOptions = Omit<CompareOptions, "layout">;
+export const LINKED_OPTIONS = COMPARE_OPTIONS.filter(
+  ({ name }) => name !== "layout",
+) as readonly (CompareOption & { readonly name: keyof LinkedOptions })[];
+
+/** Two files to compare (null until chosen), their layout with its imports, and the other options. */
+export interface FileSet extends LinkedOptions {
   readonly files: readonly [GivenFile | null, GivenFile | null];
   readonly layouts: readonly GivenLayout[];
-  /** Names of fields or members that may differ, as for --ignore. */
-  readonly ignore?: readonly string[];
 }
 
 export const NO_FILES: FileSet = { files: [null, null], layouts: [] };
 
 /** The header before the bytes: JSON on one line. */
-interface Head extends Pick<FileSet, "ignore"> {
+interface Head extends LinkedOptions {
   /** The version of this format. */
   readonly assay: 1;
   readonly files: readonly (readonly [name: string, size: number] | null)[];
@@ -73,8 +84,18 @@ export async function unpackFiles(text: string): Promise<FileSet> {
     const { name, bytes } = take(layout);
     return { name, text: new TextDecoder().decode(bytes) };
   });
-  const ignore = head.ignore && { ignore: head.ignore.map(String) };
-  return { files: [a, b], layouts, ...ignore };
+  const options = optionsFrom(({ name, kind }) =>
+    name === "layout" || head[name] === undefined ? undefined : asKind(kind, head[name]),
+  );
+  return { files: [a, b], layouts, ...options };
+}
+
+/** Anybody can write a link, so its values may have any type. Throws if a list is none. */
+function asKind(kind: CompareOption["kind"], value: unknown): OptionValue {
+  if (kind === "flag") return value === true;
+  if (kind === "text") return String(value);
+  if (kind === "list") return (value as unknown[]).map(String);
+  return (value as GivenLayout[]).map(({ name, text }) => ({ name: `${name}`, text: `${text}` }));
 }
 
 function xored(bytes: Uint8Array, other: Uint8Array = new Uint8Array()): Uint8Array {

@@ -2,7 +2,6 @@ import { useCallback, useEffect, useMemo, useState } from "preact/hooks";
 import { firstDifference } from "../../../dump/bytes.ts";
 import { hexOffset } from "../../../dump/value.ts";
 import { LIMITS } from "../../../limits.ts";
-import { GivenText } from "../../../text/given_text.ts";
 import { abandon, ask } from "../../engine/client.ts";
 import type { ComparedFiles, GivenFile, GivenLayout } from "../../engine/protocol.ts";
 import { sidesAround } from "../../engine/sides.ts";
@@ -16,7 +15,8 @@ import { TwoFiles } from "../verify/welcome.tsx";
 import { ComparedResult } from "./compare_result.tsx";
 import { FolderList, type Folders, foldersIn } from "./folders.tsx";
 import { LayoutButtons, LayoutEditor } from "./layout_editor.tsx";
-import { readGiven, useFiles } from "./linked_files.ts";
+import { readGiven, readNamedText, useFiles } from "./linked_files.ts";
+import { OptionControls } from "./option_controls.tsx";
 import { RecordedDumps } from "./recorded_dumps.tsx";
 
 const LAYOUT = /\.ksy$/i;
@@ -39,7 +39,7 @@ export function CompareView(view: ViewProps) {
       }
       const [given, layouts] = await Promise.all([
         Promise.all((two === null ? files : []).map(readGiven)),
-        Promise.all(dropped.filter(isLayout).map(readLayout)),
+        Promise.all(dropped.filter(isLayout).map(readNamedText)),
       ]);
       if (files.length > 0) setFolders(two);
       put((before) =>
@@ -91,6 +91,7 @@ export function CompareView(view: ViewProps) {
                 Clear all
               </button>
             </span>
+            <OptionControls {...held} />
           </details>
         ) : (
           folders === null && (
@@ -255,18 +256,13 @@ function useCompared(set: FileSet): Compared {
 
 const NOTHING: Compared = { compared: null, percent: null, fault: null };
 
-async function readLayout(file: File): Promise<GivenLayout> {
-  const { name, bytes } = await readGiven(file);
-  return { name, text: new GivenText(bytes).text };
-}
-
 /** Adds layouts to the set. One replaces another with the same name. */
 function withLayouts(before: FileSet, given: readonly GivenLayout[]): FileSet {
   const all = new Map([...before.layouts, ...given].map((one) => [one.name, one]));
   return { ...before, layouts: [...all.values()] };
 }
 
-/** Adds files to the set. Two replace A and B, and clear the ignored names; a single one goes to `side`, or to A if that is free, else to B. */
+/** Adds files to the set. Two replace A and B, and clear the options; a single one goes to `side`, or to A if that is free, else to B. */
 function withGiven(before: FileSet, given: readonly GivenFile[], side: 0 | 1 | null): FileSet {
   const [first, second] = given;
   const [a, b] = before.files;

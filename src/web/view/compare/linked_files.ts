@@ -1,7 +1,8 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { LIMITS } from "../../../limits.ts";
 import { fragmentOf } from "../../../report/page_url.ts";
-import type { GivenFile } from "../../engine/protocol.ts";
+import { GivenText } from "../../../text/given_text.ts";
+import type { GivenFile, GivenLayout } from "../../engine/protocol.ts";
 import { type FileSet, NO_FILES, packFiles, unpackFiles } from "../../model/packed_files.ts";
 import type { ViewProps } from "../parts/props.ts";
 
@@ -100,4 +101,10 @@ export async function readGiven(file: File): Promise<GivenFile> {
   } catch {
     throw new Error(`${name} can't be read; expected a file, or two folders at once.`);
   }
+}
+
+/** Reads a file of text, such as a layout. Throws as {@link readGiven}. */
+export async function readNamedText(file: File): Promise<GivenLayout> {
+  const { name, bytes } = await readGiven(file);
+  return { name, text: new GivenText(bytes).text };
 }

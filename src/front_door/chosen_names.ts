@@ -1,22 +1,27 @@
 import { isText } from "../files/compare_raw.ts";
 import type { ByteSpan, Ignoring } from "../files/files_findings.ts";
 import { jsonDifferences } from "../files/json_differences.ts";
+import type { Lab } from "../labs/lab.ts";
 import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
 import { isWithin, unfitForOnly, unknownField } from "../layout_language/naming/named_field.ts";
 import { type Pace, paced } from "../oracle/pace.ts";
 import { jsonPaths, readJsonPath } from "../text/json_choice.ts";
+import type { CompareOptions } from "./compare_options.ts";
+import { OptionError } from "./option_error.ts";
 
-/** The values of --ignore and --only, as the user typed them. */
-export type Chosen = Readonly<Record<"ignore" | "only", readonly string[]>>;
+type Choice = "ignore" | "only";
 
-/** Throws the caller's error for a bad name. `fault` completes a sentence about that name; it is null if nothing in the files has a name. */
-type RefuseName = (option: keyof Chosen, text: string, fault: string | null) => never;
+function refuse(option: Choice, text: string, fault: string): never {
+  throw new OptionError(option, text, fault);
+}
 
-/** Reads ranges of bytes FROM..TO, and names: fields of the layout or, without one, members of JSON in the `dumps`. */
+/**
+ * Reads what is ignored or chosen: ranges of bytes FROM..TO, and names. These are fields of a layout or, without one, members of
+ * JSON in the `dumps`. A lab's dumps only take ranges. Throws an OptionError.
+ */
 export function ignoringOf(
-  { ignore, only }: Chosen,
-  layout: LayoutFile | null,
-  refuse: RefuseName,
+  { ignore = [], only = [] }: Pick<CompareOptions, Choice>,
+  namedBy: LayoutFile | Lab | null,
   dumps: readonly Uint8Array[] = [],
 ): Ignoring {
   const fields: string[] = [];
@@ -27,14 +32,9 @@ export function ignoringOf(
     else if (span.from <= span.until) spans.push(span);
     else refuse("ignore", text, "ends before it begins; expected FROM..TO");
   }
-  const check = (option: keyof Chosen, text: string): void => {
-    if (layout !== null) {
-      const fault = (option === "only" ? unfitForOnly : unknownField)(layout, text);
-      if (fault !== null) refuse(option, text, rangeFault(option, text) ?? keyFault(text) ?? fault);
-    } else if (readJsonPath(text) === null) {
-      const fault = "is no name of a member; expected one such as line[].gas";
-      refuse(option, text, rangeFault(option, text) ?? keyFault(text) ?? fault);
-    } else if (!dumps.every((dump) => isText(dump))) refuse(option, text, rangeFault(option, text));
+  const check = (option: Choice, text: string): void => {
+    const fault = nameFault(option, text, namedBy, dumps);
+    if (fault !== null) refuse(option, text, rangeFault(option, text) ?? fault);
   };
   for (const text of fields) check("ignore", text);
   for (const text of only) check("only", text);
@@ -45,8 +45,30 @@ export function ignoringOf(
   return { fields, only, spans };
 }
 
+/** Says why a text names nothing in the files; null if it may. */
+function nameFault(
+  option: Choice,
+  text: string,
+  namedBy: LayoutFile | Lab | null,
+  dumps: readonly Uint8Array[],
+): string | null {
+  const bytes = option === "ignore" ? ", or bytes such as 16..23" : "";
+  if (namedBy !== null && "field_map" in namedBy) {
+    return `needs a layout: the fields of ${namedBy.id} can't be chosen by name; expected a layout${bytes}`;
+  }
+  if (namedBy !== null) {
+    const fault = (option === "only" ? unfitForOnly : unknownField)(namedBy, text);
+    return fault && (keyFault(text) ?? fault);
+  }
+  if (readJsonPath(text) === null) {
+    return keyFault(text) ?? "is no name of a member; expected one such as line[].gas";
+  }
+  if (dumps.every((dump) => isText(dump))) return null;
+  return `needs a layout: a file is binary or not UTF-8, so its parts have no names; expected a layout${bytes}`;
+}
+
 /** Says what is wrong with a text that matches no name but looks like a range of bytes. Returns null for any other text. */
-function rangeFault(option: keyof Chosen, text: string): string | null {
+function rangeFault(option: Choice, text: string): string | null {
   if (!/^(\.\.)?(0x[0-9a-f]+|\d+)($|\s*(\.\.|[-:,]))/i.test(text)) return null;
   if (option === "only") return "means bytes, and bytes can only be ignored; expected a name";
   const fault = text.endsWith("..")
@@ -101,7 +123,7 @@ export class OnlyNames {
   private absent: readonly string[];
   private hasHidden = false;
 
-  constructor({ only }: Chosen, hasLayout: boolean) {
+  constructor(only: readonly string[], hasLayout: boolean) {
     this.given = hasLayout || only.length < 2 ? [] : only;
     this.absent = this.given;
   }

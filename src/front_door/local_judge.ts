@@ -1,16 +1,15 @@
 import { digestsOf } from "../digests/digests.ts";
 import { annotate } from "../dump/annotate.ts";
-import { judge, judgeFurther, type Stage } from "../judge/judge.ts";
-import { type Submission, submissionOf } from "../judge/submission.ts";
+import type { Stage } from "../judge/judge.ts";
 import { afterStep } from "../labs/define.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
 import { REGISTRY } from "../labs/registry.ts";
 import type { AnyLab } from "../oracle/any_lab.ts";
-import { type Expected, seal, simulate } from "../oracle/expected.ts";
+import type { Expected } from "../oracle/expected.ts";
 import type { Pace } from "../oracle/pace.ts";
-import { reportOf } from "../report/build.ts";
 import type { Report } from "../report/schema.ts";
-import { versionsOf } from "../version.ts";
+import { expected } from "./expected.ts";
+import { verify } from "./verify.ts";
 
 /** The oracle's engine in this process, without a server or a network. */
 export class LocalJudge {
@@ -31,7 +30,7 @@ export class LocalJudge {
     until: Stage,
     onPlace?: (report: Report) => void,
   ): Promise<Report> {
-    return this.report(await this.expected(scenario), { kind: "hash", sha256 }, until, onPlace);
+    return this.report(scenario, sha256, until, onPlace);
   }
 
   async onDump(
@@ -40,28 +39,25 @@ export class LocalJudge {
     until: Stage,
     onPlace?: (report: Report) => void,
   ): Promise<Report> {
-    const expected = await this.expected(scenario);
-    return this.report(expected, await submissionOf(expected, dump), until, onPlace);
+    return this.report(scenario, dump, until, onPlace);
   }
 
   /** The right dump of a scenario. Asking again for the same scenario object returns the same result. */
   expected(scenario: Scenario): Promise<Expected> {
-    const known = this.known.get(scenario) ?? seal(scenario, simulate(scenario));
+    const known = this.known.get(scenario) ?? expected(scenario);
     this.known.set(scenario, known);
     return known;
   }
 
   private async report(
-    expected: Expected,
-    submission: Submission,
+    scenario: Scenario,
+    given: Uint8Array | string,
     until: Stage,
     onPlace?: (report: Report) => void,
   ): Promise<Report> {
-    const versions = await versionsOf(expected.scenario.lab);
-    const located = await judge(expected, submission, "place", REGISTRY, this.pace);
-    onPlace?.(reportOf(located, versions, null, this.assay));
-    const findings = await judgeFurther(located, until, REGISTRY, this.pace);
-    return reportOf(findings, versions, null, this.assay);
+    const { assay, pace } = this;
+    const context = { registry: REGISTRY, until, pace, assay, onPlace };
+    return verify(await this.expected(scenario), given, context);
   }
 }
 
@@ -70,7 +66,7 @@ export function simulatedLab({ field_map }: Lab): AnyLab<Scenario> {
   return {
     async dumpOf(scenario, after = null) {
       const asked = after === null ? scenario : afterStep(scenario, String(after));
-      const { dump, sha256, provenance } = await seal(asked, simulate(asked));
+      const { dump, sha256, provenance } = await expected(asked);
       return { dump, sha256, provenance, after };
     },
     async digestsOf(scenario) {

@@ -1,0 +1,59 @@
+import { existsSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import {
+  COMPARE_OPTIONS,
+  type CompareOption,
+  type CompareOptions,
+  type OptionFile,
+  optionsFrom,
+} from "../front_door/compare_options.ts";
+import { readText } from "./files.ts";
+import type { CommandLine } from "./options.ts";
+
+/** The options of a comparison on a command line, with their files read. */
+export function compareOptionsIn(line: CommandLine): CompareOptions {
+  return optionsFrom(({ name, kind, expected }) => {
+    if (kind === "flag") return line.has(name);
+    if (kind === "list") return line.all(name);
+    const text = line.text(name);
+    return kind === "file" && text !== undefined ? [optionFile(name, text, expected)] : text;
+  });
+}
+
+/** Reads the file of an option. Its imports are read from the disk when they are needed. */
+export function optionFile(option: string, name: string, expected: string): OptionFile {
+  const open = (path: string, from: string): OptionFile | null => {
+    const folders = path.startsWith("/") ? foldersAround(name) : [dirname(from)];
+    const found = folders.map((one) => join(one, path)).find((one) => existsSync(one));
+    if (found === undefined) return null;
+    return { name: found, text: readText("the import", found, `expected ${expected}`) };
+  };
+  return { name, text: readText(`--${option}`, name, `expected ${expected}`), open };
+}
+
+/** The folder of a file, and those above it. An import such as `/common/date` begins at the root of a collection. */
+function foldersAround(file: string): string[] {
+  const folders = [dirname(file)];
+  for (let at = resolve(dirname(file)); at !== dirname(at); at = dirname(at)) {
+    folders.push(dirname(at));
+  }
+  return folders;
+}
+
+const INDENT = 29;
+/** A line of a flag's meaning, up to a space. */
+const HELP_LINE = /\S.{0,95}(?= |$)/g;
+
+/** The flags of a comparison, as lines of a help text. */
+export function compareFlagsHelp(): string {
+  return COMPARE_OPTIONS.flatMap(helpOf).join("\n");
+}
+
+function helpOf({ name, kind, forms }: CompareOption): string[] {
+  return forms.map(([value, meaning], i) => {
+    const flag = `  --${name} ${value.includes(" ") ? `'${value}'` : value}`;
+    const text = kind === "list" && i === 0 ? `${meaning}. Repeatable.` : meaning;
+    const lines = text.match(HELP_LINE) ?? [];
+    return `${flag.padEnd(INDENT - 1)} ${lines.join(`\n${" ".repeat(INDENT)}`)}`;
+  });
+}

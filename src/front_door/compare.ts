@@ -1,0 +1,181 @@
+import type { FilesFindings, Ignoring } from "../files/files_findings.ts";
+import { NothingCompared } from "../files/text_differences.ts";
+import { type GivenFindings, labOfDumps, labsApart } from "../judge/judge_dumps.ts";
+import type { Lab } from "../labs/lab.ts";
+import { findLabIn, type LabEntry, type Registry } from "../labs/lab_entry.ts";
+import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
+import { LIMITS } from "../limits.ts";
+import { type Pace, paced } from "../oracle/pace.ts";
+import type { Report } from "../report/schema.ts";
+import { ignoringOf, OnlyNames } from "./chosen_names.ts";
+import { compareBytes } from "./compare_bytes.ts";
+import { compareInLab } from "./compare_in_lab.ts";
+import { compareLong, type LongText, partsOfLong } from "./compare_long.ts";
+import { type CompareOptions, listItems, optionsFrom } from "./compare_options.ts";
+import { diffCommand } from "./diff_command.ts";
+import { givenLayout } from "./given_layout.ts";
+import { OptionError } from "./option_error.ts";
+
+export interface NamedFile {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+}
+
+/** What the front end brings to a comparison. Options are what the user brings. */
+export interface CompareContext {
+  /** The labs whose dumps are recognised. */
+  readonly registry: Registry;
+  /** The word that begins the rerun command. */
+  readonly assay?: string;
+  readonly pace?: Pace | undefined;
+  /** The most steps for reading a file by a layout, where others wait. */
+  readonly layoutSteps?: number;
+  /** How many differences are listed without `details`. */
+  readonly listed?: number;
+  /** The user didn't say which file is the expected one, so a lab's known correct dump is. */
+  readonly isUnordered?: boolean;
+  /** Ignored names that the files can't have are dropped, not refused: the front end shows which, by `canIgnore`. */
+  readonly isLenient?: boolean;
+}
+
+/** A report with its findings, for a front end that draws the files. */
+export type ComparedPair = { readonly report: Report } & (
+  | { readonly lab: null; readonly findings: FilesFindings }
+  | {
+      readonly lab: Lab;
+      readonly findings: GivenFindings;
+      /** The labs of the files, if they aren't the same. */
+      readonly apart: readonly LabEntry[] | null;
+    }
+);
+
+/** Compares two files. A difference is a verdict. Throws a Problem for an option that can't be used. */
+export async function compare(
+  expected: NamedFile,
+  actual: NamedFile,
+  options: CompareOptions,
+  context: CompareContext,
+): Promise<Report> {
+  const comparer = await Comparer.of(options, context);
+  const { report } = await comparer.compare(expected, actual);
+  comparer.confirmMatch();
+  return report;
+}
+
+/** Compares any number of pairs with the same options. It alone decides what names the fields: a layout, a lab, or the files. */
+export class Comparer {
+  readonly layout: LayoutFile | null;
+  private readonly lab: Lab | null;
+  private readonly options: CompareOptions;
+  private readonly context: CompareContext;
+  private readonly only: OnlyNames;
+
+  /** Reads the options. Throws a Problem for one that no files can make valid. */
+  static async of(given: CompareOptions, context: CompareContext): Promise<Comparer> {
+    const { registry, pace, layoutSteps } = context;
+    const options = optionsFrom(({ name, kind }) =>
+      kind === "list" ? (given[name] as string[] | undefined)?.flatMap(listItems) : given[name],
+    );
+    if (options.lab !== undefined && options.layout?.length) {
+      throw new OptionError("lab", null, "is given beside a layout; expected one or the other");
+    }
+    const lab = options.lab === undefined ? null : await findLabIn(registry, options.lab).load();
+    const read = await paced(givenLayout(options.layout ?? []), pace);
+    const layout = read && layoutSteps !== undefined ? { ...read, most_steps: layoutSteps } : read;
+    // A command only names the main layout, and finds the imports itself.
+    const main = options.layout?.filter(({ name }) => name === layout?.main.file);
+    return new Comparer({ ...options, layout: main }, context, layout, lab);
+  }
+
+  private constructor(
+    options: CompareOptions,
+    context: CompareContext,
+    layout: LayoutFile | null,
+    lab: Lab | null,
+  ) {
+    this.options = options;
+    this.context = context;
+    this.layout = layout;
+    this.lab = lab;
+    this.only = new OnlyNames(options.only ?? [], layout !== null);
+  }
+
+  /** The lab that names the fields of these files; null if a layout does, or if they are from another program. */
+  async labOf(dumps: readonly Uint8Array[]): Promise<Lab | null> {
+    if (this.layout !== null) return null;
+    return this.lab ?? labOfDumps(this.context.registry, dumps);
+  }
+
+  async compare(a: NamedFile, b: NamedFile, pace = this.context.pace): Promise<ComparedPair> {
+    const { context, layout } = this;
+    const names = [a.name, b.name] as const;
+    const dumps = [a.bytes, b.bytes] as const;
+    const lab = await this.labOf(dumps);
+    const ignore = this.options.ignore?.filter(
+      (name) => !context.isLenient || this.canIgnore(name, lab, dumps),
+    );
+    const options = { ...this.options, ignore };
+    if (lab === null) {
+      const command = diffCommand(names, options, context.assay);
+      const files = { names, dumps, layout, ignoring: this.ignoring(options, dumps), command };
+      const found = await compareBytes(files, pace).catch(refuseNothing);
+      await this.only.take(found.report, [{ bytes: a.bytes }], pace);
+      return { ...found, lab };
+    }
+    const { spans } = ignoringOf(options, lab);
+    const commandFor = (ordered: readonly string[]) =>
+      diffCommand(ordered, { ...options, lab: lab.id }, context.assay);
+    const isOrdered = context.isUnordered !== true;
+    const found = await compareInLab(lab, { names, dumps, spans, isOrdered, commandFor }, pace);
+    const apart = this.lab === null ? labsApart(context.registry, dumps) : null;
+    if (apart !== null) {
+      const note = `these are from two labs: ${a.name} from ${apart[0].id}, ${b.name} from ${apart[1].id}`;
+      found.report.notes = [note, ...(found.report.notes ?? [])];
+    }
+    return { ...found, lab, apart };
+  }
+
+  /** Whether `name` can be ignored in these files. `lab` is that of {@link labOf}. */
+  canIgnore(name: string, lab: Lab | null, dumps: readonly Uint8Array[]): boolean {
+    try {
+      ignoringOf({ ignore: [name] }, lab ?? this.layout, dumps);
+      return true;
+    } catch (error) {
+      if (error instanceof OptionError) return false;
+      throw error;
+    }
+  }
+
+  /** Whether the options let texts be compared that are too long for memory. */
+  get takesLongTexts(): boolean {
+    return this.layout === null && this.lab === null;
+  }
+
+  /** Compares two texts of any length, up to the first difference. */
+  async compareLong(a: LongText, b: LongText): Promise<Report> {
+    const command = diffCommand([a.name, b.name], this.options, this.context.assay);
+    const report = await compareLong([a, b], this.ignoring(this.options, []), command).catch(
+      refuseNothing,
+    );
+    await this.only.take(report, partsOfLong(a));
+    return report;
+  }
+
+  /** Call it before a match of all pairs is reported. Throws if the files may only match because of a mistyped name. */
+  confirmMatch(): void {
+    const { mistyped } = this.only;
+    if (mistyped === null) return;
+    throw new OptionError("only", mistyped, "compares nothing: no file has it");
+  }
+
+  private ignoring(options: CompareOptions, dumps: readonly Uint8Array[]): Ignoring {
+    const listed = options.details ? LIMITS.listed_details : this.context.listed;
+    const ignoring = ignoringOf(options, this.layout, dumps);
+    return listed === undefined ? ignoring : { ...ignoring, listed };
+  }
+}
+
+function refuseNothing(error: unknown): never {
+  if (!(error instanceof NothingCompared)) throw error;
+  throw new OptionError("only", null, `compares nothing: ${error.message}`);
+}

@@ -1,0 +1,54 @@
+import { FORM } from "../diagnose/arrival_bugs.ts";
+import { waysOf } from "../diagnose/arrivals.ts";
+import { carriedDumps } from "../diagnose/transports.ts";
+import { areEqual } from "../dump/bytes.ts";
+import { textSha256 } from "../dump/sha256.ts";
+import { isText } from "../files/compare_raw.ts";
+import type { Ignoring, TwoFiles } from "../files/files_findings.ts";
+import { judgeFiles } from "../files/judge_files.ts";
+import type { Bug } from "../labs/parts/bug.ts";
+import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
+import type { Pace } from "../oracle/pace.ts";
+import { reportOfFiles } from "../report/files/files_report.ts";
+
+interface ComparedBytes {
+  readonly names: readonly [a: string, b: string];
+  readonly dumps: TwoFiles;
+  readonly layout: LayoutFile | null;
+  readonly ignoring: Ignoring;
+  /** The command that compares them. */
+  readonly command: string;
+}
+
+/** Compares two files of any program that are in memory. Throws as {@link judgeFiles}. */
+export async function compareBytes(
+  { names, dumps, layout, ignoring, command }: ComparedBytes,
+  pace?: Pace,
+) {
+  const findings = await judgeFiles(dumps, layout, ignoring, pace);
+  const known = layout && { name: layout.main.name, sha256: await textSha256(layout.text) };
+  const files = { expected: names[0], actual: names[1], layout: known };
+  const report = reportOfFiles(findings, files, command);
+  const damage = report.verdict === "match" ? null : await damageOf(dumps);
+  if (damage !== null) {
+    report.files?.notes.unshift(
+      `${names[1]} is exactly ${names[0]} after this damage: ${damage.title}. ${damage.fix}`,
+    );
+  }
+  return { findings, report };
+}
+
+/** Each kind of damage takes a copy of the dump. */
+const MOST_DAMAGED_BYTES = 256 * 1024;
+
+/** The damage on the way that turns a binary dump into exactly the other; null if none does. Texts have their own findings. */
+async function damageOf([expected, actual]: TwoFiles): Promise<Bug | null> {
+  if (isText(expected) || Math.max(expected.length, actual.length / 4) > MOST_DAMAGED_BYTES) {
+    return null;
+  }
+  for (const { bug, bytes } of carriedDumps(expected)) if (areEqual(bytes, actual)) return bug;
+  // Files aren't sent with curl -d.
+  return (
+    (await waysOf(actual)).find(({ bug, isOf }) => bug !== FORM && isOf(expected))?.bug ?? null
+  );
+}

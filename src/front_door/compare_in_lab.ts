@@ -1,0 +1,71 @@
+import { Problem } from "../errors.ts";
+import type { ByteSpan, TwoFiles } from "../files/files_findings.ts";
+import { inGivenBytes, withoutSpans } from "../files/judge_files.ts";
+import { type GivenFindings, judgeDumps, UnreadableDumps } from "../judge/judge_dumps.ts";
+import type { Lab } from "../labs/lab.ts";
+import type { Pace } from "../oracle/pace.ts";
+import { reportOfGiven } from "../report/build.ts";
+import type { Report } from "../report/schema.ts";
+import { versionsOf } from "../version.ts";
+
+interface LabDumps {
+  readonly names: readonly [a: string, b: string];
+  readonly dumps: TwoFiles;
+  /** Bytes that may differ. */
+  readonly spans: readonly ByteSpan[];
+  /** If it is false, a known correct dump is the expected side, even if it is the second. */
+  readonly isOrdered: boolean;
+  /** The command that compares these two files. */
+  commandFor(names: readonly string[]): string;
+}
+
+/** Compares two dumps of a lab, by the names of its fields. Throws a Problem if neither is such a dump. */
+export async function compareInLab(
+  lab: Lab,
+  { names, dumps, spans, isOrdered, commandFor }: LabDumps,
+  pace?: Pace,
+): Promise<{ readonly findings: GivenFindings; readonly report: Report }> {
+  const [a, b] = names;
+  const whole = await judgeDumps(lab, dumps, isOrdered, pace).catch((error) => {
+    if (!(error instanceof UnreadableDumps)) throw error;
+    const [ofA, ofB] = error.faults;
+    const detail = `neither file reads as a dump of ${lab.id}: in ${a} ${ofA}; in ${b} ${ofB}`;
+    throw new Problem("invalid-parameters", [{ parameter: "expected", detail }]);
+  });
+  const { swapped } = whole;
+  const [expected, actual] = swapped === null ? [a, b] : [b, a];
+  const { findings, ignored } = await apartFrom(spans, whole, pace);
+  const report = reportOfGiven(findings, await versionsOf(lab), commandFor([expected, actual]));
+  if (swapped !== null && "fault" in swapped) {
+    report.notes = [
+      `${a} does not read as a dump of ${lab.id} (${swapped.fault}); ${b} is the expected side`,
+    ];
+  }
+  if (spans.length > 0) {
+    report.files = {
+      expected,
+      actual,
+      read_as: "layout",
+      doc: null,
+      other_order: null,
+      cause: null,
+      elements: null,
+      order: null,
+      ignored: ignored.map(({ path, reason }) => ({ field: path, reason })),
+      ignored_total: ignored.length,
+      is_misfit: false,
+      notes: [],
+    };
+  }
+  return { findings, report };
+}
+
+/** The findings without the differences in `spans`, and the spans that have some. */
+async function apartFrom(spans: readonly ByteSpan[], whole: GivenFindings, pace: Pace | undefined) {
+  const { lab, expected, actual, swapped } = whole;
+  const masked = withoutSpans([expected.bytes, actual.bytes], spans, 0);
+  if (masked.differing.length === 0) return { findings: whole, ignored: [] };
+  const rest = await judgeDumps(lab, [expected.bytes, masked.actual], true, pace);
+  const comparison = inGivenBytes(rest.comparison, 0, actual.bytes);
+  return { findings: { ...rest, actual, swapped, comparison }, ignored: masked.differing };
+}

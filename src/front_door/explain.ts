@@ -1,0 +1,16 @@
+import { type ExplainOptions, explain as findCauses } from "../explain/explain.ts";
+import type { Observation } from "../explain/observations.ts";
+import type { Lab } from "../labs/lab.ts";
+import { explainAnswer } from "../report/explain/explain_document.ts";
+import type { ExplainAnswer } from "../report/explain/explain_schema.ts";
+import { versionsOf } from "../version.ts";
+
+/** Finds the bug that explains all observations of one program, or the scenarios to run next. `origin` is the server's, if there is one. */
+export async function explain(
+  lab: Lab,
+  observations: readonly Observation[],
+  options: ExplainOptions,
+  origin: string | null = null,
+): Promise<ExplainAnswer> {
+  return explainAnswer(await findCauses(lab, observations, options), await versionsOf(lab), origin);
+}

@@ -1,0 +1,26 @@
+import { Problem } from "../errors.ts";
+import type { Work } from "../kernel/work.ts";
+import { LayoutError } from "../layout_language/layout/layout_error.ts";
+import { type LayoutFile, readingLayout } from "../layout_language/layout/read_layout.ts";
+import { LabFileError } from "../recorded/lab_files.ts";
+import { layoutAmong } from "../recorded/load_layout.ts";
+import type { OptionFile } from "./compare_options.ts";
+
+/** Reads a layout with its imports; null if there are no files. Throws a Problem that names the wrong file and line. */
+export function givenLayout(files: readonly [OptionFile]): Work<LayoutFile>;
+export function givenLayout(files: readonly OptionFile[]): Work<LayoutFile | null>;
+export function* givenLayout(files: readonly OptionFile[]): Work<LayoutFile | null> {
+  const textOf = ({ name, text }: OptionFile) => ({ file: name, text });
+  const [first] = files;
+  try {
+    if (first?.open === undefined) return yield* layoutAmong(files.map(textOf));
+    const { open } = first;
+    return yield* readingLayout(first.name, first.text, (path, from) => {
+      const imported = open(`${path}.ksy`, from);
+      return imported && textOf(imported);
+    });
+  } catch (error) {
+    if (!(error instanceof LayoutError || error instanceof LabFileError)) throw error;
+    throw new Problem("invalid-parameters", [{ parameter: "layout", detail: error.message }]);
+  }
+}

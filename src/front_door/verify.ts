@@ -1,0 +1,58 @@
+import { type Findings, judge, judgeFurther, type Stage } from "../judge/judge.ts";
+import { type Submission, submissionOf } from "../judge/submission.ts";
+import type { Registry } from "../labs/lab_entry.ts";
+import type { Expected } from "../oracle/expected.ts";
+import type { Pace } from "../oracle/pace.ts";
+import { reportOf } from "../report/build.ts";
+import type { Report } from "../report/schema.ts";
+import { versionsOf } from "../version.ts";
+
+/** A dump, its hash as 64 lower-case hex digits, or a dump that was compared while it arrived. */
+export type DumpOrHash = Uint8Array | string | Submission;
+
+export interface VerifyContext {
+  /** The labs from which a dump may come by mistake. */
+  readonly registry: Registry;
+  /** How far to look for the cause; all the way by default. */
+  readonly until?: Stage;
+  readonly pace?: Pace | undefined;
+  /** The server that the report's commands ask. Without one, they begin with `assay`. */
+  readonly origin?: string | null;
+  readonly assay?: string | undefined;
+  /** Gets a first report that says where the dump differs, before the search for the cause. */
+  readonly onPlace?: ((report: Report) => void) | undefined;
+  /** An earlier result. If it is about the same dump, its work isn't done again. */
+  readonly earlier?: Findings | null;
+}
+
+/** Checks a dump or a hash against the expected dump of a scenario. */
+export async function verify(
+  expected: Expected,
+  given: DumpOrHash,
+  context: VerifyContext,
+): Promise<Report> {
+  return (await verifyWithFindings(expected, given, context)).report;
+}
+
+/** Like {@link verify}, for a front end that draws the dumps. */
+export async function verifyWithFindings(
+  expected: Expected,
+  given: DumpOrHash,
+  { registry, until = "diagnosis", pace, origin = null, assay, onPlace, earlier }: VerifyContext,
+): Promise<{ readonly report: Report; readonly findings: Findings }> {
+  const versions = await versionsOf(expected.scenario.lab);
+  const submission = await asSubmission(expected, given);
+  const isKnown =
+    earlier?.expected === expected &&
+    earlier.submission.kind === submission.kind &&
+    earlier.submission.sha256 === submission.sha256;
+  const located = isKnown ? earlier : await judge(expected, submission, "place", registry, pace);
+  onPlace?.(reportOf(located, versions, origin, assay));
+  const findings = await judgeFurther(located, until, registry, pace);
+  return { report: reportOf(findings, versions, origin, assay), findings };
+}
+
+async function asSubmission(expected: Expected, given: DumpOrHash): Promise<Submission> {
+  if (typeof given === "string") return { kind: "hash", sha256: given };
+  return "kind" in given ? given : submissionOf(expected, given);
+}

@@ -1,0 +1,86 @@
+import {
+  type CompareOption,
+  listItems,
+  type OptionValue,
+  optionInWords,
+} from "../../../front_door/compare_options.ts";
+import { type FileSet, LINKED_OPTIONS } from "../../model/packed_files.ts";
+import { FilesButton } from "../parts/drop.tsx";
+import { type FilesState, readNamedText } from "./linked_files.ts";
+
+/** The web UI always lists all differences that it has room for. */
+const SHOWN = LINKED_OPTIONS.filter(({ name }) => name !== "details");
+
+/** A control for each option of the comparison. */
+export function OptionControls({ set, put, setFault }: FilesState) {
+  return (
+    <div class="options">
+      {SHOWN.map((option) => (
+        <Control
+          key={option.name}
+          option={option}
+          value={set[option.name]}
+          onChange={(value) => put((before): FileSet => ({ ...before, [option.name]: value }))}
+          onFault={setFault}
+        />
+      ))}
+    </div>
+  );
+}
+
+interface ControlProps {
+  readonly option: CompareOption;
+  readonly value: OptionValue | undefined;
+  onChange(value: OptionValue | undefined): void;
+  onFault(message: string): void;
+}
+
+function Control({ option, value, onChange, onFault }: ControlProps) {
+  const { kind, label, expected } = option;
+  const title = optionInWords(option);
+  const texts = [value ?? []].flat().map((one) => (typeof one === "object" ? one.name : one));
+  if (kind === "flag") {
+    return (
+      <label title={title}>
+        <input type="checkbox" checked={value === true} onChange={() => onChange(!value)} /> {label}
+      </label>
+    );
+  }
+  if (kind === "file") {
+    const take = (files: readonly File[]) =>
+      Promise.all(files.map(readNamedText)).then(onChange, ({ message }) => onFault(message));
+    return texts.length === 0 ? (
+      <FilesButton onFiles={take}>{`${label}…`}</FilesButton>
+    ) : (
+      <button type="button" onClick={() => onChange(undefined)}>
+        Remove {texts.join(", ")}
+      </button>
+    );
+  }
+  const take = (text: string) => {
+    if (text === "") onChange(undefined);
+    else
+      onChange(
+        kind === "list"
+          ? listItems(text)
+              .map((item) => item.trim())
+              .filter(Boolean)
+          : text,
+      );
+  };
+  const shown = texts.join(", ");
+  return (
+    <label title={title}>
+      {label}
+      <input
+        type="text"
+        // Other renders must not undo what the user is typing.
+        key={shown}
+        defaultValue={shown}
+        placeholder={expected}
+        spellcheck={false}
+        onChange={({ currentTarget }) => take(currentTarget.value.trim())}
+      />
+    </label>
+  );
+}
