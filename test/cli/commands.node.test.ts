@@ -312,7 +312,7 @@ describe("assay diff", () => {
     );
     expect((await within(words(`diff ${x} ${y}`))).stdout).toContain("raft (two given dumps)");
     const apart = await within(words(`diff ${x} ${DUMP}`));
-    expect(apart.stderr).toMatch(/these are from two labs: .* from raft, .* from zab\n$/);
+    expect(apart.stdout).toMatch(/these are from two labs: .* from raft, .* from zab\n/);
     const none = await within(words(`diff ${rubbish} ${rubbish}`));
     expect(none).toMatchObject({ code: 0, stdout: expect.stringContaining("all 7 bytes agree") });
   });
@@ -337,8 +337,8 @@ describe("assay diff", () => {
       "another file and a dump",
       `${rubbish} ${DUMP}`,
       1,
-      /^MISMATCH .* at 0x00/,
-      /rubbish does not read as a dump of zab \(.*\); .*a\.bin is the expected side\n$/,
+      /^MISMATCH .* at 0x00.*rubbish does not read as a dump of zab .*a\.bin is the expected side\n/s,
+      "",
     ],
   ])("compares %s", async (_, line, code, stdout, stderr) => {
     const ended = await within(words(`diff --lab zab ${line}`));

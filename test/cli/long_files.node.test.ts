@@ -2,10 +2,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { partsOfLong, reportOnLong } from "../../src/cli/long_files.ts";
+import { longText } from "../../src/cli/long_files.ts";
 import { sha256Hex } from "../../src/dump/sha256.ts";
 import type { ByteSpan } from "../../src/files/files_findings.ts";
 import { absentMembers } from "../../src/front_door/chosen_names.ts";
+import { compareLong, partsOfLong } from "../../src/front_door/compare_long.ts";
 import { renderText } from "../../src/report/text.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "assay-long-"));
@@ -25,7 +26,11 @@ async function compared(
     writeFileSync(path, lines.join(""));
     return path;
   }) as [string, string];
-  const report = await reportOnLong(paths, { fields, spans }, "assay");
+  const report = await compareLong(
+    [longText(paths[0]), longText(paths[1])],
+    { fields, spans },
+    "assay diff",
+  );
   return { report, lines: renderText(report).split("\n") };
 }
 
@@ -104,12 +109,15 @@ test("a member is found in any line of a long file", async () => {
   const path = join(folder, "members");
   writeFileSync(path, [...STEPS.slice(0, 99), '{"late":1}\n'].join(""));
   const names = ["line[].pc", "line[70].gas", "line[].late", "line[70].late", "line[].cp"];
-  expect(await absentMembers(names, partsOfLong(path))).toEqual(["line[70].late", "line[].cp"]);
+  expect(await absentMembers(names, partsOfLong(longText(path)))).toEqual([
+    "line[70].late",
+    "line[].cp",
+  ]);
 });
 
 test("a missing file is named", async () => {
-  const names = [join(folder, "none"), join(folder, "other")] as const;
-  await expect(reportOnLong(names, { fields: [], spans: [] }, "assay")).rejects.toThrow(
+  const texts = [longText(join(folder, "none")), longText(join(folder, "other"))] as const;
+  await expect(compareLong(texts, { fields: [], spans: [] }, "assay")).rejects.toThrow(
     /none: no such file$/,
   );
 });

@@ -59,10 +59,13 @@ describe("dumps of a lab", async () => {
   });
 
   test("are swapped if only the second can be read, and the report says so", async () => {
-    const report = await diff(changed(0), dump);
-    expect(report.first_divergence?.field).toBe("magic");
+    const report = await diff(dump.slice(0, 20), dump);
+    expect(report.verdict).toBe("truncated");
     expect(report.notes).toEqual([expect.stringContaining("actual is the expected side")]);
-    expect((await diff(changed(0), dump, { ignore: ["0..0"] })).verdict).toBe("match");
+  });
+
+  test("are recognised by either file", async () => {
+    expect((await diff(changed(0), dump)).first_divergence?.field).toBe("magic");
   });
 
   test("have no names to ignore", async () => {

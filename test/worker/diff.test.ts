@@ -216,7 +216,8 @@ test("a lab may be named", async () => {
   expect(report.reproduce.curl).toContain("-F lab=zab ");
   const swapped = await (await send(parts(dump.slice(0, 20), dump))).json<Report>();
   expect([swapped.verdict, swapped.notes?.length]).toEqual(["truncated", 1]);
-  expect(await problemOf(await send(parts(wrong, wrong)))).toMatch(/^400 neither file reads/);
+  const cut = dump.slice(0, 20);
+  expect(await problemOf(await send(parts(cut, cut)))).toMatch(/^400 neither file reads/);
 });
 
 test("a body that isn't a form gets an example of the right command", async () => {
