@@ -30,6 +30,8 @@ type Declaration = {
   readonly expected: string;
   /** Each form of its value, and what that does. */
   readonly forms: readonly (readonly [value: string, meaning: string])[];
+  /** It only says how much of the result is listed, so rerun commands and the web UI leave it out. */
+  readonly isOfOutput?: true;
 } & (
   | { readonly kind: "flag" | "text" | "list" }
   /** `fileName` names a text that comes without a name. */
@@ -84,6 +86,7 @@ const OPTIONS = {
   },
   details: {
     kind: "flag",
+    isOfOutput: true,
     label: "List all differences",
     expected: "1 or 0",
     forms: [
@@ -116,9 +119,10 @@ export function optionsFrom(
   return Object.fromEntries(given.filter(([, value]) => value !== undefined));
 }
 
-/** Each given value, for a command: a file by its name, a flag as 1. */
+/** Each given value, for a rerun command: a file by its name, a flag as 1. */
 export function givenValues(options: CompareOptions): (readonly [CompareOption, string])[] {
   return COMPARE_OPTIONS.flatMap((option) => {
+    if (option.isOfOutput) return [];
     const value: OptionValue = options[option.name] ?? false;
     if (typeof value === "boolean") return value ? [[option, "1"] as const] : [];
     const values = typeof value === "string" ? [value] : value;

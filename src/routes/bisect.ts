@@ -2,6 +2,7 @@ import { hashLine, isListingHeading } from "../digests/digest_line.ts";
 import type { KnownState, StateKind } from "../digests/search.ts";
 import { SHA256_DIGITS } from "../dump/hash_text.ts";
 import { Problem, type ProblemItem } from "../errors.ts";
+import { bisect as bisectStates } from "../front_door/bisect.ts";
 import { parseJson } from "../http/json_body.ts";
 import { choiceOf, integer, listOf, membersOf, text as textOf } from "../http/json_shape.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
@@ -9,18 +10,15 @@ import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
 import { jsonOrText } from "../http/respond.ts";
 import { readText } from "../http/whole_body.ts";
-import { judgeBisection } from "../judge/judge_bisection.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { choice, withArticle } from "../labs/parts/parameter_types.ts";
 import { LIMITS } from "../limits.ts";
 import {
-  bisectAnswer,
   bisectAnswerSchema,
   bisectRequestSchema,
   renderBisectAnswer,
 } from "../report/runs/bisect_answer.ts";
 import type { GivenText } from "../text/given_text.ts";
-import { versionsOf } from "../version.ts";
 import { BODY_HEADERS, formatOf, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import { refused } from "./range.ts";
@@ -150,8 +148,7 @@ export const bisect = defineEndpoint({
     const { known, of } = isJson
       ? readObject(scenario, given.text, query.of)
       : { known: readLines(scenario, given), of: query.of ?? "dump" };
-    const findings = await judgeBisection(scenario, known, of, undefined, pace);
-    const answer = bisectAnswer(findings, await versionsOf(lab), origin);
+    const answer = await bisectStates(scenario, known, of, { pace, origin });
     return jsonOrText(query.format, answer, () => renderBisectAnswer(scenario, answer));
   },
 });

@@ -6,13 +6,8 @@ import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
 import { jsonOrText, judged, textInPieces, textResponse } from "../http/respond.ts";
 import { LIMITS } from "../limits.ts";
-import {
-  eventsReport,
-  eventsReportSchema,
-  renderEventsReport,
-} from "../report/runs/events_report.ts";
+import { eventsReportSchema, renderEventsReport } from "../report/runs/events_report.ts";
 import { eventLineSchema } from "../report/runs/events_schema.ts";
-import { versionsOf } from "../version.ts";
 import {
   BODY_HEADERS,
   FAIL,
@@ -81,14 +76,13 @@ export const verifyEvents = defineEndpoint({
     const plan = planBody(c.req.raw.headers);
     const origin = originOf(c.req.url);
     // Few requests need this code, so the Worker starts without it.
-    const { judgeEvents } = await import("../judge/judge_events.ts");
-    const findings = await judgeEvents(
+    const { verifyEvents } = await import("../front_door/verify_events.ts");
+    const report = await verifyEvents(
       scenario,
       range,
       (push) => readBody(c.req.raw, plan, LIMITS.body_bytes, push),
-      { pace },
+      { pace, origin },
     );
-    const report = eventsReport(findings, await versionsOf(scenario.lab), origin);
     const text = () => renderEventsReport(scenario, report);
     return jsonOrText(query.format, report, text, judged(report, query.fail));
   },

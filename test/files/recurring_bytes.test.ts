@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { equalEnds } from "../../src/align/edit_script.ts";
 import { recurringBytes } from "../../src/files/recurring_bytes.ts";
-import { diffOfFiles } from "../../src/report/files/diff_of_two.ts";
+import { diff } from "../../src/library/index.ts";
 
 const differingAt = (offsets: readonly number[]) =>
   [
@@ -25,7 +25,7 @@ test.each([
   [[20, 34, 48], []],
   [[20, 34, 48, 62, 69], []],
 ])("a note tells of differences at a fixed distance: %j", async (offsets, notes) => {
-  const { report } = await diffOfFiles({ names: ["a", "b"], dumps: differingAt(offsets) }, null);
+  const report = await diff(...differingAt(offsets));
   expect(report.files?.notes).toEqual(notes);
 });
 

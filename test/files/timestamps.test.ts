@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { utf8Bytes } from "../../src/dump/utf8_bytes.ts";
 import { judgeFiles } from "../../src/files/judge_files.ts";
-import { diffOfFiles } from "../../src/report/files/diff_of_two.ts";
+import { diff } from "../../src/library/index.ts";
 import { renderText } from "../../src/report/text.ts";
 import { LineMask } from "../../src/text/line_mask.ts";
 import { told } from "../support/told.ts";
@@ -51,12 +51,11 @@ test("lines with other timestamps are told once, and hide no other difference", 
     others[1],
   ]);
   expect(await told(a, b, IGNORED)).toEqual([others[0], `besides   ${others[1]}`, SAID]);
-  const files = { names: ["a", "b"], dumps: [utf8Bytes(a), utf8Bytes(b)] } as const;
-  const { report } = await diffOfFiles(files, null);
+  const report = await diff(a, b);
   expect(report.files?.varying).toEqual({ names: ["timestamps"], lines: 39, first_other_line: 31 });
   expect(renderText(report)).toContain("is in line 31. To ignore them: --ignore timestamps");
-  const rest = await diffOfFiles(files, null, undefined, { ...IGNORED, spans: [] });
-  expect(rest.report.first_divergence?.offset).toBe(b.indexOf("\n11:00:41"));
+  const rest = await diff(a, b, { ignore: IGNORED.fields });
+  expect(rest.first_divergence?.offset).toBe(b.indexOf("\n11:00:41"));
 });
 
 test("logs match only if their timestamps are ignored, and the report says so", async () => {

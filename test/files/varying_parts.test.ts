@@ -1,14 +1,13 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { utf8Bytes } from "../../src/dump/utf8_bytes.ts";
-import { diffOfFiles } from "../../src/report/files/diff_of_two.ts";
+import { diff } from "../../src/library/index.ts";
 import { renderText } from "../../src/report/text.ts";
 import { LineMask } from "../../src/text/line_mask.ts";
 import { told } from "../support/told.ts";
 
-async function reportOf(a: string, b: string, fields: string[] = []) {
-  const files = { names: ["a", "b"], dumps: [utf8Bytes(a), utf8Bytes(b)] } as const;
-  return (await diffOfFiles(files, null, undefined, { fields, spans: [] })).report;
+function reportOf(a: string, b: string, ignore: string[] = []) {
+  return diff({ name: "a", bytes: utf8Bytes(a) }, { name: "b", bytes: utf8Bytes(b) }, { ignore });
 }
 
 const log = (line: (i: number) => string, length = 40) =>

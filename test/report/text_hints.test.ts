@@ -1,11 +1,15 @@
 import { expect, test } from "vitest";
 import { utf8Bytes } from "../../src/dump/utf8_bytes.ts";
-import { diffOfFiles } from "../../src/report/files/diff_of_two.ts";
+import { Comparer } from "../../src/front_door/compare.ts";
 import { textHeadline } from "../../src/report/files/text_headline.ts";
 import { renderText } from "../../src/report/text.ts";
 
-function diffOf(right: string, wrong: string) {
-  return diffOfFiles({ names: ["a", "b"], dumps: [utf8Bytes(right), utf8Bytes(wrong)] }, null);
+async function diffOf(right: string, wrong: string) {
+  const comparer = await Comparer.of({}, { registry: [] });
+  return comparer.compare(
+    { name: "a", bytes: utf8Bytes(right) },
+    { name: "b", bytes: utf8Bytes(wrong) },
+  );
 }
 
 /** Ways to write fees and their sum. */

@@ -1,14 +1,9 @@
 import { Problem } from "../../errors.ts";
 import type { EventRange } from "../../events/events_of_run.ts";
-import { judgeEvents } from "../../judge/judge_events.ts";
+import { verifyEvents } from "../../front_door/verify_events.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Trouble } from "../../report/exam/exam.ts";
-import {
-  type EventDifferenceDocument,
-  type EventsReport,
-  eventsReport,
-} from "../../report/runs/events_report.ts";
-import { versionsOf } from "../../version.ts";
+import type { EventDifferenceDocument, EventsReport } from "../../report/runs/events_report.ts";
 import { eventFlags } from "../program/event_range.ts";
 import type { TimedProgram } from "../program/program.ts";
 import { fedBy, ProgramFault } from "../program/program_feed.ts";
@@ -26,8 +21,11 @@ export async function judgeProgramEvents(
   const feed = fedBy(timed, flags);
   const limits = { mostLines: Number.POSITIVE_INFINITY, mostInStep: Number.POSITIVE_INFINITY };
   try {
-    const findings = await judgeEvents(scenario, range, feed, { ...limits, isExact: true });
-    return eventsReport(findings, await versionsOf(scenario.lab), null, timed.program);
+    return await verifyEvents(scenario, range, feed, {
+      ...limits,
+      isExact: true,
+      program: timed.program,
+    });
   } catch (error) {
     if (error instanceof ProgramFault) return error;
     throw error;

@@ -1,23 +1,14 @@
 import type { Feed } from "../../digests/feed.ts";
 import { LISTING_LINE, wholeRun } from "../../digests/listing_comparator.ts";
 import type { KnownState } from "../../digests/search.ts";
-import { judgeBisection } from "../../judge/judge_bisection.ts";
-import { judgeListing } from "../../judge/judge_listing.ts";
+import { bisect } from "../../front_door/bisect.ts";
+import { verifyDigests } from "../../front_door/verify_digests.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { LIMITS } from "../../limits.ts";
 import { queryOf } from "../../report/build.ts";
-import {
-  type BisectAnswer,
-  bisectAnswer,
-  bisectAnswerSchema,
-} from "../../report/runs/bisect_answer.ts";
-import {
-  type ListingReport,
-  listingReport,
-  listingReportSchema,
-} from "../../report/runs/listing_report.ts";
+import { type BisectAnswer, bisectAnswerSchema } from "../../report/runs/bisect_answer.ts";
+import { type ListingReport, listingReportSchema } from "../../report/runs/listing_report.ts";
 import { SubmittedLines } from "../../text/submitted_lines.ts";
-import { versionsOf } from "../../version.ts";
 import { DIAGNOSIS } from "./http_oracle.ts";
 import { askOnScenario } from "./remote_judge.ts";
 
@@ -36,13 +27,11 @@ export const LOCAL_STATES: StateOracle = {
   async onListing(scenario, feed, diagnoses) {
     const limits = { lines: UNLIMITED, hashed_bytes: UNLIMITED };
     const options = { limits, diagnoses, isExact: true };
-    const findings = await judgeListing(scenario, wholeRun(scenario), feed, options);
-    return listingReport(findings, await versionsOf(scenario.lab), null);
+    return verifyDigests(scenario, wholeRun(scenario), feed, options);
   },
 
   async onDumps(scenario, known) {
-    const findings = await judgeBisection(scenario, known, "dump", UNLIMITED);
-    return bisectAnswer(findings, await versionsOf(scenario.lab), null);
+    return bisect(scenario, known, "dump", { byteLimit: UNLIMITED });
   },
 };
 

@@ -1,17 +1,17 @@
 import { countDifferences } from "../../dump/bytes.ts";
 import { endsEarly, readingFault } from "../../dump/fields.ts";
-import { type Findings, judge, judgeFurther, type Stage } from "../../judge/judge.ts";
+import { expected as expectedDump } from "../../front_door/expected.ts";
+import { type Findings, judge, type Stage } from "../../judge/judge.ts";
 import { submissionOf } from "../../judge/submission.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
 import type { CutSwitch, NewCut, Recut } from "../../labs/parts/cut_plan.ts";
 import { recipientsIn } from "../../labs/parts/recipients.ts";
 import { REGISTRY, SHOWN_FIRST } from "../../labs/registry.ts";
-import { type Expected, runOf, seal, simulate } from "../../oracle/expected.ts";
+import { type Expected, runOf } from "../../oracle/expected.ts";
 import type { Subject } from "../../report/page_url.ts";
 import { runInWords } from "../../report/runs/asked_run.ts";
 import { outcomeInWords } from "../../report/runs/outcome_words.ts";
 import type { Report } from "../../report/schema.ts";
-import { versionsOf } from "../../version.ts";
 import type { About, Explained, Submitted, Suspected, Tell, Verified } from "./protocol.ts";
 import { labOf, scenarioOfRun, scenarioOfSubject } from "./subject.ts";
 import { labSummary, suiteSummary } from "./summaries.ts";
@@ -32,7 +32,7 @@ async function expectedOf(subject: Subject): Promise<Expected> {
   // A scenario's id and its flags are the same run, so a guess that is confirmed by its command keeps its findings.
   const key = JSON.stringify([subject.lab, scenario.listed?.id ?? scenario.query, scenario.after]);
   if (last?.key === key) return last.expected;
-  const expected = await seal(scenario, simulate(scenario));
+  const expected = await expectedDump(scenario);
   last = { key, expected };
   return expected;
 }
@@ -40,29 +40,13 @@ async function expectedOf(subject: Subject): Promise<Expected> {
 /** The findings on the last submission. Its diagnosis is only asked for once the rest is shown. */
 let lastFindings: Findings | null = null;
 
-async function findingsOf(
-  { subject, submission: { dump, sha256 } }: Checked,
-  until: Stage,
-): Promise<Findings> {
+async function verified({ subject, submission: { dump, sha256 }, origin }: Checked, until: Stage) {
+  const { verifyWithFindings } = await import("../../front_door/verify.ts");
   const expected = await expectedOf(subject);
-  const submission =
-    dump === null
-      ? { kind: "hash" as const, sha256: sha256 ?? "" }
-      : await submissionOf(expected, dump);
-  const isSame =
-    lastFindings?.expected === expected &&
-    lastFindings.submission.kind === submission.kind &&
-    lastFindings.submission.sha256 === submission.sha256;
-  lastFindings =
-    lastFindings !== null && isSame
-      ? await judgeFurther(lastFindings, until, REGISTRY)
-      : await judge(expected, submission, until, REGISTRY);
-  return lastFindings;
-}
-
-async function documentOf(findings: Findings, origin: string | null): Promise<Report> {
-  const { reportOf } = await import("../../report/build.ts");
-  return reportOf(findings, await versionsOf(findings.expected.scenario.lab), origin);
+  const context = { registry: REGISTRY, until, origin, earlier: lastFindings };
+  const result = await verifyWithFindings(expected, dump ?? sha256 ?? "", context);
+  lastFindings = result.findings;
+  return result;
 }
 
 /** No cause of a dump is the only possible one if the program's other dumps speak against it. */
@@ -104,12 +88,11 @@ export const HANDLERS = {
 
   /** The report without its diagnosis, which takes longer. */
   async verify(given: Checked): Promise<Verified> {
-    const findings = await findingsOf(given, "alignment");
-    const { expected, alignment } = findings;
-    const [report, { sidesOf }] = await Promise.all([
-      documentOf(findings, given.origin),
+    const [{ report, findings }, { sidesOf }] = await Promise.all([
+      verified(given, "alignment"),
       import("./sides.ts"),
     ]);
+    const { expected, alignment } = findings;
     const map = expected.scenario.lab.field_map;
     const sides = sidesOf(map, expected.dump, given.submission.dump, alignment);
     const run = runInWords(expected.scenario);
@@ -124,11 +107,10 @@ export const HANDLERS = {
     let exam = null;
     if (given.beside) {
       const { examOfSet } = await import("./exam_of_set.ts");
-      const { expected, submission } = await findingsOf(given, "alignment");
+      const { expected, submission } = (await verified(given, "alignment")).findings;
       exam = await examOfSet(expected.scenario, submission.sha256, given.beside);
     }
-    const findings = await findingsOf(given, exam?.diagnosis ? "alignment" : "diagnosis");
-    const report = await documentOf(findings, given.origin);
+    const { report, findings } = await verified(given, exam?.diagnosis ? "alignment" : "diagnosis");
     if (exam?.diagnosis) {
       const ofSet = `Assay assumes that one program wrote all ${exam.dumps} dumps, and judged them together.`;
       return { report: { ...report, diagnosis: exam.diagnosis }, elsewhere: [], ofSet };

@@ -8,8 +8,7 @@ import { type FileSet, LINKED_OPTIONS } from "../../model/packed_files.ts";
 import { FilesButton } from "../parts/drop.tsx";
 import { type FilesState, readNamedText } from "./linked_files.ts";
 
-/** The web UI always lists all differences that it has room for. */
-const SHOWN = LINKED_OPTIONS.filter(({ name }) => name !== "details");
+const SHOWN = LINKED_OPTIONS.filter(({ isOfOutput }) => !isOfOutput);
 
 /** A control for each option of the comparison. */
 export function OptionControls({ set, put, setFault }: FilesState) {

@@ -1,0 +1,25 @@
+import type { KnownState, StateKind } from "../digests/search.ts";
+import { judgeBisection } from "../judge/judge_bisection.ts";
+import type { Scenario } from "../labs/lab.ts";
+import type { Pace } from "../oracle/pace.ts";
+import { type BisectAnswer, bisectAnswer } from "../report/runs/bisect_answer.ts";
+import { versionsOf } from "../version.ts";
+
+interface BisectContext {
+  /** The most bytes to hash. */
+  readonly byteLimit?: number;
+  readonly pace?: Pace;
+  /** The server that the answer's commands ask. */
+  readonly origin?: string | null;
+}
+
+/** Checks the hashes of some states. Names the first wrong step, or the step to ask the program for next. */
+export async function bisect(
+  scenario: Scenario,
+  known: readonly KnownState[],
+  of: StateKind,
+  { byteLimit, pace, origin = null }: BisectContext,
+): Promise<BisectAnswer> {
+  const findings = await judgeBisection(scenario, known, of, byteLimit, pace);
+  return bisectAnswer(findings, await versionsOf(scenario.lab), origin);
+}

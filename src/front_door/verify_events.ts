@@ -1,0 +1,25 @@
+import type { Feed } from "../digests/feed.ts";
+import type { ComparatorOptions } from "../events/event_comparator.ts";
+import type { EventRange } from "../events/events_of_run.ts";
+import { judgeEvents } from "../judge/judge_events.ts";
+import type { Scenario } from "../labs/lab.ts";
+import { type EventsReport, eventsReport } from "../report/runs/events_report.ts";
+import { versionsOf } from "../version.ts";
+
+interface EventsContext extends ComparatorOptions {
+  /** The server that the report's commands ask. */
+  readonly origin?: string | null;
+  /** The command of the user's program, if it is known. */
+  readonly program?: string;
+}
+
+/** Checks a program's event log while it arrives, and finds the first wrong event. */
+export async function verifyEvents(
+  scenario: Scenario,
+  range: EventRange,
+  feed: Feed,
+  { origin = null, program, ...options }: EventsContext = {},
+): Promise<EventsReport> {
+  const findings = await judgeEvents(scenario, range, feed, options);
+  return eventsReport(findings, await versionsOf(scenario.lab), origin, program);
+}
