@@ -12,7 +12,7 @@ export interface ShortRun {
 
 export const SHORT_RUNS: readonly ShortRun[] = [
   { command: "npm run bench -- --short", prints: /CPU of a request|CPU per endpoint/ },
-  { command: "node scripts/worst.ts 'kv trace, as many steps'", prints: / 200 / },
+  { command: "node scripts/worst.ts 'bisect of a gzip bomb'", prints: /gzip bomb/ },
   { command: "npm run fuzz -- 30", prints: /30 bodies/ },
   { command: "node scripts/pack_try.ts", prints: /to the first verdict/ },
   { command: "npm run planted -- kv/go/commit-index-big-endian", prints: /1 of 1: kv/ },
