@@ -12,6 +12,8 @@ const MUCH_MEMORY: Claim = { pool: { capacity: 1 }, amount: 1 };
 const LIGHT_BYTES = 256 * 1024;
 /** …or has done more pieces of work, since what it has made so far takes memory too… */
 const LIGHT_PIECES = 10;
+/** …or simulates more steps… */
+const LIGHT_STEPS = 20_000;
 /** …or parses a longer text, such as hundreds of outages. */
 const LIGHT_TEXT = 16_384;
 
@@ -54,9 +56,9 @@ export class RequestPace implements Pace {
     return this.turn(null);
   }
 
-  /** Says how much memory the request may need, in bytes. */
-  weigh(bytes: number): void {
-    this.isHeavy ||= bytes > LIGHT_BYTES;
+  /** Says how much memory the request may need, in bytes, and how many steps it simulates at least. */
+  weigh(bytes: number, steps = 0): void {
+    this.isHeavy ||= bytes > LIGHT_BYTES || steps > LIGHT_STEPS;
   }
 
   /** If the request may need much memory, waits for it. */
@@ -128,6 +130,7 @@ export class RequestPace implements Pace {
 
   private async turn(claim: Claim | null): Promise<void> {
     this.signal.throwIfAborted();
+    this.task.isCostly ||= claim === MUCH_MEMORY;
     const isGranted = await scheduler.turn(this.task, claim, LIMITS.waiting_seconds * 1_000);
     this.signal.throwIfAborted();
     if (!isGranted) throw busy(`this request waited ${LIMITS.waiting_seconds} seconds for others`);

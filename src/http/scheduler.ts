@@ -22,6 +22,8 @@ export interface Claim {
 /** One request, as the scheduler sees it. */
 export class Task {
   turns = 0;
+  /** Whether much work is known to come. Then it gives way as if it had done that work. */
+  isCostly = false;
   readonly held = new Map<Pool, number>();
   /** When it is overdue, unless it asks for a turn before. */
   deadline = 0;
@@ -53,7 +55,8 @@ export class Scheduler {
   /** Waits for a turn, and for the claimed memory if the task doesn't hold it yet. Returns false if it has waited `patienceMs` in vain. */
   async turn(task: Task, claim: Claim | null, patienceMs: number): Promise<boolean> {
     const { promise, resolve } = Promise.withResolvers<boolean>();
-    const rank = this.turns + Math.min(task.turns, MOST_TURNS_GIVEN);
+    const given = task.isCostly ? MOST_TURNS_GIVEN : Math.min(task.turns, MOST_TURNS_GIVEN);
+    const rank = this.turns + given;
     const isNew = claim !== null && !task.held.has(claim.pool);
     const giveUpAt = Date.now() + patienceMs;
     this.waiting.set(task, { rank, claim: isNew ? claim : null, giveUpAt, resume: resolve });

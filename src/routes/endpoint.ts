@@ -161,6 +161,7 @@ async function read(
   const format = offers && {
     format: values["format"] ?? negotiate(c.req.header("Accept"), offers),
   };
-  pace.weigh(run?.simulation?.weight ?? 0);
+  const scenario = run?.simulation;
+  if (scenario) pace.weigh(scenario.weight, (scenario.after ?? scenario.steps - 1) + 1);
   return { run, query: { ...values, ...format }, bodyType };
 }

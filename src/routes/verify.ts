@@ -96,7 +96,7 @@ export const verifyAny = defineEndpoint({
         ? await recogniseHash(sha256 ?? "", registry)
         : await recognise(dump, registry, pace);
     const { lab, scenario } = known(found, dump);
-    pace.weigh(scenario.weight);
+    pace.weigh(scenario.weight, scenario.steps);
     const { expected } = await expectedOf(c, scenario, pace);
     pace.release();
     const report = await verifyDump(expected, dump ?? sha256 ?? "", { registry, pace, origin });
