@@ -145,3 +145,11 @@ test.each([
   const listings = new Set(dumps.map((dump) => written(namesAndValues, layout, dump).text));
   expect(listings.size).toBe(dumps.length);
 });
+
+test("a bit field that is marked as signed is shown with its sign", () => {
+  const layout = (type: string) => `seq: [{id: dx, type: ${type}, -assay-signed: true}]`;
+  const shown = (dump: string) =>
+    /dx\W+?(-?\d+)/.exec(written(namesAndValues, layout("b5"), dump).text)?.[1];
+  expect(["f0", "78", "80"].map(shown)).toEqual(["-2", "15", "-16"]);
+  expect(() => written(namesAndValues, layout("u1"), "f0")).toThrow("on a bit field");
+});

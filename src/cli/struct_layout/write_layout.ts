@@ -9,7 +9,7 @@ export interface StructLayout {
 }
 
 /** The keys of a field in a layout, without its id. */
-type Keys = Readonly<Record<string, string | number>>;
+type Keys = Readonly<Record<string, string | number | boolean>>;
 
 const POINTER = "a pointer differs in each run";
 
@@ -99,10 +99,7 @@ class LayoutWriter {
   private keysOfBits(type: DataType, width: number, path: string): Keys {
     const bits = { type: `b${width}` };
     if (type.kind === "enum") return { ...bits, ...this.keysOfEnum(type, width, false, path) };
-    if (!isSigned(type)) return bits;
-    // Kaitai Struct has no signed bit fields.
-    const half = 1n << BigInt(width - 1);
-    return { ...bits, doc: `signed: subtract ${2n * half} from values of ${half} and more` };
+    return isSigned(type) ? { ...bits, "-assay-signed": true } : bits;
   }
 
   private keysOfArray(type: ArrayType, path: string): Keys {

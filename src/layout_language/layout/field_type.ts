@@ -90,6 +90,8 @@ export interface LayoutField extends SourcePlace {
   readonly doc: string | null;
   /** Why the field may differ (-assay-ignore); null if it may not. */
   readonly ignored: string | null;
+  /** Whether a bit field is read in two's complement (-assay-signed). */
+  readonly isSigned?: boolean;
   /** Why the bytes after its terminator may differ (-assay-ignore-after-terminator); null if they may not. */
   readonly ignoredLeftover: string | null;
   /** The field that identifies the list's elements (-assay-key); null if the layout names none. */

@@ -24,7 +24,14 @@ export const KEYS = {
 } as const;
 
 /** Our extensions of fields. */
-const OWN_KEYS = ["-assay-ignore", LEFTOVER_MARK, "-assay-culprit", "-assay-key", "-assay-value"];
+const OWN_KEYS = [
+  "-assay-ignore",
+  LEFTOVER_MARK,
+  "-assay-culprit",
+  "-assay-key",
+  "-assay-signed",
+  "-assay-value",
+];
 
 const OF_ANY_FIELD = words(
   "id doc doc-ref type if terminator consume include eos-error valid repeat repeat-expr repeat-until",

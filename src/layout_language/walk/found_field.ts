@@ -106,6 +106,7 @@ export class FoundField {
           ? new Fraction(view.getFloat32(start, type.isLittleEndian), 4)
           : new Fraction(view.getFloat64(start, type.isLittleEndian));
       case "bits":
+        if (this.field?.isSigned) return exact(BigInt.asIntN(type.bits, BigInt(this.bits)));
         return type.bits === 1 ? this.bits === 1 : this.bits;
       case "text":
         return decodeText(this.dump.subarray(this.valueStart, this.valueEnd), type.encoding);

@@ -76,6 +76,13 @@ export function readField(
     );
   }
   const isEnum = members.has("enum");
+  const signed = text("-assay-signed");
+  if (signed !== null && (signed !== "true" || type.kind !== "bits" || isEnum)) {
+    refuse(
+      place,
+      `${id} has -assay-signed; expected that only as true, on a bit field without an enum`,
+    );
+  }
   const valid = rulesOf(members.get("valid"));
   if (!isEnum && valid.some(({ kind }) => kind === "in-enum")) {
     refuse(place, `${id} has in-enum, but no enum; expected both or none`);
@@ -92,6 +99,7 @@ export function readField(
     doc: text("doc"),
     ignored: text("-assay-ignore"),
     ignoredLeftover,
+    isSigned: signed !== null,
     culprit: text("-assay-culprit"),
     key: text("-assay-key"),
   };
