@@ -23,7 +23,7 @@ interface Zxid {
   readonly counter: number;
 }
 
-/** A transaction's id is its zxid, from its Propose to its Commit. Heartbeats repeat older zxids, so they aren't followed. */
+/** A transaction's id is its zxid, from its Propose to its Commit. Heartbeats repeat older zxids, so they don't count. */
 export const tracking: ProposalTracking = {
   name: "zxid",
   ofMessage({ type, contents }) {

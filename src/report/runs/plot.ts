@@ -1,6 +1,6 @@
 import type { MessageArrival } from "../../labs/parts/events.ts";
 
-/** Where things are in a drawing of a run, on the page and in an SVG file: a line for each node, and time from left to right. */
+/** Where things are in the diagram of a run: a line for each node, and time from left to right. */
 
 /** The minimum distance between the numbers of steps, in pixels. */
 const AXIS_LABEL = 56;

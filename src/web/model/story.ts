@@ -184,7 +184,7 @@ export function votesAt(voters: Track, node: number, { step, heard, moved }: Dra
   return new Set([...after(step), ...after(step + 1).filter((id) => got.includes(id))]).size;
 }
 
-/** The part of a run that the picture needs. The first screen loads no more of it. */
+/** The part of a run that the picture needs. */
 export interface StagedRun {
   readonly timeline: Pick<Timeline, "tracks" | "timers" | "support">;
   readonly lab: Pick<LabSummary, "scope">;

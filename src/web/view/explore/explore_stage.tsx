@@ -30,10 +30,7 @@ export interface StageControls {
 
 const NOTHING: ReadonlySet<never> = new Set();
 
-/**
- * Draws the cluster after a step, with the timers around its nodes and the messages of an event. It has no state, because the build
- * writes it into the HTML of the first screen.
- */
+/** Draws the cluster after a step, with the timers around its nodes and the messages of an event. */
 export function Stage({
   timeline,
   lab,
