@@ -21,12 +21,17 @@ function partOf(option: CompareOption) {
   return schemas[option.kind].optional().describe(optionInWords(option));
 }
 
+/** Its call is marked as pure, so that the Worker starts without the table of options. */
+function optionParts() {
+  return Object.fromEntries(COMPARE_OPTIONS.map((option) => [option.name, partOf(option)]));
+}
+
 const formSchema = z
   .strictObject({
     expected: z.file().describe("The right dump"),
     actual: z.file().describe("The dump that may be wrong"),
-    ...Object.fromEntries(COMPARE_OPTIONS.map((option) => [option.name, partOf(option)])),
   })
+  .extend(/* @__PURE__ */ optionParts())
   .meta({ id: "DiffSubmission" });
 
 export const diff = defineEndpoint({

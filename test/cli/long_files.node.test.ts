@@ -6,6 +6,7 @@ import { longText } from "../../src/cli/long_files.ts";
 import { sha256Hex } from "../../src/dump/sha256.ts";
 import type { ByteSpan } from "../../src/files/files_findings.ts";
 import { absentMembers } from "../../src/front_door/chosen_names.ts";
+import { Comparer } from "../../src/front_door/compare.ts";
 import { compareLong, partsOfLong } from "../../src/front_door/compare_long.ts";
 import { renderText } from "../../src/report/text.ts";
 
@@ -26,11 +27,9 @@ async function compared(
     writeFileSync(path, lines.join(""));
     return path;
   }) as [string, string];
-  const report = await compareLong(
-    [longText(paths[0]), longText(paths[1])],
-    { fields, spans },
-    "assay diff",
-  );
+  const ignore = [...fields, ...spans.map(({ from, until }) => `${from}..${until}`)];
+  const comparer = await Comparer.of({ ignore }, { registry: [] });
+  const report = await comparer.compareLong(longText(paths[0]), longText(paths[1]));
   return { report, lines: renderText(report).split("\n") };
 }
 

@@ -52,6 +52,7 @@ describe("dumps of a lab", async () => {
     expect(report.lab).toBe("zab");
     expect(report.first_divergence?.field).toBe("nodes[0].last_committed.epoch");
     expect(report.files?.ignored).toEqual([{ field: "bytes 16 to 16", reason: "--ignore" }]);
+    expect(asText(report)).toMatch(/^ {2}runbook /m);
     const whole = await diff(dump, changed(16, 33));
     expect(report.actual).toEqual(whole.actual);
     const again = await diff(dump, changed(16), { lab: "zab", ignore: ["16..16"] });

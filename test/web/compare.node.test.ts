@@ -143,6 +143,23 @@ describe("two files", () => {
     await said(other, "MISMATCH b.json, byte 7: at is 5, expected 1");
   });
 
+  test("take each option from its control, and a link keeps it", async () => {
+    const page = await openCompare();
+    await dropFiles(page, {
+      "a.json": bytes('{"at":1,"hp":20}'),
+      "b.json": bytes('{"at": 5, "hp": 30}'),
+    });
+    await page.waitForFunction(() => location.hash.includes("files="));
+    const { hash } = new URL(page.url());
+    await page.locator(".pair summary").click();
+    await page.getByLabel("Compare only").fill("hp");
+    await page.keyboard.press("Enter");
+    await said(page, "MISMATCH b.json, byte 16: hp is 30, expected 20");
+    await page.waitForFunction((before) => location.hash !== before, hash);
+    const other = await open(new URL(page.url()).hash);
+    await said(other, "MISMATCH b.json, byte 16: hp is 30, expected 20");
+  });
+
   const served = (run: number, size: number, path = "/orders") =>
     bytes(
       Array.from({ length: 60 }, (_, i) => {

@@ -22,17 +22,20 @@ export function askedCommand({ reproduce, after }: Pick<Report, "reproduce" | "a
     : dumpingLine(reproduce.command, after);
 }
 
-type Placed = Pick<Report, "first_divergence" | "files">;
+type Placed = Pick<Report, "first_divergence" | "files" | "versions">;
+
+/** Whether the files are from the user's own program. A built-in lab's report has `files` too, if bytes were ignored. */
+export function isOfOwnFiles({ files, versions }: Placed): boolean {
+  return files !== undefined && versions.specification === "layout";
+}
 
 /**
  * A line for each row of a lab's runbook that the first wrong byte falls into, the published one first. One line only names them if
  * it `isBrief`, or if the bytes themselves show the cause: what a field usually means would then mislead.
  */
-export function runbookInWords(
-  { first_divergence: first, files }: Placed,
-  isBrief = false,
-): string[] {
-  if (first === null || files !== undefined) return [];
+export function runbookInWords(report: Placed, isBrief = false): string[] {
+  const first = report.first_divergence;
+  if (first === null || isOfOwnFiles(report)) return [];
   const { culprit, published_row: published } = first;
   const rows = (published?.id === culprit?.id ? [culprit] : [published, culprit]).filter(
     (row) => row != null,

@@ -3,7 +3,7 @@ import { useRef } from "preact/hooks";
 import { utf8Bytes } from "../../../dump/utf8_bytes.ts";
 import { capital } from "../../../labs/parts/narration.ts";
 import type { CauseInWords } from "../../../report/diagnosis/dump_answer.ts";
-import { isOnlyHint } from "../../../report/diagnosis/field_hint.ts";
+import { isOfOwnFiles, isOnlyHint } from "../../../report/diagnosis/field_hint.ts";
 import { filesSentence, wrongInFiles } from "../../../report/exam/verdict_text.ts";
 import { skippedInWords, toldOf } from "../../../report/files/alignment_words.ts";
 import { causeOfFiles, elementsInWords } from "../../../report/files/files_cause_words.ts";
@@ -203,7 +203,7 @@ function addsToVerdict(report: Report): boolean {
 function causeOf(report: Report): (CauseInWords & { label: string }) | null {
   const found = causeOfFiles(report);
   const culprit = report.first_divergence?.culprit ?? null;
-  const isHint = report.files !== undefined;
+  const isHint = isOfOwnFiles(report);
   // The hints of a lab have their own place, under "Runbook".
   if (!isHint && isOnlyHint(culprit)) return null;
   const title = found === null ? (culprit?.text ?? report.files?.hint) : `${capital(found)}.`;
