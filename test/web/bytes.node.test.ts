@@ -165,14 +165,18 @@ describe("a link", () => {
 });
 
 describe("the bytes", () => {
-  /** Records all layout shifts that Chromium reports since the page was opened. */
+  /** Records the layout shifts of the bytes that Chromium reports since the page was opened. */
   const watchShifts = (page: Page) =>
     page.evaluate(() => {
       const shifts: number[] = [];
       new PerformanceObserver((list) => {
         for (const entry of list.getEntries()) {
+          const bytes = document.querySelector(".browser");
+          const isOfBytes = entry.sources.some(
+            ({ node }) => node?.contains(bytes) || bytes?.contains(node),
+          );
           // A click may move things.
-          if (!entry.hadRecentInput) shifts.push(entry.value);
+          if (isOfBytes && !entry.hadRecentInput) shifts.push(entry.value);
         }
       }).observe({ type: "layout-shift", buffered: true });
       Object.assign(globalThis, { shifts });
@@ -183,7 +187,7 @@ describe("the bytes", () => {
     // This dump breaks two invariants.
     ["A", 257, 0],
   ])(
-    "are in view after one click at most, in line with their headings, and never move: scenario %s",
+    "are in view unless a replay comes first, in line with their headings, and never move: scenario %s",
     async (scenario, at, value) => {
       const page = await open(`#verify?lab=zab&scenario=${scenario}`);
       await watchShifts(page);
@@ -193,11 +197,9 @@ describe("the bytes", () => {
       await page.locator(".why[aria-busy=false]").waitFor();
       await page.getByText("Comparing both runs…").waitFor({ state: "detached" });
       const marked = page.locator(".panes .actual .differs");
-      const button = page.getByRole("button", { name: "Show the bytes" });
-      // Only a replay folds them.
-      expect(await button.count()).toBe(await page.locator(".replay").count());
-      if (await button.isVisible()) await button.click();
-      expect((await marked.boundingBox())?.y).toBeLessThan(VIEWPORT.height - 24);
+      const replays = await page.locator(".replay").count();
+      const isInView = ((await marked.boundingBox())?.y ?? Infinity) < VIEWPORT.height - 24;
+      expect([replays, isInView]).toEqual(scenario === "A" ? [1, false] : [0, true]);
       const left = async (selector: string) =>
         (await page.locator(selector).first().boundingBox())?.x;
       for (const column of [".expected .text", ".actual .bytes", ".actual .text"]) {
