@@ -20,9 +20,16 @@ const WITHOUT_DOCUMENTATION: Plugin = {
     for (const { start, end } of saidIn(this.parse(code), false).toReversed()) {
       text = text.slice(0, start) + text.slice(end).replace(/^\s*,/, "");
     }
-    return { code: text, map: null };
+    return { code: withoutUnusedImports(text), map: null };
   },
 };
+
+/** The start loads every file that is imported, even if nothing uses it any more. */
+function withoutUnusedImports(code: string): string {
+  return code.replace(/^import \{ (\w+) \} from "[^"]+";$/gm, (line, name: string) =>
+    code.replace(line, "").includes(name) ? line : "",
+  );
+}
 
 interface Span {
   readonly start: number;

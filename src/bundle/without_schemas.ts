@@ -28,5 +28,5 @@ export const z = new Proxy(() => z, {
 /** Options for rolldown: calls of the schema library have no side effects, so unused schemas and files are dropped. */
 export const PURE_SCHEMAS = {
   manualPureFunctions: ["z"],
-  moduleSideEffects: (id: string) => !/\/src\/(report|front_door)\//.test(id),
+  moduleSideEffects: (id: string) => !/\/src\/report\//.test(id),
 };

@@ -1,38 +1,10 @@
-import * as z from "zod";
-import {
-  COMPARE_OPTIONS,
-  type CompareOption,
-  optionInWords,
-} from "../front_door/compare_options.ts";
 import { MULTIPART_TYPE, rightCommand } from "../http/diff_url.ts";
 import { originOf } from "../http/origin.ts";
 import { LIMITS } from "../limits.ts";
 import { BODY_HEADERS } from "./declarations.ts";
+import { formSchema } from "./diff_schema.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import { REPORT_QUERY, REPORT_RESPONSES, reportResponse } from "./report_answer.ts";
-
-function partOf(option: CompareOption) {
-  const schemas = {
-    flag: z.enum(["0", "1"]),
-    text: z.string(),
-    list: z.array(z.string()),
-    file: z.array(z.file()),
-  };
-  return schemas[option.kind].optional().describe(optionInWords(option));
-}
-
-/** Its call is marked as pure, so that the Worker starts without the table of options. */
-function optionParts() {
-  return Object.fromEntries(COMPARE_OPTIONS.map((option) => [option.name, partOf(option)]));
-}
-
-const formSchema = z
-  .strictObject({
-    expected: z.file().describe("The right dump"),
-    actual: z.file().describe("The dump that may be wrong"),
-  })
-  .extend(/* @__PURE__ */ optionParts())
-  .meta({ id: "DiffSubmission" });
 
 export const diff = defineEndpoint({
   method: "POST",
