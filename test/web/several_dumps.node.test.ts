@@ -148,6 +148,13 @@ test("an empty or unreadable listing is no pass, and another file doesn't spoil 
   await expect
     .poll(() => page.locator(".dump-set button").allInnerTexts())
     .toEqual(["A", "B", "C"]);
+  // The smallest run opens first, and its last line is cut.
+  await page
+    .getByRole("alert")
+    .getByText(/line \d+/)
+    .waitFor();
+  expect(await page.locator(".verdict").count()).toBe(0);
+  await show(page, "B");
   await page.locator(".verdict:not(.match)").waitFor();
 });
 
