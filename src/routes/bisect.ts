@@ -2,7 +2,6 @@ import { hashLine, isListingHeading } from "../digests/digest_line.ts";
 import type { KnownState, StateKind } from "../digests/search.ts";
 import { SHA256_DIGITS } from "../dump/hash_text.ts";
 import { Problem, type ProblemItem } from "../errors.ts";
-import { bisect as bisectStates } from "../front_door/bisect.ts";
 import { parseJson } from "../http/json_body.ts";
 import { choiceOf, integer, listOf, membersOf, text as textOf } from "../http/json_shape.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
@@ -148,6 +147,8 @@ export const bisect = defineEndpoint({
     const { known, of } = isJson
       ? readObject(scenario, given.text, query.of)
       : { known: readLines(scenario, given), of: query.of ?? "dump" };
+    // Few requests need this code, so the Worker starts without it.
+    const { bisect: bisectStates } = await import("../front_door/bisect.ts");
     const answer = await bisectStates(scenario, known, of, { pace, origin });
     return jsonOrText(query.format, answer, () => renderBisectAnswer(scenario, answer));
   },

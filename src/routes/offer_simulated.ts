@@ -5,7 +5,6 @@ import { annotate } from "../dump/annotate.ts";
 import { areEqual } from "../dump/bytes.ts";
 import { hex } from "../dump/value.ts";
 import { verify } from "../front_door/verify.ts";
-import { verifyDigests } from "../front_door/verify_digests.ts";
 import { type BodyPlan, planBody, readBody } from "../http/body.ts";
 import { conditional, DOCUMENT_CACHE } from "../http/conditional.ts";
 import { StreamedDigest } from "../http/digest.ts";
@@ -106,6 +105,8 @@ function simulatedRun(
       const plan = planBody(c.req.raw.headers);
       const origin = originOf(c.req.url);
       const feed: Feed = (push) => readBody(c.req.raw, plan, LIMITS.body_bytes, push);
+      // Few requests need this code, so the Worker starts without it.
+      const { verifyDigests } = await import("../front_door/verify_digests.ts");
       const report = await verifyDigests(scenario, part, feed, { pace, diagnoses, origin });
       return { report, text: () => renderListingReport(scenario, report) };
     },
