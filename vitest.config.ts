@@ -2,7 +2,7 @@ import { cloudflareTest } from "@cloudflare/vitest-plugin";
 import { defineConfig } from "vitest/config";
 
 /** Generates the instrumented simulations; building the page does it too. */
-const MUTANTS = "./test/mutants/global_setup.ts";
+const MUTANTS = "./test/labs/mutations/global_setup.ts";
 
 const COMMANDS = "test/cli/**/*.test.ts";
 
@@ -18,10 +18,11 @@ const SEED = "./test/support/seed.ts";
 const IN_WORKERD = [
   "test/worker/**/*.test.ts",
   // What depends on a runtime: arithmetic, hashing, streams and texts.
-  "test/kernel/splitmix64.test.ts",
-  "test/dump/{numbers,hash_text}.test.ts",
-  "test/text/*.test.ts",
-  "test/http/json_body.test.ts",
+  "test/labs/kernel/splitmix64.test.ts",
+  "test/formats/dump/numbers.test.ts",
+  "test/base/hash_text.test.ts",
+  "test/base/text/*.test.ts",
+  "test/api/http/json_body.test.ts",
 ];
 
 /** Node loads the sources itself: a module runner reads every import as a property, which the simulation feels threefold. */

@@ -1,11 +1,11 @@
 /**
- * `node scripts/bindings.ts` writes src/http/worker_env.d.ts, the types of the bindings in wrangler.toml. With --check it only
+ * `node scripts/bindings.ts` writes src/api/http/worker_env.d.ts, the types of the bindings in wrangler.toml. With --check it only
  * fails if the file is out of date.
  */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 
-const FILE = "src/http/worker_env.d.ts";
+const FILE = "src/api/http/worker_env.d.ts";
 const RAW = "build/worker_env.d.ts";
 
 mkdirSync("build", { recursive: true });

@@ -5,8 +5,8 @@
  */
 import { selectCases } from "../src/cli/exam/cases.ts";
 import { startOracle } from "../src/cli/oracles/local_oracle.ts";
-import { Draws } from "../src/kernel/draws.ts";
 import { LABS } from "../src/labs/index.ts";
+import { Draws } from "../src/labs/kernel/draws.ts";
 import { examineCurlJob } from "./exam/curl_job.ts";
 import { examineExampleLab } from "./exam/example_lab.ts";
 import { examineDamage, missedBy, refusedBy, reportOn } from "./exam/judged.ts";

@@ -3,7 +3,7 @@
  * how long each took. `npm run deep` runs it.
  */
 import { startOracle } from "../src/cli/oracles/local_oracle.ts";
-import { Draws } from "../src/kernel/draws.ts";
+import { Draws } from "../src/labs/kernel/draws.ts";
 import { examineBrokenPorts } from "./exam/broken_ports.ts";
 import { examineCheckedPorts } from "./exam/checked_ports.ts";
 import type { DeepRun } from "./exam/deep_part.ts";

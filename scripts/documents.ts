@@ -4,10 +4,10 @@
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { specificationPages } from "../src/bundle/specification_pages.ts";
-import { HEADERS_FILE } from "../src/http/headers_file.ts";
+import { HEADERS_FILE } from "../src/api/http/headers_file.ts";
+import { builtDocuments } from "../src/api/routes/openapi_document.ts";
+import { specificationPages } from "../src/build/specification_pages.ts";
 import { LABS } from "../src/labs/index.ts";
-import { builtDocuments } from "../src/routes/openapi_document.ts";
 
 const [folder] = process.argv.slice(2);
 if (folder === undefined) throw new Error("which folder? node scripts/documents.ts FOLDER");

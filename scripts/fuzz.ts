@@ -3,7 +3,7 @@
  * mismatch of a damaged dump isn't the first one.
  */
 import { startOracle } from "../src/cli/oracles/local_oracle.ts";
-import { Draws } from "../src/kernel/draws.ts";
+import { Draws } from "../src/labs/kernel/draws.ts";
 import { bombard } from "./exam/traffic.ts";
 
 const count = Number(process.argv[2] ?? 100_000);

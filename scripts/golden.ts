@@ -4,8 +4,8 @@
  */
 import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { buildMutants } from "../src/build/build_mutants.ts";
 import { findLab } from "../src/labs/index.ts";
-import { buildMutants } from "../src/mutate/build_mutants.ts";
 import { renderText } from "../src/report/text.ts";
 import { goldenReport } from "../test/support/golden.ts";
 

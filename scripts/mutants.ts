@@ -14,20 +14,20 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
 import { minifySync } from "vite";
-import { ROOT } from "../src/cli/oracles/local_oracle.ts";
-import { scenarioById } from "../src/labs/define.ts";
-import { LABS } from "../src/labs/index.ts";
-import type { Lab } from "../src/labs/lab.ts";
-import type { MutantTable } from "../src/labs/parts/mutant_table.ts";
-import { type Mutants, mutantsOf } from "../src/mutants/index.ts";
-import { MutantEnded } from "../src/mutants/run.ts";
 import {
   buildMutants,
   GENERATED,
   publishKernelNames,
   readTable,
-} from "../src/mutate/build_mutants.ts";
-import { runOf } from "../src/oracle/expected.ts";
+} from "../src/build/build_mutants.ts";
+import { ROOT } from "../src/cli/oracles/local_oracle.ts";
+import { scenarioById } from "../src/labs/define.ts";
+import { runOf } from "../src/labs/expected.ts";
+import { LABS } from "../src/labs/index.ts";
+import type { Lab } from "../src/labs/lab.ts";
+import { type Mutants, mutantsOf } from "../src/labs/mutations/index.ts";
+import { MutantEnded } from "../src/labs/mutations/run.ts";
+import type { MutantTable } from "../src/labs/parts/mutant_table.ts";
 import { classify, scoresOf } from "./support/classify.ts";
 import { writeTable } from "./support/mutant_file.ts";
 import { suiteFileOf, writeScores } from "./support/suite_files.ts";

@@ -18,7 +18,7 @@ import {
 import { dirname, join } from "node:path";
 import { build, type Plugin } from "vite";
 import { toJSONSchema } from "zod";
-import { PAGE as BUILT_PAGE, buildPage } from "../src/bundle/build_page.ts";
+import { PAGE as BUILT_PAGE, buildPage } from "../src/build/build_page.ts";
 import { bundle, compatibility, ROOT } from "../src/cli/oracles/local_oracle.ts";
 import { PAGE, SETTINGS, WORKER } from "../src/cli/packaged/local_oracle.ts";
 import { reportSchema } from "../src/report/schema.ts";
@@ -66,7 +66,7 @@ async function buildCommands(): Promise<void> {
       target: "node22",
       minify: "oxc",
       rolldownOptions: {
-        input: { assay: join(SRC, "cli/start.js"), library: join(SRC, "library/index.ts") },
+        input: { assay: join(SRC, "cli/start.js"), library: join(SRC, "library.ts") },
         output: {
           entryFileNames: "[name].js",
           chunkFileNames: "chunks/[name]-[hash].js",
@@ -81,7 +81,7 @@ async function buildCommands(): Promise<void> {
 }
 
 async function buildWorker(): Promise<void> {
-  const folder = dirname(await bundle("src/worker.ts"));
+  const folder = dirname(await bundle("src/api/worker.ts"));
   const into = dirname(join(DIST, WORKER));
   for (const module of globSync("**/*.js", { cwd: folder })) {
     // Leave out the source map: it is larger than everything else together.
@@ -115,16 +115,16 @@ function writeDeclarations(): void {
     stdio: ["ignore", "inherit", "inherit"],
   });
   const read = (path: string): string => readFileSync(join(emitted, path), "utf8");
-  const library = read("library/index.d.ts")
-    .replaceAll("../report/schema.ts", "./report.js")
-    .replaceAll("../front_door/compare_options.ts", "./compare_options.js")
-    .replaceAll("../errors.ts", "./errors.js");
+  const library = read("library.d.ts")
+    .replaceAll("./report/schema.ts", "./report.js")
+    .replaceAll("./front_door/compare_options.ts", "./compare_options.js")
+    .replaceAll("./base/errors.ts", "./errors.js");
   const left = /^(?:im|ex)port .*from "(?!\.\/(?:report|errors|compare_options)\.js")[^"]*"/m.exec(
     library,
   );
   if (left !== null) throw new Error(`the library's declarations import ${left[0]}`);
   writeFileSync(join(DIST, "library.d.ts"), library);
   writeFileSync(join(DIST, "compare_options.d.ts"), read("front_door/compare_options.d.ts"));
-  writeFileSync(join(DIST, "errors.d.ts"), read("errors.d.ts"));
+  writeFileSync(join(DIST, "errors.d.ts"), read("base/errors.d.ts"));
   writeFileSync(join(DIST, "report.d.ts"), declarationsOf("Report", toJSONSchema(reportSchema)));
 }

@@ -6,11 +6,11 @@
  *   -- seek N: for each bug that was never seen, looks for the first of N random scenarios whose listing reveals it.
  */
 import { availableParallelism } from "node:os";
+import { buildMutants } from "../src/build/build_mutants.ts";
 import { randomCases } from "../src/cli/exam/cases.ts";
 import { inParallel } from "../src/cli/exam/examine.ts";
-import { Draws } from "../src/kernel/draws.ts";
 import { findLab, LABS } from "../src/labs/index.ts";
-import { buildMutants } from "../src/mutate/build_mutants.ts";
+import { Draws } from "../src/labs/kernel/draws.ts";
 import { type Built, builtInTurn } from "./support/planted_builds.ts";
 import { Engine } from "./support/planted_claims.ts";
 import { type Examined, examine, type Trial, trialOf } from "./support/planted_exam.ts";

@@ -6,8 +6,8 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { buildMutants } from "../src/build/build_mutants.ts";
 import { findLab } from "../src/labs/index.ts";
-import { buildMutants } from "../src/mutate/build_mutants.ts";
 import { built } from "./support/planted_builds.ts";
 import { explained, isAll, isPart, nameOf } from "./support/planted_explained.ts";
 import { PLANTED, type Plant, readPlants } from "./support/planted_patches.ts";

@@ -3,12 +3,13 @@
  * are called unobservable. It stops after SECONDS of CPU, and prints lines for fixtures/<lab>/rare.tsv. `npm run suites -- keep` then
  * adds them to the suite `thorough`, and `node scripts/mutants.ts update` to the tables. The same seed gives the same scenarios.
  */
-import { Draws } from "../src/kernel/draws.ts";
+
+import { buildMutants, readTable } from "../src/build/build_mutants.ts";
 import { findLab } from "../src/labs/index.ts";
+import { Draws } from "../src/labs/kernel/draws.ts";
 import type { Scenario } from "../src/labs/lab.ts";
+import { mutantsOf } from "../src/labs/mutations/index.ts";
 import { isOtherDump, keyOf } from "../src/labs/parts/mutant_table.ts";
-import { mutantsOf } from "../src/mutants/index.ts";
-import { buildMutants, readTable } from "../src/mutate/build_mutants.ts";
 import { GroupedSights } from "./support/grouped_sights.ts";
 import { Examined, protocolReadings } from "./support/mutant_runs.ts";
 import { rareScenarios } from "./support/rare_scenarios.ts";

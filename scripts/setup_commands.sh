@@ -11,7 +11,7 @@ build() {
   local sum
   sum=$(contents "${sources[@]}")
   if [ -x "$own" ]; then
-    "$own" -e 'import("./src/mutate/build_mutants.ts").then(({ buildMutants }) => buildMutants())'
+    "$own" -e 'import("./src/build/build_mutants.ts").then(({ buildMutants }) => buildMutants())'
   else
     node scripts/support/build_commands.js
   fi && mkdir -p "$(dirname "$built")" && printf '%s' "$sum" >"$built"

@@ -4,19 +4,19 @@
  * a table, and fails if a wrong explanation was called proven.
  */
 
+import { WorkLimitError } from "../src/base/errors.ts";
+import { buildMutants } from "../src/build/build_mutants.ts";
 import { ChangedRuns } from "../src/diagnose/changed_runs.ts";
 import type { Evidence } from "../src/diagnose/evidence.ts";
 import type { Hypothesis } from "../src/diagnose/hypotheses.ts";
 import { singleChangesOf } from "../src/diagnose/hypotheses.ts";
 import { type Several, severalGiving } from "../src/diagnose/several.ts";
-import { stateSha256 } from "../src/digests/state_hashes.ts";
-import { WorkLimitError } from "../src/errors.ts";
-import { Draws } from "../src/kernel/draws.ts";
 import { listedScenarios, scenarioOfSuite } from "../src/labs/define.ts";
+import { stateSha256 } from "../src/labs/digests/state_hashes.ts";
 import { findLab, LABS } from "../src/labs/index.ts";
+import { Draws } from "../src/labs/kernel/draws.ts";
 import type { Lab, Run } from "../src/labs/lab.ts";
-import { MutantEnded } from "../src/mutants/run.ts";
-import { buildMutants } from "../src/mutate/build_mutants.ts";
+import { MutantEnded } from "../src/labs/mutations/run.ts";
 
 const WORK = 60_000_000;
 

@@ -15,13 +15,13 @@ import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
+import { buildMutants } from "../src/build/build_mutants.ts";
 import { ROOT } from "../src/cli/oracles/local_oracle.ts";
 import { scenarioOfFlags, scenarioOfSuite } from "../src/labs/define.ts";
 import type { Lab, Scenario } from "../src/labs/lab.ts";
+import { mutantsOf } from "../src/labs/mutations/index.ts";
 import type { SuiteScenario } from "../src/labs/parts/suite.ts";
 import { REGISTRY } from "../src/labs/registry.ts";
-import { mutantsOf } from "../src/mutants/index.ts";
-import { buildMutants } from "../src/mutate/build_mutants.ts";
 import { readingsOf } from "./support/mutation.ts";
 import {
   foundBefore,

@@ -3,7 +3,7 @@ import { examineAndDiagnose } from "../../src/cli/exam/examine_scenario.ts";
 import { RemoteJudge } from "../../src/cli/oracles/remote_judge.ts";
 import { runProgram } from "../../src/cli/program/program.ts";
 import { LocalJudge } from "../../src/front_door/local_judge.ts";
-import type { Draws } from "../../src/kernel/draws.ts";
+import type { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { renderText } from "../../src/report/text.ts";
 import { answersOf } from "./answers.ts";

@@ -1,12 +1,12 @@
+import { areEqual } from "../../src/base/bytes.ts";
+import { sha256Hex } from "../../src/base/sha256.ts";
 import { inParallel } from "../../src/cli/exam/examine.ts";
 import { RemoteJudge } from "../../src/cli/oracles/remote_judge.ts";
-import { areEqual } from "../../src/dump/bytes.ts";
-import { sha256Hex } from "../../src/dump/sha256.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
+import { runOf, simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { type BugVariant, variantsOf } from "../../src/labs/parts/bug.ts";
-import { runOf, simulate } from "../../src/oracle/expected.ts";
 import type { Report } from "../../src/report/schema.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { mark, row } from "./table.ts";

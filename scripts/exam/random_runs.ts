@@ -1,12 +1,12 @@
+import { sha256Hex, textSha256 } from "../../src/base/sha256.ts";
 import { randomCases } from "../../src/cli/exam/cases.ts";
 import { eventFlags } from "../../src/cli/program/event_range.ts";
-import { sha256Hex, textSha256 } from "../../src/dump/sha256.ts";
-import { listedEvents } from "../../src/events/events_of_run.ts";
-import { Draws } from "../../src/kernel/draws.ts";
+import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
+import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
-import { simulate } from "../../src/oracle/expected.ts";
 import { answersOf } from "./answers.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { programOf } from "./ports.ts";

@@ -1,8 +1,8 @@
-import { areEqual } from "../../src/dump/bytes.ts";
-import type { Draws } from "../../src/kernel/draws.ts";
+import { areEqual } from "../../src/base/bytes.ts";
 import { scenarioOfSuite } from "../../src/labs/define.ts";
+import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { simulate } from "../../src/oracle/expected.ts";
+import type { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Report } from "../../src/report/schema.ts";
 import { randomFiles } from "../worst/random_files.ts";
 import { formOf } from "../worst/two_files.ts";

@@ -1,9 +1,9 @@
-import { createApp } from "../../src/app.ts";
-import { release } from "../../src/kernel/memory.ts";
+import { createApp } from "../../src/api/app.ts";
+import { release } from "../../src/base/memory.ts";
+import { seal, simulate } from "../../src/labs/expected.ts";
 import type { Run, Scenario } from "../../src/labs/lab.ts";
 import { loadLabs } from "../../src/labs/lab_entry.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
-import { seal, simulate } from "../../src/oracle/expected.ts";
 
 /**
  * The oracle with additional paths for `npm run bench`: a plain handler for comparison, and the stages of the core without HTTP. The

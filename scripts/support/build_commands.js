@@ -32,7 +32,7 @@ const load = (name) => import(pathToFileURL(require.resolve(name)).href);
 const { build } = await load("rolldown");
 const { dynamicImportVarsPlugin, importGlobPlugin } = await load("rolldown/experimental");
 
-await bundle("src/mutate/build_mutants.ts", PACKAGES, ["rolldown/utils"]);
+await bundle("src/build/build_mutants.ts", PACKAGES, ["rolldown/utils"]);
 const { buildMutants } = await import(pathToFileURL(join(PACKAGES, "build_mutants.js")).href);
 await buildMutants();
 

@@ -1,6 +1,7 @@
-import { Draws } from "../../src/kernel/draws.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
+import type { Mutants } from "../../src/labs/mutations/index.ts";
 import {
   isOtherDump,
   keyOf,
@@ -8,7 +9,6 @@ import {
   type MutantTable,
 } from "../../src/labs/parts/mutant_table.ts";
 import type { MutationScore } from "../../src/labs/parts/suite.ts";
-import type { Mutants } from "../../src/mutants/index.ts";
 import { GroupedSights } from "./grouped_sights.ts";
 import { Examined, type Made, type Outcome, protocolReadings } from "./mutant_runs.ts";
 import { Records } from "./records.ts";

@@ -1,7 +1,7 @@
-import { explain } from "../../src/explain/explain.ts";
-import type { Observation } from "../../src/explain/observations.ts";
+import { LIMITS } from "../../src/base/limits.ts";
+import { explain } from "../../src/diagnose/explain/explain.ts";
+import type { Observation } from "../../src/diagnose/explain/observations.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import { LIMITS } from "../../src/limits.ts";
 import { having, hypothesis, seenOf } from "../../test/support/evidence.ts";
 
 /** After this many questions the client has seen enough. */

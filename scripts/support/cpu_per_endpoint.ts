@@ -1,8 +1,8 @@
 import { unstable_readConfig } from "wrangler";
 import { scenarioOfSuite } from "../../src/labs/define.ts";
+import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
-import { simulate } from "../../src/oracle/expected.ts";
 import { sample, sized } from "./bench_size.ts";
 import { type Counted, type Cpu, IS_COUNTED, startCounted } from "./workerd_cpu.ts";
 

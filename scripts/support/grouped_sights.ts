@@ -1,4 +1,4 @@
-import type { Mutants } from "../../src/mutants/index.ts";
+import type { Mutants } from "../../src/labs/mutations/index.ts";
 import type { Examined } from "./mutant_runs.ts";
 
 type Group = readonly number[];

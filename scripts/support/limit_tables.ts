@@ -1,4 +1,4 @@
-import { LIMITS } from "../../src/limits.ts";
+import { LIMITS } from "../../src/base/limits.ts";
 import { code, table } from "./reference.ts";
 
 type Bounded = Partial<Record<keyof typeof LIMITS, string>>;

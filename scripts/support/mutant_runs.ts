@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
-import { WorkLimitError } from "../../src/errors.ts";
+import { WorkLimitError } from "../../src/base/errors.ts";
 import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
+import type { Mutants, Reach } from "../../src/labs/mutations/index.ts";
+import { type Ending, MutantEnded } from "../../src/labs/mutations/run.ts";
 import { type BugVariant, bugsOf, variantsOf } from "../../src/labs/parts/bug.ts";
 import { letterOf } from "../../src/labs/parts/mutant_table.ts";
-import type { Mutants, Reach } from "../../src/mutants/index.ts";
-import { type Ending, MutantEnded } from "../../src/mutants/run.ts";
 
 /** The effect of a change on a scenario: none, other bytes, or no end. */
 export type Outcome = "same" | "dump" | "listing" | Ending;

@@ -1,7 +1,7 @@
+import { runOf } from "../../src/labs/expected.ts";
 import type { Lab, Run, RunOptions, Scenario } from "../../src/labs/lab.ts";
 import { type Bug, type BugVariant, variantsOf } from "../../src/labs/parts/bug.ts";
 import { type Kills, SURVIVES } from "../../src/labs/parts/suite.ts";
-import { runOf } from "../../src/oracle/expected.ts";
 
 /** Measures what known bugs do in scenarios by running every one, without any table. */
 

@@ -1,7 +1,7 @@
 import { listedScenarios, scenarioById } from "../../src/labs/define.ts";
 import type { Lab } from "../../src/labs/lab.ts";
+import type { Mutants } from "../../src/labs/mutations/index.ts";
 import type { MutantClassRow, MutantTable } from "../../src/labs/parts/mutant_table.ts";
-import type { Mutants } from "../../src/mutants/index.ts";
 import { LETTERS } from "./classify.ts";
 import { Examined, type Made, protocolReadings } from "./mutant_runs.ts";
 

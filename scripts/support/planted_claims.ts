@@ -1,14 +1,14 @@
 import { LOCAL_BUDGET } from "../../src/cli/oracles/explain_oracle.ts";
+import { wholeRun } from "../../src/diagnose/digests/listing_comparator.ts";
+import { foretelling } from "../../src/diagnose/explain/foretelling.ts";
+import type { Observation } from "../../src/diagnose/explain/observations.ts";
 import type { Diagnosis } from "../../src/diagnose/findings.ts";
-import { wholeRun } from "../../src/digests/listing_comparator.ts";
-import { foretelling } from "../../src/explain/foretelling.ts";
-import type { Observation } from "../../src/explain/observations.ts";
-import { judge } from "../../src/judge/judge.ts";
-import { judgeListing } from "../../src/judge/judge_listing.ts";
-import { submissionOf } from "../../src/judge/submission.ts";
+import { judge } from "../../src/diagnose/judge/judge.ts";
+import { judgeListing } from "../../src/diagnose/judge/judge_listing.ts";
+import { submissionOf } from "../../src/diagnose/judge/submission.ts";
+import { type Expected, seal, simulate } from "../../src/labs/expected.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
-import { type Expected, seal, simulate } from "../../src/oracle/expected.ts";
 import { type Built, keyOf, keyOfFolders } from "./planted_builds.ts";
 import type { Plant } from "./planted_patches.ts";
 import { Kept, type Printed, printedBy, sha256, TROUBLE } from "./planted_runs.ts";
@@ -37,9 +37,7 @@ export interface SeenCase {
 }
 
 /** The folders of src/ that decide what is reported. */
-const ENGINE = ["kernel", "dump", "labs", "mutants", "oracle", "compare", "align", "digests"]
-  .concat(["events", "diagnose", "trace", "judge", "explain"])
-  .map((room) => `src/${room}`);
+const ENGINE = ["base", "formats", "diff", "labs", "diagnose"].map((folder) => `src/${folder}`);
 
 /** Runs the engine in this process. Results are kept until its sources change. */
 export class Engine {

@@ -4,8 +4,8 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
+import { LIMITS } from "../../src/base/limits.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
-import { LIMITS } from "../../src/limits.ts";
 import { type Built, KEPT, keyOfFolders } from "./planted_builds.ts";
 
 /** The hashes of a program's output for a scenario, or TROUBLE. */
@@ -145,7 +145,7 @@ export function output(
 /** The right output, by our own simulation. */
 export class Right {
   private readonly kept = new Kept<string>(
-    `right/${keyOfFolders(["src/kernel", "src/dump", "src/labs"])}.json`,
+    `right/${keyOfFolders(["src/base", "src/formats/dump", "src/labs"])}.json`,
   );
 
   of(scenario: Scenario, what: keyof Printed): Promise<string> {

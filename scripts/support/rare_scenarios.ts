@@ -1,5 +1,5 @@
-import type { Draws } from "../../src/kernel/draws.ts";
 import { legalScenario } from "../../src/labs/define.ts";
+import type { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
 
 /** Ticks after which a cluster without faults has a leader, and in which others elect a new one. */

@@ -50,9 +50,10 @@ function keyOf({ id }: Lab, question: unknown): string {
   const hash = createHash("sha256").update(JSON.stringify(question));
   const files = globSync(
     [
-      "src/kernel/*.ts",
-      "src/dump/*.ts",
-      "src/mutate/*.ts",
+      "src/base/*.ts",
+      "src/labs/kernel/*.ts",
+      "src/formats/dump/*.ts",
+      "src/build/*.ts",
       "src/labs/{.,parts,cluster}/*.ts",
       `src/labs/${id}/*.ts`,
     ],

@@ -1,7 +1,7 @@
-import { PROBLEMS } from "../../src/errors.ts";
+import { labDocument } from "../../src/api/routes/documents.ts";
+import { PROBLEMS } from "../../src/base/errors.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import { labDocument } from "../../src/routes/documents.ts";
 
 /** Generates parts of the documents from the program's own data, for `npm run docs`. */
 

@@ -18,7 +18,10 @@ export const SHORT_RUNS: readonly ShortRun[] = [
   { command: "npm run planted -- kv/go/commit-index-big-endian", prints: /1 of 1: kv/ },
   { command: "node scripts/several.ts 1 kv", prints: /^\| kv \|/m },
   { command: "npm run check", prints: /check: 2 passed/ },
-  { command: "npm test -- --project core test/kernel/splitmix64.test.ts", prints: /\d+ passed/ },
+  {
+    command: "npm test -- --project core test/labs/kernel/splitmix64.test.ts",
+    prints: /\d+ passed/,
+  },
   {
     command: "npx wrangler dev --env local --port 0 --inspector-port 0",
     prints: /Ready on/,

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { scenarioOfSuite } from "../../src/labs/define.ts";
+import { runOf, seal, simulate } from "../../src/labs/expected.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import {
   type Kills,
@@ -18,7 +19,6 @@ import {
   NOTHING_KNOWN,
   type SuiteData,
 } from "../../src/labs/parts/suite_data.ts";
-import { runOf, seal, simulate } from "../../src/oracle/expected.ts";
 import { listingSha256 } from "../../test/support/listing_hash.ts";
 import { columnOf, killsOf, readingsOf } from "./mutation.ts";
 import { titleOf } from "./suite_search.ts";

@@ -1,9 +1,9 @@
+import { WorkLimitError } from "../../src/base/errors.ts";
 import { simplerThan } from "../../src/cli/exam/shrink.ts";
-import { WorkLimitError } from "../../src/errors.ts";
-import { Draws } from "../../src/kernel/draws.ts";
+import { runOf } from "../../src/labs/expected.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { SURVIVES } from "../../src/labs/parts/suite.ts";
-import { runOf } from "../../src/oracle/expected.ts";
 import { smallestCovers } from "./cover.ts";
 import { columnOf, type Reading } from "./mutation.ts";
 

@@ -1,6 +1,6 @@
-import { Draws } from "../../src/kernel/draws.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
-import type { Mutants } from "../../src/mutants/index.ts";
+import type { Mutants } from "../../src/labs/mutations/index.ts";
 import { Examined } from "./mutant_runs.ts";
 import { Records } from "./records.ts";
 

@@ -1,5 +1,6 @@
 import { scenarioById } from "../../src/labs/define.ts";
 import type { Lab } from "../../src/labs/lab.ts";
+import type { Mutants } from "../../src/labs/mutations/index.ts";
 import type { BugVariant } from "../../src/labs/parts/bug.ts";
 import {
   isOtherDump,
@@ -7,7 +8,6 @@ import {
   type MutantClassRow,
   type MutantTable,
 } from "../../src/labs/parts/mutant_table.ts";
-import type { Mutants } from "../../src/mutants/index.ts";
 import { type ClassifyOptions, LETTERS, ONE_BY_ONE, randomScenarios } from "./classify.ts";
 import { Examined, type Made, type Outcome, protocolReadings } from "./mutant_runs.ts";
 import { withNewScenarios } from "./new_scenarios.ts";

@@ -4,10 +4,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { failedBy } from "../../src/diagnose/classes.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
+import { runOf, simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import type { Bug } from "../../src/labs/parts/bug.ts";
-import { runOf, simulate } from "../../src/oracle/expected.ts";
 import { sample, sized } from "./bench_size.ts";
 
 /**

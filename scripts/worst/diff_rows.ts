@@ -1,5 +1,5 @@
-import { Draws } from "../../src/kernel/draws.ts";
-import { LIMITS } from "../../src/limits.ts";
+import { LIMITS } from "../../src/base/limits.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
 import { randomFiles } from "./random_files.ts";
 import type { Row } from "./row.ts";
 import { formOf, type TwoFiles } from "./two_files.ts";

@@ -1,7 +1,7 @@
 import { gzipSync } from "node:zlib";
+import { LIMITS } from "../../src/base/limits.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import { LIMITS } from "../../src/limits.ts";
 import { lastQuestion } from "../support/conversation.ts";
 import { DUMP, GOALS, type Row, TEXT } from "./row.ts";
 

@@ -1,4 +1,4 @@
-import type { Draws } from "../../src/kernel/draws.ts";
+import type { Draws } from "../../src/labs/kernel/draws.ts";
 import type { TwoFiles } from "./two_files.ts";
 
 /** Parts of a random layout. `N` stands for a field before it that holds a number, `T` for a type. */

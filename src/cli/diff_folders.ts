@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { Problem } from "../errors.ts";
+import { Problem } from "../base/errors.ts";
 import type { Comparer } from "../front_door/compare.ts";
 import type { Case } from "../report/exam/exam.ts";
 import { examOf, examOfReport } from "../report/exam/exam_of.ts";

@@ -1,8 +1,8 @@
 import { createHash, type Hash } from "node:crypto";
 import { closeSync, openSync, readSync, statSync } from "node:fs";
-import { isText } from "../files/compare_raw.ts";
+import { LIMITS } from "../base/limits.ts";
+import { isText } from "../diff/files/compare_raw.ts";
 import type { LongText, TextLines } from "../front_door/compare_long.ts";
-import { LIMITS } from "../limits.ts";
 import { faultOf, statsOf } from "./files.ts";
 import { UsageError } from "./usage.ts";
 

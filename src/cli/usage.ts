@@ -1,4 +1,4 @@
-import { Problem } from "../errors.ts";
+import { Problem } from "../base/errors.ts";
 import { OptionError } from "../front_door/option_error.ts";
 import type { Exam } from "../report/exam/exam.ts";
 import { visible } from "../report/words/visible.ts";

@@ -1,7 +1,7 @@
-import { areEqual, concatenated } from "../dump/bytes.ts";
+import { areEqual, concatenated } from "../base/bytes.ts";
+import { LIMITS } from "../base/limits.ts";
+import { encodingOf, GivenText } from "../base/text/given_text.ts";
 import type { Bug } from "../labs/parts/bug.ts";
-import { LIMITS } from "../limits.ts";
-import { encodingOf, GivenText } from "../text/given_text.ts";
 import {
   BASE64,
   FORM,

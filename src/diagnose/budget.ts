@@ -1,4 +1,4 @@
-import { LIMITS } from "../limits.ts";
+import { LIMITS } from "../base/limits.ts";
 
 /** A part of a diagnosis that was left out or not completed. */
 export type Part =

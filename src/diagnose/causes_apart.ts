@@ -1,12 +1,12 @@
-import { sha256Hex } from "../dump/sha256.ts";
+import { LIMITS } from "../base/limits.ts";
+import type { Pace } from "../base/pace.ts";
+import { sha256Hex } from "../base/sha256.ts";
 import { listedScenarios, scenarioOfSuite } from "../labs/define.ts";
+import { simulate } from "../labs/expected.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
+import { isEnded } from "../labs/mutations/run.ts";
 import { letterOf } from "../labs/parts/mutant_table.ts";
 import { isKnownToPass, SURVIVES, type SuiteScenario } from "../labs/parts/suite.ts";
-import { LIMITS } from "../limits.ts";
-import { isEnded } from "../mutants/run.ts";
-import { simulate } from "../oracle/expected.ts";
-import type { Pace } from "../oracle/pace.ts";
 import type { Hypothesis } from "./hypotheses.ts";
 
 /** A possible bug, with the names of the wrong runs that it may lead to (changed_scenario.ts). */

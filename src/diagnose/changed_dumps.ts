@@ -1,11 +1,11 @@
-import { sha256Hex } from "../dump/sha256.ts";
-import { releaseLarge } from "../kernel/memory.ts";
-import { unitsOfDump } from "../kernel/work.ts";
+import { LIMITS } from "../base/limits.ts";
+import { releaseLarge } from "../base/memory.ts";
+import type { Pace } from "../base/pace.ts";
+import { sha256Hex } from "../base/sha256.ts";
+import { unitsOfDump } from "../base/work.ts";
+import { type Expected, workOf } from "../labs/expected.ts";
 import type { Run } from "../labs/lab.ts";
-import { LIMITS } from "../limits.ts";
-import { DEARER, isEnded } from "../mutants/run.ts";
-import { type Expected, workOf } from "../oracle/expected.ts";
-import type { Pace } from "../oracle/pace.ts";
+import { DEARER, isEnded } from "../labs/mutations/run.ts";
 import type { LeftOut } from "./budget.ts";
 import { LEAST_RUNS, limitedBy } from "./changed_runs.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";

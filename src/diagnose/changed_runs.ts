@@ -1,6 +1,8 @@
-import { byteChangesOf } from "../dump/byte_changes.ts";
-import type { ByteChange, Layout } from "../dump/layout.ts";
-import { WorkLimitError } from "../errors.ts";
+import { WorkLimitError } from "../base/errors.ts";
+import { LIMITS } from "../base/limits.ts";
+import { type Pace, paced } from "../base/pace.ts";
+import { byteChangesOf } from "../formats/dump/byte_changes.ts";
+import type { ByteChange, Layout } from "../formats/dump/layout.ts";
 import type {
   BrokenInvariant,
   DigestPart,
@@ -10,12 +12,10 @@ import type {
   Scenario,
   ScopeValue,
 } from "../labs/lab.ts";
+import { type Mutants, mutantsOf, type Reach } from "../labs/mutations/index.ts";
 import type { Bug, BugVariant, Encoding } from "../labs/parts/bug.ts";
 import type { Observer, SendObserver } from "../labs/parts/events.ts";
 import type { ParameterChange } from "../labs/parts/parameter_changes.ts";
-import { LIMITS } from "../limits.ts";
-import { type Mutants, mutantsOf, type Reach } from "../mutants/index.ts";
-import { type Pace, paced } from "../oracle/pace.ts";
 import { NamedChanges } from "./named_changes.ts";
 import type { Carrier } from "./transports.ts";
 

@@ -1,4 +1,4 @@
-import { Problem } from "../errors.ts";
+import { Problem } from "../base/errors.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { type Bug, type BugVariant, variantsOf } from "../labs/parts/bug.ts";
 import { withoutStop } from "../labs/parts/narration.ts";

@@ -1,7 +1,7 @@
+import { LIMITS } from "../base/limits.ts";
 import type { Lab } from "../labs/lab.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { bySmallSuites, failingOf } from "../labs/parts/suite.ts";
-import { LIMITS } from "../limits.ts";
 import type { Certainty, Finding, Ground, Shared } from "./findings.ts";
 import type { Hypothesis, SingleChange } from "./hypotheses.ts";
 

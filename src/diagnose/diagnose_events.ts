@@ -1,11 +1,11 @@
-import { eventRecord } from "../events/event_lines.ts";
-import { observeAll } from "../events/events_of_run.ts";
+import { LIMITS } from "../base/limits.ts";
+import { workOf } from "../labs/expected.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
-import { LIMITS } from "../limits.ts";
-import { isEnded } from "../mutants/run.ts";
-import { workOf } from "../oracle/expected.ts";
+import { isEnded } from "../labs/mutations/run.ts";
 import { isWriting, limitedBy } from "./changed_runs.ts";
 import { classesAmong, findingsOfClasses, sharedOf } from "./classes.ts";
+import { eventRecord } from "./events/event_lines.ts";
+import { observeAll } from "./events/events_of_run.ts";
 import type { Diagnosis } from "./findings.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { workOfRight } from "./reproduction.ts";

@@ -1,5 +1,5 @@
-import type { StateKind } from "../digests/search.ts";
 import { listedScenarios } from "../labs/define.ts";
+import type { StateKind } from "../labs/digests/search.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
 
 /**

@@ -1,12 +1,12 @@
-import { areEqual } from "../dump/bytes.ts";
-import { unitsOfDump } from "../kernel/work.ts";
+import { areEqual } from "../base/bytes.ts";
+import { LIMITS } from "../base/limits.ts";
+import { type Pace, paced } from "../base/pace.ts";
+import { unitsOfDump } from "../base/work.ts";
 import { scenarioOfSuite } from "../labs/define.ts";
+import { running, workOf } from "../labs/expected.ts";
 import type { Lab, Run, Scenario } from "../labs/lab.ts";
+import { DEARER, isEnded } from "../labs/mutations/run.ts";
 import { isKnownToPass, type SuiteScenario } from "../labs/parts/suite.ts";
-import { LIMITS } from "../limits.ts";
-import { DEARER, isEnded } from "../mutants/run.ts";
-import { running, workOf } from "../oracle/expected.ts";
-import { type Pace, paced } from "../oracle/pace.ts";
 import { limitedBy } from "./changed_runs.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 

@@ -1,9 +1,9 @@
-import { Draws } from "../kernel/draws.ts";
+import { LIMITS } from "../base/limits.ts";
+import { type Pace, paced } from "../base/pace.ts";
 import { legalScenario, listedScenarios } from "../labs/define.ts";
+import { Draws } from "../labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
 import type { Parameter } from "../labs/parts/parameter_types.ts";
-import { LIMITS } from "../limits.ts";
-import { type Pace, paced } from "../oracle/pace.ts";
 import type { ChangedRuns } from "./changed_runs.ts";
 import { type CaseEvidence, type Evidence, isWrong } from "./evidence.ts";
 import { type Foretold, TO_FORETELL } from "./findings.ts";

@@ -1,12 +1,12 @@
-import type { StateKind } from "../digests/search.ts";
-import { StateHashes, stateSha256 } from "../digests/state_hashes.ts";
-import { mixed } from "../dump/bytes.ts";
-import { sha256Hex, textSha256 } from "../dump/sha256.ts";
-import { unitsOfDump } from "../kernel/work.ts";
+import { mixed } from "../base/bytes.ts";
+import { type Pace, paced } from "../base/pace.ts";
+import { sha256Hex, textSha256 } from "../base/sha256.ts";
+import { unitsOfDump } from "../base/work.ts";
+import type { StateKind } from "../labs/digests/search.ts";
+import { StateHashes, stateSha256 } from "../labs/digests/state_hashes.ts";
+import { advance, workOf } from "../labs/expected.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
-import { isEnded } from "../mutants/run.ts";
-import { advance, workOf } from "../oracle/expected.ts";
-import { type Pace, paced } from "../oracle/pace.ts";
+import { isEnded } from "../labs/mutations/run.ts";
 import {
   type ChangedPart,
   type ChangedRuns,

@@ -1,12 +1,12 @@
-import type { ByteChange } from "../dump/layout.ts";
+import type { Pace } from "../base/pace.ts";
+import type { ByteChange } from "../formats/dump/layout.ts";
 import type { Lab, Run, Scenario } from "../labs/lab.ts";
+import type { MutantClass, Mutants } from "../labs/mutations/index.ts";
 import type { Misreading } from "../labs/parts/bug.ts";
 import { type Bug, variantsOf } from "../labs/parts/bug.ts";
 import { isOtherDump, letterOf } from "../labs/parts/mutant_table.ts";
 import { type ParameterChange, parameterChangesOf } from "../labs/parts/parameter_changes.ts";
 import type { BrokenRule } from "../labs/parts/places.ts";
-import type { MutantClass, Mutants } from "../mutants/index.ts";
-import type { Pace } from "../oracle/pace.ts";
 import {
   type ChangedPart,
   type ChangedRunOptions,

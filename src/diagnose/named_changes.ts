@@ -1,10 +1,10 @@
-import { areEqual } from "../dump/bytes.ts";
-import type { ByteChange } from "../dump/layout.ts";
+import { areEqual } from "../base/bytes.ts";
+import { LIMITS } from "../base/limits.ts";
+import type { ByteChange } from "../formats/dump/layout.ts";
 import { listedScenarios, scenarioOfSuite } from "../labs/define.ts";
+import { runOf } from "../labs/expected.ts";
 import type { Lab, Run, Scenario } from "../labs/lab.ts";
 import { type Bug, type BugVariant, bugsOf, variantsOf } from "../labs/parts/bug.ts";
-import { LIMITS } from "../limits.ts";
-import { runOf } from "../oracle/expected.ts";
 
 /** The final state of a right run, with its dumps by encoding bug. */
 interface State {

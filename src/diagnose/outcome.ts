@@ -1,8 +1,8 @@
-import { mixed } from "../dump/bytes.ts";
-import { WorkLimitError } from "../errors.ts";
-import { Pieces, unitsOfDump, type Work } from "../kernel/work.ts";
+import { mixed } from "../base/bytes.ts";
+import { WorkLimitError } from "../base/errors.ts";
+import { Pieces, unitsOfDump, type Work } from "../base/work.ts";
 import type { Run } from "../labs/lab.ts";
-import { DEARER, MutantEnded } from "../mutants/run.ts";
+import { DEARER, MutantEnded } from "../labs/mutations/run.ts";
 import type { Hypothesis } from "./hypotheses.ts";
 
 /** The changes that a program may have: one, or several that only together explain what was seen. Empty for the right program. */

@@ -1,4 +1,4 @@
-import { bytesOfHex } from "../dump/value.ts";
+import { bytesOfHex } from "../formats/dump/value.ts";
 
 /** Bytes that were written as text. */
 

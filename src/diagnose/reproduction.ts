@@ -1,11 +1,11 @@
-import type { StateKind } from "../digests/search.ts";
-import { StateHashes } from "../digests/state_hashes.ts";
-import { textSha256 } from "../dump/sha256.ts";
+import { LIMITS } from "../base/limits.ts";
+import { type Pace, paced } from "../base/pace.ts";
+import { textSha256 } from "../base/sha256.ts";
+import type { StateKind } from "../labs/digests/search.ts";
+import { StateHashes } from "../labs/digests/state_hashes.ts";
+import { running, workOf } from "../labs/expected.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
-import { LIMITS } from "../limits.ts";
-import { isEnded } from "../mutants/run.ts";
-import { running, workOf } from "../oracle/expected.ts";
-import { type Pace, paced } from "../oracle/pace.ts";
+import { isEnded } from "../labs/mutations/run.ts";
 import type { LeftOut } from "./budget.ts";
 import { type ChangedRunOptions, LEAST_RUNS, limitedBy, PATIENT } from "./changed_runs.ts";
 import { type CaseEvidence, type Evidence, isWrong } from "./evidence.ts";

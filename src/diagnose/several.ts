@@ -1,6 +1,6 @@
+import { LIMITS } from "../base/limits.ts";
+import type { Pace } from "../base/pace.ts";
 import type { Scenario } from "../labs/lab.ts";
-import { LIMITS } from "../limits.ts";
-import type { Pace } from "../oracle/pace.ts";
 import type { LeftOut } from "./budget.ts";
 import { type ChangedPart, ChangedRuns, isWriting } from "./changed_runs.ts";
 import type { CaseEvidence, Evidence } from "./evidence.ts";

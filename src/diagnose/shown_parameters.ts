@@ -1,4 +1,4 @@
-import { readingFault } from "../dump/fields.ts";
+import { readingFault } from "../formats/dump/fields.ts";
 import { scenarioOfSuite } from "../labs/define.ts";
 import type { Lab } from "../labs/lab.ts";
 import type { SuiteScenario } from "../labs/parts/suite.ts";

@@ -1,6 +1,6 @@
 import type { Run } from "../labs/lab.ts";
-import { MutantEnded } from "../mutants/run.ts";
-import { OutOfFuel } from "../mutants/switch.ts";
+import { MutantEnded } from "../labs/mutations/run.ts";
+import { OutOfFuel } from "../labs/mutations/switch.ts";
 
 /** What JavaScript prints for a read beyond the end of a table, and for a division of integers that leaves a rest. */
 const MEANINGLESS = /undefined|NaN|-?Infinity|\d+\.\d{9,}/g;

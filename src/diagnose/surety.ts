@@ -1,8 +1,8 @@
-import { eventsSha256 } from "../events/events_of_run.ts";
+import type { Pace } from "../base/pace.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
-import { isEnded } from "../mutants/run.ts";
-import type { Pace } from "../oracle/pace.ts";
+import { isEnded } from "../labs/mutations/run.ts";
 import type { LeftOut } from "./budget.ts";
+import { eventsSha256 } from "./events/events_of_run.ts";
 import type { CaseEvidence } from "./evidence.ts";
 import { type Evidence, isDecisive } from "./evidence.ts";
 import type { Certainty } from "./findings.ts";

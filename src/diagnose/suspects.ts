@@ -1,11 +1,11 @@
-import { areEqual } from "../dump/bytes.ts";
-import { WorkLimitError } from "../errors.ts";
-import { Pieces, unitsOfDump, type Work } from "../kernel/work.ts";
+import { areEqual } from "../base/bytes.ts";
+import { WorkLimitError } from "../base/errors.ts";
+import { LIMITS } from "../base/limits.ts";
+import { Pieces, unitsOfDump, type Work } from "../base/work.ts";
+import { advance, type Expected, running, workOf } from "../labs/expected.ts";
 import type { Run, RunOptions, Scenario } from "../labs/lab.ts";
 import { type Bug, type BugVariant, bugsOf } from "../labs/parts/bug.ts";
 import { isKnownToPass } from "../labs/parts/suite.ts";
-import { LIMITS } from "../limits.ts";
-import { advance, type Expected, running, workOf } from "../oracle/expected.ts";
 import { Budget, type LeftOut, type Part } from "./budget.ts";
 import { ChangedDumps } from "./changed_dumps.ts";
 

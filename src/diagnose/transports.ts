@@ -1,6 +1,6 @@
-import { areEqual, concatenated } from "../dump/bytes.ts";
-import { replacedByByte, replacedBySequence, utf8Bytes } from "../dump/utf8_bytes.ts";
-import { releaseLarge } from "../kernel/memory.ts";
+import { areEqual, concatenated } from "../base/bytes.ts";
+import { releaseLarge } from "../base/memory.ts";
+import { replacedByByte, replacedBySequence, utf8Bytes } from "../base/utf8_bytes.ts";
 import type { Lab } from "../labs/lab.ts";
 import { type Bug, type BugWith, catalogued } from "../labs/parts/bug.ts";
 import { ARRIVAL_BUGS, POWERSHELL, recognised } from "./arrival_bugs.ts";

@@ -1,6 +1,6 @@
-import { firstDifference } from "../dump/bytes.ts";
-import type { FieldMap } from "../dump/field_map.ts";
-import { fieldsOf, type ReadField } from "../dump/fields.ts";
+import { firstDifference } from "../base/bytes.ts";
+import type { FieldMap } from "../formats/dump/field_map.ts";
+import { fieldsOf, type ReadField } from "../formats/dump/fields.ts";
 
 /** How well a suspected dump explains a submission that differs from it. */
 export interface Explanation {

@@ -1,9 +1,9 @@
-import type { KnownState, StateKind } from "../digests/search.ts";
-import { judgeBisection } from "../judge/judge_bisection.ts";
+import type { Pace } from "../base/pace.ts";
+import { judgeBisection } from "../diagnose/judge/judge_bisection.ts";
+import type { KnownState, StateKind } from "../labs/digests/search.ts";
 import type { Scenario } from "../labs/lab.ts";
-import type { Pace } from "../oracle/pace.ts";
+import { versionsOf } from "../labs/version.ts";
 import { type BisectAnswer, bisectAnswer } from "../report/runs/bisect_answer.ts";
-import { versionsOf } from "../version.ts";
 
 interface BisectContext {
   /** The most bytes to hash. */

@@ -1,11 +1,11 @@
-import { isText } from "../files/compare_raw.ts";
-import type { ByteSpan, Ignoring } from "../files/files_findings.ts";
-import { jsonDifferences } from "../files/json_differences.ts";
+import { type Pace, paced } from "../base/pace.ts";
+import { isText } from "../diff/files/compare_raw.ts";
+import type { ByteSpan, Ignoring } from "../diff/files/files_findings.ts";
+import { jsonDifferences } from "../diff/files/json_differences.ts";
+import { jsonPaths, readJsonPath } from "../formats/json/json_choice.ts";
+import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
+import { isWithin, unfitForOnly, unknownField } from "../formats/kaitai/naming/named_field.ts";
 import type { Lab } from "../labs/lab.ts";
-import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
-import { isWithin, unfitForOnly, unknownField } from "../layout_language/naming/named_field.ts";
-import { type Pace, paced } from "../oracle/pace.ts";
-import { jsonPaths, readJsonPath } from "../text/json_choice.ts";
 import type { CompareOptions } from "./compare_options.ts";
 import { OptionError } from "./option_error.ts";
 

@@ -1,11 +1,11 @@
-import type { FilesFindings, Ignoring } from "../files/files_findings.ts";
-import { NothingCompared } from "../files/text_differences.ts";
-import { type GivenFindings, labOfDumps, labsApart } from "../judge/judge_dumps.ts";
+import { LIMITS } from "../base/limits.ts";
+import { type Pace, paced } from "../base/pace.ts";
+import { type GivenFindings, labOfDumps, labsApart } from "../diagnose/judge/judge_dumps.ts";
+import type { FilesFindings, Ignoring } from "../diff/files/files_findings.ts";
+import { NothingCompared } from "../diff/files/text_differences.ts";
+import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import type { Lab } from "../labs/lab.ts";
 import { findLabIn, type LabEntry, type Registry } from "../labs/lab_entry.ts";
-import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
-import { LIMITS } from "../limits.ts";
-import { type Pace, paced } from "../oracle/pace.ts";
 import type { Report } from "../report/schema.ts";
 import { ignoringOf, OnlyNames } from "./chosen_names.ts";
 import { compareBytes } from "./compare_bytes.ts";

@@ -1,14 +1,14 @@
+import { areEqual } from "../base/bytes.ts";
+import type { Pace } from "../base/pace.ts";
+import { textSha256 } from "../base/sha256.ts";
 import { FORM } from "../diagnose/arrival_bugs.ts";
 import { waysOf } from "../diagnose/arrivals.ts";
 import { carriedDumps } from "../diagnose/transports.ts";
-import { areEqual } from "../dump/bytes.ts";
-import { textSha256 } from "../dump/sha256.ts";
-import { isText } from "../files/compare_raw.ts";
-import type { Ignoring, TwoFiles } from "../files/files_findings.ts";
-import { judgeFiles } from "../files/judge_files.ts";
+import { isText } from "../diff/files/compare_raw.ts";
+import type { Ignoring, TwoFiles } from "../diff/files/files_findings.ts";
+import { judgeFiles } from "../diff/files/judge_files.ts";
+import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import type { Bug } from "../labs/parts/bug.ts";
-import type { LayoutFile } from "../layout_language/layout/read_layout.ts";
-import type { Pace } from "../oracle/pace.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
 
 interface ComparedBytes {

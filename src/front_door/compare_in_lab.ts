@@ -1,12 +1,12 @@
-import { Problem } from "../errors.ts";
-import type { ByteSpan, TwoFiles } from "../files/files_findings.ts";
-import { inGivenBytes, withoutSpans } from "../files/judge_files.ts";
-import { type GivenFindings, judgeDumps, UnreadableDumps } from "../judge/judge_dumps.ts";
+import { Problem } from "../base/errors.ts";
+import type { Pace } from "../base/pace.ts";
+import { type GivenFindings, judgeDumps, UnreadableDumps } from "../diagnose/judge/judge_dumps.ts";
+import type { ByteSpan, TwoFiles } from "../diff/files/files_findings.ts";
+import { inGivenBytes, withoutSpans } from "../diff/files/judge_files.ts";
 import type { Lab } from "../labs/lab.ts";
-import type { Pace } from "../oracle/pace.ts";
+import { versionsOf } from "../labs/version.ts";
 import { reportOfGiven } from "../report/build.ts";
 import type { Report } from "../report/schema.ts";
-import { versionsOf } from "../version.ts";
 
 interface LabDumps {
   readonly names: readonly [a: string, b: string];

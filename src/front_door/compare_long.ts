@@ -1,8 +1,8 @@
-import { areEqual, concatenated } from "../dump/bytes.ts";
-import type { Ignoring } from "../files/files_findings.ts";
-import { judgeFiles } from "../files/judge_files.ts";
-import { LineChoice } from "../files/line_choice.ts";
-import { maskedField } from "../files/text_differences.ts";
+import { areEqual, concatenated } from "../base/bytes.ts";
+import type { Ignoring } from "../diff/files/files_findings.ts";
+import { judgeFiles } from "../diff/files/judge_files.ts";
+import { LineChoice } from "../diff/files/line_choice.ts";
+import { maskedField } from "../diff/files/text_differences.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
 import { shorten } from "../report/words/visible.ts";

@@ -1,4 +1,4 @@
-import { LIMITS } from "../limits.ts";
+import { LIMITS } from "../base/limits.ts";
 
 /**
  * The options of a comparison. The flag and its help, the form part and its OpenAPI, the MCP argument, the library's option, the

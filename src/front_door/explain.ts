@@ -1,9 +1,9 @@
-import { type ExplainOptions, explain as findCauses } from "../explain/explain.ts";
-import type { Observation } from "../explain/observations.ts";
+import { type ExplainOptions, explain as findCauses } from "../diagnose/explain/explain.ts";
+import type { Observation } from "../diagnose/explain/observations.ts";
 import type { Lab } from "../labs/lab.ts";
+import { versionsOf } from "../labs/version.ts";
 import { explainAnswer } from "../report/explain/explain_document.ts";
 import type { ExplainAnswer } from "../report/explain/explain_schema.ts";
-import { versionsOf } from "../version.ts";
 
 /** Finds the bug that explains all observations of one program, or the scenarios to run next. `origin` is the server's, if there is one. */
 export async function explain(

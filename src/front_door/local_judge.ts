@@ -1,12 +1,12 @@
-import { digestsOf } from "../digests/digests.ts";
-import { annotate } from "../dump/annotate.ts";
-import type { Stage } from "../judge/judge.ts";
+import type { Pace } from "../base/pace.ts";
+import type { Stage } from "../diagnose/judge/judge.ts";
+import { annotate } from "../formats/dump/annotate.ts";
+import type { AnyLab } from "../labs/any_lab.ts";
 import { afterStep } from "../labs/define.ts";
+import { digestsOf } from "../labs/digests/digests.ts";
+import type { Expected } from "../labs/expected.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
 import { REGISTRY } from "../labs/registry.ts";
-import type { AnyLab } from "../oracle/any_lab.ts";
-import type { Expected } from "../oracle/expected.ts";
-import type { Pace } from "../oracle/pace.ts";
 import type { Report } from "../report/schema.ts";
 import { expected } from "./expected.ts";
 import { verify } from "./verify.ts";

@@ -1,4 +1,4 @@
-import { Problem } from "../errors.ts";
+import { Problem } from "../base/errors.ts";
 import type { CompareOptionName } from "./compare_options.ts";
 
 /** An option that can't be used. It keeps the parts of its sentence, since the command line writes options as flags. */

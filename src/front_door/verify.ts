@@ -1,11 +1,11 @@
-import { type Findings, judge, judgeFurther, type Stage } from "../judge/judge.ts";
-import { type Submission, submissionOf } from "../judge/submission.ts";
+import type { Pace } from "../base/pace.ts";
+import { type Findings, judge, judgeFurther, type Stage } from "../diagnose/judge/judge.ts";
+import { type Submission, submissionOf } from "../diagnose/judge/submission.ts";
+import type { Expected } from "../labs/expected.ts";
 import type { Registry } from "../labs/lab_entry.ts";
-import type { Expected } from "../oracle/expected.ts";
-import type { Pace } from "../oracle/pace.ts";
+import { versionsOf } from "../labs/version.ts";
 import { reportOf } from "../report/build.ts";
 import type { Report } from "../report/schema.ts";
-import { versionsOf } from "../version.ts";
 
 /** A dump, its hash as 64 lower-case hex digits, or a dump that was compared while it arrived. */
 export type DumpOrHash = Uint8Array | string | Submission;

@@ -1,9 +1,9 @@
-import type { StepRange } from "../digests/digests.ts";
-import type { Feed } from "../digests/feed.ts";
-import { judgeListing, type ListingOptions } from "../judge/judge_listing.ts";
+import type { Feed } from "../diagnose/digests/feed.ts";
+import { judgeListing, type ListingOptions } from "../diagnose/judge/judge_listing.ts";
+import type { StepRange } from "../labs/digests/digests.ts";
 import type { Scenario } from "../labs/lab.ts";
+import { versionsOf } from "../labs/version.ts";
 import { type ListingReport, listingReport } from "../report/runs/listing_report.ts";
-import { versionsOf } from "../version.ts";
 
 /** Checks a program's digests while they arrive, and finds the first wrong step. `origin` is the server's, if there is one. */
 export async function verifyDigests(

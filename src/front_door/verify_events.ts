@@ -1,10 +1,10 @@
-import type { Feed } from "../digests/feed.ts";
-import type { ComparatorOptions } from "../events/event_comparator.ts";
-import type { EventRange } from "../events/events_of_run.ts";
-import { judgeEvents } from "../judge/judge_events.ts";
+import type { Feed } from "../diagnose/digests/feed.ts";
+import type { ComparatorOptions } from "../diagnose/events/event_comparator.ts";
+import type { EventRange } from "../diagnose/events/events_of_run.ts";
+import { judgeEvents } from "../diagnose/judge/judge_events.ts";
 import type { Scenario } from "../labs/lab.ts";
+import { versionsOf } from "../labs/version.ts";
 import { type EventsReport, eventsReport } from "../report/runs/events_report.ts";
-import { versionsOf } from "../version.ts";
 
 interface EventsContext extends ComparatorOptions {
   /** The server that the report's commands ask. */

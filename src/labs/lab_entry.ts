@@ -1,5 +1,5 @@
-import { magicOf } from "../dump/layout.ts";
-import { Problem } from "../errors.ts";
+import { Problem } from "../base/errors.ts";
+import { magicOf } from "../formats/dump/layout.ts";
 import type { Lab } from "./lab.ts";
 
 /** A lab that is loaded when it is needed. Most requests need only one. */

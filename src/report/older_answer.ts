@@ -1,5 +1,5 @@
-import { isObject } from "../text/given_text.ts";
-import { SCHEMA_VERSION } from "../version.ts";
+import { isObject } from "../base/text/given_text.ts";
+import { SCHEMA_VERSION } from "../labs/version.ts";
 
 /**
  * Converts older answers to today's form, and today's answers to the form of version 0.2.0, whose command line refuses unknown members.

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { SCHEMA_VERSION } from "../version.ts";
+import { SCHEMA_VERSION } from "../labs/version.ts";
 import { ofToday } from "./older_answer.ts";
 
 /**

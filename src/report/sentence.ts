@@ -1,4 +1,4 @@
-import { hexOffset } from "../dump/value.ts";
+import { hexOffset } from "../formats/dump/value.ts";
 import type { Report } from "./schema.ts";
 import { plural } from "./words/plural.ts";
 import { shownValue } from "./words/shown_value.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { lookBeyondSuites } from "../../src/cli/exam/beyond_suites.ts";
 import { quoteOf } from "../../src/cli/quoted_rules.ts";
-import type { Observation } from "../../src/explain/observations.ts";
+import type { Observation } from "../../src/diagnose/explain/observations.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { RunOptions, Scenario } from "../../src/labs/lab.ts";
 import { seenOf } from "../support/evidence.ts";

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { buildLabs } from "../../src/bundle/build_labs.ts";
+import { buildLabs } from "../../src/build/build_labs.ts";
 import { orchardFiles, writeOrchard } from "../support/orchard.ts";
 import { temporaryFolder } from "./support.ts";
 

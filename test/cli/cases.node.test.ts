@@ -10,9 +10,9 @@ import {
   selectCases,
   suiteCases,
 } from "../../src/cli/exam/cases.ts";
-import { Draws } from "../../src/kernel/draws.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
 import { scenarioOfArguments } from "../support/scenarios.ts";
 import { NOWHERE, temporaryFolder, write } from "./support.ts";
 

@@ -3,13 +3,13 @@ import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { randomCases, suiteCases } from "../../src/cli/exam/cases.ts";
-import { Draws } from "../../src/kernel/draws.ts";
 import { scenarioOfFlags, scenarioOfSuite } from "../../src/labs/define.ts";
+import { simulate } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
-import { simulate } from "../../src/oracle/expected.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
+import { ENGINE_VERSION } from "../../src/labs/version.ts";
 import { type Exam, examSchema } from "../../src/report/exam/exam.ts";
 import { FORMATS } from "../../src/report/formats/formats.ts";
-import { ENGINE_VERSION } from "../../src/version.ts";
 import { testRows } from "../support/deep.ts";
 import {
   BIN_COMMAND,

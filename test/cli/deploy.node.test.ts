@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { unstable_readConfig } from "wrangler";
 import { MOST_KIB, MOST_KIB_IN_ALL, workerSize } from "../../scripts/support/worker_size.ts";
-import { LIMITS, RATE_PERIOD_SECONDS } from "../../src/limits.ts";
+import { LIMITS, RATE_PERIOD_SECONDS } from "../../src/base/limits.ts";
 
 /** Checks that wrangler.toml agrees with the code and the documents. */
 

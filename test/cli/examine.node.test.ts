@@ -1,15 +1,15 @@
 import { describe, expect, test } from "vitest";
+import { WorkLimitError } from "../../src/base/errors.ts";
+import { LIMITS } from "../../src/base/limits.ts";
 import { examineAll, inParallel } from "../../src/cli/exam/examine.ts";
 import { commandOf, examine, examinerOf } from "../../src/cli/exam/examine_scenario.ts";
 import { shrink } from "../../src/cli/exam/shrink.ts";
 import { OracleError } from "../../src/cli/usage.ts";
-import { WorkLimitError } from "../../src/errors.ts";
 import { LocalJudge } from "../../src/front_door/local_judge.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
+import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
-import { LIMITS } from "../../src/limits.ts";
-import { simulate } from "../../src/oracle/expected.ts";
 import { flip, HASH_OF_A, program, published, script, temporaryFolder, write } from "./support.ts";
 
 const A = published("A");

@@ -3,11 +3,11 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { explain } from "../../src/explain/explain.ts";
+import { explain } from "../../src/diagnose/explain/explain.ts";
 import { findLab } from "../../src/labs/index.ts";
+import { versionsOf } from "../../src/labs/version.ts";
 import { explainAnswer } from "../../src/report/explain/explain_document.ts";
 import { explainReportSchema } from "../../src/report/explain/explain_schema.ts";
-import { versionsOf } from "../../src/version.ts";
 import { testRows } from "../support/deep.ts";
 import {
   BIN_COMMAND,

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
+import { sha256Hex } from "../../src/base/sha256.ts";
 import type { SuiteCase } from "../../src/cli/exam/cases.ts";
 import { largeCaseOf } from "../../src/cli/exam/exam_simulated.ts";
 import { examineLargeRun } from "../../src/cli/exam/examine.ts";
 import { examinerOf } from "../../src/cli/exam/examine_scenario.ts";
-import { sha256Hex } from "../../src/dump/sha256.ts";
 import { LocalJudge } from "../../src/front_door/local_judge.ts";
+import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { simulate } from "../../src/oracle/expected.ts";
 
 const raft = findLab("raft");
 const large = largeCaseOf(raft) as SuiteCase;

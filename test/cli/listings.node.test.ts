@@ -5,16 +5,16 @@ import { type Examination, examine } from "../../src/cli/exam/examine_scenario.t
 import { type Fingerprint, fingerprintOf, isAlike } from "../../src/cli/exam/shrink.ts";
 import { stateOracleOf } from "../../src/cli/oracles/oracles.ts";
 import { Listings } from "../../src/cli/program/listings.ts";
-import { digestsOf } from "../../src/digests/digests.ts";
-import { wholeRun } from "../../src/digests/listing_comparator.ts";
+import { wholeRun } from "../../src/diagnose/digests/listing_comparator.ts";
+import { judgeListing } from "../../src/diagnose/judge/judge_listing.ts";
 import { LocalJudge } from "../../src/front_door/local_judge.ts";
-import { judgeListing } from "../../src/judge/judge_listing.ts";
+import { digestsOf } from "../../src/labs/digests/digests.ts";
+import { seal, simulate } from "../../src/labs/expected.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
+import { versionsOf } from "../../src/labs/version.ts";
 import { zab } from "../../src/labs/zab/index.ts";
-import { seal, simulate } from "../../src/oracle/expected.ts";
 import { caseSummary } from "../../src/report/exam/summary.ts";
 import { listingReport } from "../../src/report/runs/listing_report.ts";
-import { versionsOf } from "../../src/version.ts";
 import { HASH_OF_A, published, script, temporaryFolder, write } from "./support.ts";
 
 const A = published("A");

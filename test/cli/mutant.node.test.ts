@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { sha256Hex } from "../../src/dump/sha256.ts";
+import { sha256Hex } from "../../src/base/sha256.ts";
+import { runOf } from "../../src/labs/expected.ts";
 import type { BugVariant } from "../../src/labs/parts/bug.ts";
-import { runOf } from "../../src/oracle/expected.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { testRows } from "../support/deep.ts";
 import {

@@ -2,7 +2,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { simulate } from "../../src/oracle/expected.ts";
+import { simulate } from "../../src/labs/expected.ts";
 import { published, script, temporaryFolder, within, write } from "./support.ts";
 
 /** Both begin a terminal command. CSI is the same as ESC followed by "[". */

@@ -15,7 +15,7 @@ import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { exampleOf, LIBRARY_PAGE } from "../../scripts/support/library_example.ts";
 import { install, pack } from "../../scripts/support/packed.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { ENGINE_VERSION } from "../../src/version.ts";
+import { ENGINE_VERSION } from "../../src/labs/version.ts";
 import { testRows } from "../support/deep.ts";
 import { type Ended, ROOT, run, temporaryFolder, write } from "./support.ts";
 

@@ -2,9 +2,9 @@ import { spawn } from "node:child_process";
 import { chmodSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { LIMITS } from "../../src/base/limits.ts";
 import { programEnvironment, runProgram } from "../../src/cli/program/program.ts";
 import { programWord } from "../../src/cli/program/program_word.ts";
-import { LIMITS } from "../../src/limits.ts";
 import {
   expectEnded,
   isRunning,

@@ -1,7 +1,7 @@
 import { chmodSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { simulate } from "../../src/oracle/expected.ts";
+import { simulate } from "../../src/labs/expected.ts";
 import {
   HASH_OF_A,
   mutantProgram,

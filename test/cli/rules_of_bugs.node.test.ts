@@ -2,14 +2,14 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { rulesOfPage, ruleWith } from "../../src/cli/quoted_rules.ts";
-import { listedEvents } from "../../src/events/events_of_run.ts";
-import { judgeEvents } from "../../src/judge/judge_events.ts";
+import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
+import { judgeEvents } from "../../src/diagnose/judge/judge_events.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab, RunOptions, Scenario } from "../../src/labs/lab.ts";
+import { versionsOf } from "../../src/labs/version.ts";
 import { eventFault } from "../../src/report/exam/fault_words.ts";
 import { eventsReport } from "../../src/report/runs/events_report.ts";
-import { versionsOf } from "../../src/version.ts";
 
 const whole = ({ steps }: Scenario) => ({ from: 0, until: steps });
 const listingOf = (scenario: Scenario, options: RunOptions = {}): string =>

@@ -1,15 +1,15 @@
 import { expect, test } from "vitest";
+import { finished } from "../../src/base/work.ts";
 import { ruleWith } from "../../src/cli/quoted_rules.ts";
-import { listedEvents } from "../../src/events/events_of_run.ts";
-import { intervalBefore } from "../../src/events/node_actions.ts";
-import { judgeEvents } from "../../src/judge/judge_events.ts";
-import { finished } from "../../src/kernel/work.ts";
+import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
+import { intervalBefore } from "../../src/diagnose/events/node_actions.ts";
+import { judgeEvents } from "../../src/diagnose/judge/judge_events.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
+import { versionsOf } from "../../src/labs/version.ts";
 import { ruleOfEvent } from "../../src/report/diagnosis/sought_rule.ts";
 import { eventFault } from "../../src/report/exam/fault_words.ts";
 import { eventsReport } from "../../src/report/runs/events_report.ts";
-import { versionsOf } from "../../src/version.ts";
 
 /** The quote for a program that prints the right events, edited. */
 async function quoteFor(id: string, edit: (listing: string) => string, areStatesRight: boolean) {

@@ -1,7 +1,7 @@
 import { dirname, join, relative } from "node:path";
 import { expect, test } from "vitest";
 import { typedCommand } from "../../src/cli/typed_command.ts";
-import { simulate } from "../../src/oracle/expected.ts";
+import { simulate } from "../../src/labs/expected.ts";
 import { flip, program, published, ROOT, run, temporaryFolder, within, write } from "./support.ts";
 
 const BIN = "/project/node_modules/.bin";

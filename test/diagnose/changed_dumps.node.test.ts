@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { sha256Hex } from "../../src/base/sha256.ts";
 import { ChangedDumps } from "../../src/diagnose/changed_dumps.ts";
 import { hypothesesOf } from "../../src/diagnose/hypotheses.ts";
-import { sha256Hex } from "../../src/dump/sha256.ts";
+import { runOf } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { runOf } from "../../src/oracle/expected.ts";
 import { expectedOf } from "../support/diagnoses.ts";
 import { published } from "../support/scenarios.ts";
 

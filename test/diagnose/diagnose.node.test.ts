@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
+import { areEqual } from "../../src/base/bytes.ts";
+import { HASH_OF_NOTHING } from "../../src/base/hash_text.ts";
+import { LIMITS } from "../../src/base/limits.ts";
+import { sha256Hex } from "../../src/base/sha256.ts";
 import { diagnose } from "../../src/diagnose/diagnose.ts";
-import { areEqual } from "../../src/dump/bytes.ts";
-import { HASH_OF_NOTHING } from "../../src/dump/hash_text.ts";
-import { sha256Hex } from "../../src/dump/sha256.ts";
-import { hex } from "../../src/dump/value.ts";
+import { hex } from "../../src/formats/dump/value.ts";
+import { simulate } from "../../src/labs/expected.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { zab } from "../../src/labs/zab/index.ts";
-import { LIMITS } from "../../src/limits.ts";
-import { simulate } from "../../src/oracle/expected.ts";
 import { diagnosisDocument } from "../../src/report/diagnosis/diagnosis_words.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { testRows } from "../support/deep.ts";
@@ -104,7 +104,7 @@ describe("invalid UTF-8 is replaced", () => {
     ["f4908080", "efbfbd".repeat(4), "efbfbd".repeat(4)],
     ["ff00fe", "efbfbd00efbfbd", "efbfbd00efbfbd"],
   ])("%s becomes %s in Go and %s in other decoders", async (bytes, byByte, bySequence) => {
-    const { replacedByByte, replacedBySequence } = await import("../../src/dump/utf8_bytes.ts");
+    const { replacedByByte, replacedBySequence } = await import("../../src/base/utf8_bytes.ts");
     expect(hex(replacedByByte(fromHex(bytes)))).toBe(byByte);
     expect(hex(replacedBySequence(fromHex(bytes)))).toBe(bySequence);
   });

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { Comparator } from "../../src/compare/comparator.ts";
 import { type DifferenceShape, shapeOf } from "../../src/diagnose/difference_shape.ts";
-import { judge } from "../../src/judge/judge.ts";
-import { kindsOf } from "../../src/judge/runbook_row.ts";
-import { submissionOf } from "../../src/judge/submission.ts";
+import { judge } from "../../src/diagnose/judge/judge.ts";
+import { kindsOf } from "../../src/diagnose/judge/runbook_row.ts";
+import { submissionOf } from "../../src/diagnose/judge/submission.ts";
+import { Comparator } from "../../src/diff/stream/comparator.ts";
+import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { zab } from "../../src/labs/zab/index.ts";
-import { simulate } from "../../src/oracle/expected.ts";
 import { expectedOf, ofDump } from "../support/diagnoses.ts";
 import { dumpOf, partsOf } from "../support/dump_parts.ts";
 import { published } from "../support/scenarios.ts";

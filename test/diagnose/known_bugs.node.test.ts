@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
+import { areEqual } from "../../src/base/bytes.ts";
+import { sha256Hex } from "../../src/base/sha256.ts";
 import type { Diagnosis } from "../../src/diagnose/findings.ts";
-import { areEqual } from "../../src/dump/bytes.ts";
-import { sha256Hex } from "../../src/dump/sha256.ts";
-import { judge } from "../../src/judge/judge.ts";
-import { type Submission, submissionOf } from "../../src/judge/submission.ts";
+import { judge } from "../../src/diagnose/judge/judge.ts";
+import { type Submission, submissionOf } from "../../src/diagnose/judge/submission.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { dumpWith, readings } from "../support/bugs.ts";

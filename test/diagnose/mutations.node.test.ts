@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { areEqual } from "../../src/base/bytes.ts";
+import { sha256Hex } from "../../src/base/sha256.ts";
 import { TRANSPORT_BUGS } from "../../src/diagnose/transports.ts";
-import { areEqual } from "../../src/dump/bytes.ts";
-import { sha256Hex } from "../../src/dump/sha256.ts";
-import { hex } from "../../src/dump/value.ts";
+import { hex } from "../../src/formats/dump/value.ts";
+import type { Expected } from "../../src/labs/expected.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
-import type { Expected } from "../../src/oracle/expected.ts";
 import { dumpWith, readings } from "../support/bugs.ts";
 import { DEEP_SEED } from "../support/deep.ts";
 import {

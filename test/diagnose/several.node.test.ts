@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
+import { areEqual } from "../../src/base/bytes.ts";
 import { ChangedRuns } from "../../src/diagnose/changed_runs.ts";
 import type { Evidence } from "../../src/diagnose/evidence.ts";
 import { singleChangesOf } from "../../src/diagnose/hypotheses.ts";
 import { type Several, severalGiving } from "../../src/diagnose/several.ts";
-import { areEqual } from "../../src/dump/bytes.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
-import { mutantsOf } from "../../src/mutants/index.ts";
+import { mutantsOf } from "../../src/labs/mutations/index.ts";
 import { seenOf } from "../support/evidence.ts";
 
 /** A program with several known bugs or single changes, given by their ids. */

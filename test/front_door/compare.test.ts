@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { listItems } from "../../src/front_door/compare_options.ts";
-import { asText, diff, expected, Problem } from "../../src/library/index.ts";
+import { asText, diff, expected, Problem } from "../../src/library.ts";
 
 const LAYOUT = "meta: {id: unit, endian: le}\nseq: [{id: id, type: u1}, {id: hp, type: u2}]";
 const [RIGHT, WRONG] = [Uint8Array.of(7, 85, 0), Uint8Array.of(7, 1, 0)];

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { sha256Hex } from "../../src/dump/sha256.ts";
+import { sha256Hex } from "../../src/base/sha256.ts";
 import { scenarioOfSuite } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { STAYS_SAFE, variantsOf } from "../../src/labs/parts/bug.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { Problem } from "../../src/errors.ts";
+import { Problem } from "../../src/base/errors.ts";
 import {
   declaration as clusterDeclaration,
   normalizeCluster,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { Draws } from "../../src/kernel/draws.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import type { CutSwitch, NewCut, PlannedCut } from "../../src/labs/parts/cut_plan.ts";
 

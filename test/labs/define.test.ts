@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { magicOf } from "../../src/dump/layout.ts";
+import { ENDPOINTS } from "../../src/api/routes/index.ts";
+import { magicOf } from "../../src/formats/dump/layout.ts";
 import { faultsOfLab } from "../../src/labs/check.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
@@ -9,7 +10,6 @@ import type { Suite } from "../../src/labs/parts/suite.ts";
 import { NOTHING_KNOWN, suitesOf } from "../../src/labs/parts/suite_data.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { PAGE_PARAMETERS } from "../../src/report/page_url.ts";
-import { ENDPOINTS } from "../../src/routes/index.ts";
 
 const [lab] = LABS;
 const [suite] = lab.suites as readonly [Suite];

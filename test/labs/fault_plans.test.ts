@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { Draws } from "../../src/kernel/draws.ts";
 import { declaration, resolveCluster } from "../../src/labs/cluster/cluster_parameters.ts";
 import { randomOutages, randomPartition } from "../../src/labs/cluster/fault_plans.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
 import { readParameters } from "../../src/labs/parts/parameter_types.ts";
 
 test.each([2, 3, 5, 9])("random faults for %i nodes are valid parameters", (nodes) => {

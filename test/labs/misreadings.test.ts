@@ -1,13 +1,14 @@
 import { describe, expect, test } from "vitest";
-import { areEqual } from "../../src/dump/bytes.ts";
-import { encode } from "../../src/dump/encode.ts";
-import { hex } from "../../src/dump/value.ts";
+import { areEqual } from "../../src/base/bytes.ts";
+import { encode } from "../../src/formats/dump/encode.ts";
+import { hex } from "../../src/formats/dump/value.ts";
 import { MisreadLoop } from "../../src/labs/cluster/cluster_misreadings.ts";
 import {
   type ClusterParameters,
   resolveCluster,
 } from "../../src/labs/cluster/cluster_parameters.ts";
 import { scenarioOfSuite } from "../../src/labs/define.ts";
+import { runOf } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { layout as kvLayout } from "../../src/labs/kv/layout.ts";
 import { MisreadCluster } from "../../src/labs/kv/misread_cluster.ts";
@@ -29,7 +30,6 @@ import { Cluster as ZabCluster } from "../../src/labs/zab/cluster.ts";
 import { layout as zabLayout } from "../../src/labs/zab/layout.ts";
 import { CONTENT_WORDS as ZAB_WORDS } from "../../src/labs/zab/messages.ts";
 import { RIGHT as ZAB } from "../../src/labs/zab/rules.ts";
-import { runOf } from "../../src/oracle/expected.ts";
 
 /** Listed scenarios that run quickly, the quickest first. */
 function shortScenarios(lab: Lab): Scenario[] {

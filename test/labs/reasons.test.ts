@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { Draws } from "../../src/kernel/draws.ts";
 import { scenarioById, scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
 import { reasonOf } from "../../src/labs/parts/reasons.ts";
-import { askedOf, toldEvents } from "../../src/trace/told_events.ts";
+import { askedOf, toldEvents } from "../../src/labs/trace/told_events.ts";
 import { inStep } from "../../src/web/engine/acts.ts";
 import { explainedStory } from "../../src/web/engine/explained_story.ts";
 import { drawnLogs } from "../../src/web/model/drawn_logs.ts";

@@ -1,16 +1,16 @@
 import { describe, expect, test } from "vitest";
-import { sha256Hex } from "../../src/dump/sha256.ts";
-import { Draws } from "../../src/kernel/draws.ts";
+import { LIMITS } from "../../src/base/limits.ts";
+import { sha256Hex } from "../../src/base/sha256.ts";
 import { listedScenarios, scenarioOfFlags } from "../../src/labs/define.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Run, RunOptions, Scenario } from "../../src/labs/lab.ts";
+import { type Mutants, mutantsOf } from "../../src/labs/mutations/index.ts";
 import { kindOf, type LocalEvent } from "../../src/labs/parts/events.ts";
 import { parameterChangesOf } from "../../src/labs/parts/parameter_changes.ts";
 import { recipientsIn } from "../../src/labs/parts/recipients.ts";
 import { paxos } from "../../src/labs/paxos/index.ts";
 import { raft } from "../../src/labs/raft/index.ts";
 import { zab } from "../../src/labs/zab/index.ts";
-import { LIMITS } from "../../src/limits.ts";
-import { type Mutants, mutantsOf } from "../../src/mutants/index.ts";
 import { FIXTURES } from "../support/files.ts";
 
 const BASE = "--seed 42 --nodes 3 --rounds 900 --proposals 2";

@@ -1,10 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { columnOf, killsOf, readingsOf } from "../../scripts/support/mutation.ts";
-import { areEqual } from "../../src/dump/bytes.ts";
-import { magic } from "../../src/dump/layout.ts";
-import { Draws } from "../../src/kernel/draws.ts";
+import { areEqual } from "../../src/base/bytes.ts";
+import { magic } from "../../src/formats/dump/layout.ts";
 import { defineLab, scenarioById } from "../../src/labs/define.ts";
+import { runOf, seal, simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import {
   failingOf,
@@ -14,8 +15,7 @@ import {
   type SuiteScenario,
   suiteById,
 } from "../../src/labs/parts/suite.ts";
-import { runOf, seal, simulate } from "../../src/oracle/expected.ts";
-import { suiteSha256, versionsOf } from "../../src/version.ts";
+import { suiteSha256, versionsOf } from "../../src/labs/version.ts";
 import { ONLY_IN_THOROUGH } from "../support/bugs.ts";
 import { listingSha256 } from "../support/listing_hash.ts";
 

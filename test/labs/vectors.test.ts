@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { sha256Hex } from "../../src/dump/sha256.ts";
+import { sha256Hex } from "../../src/base/sha256.ts";
+import { seal, simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { zab } from "../../src/labs/zab/index.ts";
-import { seal, simulate } from "../../src/oracle/expected.ts";
 import { FIXTURES } from "../support/files.ts";
 import { listingSha256 } from "../support/listing_hash.ts";
 import { published, runToEnd, scenarioOfArguments } from "../support/scenarios.ts";

@@ -3,10 +3,10 @@ import { join } from "node:path";
 import { load } from "js-yaml";
 import { describe, expect, test } from "vitest";
 import packageJson from "../../package.json" with { type: "json" };
+import { builtDocuments } from "../../src/api/routes/openapi_document.ts";
 import { LABS } from "../../src/labs/index.ts";
-import * as library from "../../src/library/index.ts";
+import * as library from "../../src/library.ts";
 import { stateOf } from "../../src/report/page_url.ts";
-import { builtDocuments } from "../../src/routes/openapi_document.ts";
 import { apiNames } from "./api_names.ts";
 
 /** Names that users rely on since a release. Only add names: removing one breaks somebody's program. */

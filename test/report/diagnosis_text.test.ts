@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { findLab } from "../../src/labs/index.ts";
+import { versionsOf } from "../../src/labs/version.ts";
 import { reportOf } from "../../src/report/build.ts";
 import { renderDetails, renderText } from "../../src/report/text.ts";
-import { versionsOf } from "../../src/version.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { expectedOf, judgedDump } from "../support/diagnoses.ts";
 import { published } from "../support/scenarios.ts";

@@ -2,6 +2,7 @@ import { SaxesParser } from "saxes";
 import { describe, expect, test } from "vitest";
 import { kv } from "../../src/labs/kv/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
+import { defaultWindow, windowOf } from "../../src/labs/trace/window.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { diagram } from "../../src/report/runs/diagram.ts";
 import {
@@ -12,7 +13,6 @@ import {
   PAPER,
   STATE_COLOURS,
 } from "../../src/report/runs/palette.ts";
-import { defaultWindow, windowOf } from "../../src/trace/window.ts";
 import { published, scenarioOfArguments } from "../support/scenarios.ts";
 
 const A = published(zab, "A");

@@ -1,12 +1,12 @@
-import { judge } from "../../src/judge/judge.ts";
-import { submissionOf } from "../../src/judge/submission.ts";
+import { judge } from "../../src/diagnose/judge/judge.ts";
+import { submissionOf } from "../../src/diagnose/judge/submission.ts";
+import { seal, simulate } from "../../src/labs/expected.ts";
 import { registryOf } from "../../src/labs/lab_entry.ts";
+import { versionsOf } from "../../src/labs/version.ts";
 import { zab } from "../../src/labs/zab/index.ts";
-import { seal, simulate } from "../../src/oracle/expected.ts";
 import { reportOf } from "../../src/report/build.ts";
 import { type Case, type Exam, examSchema, type Trouble } from "../../src/report/exam/exam.ts";
 import { type Report, reportSchema } from "../../src/report/schema.ts";
-import { versionsOf } from "../../src/version.ts";
 import { FIXTURES } from "../support/files.ts";
 
 /** Exams for the tests of the report formats: a case for each outcome, with harmless and hostile texts. */

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { listedEvents } from "../../src/events/events_of_run.ts";
-import { judgeEvents } from "../../src/judge/judge_events.ts";
+import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
+import { judgeEvents } from "../../src/diagnose/judge/judge_events.ts";
 import { afterStep, scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
+import { versionsOf } from "../../src/labs/version.ts";
 import { reportOf } from "../../src/report/build.ts";
 import { ruleOfEvent } from "../../src/report/diagnosis/sought_rule.ts";
 import { eventFault, stateFault } from "../../src/report/exam/fault_words.ts";
 import { eventsReport } from "../../src/report/runs/events_report.ts";
-import { versionsOf } from "../../src/version.ts";
 import { expectedOf, judgedDump } from "../support/diagnoses.ts";
 
 test("a replica that is wrong after heal() leads to the rule for healing", async () => {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { judgeFiles } from "../../src/files/judge_files.ts";
+import { judgeFiles } from "../../src/diff/files/judge_files.ts";
+import { readLayout } from "../../src/formats/kaitai/layout/read_layout.ts";
 import { diffCommand } from "../../src/front_door/diff_command.ts";
-import { readLayout } from "../../src/layout_language/layout/read_layout.ts";
 import { filesSentence } from "../../src/report/exam/verdict_text.ts";
 import { reportOfFiles } from "../../src/report/files/files_report.ts";
 import { renderText } from "../../src/report/text.ts";

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import * as z from "zod";
+import { seal, simulate } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
-import { seal, simulate } from "../../src/oracle/expected.ts";
+import { versionsOf } from "../../src/labs/version.ts";
 import { reportOf } from "../../src/report/build.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { renderText } from "../../src/report/text.ts";
-import { versionsOf } from "../../src/version.ts";
 import { judgedDump } from "../support/diagnoses.ts";
 import { FIXTURES } from "../support/files.ts";
 import { goldenReport } from "../support/golden.ts";

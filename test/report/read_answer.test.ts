@@ -3,13 +3,13 @@ import type * as z from "zod";
 import olderBisection from "../../fixtures/answers/0.2.0/bisect.json" with { type: "json" };
 import olderListing from "../../fixtures/answers/0.2.0/digests_verify.json" with { type: "json" };
 import olderReport from "../../fixtures/answers/0.2.0/verify.json" with { type: "json" };
-import { judgeBisection } from "../../src/judge/judge_bisection.ts";
+import { judgeBisection } from "../../src/diagnose/judge/judge_bisection.ts";
 import { findLab } from "../../src/labs/index.ts";
+import { versionsOf } from "../../src/labs/version.ts";
 import { readAnswer } from "../../src/report/read_answer.ts";
 import { bisectAnswer, bisectAnswerSchema } from "../../src/report/runs/bisect_answer.ts";
 import { listingReportSchema } from "../../src/report/runs/listing_report.ts";
 import { type DiagnosisDocument, type Report, reportSchema } from "../../src/report/schema.ts";
-import { versionsOf } from "../../src/version.ts";
 import { published } from "../support/scenarios.ts";
 import { mismatch } from "./exams.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { utf8Bytes } from "../../src/dump/utf8_bytes.ts";
+import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
 import { Comparer } from "../../src/front_door/compare.ts";
 import { textHeadline } from "../../src/report/files/text_headline.ts";
 import { renderText } from "../../src/report/text.ts";

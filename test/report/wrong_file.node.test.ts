@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { raft } from "../../src/labs/raft/index.ts";
+import { versionsOf } from "../../src/labs/version.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { reportOf } from "../../src/report/build.ts";
 import { renderText } from "../../src/report/text.ts";
-import { versionsOf } from "../../src/version.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { expectedOf, judgedDump, text } from "../support/diagnoses.ts";
 import { published } from "../support/scenarios.ts";

@@ -1,6 +1,6 @@
+import { runOf } from "../../src/labs/expected.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { type Bug, type BugVariant, variantsOf } from "../../src/labs/parts/bug.ts";
-import { runOf } from "../../src/oracle/expected.ts";
 
 /** The dump of a program with a protocol bug, an encoding bug or both. */
 export function dumpWith(scenario: Scenario, ...variants: readonly BugVariant[]): Uint8Array {

@@ -1,5 +1,5 @@
+import { areEqual } from "../../src/base/bytes.ts";
 import { hypothesesOf, type SingleChange } from "../../src/diagnose/hypotheses.ts";
-import { areEqual } from "../../src/dump/bytes.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { dumpWith } from "./bugs.ts";
 

@@ -1,10 +1,10 @@
 import { diagnose } from "../../src/diagnose/diagnose.ts";
-import { type Findings, judge } from "../../src/judge/judge.ts";
-import { submissionOf } from "../../src/judge/submission.ts";
+import { type Findings, judge } from "../../src/diagnose/judge/judge.ts";
+import { submissionOf } from "../../src/diagnose/judge/submission.ts";
+import { type Expected, seal, simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
-import { type Expected, seal, simulate } from "../../src/oracle/expected.ts";
 import { diagnosisDocument } from "../../src/report/diagnosis/diagnosis_words.ts";
 import type { DiagnosisDocument } from "../../src/report/schema.ts";
 import { published } from "./scenarios.ts";

@@ -1,5 +1,5 @@
-import type { FieldMap, Leaf } from "../../src/dump/field_map.ts";
-import { decodeValue, type FieldValue, hex } from "../../src/dump/value.ts";
+import type { FieldMap, Leaf } from "../../src/formats/dump/field_map.ts";
+import { decodeValue, type FieldValue, hex } from "../../src/formats/dump/value.ts";
 
 /** The fields of a dump: offset, bytes in hex, path and value. */
 export function fieldsOf(

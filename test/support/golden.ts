@@ -1,8 +1,8 @@
 import { afterStep } from "../../src/labs/define.ts";
 import type { Lab } from "../../src/labs/lab.ts";
+import { versionsOf } from "../../src/labs/version.ts";
 import { reportOf } from "../../src/report/build.ts";
 import type { Report } from "../../src/report/schema.ts";
-import { versionsOf } from "../../src/version.ts";
 import { expectedOf, judgedDump } from "./diagnoses.ts";
 import { fromHex } from "./hex.ts";
 

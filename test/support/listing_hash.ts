@@ -1,5 +1,5 @@
-import { digestsOf } from "../../src/digests/digests.ts";
-import { textSha256 } from "../../src/dump/sha256.ts";
+import { textSha256 } from "../../src/base/sha256.ts";
+import { digestsOf } from "../../src/labs/digests/digests.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 
 /**

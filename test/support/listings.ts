@@ -1,4 +1,4 @@
-import { digestsOf } from "../../src/digests/digests.ts";
+import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { published } from "./scenarios.ts";
 

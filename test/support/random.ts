@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { Draws } from "../../src/kernel/draws.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { zab } from "../../src/labs/zab/index.ts";

@@ -1,5 +1,5 @@
-import type { Ignoring } from "../../src/files/files_findings.ts";
-import { judgeFiles } from "../../src/files/judge_files.ts";
+import type { Ignoring } from "../../src/diff/files/files_findings.ts";
+import { judgeFiles } from "../../src/diff/files/judge_files.ts";
 import { reportOfFiles } from "../../src/report/files/files_report.ts";
 import { renderText } from "../../src/report/text.ts";
 

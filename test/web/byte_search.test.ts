@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { scenarioById } from "../../src/labs/define.ts";
+import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { simulate } from "../../src/oracle/expected.ts";
 import type { Sides } from "../../src/web/engine/protocol.ts";
 import { find, readQuery, type SearchKind } from "../../src/web/model/byte_search.ts";
 import { columnsOf } from "../../src/web/model/columns.ts";

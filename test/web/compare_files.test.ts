@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { concatenated } from "../../src/dump/bytes.ts";
-import { LIMITS } from "../../src/limits.ts";
+import { concatenated } from "../../src/base/bytes.ts";
+import { LIMITS } from "../../src/base/limits.ts";
 import { filesSentence } from "../../src/report/exam/verdict_text.ts";
 import { comparedFiles } from "../../src/web/engine/compare_files.ts";
 import type { ComparedFiles } from "../../src/web/engine/protocol.ts";

@@ -1,12 +1,12 @@
 import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
-import { digestsOf } from "../../src/digests/digests.ts";
-import { wholeRun } from "../../src/digests/listing_comparator.ts";
-import { departureOf } from "../../src/events/departure.ts";
+import { wholeRun } from "../../src/diagnose/digests/listing_comparator.ts";
+import { departureOf } from "../../src/diagnose/events/departure.ts";
 import { scenarioById } from "../../src/labs/define.ts";
+import { digestsOf } from "../../src/labs/digests/digests.ts";
+import { runOf } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { runOf } from "../../src/oracle/expected.ts";
 import { testRows } from "../support/deep.ts";
 import { isWide, violations } from "./axe.ts";
 import { settled } from "./page_clock.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { Draws } from "../../src/kernel/draws.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
-import { toldEvents } from "../../src/trace/told_events.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
+import { toldEvents } from "../../src/labs/trace/told_events.ts";
 import { explainedStory } from "../../src/web/engine/explained_story.ts";
 import {
   coloursOf,

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
+import { sha256Hex } from "../../src/base/sha256.ts";
+import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
-import { digestsOf } from "../../src/digests/digests.ts";
-import { sha256Hex } from "../../src/dump/sha256.ts";
-import { utf8Bytes } from "../../src/dump/utf8_bytes.ts";
 import { scenarioById } from "../../src/labs/define.ts";
+import { digestsOf } from "../../src/labs/digests/digests.ts";
+import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { simulate } from "../../src/oracle/expected.ts";
 import { nextStep } from "../../src/report/diagnosis/diagnosis_text.ts";
 import { answerOf, causeInRows, nextAction } from "../../src/report/diagnosis/dump_answer.ts";
 import {

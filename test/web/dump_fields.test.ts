@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { fieldsOf } from "../../src/dump/fields.ts";
+import { fieldsOf } from "../../src/formats/dump/fields.ts";
 import { scenarioById } from "../../src/labs/define.ts";
+import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { simulate } from "../../src/oracle/expected.ts";
 import { columnsByOffset, columnsOf } from "../../src/web/model/columns.ts";
 import {
   differencesOf,

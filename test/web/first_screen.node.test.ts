@@ -7,7 +7,7 @@ import { text } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import type { Locator, Page } from "playwright-core";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { EARLY_SCRIPT } from "../../src/http/headers.ts";
+import { EARLY_SCRIPT } from "../../src/api/http/headers.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { paxos } from "../../src/labs/paxos/index.ts";

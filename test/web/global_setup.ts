@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { buildWorker } from "../../src/bundle/build_worker.ts";
+import { buildWorker } from "../../src/build/build_worker.ts";
 
 /** Builds the page and the Worker once, before the tests run in parallel. */
 export async function setup(): Promise<void> {

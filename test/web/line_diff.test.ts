@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { equalEnds } from "../../src/align/edit_script.ts";
-import { lineDifferences } from "../../src/files/line_differences.ts";
-import { finished } from "../../src/kernel/work.ts";
+import { finished } from "../../src/base/work.ts";
+import { equalEnds } from "../../src/diff/align/edit_script.ts";
+import { lineDifferences } from "../../src/diff/files/line_differences.ts";
 import { type LineRow, lineDiffOf } from "../../src/web/model/line_diff.ts";
 
 const bytes = (text: string) => new TextEncoder().encode(text);

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { scenarioById } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { episodesOf } from "../../src/trace/episodes.ts";
-import { toldEvents } from "../../src/trace/told_events.ts";
+import { episodesOf } from "../../src/labs/trace/episodes.ts";
+import { toldEvents } from "../../src/labs/trace/told_events.ts";
 import {
   firstStepOf,
   markedIn,

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { aligningDumps } from "../../src/align/align.ts";
-import { finished } from "../../src/kernel/work.ts";
+import { finished } from "../../src/base/work.ts";
+import { aligningDumps } from "../../src/diff/align/align.ts";
 import { scenarioById } from "../../src/labs/define.ts";
+import { simulate } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import { simulate } from "../../src/oracle/expected.ts";
 import { comparedFiles } from "../../src/web/engine/compare_files.ts";
 import type { Sides } from "../../src/web/engine/protocol.ts";
 import { sidesOf } from "../../src/web/engine/sides.ts";

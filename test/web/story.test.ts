@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { scenarioById, scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { withStatesWhenTold } from "../../src/trace/told_beats.ts";
-import { type ToldEvent, toldEvents } from "../../src/trace/told_events.ts";
+import { withStatesWhenTold } from "../../src/labs/trace/told_beats.ts";
+import { type ToldEvent, toldEvents } from "../../src/labs/trace/told_events.ts";
 import { explainedStory } from "../../src/web/engine/explained_story.ts";
 import { drawnLogs, logInWords } from "../../src/web/model/drawn_logs.ts";
 import {

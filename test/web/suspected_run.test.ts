@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { HIDDEN_IN_WORDS } from "../../src/labs/cluster/hidden_in_words.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
+import { mutantsOf } from "../../src/labs/mutations/index.ts";
 import { bugsOf } from "../../src/labs/parts/bug.ts";
 import { failingOf, isKnownTo } from "../../src/labs/parts/suite.ts";
-import { mutantsOf } from "../../src/mutants/index.ts";
 import { ruleOfBugIn, rulesIn } from "../../src/report/diagnosis/specification_rules.ts";
 import { comparedStep, departureOfBug } from "../../src/web/engine/suspected_run.ts";
 import type { DrawnEntry } from "../../src/web/model/drawn_logs.ts";

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
+import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
-import { digestsOf } from "../../src/digests/digests.ts";
-import { wholeRun } from "../../src/digests/listing_comparator.ts";
-import { utf8Bytes } from "../../src/dump/utf8_bytes.ts";
-import { listedEvents } from "../../src/events/events_of_run.ts";
+import { wholeRun } from "../../src/diagnose/digests/listing_comparator.ts";
+import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
+import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { mutantsOf } from "../../src/mutants/index.ts";
+import { mutantsOf } from "../../src/labs/mutations/index.ts";
 import { scenarioOfSubject } from "../../src/web/engine/subject.ts";
 import { toldDigests, toldEventListing } from "../../src/web/engine/told_listing.ts";
 

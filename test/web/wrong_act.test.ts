@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { wholeRun } from "../../src/digests/listing_comparator.ts";
-import { utf8Bytes } from "../../src/dump/utf8_bytes.ts";
-import { listedEvents } from "../../src/events/events_of_run.ts";
+import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
+import { wholeRun } from "../../src/diagnose/digests/listing_comparator.ts";
+import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
 import { scenarioOfSubject } from "../../src/web/engine/subject.ts";
 import { toldEventListing } from "../../src/web/engine/told_listing.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { LIMITS } from "../../src/base/limits.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { LIMITS } from "../../src/limits.ts";
 import { eventsReportSchema } from "../../src/report/runs/events_report.ts";
 import { call, getJson, type ProblemBody, post } from "./client.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { sha256Hex } from "../../src/dump/sha256.ts";
+import { expectedSchema } from "../../src/api/routes/documents.ts";
+import { sha256Hex } from "../../src/base/sha256.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { expectedSchema } from "../../src/routes/documents.ts";
 import { call, dumpOf, getJson, type ProblemBody } from "./client.ts";
 
 const A = "16af5aa6dbd5ce09b259755f3339d6cf23966ce115b0e30d9c2990487783047d";

@@ -1,11 +1,11 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "vite";
-import { PAGE, stampOf } from "../../src/bundle/build_page.ts";
+import { PAGE, stampOf } from "../../src/build/build_page.ts";
 import { setup as buildPage } from "../web/global_setup.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
-const MAIN = "src/worker.ts";
+const MAIN = "src/api/worker.ts";
 const FOLDER = join(ROOT, "build/worker_tested");
 
 /**

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { sha256 } from "../../src/dump/sha256.ts";
-import { hex } from "../../src/dump/value.ts";
-import { StreamedDigest } from "../../src/http/digest.ts";
+import { StreamedDigest } from "../../src/api/http/digest.ts";
+import { sha256 } from "../../src/base/sha256.ts";
+import { hex } from "../../src/formats/dump/value.ts";
 import { call, dumpOf, post } from "./client.ts";
 
 const EXPECTED = "/v1/labs/zab/expected?scenario=C";

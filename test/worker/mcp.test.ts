@@ -1,11 +1,11 @@
 import { Client, StreamableHTTPClientTransport } from "@modelcontextprotocol/client";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { hex } from "../../src/dump/value.ts";
+import { LIMITS } from "../../src/base/limits.ts";
+import { hex } from "../../src/formats/dump/value.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { LIMITS } from "../../src/limits.ts";
 import { call, dumpOf, type ProblemBody, post } from "./client.ts";
 
-const MCP = "https://oracle.test/mcp";
+const MCP = "https://oracle.test/api/mcp";
 
 async function connected(): Promise<Client> {
   const client = new Client({ name: "test", version: "1" });

@@ -1,9 +1,9 @@
 import { createExecutionContext, env } from "cloudflare:test";
 import { expect, test } from "vitest";
-import { createApp } from "../../src/app.ts";
+import { createApp } from "../../src/api/app.ts";
 import { scenarioOfSuite } from "../../src/labs/define.ts";
+import { simulate } from "../../src/labs/expected.ts";
 import { registryOf } from "../../src/labs/lab_entry.ts";
-import { simulate } from "../../src/oracle/expected.ts";
 import { ring } from "../support/ring/index.ts";
 
 /** Another lab with every endpoint that needs one. */

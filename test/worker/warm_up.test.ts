@@ -1,9 +1,9 @@
 import { createExecutionContext, env } from "cloudflare:test";
 import { expect, test } from "vitest";
-import { createApp } from "../../src/app.ts";
+import { createApp } from "../../src/api/app.ts";
+import { warmUp } from "../../src/api/warm_up.ts";
 import type { Registry } from "../../src/labs/lab_entry.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
-import { warmUp } from "../../src/warm_up.ts";
 
 test("warming up loads every lab, even if one of them fails", async () => {
   const loaded: string[] = [];

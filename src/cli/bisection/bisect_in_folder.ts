@@ -1,6 +1,6 @@
-import type { DigestList, RightDump } from "../../oracle/any_lab.ts";
-import { areComparable, compareDigests } from "../../recorded/digest_list.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
+import { areComparable, compareDigests } from "../../diagnose/recorded/digest_list.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import type { DigestList, RightDump } from "../../labs/any_lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import { isListingFailure } from "../../report/exam/summary.ts";
 import { renderText } from "../../report/text.ts";

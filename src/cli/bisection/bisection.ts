@@ -1,4 +1,4 @@
-import { nextFinding } from "../../digests/search.ts";
+import { nextFinding } from "../../labs/digests/search.ts";
 import type { Case, Trouble } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
 import { renderText } from "../../report/text.ts";

@@ -1,6 +1,6 @@
-import { areEqual } from "../../dump/bytes.ts";
-import { judgeFiles } from "../../files/judge_files.ts";
-import type { TextDifferences } from "../../files/text_differences.ts";
+import { areEqual } from "../../base/bytes.ts";
+import { judgeFiles } from "../../diff/files/judge_files.ts";
+import type { TextDifferences } from "../../diff/files/text_differences.ts";
 import { absentMembers } from "../../front_door/chosen_names.ts";
 import type { FolderLine } from "../lab_folder/folder_line.ts";
 

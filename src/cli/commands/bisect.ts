@@ -1,6 +1,6 @@
+import type { Versions } from "../../labs/version.ts";
 import { examOf } from "../../report/exam/exam_of.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";
-import type { Versions } from "../../version.ts";
 import { artifactOf } from "../artifact.ts";
 import { SimulatedSteps } from "../bisection/bisect_simulated.ts";
 import { bisect, type ToldCase } from "../bisection/bisection.ts";
@@ -44,7 +44,7 @@ export async function run(call: Invocation): Promise<number> {
   if (folder === null) return ofSimulated(call);
   const { caseOfLine, readFolderLine } = await import("../lab_folder/folder_line.ts");
   const { bisectInFolder } = await import("../bisection/bisect_in_folder.ts");
-  const { recordedVersions } = await import("../../recorded/judge_recorded.ts");
+  const { recordedVersions } = await import("../../front_door/judge_recorded.ts");
   const asked = await readFolderLine(folder, call, ["program", "steps", "ignore", ...OF_REPORTS]);
   const { line, lab } = asked;
   checkOutputs(line);

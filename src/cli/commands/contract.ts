@@ -1,6 +1,6 @@
 import { scenarioOfSuite } from "../../labs/define.ts";
+import { versionsOf } from "../../labs/version.ts";
 import { type Contract, contractOf, renderContractText } from "../../report/contract.ts";
-import { versionsOf } from "../../version.ts";
 import { labOf, namesScenario, readScenarioLine, scenarioOf, timeoutOf } from "../options.ts";
 import { checkOutputs, type Renderings, writeFormats } from "../output.ts";
 import { contractChecks } from "../program/contract_checks.ts";

@@ -1,4 +1,4 @@
-import { type EventRange, listedEvents } from "../../events/events_of_run.ts";
+import { type EventRange, listedEvents } from "../../diagnose/events/events_of_run.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { type EventsReport, renderEventsReport } from "../../report/runs/events_report.ts";
 import { judgeProgramEvents } from "../exam/first_event.ts";

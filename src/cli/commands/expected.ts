@@ -1,7 +1,7 @@
+import { digestText } from "../../diagnose/recorded/digest_list.ts";
+import { mayDiffer } from "../../front_door/judge_recorded.ts";
 import { simulatedLab } from "../../front_door/local_judge.ts";
-import type { AnyLab } from "../../oracle/any_lab.ts";
-import { digestText } from "../../recorded/digest_list.ts";
-import { mayDiffer } from "../../recorded/judge_recorded.ts";
+import type { AnyLab } from "../../labs/any_lab.ts";
 import { labFolderIn } from "../lab_folder/lab_option.ts";
 import { type CommandLine, labOf, namesakes, readScenarioLine, scenarioOf } from "../options.ts";
 import { checkOutputs, writeAll } from "../output.ts";

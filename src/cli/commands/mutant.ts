@@ -1,12 +1,12 @@
-import { digestsOf } from "../../digests/digests.ts";
-import { sha256Hex } from "../../dump/sha256.ts";
-import { Problem } from "../../errors.ts";
-import { type EventRange, listedEvents } from "../../events/events_of_run.ts";
+import { Problem } from "../../base/errors.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import { type EventRange, listedEvents } from "../../diagnose/events/events_of_run.ts";
 import { afterStep, parameterOfFlag, scenarioOfFlags } from "../../labs/define.ts";
+import { digestsOf } from "../../labs/digests/digests.ts";
+import { runOf } from "../../labs/expected.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
 import type { Bug, BugKind, BugVariant } from "../../labs/parts/bug.ts";
 import { u32 } from "../../labs/parts/parameter_types.ts";
-import { runOf } from "../../oracle/expected.ts";
 import { builtInLab, readValue, scenarioCalled } from "../options.ts";
 import { eventRangeOf } from "../program/event_range.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";

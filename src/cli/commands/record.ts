@@ -1,4 +1,4 @@
-import type { RecordedCase } from "../../recorded/read_cases.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { Case, ListingCheck } from "../../report/exam/exam.ts";
 import { caseLines } from "../../report/exam/summary.ts";
 import { type Paint, paragraphs } from "../../report/words/labelled.ts";

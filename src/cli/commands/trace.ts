@@ -1,8 +1,8 @@
 import type { Scenario } from "../../labs/lab.ts";
+import { traceOf } from "../../labs/trace/lines.ts";
+import { defaultWindow, windowOf } from "../../labs/trace/window.ts";
 import { diagram } from "../../report/runs/diagram.ts";
 import { traceAsText, traceLineAsJson } from "../../report/runs/trace_text.ts";
-import { traceOf } from "../../trace/lines.ts";
-import { defaultWindow, windowOf } from "../../trace/window.ts";
 import { type CommandLine, labOf, readScenarioLine, scenarioOf, wholeNumber } from "../options.ts";
 import { checkOutputs, type Renderings, writeFormats } from "../output.ts";
 import { eventRangeOf } from "../program/event_range.ts";

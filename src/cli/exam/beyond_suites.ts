@@ -1,5 +1,5 @@
-import { type Observation, Observing, UNLIMITED } from "../../explain/observations.ts";
-import { Draws } from "../../kernel/draws.ts";
+import { type Observation, Observing, UNLIMITED } from "../../diagnose/explain/observations.ts";
+import { Draws } from "../../labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
 

@@ -1,5 +1,5 @@
-import { recordedVersions } from "../../recorded/judge_recorded.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import { recordedVersions } from "../../front_door/judge_recorded.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { Interruption } from "../interruption.ts";
 import { randomIn } from "../lab_folder/changing_dumps.ts";

@@ -1,12 +1,12 @@
-import { HASH_OF_NOTHING } from "../../dump/hash_text.ts";
-import { Problem } from "../../errors.ts";
+import { Problem } from "../../base/errors.ts";
+import { HASH_OF_NOTHING } from "../../base/hash_text.ts";
+import { LIMITS } from "../../base/limits.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { LIMITS } from "../../limits.ts";
+import { type Versions, versionsOf } from "../../labs/version.ts";
 import type { Case, Trouble } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
 import { programLines } from "../../report/words/local_commands.ts";
 import { plural } from "../../report/words/plural.ts";
-import { type Versions, versionsOf } from "../../version.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
 import { type Judge, stateOracleOf } from "../oracles/oracles.ts";
 import { Listings } from "../program/listings.ts";

@@ -1,12 +1,12 @@
-import { eventsSha256 } from "../../events/events_of_run.ts";
-import type { Observation } from "../../explain/observations.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { eventsSha256 } from "../../diagnose/events/events_of_run.ts";
+import type { Observation } from "../../diagnose/explain/observations.ts";
 import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { LIMITS } from "../../limits.ts";
+import { SCHEMA_VERSION, versionsOf } from "../../labs/version.ts";
 import { contractOf } from "../../report/contract.ts";
 import type { ExplainAnswer, ExplainReport, Fault } from "../../report/explain/explain_schema.ts";
 import { plural } from "../../report/words/plural.ts";
-import { SCHEMA_VERSION, versionsOf } from "../../version.ts";
 import type { Interruption } from "../interruption.ts";
 import type { Asking, ExplainOracle } from "../oracles/explain_oracle.ts";
 import { contractChecks } from "../program/contract_checks.ts";

@@ -1,13 +1,14 @@
-import { Problem } from "../../errors.ts";
-import { type Interval, intervalBefore } from "../../events/node_actions.ts";
-import { stateCauses } from "../../events/state_cause.ts";
-import { timerBehind } from "../../events/state_timer.ts";
-import { actionsBefore } from "../../events/timer_cause.ts";
-import { type Observation, Observing, UNLIMITED } from "../../explain/observations.ts";
-import { stateBefore } from "../../judge/judge_events.ts";
-import { finished } from "../../kernel/work.ts";
+import { Problem } from "../../base/errors.ts";
+import { finished } from "../../base/work.ts";
+import { type Interval, intervalBefore } from "../../diagnose/events/node_actions.ts";
+import { stateCauses } from "../../diagnose/events/state_cause.ts";
+import { timerBehind } from "../../diagnose/events/state_timer.ts";
+import { actionsBefore } from "../../diagnose/events/timer_cause.ts";
+import { type Observation, Observing, UNLIMITED } from "../../diagnose/explain/observations.ts";
+import { stateBefore } from "../../diagnose/judge/judge_events.ts";
 import { afterStep } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
+import { tracedColumns } from "../../labs/trace/lines.ts";
 import { contentRuleOf, isColumnOf, wrongEvent } from "../../report/diagnosis/sought_rule.ts";
 import {
   type BehindState,
@@ -20,7 +21,6 @@ import { valuesOfRule } from "../../report/exam/rule_values.ts";
 import type { ExplainReport, Fault } from "../../report/explain/explain_schema.ts";
 import type { EventDifferenceDocument } from "../../report/runs/events_report.ts";
 import type { Report } from "../../report/schema.ts";
-import { tracedColumns } from "../../trace/lines.ts";
 import { dumpsOfDigest } from "../program/dumps_of_digest.ts";
 import { runProgram } from "../program/program.ts";
 import { lastWords } from "../program/program_failure.ts";

@@ -1,5 +1,5 @@
-import { Problem } from "../../errors.ts";
-import type { EventRange } from "../../events/events_of_run.ts";
+import { Problem } from "../../base/errors.ts";
+import type { EventRange } from "../../diagnose/events/events_of_run.ts";
 import { verifyEvents } from "../../front_door/verify_events.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Trouble } from "../../report/exam/exam.ts";

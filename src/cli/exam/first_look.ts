@@ -1,4 +1,4 @@
-import type { Observation } from "../../explain/observations.ts";
+import type { Observation } from "../../diagnose/explain/observations.ts";
 import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { firstFaultLines } from "../../report/explain/explain_screen.ts";

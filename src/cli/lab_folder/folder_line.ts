@@ -1,9 +1,13 @@
 import { basename, resolve } from "node:path";
-import type { Ignoring } from "../../files/files_findings.ts";
+import { LabFileError } from "../../diagnose/recorded/lab_files.ts";
+import { type RecordedCase, readCases } from "../../diagnose/recorded/read_cases.ts";
+import {
+  type OtherCases,
+  type RecordedLab,
+  recordedCase,
+} from "../../diagnose/recorded/recorded_lab.ts";
+import type { Ignoring } from "../../diff/files/files_findings.ts";
 import { ignoringOf } from "../../front_door/chosen_names.ts";
-import { LabFileError } from "../../recorded/lab_files.ts";
-import { type RecordedCase, readCases } from "../../recorded/read_cases.ts";
-import { type OtherCases, type RecordedLab, recordedCase } from "../../recorded/recorded_lab.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { shellWord } from "../../report/words/shell_word.ts";
 import { readText } from "../files.ts";

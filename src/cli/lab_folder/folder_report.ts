@@ -1,6 +1,6 @@
-import type { RightDump } from "../../oracle/any_lab.ts";
-import { judgeRecorded, recordedVersions } from "../../recorded/judge_recorded.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import { judgeRecorded, recordedVersions } from "../../front_door/judge_recorded.ts";
+import type { RightDump } from "../../labs/any_lab.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { examOf } from "../../report/exam/exam_of.ts";
 import type { Report } from "../../report/schema.ts";

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { LAYOUT_FILE } from "../../diagnose/recorded/lab_files.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import { LAYOUT_FILE } from "../../recorded/lab_files.ts";
 import { isFolder } from "../files.ts";
 import { readEndpoint } from "../oracles/http_oracle.ts";
 import { type Invocation, UsageError } from "../usage.ts";

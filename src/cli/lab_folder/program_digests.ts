@@ -1,15 +1,15 @@
-import { areEqual } from "../../dump/bytes.ts";
-import { isText } from "../../files/compare_raw.ts";
-import type { DigestList } from "../../oracle/any_lab.ts";
+import { areEqual } from "../../base/bytes.ts";
+import { encodingOf, GivenText } from "../../base/text/given_text.ts";
 import {
   areComparable,
   compareDigests,
   faultInSteps,
   readDigests,
-} from "../../recorded/digest_list.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
+} from "../../diagnose/recorded/digest_list.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import { isText } from "../../diff/files/compare_raw.ts";
+import type { DigestList } from "../../labs/any_lab.ts";
 import type { Trouble } from "../../report/exam/exam.ts";
-import { encodingOf, GivenText } from "../../text/given_text.ts";
 import type { ComparedDigests } from "../exam/examine.ts";
 import type { OwnProgram } from "../program/own_program.ts";
 import { badOutput } from "../program/program_feed.ts";

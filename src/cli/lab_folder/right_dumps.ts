@@ -1,12 +1,12 @@
-import { sha256Hex } from "../../dump/sha256.ts";
-import type { AnyLab, DigestList, RightDump } from "../../oracle/any_lab.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import {
   annotating,
   goldenDigestsOf,
   goldenOf,
   type RecordedLab,
-} from "../../recorded/recorded_lab.ts";
+} from "../../diagnose/recorded/recorded_lab.ts";
+import type { AnyLab, DigestList, RightDump } from "../../labs/any_lab.ts";
 import type { Trouble } from "../../report/exam/exam.ts";
 import type { OwnProgram } from "../program/own_program.ts";
 import { lastWords } from "../program/program_failure.ts";

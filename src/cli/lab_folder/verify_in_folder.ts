@@ -1,5 +1,5 @@
-import { LIMITS } from "../../limits.ts";
-import { judgeRecordedHash } from "../../recorded/judge_recorded.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { judgeRecordedHash } from "../../front_door/judge_recorded.ts";
 import { checkOutputs, writeReport } from "../output.ts";
 import { OwnProgram } from "../program/own_program.ts";
 import { givenIn } from "../recognised_scenario.ts";

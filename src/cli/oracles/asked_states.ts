@@ -1,14 +1,14 @@
-import type { Feed } from "../../digests/feed.ts";
-import { LISTING_LINE, wholeRun } from "../../digests/listing_comparator.ts";
-import type { KnownState } from "../../digests/search.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { SubmittedLines } from "../../base/text/submitted_lines.ts";
+import type { Feed } from "../../diagnose/digests/feed.ts";
+import { LISTING_LINE, wholeRun } from "../../diagnose/digests/listing_comparator.ts";
 import { bisect } from "../../front_door/bisect.ts";
 import { verifyDigests } from "../../front_door/verify_digests.ts";
+import type { KnownState } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { LIMITS } from "../../limits.ts";
 import { queryOf } from "../../report/build.ts";
 import { type BisectAnswer, bisectAnswerSchema } from "../../report/runs/bisect_answer.ts";
 import { type ListingReport, listingReportSchema } from "../../report/runs/listing_report.ts";
-import { SubmittedLines } from "../../text/submitted_lines.ts";
 import { DIAGNOSIS } from "./http_oracle.ts";
 import { askOnScenario } from "./remote_judge.ts";
 

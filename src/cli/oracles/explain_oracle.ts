@@ -1,10 +1,10 @@
 import { setImmediate } from "node:timers/promises";
-import type { ExplainMemory, ExplainOptions } from "../../explain/explain.ts";
-import type { Observation } from "../../explain/observations.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { Pieces } from "../../base/work.ts";
+import type { ExplainMemory, ExplainOptions } from "../../diagnose/explain/explain.ts";
+import type { Observation } from "../../diagnose/explain/observations.ts";
 import { explain } from "../../front_door/explain.ts";
-import { Pieces } from "../../kernel/work.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { LIMITS } from "../../limits.ts";
 import { type ExplainAnswer, explainAnswerSchema } from "../../report/explain/explain_schema.ts";
 import { OracleError, RefusedError } from "../usage.ts";
 import { readEndpoint } from "./http_oracle.ts";

@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { unstable_readConfig } from "wrangler";
-import { buildLabs } from "../../bundle/build_labs.ts";
-import { buildPage, PAGE } from "../../bundle/build_page.ts";
-import { buildWorker } from "../../bundle/build_worker.ts";
+import { buildLabs } from "../../build/build_labs.ts";
+import { buildPage, PAGE } from "../../build/build_page.ts";
+import { buildWorker } from "../../build/build_worker.ts";
 import { UsageError } from "../usage.ts";
 import {
   type Compatibility,
@@ -41,7 +41,7 @@ export function compatibility(): Compatibility {
 
 /** Builds a Worker and starts it under Miniflare on 127.0.0.1. */
 export async function startOracle({
-  main = "src/worker.ts",
+  main = "src/api/worker.ts",
   hasPage = true,
   ...settings
 }: OracleSettings & {

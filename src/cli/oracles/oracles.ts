@@ -1,6 +1,6 @@
+import type { Pace } from "../../base/pace.ts";
 import { LocalJudge } from "../../front_door/local_judge.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { Pace } from "../../oracle/pace.ts";
 import type { Report } from "../../report/schema.ts";
 import type { CommandLine } from "../options.ts";
 import type { StateOracle } from "./asked_states.ts";

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type * as z from "zod";
-import type { Stage } from "../../judge/judge.ts";
+import type { Stage } from "../../diagnose/judge/judge.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { queryOf } from "../../report/build.ts";
 import { readAnswer } from "../../report/read_answer.ts";

@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
-import { sha256Hex } from "../../dump/sha256.ts";
+import { sha256Hex } from "../../base/sha256.ts";
 import { afterStep } from "../../labs/define.ts";
+import { simulate } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { simulate } from "../../oracle/expected.ts";
 import type { ContractCheck } from "../../report/contract.ts";
 import { differingRuns } from "./differing_runs.ts";
 import { dumpsOfDigest } from "./dumps_of_digest.ts";

@@ -1,5 +1,5 @@
+import { LIMITS } from "../../base/limits.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { LIMITS } from "../../limits.ts";
 import type { Interruption } from "../interruption.ts";
 import { faultOfListing } from "./listing_form.ts";
 import { runProgram, type TimedProgram } from "./program.ts";

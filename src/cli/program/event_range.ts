@@ -1,4 +1,4 @@
-import type { EventRange } from "../../events/events_of_run.ts";
+import type { EventRange } from "../../diagnose/events/events_of_run.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { u32 } from "../../labs/parts/parameter_types.ts";
 import { readValue } from "../options.ts";

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import type { EventRange } from "../../events/events_of_run.ts";
-import { LineFault, readEvent } from "../../events/read_event.ts";
+import type { EventRange } from "../../diagnose/events/events_of_run.ts";
+import { LineFault, readEvent } from "../../diagnose/events/read_event.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { PrintedLines } from "./program_feed.ts";
 

@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
-import { hashLine } from "../../digests/digest_line.ts";
-import type { Feed } from "../../digests/feed.ts";
-import { Problem } from "../../errors.ts";
+import { Problem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { hashLine } from "../../diagnose/digests/digest_line.ts";
+import type { Feed } from "../../diagnose/digests/feed.ts";
+import { StepCount } from "../../diagnose/recorded/digest_list.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { LIMITS } from "../../limits.ts";
-import { StepCount } from "../../recorded/digest_list.ts";
 import type { ListingReport } from "../../report/runs/listing_report.ts";
 import type { ComparedDigests } from "../exam/examine.ts";
 import type { StateOracle } from "../oracles/asked_states.ts";

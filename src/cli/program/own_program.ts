@@ -1,8 +1,8 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { LIMITS } from "../../limits.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { Trouble } from "../../report/exam/exam.ts";
 import { runProgram } from "./program.ts";
 import { badOutput } from "./program_feed.ts";

@@ -1,5 +1,5 @@
-import { readingFault } from "../../dump/fields.ts";
-import { sha256Hex } from "../../dump/sha256.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import { readingFault } from "../../formats/dump/fields.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { labBegunIn, registryOf } from "../../labs/lab_entry.ts";
 

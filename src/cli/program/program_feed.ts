@@ -1,4 +1,4 @@
-import type { Feed } from "../../digests/feed.ts";
+import type { Feed } from "../../diagnose/digests/feed.ts";
 import type { Trouble } from "../../report/exam/exam.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 

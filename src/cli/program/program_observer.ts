@@ -1,8 +1,8 @@
-import { sha256Hex } from "../../dump/sha256.ts";
-import { LineFault, readEvent } from "../../events/read_event.ts";
-import type { Observation } from "../../explain/observations.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import { LineFault, readEvent } from "../../diagnose/events/read_event.ts";
+import type { Observation } from "../../diagnose/explain/observations.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { LIMITS } from "../../limits.ts";
 import type { Trouble } from "../../report/exam/exam.ts";
 import { inParallel } from "../exam/examine.ts";
 import { faultOfListing } from "./listing_form.ts";

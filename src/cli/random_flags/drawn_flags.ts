@@ -1,4 +1,4 @@
-import type { Draws } from "../../kernel/draws.ts";
+import type { Draws } from "../../labs/kernel/draws.ts";
 import { shellWord } from "../../report/words/shell_word.ts";
 import type { FlagGroup, FlagPattern, PatternPiece, PatternWord } from "./flag_pattern.ts";
 

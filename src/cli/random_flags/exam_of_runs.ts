@@ -1,4 +1,4 @@
-import type { RecordedCase } from "../../recorded/read_cases.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { ProgramInFolder } from "../exam/exam_in_folder.ts";
 import { randomIn } from "../lab_folder/changing_dumps.ts";

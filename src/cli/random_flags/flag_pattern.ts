@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { OpenQuoteError, splitWords } from "../../text/split_words.ts";
+import { OpenQuoteError, splitWords } from "../../base/text/split_words.ts";
 import { readText } from "../files.ts";
 import { UsageError } from "../usage.ts";
 

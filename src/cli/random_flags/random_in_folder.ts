@@ -1,6 +1,6 @@
 import { basename, resolve } from "node:path";
-import { Draws } from "../../kernel/draws.ts";
-import { LIMITS } from "../../limits.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { Draws } from "../../labs/kernel/draws.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { renderRandomText } from "../../report/exam/random_text.ts";
 import { programsOf } from "../exam/program_names.ts";

@@ -1,7 +1,7 @@
-import { areEqual } from "../../dump/bytes.ts";
-import { sha256Hex } from "../../dump/sha256.ts";
-import type { Draws } from "../../kernel/draws.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
+import { areEqual } from "../../base/bytes.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import type { Draws } from "../../labs/kernel/draws.ts";
 import type { Trouble } from "../../report/exam/exam.ts";
 import { inParallel } from "../exam/examine.ts";
 import type { FolderLine } from "../lab_folder/folder_line.ts";

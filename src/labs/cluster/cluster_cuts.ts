@@ -1,4 +1,4 @@
-import type { Link, Outage } from "../../kernel/links.ts";
+import type { Link, Outage } from "../kernel/links.ts";
 import type { CutPlan, CutScenario, NewCut, Recut } from "../parts/cut_plan.ts";
 import { cutInWords, cutsOf, linksBetween, linksOf, type MadeCut, type Unplugged } from "./cuts.ts";
 

@@ -1,5 +1,11 @@
-import type { IntegerField, Layout, RepeatField } from "../../dump/layout.ts";
-import { bigEndian, changesOf, constantText, remapped, retyped } from "../../dump/layout_bugs.ts";
+import type { IntegerField, Layout, RepeatField } from "../../formats/dump/layout.ts";
+import {
+  bigEndian,
+  changesOf,
+  constantText,
+  remapped,
+  retyped,
+} from "../../formats/dump/layout_bugs.ts";
 import type { BugWith } from "../parts/bug.ts";
 import { listed } from "../parts/narration.ts";
 

@@ -1,5 +1,5 @@
-import type { NetworkRules } from "../../kernel/message_queue.ts";
-import type { U64 } from "../../kernel/u64.ts";
+import type { U64 } from "../../base/u64.ts";
+import type { NetworkRules } from "../kernel/message_queue.ts";
 import type { Arrived, FoundationFault, FoundationWatch } from "../parts/events.ts";
 import { bigOf, type Drawing, generatorFault, SURE } from "../parts/generator.ts";
 

@@ -1,11 +1,11 @@
-import { SEQUENCE } from "../../kernel/message_queue.ts";
-import { ProposalSchedule } from "../../kernel/schedule.ts";
+import { SEQUENCE } from "../kernel/message_queue.ts";
+import { ProposalSchedule } from "../kernel/schedule.ts";
 import {
   type ArrivalWatcher,
   type NetworkOptions,
   type Receiver,
   SimulatedNetwork,
-} from "../../kernel/simulated_network.ts";
+} from "../kernel/simulated_network.ts";
 import type { Observer, SendObserver } from "../parts/events.ts";
 import type { DescribedMessage } from "../parts/message_shapes.ts";
 import type { ClusterParameters } from "./cluster_parameters.ts";

@@ -1,5 +1,5 @@
-import type { Link, Outage } from "../../kernel/links.ts";
-import { LONGEST_DELAY } from "../../kernel/message_queue.ts";
+import type { Link, Outage } from "../kernel/links.ts";
+import { LONGEST_DELAY } from "../kernel/message_queue.ts";
 import { isMessage, isTimer, type LabEvent, type RunEvent } from "../parts/events.ts";
 import type { LogEntry } from "../parts/log_entry.ts";
 import {

@@ -1,4 +1,4 @@
-import type { DumpObject } from "../../dump/read_dump.ts";
+import type { DumpObject } from "../../formats/dump/read_dump.ts";
 import { named } from "../parts/narration.ts";
 
 /** The role of a leader in the dumps of all clusters. */

@@ -1,7 +1,7 @@
-import { Problem, type ProblemItem } from "../../errors.ts";
-import type { Link, Outage } from "../../kernel/links.ts";
-import type { U64 } from "../../kernel/u64.ts";
-import { LIMITS } from "../../limits.ts";
+import { Problem, type ProblemItem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { U64 } from "../../base/u64.ts";
+import type { Link, Outage } from "../kernel/links.ts";
 import { type Parameter, tuples, u32, u64, type Values } from "../parts/parameter_types.ts";
 
 /** The parameters of a cluster over the simulated network, with defaults applied. */

@@ -1,5 +1,5 @@
-import { HI, LO, splitmix64 } from "../../kernel/splitmix64.ts";
-import { moduloU32, type U64 } from "../../kernel/u64.ts";
+import { moduloU32, type U64 } from "../../base/u64.ts";
+import { HI, LO, splitmix64 } from "../kernel/splitmix64.ts";
 import type { TimerForm } from "../parts/events.ts";
 
 /** The two timers of a cluster with a leader. `deadline` names the election timer's; the others say when each one runs out. */

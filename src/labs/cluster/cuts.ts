@@ -1,4 +1,4 @@
-import type { Link, Outage } from "../../kernel/links.ts";
+import type { Link, Outage } from "../kernel/links.ts";
 import { listed, named } from "../parts/narration.ts";
 
 /** Links that a scenario cuts in the ticks from <= tick < until. */

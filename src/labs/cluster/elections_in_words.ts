@@ -1,4 +1,4 @@
-import { LONGEST_DELAY } from "../../kernel/message_queue.ts";
+import { LONGEST_DELAY } from "../kernel/message_queue.ts";
 import {
   capital,
   compareNumbers,

@@ -1,5 +1,7 @@
-import { WorkLimitError } from "../../errors.ts";
-import { Links } from "../../kernel/links.ts";
+import { WorkLimitError } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { moduloU32, type U64 } from "../../base/u64.ts";
+import { Links } from "../kernel/links.ts";
 import {
   CONTENTS,
   Lane,
@@ -8,17 +10,15 @@ import {
   RECEIVER,
   SEQUENCE,
   TYPE,
-} from "../../kernel/message_queue.ts";
+} from "../kernel/message_queue.ts";
 import {
   type ArrivalWatcher,
   type NetworkOptions,
   type NetworkParameters,
   type Receiver,
   SimulatedNetwork,
-} from "../../kernel/simulated_network.ts";
-import { HI, LO, splitmix64 } from "../../kernel/splitmix64.ts";
-import { moduloU32, type U64 } from "../../kernel/u64.ts";
-import { LIMITS } from "../../limits.ts";
+} from "../kernel/simulated_network.ts";
+import { HI, LO, splitmix64 } from "../kernel/splitmix64.ts";
 import type { Remainder } from "../parts/remainders.ts";
 
 /** A reading of docs/specification/kernel.md, "Ticks and messages", right or wrong. */

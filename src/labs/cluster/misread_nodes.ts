@@ -1,7 +1,7 @@
-import { RECEIVER, TYPE } from "../../kernel/message_queue.ts";
-import type { Receiver } from "../../kernel/simulated_network.ts";
-import { HI, LO, splitmix64 } from "../../kernel/splitmix64.ts";
-import type { U64 } from "../../kernel/u64.ts";
+import type { U64 } from "../../base/u64.ts";
+import { RECEIVER, TYPE } from "../kernel/message_queue.ts";
+import type { Receiver } from "../kernel/simulated_network.ts";
+import { HI, LO, splitmix64 } from "../kernel/splitmix64.ts";
 import type { Remainder } from "../parts/remainders.ts";
 
 /** An election timer runs for at least this many ticks, and for less than twice as many. */

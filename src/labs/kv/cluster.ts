@@ -1,5 +1,5 @@
-import { type Halves, HI, LO, SplitMix64 } from "../../kernel/splitmix64.ts";
-import { formatU64, moduloU32, type U64 } from "../../kernel/u64.ts";
+import { formatU64, moduloU32, type U64 } from "../../base/u64.ts";
+import { type Halves, HI, LO, SplitMix64 } from "../kernel/splitmix64.ts";
 import type { Observer } from "../parts/events.ts";
 import { KeySlots, keyText } from "./key_slots.ts";
 import { OperationLog } from "./operation_log.ts";

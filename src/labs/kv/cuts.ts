@@ -1,4 +1,4 @@
-import { Problem } from "../../errors.ts";
+import { Problem } from "../../base/errors.ts";
 import { linksOf } from "../cluster/cuts.ts";
 import type { CutPlan, CutScenario, NewCut, PlannedCut, Recut } from "../parts/cut_plan.ts";
 import { capital, named, spanned } from "../parts/narration.ts";

@@ -1,3 +1,4 @@
+import { formatU64 } from "../../base/u64.ts";
 import {
   edited,
   type IntegerField,
@@ -5,9 +6,8 @@ import {
   type RepeatField,
   text,
   u32le,
-} from "../../dump/layout.ts";
-import { bigEndian, changesOf, constantText, retyped } from "../../dump/layout_bugs.ts";
-import { formatU64 } from "../../kernel/u64.ts";
+} from "../../formats/dump/layout.ts";
+import { bigEndian, changesOf, constantText, retyped } from "../../formats/dump/layout_bugs.ts";
 import type { BugWith } from "../parts/bug.ts";
 import { keyText } from "./key_slots.ts";
 import { allEntries, type Entry, layout, type Snapshot } from "./layout.ts";

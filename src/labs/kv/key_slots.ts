@@ -1,5 +1,5 @@
-import { grown, release } from "../../kernel/memory.ts";
-import type { Work } from "../../kernel/work.ts";
+import { grown, release } from "../../base/memory.ts";
+import type { Work } from "../../base/work.ts";
 
 /** The key with this number: "k0", "k1", … (ASCII). */
 export function keyText(number: number): string {

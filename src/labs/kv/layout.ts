@@ -1,3 +1,4 @@
+import type { U64 } from "../../base/u64.ts";
 import {
   type Layout,
   magic,
@@ -6,8 +7,7 @@ import {
   text,
   u32le,
   u64le,
-} from "../../dump/layout.ts";
-import type { U64 } from "../../kernel/u64.ts";
+} from "../../formats/dump/layout.ts";
 import { type KeySlots, keyText } from "./key_slots.ts";
 import type { OperationLog } from "./operation_log.ts";
 import type { StateMachine } from "./state_machine.ts";

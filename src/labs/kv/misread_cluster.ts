@@ -1,6 +1,6 @@
-import type { Layout } from "../../dump/layout.ts";
-import { HI, LO } from "../../kernel/splitmix64.ts";
-import { formatU64, type U64 } from "../../kernel/u64.ts";
+import { formatU64, type U64 } from "../../base/u64.ts";
+import type { Layout } from "../../formats/dump/layout.ts";
+import { HI, LO } from "../kernel/splitmix64.ts";
 import type { Observer } from "../parts/events.ts";
 import { Cluster, LEADER, VALUES } from "./cluster.ts";
 import { keyText } from "./key_slots.ts";

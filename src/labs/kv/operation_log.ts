@@ -1,5 +1,5 @@
-import { grown, release } from "../../kernel/memory.ts";
-import type { U64 } from "../../kernel/u64.ts";
+import { grown, release } from "../../base/memory.ts";
+import type { U64 } from "../../base/u64.ts";
 
 /** The initial capacity, in entries. */
 const FIRST_ROOM = 64;

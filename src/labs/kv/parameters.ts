@@ -1,6 +1,6 @@
-import { Problem, type ProblemItem } from "../../errors.ts";
-import type { U64 } from "../../kernel/u64.ts";
-import { LIMITS } from "../../limits.ts";
+import { Problem, type ProblemItem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { U64 } from "../../base/u64.ts";
 import { choice, type Parameter, tuples, u32, u64, type Values } from "../parts/parameter_types.ts";
 
 /** The number of replicas. */

@@ -1,4 +1,4 @@
-import { VIGNA_MULTIPLIER_LOW } from "../../kernel/splitmix64.ts";
+import { VIGNA_MULTIPLIER_LOW } from "../kernel/splitmix64.ts";
 import { type BugWith, STAYS_SAFE, withChanges } from "../parts/bug.ts";
 import { RIGHT, type Rules } from "./rules.ts";
 

@@ -1,4 +1,4 @@
-import type { Draws } from "../../kernel/draws.ts";
+import type { Draws } from "../kernel/draws.ts";
 import { REPLICAS } from "./parameters.ts";
 
 /** A random valid scenario of moderate size, with any cut at any time and the snapshot of any replica. */

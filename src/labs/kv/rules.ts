@@ -1,4 +1,4 @@
-import { FIRST_MULTIPLIER_LOW } from "../../kernel/splitmix64.ts";
+import { FIRST_MULTIPLIER_LOW } from "../kernel/splitmix64.ts";
 
 /**
  * The rules that programmers get wrong (docs/specification/kv.md). Comments describe the right rule, and some after "else" the wrong one.

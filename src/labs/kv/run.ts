@@ -1,9 +1,9 @@
-import { concatenated } from "../../dump/bytes.ts";
-import { encode, encoding } from "../../dump/encode.ts";
-import { WorkLimitError } from "../../errors.ts";
-import { formatU64 } from "../../kernel/u64.ts";
-import type { Work } from "../../kernel/work.ts";
-import { LIMITS } from "../../limits.ts";
+import { concatenated } from "../../base/bytes.ts";
+import { WorkLimitError } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { formatU64 } from "../../base/u64.ts";
+import type { Work } from "../../base/work.ts";
+import { encode, encoding } from "../../formats/dump/encode.ts";
 import type { BrokenInvariant, DigestPart, Run, RunOptions, ScopeValue } from "../lab.ts";
 import { type Encoding, layoutOf, misreadingOf, rulesWith } from "../parts/bug.ts";
 import type { Observer } from "../parts/events.ts";

@@ -4,7 +4,7 @@ export const simulation: SimulationSources = {
   cluster: "labs/kv/cluster.ts",
   apart: [],
   only: {
-    "kernel/u64.ts": ["moduloU32"],
+    "base/u64.ts": ["moduloU32"],
     "labs/kv/parameters.ts": ["REPLICAS", "DEFAULT_CUT", "defaultCutFrom", "defaultCutUntil"],
   },
   except: [

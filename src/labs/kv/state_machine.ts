@@ -1,5 +1,5 @@
-import { grown, release } from "../../kernel/memory.ts";
-import { finished, type Work } from "../../kernel/work.ts";
+import { grown, release } from "../../base/memory.ts";
+import { finished, type Work } from "../../base/work.ts";
 import type { KeySlots } from "./key_slots.ts";
 import type { OperationLog } from "./operation_log.ts";
 

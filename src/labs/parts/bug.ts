@@ -1,4 +1,4 @@
-import type { ByteChange, Layout } from "../../dump/layout.ts";
+import type { ByteChange, Layout } from "../../formats/dump/layout.ts";
 import { capital } from "./narration.ts";
 
 /** The description of a bug. */

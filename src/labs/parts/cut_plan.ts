@@ -1,4 +1,4 @@
-import type { Link } from "../../kernel/links.ts";
+import type { Link } from "../kernel/links.ts";
 
 /** The members of a scenario that a plan needs. */
 export interface CutScenario {

@@ -1,4 +1,4 @@
-import { formatU64, type U64 } from "../../kernel/u64.ts";
+import { formatU64, type U64 } from "../../base/u64.ts";
 
 /** Reads splitmix64 in one of the ways in which programs get it wrong. `x` and the result are u64. */
 interface GeneratorReading {

@@ -1,4 +1,4 @@
-import type { PeerSet } from "../../kernel/peer_set.ts";
+import type { PeerSet } from "../kernel/peer_set.ts";
 import type { ScopeColumn, ScopeValue } from "../lab.ts";
 
 /** Text for hidden fields of nodes, the same in every lab. */

@@ -1,4 +1,4 @@
-import { CONTENTS, RECEIVER, SEQUENCE, TYPE } from "../../kernel/message_queue.ts";
+import { CONTENTS, RECEIVER, SEQUENCE, TYPE } from "../kernel/message_queue.ts";
 
 /** The type of a value in a message: an integer, a boolean, ASCII text, or an object with members in this order. */
 export type ValueForm = "integer" | "flag" | "text" | { readonly [member: string]: ValueForm };

@@ -1,5 +1,5 @@
-import { Problem, type ProblemItem } from "../../errors.ts";
-import { formatU64, parseU64, type U64 } from "../../kernel/u64.ts";
+import { Problem, type ProblemItem } from "../../base/errors.ts";
+import { formatU64, parseU64, type U64 } from "../../base/u64.ts";
 
 /**
  * Parameters as data. A lab declares each parameter once. The declaration parses and validates text from a query or a command line,

@@ -1,4 +1,4 @@
-import { moduloU32 } from "../../kernel/u64.ts";
+import { moduloU32 } from "../../base/u64.ts";
 
 /** A wrong way to compute `random % divisor`, where random is the u64 hi * 2^32 + lo. */
 export type Remainder = (hi: number, lo: number, divisor: number) => number;

@@ -1,5 +1,5 @@
-import { isIntegerType } from "../../dump/numbers.ts";
-import { ascii } from "../../dump/value.ts";
+import { isIntegerType } from "../../formats/dump/numbers.ts";
+import { ascii } from "../../formats/dump/value.ts";
 import type { Place, RunbookRow } from "../lab.ts";
 
 /** Rows that all labs share, before their own: submissions that aren't dumps, and integers in the wrong byte order. */

@@ -1,6 +1,6 @@
-import { grown, release } from "../../kernel/memory.ts";
-import { LONGEST_DELAY } from "../../kernel/message_queue.ts";
-import { trimmed, withRoom } from "../../kernel/room.ts";
+import { grown, release } from "../../base/memory.ts";
+import { trimmed, withRoom } from "../../base/room.ts";
+import { LONGEST_DELAY } from "../kernel/message_queue.ts";
 import { NONE, type PValue } from "./pvalues.ts";
 
 /** The longest time from a Prepare to its Promise, in ticks. Older versions aren't needed. */

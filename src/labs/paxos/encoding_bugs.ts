@@ -6,8 +6,8 @@ import {
   type Sequence,
   type TextField,
   text,
-} from "../../dump/layout.ts";
-import { changesOf, remapped, retyped, swapped } from "../../dump/layout_bugs.ts";
+} from "../../formats/dump/layout.ts";
+import { changesOf, remapped, retyped, swapped } from "../../formats/dump/layout_bugs.ts";
 import { clusterEncodingBugs } from "../cluster/cluster_encoding_bugs.ts";
 import type { BugWith } from "../parts/bug.ts";
 import type { Cluster } from "./cluster.ts";

@@ -1,5 +1,5 @@
-import { release } from "../../kernel/memory.ts";
-import { trimmed, withRoom } from "../../kernel/room.ts";
+import { release } from "../../base/memory.ts";
+import { trimmed, withRoom } from "../../base/room.ts";
 import { type Choice, NONE } from "./pvalues.ts";
 
 /** The values that one node has learned: slot -> choice. */

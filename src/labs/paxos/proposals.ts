@@ -1,4 +1,4 @@
-import { grown, release } from "../../kernel/memory.ts";
+import { grown, release } from "../../base/memory.ts";
 import { NONE, type PValue } from "./pvalues.ts";
 
 /** The acceptors of a slot are a bit set in words of this size. */

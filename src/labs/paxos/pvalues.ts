@@ -1,5 +1,5 @@
-import { grown, release } from "../../kernel/memory.ts";
-import { trimmed, withRoom } from "../../kernel/room.ts";
+import { grown, release } from "../../base/memory.ts";
+import { trimmed, withRoom } from "../../base/room.ts";
 
 /**
  * Two tables that only grow: the proposals of all leaders, and the values proposed for each slot. Messages, accepts and proposals refer

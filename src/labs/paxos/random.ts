@@ -1,7 +1,4 @@
-import type { Draws } from "../../kernel/draws.ts";
-import type { Outage } from "../../kernel/links.ts";
-import { LONGEST_DELAY } from "../../kernel/message_queue.ts";
-import { parseU64 } from "../../kernel/u64.ts";
+import { parseU64 } from "../../base/u64.ts";
 import {
   directedLinks,
   outagesText,
@@ -9,6 +6,9 @@ import {
   randomPartition,
   withoutFaults,
 } from "../cluster/fault_plans.ts";
+import type { Draws } from "../kernel/draws.ts";
+import type { Outage } from "../kernel/links.ts";
+import { LONGEST_DELAY } from "../kernel/message_queue.ts";
 import { Cluster } from "./cluster.ts";
 import { CANDIDATE, FOLLOWER, LEADER } from "./node.ts";
 import type { PaxosParameters } from "./parameters.ts";

@@ -1,5 +1,5 @@
-import type { AnyField, IntegerField, Layout, RepeatField } from "../../dump/layout.ts";
-import { changesOf, constantText, remapped, retyped } from "../../dump/layout_bugs.ts";
+import type { AnyField, IntegerField, Layout, RepeatField } from "../../formats/dump/layout.ts";
+import { changesOf, constantText, remapped, retyped } from "../../formats/dump/layout_bugs.ts";
 import { clusterEncodingBugs } from "../cluster/cluster_encoding_bugs.ts";
 import type { BugWith } from "../parts/bug.ts";
 import type { Cluster } from "./cluster.ts";

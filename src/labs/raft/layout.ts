@@ -8,9 +8,9 @@ import {
   text,
   u32le,
   u64le,
-} from "../../dump/layout.ts";
-import { inColumn, viewedInTurn } from "../../dump/number_columns.ts";
-import { lengthOfNumbered, numbered } from "../../dump/numbered_text.ts";
+} from "../../formats/dump/layout.ts";
+import { inColumn, viewedInTurn } from "../../formats/dump/number_columns.ts";
+import { lengthOfNumbered, numbered } from "../../formats/dump/numbered_text.ts";
 import { noted } from "../cluster/dumped_state.ts";
 import type { Cluster } from "./cluster.ts";
 import type { EntryId } from "./log.ts";

@@ -1,4 +1,4 @@
-import { grown, release } from "../../kernel/memory.ts";
+import { grown, release } from "../../base/memory.ts";
 
 /**
  * The logs of all nodes in one tree.

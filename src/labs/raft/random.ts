@@ -1,6 +1,4 @@
-import type { Draws } from "../../kernel/draws.ts";
-import type { Outage } from "../../kernel/links.ts";
-import { parseU64, type U64 } from "../../kernel/u64.ts";
+import { parseU64, type U64 } from "../../base/u64.ts";
 import {
   directedLinks,
   outagesText,
@@ -8,6 +6,8 @@ import {
   randomPartition,
   withoutFaults,
 } from "../cluster/fault_plans.ts";
+import type { Draws } from "../kernel/draws.ts";
+import type { Outage } from "../kernel/links.ts";
 import { Cluster } from "./cluster.ts";
 
 /** Without faults, there is a leader after about this many ticks. */

@@ -1,4 +1,4 @@
-import { NETWORK_RULES, type NetworkRules } from "../../kernel/message_queue.ts";
+import { NETWORK_RULES, type NetworkRules } from "../kernel/message_queue.ts";
 
 /**
  * The rules that programmers get wrong (docs/specification/raft.md). Comments describe the right rule, and some after "else" the wrong

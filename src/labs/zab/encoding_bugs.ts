@@ -4,8 +4,8 @@ import {
   type RepeatField,
   type TextField,
   text,
-} from "../../dump/layout.ts";
-import { changesOf, constantText, remapped, swapped } from "../../dump/layout_bugs.ts";
+} from "../../formats/dump/layout.ts";
+import { changesOf, constantText, remapped, swapped } from "../../formats/dump/layout_bugs.ts";
 import { clusterEncodingBugs } from "../cluster/cluster_encoding_bugs.ts";
 import type { BugWith } from "../parts/bug.ts";
 import type { Cluster } from "./cluster.ts";

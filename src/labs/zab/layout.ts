@@ -7,9 +7,9 @@ import {
   repeatNodes,
   text,
   u32le,
-} from "../../dump/layout.ts";
-import { inColumn, viewedInTurn } from "../../dump/number_columns.ts";
-import { lengthOfNumbered, numbered } from "../../dump/numbered_text.ts";
+} from "../../formats/dump/layout.ts";
+import { inColumn, viewedInTurn } from "../../formats/dump/number_columns.ts";
+import { lengthOfNumbered, numbered } from "../../formats/dump/numbered_text.ts";
 import { noted } from "../cluster/dumped_state.ts";
 import type { Cluster } from "./cluster.ts";
 import type { HistoryTree, TransactionId } from "./history.ts";

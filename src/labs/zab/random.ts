@@ -1,5 +1,5 @@
-import type { Draws } from "../../kernel/draws.ts";
 import { randomOutages, randomPartition, withoutFaults } from "../cluster/fault_plans.ts";
+import type { Draws } from "../kernel/draws.ts";
 
 /** Larger clusters run for fewer ticks, because the number of messages grows with the square of the nodes. */
 const SMALL = 9;

@@ -5,7 +5,7 @@ import type { Diagnosis, Finding, Ground, NextObservation } from "../../diagnose
 import { TO_FORETELL } from "../../diagnose/findings.ts";
 import type { SingleChange } from "../../diagnose/hypotheses.ts";
 import type { Explanation } from "../../diagnose/weigh.ts";
-import { hexOffset } from "../../dump/value.ts";
+import { hexOffset } from "../../formats/dump/value.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { isOfNoDump } from "../../labs/parts/runbook.ts";

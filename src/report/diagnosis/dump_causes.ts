@@ -1,7 +1,7 @@
+import { LIMITS } from "../../base/limits.ts";
 import type { Cause } from "../../diagnose/causes_apart.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
 import { capital } from "../../labs/parts/narration.ts";
-import { LIMITS } from "../../limits.ts";
 import type { DiagnosisDocument, FindingDocument, Report } from "../schema.ts";
 import { isOnlyCause, likelyIn, sureness } from "./diagnosis_text.ts";
 import { isOnlyHint, NOTHING_FITS } from "./field_hint.ts";

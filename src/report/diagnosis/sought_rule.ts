@@ -1,8 +1,8 @@
-import { sectionReference } from "../../events/event_cause.ts";
-import type { EventRecord } from "../../events/event_lines.ts";
-import { type Action, type Interval, isChanging } from "../../events/node_actions.ts";
-import type { StateCause } from "../../events/state_cause.ts";
-import type { TimerCause } from "../../events/timer_cause.ts";
+import { sectionReference } from "../../diagnose/events/event_cause.ts";
+import type { EventRecord } from "../../diagnose/events/event_lines.ts";
+import { type Action, type Interval, isChanging } from "../../diagnose/events/node_actions.ts";
+import type { StateCause } from "../../diagnose/events/state_cause.ts";
+import type { TimerCause } from "../../diagnose/events/timer_cause.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { ContentRule, RuleStep } from "../../labs/parts/events.ts";
 import type { EventDifferenceDocument } from "../runs/events_report.ts";

@@ -1,7 +1,7 @@
-import { type EventRecord, LISTED_MESSAGES } from "../../events/event_lines.ts";
-import type { Interval } from "../../events/node_actions.ts";
-import type { StateCause } from "../../events/state_cause.ts";
-import type { StateTimer } from "../../events/state_timer.ts";
+import { type EventRecord, LISTED_MESSAGES } from "../../diagnose/events/event_lines.ts";
+import type { Interval } from "../../diagnose/events/node_actions.ts";
+import type { StateCause } from "../../diagnose/events/state_cause.ts";
+import type { StateTimer } from "../../diagnose/events/state_timer.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { UntoldAct } from "../../labs/parts/events.ts";
 import { listed } from "../../labs/parts/narration.ts";

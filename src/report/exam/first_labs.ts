@@ -1,4 +1,4 @@
-import { magicOf } from "../../dump/layout.ts";
+import { magicOf } from "../../formats/dump/layout.ts";
 import type { Labs } from "../../labs/lab_entry.ts";
 import { SHOWN_FIRST } from "../../labs/registry.ts";
 

@@ -1,12 +1,12 @@
+import { LIMITS } from "../../base/limits.ts";
+import type { FirstWrong, ProgramExplanation, Question } from "../../diagnose/explain/explain.ts";
 import type { Finding } from "../../diagnose/findings.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
 import type { Hypothesis, SingleChange } from "../../diagnose/hypotheses.ts";
 import type { Closest } from "../../diagnose/several.ts";
-import type { FirstWrong, ProgramExplanation, Question } from "../../explain/explain.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
-import { LIMITS } from "../../limits.ts";
-import { SCHEMA_VERSION, type Versions } from "../../version.ts";
+import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { changeInWords } from "../diagnosis/change_words.ts";
 import { changeDocument, leftOutDocument } from "../diagnosis/diagnosis_words.ts";
 import { EMPTY_STATE, fragmentOf, subjectOf } from "../page_url.ts";

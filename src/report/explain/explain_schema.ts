@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { SHA256_DIGITS } from "../../dump/hash_text.ts";
-import { LIMITS } from "../../limits.ts";
+import { SHA256_DIGITS } from "../../base/hash_text.ts";
+import { LIMITS } from "../../base/limits.ts";
 import { accountSchema } from "../runs/trace_schema.ts";
 import {
   changeSchema,

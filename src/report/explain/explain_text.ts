@@ -1,6 +1,6 @@
 import type { Lab } from "../../labs/lab.ts";
 import { listed } from "../../labs/parts/narration.ts";
-import type { Account } from "../../trace/account.ts";
+import type { Account } from "../../labs/trace/account.ts";
 import { foretoldInWords, sureness } from "../diagnosis/diagnosis_text.ts";
 import { readReference, sectionAddresses } from "../diagnosis/specification_address.ts";
 import { stderrLines } from "../exam/summary.ts";

@@ -1,11 +1,16 @@
-import type { Alignment, NoAlignment } from "../../align/align.ts";
-import { type Edit, type EditPattern, likeness } from "../../align/edits.ts";
-import type { ElementNames, FieldSample, Reordering, Swap } from "../../align/order_findings.ts";
-import { firstDifference } from "../../dump/bytes.ts";
-import type { Leaf } from "../../dump/field_map.ts";
-import { decodeValue, hex, isNumberType, isTextType } from "../../dump/value.ts";
-import type { NotKept } from "../../judge/judge.ts";
-import { LIMITS } from "../../limits.ts";
+import { firstDifference } from "../../base/bytes.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { NotKept } from "../../diagnose/judge/judge.ts";
+import type { Alignment, NoAlignment } from "../../diff/align/align.ts";
+import { type Edit, type EditPattern, likeness } from "../../diff/align/edits.ts";
+import type {
+  ElementNames,
+  FieldSample,
+  Reordering,
+  Swap,
+} from "../../diff/align/order_findings.ts";
+import type { Leaf } from "../../formats/dump/field_map.ts";
+import { decodeValue, hex, isNumberType, isTextType } from "../../formats/dump/value.ts";
 import type { Report } from "../schema.ts";
 import { plural } from "../words/plural.ts";
 

@@ -1,8 +1,8 @@
-import type { KeyedDifference } from "../../align/keyed_differences.ts";
-import type { FilesFindings } from "../../files/files_findings.ts";
-import type { CountedLengths } from "../../layout_language/causes/counted_characters.ts";
-import type { FilesCause } from "../../layout_language/causes/files_cause.ts";
-import type { OrderName } from "../../layout_language/causes/named_orders.ts";
+import type { KeyedDifference } from "../../diff/align/keyed_differences.ts";
+import type { CountedLengths } from "../../diff/causes/counted_characters.ts";
+import type { FilesCause } from "../../diff/causes/files_cause.ts";
+import type { OrderName } from "../../diff/causes/named_orders.ts";
+import type { FilesFindings } from "../../diff/files/files_findings.ts";
 import type { Report } from "../schema.ts";
 import { plural } from "../words/plural.ts";
 

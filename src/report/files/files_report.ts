@@ -1,8 +1,8 @@
-import type { KeyedDifferences } from "../../align/keyed_differences.ts";
-import { hexOffset } from "../../dump/value.ts";
-import type { FilesFindings } from "../../files/files_findings.ts";
-import { LIMITS } from "../../limits.ts";
-import { ENGINE_VERSION, SCHEMA_VERSION } from "../../version.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { KeyedDifferences } from "../../diff/align/keyed_differences.ts";
+import type { FilesFindings } from "../../diff/files/files_findings.ts";
+import { hexOffset } from "../../formats/dump/value.ts";
+import { ENGINE_VERSION, SCHEMA_VERSION } from "../../labs/version.ts";
 import { differences, divergence } from "../build.ts";
 import type { Report } from "../schema.ts";
 import { alignmentDocument, skippedDocument } from "./alignment_words.ts";

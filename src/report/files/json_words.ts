@@ -1,6 +1,6 @@
-import type { JsonDifferences } from "../../files/json_differences.ts";
-import { FORMS } from "../../files/json_forms.ts";
-import type { JsonDifference } from "../../files/json_places.ts";
+import type { JsonDifferences } from "../../diff/files/json_differences.ts";
+import { FORMS } from "../../diff/files/json_forms.ts";
+import type { JsonDifference } from "../../diff/files/json_places.ts";
 import { plural } from "../words/plural.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
 import { shorten } from "../words/visible.ts";

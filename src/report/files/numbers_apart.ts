@@ -1,5 +1,5 @@
-import type { TextDifferences } from "../../files/text_differences.ts";
-import { type WrongValue, wrongWords } from "../../files/wrong_values.ts";
+import type { TextDifferences } from "../../diff/files/text_differences.ts";
+import { type WrongValue, wrongWords } from "../../diff/files/wrong_values.ts";
 import type { Report } from "../schema.ts";
 
 /** How many numbers of the same type lie between two floats, and one more: 1 for neighbours. Null for other types, and for NaN. */

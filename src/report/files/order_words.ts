@@ -1,4 +1,4 @@
-import type { FilesFindings } from "../../files/files_findings.ts";
+import type { FilesFindings } from "../../diff/files/files_findings.ts";
 import type { Report } from "../schema.ts";
 import { plural } from "../words/plural.ts";
 import { differenceInWords } from "./files_cause_words.ts";

@@ -1,9 +1,9 @@
-import { equalWords } from "../../files/changed_words.ts";
-import type { FilesFindings } from "../../files/files_findings.ts";
-import type { LineDifference } from "../../files/line_differences.ts";
-import { excerpt } from "../../text/excerpt.ts";
-import { countLines } from "../../text/given_text.ts";
-import { TIMESTAMP } from "../../text/timestamps.ts";
+import { excerpt } from "../../base/text/excerpt.ts";
+import { countLines } from "../../base/text/given_text.ts";
+import { equalWords } from "../../diff/files/changed_words.ts";
+import type { FilesFindings } from "../../diff/files/files_findings.ts";
+import type { LineDifference } from "../../diff/files/line_differences.ts";
+import { TIMESTAMP } from "../../formats/lines/timestamps.ts";
 import type { Report } from "../schema.ts";
 import { shorten, visible } from "../words/visible.ts";
 import { linesApartInWords } from "./numbers_apart.ts";

@@ -1,13 +1,13 @@
-import { hex, hexOffset } from "../../dump/value.ts";
+import { losslessBytes } from "../../base/text/lossless_text.ts";
 import type {
   LineDifference,
   LineDifferences,
   LineEnd,
   MovedLines,
-} from "../../files/line_differences.ts";
-import type { BrokenJson, TextDifferences, TextNote } from "../../files/text_differences.ts";
-import { losslessBytes } from "../../text/lossless_text.ts";
-import { TIMESTAMPS } from "../../text/timestamps.ts";
+} from "../../diff/files/line_differences.ts";
+import type { BrokenJson, TextDifferences, TextNote } from "../../diff/files/text_differences.ts";
+import { hex, hexOffset } from "../../formats/dump/value.ts";
+import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
 import type { Report } from "../schema.ts";
 import { plural } from "../words/plural.ts";
 import { shorten } from "../words/visible.ts";

@@ -1,4 +1,4 @@
-import { equalWords } from "../../files/changed_words.ts";
+import { equalWords } from "../../diff/files/changed_words.ts";
 import { visible } from "../words/visible.ts";
 
 /** Reduces a text to what a reader can see. */

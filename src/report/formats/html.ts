@@ -1,5 +1,5 @@
 import { isReproducing } from "../../diagnose/findings.ts";
-import { hex } from "../../dump/value.ts";
+import { hex } from "../../formats/dump/value.ts";
 import { capital } from "../../labs/parts/narration.ts";
 import { nextStep, sectionsOfCause } from "../diagnosis/diagnosis_text.ts";
 import {

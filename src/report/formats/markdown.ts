@@ -1,4 +1,4 @@
-import { utf8Length } from "../../dump/utf8_bytes.ts";
+import { utf8Length } from "../../base/utf8_bytes.ts";
 import { listed } from "../../labs/parts/narration.ts";
 import { concludingLines } from "../exam/conclusion.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";

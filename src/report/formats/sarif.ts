@@ -1,4 +1,4 @@
-import { HI, LO, splitmix64 } from "../../kernel/splitmix64.ts";
+import { HI, LO, splitmix64 } from "../../labs/kernel/splitmix64.ts";
 import { nameOf, wrongRule } from "../diagnosis/diagnosis_text.ts";
 import { runbookNote } from "../diagnosis/field_hint.ts";
 import { concludingLines } from "../exam/conclusion.ts";

@@ -1,11 +1,11 @@
 import * as z from "zod";
-import type { BisectionFinding, StateKind } from "../../digests/search.ts";
-import { SHA256_DIGITS } from "../../dump/hash_text.ts";
-import type { BisectionFindings } from "../../judge/judge_bisection.ts";
+import { SHA256_DIGITS } from "../../base/hash_text.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { BisectionFindings } from "../../diagnose/judge/judge_bisection.ts";
+import type { BisectionFinding, StateKind } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { LIMITS } from "../../limits.ts";
-import type { Account } from "../../trace/account.ts";
-import { SCHEMA_VERSION, type Versions } from "../../version.ts";
+import type { Account } from "../../labs/trace/account.ts";
+import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { queryOf } from "../build.ts";
 import { diagnosisLines, triedInWords } from "../diagnosis/diagnosis_text.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";

@@ -1,4 +1,4 @@
-import type { EventRecord } from "../../events/event_lines.ts";
+import type { EventRecord } from "../../diagnose/events/event_lines.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { MessageArrival } from "../../labs/parts/events.ts";
 import { recordInWords } from "./events_words.ts";

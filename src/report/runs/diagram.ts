@@ -1,6 +1,6 @@
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { type EventMark, isTimer, kindOf, type LocalEvent } from "../../labs/parts/events.ts";
-import type { TraceWindow } from "../../trace/window.ts";
+import type { TraceWindow } from "../../labs/trace/window.ts";
 import { queryOf } from "../build.ts";
 import { escaped } from "../formats/html_document.ts";
 import { visible } from "../words/visible.ts";

@@ -1,9 +1,9 @@
 import * as z from "zod";
+import { LIMITS } from "../../base/limits.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { spanned } from "../../labs/parts/narration.ts";
-import { LIMITS } from "../../limits.ts";
-import type { Episodes } from "../../trace/episodes.ts";
-import { SCHEMA_VERSION, type Versions } from "../../version.ts";
+import type { Episodes } from "../../labs/trace/episodes.ts";
+import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { schemaVersion, subjectFields, versionsSchema } from "../schema.ts";
 import { plural } from "../words/plural.ts";
 

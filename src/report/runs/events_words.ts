@@ -1,7 +1,7 @@
-import type { EventCause } from "../../events/event_cause.ts";
-import { type EventRecord, LISTED_MESSAGES } from "../../events/event_lines.ts";
-import type { TimerCause } from "../../events/timer_cause.ts";
-import type { ValueClue } from "../../events/value_clues.ts";
+import type { EventCause } from "../../diagnose/events/event_cause.ts";
+import { type EventRecord, LISTED_MESSAGES } from "../../diagnose/events/event_lines.ts";
+import type { TimerCause } from "../../diagnose/events/timer_cause.ts";
+import type { ValueClue } from "../../diagnose/events/value_clues.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Arrived, FoundationFault } from "../../labs/parts/events.ts";
 import { kindOf, type LabEvent } from "../../labs/parts/events.ts";

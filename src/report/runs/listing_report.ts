@@ -1,10 +1,10 @@
 import * as z from "zod";
-import type { StepRange } from "../../digests/digests.ts";
-import type { ShiftCause } from "../../digests/listing_comparator.ts";
-import type { ListingFindings } from "../../judge/judge_listing.ts";
+import type { ShiftCause } from "../../diagnose/digests/listing_comparator.ts";
+import type { ListingFindings } from "../../diagnose/judge/judge_listing.ts";
+import type { StepRange } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import type { Account } from "../../trace/account.ts";
-import { SCHEMA_VERSION, type Versions } from "../../version.ts";
+import type { Account } from "../../labs/trace/account.ts";
+import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { queryOf } from "../build.ts";
 import { diagnosisLines, sectionsOfCause, triedInWords } from "../diagnosis/diagnosis_text.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";

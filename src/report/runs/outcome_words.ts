@@ -1,6 +1,6 @@
-import { readDump } from "../../dump/read_dump.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { readDump } from "../../formats/dump/read_dump.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { LIMITS } from "../../limits.ts";
 
 /** Says how a wrong run ends otherwise than the right one; null if only details differ, or if the dump can't be read. */
 export function outcomeInWords(lab: Lab, right: Uint8Array, own: Uint8Array | null): string | null {

@@ -1,8 +1,8 @@
 import * as z from "zod";
+import { LIMITS } from "../../base/limits.ts";
 import type { Lab, ScopeColumn } from "../../labs/lab.ts";
 import { type EventMember, isMessage, type RunEvent } from "../../labs/parts/events.ts";
-import { LIMITS } from "../../limits.ts";
-import type { Account } from "../../trace/account.ts";
+import type { Account } from "../../labs/trace/account.ts";
 import { stepSchema as step } from "../schema.ts";
 
 /** The schemas of single steps of a run. */

@@ -1,5 +1,5 @@
 import type { Lab } from "../../labs/lab.ts";
-import { type TraceLine, tracedColumns } from "../../trace/lines.ts";
+import { type TraceLine, tracedColumns } from "../../labs/trace/lines.ts";
 import { eventInWords } from "./trace_words.ts";
 
 /** A line of the trace as JSON: the schema is traceLineSchema(lab). */

@@ -1,4 +1,4 @@
-import { isTextType } from "../../dump/value.ts";
+import { isTextType } from "../../formats/dump/value.ts";
 import { visible } from "./visible.ts";
 
 /** A field's value for a person: text is quoted, and what is not there is said in words. */

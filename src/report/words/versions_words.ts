@@ -1,4 +1,4 @@
-import type { Versions } from "../../version.ts";
+import type { Versions } from "../../labs/version.ts";
 
 /** What an answer was made with, for the last lines of a report. */
 export function versionsInWords({ engine, specification, suite_sha256 }: Versions): string {

@@ -9,7 +9,7 @@ import {
   type RunEvent,
 } from "../../labs/parts/events.ts";
 import type { EventFacts, EventReason, NodeValues } from "../../labs/parts/reasons.ts";
-import { WATCHED_NODES } from "../../trace/causes.ts";
+import { WATCHED_NODES } from "../../labs/trace/causes.ts";
 import type { ToldReason } from "./protocol.ts";
 
 /** A message that a node sends, or another event that it causes. */

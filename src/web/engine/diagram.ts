@@ -1,7 +1,7 @@
-import { LIMITS } from "../../limits.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { defaultWindow, windowOf } from "../../labs/trace/window.ts";
 import type { PageState } from "../../report/page_url.ts";
 import { diagram } from "../../report/runs/diagram.ts";
-import { defaultWindow, windowOf } from "../../trace/window.ts";
 import type { About } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 

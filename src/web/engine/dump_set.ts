@@ -1,4 +1,4 @@
-import { sha256Hex } from "../../dump/sha256.ts";
+import { sha256Hex } from "../../base/sha256.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import { fileOfScenario } from "../model/dump_script.ts";
 import type { GivenFile, SetDump } from "./protocol.ts";

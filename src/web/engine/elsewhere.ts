@@ -1,7 +1,7 @@
 import type { Finding } from "../../diagnose/findings.ts";
+import type { Findings } from "../../diagnose/judge/judge.ts";
 import { nameOfScenario } from "../../diagnose/other_scenario.ts";
 import { recognise } from "../../diagnose/recognise.ts";
-import type { Findings } from "../../judge/judge.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import { REGISTRY } from "../../labs/registry.ts";

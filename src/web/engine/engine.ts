@@ -1,13 +1,13 @@
-import { countDifferences } from "../../dump/bytes.ts";
-import { endsEarly, readingFault } from "../../dump/fields.ts";
+import { countDifferences } from "../../base/bytes.ts";
+import { type Findings, judge, type Stage } from "../../diagnose/judge/judge.ts";
+import { submissionOf } from "../../diagnose/judge/submission.ts";
+import { endsEarly, readingFault } from "../../formats/dump/fields.ts";
 import { expected as expectedDump } from "../../front_door/expected.ts";
-import { type Findings, judge, type Stage } from "../../judge/judge.ts";
-import { submissionOf } from "../../judge/submission.ts";
+import { type Expected, runOf } from "../../labs/expected.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
 import type { CutSwitch, NewCut, Recut } from "../../labs/parts/cut_plan.ts";
 import { recipientsIn } from "../../labs/parts/recipients.ts";
 import { REGISTRY, SHOWN_FIRST } from "../../labs/registry.ts";
-import { type Expected, runOf } from "../../oracle/expected.ts";
 import type { Subject } from "../../report/page_url.ts";
 import { runInWords } from "../../report/runs/asked_run.ts";
 import { outcomeInWords } from "../../report/runs/outcome_words.ts";
@@ -188,7 +188,7 @@ export const HANDLERS = {
 
   async episodes({ subject }: About) {
     const scenario = await scenarioOfSubject(subject);
-    const { episodesOf } = await import("../../trace/episodes.ts");
+    const { episodesOf } = await import("../../labs/trace/episodes.ts");
     return episodesOf(scenario);
   },
 

@@ -1,7 +1,7 @@
-import { judgeProgram } from "../../judge/judge_program.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { judgeProgram } from "../../diagnose/judge/judge_program.ts";
 import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { LIMITS } from "../../limits.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";
 

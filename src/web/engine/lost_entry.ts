@@ -1,8 +1,8 @@
 import type { Scenario } from "../../labs/lab.ts";
 import type { LogEntry } from "../../labs/parts/log_entry.ts";
 import { capital } from "../../labs/parts/narration.ts";
-import type { Consequence } from "../../trace/consequences.ts";
-import { type ToldEvent, toldEvents } from "../../trace/told_events.ts";
+import type { Consequence } from "../../labs/trace/consequences.ts";
+import { type ToldEvent, toldEvents } from "../../labs/trace/told_events.ts";
 import { leadingOf } from "../model/timeline.ts";
 import { inStep, valuesIn } from "./acts.ts";
 import type { Harm } from "./protocol.ts";

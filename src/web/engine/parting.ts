@@ -1,12 +1,16 @@
-import { LONGEST_DELAY } from "../../kernel/message_queue.ts";
+import { LONGEST_DELAY } from "../../labs/kernel/message_queue.ts";
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
 import { isMessage } from "../../labs/parts/events.ts";
 import { reasonOf } from "../../labs/parts/reasons.ts";
-import { carriedEntries } from "../../trace/carried_entries.ts";
-import { WATCHED_NODES } from "../../trace/causes.ts";
-import { committedInWords, waitingEntries, waitingInWords } from "../../trace/committed_entries.ts";
-import { differingStep } from "../../trace/differing_step.ts";
-import { refusalsIn, toldEvents } from "../../trace/told_events.ts";
+import { carriedEntries } from "../../labs/trace/carried_entries.ts";
+import { WATCHED_NODES } from "../../labs/trace/causes.ts";
+import {
+  committedInWords,
+  waitingEntries,
+  waitingInWords,
+} from "../../labs/trace/committed_entries.ts";
+import { differingStep } from "../../labs/trace/differing_step.ts";
+import { refusalsIn, toldEvents } from "../../labs/trace/told_events.ts";
 import { deadlineOf, leadingOf } from "../model/timeline.ts";
 import {
   type Act,

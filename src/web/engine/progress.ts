@@ -1,8 +1,8 @@
-import { Pieces } from "../../kernel/work.ts";
-import { DumpFault } from "../../layout_language/expressions/dump_expressions.ts";
-import type { LayoutFile } from "../../layout_language/layout/read_layout.ts";
-import { DumpWalk } from "../../layout_language/walk/walk_dump.ts";
-import type { Pace } from "../../oracle/pace.ts";
+import type { Pace } from "../../base/pace.ts";
+import { Pieces } from "../../base/work.ts";
+import { DumpFault } from "../../formats/kaitai/expressions/dump_expressions.ts";
+import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
+import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
 
 /** How many pieces of work are done in advance, to see how many bytes one reads. */
 const SAMPLED = 8;

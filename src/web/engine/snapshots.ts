@@ -1,7 +1,7 @@
 import type { Lab, Run, Scenario, ScopeValue } from "../../labs/lab.ts";
 import type { LogEntry } from "../../labs/parts/log_entry.ts";
 import type { NodeValues } from "../../labs/parts/reasons.ts";
-import { valueInWords } from "../../trace/consequences.ts";
+import { valueInWords } from "../../labs/trace/consequences.ts";
 import { comparedLogs } from "../model/drawn_logs.ts";
 import { deadlineOf } from "../model/timeline.ts";
 import { type Act, inStep, rowOf, valuesIn } from "./acts.ts";

@@ -8,7 +8,7 @@ import {
   type Suite,
   type SuiteScenario,
 } from "../../labs/parts/suite.ts";
-import { suiteSha256 } from "../../version.ts";
+import { suiteSha256 } from "../../labs/version.ts";
 
 /** What the page needs of a lab, without its functions, which can't be sent. */
 export function labSummary(lab: Lab) {

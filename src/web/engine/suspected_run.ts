@@ -1,26 +1,26 @@
+import { Problem } from "../../base/errors.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { ChangedRuns } from "../../diagnose/changed_runs.ts";
 import { type ChangedScenario, changedScenarios } from "../../diagnose/changed_scenario.ts";
-import { sha256Hex } from "../../dump/sha256.ts";
-import { utf8Bytes } from "../../dump/utf8_bytes.ts";
-import { Problem } from "../../errors.ts";
-import { departureOf, lastDeparture } from "../../events/departure.ts";
-import { listedEvents } from "../../events/events_of_run.ts";
-import { judgeEvents } from "../../judge/judge_events.ts";
+import { departureOf, lastDeparture } from "../../diagnose/events/departure.ts";
+import { listedEvents } from "../../diagnose/events/events_of_run.ts";
+import { judgeEvents } from "../../diagnose/judge/judge_events.ts";
+import { runOf } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { capital, withoutStop } from "../../labs/parts/narration.ts";
-import { runOf } from "../../oracle/expected.ts";
-import { changeInWords } from "../../report/diagnosis/change_words.ts";
-import type { AnswerRow } from "../../report/diagnosis/dump_answer.ts";
-import { ruleOfEvent } from "../../report/diagnosis/sought_rule.ts";
-import { eventsReport, ruleOf } from "../../report/runs/events_report.ts";
 import {
   type Consequence,
   consequences,
   eventChanging,
   isUnheard,
-} from "../../trace/consequences.ts";
-import { type ToldEvent, type ToldEvents, toldEvents } from "../../trace/told_events.ts";
-import { versionsOf } from "../../version.ts";
+} from "../../labs/trace/consequences.ts";
+import { type ToldEvent, type ToldEvents, toldEvents } from "../../labs/trace/told_events.ts";
+import { versionsOf } from "../../labs/version.ts";
+import { changeInWords } from "../../report/diagnosis/change_words.ts";
+import type { AnswerRow } from "../../report/diagnosis/dump_answer.ts";
+import { ruleOfEvent } from "../../report/diagnosis/sought_rule.ts";
+import { eventsReport, ruleOf } from "../../report/runs/events_report.ts";
 import { inStep } from "./acts.ts";
 import { explainedStory } from "./explained_story.ts";
 import { endIn, harmIn } from "./harm.ts";

@@ -1,4 +1,4 @@
-import { Problem } from "../../errors.ts";
+import { Problem } from "../../base/errors.ts";
 import { HANDLERS } from "./engine.ts";
 import type { JobFault, Tell } from "./protocol.ts";
 

@@ -1,8 +1,8 @@
-import { CauseFollower, type EventCause } from "../../events/event_cause.ts";
-import { type EventRecord, eventRecord, withoutNumber } from "../../events/event_lines.ts";
-import { type Action, actionsOf } from "../../events/node_actions.ts";
-import { ofPeer, valueClues } from "../../events/value_clues.ts";
-import { finished } from "../../kernel/work.ts";
+import { finished } from "../../base/work.ts";
+import { CauseFollower, type EventCause } from "../../diagnose/events/event_cause.ts";
+import { type EventRecord, eventRecord, withoutNumber } from "../../diagnose/events/event_lines.ts";
+import { type Action, actionsOf } from "../../diagnose/events/node_actions.ts";
+import { ofPeer, valueClues } from "../../diagnose/events/value_clues.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { MessageSending } from "../../labs/parts/events.ts";
 import { capital } from "../../labs/parts/narration.ts";

@@ -1,5 +1,5 @@
-import { leafFrom } from "../../layout_language/layout/field_kinds.ts";
-import type { ReadFields } from "../../layout_language/walk/read_fields.ts";
+import { leafFrom } from "../../formats/kaitai/layout/field_kinds.ts";
+import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import type { Sides } from "../engine/protocol.ts";
 import { besides } from "./columns.ts";
 import { type BitField, endOf, fieldAt } from "./dump_fields.ts";

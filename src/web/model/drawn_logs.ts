@@ -1,7 +1,7 @@
 import type { LogEntry } from "../../labs/parts/log_entry.ts";
 import { compareNumbers, listed } from "../../labs/parts/narration.ts";
-import { keptEntries, type LogEnd, type LogTail } from "../../trace/log_tails.ts";
-import type { ToldEvent, ToldEvents } from "../../trace/told_events.ts";
+import { keptEntries, type LogEnd, type LogTail } from "../../labs/trace/log_tails.ts";
+import type { ToldEvent, ToldEvents } from "../../labs/trace/told_events.ts";
 
 /** An entry of a node's log, ready to draw. */
 export interface DrawnEntry extends LogEntry {

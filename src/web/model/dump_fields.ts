@@ -1,7 +1,7 @@
-import type { FieldSource } from "../../dump/field_source.ts";
-import { isUnnamed, unnamedPath } from "../../dump/unnamed_bytes.ts";
-import { hexOffset } from "../../dump/value.ts";
-import type { Leaf } from "../../dump/walk.ts";
+import type { FieldSource } from "../../formats/dump/field_source.ts";
+import { isUnnamed, unnamedPath } from "../../formats/dump/unnamed_bytes.ts";
+import { hexOffset } from "../../formats/dump/value.ts";
+import type { Leaf } from "../../formats/dump/walk.ts";
 import { lastWhere } from "./last_where.ts";
 
 /**

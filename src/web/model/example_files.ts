@@ -1,4 +1,4 @@
-import { utf8Bytes } from "../../dump/utf8_bytes.ts";
+import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import type { FileSet } from "./packed_files.ts";
 
 /** An example: two dumps of a small ledger, written by two programs, and their layout. */

@@ -1,8 +1,8 @@
-import { areEqual } from "../../dump/bytes.ts";
-import { INTEGERS, isIntegerType } from "../../dump/numbers.ts";
-import { isUnnamed } from "../../dump/unnamed_bytes.ts";
-import { decodeValue, hex } from "../../dump/value.ts";
-import type { Leaf } from "../../dump/walk.ts";
+import { areEqual } from "../../base/bytes.ts";
+import { INTEGERS, isIntegerType } from "../../formats/dump/numbers.ts";
+import { isUnnamed } from "../../formats/dump/unnamed_bytes.ts";
+import { decodeValue, hex } from "../../formats/dump/value.ts";
+import type { Leaf } from "../../formats/dump/walk.ts";
 import { plural } from "../../report/words/plural.ts";
 import { shownValue } from "../../report/words/shown_value.ts";
 import type { Sides } from "../engine/protocol.ts";

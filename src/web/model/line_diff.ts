@@ -1,9 +1,9 @@
-import { changedPart, changedWords } from "../../files/changed_words.ts";
-import type { TwoFiles } from "../../files/files_findings.ts";
-import type { LineDifferences, MovedLines } from "../../files/line_differences.ts";
+import { characterStart } from "../../base/text/excerpt.ts";
+import { changedPart, changedWords } from "../../diff/files/changed_words.ts";
+import type { TwoFiles } from "../../diff/files/files_findings.ts";
+import type { LineDifferences, MovedLines } from "../../diff/files/line_differences.ts";
+import type { LineMask } from "../../formats/lines/line_mask.ts";
 import { plural } from "../../report/words/plural.ts";
-import { characterStart } from "../../text/excerpt.ts";
-import type { LineMask } from "../../text/line_mask.ts";
 
 /** A line, with its number from 1; 0 for a remark. */
 interface NumberedLine {

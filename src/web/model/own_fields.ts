@@ -1,8 +1,8 @@
-import { keyInPath } from "../../align/field_paths.ts";
-import type { FieldSource } from "../../dump/field_source.ts";
-import { rowEnd, unnamedLeaf } from "../../dump/unnamed_bytes.ts";
-import type { Leaf } from "../../dump/walk.ts";
-import type { ReadFields } from "../../layout_language/walk/read_fields.ts";
+import { keyInPath } from "../../diff/align/field_paths.ts";
+import type { FieldSource } from "../../formats/dump/field_source.ts";
+import { rowEnd, unnamedLeaf } from "../../formats/dump/unnamed_bytes.ts";
+import type { Leaf } from "../../formats/dump/walk.ts";
+import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import type { Sides } from "../engine/protocol.ts";
 import { type Columns, spanOf, wrongBytes } from "./columns.ts";
 import { type Fields, fieldsOfDump, pathOf, type SentLeaf } from "./dump_fields.ts";

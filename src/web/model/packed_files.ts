@@ -1,5 +1,6 @@
-import { concatenated } from "../../dump/bytes.ts";
-import { utf8Bytes } from "../../dump/utf8_bytes.ts";
+import { concatenated } from "../../base/bytes.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import {
   COMPARE_OPTIONS,
   type CompareOption,
@@ -7,7 +8,6 @@ import {
   type OptionValue,
   optionsFrom,
 } from "../../front_door/compare_options.ts";
-import { LIMITS } from "../../limits.ts";
 import { fromBase64Url, toBase64Url } from "../../report/page_url.ts";
 import type { GivenFile, GivenLayout } from "../engine/protocol.ts";
 

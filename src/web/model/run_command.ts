@@ -1,4 +1,4 @@
-import { didYouMean } from "../../text/near_names.ts";
+import { didYouMean } from "../../base/text/near_names.ts";
 import type { LabSummary, ParameterSummary } from "../engine/protocol.ts";
 
 /** The run that a program's flags name: a listed scenario, or parameters. */

@@ -1,4 +1,4 @@
-import { LIMITS } from "../../limits.ts";
+import { LIMITS } from "../../base/limits.ts";
 import type { SavedDumps } from "../../report/formats/html.ts";
 import type { GivenFile, Sides } from "../engine/protocol.ts";
 import { cellsOf } from "./columns.ts";

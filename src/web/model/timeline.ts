@@ -1,7 +1,7 @@
+import { LIMITS } from "../../base/limits.ts";
 import type { Lab, Scenario, ScopeValue } from "../../labs/lab.ts";
 import { isMessage, isTimer, kindOf } from "../../labs/parts/events.ts";
-import { LIMITS } from "../../limits.ts";
-import { type ScopeRows, WATCHED_NODES } from "../../trace/causes.ts";
+import { type ScopeRows, WATCHED_NODES } from "../../labs/trace/causes.ts";
 import { lastWhere } from "./last_where.ts";
 
 /** A value over a run, with the steps that change it. */

@@ -6,7 +6,7 @@ import {
   simplerFlags,
 } from "../../../src/cli/random_flags/drawn_flags.ts";
 import { readPattern, wordsOfFile } from "../../../src/cli/random_flags/flag_pattern.ts";
-import { Draws } from "../../../src/kernel/draws.ts";
+import { Draws } from "../../../src/labs/kernel/draws.ts";
 
 const draws = () => new Draws({ hi: 0, lo: 7 });
 const drawn = (count, ...words) => {

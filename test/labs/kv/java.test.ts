@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sha256Hex } from "../../../src/dump/sha256.ts";
+import { sha256Hex } from "../../../src/base/sha256.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Run } from "../../../src/labs/lab.ts";
 import { published } from "../../support/scenarios.ts";

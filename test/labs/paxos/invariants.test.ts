@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { Draws } from "../../../src/kernel/draws.ts";
 import { declaration } from "../../../src/labs/cluster/cluster_parameters.ts";
+import { Draws } from "../../../src/labs/kernel/draws.ts";
 import { readParameters } from "../../../src/labs/parts/parameter_types.ts";
 import { Cluster } from "../../../src/labs/paxos/cluster.ts";
 import { paxos } from "../../../src/labs/paxos/index.ts";

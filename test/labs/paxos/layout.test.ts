@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { simulate } from "../../../src/labs/expected.ts";
 import { paxos } from "../../../src/labs/paxos/index.ts";
-import { simulate } from "../../../src/oracle/expected.ts";
 import { fieldsOf } from "../../support/fields.ts";
 import { published, scenarioOfArguments } from "../../support/scenarios.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { runOf, simulate } from "../../../src/labs/expected.ts";
 import { paxos } from "../../../src/labs/paxos/index.ts";
-import { runOf, simulate } from "../../../src/oracle/expected.ts";
 import { published } from "../../support/scenarios.ts";
 
 /** Checks what the lab's documentation says about gaps in the published hashes (not_pinned). */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Draws } from "../../../src/kernel/draws.ts";
+import { Draws } from "../../../src/labs/kernel/draws.ts";
 import { paxos } from "../../../src/labs/paxos/index.ts";
 import { fieldsOf } from "../../support/fields.ts";
 

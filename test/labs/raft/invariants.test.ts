@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { Draws } from "../../../src/kernel/draws.ts";
 import { declaration } from "../../../src/labs/cluster/cluster_parameters.ts";
 import { DUMPED_NUMBERS } from "../../../src/labs/cluster/dumped_state.ts";
 import { scenarioById } from "../../../src/labs/define.ts";
+import { Draws } from "../../../src/labs/kernel/draws.ts";
 import { variantsOf } from "../../../src/labs/parts/bug.ts";
 import { readParameters } from "../../../src/labs/parts/parameter_types.ts";
 import { Cluster } from "../../../src/labs/raft/cluster.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { compareBytes } from "../../../src/dump/bytes.ts";
+import { compareBytes } from "../../../src/base/bytes.ts";
 import { raft } from "../../../src/labs/raft/index.ts";
 import { scenarioOfArguments } from "../../support/scenarios.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { compareBytes } from "../../../src/dump/bytes.ts";
-import { Draws } from "../../../src/kernel/draws.ts";
+import { compareBytes } from "../../../src/base/bytes.ts";
+import { Draws } from "../../../src/labs/kernel/draws.ts";
 import { raft } from "../../../src/labs/raft/index.ts";
 
 /** The random faults of this lab aim at leaders, so there are many elections, stray tails and late messages. */

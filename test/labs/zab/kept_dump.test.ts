@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { compareBytes } from "../../../src/dump/bytes.ts";
+import { compareBytes } from "../../../src/base/bytes.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 
 /** Node 4, the first leader, is cut off in ticks 300 to 599. */

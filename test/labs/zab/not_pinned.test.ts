@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { seal, simulate } from "../../../src/labs/expected.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
-import { seal, simulate } from "../../../src/oracle/expected.ts";
 import { published } from "../../support/scenarios.ts";
 
 /** Checks what the lab's documentation says about gaps in the published hashes (not_pinned). */

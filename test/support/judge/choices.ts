@@ -1,4 +1,4 @@
-import { Draws } from "../../../src/kernel/draws.ts";
+import { Draws } from "../../../src/labs/kernel/draws.ts";
 
 /** Reading a layout takes longer than comparing two small files, so several samples share one. */
 const GROUP = 50;

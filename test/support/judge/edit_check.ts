@@ -1,4 +1,4 @@
-import type { Edit } from "../../../src/align/edits.ts";
+import type { Edit } from "../../../src/diff/align/edits.ts";
 import type { Reading } from "./read_values.ts";
 import { isIn } from "./right_answer.ts";
 

@@ -1,6 +1,6 @@
-import type { FilesFindings } from "../../../src/files/files_findings.ts";
-import { judgeFiles } from "../../../src/files/judge_files.ts";
-import type { LayoutFile } from "../../../src/layout_language/layout/read_layout.ts";
+import type { FilesFindings } from "../../../src/diff/files/files_findings.ts";
+import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
+import type { LayoutFile } from "../../../src/formats/kaitai/layout/read_layout.ts";
 import { renderVerdict } from "../../../src/report/exam/verdict_text.ts";
 import { reportOfFiles } from "../../../src/report/files/files_report.ts";
 import type { Report } from "../../../src/report/schema.ts";

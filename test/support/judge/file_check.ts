@@ -1,8 +1,8 @@
-import type { Alignment } from "../../../src/align/align.ts";
-import type { KeyedDifference } from "../../../src/align/keyed_differences.ts";
-import type { FilesFindings } from "../../../src/files/files_findings.ts";
-import type { LayoutFile } from "../../../src/layout_language/layout/read_layout.ts";
-import { readLayout } from "../../../src/layout_language/layout/read_layout.ts";
+import type { Alignment } from "../../../src/diff/align/align.ts";
+import type { KeyedDifference } from "../../../src/diff/align/keyed_differences.ts";
+import type { FilesFindings } from "../../../src/diff/files/files_findings.ts";
+import type { LayoutFile } from "../../../src/formats/kaitai/layout/read_layout.ts";
+import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
 import type { Report } from "../../../src/report/schema.ts";
 import { isCausedBy, isWritten } from "./applied_cause.ts";
 import { withType } from "./change_values.ts";

@@ -1,5 +1,5 @@
-import type { JsonDifferences } from "../../../src/files/json_differences.ts";
-import type { JsonDifference } from "../../../src/files/json_places.ts";
+import type { JsonDifferences } from "../../../src/diff/files/json_differences.ts";
+import type { JsonDifference } from "../../../src/diff/files/json_places.ts";
 import { Doubts, examined, type Falsehood } from "./examined.ts";
 import { readFirstLine, type Said } from "./first_line.ts";
 import { type Json, type JsonFile, type Member, spelled } from "./json_model.ts";

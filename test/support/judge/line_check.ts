@@ -3,7 +3,7 @@ import type {
   LineDifference,
   LineDifferences,
   LineEnd,
-} from "../../../src/files/line_differences.ts";
+} from "../../../src/diff/files/line_differences.ts";
 import type { Choices } from "./choices.ts";
 import { Doubts, examined, type Falsehood } from "./examined.ts";
 import { readFirstLine } from "./first_line.ts";

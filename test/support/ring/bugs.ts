@@ -1,5 +1,5 @@
-import { edited, type Layout } from "../../../src/dump/layout.ts";
-import { bigEndian } from "../../../src/dump/layout_bugs.ts";
+import { edited, type Layout } from "../../../src/formats/dump/layout.ts";
+import { bigEndian } from "../../../src/formats/dump/layout_bugs.ts";
 import type { BugWith } from "../../../src/labs/parts/bug.ts";
 import { layout } from "./layout.ts";
 import { RIGHT, type Ring, type Rules } from "./ring.ts";

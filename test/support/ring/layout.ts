@@ -1,3 +1,4 @@
+import { utf8Length } from "../../../src/base/utf8_bytes.ts";
 import {
   bytes,
   enum8,
@@ -13,8 +14,7 @@ import {
   u8,
   u16be,
   utf8,
-} from "../../../src/dump/layout.ts";
-import { utf8Length } from "../../../src/dump/utf8_bytes.ts";
+} from "../../../src/formats/dump/layout.ts";
 import { MOODS, type Ring, type Station } from "./ring.ts";
 
 /**

@@ -1,6 +1,6 @@
-import { Problem, type ProblemItem } from "../../../src/errors.ts";
-import type { Link } from "../../../src/kernel/links.ts";
-import type { U64 } from "../../../src/kernel/u64.ts";
+import { Problem, type ProblemItem } from "../../../src/base/errors.ts";
+import type { U64 } from "../../../src/base/u64.ts";
+import type { Link } from "../../../src/labs/kernel/links.ts";
 import {
   choice,
   type Parameter,
@@ -12,7 +12,7 @@ import {
 
 /**
  * Declare each parameter once: type, flag, description, example and default. A cluster with links takes them from cluster_parameters.ts.
- * reserved.ts lists the names that endpoints and options have taken. A bound narrower than the specification's belongs in src/limits.ts.
+ * reserved.ts lists the names that endpoints and options have taken. A bound narrower than the specification's belongs in src/base/limits.ts.
  */
 
 export interface RingParameters {

@@ -1,5 +1,5 @@
-import type { Draws } from "../../../src/kernel/draws.ts";
 import { randomPartition } from "../../../src/labs/cluster/fault_plans.ts";
+import type { Draws } from "../../../src/labs/kernel/draws.ts";
 
 /** Draws any valid scenario of moderate size. One in four has broken links. */
 export function randomScenario(draws: Draws): Map<string, string> {

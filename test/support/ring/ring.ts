@@ -1,10 +1,10 @@
-import { CONTENTS, RECEIVER, SEQUENCE, TYPE } from "../../../src/kernel/message_queue.ts";
+import { CONTENTS, RECEIVER, SEQUENCE, TYPE } from "../../../src/labs/kernel/message_queue.ts";
 import {
   type ArrivalWatcher,
   type Receiver,
   SimulatedNetwork,
-} from "../../../src/kernel/simulated_network.ts";
-import { VIGNA_MULTIPLIER_LOW } from "../../../src/kernel/splitmix64.ts";
+} from "../../../src/labs/kernel/simulated_network.ts";
+import { VIGNA_MULTIPLIER_LOW } from "../../../src/labs/kernel/splitmix64.ts";
 import type { Observer } from "../../../src/labs/parts/events.ts";
 import {
   contentWordsOf,
@@ -20,7 +20,7 @@ import type { RingParameters } from "./parameters.ts";
  * and no randomness but the seed's. Allocate nothing for a message, and make no event if there is no observer.
  *
  * SimulatedNetwork delivers messages of integers in order, loses them on cut links, and bounds the work. Keep larger contents, such as a
- * log, in a table and send the index; don't change them after sending. src/kernel also has partitions, sets of nodes and due times.
+ * log, in a table and send the index; don't change them after sending. src/labs/kernel also has partitions, sets of nodes and due times.
  *
  * Put each rule that a known bug changes into RIGHT. bugs.ts copies it with one member changed. All copies have the same shape, so a
  * correct run stays fast.

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
-import { isUnnamed } from "../../../dump/unnamed_bytes.ts";
-import { hex, hexOffset } from "../../../dump/value.ts";
+import { isUnnamed } from "../../../formats/dump/unnamed_bytes.ts";
+import { hex, hexOffset } from "../../../formats/dump/value.ts";
 import { plural } from "../../../report/words/plural.ts";
 import type { Sides } from "../../engine/protocol.ts";
 import { cellOf, cellsOf } from "../../model/columns.ts";

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useRef } from "preact/hooks";
-import { utf8Bytes } from "../../../dump/utf8_bytes.ts";
+import { utf8Bytes } from "../../../base/utf8_bytes.ts";
 import { capital } from "../../../labs/parts/narration.ts";
 import type { CauseInWords } from "../../../report/diagnosis/dump_answer.ts";
 import { isOfOwnFiles, isOnlyHint } from "../../../report/diagnosis/field_hint.ts";

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { pairNames } from "../../../files/paired_names.ts";
+import { pairNames } from "../../../diff/files/paired_names.ts";
 import { filesSentence } from "../../../report/exam/verdict_text.ts";
 import { plural } from "../../../report/words/plural.ts";
 import { ask } from "../../engine/client.ts";

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import { LIMITS } from "../../../limits.ts";
+import { LIMITS } from "../../../base/limits.ts";
+import { GivenText } from "../../../base/text/given_text.ts";
 import { fragmentOf } from "../../../report/page_url.ts";
-import { GivenText } from "../../../text/given_text.ts";
 import type { GivenFile, GivenLayout } from "../../engine/protocol.ts";
 import { type FileSet, NO_FILES, packFiles, unpackFiles } from "../../model/packed_files.ts";
 import type { ViewProps } from "../parts/props.ts";

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { GivenText } from "../../../text/given_text.ts";
+import { GivenText } from "../../../base/text/given_text.ts";
 import type { FilesState } from "./linked_files.ts";
 
 /** A lab of `GET /v1/labs`. */

@@ -1,4 +1,4 @@
-import { withoutNumber } from "../../../events/event_lines.ts";
+import { withoutNumber } from "../../../diagnose/events/event_lines.ts";
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import { plural } from "../../../report/words/plural.ts";
 import type { ComparedStep, Departure, Harm } from "../../engine/protocol.ts";

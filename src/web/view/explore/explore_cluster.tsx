@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { CutSwitch } from "../../../labs/parts/cut_plan.ts";
 import { capital, named } from "../../../labs/parts/narration.ts";
-import type { ToldEvent } from "../../../trace/told_events.ts";
+import type { ToldEvent } from "../../../labs/trace/told_events.ts";
 import {
   cutLinks,
   cutStep,

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { capital } from "../../../labs/parts/narration.ts";
-import type { ToldEvent } from "../../../trace/told_events.ts";
+import type { ToldEvent } from "../../../labs/trace/told_events.ts";
 import { drawnLogs } from "../../model/drawn_logs.ts";
 import { effectsInWords, eventBeside, eventIn, lossIn, waitIn } from "../../model/story.ts";
 import type { RunProps } from "../parts/props.ts";

@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
-import { hashInText } from "../../../dump/hash_text.ts";
-import { LIMITS } from "../../../limits.ts";
-import type { GivenText } from "../../../text/given_text.ts";
+import { hashInText } from "../../../base/hash_text.ts";
+import { LIMITS } from "../../../base/limits.ts";
+import type { GivenText } from "../../../base/text/given_text.ts";
 import { leaveFiles, takeEarlyFiles } from "../../engine/early.ts";
 import type { HeldListing } from "../../engine/protocol.ts";
 
@@ -34,7 +34,7 @@ export async function take(file: File): Promise<Taken> {
     };
   }
   // Loaded on demand, because the first screen doesn't need it.
-  const { GivenText } = await import("../../../text/given_text.ts");
+  const { GivenText } = await import("../../../base/text/given_text.ts");
   try {
     const dump = new Uint8Array(await file.arrayBuffer());
     const of = listedIn(new GivenText(dump.subarray(0, LIMITS.event_line_bytes)));

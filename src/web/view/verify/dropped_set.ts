@@ -1,4 +1,4 @@
-import { LIMITS } from "../../../limits.ts";
+import { LIMITS } from "../../../base/limits.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
 import { firstOf } from "../../../report/page_url.ts";
 import { ask } from "../../engine/client.ts";

@@ -1,5 +1,5 @@
 import type { ComponentChild } from "preact";
-import { decodeValue, hex, hexOffset } from "../../../dump/value.ts";
+import { decodeValue, hex, hexOffset } from "../../../formats/dump/value.ts";
 import { triedInWords } from "../../../report/diagnosis/diagnosis_text.ts";
 import { afterMatch, answerOf } from "../../../report/diagnosis/dump_answer.ts";
 import { isDamagedOnly, whyOf } from "../../../report/diagnosis/dump_causes.ts";

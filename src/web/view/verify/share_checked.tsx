@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { LIMITS } from "../../../limits.ts";
+import { LIMITS } from "../../../base/limits.ts";
 import {
   answerLines,
   answerOf,

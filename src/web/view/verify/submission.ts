@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
-import { areEqual } from "../../../dump/bytes.ts";
-import { HASH_EXPECTED, hashInText } from "../../../dump/hash_text.ts";
-import { LIMITS } from "../../../limits.ts";
+import { areEqual } from "../../../base/bytes.ts";
+import { HASH_EXPECTED, hashInText } from "../../../base/hash_text.ts";
+import { LIMITS } from "../../../base/limits.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
 import {
   besideOf,
@@ -356,7 +356,7 @@ const COMMAND_BYTES = 4_096;
 async function shortText(file: File): Promise<string> {
   const bytes = file.size > COMMAND_BYTES ? null : await file.arrayBuffer().catch(() => null);
   if (bytes === null) return "";
-  const { GivenText } = await import("../../../text/given_text.ts");
+  const { GivenText } = await import("../../../base/text/given_text.ts");
   return new GivenText(new Uint8Array(bytes)).text;
 }
 

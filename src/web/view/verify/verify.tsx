@@ -1,8 +1,8 @@
 import type { ComponentProps } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { LIMITS } from "../../../base/limits.ts";
 import { dumpFileLine } from "../../../labs/parts/dumping_line.ts";
 import { capital } from "../../../labs/parts/narration.ts";
-import { LIMITS } from "../../../limits.ts";
 import { guessInWords } from "../../../report/diagnosis/dump_answer.ts";
 import { causeInWords } from "../../../report/diagnosis/dump_causes.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";

@@ -1,0 +1,20 @@
+/// <reference path="./worker_env.d.ts" />
+import type { Context } from "hono";
+import { LIMITS } from "../../base/limits.ts";
+
+/** The bindings of wrangler.toml. Any of them may be missing: a local start has fewer, and tests have none. */
+export type Bindings = Partial<Env> & {
+  /** The labs of `assay serve --lab FOLDER`. If present, they replace the labs among the assets. */
+  readonly LABS?: Pick<Fetcher, "fetch">;
+};
+
+/** The bindings of a request's Worker. */
+export function bindingsOf(c: Context): Bindings {
+  return (c.env as Bindings | undefined) ?? {};
+}
+
+/** The most work for a diagnosis; undefined if only LIMITS applies. Variables set in the dashboard are text. */
+export function diagnosisWorkOf(c: Context): number | undefined {
+  const work = Number(bindingsOf(c).DIAGNOSIS_WORK ?? Number.NaN);
+  return work >= 0 && work < LIMITS.diagnosis_work ? Math.floor(work) : undefined;
+}

@@ -1,0 +1,143 @@
+import { Problem, type ProblemItem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { GivenText } from "../../base/text/given_text.ts";
+import {
+  COMPARE_OPTIONS,
+  type CompareOption,
+  type CompareOptions,
+  type OptionValue,
+  optionsFrom,
+} from "../../front_door/compare_options.ts";
+import { MULTIPART_TYPE, rightCommand } from "./diff_url.ts";
+import { type FormPart, readParts } from "./multipart.ts";
+import { originOf } from "./origin.ts";
+import type { RequestPace } from "./request_pace.ts";
+import { readWhole } from "./whole_body.ts";
+
+/** How many parts of a name are allowed, and their maximum size. */
+interface PartLimits {
+  readonly most: number;
+  readonly bytes: number;
+}
+
+const DUMP: PartLimits = { most: 1, bytes: LIMITS.diffed_dump_bytes };
+
+const BY_KIND: Readonly<Record<CompareOption["kind"], PartLimits>> = {
+  flag: { most: 1, bytes: 80 },
+  text: { most: 1, bytes: 1024 },
+  list: { most: LIMITS.diff_parts, bytes: 1024 },
+  file: { most: LIMITS.layout_files, bytes: LIMITS.layout_characters },
+};
+
+const PARTS = new Map<string, PartLimits & { readonly option?: CompareOption }>([
+  ["expected", DUMP],
+  ["actual", DUMP],
+  ...COMPARE_OPTIONS.map((option) => [option.name, { ...BY_KIND[option.kind], option }] as const),
+]);
+
+/** Query parameters that people send as parts by mistake. */
+const OF_THE_URL = ["format", "fail"];
+
+export interface DiffForm {
+  readonly expected: FormPart;
+  readonly actual: FormPart;
+  readonly options: CompareOptions;
+}
+
+/** Reads the form. Throws a Problem that names every wrong or missing part. */
+export async function readDiffForm(request: Request, pace: RequestPace): Promise<DiffForm> {
+  const type = request.headers.get("Content-Type");
+  if (type === null) {
+    const detail = `there is no Content-Type; expected ${MULTIPART_TYPE} (${rightCommand(originOf(request.url))})`;
+    throw new Problem("unsupported-media-type", [{ header: "Content-Type", detail }]);
+  }
+  const remedy = `expected dumps of at most ${LIMITS.diffed_dump_bytes} each. ${LARGER}`;
+  const body = await readWhole(request, LIMITS.diff_body_bytes, pace, remedy);
+  const parts = readParts(type, body, LIMITS.diff_parts);
+  const given = Map.groupBy(parts, ({ name }) => name);
+  const problems = [...given].flatMap(([name, all]) => faultsOf(name, all));
+  const [right] = given.get("expected") ?? [];
+  const [other] = given.get("actual") ?? [];
+  if (right === undefined) problems.push(fault("expected", missing("expected")));
+  if (other === undefined) problems.push(fault("actual", missing("actual")));
+  if (problems.length > 0 || right === undefined || other === undefined) {
+    throw new Problem("invalid-body", problems);
+  }
+  const options = optionsFrom((option) => valueIn(given.get(option.name) ?? [], option));
+  return { expected: right, actual: other, options };
+}
+
+function valueIn(parts: readonly FormPart[], option: CompareOption): OptionValue | undefined {
+  const [first] = parts;
+  if (first === undefined) return undefined;
+  if (option.kind === "file") {
+    return parts.map((part) => ({ name: fileOf(part) ?? option.fileName, text: textOf(part) }));
+  }
+  if (option.kind === "list") return parts.map(textOf);
+  return option.kind === "flag" ? textOf(first) === "1" : textOf(first);
+}
+
+function textOf({ bytes }: FormPart): string {
+  return new GivenText(bytes).text;
+}
+
+/** The name of a part's file, safe as an argument on a command line; null if it has none. */
+export function fileOf({ filename }: FormPart): string | null {
+  return filename?.startsWith("-") ? `./${filename}` : filename || null;
+}
+
+const LARGER = "assay diff takes larger files";
+
+function missing(name: string): string {
+  return `is missing; expected -F ${name}=@FILE`;
+}
+
+function fault(name: string, what: string): ProblemItem {
+  return { parameter: name.slice(0, 80), detail: `${name.slice(0, 80)} ${what}` };
+}
+
+/** What is wrong with the parts of one name. */
+function faultsOf(name: string, parts: readonly FormPart[]): ProblemItem[] {
+  if (OF_THE_URL.includes(name)) {
+    return [fault(name, `is a part; expected it in the URL: /v1/diff?${name}=…`)];
+  }
+  const limits = PARTS.get(name);
+  if (limits === undefined) {
+    return [fault(name, `is not known; expected one of ${[...PARTS.keys()].join(", ")}`)];
+  }
+  const { most, bytes, option } = limits;
+  if (parts.length > most) {
+    const times = most === 1 ? "once" : `at most ${most} times`;
+    return [fault(name, `is given ${parts.length} times; expected it ${times}`)];
+  }
+  const total = parts.reduce((sum, part) => sum + part.bytes.length, 0);
+  if (option?.kind === "file" && parts.length > 1 && total > bytes) {
+    const expected = `expected at most ${bytes} (layout_characters)`;
+    return [fault(name, `has ${total} bytes in all its files; ${expected}. ${LARGER}`)];
+  }
+  return parts.flatMap((part) => {
+    const { length } = part.bytes;
+    if (length > bytes) {
+      const more = option === undefined ? `. ${LARGER}` : "";
+      return [fault(name, `has ${length} bytes; expected at most ${bytes}${more}`)];
+    }
+    if (option !== undefined && option.kind !== "file") {
+      const text = textOf(part);
+      const isValid = option.kind === "flag" ? /^[01]$/.test(text) : length > 0;
+      const what = length === 0 ? "empty" : JSON.stringify(text);
+      return isValid ? [] : [fault(name, `is ${what}; expected ${option.expected}`)];
+    }
+    if (part.filename === "" && length === 0) {
+      return [fault(name, missing(name))];
+    }
+    const sent = part.filename === null ? wordIn(part.bytes) : null;
+    const remedy = `expected a file, with its name: -F ${name}=@${sent}`;
+    return sent === null ? [] : [fault(name, `is the text ${JSON.stringify(sent)}; ${remedy}`)];
+  });
+}
+
+/** The content if it looks like a file name that was sent instead of the file; otherwise null. */
+function wordIn(bytes: Uint8Array): string | null {
+  const text = bytes.length > 255 ? "" : new TextDecoder().decode(bytes);
+  return /^[^\p{C}\ufffd]+$/u.test(text) ? text : null;
+}

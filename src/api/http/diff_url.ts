@@ -1,0 +1,13 @@
+import { quotedWord } from "../../report/words/shell_word.ts";
+
+/** The media type for sending two dumps. */
+export const MULTIPART_TYPE = "multipart/form-data";
+
+/** The endpoint's address, quoted for a shell. */
+export function diffUrl(origin: string): string {
+  return quotedWord(`${origin}/v1/diff?format=text`);
+}
+
+/** An example of a correct request, for error messages. */
+export const rightCommand = (origin: string): string =>
+  `two files, as by curl -F expected=@A -F actual=@B ${diffUrl(origin)}`;

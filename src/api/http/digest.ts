@@ -1,0 +1,107 @@
+import { parseDictionary, serializeDictionary } from "structured-headers";
+import { concatenated } from "../../base/bytes.ts";
+import { Problem } from "../../base/errors.ts";
+import { bytesOfHex, hex } from "../../formats/dump/value.ts";
+
+/** The digest algorithms that we support, by their names in RFC 9530, with WebCrypto's name and the digest's bytes. */
+const ALGORITHMS = {
+  "sha-256": { name: "SHA-256", size: 32 },
+  "sha-512": { name: "SHA-512", size: 64 },
+} as const;
+
+/** The longest Content-Digest header, in characters: enough for one digest of every registered algorithm. */
+const LONGEST_HEADER = 1024;
+
+export type DigestAlgorithm = keyof typeof ALGORITHMS;
+
+/** The value of a Repr-Digest header (RFC 9530) for this SHA-256. */
+export function reprDigest(sha256: string): string {
+  return serializeDictionary({ "sha-256": bytesOfHex(sha256) });
+}
+
+/** A digest from a Content-Digest header (RFC 9530), which covers the bytes as sent. */
+export interface PromisedDigest {
+  readonly algorithm: DigestAlgorithm;
+  readonly digest: Uint8Array;
+}
+
+/**
+ * Reads a Content-Digest header. Throws `invalid-header` if it is malformed or names no algorithm that we support: ignoring a
+ * digest would make the client believe that it was checked.
+ */
+export function parseContentDigest(header: string): PromisedDigest[] {
+  const malformed = (what: string): Problem =>
+    new Problem("invalid-header", [
+      { header: "Content-Digest", detail: `Content-Digest ${what}; expected sha-256=:<base64>:` },
+    ]);
+  if (header.length > LONGEST_HEADER) throw malformed(`has more than ${LONGEST_HEADER} characters`);
+  let dictionary: ReturnType<typeof parseDictionary>;
+  try {
+    dictionary = parseDictionary(header);
+  } catch {
+    throw malformed("is not a dictionary of RFC 9651");
+  }
+  const promised: PromisedDigest[] = [];
+  for (const [name, [value]] of dictionary) {
+    if (!Object.hasOwn(ALGORITHMS, name)) continue;
+    if (!(value instanceof ArrayBuffer)) throw malformed(`has no byte sequence for ${name}`);
+    const algorithm = name as DigestAlgorithm;
+    const { size } = ALGORITHMS[algorithm];
+    if (value.byteLength !== size) {
+      throw malformed(`has ${value.byteLength} bytes for ${name}, not ${size}`);
+    }
+    promised.push({ algorithm, digest: new Uint8Array(value) });
+  }
+  if (promised.length === 0) throw malformed("names neither sha-256 nor sha-512");
+  return promised;
+}
+
+/** Bodies up to this size are hashed in one call, because setting up a stream costs more than hashing them. */
+const KEPT_BYTES = 4_096;
+
+/** Computes a digest piece by piece with workerd's crypto.DigestStream. */
+export class StreamedDigest {
+  private readonly name: string;
+  /** Everything written so far, until it exceeds {@link KEPT_BYTES}; then null. */
+  private kept: Uint8Array<ArrayBuffer> | null = new Uint8Array(0);
+  private stream: DigestStream | null = null;
+  private writer: WritableStreamDefaultWriter<ArrayBuffer | ArrayBufferView> | null = null;
+
+  constructor(algorithm: DigestAlgorithm) {
+    this.name = ALGORITHMS[algorithm].name;
+  }
+
+  /** The caller may reuse the chunk once the promise has resolved. */
+  async write(chunk: Uint8Array): Promise<void> {
+    const { kept } = this;
+    if (kept !== null && kept.length + chunk.length <= KEPT_BYTES) {
+      this.kept = concatenated([kept, chunk]);
+      return;
+    }
+    if (this.writer === null) {
+      this.stream = new crypto.DigestStream(this.name);
+      this.writer = this.stream.getWriter();
+      this.kept = null;
+      if (kept !== null && kept.length > 0) await this.writer.write(kept);
+    }
+    await this.writer.write(chunk);
+  }
+
+  /** The digest of everything that was written. */
+  async finish(): Promise<Uint8Array> {
+    if (this.kept !== null) return new Uint8Array(await crypto.subtle.digest(this.name, this.kept));
+    await this.writer?.close();
+    return new Uint8Array(await (this.stream as DigestStream).digest);
+  }
+}
+
+/** Throws `digest-mismatch` unless the body has the promised digest. */
+export function checkDigest({ algorithm, digest }: PromisedDigest, actual: Uint8Array): void {
+  if (hex(digest) === hex(actual)) return;
+  throw new Problem("digest-mismatch", [
+    {
+      header: "Content-Digest",
+      detail: `Content-Digest promises ${algorithm} ${hex(digest)}; the body has ${hex(actual)}`,
+    },
+  ]);
+}

@@ -1,0 +1,24 @@
+import { SPECIFICATION } from "../../report/diagnosis/specification_address.ts";
+import { API_HEADERS, FOREVER, PAGE_HEADERS } from "./headers.ts";
+import { PAGE_FILES } from "./page.ts";
+
+/** For files that any website may read. */
+const PUBLIC = { ...API_HEADERS, "Access-Control-Allow-Origin": "*" };
+
+const RULES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  [`${PAGE_FILES}*`]: { ...PAGE_HEADERS, "Cache-Control": FOREVER },
+  "/index.html": PAGE_HEADERS,
+  "/openapi.json": PUBLIC,
+  "/schemas/*": PUBLIC,
+  [`${SPECIFICATION}/*.txt`]: PUBLIC,
+  [`${SPECIFICATION}/*.html`]: PAGE_HEADERS,
+};
+
+/**
+ * The `_headers` file of the static assets. The platform sets these headers when it serves a file without the Worker, which
+ * sets the same ones (https://developers.cloudflare.com/workers/static-assets/headers/).
+ */
+export const HEADERS_FILE = Object.entries(RULES)
+  .map(([path, headers]) => [path, ...Object.entries(headers).map(([n, v]) => `  ${n}: ${v}`)])
+  .map((lines) => `${lines.join("\n")}\n`)
+  .join("\n");

@@ -1,0 +1,83 @@
+import { Problem } from "../../base/errors.ts";
+
+/** A part of a form (RFC 7578) as bytes. The runtime's own parser would decode parts without a file name as text. */
+export interface FormPart {
+  readonly name: string;
+  /** The file name without folders; null if there is none. */
+  readonly filename: string | null;
+  readonly bytes: Uint8Array;
+}
+
+const DASH = 0x2d;
+const CR = 0x0d;
+const LF = 0x0a;
+/** The most bytes for the headers of a part. */
+const HEADER_BYTES = 4096;
+
+/** Reads the parts of a form. If the form is malformed, throws a Problem that says where. */
+export function readParts(
+  contentType: string | undefined,
+  body: Uint8Array,
+  most: number,
+): FormPart[] {
+  const boundary = /;\s*boundary=(?:"([^"]{1,200})"|([^\s;,"]{1,200}))/i.exec(contentType ?? "");
+  if (boundary === null) {
+    const detail =
+      "Content-Type has no boundary; leave this header to your HTTP client, which makes one";
+    throw new Problem("invalid-header", [{ header: "Content-Type", detail }]);
+  }
+  const delimiter = new TextEncoder().encode(`--${boundary[1] ?? boundary[2]}`);
+  const parts: FormPart[] = [];
+  let at = delimiterAfter(body, 0, delimiter);
+  if (at < 0) throw malformed("the form's boundary isn't in the body", 0);
+  for (;;) {
+    const start = at + delimiter.length;
+    if (body[start] === DASH && body[start + 1] === DASH) return parts;
+    if (parts.length === most) throw malformed(`more than ${most} parts; expected fewer`, at);
+    const next = delimiterAfter(body, start, delimiter);
+    if (next < 0) throw malformed("the form breaks off: its last boundary is missing", start);
+    // The line break before a boundary isn't part of the content.
+    parts.push(readPart(body.subarray(start, next - 2), start));
+    at = next;
+  }
+}
+
+/** The offset of the next boundary at the beginning of a line; -1 if there is none. */
+function delimiterAfter(body: Uint8Array, from: number, delimiter: Uint8Array): number {
+  const isAt = (at: number): boolean => delimiter.every((byte, i) => body[at + i] === byte);
+  if (from === 0 && isAt(0)) return 0;
+  for (let at = body.indexOf(CR, from); at >= 0; at = body.indexOf(CR, at + 1)) {
+    if (body[at + 1] === LF && body[at + 2] === DASH && isAt(at + 2)) return at + 2;
+  }
+  return -1;
+}
+
+function readPart(part: Uint8Array, offset: number): FormPart {
+  // Decode one character per byte, so that `end` is an offset in bytes.
+  const end = new TextDecoder("latin1").decode(part.subarray(0, HEADER_BYTES)).indexOf("\r\n\r\n");
+  if (end < 0) throw malformed("the headers of a part have no end", offset);
+  const headers = new TextDecoder().decode(part.subarray(0, end));
+  const [, disposition = ""] = /^content-disposition:(.*)$/im.exec(headers) ?? [];
+  const name = parameterOf(disposition, "name");
+  if (name === null) throw malformed("a part has no name in Content-Disposition", offset);
+  const [, encoding] =
+    /^content-transfer-encoding:\s*(base64|quoted-printable)/im.exec(headers) ?? [];
+  if (encoding !== undefined) {
+    throw malformed(`${name} is encoded as ${encoding}; expected the bytes themselves`, offset);
+  }
+  const filename = parameterOf(disposition, "filename")?.replace(/^.*[\\/]/, "") ?? null;
+  return { name, filename, bytes: part.subarray(end + 4) };
+}
+
+/** A parameter of Content-Disposition, in the form that browsers and curl use. */
+function parameterOf(disposition: string, name: string): string | null {
+  const pattern = new RegExp(`;\\s*${name}=(?:"((?:\\\\.|[^"\\\\])*)"|([^\\s;]*))`, "i");
+  const found = pattern.exec(disposition);
+  if (found === null) return null;
+  const text = found[1]?.replace(/\\(["\\])/g, "$1") ?? found[2] ?? "";
+  return text.replaceAll("%22", '"');
+}
+
+function malformed(detail: string, offset: number): Problem {
+  return new Problem("invalid-body", [{ detail, offset }]);
+}

@@ -1,0 +1,54 @@
+import type { Context } from "hono";
+import { Problem } from "../../base/errors.ts";
+import { SPECIFICATION } from "../../report/diagnosis/specification_address.ts";
+import { bindingsOf } from "./bindings.ts";
+import { DOCUMENT_CACHE } from "./conditional.ts";
+import { apiResponse } from "./headers.ts";
+
+/** The folder of the page's built files, whose names change with their contents. */
+export const PAGE_FILES = "/assets/";
+
+/** The file with a page of the specification: addresses of pages have no `.html`. */
+export function specificationFile(path: string): string {
+  if (path === SPECIFICATION || path === `${SPECIFICATION}/`) return `${SPECIFICATION}/README.html`;
+  return path.includes(".") ? path : `${path}.html`;
+}
+
+/** Whether this oracle can serve the page. */
+export function hasPage(c: Context): boolean {
+  return bindingsOf(c).ASSETS !== undefined;
+}
+
+/** A built file of the page with additional headers; null if there is none at that path. */
+export async function pageFile(
+  c: Context,
+  path: string,
+  headers: Readonly<Record<string, string>>,
+): Promise<Response | null> {
+  const answer = await asset(c, path, c.req.raw.headers);
+  if (answer === null) return null;
+  const response = new Response(answer.body, answer);
+  for (const [name, value] of Object.entries(headers)) response.headers.set(name, value);
+  return response;
+}
+
+/**
+ * A document that is built together with the page. Throws `not-found` if the Worker runs without these files.
+ */
+export async function builtDocument(c: Context, path: string, type: string): Promise<Response> {
+  const answer = await asset(c, path, new Headers());
+  if (answer === null || answer.body === null) {
+    throw new Problem("not-found", [
+      { detail: `this oracle was built without ${path}; npm run page builds it` },
+    ]);
+  }
+  return apiResponse(answer.body, 200, { "Content-Type": type, ...DOCUMENT_CACHE });
+}
+
+async function asset(c: Context, path: string, headers: Headers): Promise<Response | null> {
+  const { ASSETS: assets } = bindingsOf(c);
+  if (assets === undefined) return null;
+  const request = new Request(new URL(path, c.req.url), { method: c.req.method, headers });
+  const answer = await assets.fetch(request);
+  return answer.status === 404 ? null : answer;
+}

@@ -1,0 +1,121 @@
+import { Problem, type ProblemItem } from "../../base/errors.ts";
+import { choice, type ParameterType, unacceptable } from "../../labs/parts/parameter_types.ts";
+import type { Offers } from "./negotiate.ts";
+
+/** Query parameters that an endpoint declares in addition to the lab's. */
+
+export interface QueryParameter<T = unknown> {
+  readonly type: ParameterType<T>;
+  readonly description: string;
+  /** A former name that is still accepted. Both names together are an error. */
+  readonly older_name?: string;
+  /** If the parameter is missing, the header Accept chooses its value among these. */
+  readonly offers?: Offers<string>;
+}
+
+export type QueryDeclaration = Readonly<Record<string, QueryParameter>>;
+
+/** The parsed values of a declaration. Missing parameters are undefined, unless Accept chooses them. */
+export type QueryValues<D> = {
+  readonly [Name in keyof D]: D[Name] extends { readonly type: ParameterType<infer T> }
+    ? T | (D[Name] extends { readonly offers: object } ? never : undefined)
+    : never;
+};
+
+const ZERO_OR_ONE = choice("0", "1");
+
+/** A switch: `0` or `1`. */
+export const SWITCH: ParameterType<boolean> = {
+  ...ZERO_OR_ONE,
+  parse: (text) => (ZERO_OR_ONE.parse(text) === null ? null : text === "1"),
+  format: (value) => (value ? "1" : "0"),
+  toJson: (value) => value,
+  shrink: (value) => (value ? [false] : []),
+};
+
+/** The parameters of a query string. */
+export interface Query<D> {
+  readonly values: QueryValues<D>;
+  /** The parameters named in `others`, as text. */
+  readonly rest: ReadonlyMap<string, string>;
+}
+
+/**
+ * Reads the query of a URL: the parameters of `declaration`, and those in `others`, which stay text. To read a form, pass it as
+ * `form:?…`. Throws a Problem that names every unknown, repeated or invalid parameter, so that a typo never selects another
+ * scenario.
+ */
+export function readQuery<D extends QueryDeclaration>(
+  url: string,
+  declaration: D,
+  others: readonly string[],
+): Query<D> {
+  const given = namedTexts(url);
+  const problems: ProblemItem[] = [];
+  const values: Record<string, unknown> = {};
+  const rest = new Map<string, string>();
+  const known = [...Object.keys(declaration), ...others];
+  const renamed = new Map(
+    Object.entries(declaration).flatMap(([name, { older_name: older }]) =>
+      older === undefined ? [] : [[older, name]],
+    ),
+  );
+  for (const [name, texts] of given) {
+    const text = texts[0] as string;
+    const declared = renamed.get(name) ?? name;
+    if (!known.includes(declared)) {
+      const shown = JSON.stringify(name.slice(0, 80));
+      const expected = known.length === 0 ? "no query parameters" : `one of ${known.join(", ")}`;
+      problems.push({
+        parameter: name.slice(0, 80),
+        detail: `${shown} is not a parameter here; expected ${expected}`,
+      });
+    } else if (texts.length > 1) {
+      problems.push({
+        parameter: name,
+        detail: `${name} is given ${texts.length} times; expected it once`,
+      });
+    } else if (declared !== name && given.has(declared)) {
+      problems.push({
+        parameter: name,
+        detail: `${name} is an older name of ${declared}, and both are given; expected one of them`,
+      });
+    } else if (others.includes(name)) {
+      rest.set(name, text);
+    } else {
+      const { type } = declaration[declared] as QueryParameter;
+      const value = type.parse(text);
+      if (value === null) problems.push(unacceptable(name, text, type.expected));
+      else values[declared] = value;
+    }
+  }
+  if (problems.length > 0) throw new Problem("invalid-parameters", problems);
+  return { values: values as QueryValues<D>, rest };
+}
+
+/** A query without escapes, which can be read by splitting it at `&` and `=`. */
+const PLAIN_QUERY = /^[^?#]*\?([A-Za-z0-9_.,:;~*&=-]*)$/;
+
+/** All values of each parameter, in order. */
+function namedTexts(url: string): Map<string, string[]> {
+  const given = new Map<string, string[]>();
+  const plain = PLAIN_QUERY.exec(url)?.[1];
+  const pairs = plain === undefined ? new URL(url).searchParams : plainPairs(plain);
+  for (const [name, text] of pairs) {
+    const texts = given.get(name);
+    if (texts === undefined) given.set(name, [text]);
+    else texts.push(text);
+  }
+  return given;
+}
+
+/** Reads a query without escapes, like URLSearchParams. Creating one of those would take longer than everything else here. */
+function plainPairs(query: string): (readonly [name: string, text: string])[] {
+  const pairs: (readonly [string, string])[] = [];
+  for (const pair of query.split("&")) {
+    if (pair === "") continue;
+    const end = pair.indexOf("=");
+    pairs.push(end < 0 ? [pair, ""] : [pair.slice(0, end), pair.slice(end + 1)]);
+  }
+  return pairs;
+}

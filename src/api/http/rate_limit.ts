@@ -1,0 +1,40 @@
+import type { Context } from "hono";
+import { Problem } from "../../base/errors.ts";
+import { RATE_PERIOD_SECONDS } from "../../base/limits.ts";
+import { bindingsOf } from "./bindings.ts";
+
+/**
+ * Lets a request compute something, or throws `too-many-requests`. Requests are counted by the client's address, if the platform
+ * does that. It counts roughly, and separately in each of its locations
+ * (https://developers.cloudflare.com/workers/runtime-apis/bindings/rate-limit/).
+ */
+export async function admit(c: Context): Promise<void> {
+  const limit = bindingsOf(c).RATE_LIMIT;
+  const address = c.req.header("CF-Connecting-IP");
+  if (limit === undefined || address === undefined) return;
+  const { success } = await limit.limit({ key: clientOf(address) });
+  if (success) return;
+  throw new Problem(
+    "too-many-requests",
+    [
+      {
+        detail: `too many requests from your address; try again in ${RATE_PERIOD_SECONDS} seconds, or run your own oracle: npm start`,
+      },
+    ],
+    { "Retry-After": String(RATE_PERIOD_SECONDS) },
+  );
+}
+
+/** The key for an address. An IPv6 client has a whole /64 network, so that is the key. */
+export function clientOf(address: string): string {
+  if (!address.includes(":")) return address;
+  const [head = "", tail] = address.toLowerCase().split("::", 2);
+  const groups = head === "" ? [] : head.split(":");
+  const after = tail === undefined || tail === "" ? [] : tail.split(":");
+  const zeros = tail === undefined ? 0 : 8 - groups.length - after.length;
+  const all = [...groups, ...Array.from({ length: Math.max(0, zeros) }, () => "0"), ...after];
+  return all
+    .slice(0, 4)
+    .map((group) => group.replace(/^0+(?=.)/, ""))
+    .join(":");
+}

@@ -1,0 +1,53 @@
+import type { Context } from "hono";
+import {
+  LAB_INDEX,
+  type LabFiles,
+  labAsset,
+  type ServedLab,
+} from "../../diagnose/recorded/lab_files.ts";
+import type { RecordedLab } from "../../diagnose/recorded/recorded_lab.ts";
+import { bindingsOf } from "./bindings.ts";
+import { deploymentOf } from "./conditional.ts";
+
+/** The recorded labs that this oracle serves in addition to the simulated ones. */
+export async function servedLabs(c: Context): Promise<readonly ServedLab[]> {
+  const index = await asset(c, LAB_INDEX);
+  return index === null ? [] : (await index.json<{ labs: ServedLab[] }>()).labs;
+}
+
+async function asset(c: Context, path: string): Promise<Response | null> {
+  const { LABS, ASSETS } = bindingsOf(c);
+  const url = new URL("https://assets.invalid");
+  url.pathname = path.split("/").map(encodeURIComponent).join("/");
+  const answer = await (LABS ?? ASSETS)?.fetch(new Request(url));
+  if (answer?.ok) return answer;
+  // An unread answer would keep its connection open.
+  await answer?.body?.cancel();
+  return null;
+}
+
+/** A file of a recorded lab; null if there is none. */
+export async function labFile(c: Context, id: string, path: string): Promise<Response | null> {
+  return asset(c, labAsset(id, path));
+}
+
+/** Opened labs by id, so that unchanged files aren't read again. */
+const opened = new Map<string, { readonly version: string; readonly lab: RecordedLab }>();
+
+/** Opens a recorded lab. Throws a LabFileError if its files can't be used. */
+export async function openServedLab(c: Context, served: ServedLab): Promise<RecordedLab> {
+  const { id } = served;
+  const version = `${deploymentOf(c)} ${served.version}`;
+  const files: LabFiles = {
+    read: async (path) => {
+      const found = await labFile(c, id, path);
+      return found === null ? null : new Uint8Array(await found.arrayBuffer());
+    },
+  };
+  const known = opened.get(id);
+  if (known?.version === version) return { ...known.lab, files };
+  const { openRecordedLab } = await import("../../diagnose/recorded/recorded_lab.ts");
+  const lab = await openRecordedLab(id, files);
+  opened.set(id, { version, lab });
+  return lab;
+}

@@ -1,0 +1,149 @@
+import { PROBLEMS, type Problem, type ProblemItem } from "../../base/errors.ts";
+import { visible, visibleJson } from "../../report/words/visible.ts";
+import { apiResponse } from "./headers.ts";
+import type { RequestPace } from "./request_pace.ts";
+
+/** How many bytes to make or send at a time. */
+const PIECE_BYTES = 64 * 1024;
+
+/** Indented, because people read the answers in a terminal. */
+export function jsonText(value: unknown): string {
+  return `${JSON.stringify(value, null, 2)}\n`;
+}
+
+export function jsonResponse(
+  value: unknown,
+  status = 200,
+  headers: Readonly<Record<string, string>> = {},
+): Response {
+  return apiResponse(jsonText(value), status, { "Content-Type": "application/json", ...headers });
+}
+
+export function textResponse(
+  text: string | ReadableStream<Uint8Array>,
+  status = 200,
+  headers: Readonly<Record<string, string>> = {},
+): Response {
+  const type = "text/plain; charset=utf-8";
+  return apiResponse(text, status, { "Content-Type": type, ...headers });
+}
+
+const ENCODER = new TextEncoder();
+
+/** Makes a text in pieces and only then sends it. It is kept as bytes, which take less memory than strings. */
+export async function textInPieces(
+  pieces: Iterable<string>,
+  pace: RequestPace,
+): Promise<ReadableStream<Uint8Array>> {
+  const made: Uint8Array[] = [];
+  let text = "";
+  for (const piece of pieces) {
+    text += piece;
+    if (text.length < PIECE_BYTES && piece !== "") continue;
+    if (text !== "") made.push(ENCODER.encode(text));
+    text = "";
+    await pace.pause();
+  }
+  if (text !== "") made.push(ENCODER.encode(text));
+  const size = made.reduce((sum, { length }) => sum + length, 0);
+  return streamed(() => made.shift() ?? null, size, pace);
+}
+
+/** For answers that depend on a request's body. */
+export const NOT_STORED = { "Cache-Control": "no-store", Vary: "Accept" };
+
+/** The status and headers for a verdict. A mismatch is a valid result, so the status is 200, or 422 if `fail` is on. */
+export function judged({ verdict }: { readonly verdict: string }, fail = false) {
+  return {
+    status: fail && verdict !== "match" ? 422 : 200,
+    headers: { "Assay-Verdict": verdict, ...NOT_STORED },
+  };
+}
+
+/** Answers a request with a body: with `value` as JSON, or with its text. */
+export function jsonOrText(
+  format: "json" | "text",
+  value: unknown,
+  text: () => string,
+  { status = 200, headers = NOT_STORED } = {},
+): Response {
+  return format === "text"
+    ? textResponse(text(), status, headers)
+    : jsonResponse(value, status, headers);
+}
+
+/** Larger bodies are sent in pieces. */
+export const LARGE_BODY = 1024 * 1024;
+
+/** A large body, sent in pieces. The bytes must stay in memory until the last piece is sent. */
+export function inPieces(bytes: Uint8Array, pace: RequestPace): ReadableStream<Uint8Array> {
+  let offset = 0;
+  const next = (): Uint8Array | null => {
+    if (offset >= bytes.length) return null;
+    offset += PIECE_BYTES;
+    return bytes.slice(offset - PIECE_BYTES, offset);
+  };
+  return streamed(next, bytes.length, pace);
+}
+
+/** Sends `size` bytes in pieces; `next` returns null after the last. The request keeps its memory while a large body is sent. */
+function streamed(
+  next: () => Uint8Array | null,
+  size: number,
+  pace: RequestPace,
+): ReadableStream<Uint8Array> {
+  let stream: ReadableStreamDefaultController<Uint8Array> | null = null;
+  const breakOff = (): void => {
+    stream?.error(new Error("the client took this answer too slowly while others waited"));
+    whenSent();
+  };
+  const whenSent = size > LARGE_BODY ? pace.sending(breakOff) : () => {};
+  const pieces = new ReadableStream<Uint8Array>({
+    start(controller) {
+      stream = controller;
+    },
+    pull(controller) {
+      const piece = next();
+      if (piece !== null) {
+        controller.enqueue(piece);
+        return;
+      }
+      controller.close();
+      whenSent();
+    },
+    cancel: whenSent,
+  });
+  return pieces.pipeThrough(new FixedLengthStream(size));
+}
+
+/** An answer lists this many errors and counts the rest. */
+const LISTED_ERRORS = 20;
+
+/**
+ * An error as problem details (RFC 9457), with our own members `code` and `errors`. They repeat what the client sent and may end
+ * up in a terminal, so invisible characters are escaped.
+ */
+export function problemResponse(problem: Problem): Response {
+  const { status, title } = PROBLEMS[problem.code];
+  const items: ProblemItem[] = problem.items
+    .slice(0, LISTED_ERRORS)
+    .map((item) => ({ ...item, detail: visible(item.detail) }));
+  const more = problem.items.length - items.length;
+  if (more > 0) items.push({ detail: `and ${more} more errors of this kind` });
+  const body = {
+    type: `/v1/problems#${problem.code}`,
+    title,
+    status,
+    code: problem.code,
+    detail: items.map(({ detail }) => detail).join("; "),
+    errors: items,
+  };
+  return new Response(`${visibleJson(JSON.stringify(body, null, 2))}\n`, {
+    status,
+    headers: {
+      "Content-Type": "application/problem+json",
+      "Cache-Control": "no-store",
+      ...problem.headers,
+    },
+  });
+}

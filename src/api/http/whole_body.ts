@@ -1,0 +1,72 @@
+import { Problem } from "../../base/errors.ts";
+import { SHA256_DIGITS } from "../../base/hash_text.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { releaseLarge } from "../../base/memory.ts";
+import { GivenText } from "../../base/text/given_text.ts";
+import { planBody, readBody } from "./body.ts";
+import { parseJson } from "./json_body.ts";
+import { membersOf, text as textOf } from "./json_shape.ts";
+import type { RequestPace } from "./request_pace.ts";
+
+/** Room for the first bytes of a body whose length is unknown. */
+const FIRST_BYTES = 16 * 1024;
+
+/**
+ * Reads a whole body into memory, when there is room for it. It is freed when the request has been answered. `remedy` tells what to
+ * do if it is too large. Throws like {@link readBody}.
+ */
+export async function readWhole(
+  request: Request,
+  most: number,
+  pace: RequestPace,
+  remedy: string | null = null,
+): Promise<Uint8Array> {
+  const plan = planBody(request.headers);
+  const announced = Number(request.headers.get("Content-Length") ?? Number.NaN);
+  const isKnown = !plan.isGzip && announced <= most;
+  return pace.reading(isKnown ? announced : most, async () => {
+    let whole = new Uint8Array(isKnown ? announced : FIRST_BYTES);
+    pace.whenAnswered(() => releaseLarge(whole));
+    let length = 0;
+    const take = (piece: Uint8Array): void => {
+      const needed = length + piece.length;
+      if (needed > whole.length) {
+        const room = Math.min(most, Math.max(needed, 2 * whole.length));
+        whole = new Uint8Array(whole.buffer.transfer(room));
+      }
+      whole.set(piece, length);
+      length = needed;
+    };
+    await readBody(request, plan, most, take).catch((error) => {
+      if (remedy === null || !(error instanceof Problem) || error.code !== "body-too-large") {
+        throw error;
+      }
+      const detail = `the body has more than ${most} bytes; ${remedy}`;
+      throw new Problem("body-too-large", [{ detail }]);
+    });
+    return whole.subarray(0, length);
+  });
+}
+
+/** Reads a body of text. Throws like {@link readWhole}, and `invalid-body` if the text is neither UTF-8 nor UTF-16. */
+export async function readText(
+  request: Request,
+  most: number,
+  pace: RequestPace,
+): Promise<GivenText> {
+  const given = new GivenText(await readWhole(request, most, pace));
+  if (given.isUnicode) return given;
+  throw new Problem("invalid-body", [{ detail: "the body is not UTF-8; expected text" }]);
+}
+
+const EXPECTED_HASH =
+  '{"sha256": "<64 hex digits>"}, since application/json means a hash; a dump is sent as application/octet-stream';
+
+/** A hash alone. Some tools print upper-case digits. */
+export const hashBodyShape = membersOf({ sha256: textOf(SHA256_DIGITS) });
+
+/** Reads the hash from a JSON body. */
+export async function readHash(request: Request, pace: RequestPace): Promise<string> {
+  const { text } = await readText(request, LIMITS.json_body_bytes, pace);
+  return parseJson(text, hashBodyShape, EXPECTED_HASH).sha256.toLowerCase();
+}

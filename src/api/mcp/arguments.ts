@@ -1,0 +1,66 @@
+import { isObject } from "../../base/text/given_text.ts";
+import { shorten } from "../../report/words/visible.ts";
+
+/** The part of JSON Schema in which tools declare their arguments. */
+export interface ArgumentSchema {
+  readonly description?: string;
+  readonly type?: keyof typeof TYPES;
+  readonly anyOf?: readonly ArgumentSchema[];
+  readonly enum?: readonly string[];
+  readonly pattern?: string;
+  readonly minimum?: number;
+  readonly items?: ArgumentSchema;
+  readonly properties?: Readonly<Record<string, ArgumentSchema>>;
+  readonly required?: readonly string[];
+  readonly additionalProperties?: false | ArgumentSchema;
+}
+
+export type Arguments = Readonly<Record<string, unknown>>;
+
+/** Arguments that don't fit their schema, or contradict each other. The message is a sentence. */
+export class ArgumentError extends Error {}
+
+const TYPES = {
+  string: (value: unknown) => typeof value === "string",
+  boolean: (value: unknown) => typeof value === "boolean",
+  integer: Number.isInteger,
+  array: Array.isArray,
+  object: isObject,
+};
+
+/** Throws an ArgumentError that names the first value that doesn't fit. `path` is the name of the value; empty for all arguments. */
+export function checkArgument(schema: ArgumentSchema, value: unknown, path = ""): void {
+  const expected = missedBy(schema, value);
+  if (expected !== null) {
+    throw new ArgumentError(
+      `${path} is ${shorten(JSON.stringify(value), 80)}; expected ${expected}`,
+    );
+  }
+  const { items = {}, properties = {}, required = [], additionalProperties = {} } = schema;
+  if (Array.isArray(value)) {
+    for (const [i, one] of value.entries()) checkArgument(items, one, `${path}[${i}]`);
+  }
+  if (!isObject(value)) return;
+  const within = path === "" ? "" : `${path}.`;
+  for (const [name, one] of Object.entries(value)) {
+    const own = Object.hasOwn(properties, name) ? properties[name] : additionalProperties;
+    if (!own) {
+      const known = Object.keys(properties).join(", ");
+      throw new ArgumentError(`${within}${shorten(name, 80)} is unknown; expected one of ${known}`);
+    }
+    checkArgument(own, one, within + name);
+  }
+  const missing = required.find((name) => !Object.hasOwn(value, name));
+  if (missing !== undefined) throw new ArgumentError(`${within}${missing} is missing`);
+}
+
+/** The schema's demand that the value itself fails; null if it fits. */
+function missedBy(schema: ArgumentSchema, value: unknown): string | null {
+  const { type, anyOf, enum: choices, pattern, minimum } = schema;
+  if (type !== undefined && !TYPES[type](value)) return `the type ${type}`;
+  if (choices?.includes(value as string) === false) return `one of ${choices.join(", ")}`;
+  if (pattern !== undefined && !new RegExp(pattern).test(`${value}`)) return `the form ${pattern}`;
+  if (minimum !== undefined && Number(value) < minimum) return `at least ${minimum}`;
+  const missed = anyOf?.map((one) => missedBy(one, value));
+  return missed === undefined || missed.includes(null) ? null : missed.join(" or ");
+}

@@ -1,0 +1,117 @@
+import { LIMITS } from "../../base/limits.ts";
+import { isObject } from "../../base/text/given_text.ts";
+import { ENGINE_VERSION } from "../../labs/version.ts";
+import { ArgumentError, type Arguments, checkArgument } from "./arguments.ts";
+import { type Ask, type Tool, toolsOf } from "./tools.ts";
+import {
+  answerBody,
+  LEGACY,
+  META,
+  MODERN,
+  type RpcBody,
+  RpcError,
+  type RpcRequest,
+} from "./transport.ts";
+
+/**
+ * The methods of the Model Context Protocol that a server with nothing but tools needs. The protocol's SDK would make the Worker
+ * much larger, so we add new revisions ourselves.
+ */
+
+/** Calls the API as a client would. */
+export type AskApi = (ask: Ask) => Promise<Response>;
+
+const INSTRUCTIONS =
+  "Assay is a conformance oracle: it runs a deterministic simulation itself and knows what the bytes of a program's dump must be. " +
+  "Start with list_labs. verify says where a dump first differs and what explains it; explain leads from several observations " +
+  "to the rule that the program gets wrong. Answers say how much is known: only what is called proven is.";
+
+const SERVER = { name: "assay", title: "Assay", version: ENGINE_VERSION };
+const ABOUT = { capabilities: { tools: { listChanged: false } }, instructions: INSTRUCTIONS };
+const ANNOTATIONS = { readOnlyHint: true, idempotentHint: true, openWorldHint: false };
+/** Served labs may change at any time. */
+const NOT_KEPT = { ttlMs: 0, cacheScope: "private" };
+
+type Content = { content: { type: "text"; text: string }[]; isError?: true };
+
+/** Answers a request. Its body has been read already and is passed as `body`. */
+export function answerMcp(
+  { headers }: Request,
+  body: RpcBody,
+  labs: readonly string[],
+  askApi: AskApi,
+): Promise<Response> {
+  return answerBody(headers, body, async (request) => {
+    const result = await resultOf(request, toolsOf(labs), askApi);
+    if (!request.isModern) return result;
+    return { ...result, resultType: "complete", _meta: { [`${META}serverInfo`]: SERVER } };
+  });
+}
+
+async function resultOf(
+  { method, params, isModern }: RpcRequest,
+  tools: readonly Tool[],
+  askApi: AskApi,
+): Promise<object> {
+  if (method === "tools/list") {
+    const listed = tools.map(({ name, title, description, input }) => {
+      return { name, title, description, inputSchema: input, annotations: ANNOTATIONS };
+    });
+    return { tools: listed, ...(isModern && NOT_KEPT) };
+  }
+  if (method === "tools/call") {
+    const { name, arguments: given = {} } = params;
+    const tool = tools.find((one) => one.name === name);
+    if (tool !== undefined && isObject(given)) return answered(tool, given, askApi);
+    const names = tools.map((one) => one.name).join(", ");
+    throw new RpcError("params", `expected a name, one of ${names}, and arguments as an object`);
+  }
+  if (!isModern && method === "ping") return {};
+  if (!isModern && method === "initialize") {
+    const protocolVersion = LEGACY.find((one) => one === params["protocolVersion"]) ?? LEGACY[0];
+    return { protocolVersion, serverInfo: SERVER, ...ABOUT };
+  }
+  if (isModern && method === "server/discover") {
+    return { supportedVersions: [MODERN], ...ABOUT, ...NOT_KEPT };
+  }
+  // We declare nothing that a client could subscribe to.
+  if (isModern && method === "subscriptions/listen") {
+    throw new RpcError("limit", "Subscription limit reached");
+  }
+  throw new RpcError("method", "Method not found");
+}
+
+async function answered(tool: Tool, given: Arguments, askApi: AskApi): Promise<Content> {
+  try {
+    checkArgument(tool.input, given);
+    const response = await askApi(tool.ask(given));
+    const text = await textOf(response);
+    if (text === null) {
+      return failure(
+        `the answer has more than ${LIMITS.mcp_answer_bytes} bytes; expected a smaller window (from, until), or a smaller scenario`,
+      );
+    }
+    return response.ok ? { content: [{ type: "text", text }] } : failure(text);
+  } catch (error) {
+    if (error instanceof ArgumentError) return failure(error.message);
+    throw error;
+  }
+}
+
+/** The body as text; null if it is larger than an answer may be. */
+async function textOf(response: Response): Promise<string | null> {
+  const decoder = new TextDecoder();
+  let text = "";
+  let bytes = 0;
+  for await (const piece of response.body ?? []) {
+    bytes += piece.length;
+    // Leaving the loop cancels the rest.
+    if (bytes > LIMITS.mcp_answer_bytes) return null;
+    text += decoder.decode(piece, { stream: true });
+  }
+  return text + decoder.decode();
+}
+
+function failure(text: string): Content {
+  return { content: [{ type: "text", text }], isError: true };
+}

@@ -1,0 +1,294 @@
+import { bytesOfHex } from "../../formats/dump/value.ts";
+import {
+  COMPARE_OPTIONS,
+  type CompareOption,
+  optionInWords,
+} from "../../front_door/compare_options.ts";
+import { ArgumentError, type ArgumentSchema, type Arguments } from "./arguments.ts";
+
+/** The tools for coding agents. Each calls an endpoint of the API and so has the API's limits and errors. */
+
+/** A request to the API: a GET, or a POST if it has a body. */
+export interface Ask {
+  readonly path: string;
+  /** Left out if the body determines its own type. */
+  readonly type?: "application/json" | "application/octet-stream";
+  readonly body?: string | Uint8Array<ArrayBuffer> | FormData;
+}
+
+export interface Tool {
+  readonly name: string;
+  readonly title: string;
+  readonly description: string;
+  readonly input: ArgumentSchema;
+  /** The API request that answers a call. Throws an {@link ArgumentError} if the arguments contradict each other. */
+  ask(given: Arguments): Ask;
+}
+
+const HEX_64 = "^[0-9A-Fa-f]{64}$";
+
+const SCENARIO = {
+  scenario: {
+    type: "string",
+    description: "A scenario's id, such as A. list_labs shows them",
+  },
+  parameters: {
+    type: "object",
+    additionalProperties: { anyOf: [{ type: "string" }, { type: "integer" }] },
+    description:
+      "Instead of scenario: the lab's parameters by name, with 64-bit numbers as strings. list_labs with lab shows them",
+  },
+} as const;
+
+const AFTER = {
+  type: "integer",
+  minimum: 0,
+  description:
+    "Use the state after this tick (operation), counted from 0, instead of the final one",
+} as const;
+
+/** The tools for the labs with these ids. */
+export function toolsOf(labs: readonly string[]): readonly Tool[] {
+  const lab = { type: "string", enum: [...labs], description: "The lab" } as const;
+  return [
+    {
+      name: "list_labs",
+      title: "Labs",
+      description:
+        "Lists the labs. With lab, shows that lab's parameters and their bounds, scenarios with hashes, dump layout and invariants.",
+      input: objectOf({ lab }, []),
+      ask: ({ lab }) => ({ path: lab === undefined ? "/v1/labs" : `/v1/labs/${lab}` }),
+    },
+    {
+      name: "expected",
+      title: "Expected dump",
+      description:
+        "Simulates a scenario and returns the right dump: its hash and size, or every field with its offset.",
+      input: objectOf(
+        {
+          lab,
+          ...SCENARIO,
+          after: AFTER,
+          as: { enum: ["hash", "annotated"], description: "Default: hash" },
+        },
+        ["lab"],
+      ),
+      ask: (given) => {
+        const resource = given["as"] === "annotated" ? "expected/annotated" : "expected";
+        return { path: pathOf(resource, given, ["after"]) };
+      },
+    },
+    {
+      name: "verify",
+      title: "Verify a dump, a hash or a listing",
+      description:
+        "Compares a program's output with the right one. For a dump: the verdict, the first divergence (offset, node, field, both values) and its likely cause. For a listing (--digests): the first wrong tick. Give exactly one of sha256, dump_hex, dump_base64, digests.",
+      input: objectOf(
+        {
+          lab,
+          ...SCENARIO,
+          after: AFTER,
+          sha256: {
+            type: "string",
+            pattern: HEX_64,
+            description: "The dump's hash, without the dump",
+          },
+          dump_hex: { type: "string", pattern: "^([0-9A-Fa-f]{2})*$", description: "The dump" },
+          dump_base64: { type: "string", description: "The dump (RFC 4648, section 4)" },
+          digests: {
+            type: "string",
+            description:
+              "The program's output with --digests: a line `<step> <hash>` for each step",
+          },
+          format: FORMAT,
+        },
+        ["lab"],
+      ),
+      ask: verifying,
+    },
+    {
+      name: "diff",
+      title: "Compare two dumps of any program",
+      description:
+        "Finds where two files first differ, and what was inserted or lost. Needs no lab. A layout in the language of Kaitai Struct names the fields.",
+      input: objectOf(
+        {
+          expected_base64: { type: "string", description: "The right dump (RFC 4648, section 4)" },
+          actual_base64: { type: "string", description: "The dump that may be wrong" },
+          ...Object.fromEntries(COMPARE_OPTIONS.map((one) => [one.name, argumentOf(one)])),
+          format: FORMAT,
+        },
+        ["expected_base64", "actual_base64"],
+      ),
+      ask: comparing,
+    },
+    {
+      name: "explain",
+      title: "Explain a wrong program",
+      description:
+        "Finds the bug that explains all observations of one program: a known bug, one changed rule, or several. Also says which scenario to run next. Begin with no observations; the answer says which scenarios to run. Nothing is remembered, so send all observations each time.",
+      input: objectOf(
+        {
+          lab,
+          observations: {
+            type: "array",
+            description: "One entry for each scenario that you ran",
+            items: {
+              type: "object",
+              properties: {
+                ...SCENARIO,
+                sha256: { type: "string", pattern: HEX_64, description: "The hash of its dump" },
+                digests_sha256: {
+                  type: "string",
+                  pattern: HEX_64,
+                  description: "SHA-256 of its whole output with --digests",
+                },
+                digests: {
+                  type: "array",
+                  items: { type: "string", pattern: HEX_64 },
+                  description: "The hash after each step",
+                },
+              },
+              additionalProperties: false,
+            },
+          },
+          format: FORMAT,
+        },
+        ["lab", "observations"],
+      ),
+      ask: ({ lab, observations, format }) => ({
+        path: `/v1/labs/${lab}/explain?format=${format ?? "text"}`,
+        type: "application/json",
+        body: JSON.stringify({ observations: (observations as Arguments[]).map(observationOf) }),
+      }),
+    },
+    {
+      name: "trace",
+      title: "Trace a right run",
+      description:
+        "Shows a right run: each node's state after every tick (operation) that changes something; with all=true after every tick. events=true adds messages, timers and proposals.",
+      input: objectOf(
+        {
+          lab,
+          ...SCENARIO,
+          from: { type: "integer", minimum: 0, description: "The first step. Default: 0" },
+          until: { type: "integer", minimum: 0, description: "The range ends before this step" },
+          events: { type: "boolean" },
+          all: { type: "boolean" },
+        },
+        ["lab"],
+      ),
+      ask: ({ events, all, ...given }) => {
+        const switches = { changes: all ? undefined : 1, events: events ? 1 : undefined };
+        const names = ["from", "until", "changes", "events"];
+        return { path: pathOf("trace", { ...given, ...switches }, names) };
+      },
+    },
+  ];
+}
+
+const FORMAT = { enum: ["text", "json"], description: "Default: text" } as const;
+
+function objectOf(properties: Record<string, ArgumentSchema>, required: string[]): ArgumentSchema {
+  return { type: "object", properties, required, additionalProperties: false };
+}
+
+/** A path under /v1/labs with the scenario in its query. Adds those parameters of `names` that were given. */
+function pathOf(resource: string, given: Arguments, names: readonly string[]): string {
+  const query = new URLSearchParams(scenarioOf(given));
+  for (const name of names) if (given[name] !== undefined) query.set(name, String(given[name]));
+  return `/v1/labs/${given["lab"]}/${resource}?${query}`;
+}
+
+/** The given scenario as query parameters. */
+function scenarioOf({ scenario, parameters }: Arguments): [string, string][] {
+  if (scenario !== undefined && parameters !== undefined) {
+    throw new ArgumentError("scenario and parameters are both given; expected one of them");
+  }
+  if (scenario !== undefined) return [["scenario", String(scenario)]];
+  return textsOf(parameters);
+}
+
+function textsOf(parameters: unknown): [string, string][] {
+  return Object.entries(parameters ?? {}).map(([name, value]) => [name, String(value)]);
+}
+
+const SUBMISSIONS = ["sha256", "dump_hex", "dump_base64", "digests"];
+
+function verifying(given: Arguments): Ask {
+  const sent = SUBMISSIONS.filter((name) => given[name] !== undefined);
+  const [name] = sent;
+  if (name === undefined || sent.length > 1) {
+    const what = sent.length === 0 ? "none" : sent.join(" and ");
+    throw new ArgumentError(
+      `${what} ${sent.length > 1 ? "are" : "is"} given; expected exactly one of ${SUBMISSIONS.join(", ")}`,
+    );
+  }
+  const submission = String(given[name]);
+  const asked = { format: "text", ...given };
+  if (name === "digests") {
+    if (given["after"] !== undefined) {
+      throw new ArgumentError(
+        "after is given beside digests, which cover every step; leave it out",
+      );
+    }
+    const type = "application/octet-stream";
+    return { path: pathOf("digests/verify", asked, ["format"]), type, body: submission };
+  }
+  const path = pathOf("verify", asked, ["after", "format"]);
+  if (name === "sha256") {
+    return { path, type: "application/json", body: JSON.stringify({ sha256: submission }) };
+  }
+  const body = name === "dump_hex" ? bytesOfHex(submission) : fromBase64(submission, name);
+  return { path, type: "application/octet-stream", body };
+}
+
+function argumentOf(option: CompareOption): ArgumentSchema {
+  const description = optionInWords(option);
+  switch (option.kind) {
+    case "flag":
+      return { type: "boolean", description };
+    case "text":
+      return { type: "string", description };
+    case "list":
+      return { type: "array", items: { type: "string" }, description };
+    case "file":
+      return { type: "string", description: `The text of ${option.fileName}. ${description}` };
+  }
+}
+
+function comparing(given: Arguments): Ask {
+  const body = new FormData();
+  for (const name of ["expected", "actual"]) {
+    const argument = `${name}_base64`;
+    body.append(name, new Blob([fromBase64(String(given[argument]), argument)]), name);
+  }
+  for (const option of COMPARE_OPTIONS) {
+    const { name } = option;
+    for (const value of [given[name] ?? []].flat()) {
+      if (option.kind === "file") body.append(name, new Blob([String(value)]), option.fileName);
+      else body.append(name, String(option.kind === "flag" ? Number(value) : value));
+    }
+  }
+  return { path: `/v1/diff?format=${given["format"] ?? "text"}`, body };
+}
+
+function fromBase64(content: string, argument: string): Uint8Array<ArrayBuffer> {
+  try {
+    const characters = atob(content);
+    const bytes = new Uint8Array(characters.length);
+    for (let i = 0; i < bytes.length; i++) bytes[i] = characters.charCodeAt(i);
+    return bytes;
+  } catch {
+    throw new ArgumentError(
+      `${argument} is not base64; expected the alphabet of RFC 4648, section 4`,
+    );
+  }
+}
+
+/** An observation in the API's form: parameters are text, and the scenario is null if it isn't named by its id. */
+function observationOf({ scenario, parameters, ...seen }: Arguments): object {
+  const { sha256 = null, ...more } = seen;
+  const texts = Object.fromEntries(textsOf(parameters));
+  return { scenario: scenario ?? null, parameters: texts, sha256, ...more };
+}

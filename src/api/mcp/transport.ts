@@ -1,0 +1,175 @@
+import { isObject } from "../../base/text/given_text.ts";
+import type { Arguments } from "./arguments.ts";
+
+/**
+ * How the Model Context Protocol travels over HTTP without sessions: https://modelcontextprotocol.io/specification/2026-07-28, and
+ * the revisions before it. test/api/mcp/server.node.test.ts compares the answers with those of the protocol's SDK.
+ */
+
+/** From this revision on, every request names its revision, in `_meta` and in a header. */
+export const MODERN = "2026-07-28";
+/** The revisions that begin with `initialize`, the newest first. */
+export const LEGACY = ["2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05", "2024-10-07"];
+/** How the protocol's own members of `_meta` begin. */
+export const META = "io.modelcontextprotocol/";
+
+/** The code of each error, and its HTTP status. */
+const ERRORS = {
+  "media-type": [-32000, 415],
+  accept: [-32000, 406],
+  "legacy-revision": [-32000, 400],
+  revision: [-32022, 400],
+  headers: [-32020, 400],
+  message: [-32600, 400],
+  method: [-32601, 404],
+  meta: [-32602, 400],
+  params: [-32602, 200],
+  limit: [-32603, 200],
+} as const;
+
+/** An error of JSON-RPC. */
+export class RpcError extends Error {
+  readonly kind: keyof typeof ERRORS;
+  readonly data: object | undefined;
+
+  constructor(kind: keyof typeof ERRORS, message: string, data?: object) {
+    super(message);
+    this.kind = kind;
+    this.data = data;
+  }
+}
+
+export interface RpcRequest {
+  readonly id: string | number;
+  readonly method: string;
+  readonly params: Arguments;
+  readonly isModern: boolean;
+}
+
+/** One message, or a batch of them as revision 2025-03-26 allows. */
+export type RpcBody = Arguments | Arguments[];
+
+/** Gives the result of a request, or throws an RpcError. */
+type ResultOf = (request: RpcRequest) => Promise<object>;
+
+interface Answer {
+  readonly message: object;
+  readonly status: number;
+}
+
+/** Answers the requests in a body, one after another. If a message of a batch is invalid, none is answered. */
+export async function answerBody(
+  headers: Headers,
+  body: RpcBody,
+  resultOf: ResultOf,
+): Promise<Response> {
+  let requests: RpcRequest[];
+  try {
+    requests = requestsOf(headers, body);
+  } catch (error) {
+    const id = !Array.isArray(body) && isId(body["id"]) ? body["id"] : null;
+    return asJson(refusal(error, id));
+  }
+  const [first] = requests;
+  if (first === undefined) return new Response(null, { status: 202 });
+  if (first.isModern) return asJson(await answerOf(first, resultOf));
+  // Earlier revisions get the answer to a valid request as an event, even if it is an error.
+  let events = "";
+  for (const request of requests) {
+    const { message } = await answerOf(request, resultOf);
+    events += `event: message\ndata: ${JSON.stringify(message)}\n\n`;
+  }
+  return new Response(events, {
+    headers: { "Content-Type": "text/event-stream", "Cache-Control": "no-cache, no-transform" },
+  });
+}
+
+async function answerOf(request: RpcRequest, resultOf: ResultOf): Promise<Answer> {
+  const { id } = request;
+  try {
+    return { message: { result: await resultOf(request), jsonrpc: "2.0", id }, status: 200 };
+  } catch (error) {
+    return refusal(error, id);
+  }
+}
+
+/** The answer for an RpcError. Throws any other error again. */
+function refusal(error: unknown, id: RpcRequest["id"] | null): Answer {
+  if (!(error instanceof RpcError)) throw error;
+  const [code, status] = ERRORS[error.kind];
+  const { message, data } = error;
+  return { message: { error: { code, message, data }, jsonrpc: "2.0", id }, status };
+}
+
+function asJson({ message, status }: Answer): Response {
+  return Response.json(message, { status });
+}
+
+function requestsOf(headers: Headers, body: RpcBody): RpcRequest[] {
+  const isBatch = Array.isArray(body);
+  const messages = isBatch ? body : [body];
+  if (messages.length === 0) throw new RpcError("message", "the batch has no message");
+  return messages.flatMap((message) => requestOf(headers, message, isBatch) ?? []);
+}
+
+function isId(id: unknown): id is string | number {
+  return typeof id === "string" || Number.isInteger(id);
+}
+
+/** Checks a message and its headers. Returns null for a notification or a response, which need no answer. */
+function requestOf(headers: Headers, message: Arguments, isInBatch: boolean): RpcRequest | null {
+  if (!/^application\/json\s*(;|$)/i.test(headers.get("Content-Type") ?? "")) {
+    throw new RpcError("media-type", "Content-Type must be application/json");
+  }
+  const { jsonrpc, id, method, params = {} } = message;
+  const isResponse = method === undefined && ("result" in message || "error" in message);
+  const isCall = typeof method === "string" && (id === undefined || isId(id));
+  if (jsonrpc !== "2.0" || !isObject(params) || !(isCall || isResponse)) {
+    throw new RpcError("message", "the body is no message of JSON-RPC 2.0");
+  }
+  const header = headers.get("MCP-Protocol-Version");
+  const meta = isObject(params["_meta"]) ? params["_meta"] : {};
+  const named = meta[`${META}protocolVersion`];
+  const isModern = named !== undefined || (header !== null && header >= MODERN);
+  if (isModern && isInBatch) {
+    throw new RpcError("message", `revision ${MODERN} has no batches; expected one message`);
+  }
+  if (!isModern) checkLegacy(headers, method === "initialize" ? null : header);
+  if (!isCall || !isId(id)) return null;
+  const request = { id, method, params, isModern };
+  if (isModern) checkModern(headers, request, meta);
+  return request;
+}
+
+function checkLegacy(headers: Headers, revision: string | null): void {
+  const accepted = headers.get("Accept") ?? "";
+  if (!accepted.includes("application/json") || !accepted.includes("text/event-stream")) {
+    throw new RpcError("accept", "Accept must have both application/json and text/event-stream");
+  }
+  if (revision !== null && !LEGACY.includes(revision)) {
+    const detail = `Unsupported protocol version: ${revision}; expected ${LEGACY.join(", ")}`;
+    throw new RpcError("legacy-revision", detail);
+  }
+}
+
+/** Proxies route by the headers, so these must say what the body says. */
+function checkModern(headers: Headers, { method, params }: RpcRequest, meta: Arguments): void {
+  const requested = meta[`${META}protocolVersion`];
+  if (typeof requested !== "string" || !isObject(meta[`${META}clientCapabilities`])) {
+    throw new RpcError("meta", `_meta needs ${META}protocolVersion and ${META}clientCapabilities`);
+  }
+  if (requested !== MODERN && (headers.get("MCP-Protocol-Version") ?? requested) === requested) {
+    const data = { supported: [MODERN], requested };
+    throw new RpcError("revision", `Unsupported protocol version: ${requested}`, data);
+  }
+  const name = method === "tools/call" ? params["name"] : null;
+  const inBody = { "MCP-Protocol-Version": requested, "Mcp-Method": method, "Mcp-Name": name };
+  for (const [header, value] of Object.entries(inBody)) {
+    if (typeof value !== "string") continue;
+    const bytes = String.fromCharCode(...new TextEncoder().encode(value.slice(0, 1000)));
+    const given = headers.get(header);
+    if (given === value || (header === "Mcp-Name" && given === `=?base64?${btoa(bytes)}?=`))
+      continue;
+    throw new RpcError("headers", `the header ${header} must say what the body says`);
+  }
+}

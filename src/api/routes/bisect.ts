@@ -1,0 +1,176 @@
+import { Problem, type ProblemItem } from "../../base/errors.ts";
+import { SHA256_DIGITS } from "../../base/hash_text.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { GivenText } from "../../base/text/given_text.ts";
+import { hashLine, isListingHeading } from "../../diagnose/digests/digest_line.ts";
+import type { KnownState, StateKind } from "../../labs/digests/search.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import { choice, withArticle } from "../../labs/parts/parameter_types.ts";
+import {
+  bisectAnswerSchema,
+  bisectRequestSchema,
+  renderBisectAnswer,
+} from "../../report/runs/bisect_answer.ts";
+import { parseJson } from "../http/json_body.ts";
+import { choiceOf, integer, listOf, membersOf, text as textOf } from "../http/json_shape.ts";
+import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
+import { JSON_OR_TEXT } from "../http/negotiate.ts";
+import { originOf } from "../http/origin.ts";
+import { jsonOrText } from "../http/respond.ts";
+import { readText } from "../http/whole_body.ts";
+import { BODY_HEADERS, formatOf, json, plain } from "./declarations.ts";
+import { defineEndpoint } from "./endpoint.ts";
+import { refused } from "./range.ts";
+
+/** Locates a member of the i-th state in the body, for a Problem about it. */
+type StatePointer = (index: number, member: "step" | "sha256") => Omit<ProblemItem, "detail">;
+
+/**
+ * The states that a client knows, without duplicates. Throws a Problem that names every state that isn't in the run or has
+ * two different hashes.
+ */
+function knownStates(
+  scenario: Scenario,
+  digests: readonly KnownState[],
+  pointer: StatePointer,
+): KnownState[] {
+  const { lab, steps } = scenario;
+  const problems: ProblemItem[] = [];
+  const states = new Map<number, KnownState>();
+  for (const [i, { step, sha256: given }] of digests.entries()) {
+    const sha256 = given.toLowerCase();
+    const other = states.get(step);
+    if (step >= steps) {
+      const expected = `${withArticle(lab.step_name)} 0 .. ${steps - 1} of the run`;
+      problems.push({ ...pointer(i, "step"), detail: `step is ${step}; expected ${expected}` });
+    } else if (other !== undefined && other.sha256 !== sha256) {
+      const detail = `${lab.step_name} ${step} has two hashes; expected one. The program isn't deterministic, or the hashes come from two programs`;
+      problems.push({ ...pointer(i, "sha256"), detail });
+    } else states.set(step, { step, sha256 });
+  }
+  if (problems.length > 0) throw new Problem("invalid-body", problems);
+  return [...states.values()];
+}
+
+/** A known state, and where its line begins in the body, in bytes. */
+interface KnownLine extends KnownState {
+  readonly offset: number;
+}
+
+/**
+ * Reads known states, one `T sha256` per line in any order. An empty body means that nothing is known. Throws a Problem that
+ * names every invalid line, or the first state beyond the limit.
+ */
+function knownLines(given: GivenText): KnownLine[] {
+  const known: KnownLine[] = [];
+  const problems: ProblemItem[] = [];
+  for (const { number, offset, text } of given.lines()) {
+    const line = hashLine(text);
+    if (line !== null) {
+      known.push({ ...line, offset });
+      continue;
+    }
+    if (known.length + problems.length === 0 && isListingHeading(text)) continue;
+    const shown = JSON.stringify(text.slice(0, 80));
+    problems.push({
+      offset,
+      detail: `line ${number} is ${shown}; expected "T <64 hex digits>", or JSON {"digests": []}`,
+    });
+  }
+  const most = LIMITS.bisect_digests;
+  if (problems.length === 0 && known.length > most) {
+    const detail = `the body has ${known.length} states; expected at most ${most}`;
+    problems.push({ offset: (known[most] as KnownLine).offset, detail });
+  }
+  if (problems.length > 0) throw new Problem("invalid-body", problems);
+  return known;
+}
+
+const EXPECTED =
+  '{"digests": []}, or with known hashes {"digests": [{"step": 999, "sha256": "<64 hex digits>"}], "of": "dump"}';
+
+const known = membersOf({ step: integer(0), sha256: textOf(SHA256_DIGITS) });
+/** {@link bisectRequestSchema} documents this shape. */
+export const bisectRequestShape = membersOf(
+  { digests: listOf(known, LIMITS.bisect_digests), of: choiceOf("dump", "digest") },
+  { of: "dump" },
+);
+
+export const bisect = defineEndpoint({
+  method: "POST",
+  path: "/v1/labs/:lab/bisect",
+  operationId: "bisect",
+  summary: "Find the first wrong tick from a few hashes",
+  description:
+    "Send the hashes that you know, as JSON or as lines; start with none. The answer names the next tick to send, or the first " +
+    "wrong tick and what a right run does in it. Nothing is remembered between requests. A run of n ticks takes about log2(n) of them.",
+  query: {
+    of: {
+      type: choice("dump", "digest"),
+      description:
+        "The kind of hashes in a body of lines: dump (default) for hashes of the output of --dump-after, digest for those that --digests prints",
+    },
+    format: formatOf(JSON_OR_TEXT),
+  },
+  takes: "run",
+  requestBody: {
+    description:
+      `At most ${LIMITS.bisect_digests} known hashes, as JSON or as lines \`T sha256\`. The \` -\` that sha256sum adds is allowed. ` +
+      "If you know none, send an empty body.",
+    content: {
+      [JSON_TYPE]: { schema: bisectRequestSchema },
+      ...plain(FORM_TYPE, "application/octet-stream"),
+      "text/plain": {
+        example: "999 16af5aa6dbd5ce09b259755f3339d6cf23966ce115b0e30d9c2990487783047d\n",
+      },
+    },
+  },
+  headers: BODY_HEADERS,
+  responses: {
+    200: {
+      description: "The next ticks to send, or the first wrong tick",
+      content: json(bisectAnswerSchema, "text/plain"),
+    },
+  },
+  async handle({ c, lab, scenario, query, bodyType, pace }) {
+    if (scenario.steps === 0) {
+      throw new Problem("invalid-parameters", [
+        {
+          detail: `the run has no ${lab.step_name}s; expected a scenario with at least one`,
+        },
+      ]);
+    }
+    const origin = originOf(c.req.url);
+    const given = await readText(c.req.raw, LIMITS.bisect_body_bytes, pace);
+    // curl -d and fetch() send JSON with another media type. Lines of hashes never begin with a brace.
+    const isJson = bodyType === JSON_TYPE || given.text.trimStart().startsWith("{");
+    const { known, of } = isJson
+      ? readObject(scenario, given.text, query.of)
+      : { known: readLines(scenario, given), of: query.of ?? "dump" };
+    // Few requests need this code, so the Worker starts without it.
+    const { bisect: bisectStates } = await import("../../front_door/bisect.ts");
+    const answer = await bisectStates(scenario, known, of, { pace, origin });
+    return jsonOrText(query.format, answer, () => renderBisectAnswer(scenario, answer));
+  },
+});
+
+/** Reads known hashes from JSON. Its member `of` says which kind they are. */
+function readObject(
+  scenario: Scenario,
+  text: string,
+  ofQuery: StateKind | undefined,
+): { known: KnownState[]; of: StateKind } {
+  if (ofQuery !== undefined) {
+    throw refused("of", "of is given in the query; with JSON, expected it as a member of the body");
+  }
+  const { digests, of } = parseJson(text, bisectRequestShape, EXPECTED);
+  const known = knownStates(scenario, digests, (index, member) => ({
+    pointer: `/digests/${index}/${member}`,
+  }));
+  return { known, of };
+}
+
+function readLines(scenario: Scenario, given: GivenText): KnownState[] {
+  const lines = knownLines(given);
+  return knownStates(scenario, lines, (index) => ({ offset: lines[index]?.offset ?? 0 }));
+}

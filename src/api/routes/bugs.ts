@@ -1,0 +1,56 @@
+import * as z from "zod";
+import type { Lab } from "../../labs/lab.ts";
+import type { Bug } from "../../labs/parts/bug.ts";
+import { withOlderIds } from "../../labs/parts/suite.ts";
+import { bugDocument, bugDocumentSchema } from "../../report/diagnosis/bug_document.ts";
+import { DOCUMENT_CACHE } from "../http/conditional.ts";
+import { jsonResponse } from "../http/respond.ts";
+import { find, json } from "./declarations.ts";
+import { defineEndpoint } from "./endpoint.ts";
+
+const bugSchema = bugDocumentSchema.extend({ href: z.string() }).meta({ id: "Bug" });
+
+const bugsSchema = z
+  .strictObject({ lab: z.string(), bugs: z.array(bugSchema) })
+  .meta({ id: "BugList" });
+
+function linked(lab: Lab, bug: Bug): z.infer<typeof bugSchema> {
+  return {
+    ...bugDocument(withOlderIds(lab.suites), bug),
+    href: `/v1/labs/${lab.id}/bugs/${bug.id}`,
+  };
+}
+
+export const listBugs = defineEndpoint({
+  method: "GET",
+  path: "/v1/labs/:lab/bugs",
+  operationId: "listBugs",
+  summary: "The known bugs of a lab",
+  description: "Mistakes that people make, each with the scenarios that show it.",
+  query: {},
+  takes: "lab",
+  responses: { 200: { description: "The bugs", content: json(bugsSchema) } },
+  async handle({ lab }) {
+    const { catalogueOf } = await import("../../diagnose/transports.ts");
+    const bugs = catalogueOf(lab).map((bug) => linked(lab, bug));
+    return jsonResponse({ lab: lab.id, bugs }, 200, DOCUMENT_CACHE);
+  },
+});
+
+export const getBug = defineEndpoint({
+  method: "GET",
+  path: "/v1/labs/:lab/bugs/:bug",
+  operationId: "getBug",
+  summary: "One known bug",
+  description: "With its effect, cause and fix, and the scenarios that show it.",
+  query: {},
+  takes: "lab",
+  responses: { 200: { description: "The bug", content: json(bugSchema) } },
+  async handle({ c, lab }) {
+    const { catalogueOf } = await import("../../diagnose/transports.ts");
+    const id = c.req.param("bug") ?? "";
+    const known = `one of those in /v1/labs/${lab.id}/bugs`;
+    const bug = find(catalogueOf(lab), id, "bug", `${lab.id} has no known bug`, known);
+    return jsonResponse(linked(lab, bug), 200, DOCUMENT_CACHE);
+  },
+});

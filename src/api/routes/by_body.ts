@@ -1,0 +1,72 @@
+import * as z from "zod";
+import { Problem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { parseJson } from "../http/json_body.ts";
+import { either, integer, recordOf, text as textOf } from "../http/json_shape.ts";
+import { FORM_TYPE, JSON_TYPE, requireMediaType } from "../http/media_type.ts";
+import { readText } from "../http/whole_body.ts";
+import type { Endpoint, EndpointDoc, ResponseDoc } from "./endpoint.ts";
+
+const EXPECTED =
+  'the parameters of a scenario as strings or integers, above 2^53 - 1 only as strings: {"seed": "42", …}';
+
+/** {@link scenarioBodySchema} documents this shape. */
+export const scenarioShape = recordOf(either(textOf(), integer()));
+export const scenarioBodySchema = z
+  .record(z.string(), z.union([z.string(), z.int()]))
+  .meta({ id: "ScenarioSubmission" });
+
+const CONTENT = {
+  [FORM_TYPE]: { example: "seed=42&nodes=3&rounds=1000&proposals=5", is: "a form" },
+  [JSON_TYPE]: { schema: scenarioBodySchema, is: "an object of parameters" },
+};
+
+/**
+ * The POST variant of a GET endpoint. It takes the scenario as the body, because some are too long for a URL. The endpoint's own
+ * parameters stay in the query.
+ */
+export function byBody(endpoint: Endpoint): Endpoint {
+  const { path, operationId, summary, query, responses } = endpoint;
+  const doc: EndpointDoc = {
+    method: "POST",
+    path,
+    operationId: operationId.replace(/^get/, "post"),
+    summary: `${summary}, with the scenario as the body`,
+    description:
+      "For a scenario that is too long for a URL, for example with many links or outages: Cloudflare takes up to 16 KB. " +
+      "Send the scenario's parameters as a form or as a JSON object. The answer is the same as for GET.",
+    query,
+    takes: "lab",
+    requestBody: {
+      description: `The parameters of the scenario, at most ${LIMITS.scenario_body_bytes} bytes.`,
+      content: CONTENT,
+    },
+    headers: { "Content-Encoding": "gzip, if the body is compressed" },
+    // The built Worker has no responses: build_worker.ts removes everything that only documents an endpoint.
+    responses: responses === undefined ? {} : { 200: withoutTag(responses[200] as ResponseDoc) },
+  };
+  return {
+    ...doc,
+    answer: (c, registry) =>
+      endpoint.answer(c, registry, async (pace) => {
+        const bodyType = requireMediaType(c.req.header("Content-Type"), CONTENT);
+        const { text } = await readText(c.req.raw, LIMITS.scenario_body_bytes, pace);
+        return bodyType === JSON_TYPE ? ofJson(text) : new URLSearchParams(text.trim());
+      }),
+  };
+}
+
+function withoutTag({ headers = {}, ...response }: ResponseDoc): ResponseDoc {
+  const { ETag: _, ...others } = headers;
+  return { ...response, headers: others };
+}
+
+function ofJson(text: string): URLSearchParams {
+  const object = parseJson(text, scenarioShape, EXPECTED);
+  if (Object.keys(object).length === 0) {
+    throw new Problem("invalid-body", [
+      { pointer: "", detail: `the body is empty; expected ${EXPECTED}` },
+    ]);
+  }
+  return new URLSearchParams(Object.entries(object).map(([name, value]) => [name, String(value)]));
+}

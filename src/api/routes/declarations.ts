@@ -1,0 +1,91 @@
+import type * as z from "zod";
+import { Problem } from "../../base/errors.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { choice } from "../../labs/parts/parameter_types.ts";
+import type { Offers } from "../http/negotiate.ts";
+import { SWITCH } from "../http/query.ts";
+
+/** What several endpoints share: parts of their declarations, and the search for what a path names. */
+
+/** The headers of requests with a body. */
+export const BODY_HEADERS = {
+  "Content-Encoding": "gzip, if the body is compressed",
+  "Content-Digest":
+    "sha-256 or sha-512 of the body as you send it (RFC 9530). The oracle checks it.",
+};
+
+/** The query parameter that chooses one of `offers`. */
+export function formatOf<Name extends string>(offers: Offers<Name>, what = "answer") {
+  return {
+    type: choice(...offers.map(({ name }) => name)),
+    description: `The ${what}'s format; overrides Accept`,
+    offers,
+  };
+}
+
+/** For answers that a client may keep. */
+export const REVALIDATION = { "If-None-Match": "ETags of answers that you already have" };
+export const ETAG = {
+  ETag: "A strong entity tag of the parameters, the representation and the versions",
+};
+export const NOT_MODIFIED = {
+  description: "The client already has this answer (If-None-Match)",
+  content: {},
+  headers: ETAG,
+};
+
+/** The query parameter with which a wrong submission becomes an HTTP error. */
+export const FAIL = {
+  type: SWITCH,
+  description: "With 1, the status is 422 unless the verdict is `match`",
+};
+
+/** The responses of an endpoint that judges. `verdicts` lists the possible ones. */
+export function verdictResponses<Content extends object>(content: Content, verdicts: string) {
+  const headers = { "Assay-Verdict": verdicts };
+  return {
+    200: { description: "The report", content, headers },
+    422: {
+      description: "With fail=1: the report, with a verdict other than match",
+      content,
+      headers,
+    },
+  };
+}
+
+/** A representation in an answer: JSON has a schema, which may depend on the lab; others have an example. */
+export type Content =
+  | { readonly schema: z.ZodType | ((lab: Lab) => z.ZodType) }
+  | { readonly example: string | null };
+
+/** Representations without a schema or an example. */
+export function plain(...mediaTypes: readonly string[]): Record<string, Content> {
+  return Object.fromEntries(mediaTypes.map((type) => [type, { example: null }]));
+}
+
+/** JSON of this schema, and other representations. Call it within `responses`: the Worker's build drops those, with their schemas. */
+export function json(schema: z.ZodType, ...others: readonly string[]): Record<string, Content> {
+  return { "application/json": { schema }, ...plain(...others) };
+}
+
+/** The responses of an endpoint whose answer a client may keep. */
+export function revalidated(description: string, content: Record<string, Content>) {
+  return { 200: { description, content, headers: ETAG }, 304: NOT_MODIFIED };
+}
+
+/**
+ * Finds the element with the id that the path's `parameter` gives. Throws `not-found` if there is none: `lacking` begins the
+ * message, for example `zab has no suite`, and `known` ends it with the valid ids or where to find them.
+ */
+export function find<T extends { readonly id: string }>(
+  all: readonly T[],
+  id: string,
+  parameter: string,
+  lacking: string,
+  known = `one of ${all.map((one) => one.id).join(", ")}`,
+): T {
+  const found = all.find((one) => one.id === id);
+  if (found !== undefined) return found;
+  const shown = JSON.stringify(id.slice(0, 80));
+  throw new Problem("not-found", [{ parameter, detail: `${lacking} ${shown}; expected ${known}` }]);
+}

@@ -1,0 +1,69 @@
+import { areEqual } from "../../base/bytes.ts";
+import { Problem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { compare } from "../../front_door/compare.ts";
+import { givenValues } from "../../front_door/compare_options.ts";
+import type { Registry } from "../../labs/lab_entry.ts";
+import type { Report } from "../../report/schema.ts";
+import { shellWord } from "../../report/words/shell_word.ts";
+import { type DiffForm, fileOf, readDiffForm } from "../http/diff_form.ts";
+import { diffUrl } from "../http/diff_url.ts";
+import type { RequestPace } from "../http/request_pace.ts";
+
+/** How much memory a comparison takes for a byte of a dump, at most. */
+const HELD_BY_A_BYTE = 16;
+
+/** Compares the two dumps of a request. Throws a Problem that names the part that can't be used. */
+export async function reportOnTwo(
+  request: Request,
+  registry: Registry,
+  origin: string,
+  pace: RequestPace,
+): Promise<{ readonly report: Report; readonly isDetailed: boolean }> {
+  const form = await readDiffForm(request, pace);
+  const { options } = form;
+  const [a, b] = [form.expected.bytes, form.actual.bytes];
+  // Comparing equal dumps takes no memory, and so little time that nobody should wait for a turn.
+  if (!areEqual(a, b)) pace.weigh(HELD_BY_A_BYTE * (a.length + b.length));
+  await pace.begin();
+  await pace.beginReading((options.layout ?? []).map(({ text }) => text).join(""));
+  const [nameOfA, nameOfB] = namesOf(form);
+  const [expected, actual] = [
+    { name: nameOfA, bytes: a },
+    { name: nameOfB, bytes: b },
+  ];
+  const context = { registry, pace, layoutSteps: LIMITS.served_layout_steps };
+  const report = await compare(expected, actual, options, context).catch((error) => {
+    // Here the options are parts of the body.
+    const isOfOption = error instanceof Problem && error.code === "invalid-parameters";
+    throw isOfOption ? new Problem("invalid-body", error.items) : error;
+  });
+  const reproduce = { ...report.reproduce, curl: curlOf(form, origin) };
+  return { report: { ...report, reproduce }, isDetailed: options.details === true };
+}
+
+/** Names the dumps in the report. Their file names are often equal, since folders aren't sent. */
+function namesOf({ expected, actual }: DiffForm): [string, string] {
+  const names = [fileOf(expected) ?? "expected", fileOf(actual) ?? "actual"] as const;
+  return names[0] === names[1] ? [`expected/${names[0]}`, `actual/${names[1]}`] : [...names];
+}
+
+/** The same request as a command line. */
+function curlOf({ expected, actual, options }: DiffForm, origin: string): string {
+  const parts = [
+    filePart("expected", fileOf(expected) ?? "A"),
+    filePart("actual", fileOf(actual) ?? "B"),
+    ...givenValues(options).map(([{ name, kind }, value]) => {
+      if (kind === "file") return filePart(name, value);
+      // -F would read a file for @ and <, and cut the value at a semicolon.
+      const isPlain = kind !== "list" && /^[\w.-]+$/.test(value);
+      return `${isPlain ? "-F" : "--form-string"} ${shellWord(`${name}=${value}`)}`;
+    }),
+  ];
+  return `curl ${parts.join(" ")} ${diffUrl(origin)}`;
+}
+
+function filePart(name: string, file: string): string {
+  // These characters have a meaning in curl's -F name=@FILE.
+  return `-F ${shellWord(`${name}=@${/[",;\\]/.test(file) ? JSON.stringify(file) : file}`)}`;
+}

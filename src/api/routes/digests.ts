@@ -1,0 +1,116 @@
+import { LIMITS } from "../../base/limits.ts";
+import type { StepDigest } from "../../labs/digests/digests.ts";
+import { listingReportSchema } from "../../report/runs/listing_report.ts";
+import { FORM_TYPE } from "../http/media_type.ts";
+import { JSON_OR_TEXT, TEXT_OR_NDJSON } from "../http/negotiate.ts";
+import { SWITCH } from "../http/query.ts";
+import { jsonOrText, judged, textResponse } from "../http/respond.ts";
+import {
+  BODY_HEADERS,
+  FAIL,
+  formatOf,
+  json,
+  plain,
+  REVALIDATION,
+  revalidated,
+  verdictResponses,
+} from "./declarations.ts";
+import { defineEndpoint } from "./endpoint.ts";
+import { FROM, STRIDE, UNTIL } from "./range.ts";
+
+type Format = (typeof TEXT_OR_NDJSON)[number]["name"];
+
+const LINES: Readonly<Record<Format, (digest: StepDigest) => string>> = {
+  text: ({ step, sha256 }) => `${step} ${sha256}\n`,
+  ndjson: (digest) => `${JSON.stringify(digest)}\n`,
+};
+
+/** Join this many lines at a time. Kept separately, they would take five times as much memory. */
+const LINES_OF_A_PIECE = 500;
+
+export const getDigests = defineEndpoint({
+  method: "GET",
+  path: "/v1/labs/:lab/digests",
+  operationId: "getDigests",
+  summary: "The right hash after every tick",
+  description:
+    "The right output of --digests: a line with number and SHA-256 for each tick (operation), or an object as NDJSON. " +
+    `At most ${LIMITS.digest_lines} lines; ask for a longer run in parts.`,
+  query: {
+    from: FROM,
+    until: UNTIL,
+    stride: STRIDE,
+    format: formatOf(TEXT_OR_NDJSON),
+  },
+  takes: "run",
+  isForAnyLab: true,
+  headers: REVALIDATION,
+  responses: revalidated("The digests", {
+    "text/plain": {
+      example: "0 9f92230dd14d4df4d93c508b64a078ebe277d8df3f033d3b6f4f665d1ac61044\n",
+    },
+    "application/x-ndjson": { example: null },
+  }),
+  async handle({ scenario, query }) {
+    const { format } = query;
+    return scenario.tagged(
+      ["digests", format, query.from ?? 0, query.until, query.stride ?? 1],
+      async () => {
+        // Make all lines before sending the first, so that an exceeded limit can still be an error.
+        const pieces: string[] = [];
+        let lines: string[] = [];
+        for await (const digest of scenario.digests(query)) {
+          if (lines.push(LINES[format](digest)) < LINES_OF_A_PIECE) continue;
+          pieces.push(lines.join(""));
+          lines = [];
+        }
+        const type = format === "ndjson" ? { "Content-Type": "application/x-ndjson" } : {};
+        return textResponse([...pieces, ...lines].join(""), 200, type);
+      },
+    );
+  },
+});
+
+export const verifyDigests = defineEndpoint({
+  method: "POST",
+  path: "/v1/labs/:lab/digests/verify",
+  operationId: "verifyDigests",
+  summary: "Find the first wrong line of your --digests",
+  description:
+    "Names the first tick (operation) after which your program's state is wrong, and what a right run does in it. " +
+    "from, until and stride select a part of the run. Without them, the verdict on a right but incomplete listing is `partial`. " +
+    "The report says so if your lines are numbered from 1 or belong to a neighbouring tick.",
+  query: {
+    from: FROM,
+    until: UNTIL,
+    stride: STRIDE,
+    format: formatOf(JSON_OR_TEXT, "report"),
+    diagnosis: {
+      type: SWITCH,
+      description: "With 0, the answer comes sooner but names no cause",
+    },
+    fail: FAIL,
+  },
+  takes: "run",
+  isForAnyLab: true,
+  requestBody: {
+    description:
+      `The program's output with --digests, or NDJSON as from GET …/digests: at most ${LIMITS.digest_lines} lines. ` +
+      "Content-Encoding may be gzip.",
+    content: {
+      "text/plain": {
+        example: "0 9f92230dd14d4df4d93c508b64a078ebe277d8df3f033d3b6f4f665d1ac61044\n",
+      },
+      ...plain("application/x-ndjson", "application/octet-stream", FORM_TYPE),
+    },
+  },
+  headers: BODY_HEADERS,
+  responses: verdictResponses(
+    json(listingReportSchema, "text/plain"),
+    "match, mismatch, truncated, partial or trailing-lines",
+  ),
+  async handle({ scenario, query }) {
+    const { report, text } = await scenario.judgeListing(query, query.diagnosis !== false);
+    return jsonOrText(query.format, report, text, judged(report, query.fail));
+  },
+});

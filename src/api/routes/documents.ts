@@ -1,0 +1,259 @@
+import * as z from "zod";
+import { scenarioOfSuite } from "../../labs/define.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { type Suite, type SuiteScenario, suiteById } from "../../labs/parts/suite.ts";
+import { suiteSha256, type Versions } from "../../labs/version.ts";
+import { ALIAS_OF } from "../../report/diagnosis/bug_document.ts";
+import { mutationScoreSchema } from "../../report/exam/exam.ts";
+import {
+  parametersSchema,
+  sha256Schema,
+  subjectFields,
+  versionsSchema,
+} from "../../report/schema.ts";
+import { find } from "./declarations.ts";
+
+/** The JSON documents that describe labs, suites and scenarios, with their schemas. */
+
+const servedProvenanceSchema = z
+  .enum(["published", "computed", "recorded"])
+  .describe(
+    "published: from the lab's own table; computed: simulated by the specification; recorded: printed by a reference program",
+  );
+
+export const scenarioSchema = z
+  .strictObject({
+    id: z.string(),
+    title: z.string(),
+    parameters: parametersSchema,
+    command: z.string().describe("The command line of a program under exam"),
+    sha256: sha256Schema.describe("The right hash, from the suite"),
+    size_bytes: z.int(),
+    digests_sha256: sha256Schema
+      .nullable()
+      .describe(
+        "SHA-256 of the right program's whole output with --digests. Always computed. null for a lab with recorded dumps",
+      ),
+    provenance: servedProvenanceSchema,
+    expected: z.string().describe("The path that returns the expected hash"),
+  })
+  .meta({ id: "Scenario" });
+
+const parameterSchema = z.strictObject({
+  name: z.string(),
+  flag: z.string().describe("The flag of a program under exam"),
+  type: z.string(),
+  required: z.boolean(),
+  default: z.string().nullable(),
+  minimum: z.string().nullable(),
+  maximum: z.string().nullable(),
+  values: z.array(z.string()).nullable(),
+  expected: z.string(),
+  description: z.string(),
+  extension: z.boolean().describe("true if Assay added it to the published lab"),
+  example: z.string(),
+});
+
+const scopeSchema = z.strictObject({
+  row_name: z.string().describe("The thing that a row describes: node or replica"),
+  columns: z.array(
+    z.strictObject({
+      name: z.string(),
+      type: z.enum(["integer", "text"]),
+      values: z.array(z.string()).nullable().describe("All possible values, if there are few"),
+      description: z.string(),
+    }),
+  ),
+});
+
+const layoutRowSchema = z.strictObject({
+  field: z.string().describe("The field's path, with [] for an index"),
+  type: z.string(),
+  size: z.string().describe("The size in bytes, or the field that holds it"),
+  note: z.string(),
+});
+
+const labKindSchema = z
+  .enum(["simulated", "recorded"])
+  .describe(
+    "recorded: your own lab in a folder. Requests that need a simulation don't work for it",
+  );
+
+export const labSchema = z
+  .strictObject({
+    id: z.string(),
+    title: z.string(),
+    summary: z.string(),
+    kind: labKindSchema,
+    program: z.string(),
+    parameters: z.array(parameterSchema),
+    scenarios: z.array(scenarioSchema).describe("The published ones"),
+    suites: z.array(z.strictObject({ id: z.string(), title: z.string(), href: z.string() })),
+    layout: z.array(layoutRowSchema),
+    layout_files: z
+      .array(z.string())
+      .optional()
+      .describe("The layout of a recorded lab, with its imports, for GET /v1/lab-files"),
+    scope: scopeSchema.describe("What a trace shows of each node after each step"),
+    runbook: z.array(
+      z.strictObject({
+        id: z.string(),
+        where: z.string(),
+        culprit: z.string(),
+        source: z.enum(["published", "assay"]),
+      }),
+    ),
+    invariants: z.array(z.strictObject({ id: z.string(), statement: z.string() })),
+    not_pinned: z.array(z.string()).describe("What the published hashes do not pin"),
+    versions: versionsSchema,
+  })
+  .meta({ id: "Lab" });
+
+export const labSummarySchema = z
+  .strictObject({
+    id: z.string(),
+    title: z.string(),
+    summary: z.string(),
+    kind: labKindSchema,
+    scenarios: z.array(z.string()),
+    href: z.string(),
+  })
+  .meta({ id: "LabSummary" });
+
+export const suiteSummarySchema = z
+  .strictObject({
+    id: z.string(),
+    alias_of: ALIAS_OF,
+    version: z.string(),
+    title: z.string(),
+    sha256: z.string().describe("SHA-256 of the suite: its scenarios and hashes"),
+    scenarios: z.array(z.string()).describe("Ids"),
+    mutation: mutationScoreSchema
+      .nullable()
+      .describe(
+        "How many single changes of the simulation the suite detects; null if none were tried",
+      ),
+    href: z.string(),
+  })
+  .meta({ id: "SuiteSummary" });
+
+export const expectedSchema = z
+  .strictObject({
+    ...subjectFields,
+    after: z
+      .int()
+      .nullable()
+      .describe("The state after this step, from 0; null for the final state"),
+    sha256: sha256Schema,
+    size_bytes: z.int(),
+    ignored: z
+      .array(z.string())
+      .optional()
+      .describe("Fields that may differ (recorded labs only). Then compare dumps, not hashes"),
+    provenance: servedProvenanceSchema,
+    command: z.string().describe("The command line of a program under exam"),
+    versions: versionsSchema,
+  })
+  .meta({ id: "Expected" });
+
+export type LabDocument = z.infer<typeof labSchema>;
+export type ScenarioDocument = z.infer<typeof scenarioSchema>;
+export type SuiteDocument = z.infer<typeof suiteSummarySchema>;
+/** The members of an answer that describe the case, not its dump. */
+export type AboutCase = Omit<
+  z.infer<typeof expectedSchema>,
+  "sha256" | "size_bytes" | "provenance"
+>;
+
+export function labSummary(lab: Lab): z.infer<typeof labSummarySchema> {
+  const { id, title, summary } = lab;
+  const scenarios = lab.scenarios.map((scenario) => scenario.id);
+  return { id, title, summary, kind: "simulated", scenarios, href: `/v1/labs/${id}` };
+}
+
+export function scenarioDocument(lab: Lab, scenario: SuiteScenario): ScenarioDocument {
+  const { parameters, command, published } = scenarioOfSuite(lab, scenario);
+  return {
+    id: scenario.id,
+    title: scenario.title,
+    parameters: { ...parameters },
+    command,
+    sha256: scenario.sha256,
+    size_bytes: scenario.size_bytes,
+    digests_sha256: scenario.digests_sha256,
+    provenance: published === null ? "computed" : "published",
+    expected: `/v1/labs/${lab.id}/expected?scenario=${scenario.id}`,
+  };
+}
+
+export async function suiteSummary(lab: Lab, suite: Suite): Promise<SuiteDocument> {
+  const { id, version, title, scenarios, mutation } = suite;
+  return {
+    id,
+    version,
+    title,
+    sha256: await suiteSha256(suite),
+    scenarios: scenarios.map((scenario) => scenario.id),
+    mutation: mutation && { ...mutation },
+    href: `/v1/labs/${lab.id}/suites/${id}`,
+  };
+}
+
+/** Finds a suite by its id or an older one. Throws a Problem that names the valid ids. */
+export function findSuite({ id: lab, suites }: Lab, id: string): Suite {
+  return suiteById(suites, id) ?? find(suites, id, "suite", `${lab} has no suite`);
+}
+
+/** The rows of a lab's layout table. */
+function layoutTable(lab: Lab): z.infer<typeof layoutRowSchema>[] {
+  return lab.field_map.leaves.map(({ kind, type, size, sizeFrom, note }) => ({
+    field: kind,
+    type,
+    size: String(size ?? sizeFrom),
+    note,
+  }));
+}
+
+export function labDocument(lab: Lab, versions: Versions): LabDocument {
+  return {
+    id: lab.id,
+    title: lab.title,
+    summary: lab.summary,
+    kind: "simulated",
+    program: lab.program,
+    parameters: Object.entries(lab.parameters).map(([name, parameter]) => ({
+      name,
+      flag: parameter.flag,
+      type: parameter.type.name,
+      required: parameter.required,
+      default: parameter.default,
+      minimum: parameter.type.minimum ?? null,
+      maximum: parameter.type.maximum ?? null,
+      values: parameter.type.values ? [...parameter.type.values] : null,
+      expected: parameter.type.expected,
+      description: parameter.description,
+      extension: parameter.extension,
+      example: parameter.example,
+    })),
+    scenarios: lab.scenarios.map((scenario) => scenarioDocument(lab, scenario)),
+    suites: lab.suites.map(({ id, title }) => ({
+      id,
+      title,
+      href: `/v1/labs/${lab.id}/suites/${id}`,
+    })),
+    layout: layoutTable(lab),
+    scope: {
+      row_name: lab.scope.row_name,
+      columns: lab.scope.columns.map(({ name, type, values, description }) => ({
+        name,
+        type,
+        values: values ? [...values] : null,
+        description,
+      })),
+    },
+    runbook: lab.runbook.map(({ id, where, culprit, source }) => ({ id, where, culprit, source })),
+    invariants: lab.invariants.map(({ id, statement }) => ({ id, statement })),
+    not_pinned: [...lab.not_pinned],
+    versions,
+  };
+}

@@ -1,0 +1,167 @@
+import type { Context } from "hono";
+import { Problem } from "../../base/errors.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import { findLabIn, type Registry } from "../../labs/lab_entry.ts";
+import { diagnosisWorkOf } from "../http/bindings.ts";
+import { type InWords, requireMediaType } from "../http/media_type.ts";
+import { negotiate } from "../http/negotiate.ts";
+import { type QueryDeclaration, type QueryValues, readQuery } from "../http/query.ts";
+import { servedLabs } from "../http/recorded_labs.ts";
+import { PIECES } from "../http/request_log.ts";
+import { RequestPace } from "../http/request_pace.ts";
+import type { Content } from "./declarations.ts";
+import { offerSimulated } from "./offer_simulated.ts";
+import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
+
+/** A representation in a request. `is` describes it in the error for a wrong media type. */
+export type RequestContent = Content & { readonly is?: InWords };
+
+export interface ResponseDoc {
+  readonly description: string;
+  readonly content: Readonly<Record<string, Content>>;
+  /** Descriptions of the answer's headers, by name. */
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+/**
+ * What the path and the query of an endpoint select: `nothing`, a `lab`, a `run` (by `scenario` or the lab's parameters), or a
+ * `state` of a run (also by `after`).
+ */
+export type Takes = "nothing" | "lab" | "run" | "state";
+
+/** The documentation of an endpoint. The OpenAPI document is made from it. */
+export interface EndpointDoc<
+  T extends Takes = Takes,
+  Q extends QueryDeclaration = QueryDeclaration,
+> {
+  readonly method: "GET" | "POST";
+  /** In Hono's syntax: `/v1/labs/:lab/expected`. It has `:lab` unless the endpoint takes nothing. */
+  readonly path: string;
+  readonly operationId: string;
+  readonly summary: string;
+  readonly description: string;
+  readonly takes: T;
+  /** The endpoint's own query parameters, in addition to those that `takes` implies. */
+  readonly query: Q;
+  /** The accepted media types of a body. Others are refused. */
+  readonly requestBody?: {
+    readonly description: string;
+    readonly content: Readonly<Record<string, RequestContent>>;
+  };
+  /**
+   * Whether the oracle's own pages, and pages on the user's machine, may read answers to POST. If the path also answers GET, all
+   * pages may.
+   */
+  readonly isForOwnPages?: true;
+  /** Descriptions of the request headers that change the answer, by name. */
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly responses: Readonly<Record<number, ResponseDoc>>;
+}
+
+/** A parsed request. If `Any` is true, the handler sees only what every lab offers. */
+export interface Call<T extends Takes, Q extends QueryDeclaration, Any = false> {
+  readonly c: Context;
+  readonly registry: Registry;
+  readonly lab: T extends "nothing" ? null : Any extends true ? OfferedLab : Lab;
+  readonly scenario: T extends "run" | "state" ? (Any extends true ? OfferedRun : Scenario) : null;
+  readonly query: QueryValues<Q>;
+  /** The media type of the body, without parameters; "" if the request has none. */
+  readonly bodyType: string;
+  readonly pace: RequestPace;
+}
+
+/** Reads a scenario's parameters from the body of a request instead of its query. */
+export type ReadScenario = (pace: RequestPace) => Promise<URLSearchParams>;
+
+/** An endpoint as the app registers it. */
+export interface Endpoint extends EndpointDoc {
+  answer(c: Context, registry: Registry, readScenario?: ReadScenario): Promise<Response>;
+}
+
+/** Defines an endpoint. Its declaration gives the query values their types; undeclared parameters are refused. */
+export function defineEndpoint<
+  const T extends Takes,
+  Q extends QueryDeclaration,
+  Any extends boolean = false,
+>(
+  declared: EndpointDoc<T, Q> & {
+    /** Whether it also answers for labs without a simulation. */
+    readonly isForAnyLab?: Any;
+    handle(call: Call<T, Q, Any>): Response | Promise<Response>;
+  },
+): Endpoint {
+  const { handle, isForAnyLab = false, ...doc } = declared;
+  return {
+    ...doc,
+    async answer(c, registry, readScenario) {
+      const pace = new RequestPace(c.req.raw.signal, diagnosisWorkOf(c));
+      try {
+        await pace.arrive();
+        const lab = doc.takes === "nothing" ? null : await offeredLab(c, registry, pace);
+        if (!isForAnyLab && lab?.simulation === null) throw needsSimulation(lab, doc);
+        const { run, ...given } = await read(c, lab, doc, pace, readScenario);
+        const subject = isForAnyLab
+          ? { lab, scenario: run }
+          : { lab: lab?.simulation ?? null, scenario: run?.simulation ?? null };
+        // The lines above set to null what T says. The compiler can't see that.
+        return await handle({ c, registry, pace, ...subject, ...given } as Call<T, Q, Any>);
+      } finally {
+        // The body of an answer to HEAD is never read, so don't wait until it has been sent.
+        pace.end(c.req.method === "HEAD");
+        c.set(PIECES, pace.worked);
+      }
+    },
+  };
+}
+
+/** The lab that the path names. Throws `not-found` if there is none. */
+async function offeredLab(c: Context, registry: Registry, pace: RequestPace): Promise<OfferedLab> {
+  const id = c.req.param("lab") ?? "";
+  const simulated = registry.find((one) => one.id === id);
+  const found = simulated ?? findLabIn([...registry, ...(await servedLabs(c))], id);
+  if ("load" in found) return offerSimulated(c, registry, await found.load(), pace);
+  const { offerRecorded } = await import("./offer_recorded.ts");
+  return offerRecorded(c, found, pace);
+}
+
+function needsSimulation({ id }: OfferedLab, { operationId }: EndpointDoc): Problem {
+  const item =
+    operationId === "scoreSuite"
+      ? {
+          parameter: "suite",
+          detail: `a score needs known bugs, and ${id} has none; send each dump to ${id}/verify`,
+        }
+      : {
+          parameter: "lab",
+          detail: `this needs a simulation, but ${id} has recorded dumps; expected ${id}/expected, verify, digests, scenarios or suites`,
+        };
+  return new Problem("needs-simulation", [item]);
+}
+
+/** Throws `invalid-parameters`, `unsupported-media-type` or `not-acceptable`. */
+async function read(
+  c: Context,
+  lab: OfferedLab | null,
+  { takes, query: declaration, requestBody }: EndpointDoc,
+  pace: RequestPace,
+  readScenario: ReadScenario | undefined,
+) {
+  const isOfRun = lab !== null && (takes === "run" || takes === "state");
+  const others = isOfRun ? lab.parameters(takes) : [];
+  const body = readScenario === undefined ? null : String(await readScenario(pace));
+  if (body !== null) await pace.beginReading(body);
+  const { values, rest } = readQuery(c.req.url, declaration, body === null ? others : []);
+  const given = body === null ? rest : readQuery(`form:?${body}`, {}, others).rest;
+  const run = isOfRun ? lab.runOf(given) : null;
+  const bodyType =
+    requestBody === undefined
+      ? ""
+      : requireMediaType(c.req.header("Content-Type"), requestBody.content, c.req.url);
+  const offers = declaration["format"]?.offers;
+  const format = offers && {
+    format: values["format"] ?? negotiate(c.req.header("Accept"), offers),
+  };
+  const scenario = run?.simulation;
+  if (scenario) pace.weigh(scenario.weight, (scenario.after ?? scenario.steps - 1) + 1);
+  return { run, query: { ...values, ...format }, bodyType };
+}

@@ -1,0 +1,35 @@
+import { LIMITS } from "../../base/limits.ts";
+import { paced } from "../../base/pace.ts";
+import { narrating } from "../../labs/trace/episodes.ts";
+import {
+  episodesAnswer,
+  episodesAsText,
+  episodesSchema,
+} from "../../report/runs/episodes_answer.ts";
+import { conditional } from "../http/conditional.ts";
+import { JSON_OR_TEXT } from "../http/negotiate.ts";
+import { jsonResponse, textResponse } from "../http/respond.ts";
+import { formatOf, json, REVALIDATION, revalidated } from "./declarations.ts";
+import { defineEndpoint } from "./endpoint.ts";
+
+export const getEpisodes = defineEndpoint({
+  method: "GET",
+  path: "/v1/labs/:lab/episodes",
+  operationId: "getEpisodes",
+  summary: "A right run in sentences: elections, leaders, cut links",
+  description: `What happens in the run, in the lab's own words. Lists at most ${LIMITS.listed_episodes} episodes and counts all.`,
+  query: {
+    format: formatOf(JSON_OR_TEXT),
+  },
+  takes: "run",
+  headers: REVALIDATION,
+  responses: revalidated("The episodes", json(episodesSchema, "text/plain")),
+  async handle({ c, lab, scenario, query: { format }, pace }) {
+    return conditional(c, lab, ["episodes", format, scenario.query], async (versions) => {
+      const episodes = await paced(narrating(scenario), pace);
+      return format === "text"
+        ? textResponse(episodesAsText(lab, episodes))
+        : jsonResponse(episodesAnswer(scenario, episodes, versions));
+    });
+  },
+});

@@ -1,0 +1,89 @@
+import { LIMITS } from "../../base/limits.ts";
+import { listedEvents } from "../../diagnose/events/events_of_run.ts";
+import { eventsReportSchema, renderEventsReport } from "../../report/runs/events_report.ts";
+import { eventLineSchema } from "../../report/runs/events_schema.ts";
+import { planBody, readBody } from "../http/body.ts";
+import { conditional } from "../http/conditional.ts";
+import { FORM_TYPE } from "../http/media_type.ts";
+import { JSON_OR_TEXT } from "../http/negotiate.ts";
+import { originOf } from "../http/origin.ts";
+import { jsonOrText, judged, textInPieces, textResponse } from "../http/respond.ts";
+import {
+  BODY_HEADERS,
+  FAIL,
+  formatOf,
+  json,
+  plain,
+  REVALIDATION,
+  revalidated,
+  verdictResponses,
+} from "./declarations.ts";
+import { defineEndpoint } from "./endpoint.ts";
+import { FROM, rangeOf, UNTIL } from "./range.ts";
+
+export const getEvents = defineEndpoint({
+  method: "GET",
+  path: "/v1/labs/:lab/events",
+  operationId: "getEvents",
+  summary: "Every message, timer and proposal of a right run",
+  description: `The right output of --events, one line of JSON each. At most ${LIMITS.event_lines}; ask for a longer run in parts.`,
+  query: { from: FROM, until: UNTIL },
+  takes: "run",
+  headers: REVALIDATION,
+  responses: revalidated("The events. The schema describes one line", {
+    "application/x-ndjson": { schema: eventLineSchema },
+  }),
+  async handle({ c, lab, scenario, query, pace }) {
+    const range = rangeOf(scenario, query);
+    return conditional(c, lab, ["events", scenario.query, range], async () => {
+      await pace.begin();
+      // Make all lines before sending the first, so that an exceeded limit can still be an error.
+      const most = { most: LIMITS.event_lines, mostInStep: LIMITS.step_events };
+      const lines = listedEvents(scenario, range, most);
+      const type = { "Content-Type": "application/x-ndjson" };
+      return textResponse(await textInPieces(lines, pace), 200, type);
+    });
+  },
+});
+
+export const verifyEvents = defineEndpoint({
+  method: "POST",
+  path: "/v1/labs/:lab/events/verify",
+  operationId: "verifyEvents",
+  summary: "Find the first wrong line of your --events",
+  description:
+    "Says whether the event is missing, additional, different or in the wrong order. Also shows the last right events, the " +
+    "state of the node before the event, the rule in the specification, and whether later events are right again. " +
+    "from and until select a part of the run.",
+  query: {
+    from: FROM,
+    until: UNTIL,
+    format: formatOf(JSON_OR_TEXT, "report"),
+    fail: FAIL,
+  },
+  takes: "run",
+  requestBody: {
+    description: `The program's output with --events: at most ${LIMITS.verified_events} lines. Content-Encoding may be gzip.`,
+    content: plain("application/x-ndjson", "text/plain", "application/octet-stream", FORM_TYPE),
+  },
+  headers: BODY_HEADERS,
+  responses: verdictResponses(
+    json(eventsReportSchema, "text/plain"),
+    "match, mismatch, truncated or trailing-lines",
+  ),
+  async handle({ c, scenario, query, pace }) {
+    const range = rangeOf(scenario, query);
+    const plan = planBody(c.req.raw.headers);
+    const origin = originOf(c.req.url);
+    // Few requests need this code, so the Worker starts without it.
+    const { verifyEvents } = await import("../../front_door/verify_events.ts");
+    const report = await verifyEvents(
+      scenario,
+      range,
+      (push) => readBody(c.req.raw, plan, LIMITS.body_bytes, push),
+      { pace, origin },
+    );
+    const text = () => renderEventsReport(scenario, report);
+    return jsonOrText(query.format, report, text, judged(report, query.fail));
+  },
+});

@@ -1,0 +1,149 @@
+import type { Context } from "hono";
+import { Problem, WorkLimitError } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { RightDump } from "../../labs/any_lab.ts";
+import type { Registry } from "../../labs/lab_entry.ts";
+import { choice } from "../../labs/parts/parameter_types.ts";
+import { reprDigest } from "../http/digest.ts";
+import { hotAnswersOf } from "../http/hot_answers.ts";
+import type { RequestPace } from "../http/request_pace.ts";
+import { inPieces, jsonResponse, LARGE_BODY, textResponse } from "../http/respond.ts";
+import { ETAG, json, NOT_MODIFIED, REVALIDATION } from "./declarations.ts";
+import { type AboutCase, expectedSchema } from "./documents.ts";
+import { defineEndpoint } from "./endpoint.ts";
+import type { OfferedRun } from "./offered_lab.ts";
+
+const HEADERS = {
+  ...ETAG,
+  "Assay-Provenance": "published or computed",
+  "Assay-Expected": "computed for this answer, or cached",
+};
+
+const OFFERS = [
+  { name: "json", mediaType: "application/json" },
+  { name: "text", mediaType: "text/plain" },
+  { name: "dump", mediaType: "application/octet-stream" },
+] as const;
+
+type Format = (typeof OFFERS)[number]["name"];
+const OTHER_NAMES: Readonly<Record<string, Format>> = { hash: "text", binary: "dump" };
+
+const FORMAT = {
+  type: choice("json", "text", "hash", "dump", "binary"),
+  description:
+    "The answer's format; overrides Accept. hash is the same as text, and binary the same as dump",
+  offers: OFFERS,
+};
+
+export const getExpected = defineEndpoint({
+  method: "GET",
+  path: "/v1/labs/:lab/expected",
+  operationId: "getExpected",
+  summary: "The right hash or dump of a scenario",
+  description:
+    "As JSON (hash, size, provenance), as text/plain (the 64 hex digits of the hash, without a newline) " +
+    "or as application/octet-stream (the dump). `format` chooses, then Accept. The default is JSON.",
+  query: { format: FORMAT },
+  takes: "state",
+  isForAnyLab: true,
+  headers: REVALIDATION,
+  responses: {
+    200: {
+      description: "The expected hash or dump",
+      content: json(expectedSchema, "text/plain", "application/octet-stream"),
+      headers: { ...HEADERS, "Repr-Digest": "sha-256 of the dump (RFC 9530); only with a dump" },
+    },
+    304: NOT_MODIFIED,
+  },
+  async handle(call) {
+    const { scenario, query, pace } = call;
+    const format = OTHER_NAMES[query.format] ?? (query.format as Format);
+    const about = await scenario.about();
+    return answer(call, format, (right) => expectedResponse(format, about, right, pace));
+  },
+});
+
+export const getAnnotated = defineEndpoint({
+  method: "GET",
+  path: "/v1/labs/:lab/expected/annotated",
+  operationId: "getAnnotated",
+  summary: "The expected dump, field by field",
+  description:
+    "A hex dump like that of xxd, with the path and value of each field. For dumps of up to " +
+    `${LIMITS.annotated_dump_bytes} bytes.`,
+  query: {
+    format: { type: choice("text"), description: "The only format is text" },
+  },
+  takes: "state",
+  isForAnyLab: true,
+  headers: REVALIDATION,
+  responses: {
+    200: {
+      description: "The listing",
+      content: { "text/plain": { example: "0x08  03 00 00 00              node_count = 3\n" } },
+      headers: HEADERS,
+    },
+    304: NOT_MODIFIED,
+  },
+  handle(call) {
+    const { annotate } = call.scenario;
+    if (annotate === null) {
+      const detail = `${call.lab.id} has no layout.ksy, which names the fields`;
+      throw new Problem("not-found", [{ parameter: "lab", detail }]);
+    }
+    return answer(call, "annotated", ({ dump }) => {
+      const most = LIMITS.annotated_dump_bytes;
+      if (dump.length > most) {
+        throw new WorkLimitError("bytes of annotated dump", most, `a dump of ${dump.length} bytes`);
+      }
+      return textResponse([...annotate(dump)].join(""));
+    });
+  },
+});
+
+/** Answers about larger dumps are not cached. */
+const HOT_DUMP_BYTES = 16 * 1024;
+
+/** Answers with a rendering of the right dump. */
+function answer(
+  { c, registry, scenario }: { c: Context; registry: Registry; scenario: OfferedRun },
+  variant: string,
+  render: (right: RightDump) => Response,
+): Promise<Response> {
+  return scenario.tagged([variant], async () => {
+    const { origin, ...right } = await scenario.dump();
+    const response = render(right);
+    response.headers.set("Assay-Provenance", right.provenance);
+    if (origin !== undefined) response.headers.set("Assay-Expected", origin);
+    // With ignored fields, other hashes may be right too.
+    const { ignored } = scenario;
+    if (ignored.length > 0) response.headers.set("Assay-Ignored", ignored.join(", "));
+    // Only what was requested before is kept. A POST's URL doesn't identify its scenario.
+    const isKept = origin === "cached" && right.dump.length <= HOT_DUMP_BYTES;
+    if (isKept && c.req.method !== "POST") hotAnswersOf(registry).mayKeep(response);
+    return response;
+  });
+}
+
+function expectedResponse(
+  format: Format,
+  about: AboutCase,
+  { dump, sha256, provenance }: RightDump,
+  pace: RequestPace,
+): Response {
+  if (format === "text") return textResponse(sha256);
+  if (format === "json") {
+    const right = { sha256, size_bytes: dump.length, provenance };
+    return jsonResponse({ ...about, ...right });
+  }
+  const { lab, scenario, after } = about;
+  const name = `${lab}-${scenario ?? sha256.slice(0, 12)}${after === null ? "" : `-after-${after}`}`;
+  const body = dump.length > LARGE_BODY ? inPieces(dump, pace) : dump;
+  return new Response(body as BodyInit, {
+    headers: {
+      "Content-Type": "application/octet-stream",
+      "Content-Disposition": `attachment; filename="${name}.bin"`,
+      "Repr-Digest": reprDigest(sha256),
+    },
+  });
+}

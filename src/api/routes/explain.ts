@@ -1,0 +1,151 @@
+import { Problem, type ProblemItem } from "../../base/errors.ts";
+import { SHA256_DIGITS } from "../../base/hash_text.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { Observation } from "../../diagnose/explain/observations.ts";
+import { scenarioById } from "../../labs/define.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import { explainAnswerSchema, explainRequestSchema } from "../../report/explain/explain_schema.ts";
+import { parseJson } from "../http/json_body.ts";
+import {
+  choiceOf,
+  either,
+  listOf,
+  membersOf,
+  recordOf,
+  text as textOf,
+} from "../http/json_shape.ts";
+import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
+import { originOf } from "../http/origin.ts";
+import { jsonOrText, NOT_STORED, textResponse } from "../http/respond.ts";
+import { readText } from "../http/whole_body.ts";
+import { BODY_HEADERS, formatOf, json, plain } from "./declarations.ts";
+import { defineEndpoint } from "./endpoint.ts";
+
+const EXPECTED =
+  '{"observations": [{"scenario": "A", "sha256": "<64 hex digits>", "digests_sha256": …, "digests": […]}, …]}';
+
+const hash = textOf(SHA256_DIGITS);
+const nothing = choiceOf(null);
+
+const observationShape = membersOf(
+  {
+    scenario: either(textOf(), nothing),
+    parameters: recordOf(textOf()),
+    sha256: either(hash, nothing),
+    digests_sha256: either(hash, nothing),
+    digests: either(listOf(hash, LIMITS.kept_lines), nothing),
+    events_sha256: either(hash, nothing),
+  },
+  { scenario: null, parameters: {}, digests_sha256: null, digests: null, events_sha256: null },
+);
+type Sent = ReturnType<typeof observationShape>;
+
+/** {@link explainRequestSchema} documents this shape. */
+export const explainRequestShape = membersOf({
+  observations: listOf(observationShape, LIMITS.evidence_cases),
+});
+
+const FORMATS = [
+  { name: "json", mediaType: JSON_TYPE },
+  { name: "text", mediaType: "text/plain" },
+  { name: "markdown", mediaType: "text/markdown" },
+] as const;
+
+export const explainProgram = defineEndpoint({
+  method: "POST",
+  path: "/v1/labs/:lab/explain",
+  operationId: "explain",
+  summary: "Find out which rule a program breaks",
+  description:
+    "Send all hashes that one program printed; start with none. The answer names the scenarios to run next, or what it found: " +
+    "where the program goes wrong first, the rules involved, and the known bugs or single changes that explain all hashes. " +
+    "Nothing is remembered between requests. `assay explain --endpoint` does all of this for you.",
+  query: {
+    format: formatOf(FORMATS),
+  },
+  takes: "lab",
+  requestBody: {
+    description: `All observations as JSON: at most ${LIMITS.explain_body_bytes} bytes and ${LIMITS.evidence_cases} scenarios.`,
+    content: { [JSON_TYPE]: { schema: explainRequestSchema }, ...plain(FORM_TYPE, "text/plain") },
+  },
+  headers: BODY_HEADERS,
+  responses: {
+    200: {
+      description: "The findings and the scenarios to run next",
+      content: json(explainAnswerSchema, "text/plain", "text/markdown"),
+    },
+  },
+  async handle({ c, lab, query: { format }, pace }) {
+    const origin = originOf(c.req.url);
+    const { text } = await readText(c.req.raw, LIMITS.explain_body_bytes, pace);
+    await pace.beginReading(text);
+    const { observations } = parseJson(text, explainRequestShape, EXPECTED);
+    const seen = observationsOf(lab, observations);
+    pace.weigh(Math.max(0, ...seen.map(({ scenario }) => scenario.weight)));
+    const limits = {
+      work: LIMITS.messages,
+      steps: LIMITS.rounds,
+      bytes: LIMITS.observed_bytes,
+    };
+    // This is much code, and no other endpoint needs it.
+    const [{ explain }, { renderAnswerText }, { renderAnswerMarkdown }] = await Promise.all([
+      import("../../front_door/explain.ts"),
+      import("../../report/explain/explain_text.ts"),
+      import("../../report/explain/explain_markdown.ts"),
+    ]);
+    const fresh_work = LIMITS.fresh_work;
+    const answer = await explain(lab, seen, { pace, limits, fresh_work }, origin);
+    if (format !== "markdown")
+      return jsonOrText(format, answer, () => renderAnswerText(lab, answer));
+    const headers = { ...NOT_STORED, "Content-Type": "text/markdown; charset=utf-8" };
+    return textResponse(renderAnswerMarkdown(lab, answer), 200, headers);
+  },
+});
+
+/** Throws `invalid-body` with a pointer to each invalid observation. */
+function observationsOf(lab: Lab, sent: readonly Sent[]): Observation[] {
+  const problems: ProblemItem[] = [];
+  const known = new Set<string>();
+  const found = sent.flatMap((one, index): Observation[] => {
+    const pointer = `/observations/${index}`;
+    try {
+      const scenario = scenarioOf(lab, one);
+      if (known.has(scenario.flags)) {
+        throw new Problem("invalid-body", [
+          { detail: "another observation has the same scenario; expected each scenario once" },
+        ]);
+      }
+      known.add(scenario.flags);
+      return [{ scenario, ...hashesOf(scenario, one) }];
+    } catch (error) {
+      if (!(error instanceof Problem)) throw error;
+      problems.push({ pointer, detail: error.items.map(({ detail }) => detail).join("; ") });
+      return [];
+    }
+  });
+  if (problems.length > 0) throw new Problem("invalid-body", problems);
+  return found;
+}
+
+function scenarioOf(lab: Lab, { scenario, parameters }: Sent): Scenario {
+  if (scenario === null) return lab.scenario(new Map(Object.entries(parameters)));
+  if (Object.keys(parameters).length === 0) return scenarioById(lab, scenario);
+  throw new Problem("invalid-body", [
+    { detail: "it has both scenario and parameters; expected one of them" },
+  ]);
+}
+
+function hashesOf(scenario: Scenario, { sha256, digests_sha256, digests, events_sha256 }: Sent) {
+  const { steps, lab } = scenario;
+  if (digests !== null && digests.length !== steps) {
+    const detail = `digests has ${digests.length} entries; expected one for each of the ${steps} ${lab.step_name}s`;
+    throw new Problem("invalid-body", [{ detail }]);
+  }
+  const lower = (text: string | null): string | null => text?.toLowerCase() ?? null;
+  return {
+    sha256: lower(sha256),
+    digests_sha256: lower(digests_sha256),
+    digests: digests?.map((text) => text.toLowerCase()) ?? null,
+    events_sha256: lower(events_sha256),
+  };
+}

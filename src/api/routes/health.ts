@@ -1,0 +1,63 @@
+import * as z from "zod";
+import { scenarioOfSuite } from "../../labs/define.ts";
+import { seal, simulate } from "../../labs/expected.ts";
+import type { Lab } from "../../labs/lab.ts";
+import type { Registry } from "../../labs/lab_entry.ts";
+import { ENGINE_VERSION } from "../../labs/version.ts";
+import { jsonResponse } from "../http/respond.ts";
+import { json } from "./declarations.ts";
+import { defineEndpoint } from "./endpoint.ts";
+
+const healthSchema = z
+  .strictObject({
+    status: z.literal("ok"),
+    engine: z.string(),
+    derived: z
+      .array(
+        z.strictObject({
+          lab: z.string(),
+          suite: z.string(),
+          scenario: z.string(),
+          sha256: z.string(),
+        }),
+      )
+      .describe("One hash for each lab that this instance has checked so far"),
+  })
+  .meta({ id: "Health" });
+
+export const healthz = defineEndpoint({
+  method: "GET",
+  path: "/healthz",
+  operationId: "healthz",
+  summary: "Check that the oracle works",
+  description:
+    "Each request simulates a scenario of one more lab and compares its hash with the suite's, until this instance has checked " +
+    "all labs. If a hash differs, the answer is 500 with the code oracle-inconsistent.",
+  query: {},
+  takes: "nothing",
+  responses: { 200: { description: "The oracle works", content: json(healthSchema) } },
+  async handle({ registry }) {
+    const derived = known.get(registry) ?? [];
+    known.set(registry, derived);
+    const next = registry[derived.length];
+    if (next !== undefined) derived.push(await derive(await next.load()));
+    return jsonResponse({ status: "ok", engine: ENGINE_VERSION, derived }, 200, {
+      "Cache-Control": "no-store",
+    });
+  },
+});
+
+type Derived = z.infer<typeof healthSchema>["derived"];
+
+/** The hashes that this isolate has checked. Monitors call often, so each lab is simulated only once. */
+const known = new WeakMap<Registry, Derived>();
+
+/** Simulates a lab's smallest scenario. Throws if the hash isn't the suite's. */
+async function derive(lab: Lab): Promise<Derived[number]> {
+  const all = lab.suites.flatMap(({ id, scenarios }) => scenarios.map((one) => ({ id, one })));
+  const [smallest] = all.toSorted((a, b) => a.one.size_bytes - b.one.size_bytes);
+  if (smallest === undefined) throw new Error(`${lab.id} has no scenario`);
+  const scenario = scenarioOfSuite(lab, smallest.one);
+  const { sha256 } = await seal(scenario, simulate(scenario));
+  return { lab: lab.id, suite: smallest.id, scenario: smallest.one.id, sha256 };
+}

@@ -1,0 +1,115 @@
+import * as z from "zod";
+import { Problem } from "../../base/errors.ts";
+import { loadLabs } from "../../labs/lab_entry.ts";
+import type { ParameterType } from "../../labs/parts/parameter_types.ts";
+import { DOCUMENT_CACHE } from "../http/conditional.ts";
+import { servedLabs } from "../http/recorded_labs.ts";
+import { jsonResponse } from "../http/respond.ts";
+import { json, plain } from "./declarations.ts";
+import { labSchema, labSummary, labSummarySchema, scenarioSchema } from "./documents.ts";
+import { defineEndpoint } from "./endpoint.ts";
+
+const labsSchema = z.strictObject({ labs: z.array(labSummarySchema) }).meta({ id: "LabList" });
+const scenariosSchema = z
+  .strictObject({ scenarios: z.array(scenarioSchema) })
+  .meta({ id: "ScenarioList" });
+
+export const listLabs = defineEndpoint({
+  method: "GET",
+  path: "/v1/labs",
+  operationId: "listLabs",
+  summary: "The labs",
+  description: "The labs that the oracle simulates, and your own labs with recorded dumps.",
+  query: {},
+  takes: "nothing",
+  responses: { 200: { description: "The labs", content: json(labsSchema) } },
+  async handle({ c, registry }) {
+    const labs = (await loadLabs(registry)).map(labSummary);
+    const served = await servedLabs(c);
+    if (served.length === 0) return jsonResponse({ labs }, 200, DOCUMENT_CACHE);
+    const { summariesOfRecorded } = await import("./offer_recorded.ts");
+    const recorded = await summariesOfRecorded(c, served);
+    return jsonResponse({ labs: [...labs, ...recorded] }, 200, { "Cache-Control": "no-cache" });
+  },
+});
+
+export const getLab = defineEndpoint({
+  method: "GET",
+  path: "/v1/labs/:lab",
+  operationId: "getLab",
+  summary: "One lab",
+  description:
+    "Parameters with types, bounds and defaults; published scenarios; the dump's layout; the runbook; " +
+    "invariants; and behaviour that the published hashes don't check.",
+  query: {},
+  takes: "lab",
+  isForAnyLab: true,
+  responses: { 200: { description: "The lab", content: json(labSchema) } },
+  handle: ({ lab }) => lab.tagged(["lab"], async () => jsonResponse(await lab.document())),
+});
+
+export const listScenarios = defineEndpoint({
+  method: "GET",
+  path: "/v1/labs/:lab/scenarios",
+  operationId: "listScenarios",
+  summary: "The published scenarios of a lab",
+  description: "With parameters, command line, published hash and size.",
+  query: {},
+  takes: "lab",
+  isForAnyLab: true,
+  responses: { 200: { description: "The scenarios", content: json(scenariosSchema) } },
+  handle: ({ lab }) =>
+    lab.tagged(["scenarios"], async () => jsonResponse({ scenarios: lab.scenarios() })),
+});
+
+export const getScenario = defineEndpoint({
+  method: "GET",
+  path: "/v1/labs/:lab/scenarios/:id",
+  operationId: "getScenario",
+  summary: "One scenario of a suite",
+  description: "With parameters, command line, hash and size.",
+  query: {},
+  takes: "lab",
+  isForAnyLab: true,
+  responses: { 200: { description: "The scenario", content: json(scenarioSchema) } },
+  handle({ c, lab }) {
+    const id = c.req.param("id") ?? "";
+    return lab.tagged(["scenario", id], async () => jsonResponse(lab.scenario(id)));
+  },
+});
+
+const WORD: ParameterType<string> = {
+  name: "text",
+  expected: "a text",
+  pattern: "^.+$",
+  parse: (text) => (text === "" ? null : text),
+  format: (value) => value,
+  toJson: (value) => value,
+  shrink: () => [],
+};
+
+export const getLabFile = defineEndpoint({
+  method: "GET",
+  path: "/v1/lab-files",
+  operationId: "getLabFile",
+  summary: "A file of a lab with recorded dumps",
+  description: "The command line reads these files for `assay exam --endpoint URL --lab NAME`.",
+  query: {
+    lab: { type: WORD, description: "The name of the lab" },
+    path: { type: WORD, description: "The path in the lab's folder, such as golden/spring.bin" },
+  },
+  takes: "nothing",
+  responses: { 200: { description: "The file", content: plain("application/octet-stream") } },
+  async handle({ c, query: { lab = "", path = "" } }) {
+    const labs = await servedLabs(c);
+    const served = labs.find(({ id }) => id === lab);
+    if (served === undefined) {
+      const ids = labs.map(({ id }) => id).join(", ");
+      const known = ids === "" ? "this oracle has no recorded labs" : `expected one of ${ids}`;
+      const detail = `there is no recorded lab ${JSON.stringify(lab.slice(0, 80))}; ${known}`;
+      throw new Problem("not-found", [{ parameter: "lab", detail }]);
+    }
+    const { fileOfRecorded } = await import("./offer_recorded.ts");
+    return fileOfRecorded(c, served, path);
+  },
+});

@@ -1,0 +1,96 @@
+import { LIMITS } from "../../base/limits.ts";
+import { isObject } from "../../base/text/given_text.ts";
+import { parseJson } from "../http/json_body.ts";
+import { anything, type BodyShape, listOf, recordOf } from "../http/json_shape.ts";
+import { originOf, requireOwnOrigin } from "../http/origin.ts";
+import { apiOf } from "../http/own_api.ts";
+import { admit } from "../http/rate_limit.ts";
+import { servedLabs } from "../http/recorded_labs.ts";
+import { readText } from "../http/whole_body.ts";
+import { plain } from "./declarations.ts";
+import { defineEndpoint } from "./endpoint.ts";
+
+const EXPECTED =
+  'a message of JSON-RPC 2.0, or an array of them: {"jsonrpc": "2.0", "id": 1, "method": "tools/list", "params": {}}';
+
+type Message = Record<string, unknown>;
+
+const MESSAGE = recordOf(anything);
+const BATCH = listOf(MESSAGE, LIMITS.mcp_batch_messages);
+const BODY: BodyShape<Message | Message[]> = (value, path, flaws) =>
+  (Array.isArray(value) ? BATCH : MESSAGE)(value, path, flaws);
+
+export const mcp = defineEndpoint({
+  method: "POST",
+  path: "/mcp",
+  operationId: "mcp",
+  summary: "The oracle as tools for coding agents (Model Context Protocol)",
+  description:
+    "Streamable HTTP without sessions. The tools list_labs, expected, verify, diff, explain and trace call this API and have its " +
+    "limits and errors. Accept must contain both application/json and text/event-stream. docs/api.md has examples.",
+  query: {},
+  takes: "nothing",
+  requestBody: {
+    description: `A message of JSON-RPC 2.0 or a batch of up to ${LIMITS.mcp_batch_messages}, at most ${LIMITS.mcp_body_bytes} bytes.`,
+    content: { "application/json": { example: null, is: "a message of JSON-RPC 2.0" } },
+  },
+  isForOwnPages: true,
+  headers: {
+    Origin: "Must be missing, the oracle's own, or on localhost",
+  },
+  responses: {
+    200: {
+      description: "The answer, as JSON or as a stream with an event for each request",
+      content: plain("application/json", "text/event-stream"),
+    },
+    202: { description: "The notification was accepted", content: {} },
+  },
+  async handle({ c, registry, pace }) {
+    requireOwnOrigin(c.req.header("Origin"), c.req.url);
+    const origin = originOf(c.req.url);
+    const { text } = await readText(c.req.raw, LIMITS.mcp_body_bytes, pace);
+    const messages = withExactIntegers(parseJson(text, BODY, EXPECTED), text);
+    // Each message counts for the rate limit. The first was counted with the request.
+    if (Array.isArray(messages)) for (const _ of messages.slice(1)) await admit(c);
+    // The requests that follow from the message have places of their own.
+    pace.end();
+    const labs = [...registry, ...(await servedLabs(c))].map(({ id }) => id);
+    const api = apiOf(registry);
+    // Only agents need this code.
+    const { answerMcp } = await import("../mcp/server.ts");
+    return answerMcp(c.req.raw, messages, labs, async ({ path, type, body }) => {
+      const method = body === undefined ? "GET" : "POST";
+      const headers = type === undefined ? {} : { "Content-Type": type };
+      const { signal } = c.req.raw;
+      return api(
+        new Request(origin + path, { method, headers, body: body ?? null, signal }),
+        c.env,
+      );
+    });
+  },
+});
+
+/** JSON.parse with what the types of ES2024 lack: the text of a number, before it is rounded. */
+const parse = JSON.parse as (
+  text: string,
+  reviver: (name: string, value: unknown, context: { readonly source: string }) => unknown,
+) => unknown;
+
+/**
+ * Gives messages the exact integers of their text: JSON.parse rounds those above 2^53. In the arguments of a tool they become texts,
+ * which stand for numbers of any size.
+ */
+function withExactIntegers(body: Message | Message[], text: string): Message | Message[] {
+  const exact = parse(text, (_, value, { source }) =>
+    Number.isInteger(value) && !Number.isSafeInteger(value) ? source : value,
+  );
+  return Array.isArray(body)
+    ? body.map((message, at) => withArgumentsOf((exact as Message[])[at] as Message, message))
+    : withArgumentsOf(exact as Message, body);
+}
+
+function withArgumentsOf({ params }: Message, message: Message): Message {
+  const given = message["params"];
+  if (!isObject(params) || !isObject(given) || !Object.hasOwn(params, "arguments")) return message;
+  return { ...message, params: { ...given, arguments: params["arguments"] } };
+}

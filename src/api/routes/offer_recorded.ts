@@ -1,0 +1,214 @@
+import type { Context } from "hono";
+import { Problem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { readDigests } from "../../diagnose/recorded/digest_list.ts";
+import { LabFileError, type ServedLab } from "../../diagnose/recorded/lab_files.ts";
+import { MANIFEST } from "../../diagnose/recorded/manifest.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import {
+  annotating,
+  CASES,
+  goldenDigestsOf,
+  goldenFile,
+  goldenOf,
+  type RecordedLab,
+  recordedCase,
+} from "../../diagnose/recorded/recorded_lab.ts";
+import {
+  judgeRecorded,
+  judgeRecordedHash,
+  recordedVersions,
+} from "../../front_door/judge_recorded.ts";
+import { recordedListingReport } from "../../front_door/listing_of_recorded.ts";
+import type { DigestList } from "../../labs/any_lab.ts";
+import { dumpFileLine } from "../../labs/parts/dumping_line.ts";
+import { recordedListingText } from "../../report/runs/listing_report.ts";
+import type { Report } from "../../report/schema.ts";
+import { revalidated } from "../http/conditional.ts";
+import { originOf } from "../http/origin.ts";
+import { labFile, openServedLab } from "../http/recorded_labs.ts";
+import type { RequestPace } from "../http/request_pace.ts";
+import { readHash, readText, readWhole } from "../http/whole_body.ts";
+import { find } from "./declarations.ts";
+import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
+import {
+  recordedLabDocument,
+  recordedScenarios,
+  recordedSuite,
+  recordedSummary,
+  summaryOf,
+} from "./recorded_documents.ts";
+
+/** The entries of `GET /v1/labs` for recorded labs. If a lab's files are invalid, its summary says so. */
+export function summariesOfRecorded(c: Context, served: readonly ServedLab[]) {
+  return Promise.all(
+    served.map(async (one) => {
+      try {
+        return recordedSummary(await openServedLab(c, one));
+      } catch (error) {
+        if (!(error instanceof LabFileError)) throw error;
+        return summaryOf(one.id, `Can't be used: ${error.message}`, []);
+      }
+    }),
+  );
+}
+
+/** A file of the lab. Other files in its folder stay private. */
+export async function fileOfRecorded(
+  c: Context,
+  served: ServedLab,
+  path: string,
+): Promise<Response> {
+  const { id } = served;
+  const { cases, layout } = await usable(id, openServedLab(c, served));
+  const isOfLab =
+    path === CASES ||
+    path === MANIFEST ||
+    cases.some(({ name }) => path === goldenFile(name) || path === goldenFile(name, "digests")) ||
+    [...(layout?.files.values() ?? [])].some(({ file }) => path === file);
+  const file = isOfLab ? await labFile(c, id, path) : null;
+  if (file === null) {
+    const detail = `${id} has no file ${JSON.stringify(path.slice(0, 80))}`;
+    throw new Problem("not-found", [{ parameter: "path", detail }]);
+  }
+  const headers = { "Content-Type": "application/octet-stream", "Cache-Control": "no-cache" };
+  return new Response(file.body, { headers });
+}
+
+/** Waits for work on a lab's files. Throws a Problem for a file that can't be used. */
+function usable<T>(id: string, work: Promise<T>): Promise<T> {
+  return work.catch((error) => {
+    if (!(error instanceof LabFileError)) throw error;
+    throw new Problem("lab-file", [{ detail: `${id}/${error.message}` }]);
+  });
+}
+
+/** A lab with recorded dumps, for one request. */
+export async function offerRecorded(
+  c: Context,
+  served: ServedLab,
+  pace: RequestPace,
+): Promise<OfferedLab> {
+  const { id } = served;
+  const opened = await usable(id, openServedLab(c, served));
+  const layout = opened.layout && { ...opened.layout, most_steps: LIMITS.served_layout_steps };
+  const lab = { ...opened, layout };
+  return {
+    id,
+    simulation: null,
+    tagged: (facts, make) => tagged(c, lab, facts, make),
+    document: () => usable(id, recordedLabDocument(lab)),
+    scenarios: () => recordedScenarios(lab),
+    scenario: (name) => find(recordedScenarios(lab), name, "id", `${id} has no recorded scenario`),
+    suites: async () => [recordedSuite(lab)],
+    suite: async (name) => ({
+      summary: find([recordedSuite(lab)], name, "suite", `${id} has no suite`),
+      scenarios: recordedScenarios(lab),
+    }),
+    flagsOf: (name) => recordedCase(lab, name).flags,
+    parameters: () => ["scenario", "after"],
+    runOf: (given) => recordedRun(c, lab, caseOf(lab, given), pace),
+  };
+}
+
+/** How many cases an error message names. */
+const SHOWN_CASES = 12;
+
+function caseOf(lab: RecordedLab, given: ReadonlyMap<string, string>): RecordedCase {
+  if (given.has("after")) {
+    const detail = `after needs a simulation; ${lab.id} has only final dumps`;
+    throw new Problem("needs-simulation", [{ parameter: "after", detail }]);
+  }
+  const name = given.get("scenario");
+  if (name !== undefined) return recordedCase(lab, name);
+  const [only, ...others] = lab.cases;
+  if (only !== undefined && others.length === 0) return only;
+  const names = lab.cases.slice(0, SHOWN_CASES).map((one) => one.name);
+  const more = lab.cases.length > SHOWN_CASES ? ", …" : "";
+  const detail = `no scenario is given; expected scenario= one of ${names.join(", ")}${more}`;
+  throw new Problem("invalid-parameters", [{ parameter: "scenario", detail }]);
+}
+
+/** The next recording may change the answer, so clients must ask each time. */
+function tagged(
+  c: Context,
+  lab: RecordedLab,
+  facts: readonly unknown[],
+  make: () => Promise<Response>,
+): Promise<Response> {
+  const all = [lab.id, JSON.stringify([facts, recordedVersions(lab)])];
+  return revalidated(c, all, { "Cache-Control": "no-cache" }, make);
+}
+
+function recordedRun(
+  c: Context,
+  lab: RecordedLab,
+  one: RecordedCase,
+  pace: RequestPace,
+): OfferedRun {
+  const { id, ignored } = lab;
+  const command = `PROGRAM ${one.flags}`.trimEnd();
+  const urlOf = (path: string, format: string): string =>
+    `'${originOf(c.req.url)}/v1/labs/${id}/${path}?scenario=${one.name}&format=${format}'`;
+  const dump = () => usable(id, goldenOf(lab, one));
+  const rightDigests = async (): Promise<DigestList> => {
+    const digests = await usable(id, goldenDigestsOf(lab, one));
+    if (digests !== null) return digests;
+    const detail = `${id} has no recorded digests for ${one.name}`;
+    throw new Problem("not-found", [{ parameter: "scenario", detail }]);
+  };
+  return {
+    simulation: null,
+    annotate: annotating(lab.layout),
+    ignored,
+    tagged: (facts, make) => tagged(c, lab, [...facts, one.name], make),
+    about: async () => ({
+      ...{ lab: id, scenario: one.name, parameters: {}, after: null },
+      ...(ignored.length > 0 && { ignored: [...ignored] }),
+      ...{ command, versions: recordedVersions(lab) },
+    }),
+    dump,
+    async *digests({ from = 0, until = Number.POSITIVE_INFINITY, stride = 1 }) {
+      const { first, words } = await rightDigests();
+      yield* words
+        .map((sha256, i) => ({ step: first + i, sha256 }))
+        .filter(({ step }) => step >= from && step < until && (step - from) % stride === 0);
+    },
+    async judge(isHash) {
+      const reproduce = {
+        program: dumpFileLine(command),
+        curl: `curl -sS --data-binary @dump.bin ${urlOf("verify", "text")}`,
+        expected_dump: `curl -sS -o expected.bin ${urlOf("expected", "dump")}`,
+        page: null,
+      };
+      const answer = (report: Report) => ({ report, command: reproduce.program, lasting: null });
+      if (isHash) {
+        const sha256 = await readHash(c.req.raw, pace);
+        return answer(judgeRecordedHash(lab, one, await dump(), sha256, reproduce));
+      }
+      const remedy = 'send its hash: --json \'{"sha256": "…"}\'';
+      const body = await readWhole(c.req.raw, LIMITS.recorded_body_bytes, pace, remedy);
+      await pace.queue();
+      return answer(await judgeRecorded(lab, one, await dump(), body, "dump.bin", reproduce, pace));
+    },
+    async judgeListing() {
+      const expected = await rightDigests();
+      const { text } = await readText(c.req.raw, LIMITS.recorded_body_bytes, pace);
+      const report = recordedListingReport(lab, one, expected, stepsOfRun(text, expected), {
+        program: `${command} --digests > digests.txt`,
+        curl: `curl -sS --data-binary @digests.txt ${urlOf("digests/verify", "text")}`,
+      });
+      return { report, text: () => recordedListingText(report) };
+    },
+  };
+}
+
+/** Reads a listing. Throws a Problem if it is none, or has no step of the run. */
+function stepsOfRun(text: string, { first, words }: DigestList): DigestList {
+  const actual = readDigests(text);
+  if (!("words" in actual)) throw new Problem("invalid-body", [{ detail: actual.fault }]);
+  const last = first + words.length - 1;
+  if (actual.first <= last && actual.first + actual.words.length > first) return actual;
+  const detail = `the run has none of these steps; expected steps from ${first} to ${last}`;
+  throw new Problem("invalid-body", [{ detail }]);
+}

@@ -1,0 +1,54 @@
+import type { Stage } from "../../diagnose/judge/judge.ts";
+import type { AnyLab, RightDump } from "../../labs/any_lab.ts";
+import type { StepDigest } from "../../labs/digests/digests.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import type { ListingReport } from "../../report/runs/listing_report.ts";
+import type { Report } from "../../report/schema.ts";
+import type { Origin } from "../http/expected_store.ts";
+import type { AboutCase, LabDocument, ScenarioDocument, SuiteDocument } from "./documents.ts";
+import type { RangeQuery } from "./range.ts";
+
+/** Adds the headers that say how long an answer holds, or answers 304. `facts` is what it depends on beside the lab or the run. */
+type Tagging = (facts: readonly unknown[], make: () => Promise<Response>) => Promise<Response>;
+
+/**
+ * A lab of any kind as one request sees it: offer_simulated.ts and offer_recorded.ts make one. Methods throw a Problem for what
+ * the lab doesn't have.
+ */
+export interface OfferedLab {
+  readonly id: string;
+  /** For endpoints that need a simulation; null if the lab has none. */
+  readonly simulation: Lab | null;
+  readonly tagged: Tagging;
+  document(): Promise<LabDocument>;
+  /** The published scenarios. */
+  scenarios(): ScenarioDocument[];
+  scenario(id: string): ScenarioDocument;
+  suites(): Promise<SuiteDocument[]>;
+  suite(id: string): Promise<{ summary: SuiteDocument; scenarios: ScenarioDocument[] }>;
+  /** The flags of the program for a scenario of a suite. */
+  flagsOf(id: string): string;
+  /** The query parameters that name a run, or a state within one. */
+  parameters(what: "run" | "state"): string[];
+  runOf(given: ReadonlyMap<string, string>): OfferedRun;
+}
+
+/** The run or state that a request names: an {@link AnyLab} with its case, within the limits of a server. */
+export interface OfferedRun extends Pick<AnyLab<never>, "annotate" | "ignored"> {
+  readonly simulation: Scenario | null;
+  readonly tagged: Tagging;
+  about(): Promise<AboutCase>;
+  /** `origin` is missing if the dump needn't be computed. */
+  dump(): Promise<RightDump & { readonly origin?: Origin }>;
+  digests(range: RangeQuery): AsyncIterable<StepDigest>;
+  /** Judges the request's body, a hash or a dump. `lasting` is the body, if it is right and always gets this report. */
+  judge(
+    isHash: boolean,
+    until: Stage,
+  ): Promise<{ report: Report; command: string; lasting: Uint8Array | null }>;
+  /** Judges the request's body, a listing. */
+  judgeListing(
+    range: RangeQuery,
+    diagnoses: boolean,
+  ): Promise<{ report: ListingReport; text: () => string }>;
+}

@@ -1,0 +1,231 @@
+import * as z from "zod";
+import { catalogueOf } from "../../diagnose/transports.ts";
+import { listedScenarios } from "../../labs/define.ts";
+import type { Lab } from "../../labs/lab.ts";
+import type { Labs } from "../../labs/lab_entry.ts";
+import { type ParameterType, u32 } from "../../labs/parts/parameter_types.ts";
+import { ENGINE_VERSION } from "../../labs/version.ts";
+import { examSchema, programsExamSchema } from "../../report/exam/exam.ts";
+import { traceLineSchema } from "../../report/runs/trace_schema.ts";
+import { jsonText } from "../http/respond.ts";
+import { AFTER } from "../http/scenario_query.ts";
+import type { Content } from "./declarations.ts";
+import type { Endpoint } from "./endpoint.ts";
+import { ENDPOINTS } from "./index.ts";
+import { OPENAPI } from "./openapi.ts";
+import { problemSchema } from "./problems.ts";
+import { traceSchemaFile } from "./trace.ts";
+
+type Json = Record<string, unknown>;
+
+const COMPONENTS = "#/components/schemas/";
+
+/**
+ * The OpenAPI 3.1 document, made from the same declarations that the app uses. An endpoint for a lab appears once for each lab,
+ * because the parameters are the lab's.
+ */
+function openApiDocument(endpoints: readonly Endpoint[], labs: Labs): Json {
+  const paths: Record<string, Json> = {};
+  for (const endpoint of endpoints) {
+    const ofEach: readonly (Lab | null)[] = endpoint.takes === "nothing" ? [null] : labs;
+    for (const lab of ofEach) {
+      const path = endpoint.path.replace(":lab", lab?.id ?? "").replace(/:(\w+)/g, "{$1}");
+      paths[path] = { ...paths[path], [endpoint.method.toLowerCase()]: operation(endpoint, lab) };
+    }
+  }
+  return {
+    openapi: "3.1.1",
+    info: {
+      title: "Assay",
+      version: ENGINE_VERSION,
+      summary: "A conformance oracle",
+      description:
+        "It runs a deterministic simulation itself, returns the right dump, and names the first byte, node and field in which " +
+        "a submitted dump differs.",
+      license: { name: "MIT", identifier: "MIT" },
+    },
+    servers: [{ url: "/" }],
+    paths,
+    components: { schemas: componentsOf(paths) },
+  };
+}
+
+function operation(endpoint: Endpoint, lab: Lab | null): Json {
+  return {
+    operationId: lab === null ? endpoint.operationId : `${endpoint.operationId}_${lab.id}`,
+    summary: endpoint.summary,
+    description: endpoint.description,
+    parameters: [
+      ...pathParameters(endpoint, lab),
+      ...queryParameters(endpoint, lab),
+      ...headerParameters(endpoint),
+    ],
+    ...(endpoint.requestBody && {
+      requestBody: {
+        required: true,
+        description: endpoint.requestBody.description,
+        content: contents(endpoint.requestBody.content, lab),
+      },
+    }),
+    responses: {
+      ...Object.fromEntries(
+        Object.entries(endpoint.responses).map(([status, { description, content, headers }]) => [
+          status,
+          {
+            description,
+            ...(headers && { headers: responseHeaders(headers) }),
+            ...(Object.keys(content).length > 0 && { content: contents(content, lab) }),
+          },
+        ]),
+      ),
+      default: {
+        description: "An error (RFC 9457)",
+        content: { "application/problem+json": { schema: schemaOf(problemSchema) } },
+      },
+    },
+  };
+}
+
+function pathParameters(endpoint: Endpoint, lab: Lab | null): Json[] {
+  if (lab === null) return [];
+  return Object.entries(PATH_VALUES).flatMap(([name, valuesOf]) => {
+    if (!endpoint.path.split("/").includes(`:${name}`)) return [];
+    const schema = { type: "string", enum: valuesOf(lab) };
+    return [{ name, in: "path", required: true, schema }];
+  });
+}
+
+/** The valid values of path parameters other than the lab. */
+const PATH_VALUES: Readonly<Record<string, (lab: Lab) => string[]>> = {
+  id: (lab) => listedScenarios(lab).map(({ id }) => id),
+  suite: ({ suites }) => suites.map(({ id }) => id),
+  bug: (lab) => catalogueOf(lab).map(({ id }) => id),
+};
+
+function headerParameters({ headers = {} }: Endpoint): Json[] {
+  return Object.entries(headers).map(([name, description]) =>
+    optional(name, "header", description, { type: "string" }),
+  );
+}
+
+/** A parameter that a request may leave out. */
+function optional(name: string, place: "query" | "header", description: string, schema: Json) {
+  return { name, in: place, required: false, description, schema };
+}
+
+function responseHeaders(headers: Readonly<Record<string, string>>): Json {
+  return Object.fromEntries(
+    Object.entries(headers).map(([name, description]) => [
+      name,
+      { description, schema: { type: "string" } },
+    ]),
+  );
+}
+
+function queryParameters(endpoint: Endpoint, lab: Lab | null): Json[] {
+  const own = Object.entries(endpoint.query).flatMap(([name, parameter]) => {
+    const { type, description, older_name: older } = parameter;
+    const expected = `Expected: ${type.expected}.`;
+    const declared = optional(name, "query", `${description}. ${expected}`, textSchema(type));
+    if (older === undefined) return [declared];
+    const instead = `An older name of ${name}. Don't send both. ${expected}`;
+    return [declared, { ...declared, name: older, deprecated: true, description: instead }];
+  });
+  if (lab === null || endpoint.takes === "nothing" || endpoint.takes === "lab") return own;
+  const scenario = optional(
+    "scenario",
+    "query",
+    "A scenario of a suite. Send either this or the lab's parameters.",
+    { type: "string", enum: listedScenarios(lab).map(({ id }) => id) },
+  );
+  const ofLab = Object.entries(lab.parameters).map(([name, parameter]) => {
+    const { description, type, required, example } = parameter;
+    const need = required ? "Required unless scenario is given." : `Default: ${parameter.default}.`;
+    const words = `${description} Expected: ${type.expected}. ${need}`;
+    return { ...optional(name, "query", words, textSchema(type)), example };
+  });
+  const step = `Use the state after this ${lab.step_name}, counted from 0. Default: the final state.`;
+  const after = optional(AFTER, "query", step, textSchema(u32()));
+  return [scenario, ...ofLab, ...(endpoint.takes === "state" ? [after] : []), ...own];
+}
+
+function textSchema({ pattern, values }: ParameterType<unknown>): Json {
+  return values === undefined ? { type: "string", pattern } : { type: "string", enum: values };
+}
+
+function contents(content: Readonly<Record<string, Content>>, lab: Lab | null): Json {
+  return Object.fromEntries(
+    Object.entries(content).map(([mediaType, representation]) => {
+      if ("schema" in representation) {
+        const { schema } = representation;
+        const resolved = typeof schema === "function" ? schema(lab as Lab) : schema;
+        return [mediaType, { schema: schemaOf(resolved) }];
+      }
+      if (mediaType.startsWith("text/")) {
+        const { example } = representation;
+        return [mediaType, { schema: { type: "string" }, ...(example !== null && { example }) }];
+      }
+      return [mediaType, {}];
+    }),
+  );
+}
+
+/** A reference to the schema's component. Every schema of an answer has an id. */
+function schemaOf(schema: z.ZodType): Json {
+  const id = schema.meta()?.id;
+  if (id === undefined) throw new Error("a schema of an answer has no id");
+  return { $ref: `${COMPONENTS}${id}` };
+}
+
+/** Schemas of output that only the command line has. The document includes them too. */
+const OF_THE_COMMAND_LINE = [examSchema, programsExamSchema];
+
+/**
+ * Every schema that `paths` or the command line's output refer to, directly or through another schema. The global registry may have
+ * more, for example of other labs.
+ */
+function componentsOf(paths: Readonly<Record<string, Json>>): Json {
+  const { schemas } = z.toJSONSchema(z.globalRegistry, {
+    uri: (id) => `${COMPONENTS}${id}`,
+  });
+  const requests = requestSchemas(paths);
+  const components: Json = {};
+  const open = [paths, ...OF_THE_COMMAND_LINE.map(schemaOf)].flatMap(referencesOf);
+  for (let id = open.pop(); id !== undefined; id = open.pop()) {
+    if (Object.hasOwn(components, id)) continue;
+    const { $id: _id, $schema: _dialect, ...schema } = schemas[id] as Json;
+    components[id] = requests.has(id) ? schema : openSchema(schema);
+    open.push(...referencesOf(schema));
+  }
+  return Object.fromEntries(Object.entries(components).toSorted(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+/** The ids of the schemas of request bodies. */
+function requestSchemas(paths: Readonly<Record<string, Json>>): Set<string> {
+  const operations = Object.values(paths).flatMap((path) => Object.values(path) as Json[]);
+  return new Set(operations.flatMap(({ requestBody = {} }) => referencesOf(requestBody as Json)));
+}
+
+/** Allows additional members in the schema of an answer, because later versions may add some. */
+function openSchema(schema: object): Json {
+  return JSON.parse(JSON.stringify(schema), (key, value) =>
+    key === "additionalProperties" && value === false ? undefined : value,
+  );
+}
+
+function referencesOf(json: Json): string[] {
+  return [...JSON.stringify(json).matchAll(/"\$ref":"([^"]+)"/g)].map(([, reference]) =>
+    (reference as string).slice(COMPONENTS.length),
+  );
+}
+
+/** The documents made from schemas, by path. They are built with the page, so that the Worker needs no schema library. */
+export function builtDocuments(labs: Labs): ReadonlyMap<string, string> {
+  return new Map([
+    [OPENAPI, jsonText(openApiDocument(ENDPOINTS, labs))],
+    ...labs.map((lab): [string, string] => [
+      traceSchemaFile(lab),
+      jsonText(openSchema(z.toJSONSchema(traceLineSchema(lab)))),
+    ]),
+  ]);
+}

@@ -1,0 +1,52 @@
+import { Problem } from "../../base/errors.ts";
+import type { StepRange } from "../../labs/digests/digests.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import { u32 } from "../../labs/parts/parameter_types.ts";
+import type { QueryParameter } from "../http/query.ts";
+
+/** Query parameters for a range of steps. */
+export const FROM: QueryParameter<number> = {
+  type: u32(),
+  description: "The first step. Default: 0",
+};
+export const UNTIL: QueryParameter<number> = {
+  type: u32(),
+  description: "The range ends before this step. Default: the end of the run",
+};
+export const STRIDE: QueryParameter<number> = {
+  type: u32(1),
+  description: "Use every n-th step. Default: 1",
+  older_name: "step",
+};
+
+/** The parsed parameters. Some endpoints have no stride. */
+export interface RangeQuery {
+  readonly from: number | undefined;
+  readonly until: number | undefined;
+  readonly stride?: number | undefined;
+}
+
+/** The range that a query asks for. Missing bounds come from `fallback`. Throws a Problem if the range isn't within the run. */
+export function rangeOf(
+  { steps, lab }: Scenario,
+  query: RangeQuery,
+  fallback: { readonly from?: number; readonly until?: number } = {},
+): StepRange {
+  const from = query.from ?? fallback.from ?? 0;
+  const until = query.until ?? fallback.until ?? steps;
+  const stride = query.stride ?? 1;
+  if (until > steps) {
+    throw refused(
+      "until",
+      `until is ${until}; expected at most ${steps}, the number of ${lab.step_name}s`,
+    );
+  }
+  if (from > until) {
+    throw refused("from", `from is ${from}; expected at most until, which is ${until}`);
+  }
+  return { from, until, stride };
+}
+
+export function refused(parameter: string, detail: string): Problem {
+  return new Problem("invalid-parameters", [{ parameter, detail }]);
+}

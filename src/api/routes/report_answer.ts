@@ -1,0 +1,63 @@
+import { choice } from "../../labs/parts/parameter_types.ts";
+import { FORMAT_NAMES, type FormatName, MEDIA_TYPES } from "../../report/formats/media_types.ts";
+import { type Report, reportSchema } from "../../report/schema.ts";
+import { renderText } from "../../report/text.ts";
+import type { Offer } from "../http/negotiate.ts";
+import type { QueryValues } from "../http/query.ts";
+import { jsonResponse, judged, textResponse } from "../http/respond.ts";
+import { FAIL, verdictResponses } from "./declarations.ts";
+
+/** The formats to choose from by Accept. JSON is the default. If several formats share a media type, only the first is offered. */
+const OFFERS = (["json", ...FORMAT_NAMES] as const)
+  .map((name) => ({ name, mediaType: MEDIA_TYPES[name] }))
+  .filter(({ mediaType }, i, all) => all.findIndex((one) => one.mediaType === mediaType) === i) as [
+  Offer<FormatName>,
+];
+
+/** Written out, because the Worker is built without schemas. */
+const REPORT_CONTENT = {
+  "text/plain": { example: null },
+  "application/json": { schema: reportSchema },
+  "text/markdown": { example: null },
+  "application/xml": { example: null },
+  "application/sarif+json": { example: null },
+} satisfies Record<(typeof MEDIA_TYPES)[FormatName], object>;
+
+/** The query parameters of endpoints that return a report. */
+export const REPORT_QUERY = {
+  format: {
+    type: choice(...FORMAT_NAMES),
+    description: "The report's format; overrides Accept",
+    offers: OFFERS,
+  },
+  fail: FAIL,
+};
+
+export const REPORT_RESPONSES = /* @__PURE__ */ verdictResponses(
+  REPORT_CONTENT,
+  "match, mismatch, truncated or trailing-bytes",
+);
+
+/** Writes a report in `format`. JUnit and similar formats show it as the case `name` of the program `command`. */
+export async function reportResponse(
+  report: Report,
+  { format, fail }: QueryValues<typeof REPORT_QUERY>,
+  [name, command]: readonly [name: string, command: string],
+  isDetailed = false,
+): Promise<Response> {
+  const { status, headers } = judged(report, fail);
+  if (format === "json") return jsonResponse(report, status, headers);
+  if (format === "text") {
+    return textResponse(renderText(report, undefined, isDetailed), status, headers);
+  }
+  // Few requests need the other formats.
+  const [{ examOfReport }, { FORMATS }] = await Promise.all([
+    import("../../report/exam/exam_of.ts"),
+    import("../../report/formats/formats.ts"),
+  ]);
+  const { mediaType, render } = FORMATS[format];
+  return textResponse(render(examOfReport(report, name, command)), status, {
+    ...headers,
+    "Content-Type": mediaType.startsWith("text/") ? `${mediaType}; charset=utf-8` : mediaType,
+  });
+}

@@ -1,0 +1,121 @@
+import { LIMITS } from "../../base/limits.ts";
+import { paced } from "../../base/pace.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { choice, u32, withArticle } from "../../labs/parts/parameter_types.ts";
+import { tracing } from "../../labs/trace/lines.ts";
+import { defaultWindow, windowing } from "../../labs/trace/window.ts";
+import { traceLineSchema } from "../../report/runs/trace_schema.ts";
+import { traceAsNdjson, traceInPieces } from "../../report/runs/trace_text.ts";
+import { conditional } from "../http/conditional.ts";
+import { TEXT_OR_NDJSON } from "../http/negotiate.ts";
+import { builtDocument } from "../http/page.ts";
+import { SWITCH } from "../http/query.ts";
+import { textInPieces, textResponse } from "../http/respond.ts";
+import { formatOf, plain, REVALIDATION, revalidated } from "./declarations.ts";
+import { defineEndpoint } from "./endpoint.ts";
+import { FROM, rangeOf, refused, STRIDE, UNTIL } from "./range.ts";
+
+export const getTrace = defineEndpoint({
+  method: "GET",
+  path: "/v1/labs/:lab/trace",
+  operationId: "getTrace",
+  summary: "The state of every node after every tick",
+  description:
+    "A table, or a line of NDJSON for each tick (operation), with the main fields of each node and the nodes that changed. " +
+    `At most ${LIMITS.trace_rows} rows; each tick has one for each node.`,
+  query: {
+    from: FROM,
+    until: UNTIL,
+    stride: STRIDE,
+    changes: {
+      type: SWITCH,
+      description: "With 1, only ticks that change something",
+    },
+    events: {
+      type: SWITCH,
+      description: "With 1, also the messages, timers and proposals of each step",
+    },
+    fields: {
+      type: choice("scope", "all"),
+      description:
+        "With all, also fields that aren't in the dump: votes, deadlines, acknowledgements, waiting messages",
+    },
+    format: formatOf(TEXT_OR_NDJSON),
+  },
+  takes: "run",
+  headers: REVALIDATION,
+  responses: revalidated("The trace. The schema describes one line of NDJSON", {
+    "text/plain": { example: null },
+    "application/x-ndjson": { schema: traceLineSchema },
+  }),
+  async handle({ c, lab, scenario, query, pace }) {
+    const range = rangeOf(scenario, query);
+    const { format, changes = false, events = false, fields = "scope" } = query;
+    const selection = { changes, events, fields };
+    return conditional(c, lab, ["trace", format, scenario.query, range, selection], async () => {
+      // Make all lines before sending the first, so that an exceeded limit can still be an error.
+      const lines = await paced(tracing(scenario, range, selection), pace);
+      if (format === "text")
+        return textResponse(await textInPieces(traceInPieces(lab, lines), pace));
+      const ndjson = await textInPieces(traceAsNdjson(lab, lines), pace);
+      return textResponse(ndjson, 200, { "Content-Type": "application/x-ndjson" });
+    });
+  },
+});
+
+const SCHEMA_TYPE = "application/schema+json";
+
+/** The path of the built file with the schema for lines of a lab's trace. */
+export function traceSchemaFile({ id }: Lab): string {
+  return `/schemas/trace-${id}.json`;
+}
+
+export const getTraceSchema = defineEndpoint({
+  method: "GET",
+  path: "/v1/labs/:lab/trace/schema",
+  operationId: "getTraceSchema",
+  summary: "The JSON schema of a line of a trace",
+  description: "JSON Schema, draft 2020-12. The OpenAPI document contains it too.",
+  query: {},
+  takes: "lab",
+  responses: { 200: { description: "The schema", content: plain(SCHEMA_TYPE) } },
+  handle({ c, lab }) {
+    return builtDocument(c, traceSchemaFile(lab), SCHEMA_TYPE);
+  },
+});
+
+export const getDiagram = defineEndpoint({
+  method: "GET",
+  path: "/v1/labs/:lab/trace.svg",
+  operationId: "getDiagram",
+  summary: "A diagram of a part of a right run",
+  description:
+    "Each node is a line, with time from left to right. Each message is an arrow from its sender to its receiver, or to where it " +
+    `was lost. At most ${LIMITS.diagram_steps} ticks and ${LIMITS.diagram_messages} messages.`,
+  query: {
+    from: FROM,
+    until: { ...UNTIL, description: "The diagram ends before this step" },
+    mark: {
+      type: u32(),
+      description: "Marks this step. Without from and until, the diagram shows the steps around it",
+    },
+  },
+  takes: "run",
+  headers: REVALIDATION,
+  responses: revalidated("The diagram", plain("image/svg+xml")),
+  async handle({ c, lab, scenario, query, pace }) {
+    const { mark = null, from = null, until = null } = query;
+    if (mark !== null && mark >= scenario.steps) {
+      const expected = `${withArticle(lab.step_name)} below ${scenario.steps}`;
+      throw refused("mark", `mark is ${mark}; expected ${expected}`);
+    }
+    const range = rangeOf(scenario, query, defaultWindow(scenario, { from, until }, mark));
+    return conditional(c, lab, ["diagram", scenario.query, range, mark], async () => {
+      const window = await paced(windowing(scenario, range.from, range.until), pace);
+      const type = { "Content-Type": "image/svg+xml; charset=utf-8" };
+      // Few requests need this code, so the Worker starts without it.
+      const { diagram } = await import("../../report/runs/diagram.ts");
+      return textResponse(diagram(scenario, window, mark), 200, type);
+    });
+  },
+});

@@ -1,0 +1,122 @@
+import * as z from "zod";
+import { Problem } from "../../base/errors.ts";
+import { SHA256_DIGITS } from "../../base/hash_text.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { Recognised } from "../../diagnose/recognise.ts";
+import { verify as verifyDump } from "../../front_door/verify.ts";
+import { scenarioOfSuite } from "../../labs/define.ts";
+import { choice } from "../../labs/parts/parameter_types.ts";
+import { shownInWords } from "../../report/runs/asked_run.ts";
+import { expectedOf } from "../http/expected_store.ts";
+import { hotAnswersOf } from "../http/hot_answers.ts";
+import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
+import { originOf } from "../http/origin.ts";
+import { readHash, readWhole } from "../http/whole_body.ts";
+import { BODY_HEADERS } from "./declarations.ts";
+import { defineEndpoint } from "./endpoint.ts";
+import { REPORT_QUERY, REPORT_RESPONSES, reportResponse } from "./report_answer.ts";
+
+export const hashBodySchema = z
+  .strictObject({ sha256: z.string().regex(SHA256_DIGITS) })
+  .meta({ id: "HashSubmission" });
+
+/** Documents a request with a dump of at most `most` bytes or with a hash. */
+const dumpOrHash = (most: number) => ({
+  requestBody: {
+    description: `The dump as raw bytes, at most ${most}, or its hash as JSON. Content-Encoding may be gzip.`,
+    content: {
+      "application/octet-stream": {
+        example: null,
+        is: "a dump, as by curl --data-binary @FILE",
+      },
+      // `curl --data-binary @dump` sends this type by default, and the shortest command should work.
+      [FORM_TYPE]: { example: null },
+      [JSON_TYPE]: { schema: hashBodySchema, is: "a hash" },
+    },
+  },
+  headers: BODY_HEADERS,
+});
+
+/** How far to examine a submission, by the value of `diagnosis`. */
+const DEPTHS = { "0": "place", bugs: "bugs", "1": "diagnosis" } as const;
+
+export const verify = defineEndpoint({
+  method: "POST",
+  path: "/v1/labs/:lab/verify",
+  operationId: "verify",
+  summary: "Check a dump or a hash",
+  description:
+    "The status is 200 whether the dump is right or wrong; the report has the verdict, and so does the header Assay-Verdict. " +
+    "With fail=1, the status is 422 unless the verdict is `match`, for `curl --fail`.",
+  query: {
+    ...REPORT_QUERY,
+    diagnosis: {
+      type: choice("0", "bugs", "1"),
+      description:
+        "How far to look for the cause. 0: only say where the dump differs. bugs: try the known bugs. 1 (default): also try " +
+        "single changes, which takes the longest",
+    },
+  },
+  takes: "state",
+  isForAnyLab: true,
+  ...dumpOrHash(LIMITS.body_bytes),
+  responses: REPORT_RESPONSES,
+  async handle({ registry, scenario, query, bodyType }) {
+    const until = DEPTHS[query.diagnosis ?? "1"];
+    const { report, command, lasting } = await scenario.judge(bodyType === JSON_TYPE, until);
+    const name = `${report.lab}/${report.scenario ?? "scenario"}`;
+    const response = await reportResponse(report, query, [name, command]);
+    if (lasting !== null) hotAnswersOf(registry).mayKeep(response, lasting);
+    return response;
+  },
+});
+
+export const verifyAny = defineEndpoint({
+  method: "POST",
+  path: "/v1/verify",
+  operationId: "verifyAny",
+  summary: "Check a dump or a hash without naming its scenario",
+  description:
+    "Recognises the lab by the first bytes of the dump and the scenario by its contents, or both by the hash of a right dump. " +
+    "The report names them. A wrong dump may look like another scenario's, so a CI job should name the scenario: " +
+    "POST /v1/labs/{lab}/verify.",
+  query: REPORT_QUERY,
+  takes: "nothing",
+  ...dumpOrHash(LIMITS.kept_submission_bytes),
+  responses: REPORT_RESPONSES,
+  async handle({ c, registry, query, bodyType, pace }) {
+    const origin = originOf(c.req.url);
+    const sha256 = bodyType === JSON_TYPE ? await readHash(c.req.raw, pace) : null;
+    const dump =
+      sha256 === null ? await readWhole(c.req.raw, LIMITS.kept_submission_bytes, pace) : null;
+    // Few requests need it.
+    const { recognise, recogniseHash } = await import("../../diagnose/recognise.ts");
+    const found =
+      dump === null
+        ? await recogniseHash(sha256 ?? "", registry)
+        : await recognise(dump, registry, pace);
+    const { lab, scenario } = known(found, dump);
+    pace.weigh(scenario.weight, scenario.steps);
+    const { expected } = await expectedOf(c, scenario, pace);
+    pace.release();
+    const report = await verifyDump(expected, dump ?? sha256 ?? "", { registry, pace, origin });
+    const name = `${lab.id}/${report.scenario}`;
+    return reportResponse(report, query, [name, scenario.command]);
+  },
+});
+
+/** The recognised lab and scenario. Throws a Problem if there are none. */
+function known(found: Recognised | null, dump: Uint8Array | null) {
+  if (found !== null && found.scenario !== null) {
+    return { lab: found.lab, scenario: scenarioOfSuite(found.lab, found.scenario) };
+  }
+  const way = "name the scenario with POST /v1/labs/{lab}/verify";
+  let detail = `the body doesn't begin like a dump of any lab; ${way}`;
+  if (dump === null) detail = `no listed scenario has this hash; ${way}`;
+  else if (found !== null) {
+    const { lab, shown } = found;
+    const what = `a dump of ${lab.id}, but of no listed scenario: it shows ${shownInWords(shown)}`;
+    detail = `the body is ${what}; give your parameters to POST /v1/labs/${lab.id}/verify`;
+  }
+  throw new Problem("invalid-body", [{ detail }]);
+}

@@ -1,0 +1,54 @@
+import type { Hono } from "hono";
+import { Pieces } from "../base/work.ts";
+import { judge } from "../diagnose/judge/judge.ts";
+import { submissionOf } from "../diagnose/judge/submission.ts";
+import { scenarioOfSuite } from "../labs/define.ts";
+import { seal, simulate } from "../labs/expected.ts";
+import type { Lab } from "../labs/lab.ts";
+import type { Registry } from "../labs/lab_entry.ts";
+import { versionsOf } from "../labs/version.ts";
+import { reportOf } from "../report/build.ts";
+import { renderText } from "../report/text.ts";
+
+/** Enough for each stage of the diagnosis. The free plan has the same limit. */
+const DIAGNOSIS_WORK = 8_000;
+
+/**
+ * Does once what most requests do, so that modules are loaded and code is compiled while the Worker starts. A start may take a
+ * second; a request has only 10 ms on the free plan
+ * (https://developers.cloudflare.com/workers/platform/limits/#worker-startup-time). Outside of a request there are no timers, no
+ * random numbers and no responses with a body, so don't use them here.
+ */
+export async function warmUp(app: Hono, registry: Registry): Promise<void> {
+  // Hono builds its router at the first match.
+  app.router.match("GET", "/");
+  for (const entry of registry) {
+    // If a lab fails, requests for it report the error. The other labs still work.
+    await entry
+      .load()
+      .then((lab) => judgeTwice(lab, registry))
+      .catch(() => undefined);
+  }
+}
+
+/** Judges a right and a wrong dump, and writes both reports. */
+async function judgeTwice(lab: Lab, registry: Registry): Promise<void> {
+  const listed = lab.suites[0].scenarios.at(-1);
+  if (listed === undefined) return;
+  const scenario = scenarioOfSuite(lab, listed);
+  const expected = await seal(scenario, simulate(scenario));
+  const wrong = expected.dump.slice();
+  wrong.fill(0x55, wrong.length >> 1, (wrong.length >> 1) + 1);
+  const pace = {
+    diagnosis_work: DIAGNOSIS_WORK,
+    pieces: new Pieces(),
+    pause: async () => undefined,
+  };
+  for (const dump of [expected.dump, wrong]) {
+    const submission = await submissionOf(expected, dump);
+    const findings = await judge(expected, submission, "diagnosis", registry, pace);
+    const report = reportOf(findings, await versionsOf(lab), "https://assay.invalid");
+    JSON.stringify(report);
+    renderText(report);
+  }
+}

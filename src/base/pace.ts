@@ -1,0 +1,34 @@
+import { finished, type Pieces, type Work } from "./work.ts";
+
+/** Lets long work take turns with other work. */
+export interface Pace {
+  /** The most work for a diagnosis; LIMITS.diagnosis_work by default. */
+  readonly diagnosis_work?: number | undefined;
+  /** Multiplies the limits for searching single changes; 1 by default. */
+  readonly patience?: number;
+  /**
+   * Counts the work since the last pause, over all runs: an answer may take thousands of short runs, none of which would pause
+   * by itself.
+   */
+  readonly pieces: Pieces;
+  /** Is awaited before the work begins. */
+  begin?(): Promise<void>;
+  /**
+   * Is awaited before work that may take seconds. Another request may meanwhile have found the same answer, so look again
+   * afterwards.
+   */
+  queue?(): Promise<void>;
+  /** Is awaited between two pieces of work. An error that it throws ends the work. */
+  pause(): Promise<void>;
+}
+
+/** Runs work with the pauses of `pace`, or without any if there is none. */
+export async function paced<T>(work: Work<T>, pace: Pace | undefined): Promise<T> {
+  if (pace === undefined) return finished(work);
+  await pace.begin?.();
+  for (;;) {
+    const { done, value } = work.next();
+    if (done) return value;
+    await pace.pause();
+  }
+}

@@ -1,0 +1,33 @@
+import { hex } from "../formats/dump/value.ts";
+import { utf8Bytes } from "./utf8_bytes.ts";
+
+/** The part of Node's `crypto` module that is used here. Other runtimes may have it in part. */
+interface NodeCrypto {
+  readonly hash?: (algorithm: "sha256", data: Uint8Array, encoding: "hex") => string;
+}
+
+interface NodeGlobals {
+  readonly process?: { getBuiltinModule?(id: "node:crypto"): NodeCrypto | undefined };
+}
+
+/**
+ * Node's synchronous hash; null in other runtimes. In Node, WebCrypto passes every state to another thread, which takes
+ * longer than hashing a small one.
+ */
+const hashAtOnce =
+  (globalThis as NodeGlobals).process?.getBuiltinModule?.("node:crypto")?.hash ?? null;
+
+/** The SHA-256 of `bytes`: 32 bytes. */
+export async function sha256(bytes: Uint8Array): Promise<Uint8Array> {
+  return new Uint8Array(await crypto.subtle.digest("SHA-256", bytes as Uint8Array<ArrayBuffer>));
+}
+
+/** The SHA-256 of `bytes`: 64 lower-case hex digits. */
+export async function sha256Hex(bytes: Uint8Array): Promise<string> {
+  return hashAtOnce === null ? hex(await sha256(bytes)) : hashAtOnce("sha256", bytes, "hex");
+}
+
+/** The SHA-256 of a text in UTF-8: 64 lower-case hex digits. */
+export function textSha256(text: string): Promise<string> {
+  return sha256Hex(utf8Bytes(text));
+}

@@ -1,0 +1,40 @@
+import { firstDifference } from "../bytes.ts";
+import { losslessText } from "./lossless_text.ts";
+
+/** Longer texts are cut. */
+export const SHOWN_BYTES = 4096;
+/** How many equal bytes are kept before the first difference. */
+const BEFORE = 64;
+
+/** Where the character with this byte begins. In UTF-8, that is at most three bytes earlier. */
+export function characterStart(bytes: Uint8Array, offset: number): number {
+  let at = offset;
+  while (at > Math.max(0, offset - 3) && ((bytes[at] ?? 0) & 0xc0) === 0x80) at--;
+  return at;
+}
+
+/** The text of some bytes, from `from` on; `…` stands for what is cut off. */
+export function excerpt(bytes: Uint8Array, from = 0): string {
+  const start = from === 0 ? 0 : characterStart(bytes, from);
+  for (let size = SHOWN_BYTES; ; size >>>= 1) {
+    const end = start + size < bytes.length ? characterStart(bytes, start + size) : bytes.length;
+    const text = losslessText(bytes.subarray(start, end));
+    // A byte that isn't UTF-8 takes several characters.
+    if (text.length > SHOWN_BYTES) continue;
+    return `${start > 0 ? "…" : ""}${text}${end < bytes.length ? "…" : ""}`;
+  }
+}
+
+function isLong(bytes: Uint8Array): boolean {
+  return bytes.length > SHOWN_BYTES || losslessText(bytes).length > SHOWN_BYTES;
+}
+
+/** Two texts that differ, as far as they fit, and how many of their first bytes are equal. */
+export function excerpts(
+  one: Uint8Array,
+  other: Uint8Array,
+): { readonly texts: readonly [string, string]; readonly equal: number } {
+  const equal = firstDifference(one, other);
+  const from = isLong(one) || isLong(other) ? Math.max(0, equal - BEFORE) : 0;
+  return { texts: [excerpt(one, from), excerpt(other, from)], equal };
+}

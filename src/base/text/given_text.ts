@@ -1,0 +1,109 @@
+import { utf8Length } from "../utf8_bytes.ts";
+import { isSilent } from "./line_cells.ts";
+
+/** How a text was saved. */
+export type TextEncoding = "utf-8" | "utf-16le" | "utf-16be";
+
+/** How many bytes {@link encodingOf} needs. */
+export const ENCODING_BYTES = 2;
+
+/**
+ * Detects UTF-16 by its byte-order mark or, without one, by a first ASCII character, half of which is zero. Every text that
+ * we accept begins with one of these.
+ */
+export function encodingOf([first, second]: Uint8Array): TextEncoding {
+  if ((first === 0xff && second === 0xfe) || (isAscii(first) && second === 0)) return "utf-16le";
+  if ((first === 0xfe && second === 0xff) || (first === 0 && isAscii(second))) return "utf-16be";
+  return "utf-8";
+}
+
+function isAscii(byte = 0): boolean {
+  return byte >= 0x09 && byte < 0x7f;
+}
+
+const BYTE_ORDER_MARK = "\ufeff";
+
+/** A line that is neither empty nor a comment. */
+export interface TextLine {
+  /** From 1; empty lines and comments count too. */
+  readonly number: number;
+  /** Where the line begins, in bytes of the original text. */
+  readonly offset: number;
+  /** Without surrounding white space. */
+  readonly text: string;
+}
+
+/** A text that a user has sent or saved. Ignores what Windows, editors and spreadsheets add: marks, CRs, white space. */
+export class GivenText {
+  /** Whether the text is valid UTF-8 or UTF-16. Anything else is read as windows-1252, which includes ASCII. */
+  readonly isUnicode: boolean;
+  private readonly encoding: TextEncoding;
+  /** Including the byte-order mark. */
+  private readonly whole: string;
+
+  constructor(bytes: Uint8Array) {
+    this.encoding = encodingOf(bytes);
+    const whole = decoded(bytes, this.encoding);
+    this.isUnicode = whole !== null;
+    const fallback = this.encoding === "utf-8" ? "windows-1252" : this.encoding;
+    const read = whole ?? new TextDecoder(fallback).decode(bytes);
+    // Some programs on a Mac end lines with CR alone.
+    this.whole = read.includes("\n") ? read : read.replaceAll("\r", "\n");
+  }
+
+  get text(): string {
+    return this.whole.startsWith(BYTE_ORDER_MARK) ? this.whole.slice(1) : this.whole;
+  }
+
+  /** The lines except empty ones and comments, which begin with `#`. */
+  *lines(): Generator<TextLine> {
+    const isWide = this.encoding !== "utf-8";
+    const sizeOf = (text: string): number => (isWide ? 2 * text.length : utf8Length(text));
+    let [number, offset] = [1, 0];
+    for (const line of this.whole.split("\n")) {
+      // trim() also removes a byte-order mark.
+      const text = line.trim();
+      if (!isSilent(text)) yield { number, offset, text };
+      number++;
+      offset += sizeOf(`${line}\n`);
+    }
+  }
+}
+
+/** The text; null if the bytes are invalid in that encoding. */
+function decoded(bytes: Uint8Array, encoding: TextEncoding): string | null {
+  try {
+    return new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes);
+  } catch {
+    return null;
+  }
+}
+
+/** The length of a text in UTF-16 units. */
+export function charactersOf(utf8: Uint8Array): number {
+  let units = 0;
+  for (const byte of utf8) {
+    if ((byte & 0xc0) !== 0x80) units += byte >= 0xf0 ? 2 : 1;
+  }
+  return units;
+}
+
+/** Whether a text begins with the three bytes of a byte order mark, which editors on Windows may write. */
+export function hasUtf8Mark(bytes: Uint8Array): boolean {
+  return bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
+}
+
+/** Whether a value that was read from JSON has members. */
+export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+const LINE_FEED = 0x0a;
+
+/** The number of line ends between two bytes. */
+export function countLines(bytes: Uint8Array, from = 0, until = bytes.length): number {
+  let lines = 0;
+  // `indexOf` would take longer for short lines.
+  for (let at = from; at < until; at++) if (bytes[at] === LINE_FEED) lines++;
+  return lines;
+}

@@ -1,0 +1,35 @@
+import { sequenceBytes, utf8Bytes } from "../utf8_bytes.ts";
+
+const DECODER = new TextDecoder("utf-8", { fatal: false, ignoreBOM: true });
+/** A byte that isn't UTF-8. `\xff` wouldn't do: programs print that too, and quoting doubles its backslash. */
+const BYTE = /‹0x([89a-f][\da-f])›/g;
+
+const marked = (byte: number): string => `‹0x${byte.toString(16)}›`;
+
+/** The text of some bytes, with `‹0xff›` for a byte that isn't UTF-8. Different bytes give different texts. */
+export function losslessText(bytes: Uint8Array): string {
+  // If the text itself has such a mark, the mark's first character is written as bytes.
+  const read = (from: number, until: number) =>
+    DECODER.decode(bytes.subarray(from, until)).replace(
+      BYTE,
+      (mark) => Array.from(utf8Bytes("‹"), marked).join("") + mark.slice(1),
+    );
+  let [text, from] = ["", 0];
+  for (let at = 0; at < bytes.length; ) {
+    const size = sequenceBytes(bytes, at);
+    if (size === 0) {
+      text += read(from, at) + marked(bytes[at] as number);
+      from = at + 1;
+    }
+    at += size || 1;
+  }
+  return text + read(from, bytes.length);
+}
+
+/** The reverse of {@link losslessText}. */
+export function losslessBytes(text: string): Uint8Array {
+  const parts = text.split(BYTE);
+  return Uint8Array.from(
+    parts.flatMap((part, i) => (i % 2 === 0 ? [...utf8Bytes(part)] : Number.parseInt(part, 16))),
+  );
+}

@@ -1,0 +1,138 @@
+import { concatenated } from "../bytes.ts";
+import { Problem } from "../errors.ts";
+import { LIMITS } from "../limits.ts";
+import { utf8Bytes } from "../utf8_bytes.ts";
+import { charactersOf, ENCODING_BYTES, encodingOf, hasUtf8Mark } from "./given_text.ts";
+import { isSilent } from "./line_cells.ts";
+
+const LINE_FEED = 0x0a;
+const CARRIAGE_RETURN = 0x0d;
+const SPACES: readonly (number | undefined)[] = [0x20, 0x09, CARRIAGE_RETURN];
+
+/**
+ * Splits a long text into lines while it arrives in pieces of any size. Each line is passed on as UTF-8 and is valid only
+ * during the call. Accepts the encodings that `GivenText` accepts and skips the same lines. The longest line bounds memory.
+ */
+export class SubmittedLines {
+  /** The current line's number, from 1, and the byte at which it begins in the original text. */
+  number = 1;
+  offset = 0;
+  /** Lines passed on so far, including the current one. */
+  count = 0;
+  private readonly take: (line: Uint8Array) => Promise<void>;
+  /** Describes a valid line, for error messages. */
+  private readonly expected: string;
+  private readonly pending: Uint8Array;
+  private readonly isExact: boolean;
+  private length = 0;
+  /** The first bytes, until there are enough to detect the encoding; then null. */
+  private head: Uint8Array | null = new Uint8Array(0);
+  /** Null unless the text is UTF-16. */
+  private decoder: InstanceType<typeof TextDecoder> | null = null;
+
+  /** `isExact` is for text written by programs only: lines are passed on unchanged and must end with LF alone. */
+  constructor(
+    mostBytes: number,
+    expected: string,
+    take: (line: Uint8Array) => Promise<void>,
+    isExact = false,
+  ) {
+    this.pending = new Uint8Array(mostBytes);
+    this.isExact = isExact;
+    this.expected = expected;
+    this.take = take;
+  }
+
+  /** Takes the next bytes. The caller may reuse the piece afterwards. */
+  async push(piece: Uint8Array): Promise<void> {
+    if (this.head === null) return this.read(piece);
+    const head = this.head.length === 0 ? piece : concatenated([this.head, piece]);
+    if (head.length < ENCODING_BYTES) this.head = head.slice();
+    else await this.begin(head);
+  }
+
+  /** Ends the text. The last line may lack its LF. */
+  async finish(): Promise<void> {
+    if (this.head !== null) await this.begin(this.head);
+    const words = this.length === 0 ? null : this.words();
+    if (words !== null) await this.take(words);
+  }
+
+  /** An error that names the current line. `what` says what is wrong with it. */
+  malformed(what: string, expected = this.expected): Problem {
+    const detail = `line ${this.number} ${what}; expected ${expected}`;
+    return new Problem("invalid-body", [{ offset: this.offset, detail }]);
+  }
+
+  private begin(head: Uint8Array): Promise<void> {
+    this.head = null;
+    const encoding = this.isExact ? "utf-8" : encodingOf(head);
+    if (encoding !== "utf-8")
+      this.decoder = new TextDecoder(encoding, { fatal: false, ignoreBOM: true });
+    return this.read(head);
+  }
+
+  private async read(given: Uint8Array): Promise<void> {
+    const { decoder } = this;
+    const piece = decoder === null ? given : utf8Bytes(decoder.decode(given, { stream: true }));
+    let start = 0;
+    for (;;) {
+      const end = piece.indexOf(LINE_FEED, start);
+      this.keep(piece.subarray(start, end < 0 ? piece.length : end));
+      if (end < 0) return;
+      const words = this.words();
+      if (words !== null) await this.take(words);
+      this.endLine();
+      start = end + 1;
+    }
+  }
+
+  private keep(bytes: Uint8Array): void {
+    if (this.length + bytes.length > this.pending.length) {
+      const before = this.pending.subarray(0, this.length);
+      const isEndless = [before, bytes].some((part) => part.includes(CARRIAGE_RETURN));
+      const why = isEndless ? ": the lines end with CR alone, not with LF" : "";
+      throw this.malformed(`has more than ${this.pending.length} bytes${why}`);
+    }
+    this.pending.set(bytes, this.length);
+    this.length += bytes.length;
+  }
+
+  /** The current line without surrounding white space; null if it is empty or a comment. */
+  private words(): Uint8Array | null {
+    const line = this.pending.subarray(0, this.length);
+    if (this.isExact && line.at(-1) === CARRIAGE_RETURN) throw this.malformed("ends with CR LF");
+    const words = this.isExact ? line : trimmed(line);
+    if (!this.isExact && saysNothing(words)) {
+      if (this.number - this.count <= LIMITS.silent_lines) return null;
+      const others = `like ${LIMITS.silent_lines} lines before it`;
+      throw this.malformed(`is empty or a comment, ${others}`);
+    }
+    this.count++;
+    return words;
+  }
+
+  private endLine(): void {
+    const line = this.pending.subarray(0, this.length);
+    this.number++;
+    this.offset += this.decoder === null ? line.length + 1 : 2 * (charactersOf(line) + 1);
+    this.length = 0;
+  }
+}
+
+/** The first characters of lines that may say nothing: `#`, `,`, `;` and `sep=`. */
+const SILENT = new Set([0x23, 0x2c, 0x3b, 0x73, 0x53]);
+
+function saysNothing(words: Uint8Array): boolean {
+  const [first] = words;
+  return first === undefined || (SILENT.has(first) && isSilent(new TextDecoder().decode(words)));
+}
+
+/** A line without surrounding white space and byte-order mark. */
+function trimmed(line: Uint8Array): Uint8Array {
+  const hasMark = hasUtf8Mark(line);
+  let [start, end] = [hasMark ? 3 : 0, line.length];
+  while (start < end && SPACES.includes(line[start])) start++;
+  while (start < end && SPACES.includes(line[end - 1])) end--;
+  return line.subarray(start, end);
+}

@@ -1,0 +1,75 @@
+import {
+  existsSync,
+  globSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { LIMITS } from "../base/limits.ts";
+import {
+  indexText,
+  LAB_ID,
+  LAB_INDEX,
+  labAsset,
+  type ServedLab,
+} from "../diagnose/recorded/lab_files.ts";
+import { goldenDigestsOf, goldenOf, openRecordedLab } from "../diagnose/recorded/recorded_lab.ts";
+import { LABS } from "../labs/index.ts";
+
+/**
+ * Copies the labs in the folders of `labs` into a built page, with only the files that an oracle reads. Throws an Error that
+ * names the first file that can't be used.
+ */
+export async function buildLabs(labs: string, page: string): Promise<void> {
+  const built = join(page, "labs");
+  // Another oracle may be reading the current files.
+  const fresh = join(page, `labs.${process.pid}`);
+  const served: ServedLab[] = [];
+  try {
+    // A folder without cases may hold layouts that several labs share.
+    for (const cases of globSync("*/cases.tsv", { cwd: labs }).toSorted()) {
+      served.push(await copyLab(join(labs, dirname(cases)), fresh));
+    }
+    rmSync(built, { recursive: true, force: true });
+    if (served.length === 0) return;
+    writeFileSync(join(fresh, basename(LAB_INDEX)), indexText(served));
+    renameSync(fresh, built);
+  } finally {
+    rmSync(fresh, { recursive: true, force: true });
+  }
+}
+
+async function copyLab(folder: string, target: string): Promise<ServedLab> {
+  const id = basename(folder);
+  const refuse = (message: string): never => {
+    throw new Error(`${folder}: ${message}`);
+  };
+  if (!LAB_ID.test(id)) refuse("the name is a part of URLs; expected letters, digits, _ . and -");
+  if (LABS.some((lab) => lab.id === id)) refuse("there is a built-in lab of this name");
+  const read = async (path: string): Promise<Uint8Array | null> => {
+    const file = join(folder, path);
+    if (!existsSync(file)) return null;
+    const bytes = readFileSync(file);
+    if (bytes.length > LIMITS.asset_bytes) {
+      throw new Error(`${path} has ${bytes.length} bytes; expected at most ${LIMITS.asset_bytes}`);
+    }
+    const asset = join(target, labAsset(id, path).replace(/^\/labs\//, ""));
+    mkdirSync(dirname(asset), { recursive: true });
+    writeFileSync(asset, bytes);
+    return bytes;
+  };
+  try {
+    const lab = await openRecordedLab(id, { read });
+    for (const one of lab.cases) {
+      if (lab.manifest?.cases.has(one.name) !== true) continue;
+      await goldenOf(lab, one);
+      await goldenDigestsOf(lab, one);
+    }
+    return { id, version: lab.sha256 };
+  } catch (error) {
+    return refuse((error as Error).message);
+  }
+}

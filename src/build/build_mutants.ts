@@ -1,0 +1,270 @@
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { basename, dirname, join, relative } from "node:path";
+import { transformSync } from "rolldown/utils";
+import { differencesOf } from "../labs/mutations/mutant_columns.ts";
+import { type MutantTable, tableOf } from "../labs/parts/mutant_table.ts";
+import type { Places } from "../labs/parts/places.ts";
+import type { SimulationSources } from "../labs/parts/simulation_sources.ts";
+import { importsOf, parse, type Source } from "./ast.ts";
+import { BuildStamp, filesIn } from "./build_stamp.ts";
+import { type Found, Instrumenter, type MutantSite, rulesOf, signaturesOf } from "./instrument.ts";
+import { KERNEL_MODULES } from "./kernel_modules.ts";
+import { asCurrent, declaredNames, renamingsOf, withBothNames } from "./published_names.ts";
+import { Specification } from "./specification.ts";
+import { classesModule, columnModules, idRow, textRow } from "./write_columns.ts";
+
+const ROOT = join(import.meta.dirname, "../..");
+const SRC = join(ROOT, "src");
+const SPECIFICATION = "docs/specification";
+const KERNEL_NAMES = "data/kernel_names.json";
+
+/** The folder of the instrumented simulations. They are generated and not committed. */
+export const GENERATED = join(SRC, "labs/mutations/generated");
+
+/** Modules that are copied unchanged, so that they import the instrumented ones: the lab's parameters and its run. */
+const ENTRIES = ["parameters.ts", "run.ts"];
+
+export interface InstrumentedSources {
+  readonly mutants: readonly MutantSite[];
+  readonly regions: number;
+  /** The modules' texts, by their paths in the lab's generated folder. */
+  readonly modules: ReadonlyMap<string, string>;
+}
+
+/** Generates the instrumented simulations of all labs, unless they are there for the current sources. */
+export async function buildMutants(): Promise<void> {
+  const index = join(GENERATED, "index.js");
+  const tables = filesIn("data").filter((path) => path.endsWith("/changes.json"));
+  const folders = ["src/base", "src/build", SPECIFICATION, KERNEL_NAMES];
+  const written = filesIn("src/labs").filter((path) => !path.includes("/generated/"));
+  const stamp = new BuildStamp(index, ["package-lock.json", ...written, ...folders, ...tables]);
+  if (stamp.isCurrent) return;
+  const labs = written.flatMap((path) => {
+    const [, lab = ""] = /^src\/labs\/(\w+)\/simulation\.ts$/.exec(path) ?? [];
+    return lab === "" ? [] : [lab];
+  });
+  const modules = new Map<string, string>();
+  const sites = new Map<string, readonly MutantSite[]>();
+  for (const lab of labs) {
+    const { mutants, modules: own } = await instrumentLab(lab);
+    sites.set(lab, mutants);
+    for (const [path, text] of own) modules.set(`${lab}/${path}`, text);
+    modules.set(`${lab}/classes.js`, classesModule(mutants, readTable(lab)));
+  }
+  const columns = [
+    ...columnModules("ids", sites, idRow),
+    ...columnModules("texts", sites, textRow),
+  ];
+  const entries = labs.map(
+    (lab) => `${lab}: {
+simulation: () => import("./${lab}/index.js"),
+texts: () => import("./${lab}/texts.js"),
+classes: () => import("./${lab}/classes.js"),
+},`,
+  );
+  for (const [path, text] of columns) modules.set(path, text);
+  modules.set("index.js", `export const GENERATED = {\n${entries.join("\n")}\n};\n`);
+  for (const [path, text] of modules) writeIfNew(join(GENERATED, path), text);
+  for (const path of filesIn("src/labs/mutations/generated")) {
+    const file = join(ROOT, path);
+    if (path.endsWith(".js") && !modules.has(relative(GENERATED, file))) rmSync(file);
+  }
+  stamp.write();
+}
+
+/** What `node scripts/mutants.ts classify` found of a lab's mutants; null before it has been run. */
+export function readTable(lab: string): MutantTable | null {
+  const file = join(ROOT, "data", lab, "changes.json");
+  return existsSync(file) ? tableOf(JSON.parse(readFileSync(file, "utf8"))) : null;
+}
+
+/** Leaves a file alone if its text is the same, because Vite and wrangler watch the folder. */
+function writeIfNew(file: string, text: string): void {
+  const before = existsSync(file) ? readFileSync(file, "utf8") : null;
+  if (before !== text) replace(file, text);
+}
+
+/** Replaces a file in one step, since other processes may be reading it. */
+function replace(file: string, text: string): void {
+  mkdirSync(dirname(file), { recursive: true });
+  const fresh = `${file}.${process.pid}`;
+  writeFileSync(fresh, text);
+  renameSync(fresh, file);
+}
+
+/** Generates the instrumented modules of a lab. Throws an Error if one of its files is missing. */
+export async function instrumentLab(lab: string, read = readSource): Promise<InstrumentedSources> {
+  const kernel = kernelModules(read);
+  const renamings = new Map(kernel.flatMap(({ shared }) => shared));
+  const renamingsIn = (path: string) =>
+    new Map([...renamings, ...(kernel.find((one) => one.path === `src/${path}`)?.renamed ?? [])]);
+  // The lab's declaration may list a kernel name in its published or its current form.
+  const simulation: SimulationSources = JSON.parse(
+    JSON.stringify(await declarationOf(lab)).replace(
+      /(?<=")\w+(?=")(?!":)/g,
+      (name) => renamings.get(name) ?? name,
+    ),
+  );
+  const sources = modulesOf(simulation, lab, (path) =>
+    withBothNames(read(path), renamingsIn(path)),
+  );
+  const found: Found = {
+    specification: new Specification(
+      [`${lab}.md`, "kernel.md"].map((name) => ({
+        name,
+        text: readFileSync(join(ROOT, SPECIFICATION, name), "utf8"),
+      })),
+    ),
+    except: new Set(simulation.except),
+    beside: new Set(simulation.beside),
+    own: simulation.own,
+    places: await placesOf(lab),
+    rulesIn: simulation.rules,
+    rules: new Set([...sources.values()].flatMap((source) => rulesOf(source, simulation.rules))),
+    signatures: grouped([...sources.values()].flatMap(signaturesOf)),
+    mutants: [],
+    regions: 0,
+    bodies: 0,
+    ids: new Set(),
+  };
+  const copied = new Set(sources.keys());
+  for (const entry of ENTRIES) copied.add(`labs/${lab}/${entry}`);
+
+  const modules = new Map<string, string>();
+  for (const path of copied) {
+    const source = sources.get(path);
+    const file = { path, only: simulation.only[path] };
+    const body = source === undefined ? read(path) : new Instrumenter(file, source, found).run();
+    const text = redirected(`import { $ } from "SWITCH";\n${asCurrent(body)}`, lab, path, copied);
+    const { code } = transformSync(path, text, { lang: "ts", target: "esnext" });
+    modules.set(outputOf(path), code);
+  }
+  modules.set("switch.js", switchModule(found));
+  modules.set("index.js", indexModule(lab, found.mutants));
+  return { mutants: found.mutants, regions: found.regions + 1, modules };
+}
+
+function readSource(path: string): string {
+  return readFileSync(join(SRC, path), "utf8");
+}
+
+/** The names that each module of the kernel declares, and those of them that were published under another name. Other modules see the `shared` ones. */
+function kernelModules(read = readSource) {
+  const listed = JSON.parse(readFileSync(join(ROOT, KERNEL_NAMES), "utf8"));
+  return KERNEL_MODULES.map((module) => {
+    const path = `src/${module}`;
+    const { program } = parse(path, read(module));
+    const [declared, visible] = [declaredNames(program), declaredNames(program, "not local")];
+    const renamed = renamingsOf(listed[path]?.split(" ") ?? [], declared);
+    return {
+      path,
+      declared,
+      renamed,
+      shared: [...renamed].filter(([name]) => visible.includes(name)),
+    };
+  });
+}
+
+/** Adds new names of the kernel to the list of published ones. Renamed ones stay as they are. */
+export function publishKernelNames(): void {
+  const lists = kernelModules().map(({ path, declared, renamed }) => [
+    path,
+    declared.map((name) => renamed.get(name) ?? name).join(" "),
+  ]);
+  writeIfNew(join(ROOT, KERNEL_NAMES), `${JSON.stringify(Object.fromEntries(lists), null, 2)}\n`);
+}
+
+/** The modules of a lab's simulation by path. A module comes after those that it imports. */
+export function modulesOf(
+  { cluster, apart }: SimulationSources,
+  lab: string,
+  read = readSource,
+): Map<string, Source> {
+  const modules = new Map<string, Source>();
+  const visited = new Set(apart);
+  const visit = (path: string): void => {
+    if (visited.has(path)) return;
+    visited.add(path);
+    const source = parse(path, read(path));
+    // The order numbers the mutations, and so breaks ties in reports. It must not depend on how imports are sorted.
+    const imported = importsOf(source)
+      .map((to) => join(dirname(path), to))
+      .sort((a, b) => (basename(a) < basename(b) ? -1 : 1));
+    const inFolder = (folder: string) => imported.filter((other) => dirname(other) === folder);
+    const kernel = imported.filter((other) => KERNEL_MODULES.includes(other));
+    for (const other of [...kernel, ...inFolder("labs/cluster"), ...inFolder(`labs/${lab}`)])
+      visit(other);
+    modules.set(path, source);
+  };
+  visit(cluster);
+  return modules;
+}
+
+/** Reads which sources a lab declares as its simulation. */
+export async function declarationOf(lab: string): Promise<SimulationSources> {
+  const { simulation } = await import(`../labs/${lab}/simulation.ts`);
+  return simulation;
+}
+
+async function placesOf(lab: string): Promise<Places> {
+  return (await import(`../labs/${lab}/places.ts`)).places;
+}
+
+function grouped<T>(pairs: readonly [string, T][]): Map<string, T[]> {
+  const groups = new Map<string, T[]>();
+  for (const [key, value] of pairs) groups.set(key, [...(groups.get(key) ?? []), value]);
+  return groups;
+}
+
+function outputOf(path: string): string {
+  return path.replace(/\.ts$/, ".js");
+}
+
+/** Redirects a module's imports: to the instrumented modules if they are copied, and otherwise to the originals. */
+function redirected(code: string, lab: string, path: string, copied: ReadonlySet<string>): string {
+  const here = dirname(join(GENERATED, lab, path));
+  return code.replace(/(from|import) "(SWITCH|\.[^"]+)"/g, (_, word: string, to: string) => {
+    const wanted = join(dirname(path), to);
+    const target =
+      to === "SWITCH"
+        ? join(GENERATED, lab, "switch.js")
+        : copied.has(wanted)
+          ? join(GENERATED, lab, outputOf(wanted))
+          : join(SRC, wanted);
+    const way = relative(here, target);
+    return `${word} "${way.startsWith(".") ? way : `./${way}`}"`;
+  });
+}
+
+/** Code for a list by the number of a mutant, of numbers that mostly grow. */
+function growing(numbers: readonly number[]): string {
+  return `sumsOf(${JSON.stringify(differencesOf([0, ...numbers]))})`;
+}
+
+function numbersOf(mutants: readonly MutantSite[], flag: keyof MutantSite): string {
+  const numbers = mutants.filter((one) => one[flag]).map(({ number }) => number);
+  return `sumsOf(${JSON.stringify(differencesOf(numbers))})`;
+}
+
+function switchModule({ mutants, regions, bodies }: Found): string {
+  return `import { sumsOf } from "../../mutant_columns.ts";
+import { Switch } from "../../switch.ts";
+export const $ = new Switch({
+slots: ${growing(mutants.map(({ slot }) => slot))},
+bodies: ${growing(mutants.map(({ body }) => body))},
+in_constants: ${numbersOf(mutants, "inConstant")},
+region_count: ${regions + 1},
+body_count: ${bodies + 1},
+});\n`;
+}
+
+function indexModule(lab: string, mutants: readonly MutantSite[]): string {
+  return `import { sumsOf } from "../../mutant_columns.ts";
+export { $ } from "./switch.js";
+export { ids } from "./ids.js";
+export { resolve } from "./labs/${lab}/parameters.js";
+export { start } from "./labs/${lab}/run.js";
+export const regions = ${growing(mutants.map(({ region }) => region))};
+export const ranks = ${JSON.stringify([0, ...mutants.map(({ rank }) => rank)])};
+export const own = { halves: ${numbersOf(mutants, "ofHalves")}, memory: ${numbersOf(mutants, "ofMemory")} };\n`;
+}

@@ -1,0 +1,107 @@
+import { execFileSync } from "node:child_process";
+import { renameSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import type { VNode } from "preact";
+import type { Plugin } from "vite";
+import type { FirstLab } from "../report/exam/first_labs.ts";
+import { buildMutants } from "./build_mutants.ts";
+import { BuildStamp } from "./build_stamp.ts";
+import { markupOf } from "./markup.ts";
+import { VERSION_ALONE } from "./version_alone.ts";
+import { PURE_SCHEMAS, WITHOUT_SCHEMAS } from "./without_schemas.ts";
+
+const VIEW = join(import.meta.dirname, "../web/view/first_view.tsx");
+
+interface ViewModule {
+  firstScreen(labs: readonly FirstLab[]): VNode;
+}
+
+/** Renders the first screen and its list of labs into the HTML, so that it appears before any script runs. */
+function writingFirstView(jsx: object): Plugin {
+  return {
+    name: "first-view",
+    async transformIndexHtml(html) {
+      const { runnerImport } = await import("vite");
+      const [{ firstLabsOf }, { LABS }] = await Promise.all([
+        import("../report/exam/first_labs.ts"),
+        import("../labs/index.ts"),
+      ]);
+      const labs = firstLabsOf(LABS);
+      const { module } = await runnerImport<ViewModule>(VIEW, { configFile: false, oxc: { jsx } });
+      const data = JSON.stringify({ labs }).replaceAll("<", "\\u003c");
+      return html
+        .replace('<div id="page">', (start) => start + markupOf(module.firstScreen(labs)))
+        .replace('id="first">', (start) => start + data);
+    },
+  };
+}
+
+const ROOT = join(import.meta.dirname, "../..");
+
+/** The folder of the built page. wrangler.toml serves it as static assets. */
+export const PAGE = join(ROOT, "build/web");
+
+/** Keeps rolldown from listing slow plugins on a busy machine. */
+export const QUIET = { bundlerTimings: false };
+
+/** For tests, Vite would otherwise make a development build, which adds source positions to the elements. */
+const JSX = { runtime: "automatic", importSource: "preact", development: false } as const;
+
+/** Code that the page's worker needs for every lab. One file for it is smaller than a dozen and loads sooner. */
+const OF_EVERY_LAB =
+  /src\/(base\/(limits|work|memory|room|u64|bytes|utf8_bytes)|labs\/(kernel|cluster|parts)|formats\/dump\/(layout|field_map|value|walk|numbers|number_columns|encode|writer|write_number))/;
+
+/** Builds the page and its documents, unless they are there for the current sources. */
+export async function buildPage(): Promise<void> {
+  // Both the Worker and the page import them.
+  await buildMutants();
+  const stamp = stampOf(join(PAGE, "index.html"), "scripts/documents.ts");
+  if (stamp.isCurrent) return;
+  const { build } = await import("vite");
+  // Another oracle may be starting, so the finished folder is moved into place in one step.
+  const fresh = `${PAGE}.${process.pid}`;
+  await build({
+    root: join(ROOT, "src/web"),
+    configFile: false,
+    logLevel: "warn",
+    publicDir: false,
+    oxc: { jsx: JSX },
+    plugins: [writingFirstView(JSX), WITHOUT_SCHEMAS, VERSION_ALONE],
+    worker: {
+      format: "es",
+      plugins: () => [WITHOUT_SCHEMAS, VERSION_ALONE],
+      rolldownOptions: {
+        treeshake: PURE_SCHEMAS,
+        checks: QUIET,
+        output: { codeSplitting: { groups: [{ name: "shared", test: OF_EVERY_LAB }] } },
+      },
+    },
+    build: {
+      rolldownOptions: { checks: QUIET },
+      outDir: fresh,
+      emptyOutDir: true,
+      target: ["chrome123", "firefox120", "safari17.5"],
+      // Inlined files would violate the Content-Security-Policy.
+      assetsInlineLimit: 0,
+      modulePreload: { polyfill: false },
+    },
+  });
+  // The documents need the Worker's own modules, which use another runtime's types.
+  execFileSync(process.execPath, [join(ROOT, "scripts/documents.ts"), fresh], { stdio: "inherit" });
+  rmSync(PAGE, { recursive: true, force: true });
+  renameSync(fresh, PAGE);
+  stamp.write();
+}
+
+/** Remembers from which sources the page or a Worker was built. `more` are sources outside src/, data/ and the served documents. */
+export function stampOf(product: string, ...more: readonly string[]): BuildStamp {
+  const sources = [
+    "package-lock.json",
+    "src",
+    "data",
+    "docs/specification",
+    "docs/api.md",
+    ...more,
+  ];
+  return new BuildStamp(product, sources);
+}

@@ -1,0 +1,112 @@
+import { renameSync, rmSync } from "node:fs";
+import { basename, join, resolve } from "node:path";
+import type { Plugin } from "vite";
+import { QUIET, stampOf } from "./build_page.ts";
+import { VERSION_ALONE } from "./version_alone.ts";
+import { PURE_SCHEMAS, WITHOUT_SCHEMAS } from "./without_schemas.ts";
+
+const ROOT = join(import.meta.dirname, "../..");
+
+/** The properties of an endpoint's declaration that only the OpenAPI document needs, at any depth. */
+const SAID = new Set(["summary", "description", "responses", "schema", "example"]);
+
+/** Removes them, and with them most of the schemas. */
+const WITHOUT_DOCUMENTATION: Plugin = {
+  name: "without-documentation",
+  enforce: "post",
+  transform(code) {
+    if (!code.includes("defineEndpoint({")) return null;
+    let text = code;
+    for (const { start, end } of saidIn(this.parse(code), false).toReversed()) {
+      text = text.slice(0, start) + text.slice(end).replace(/^\s*,/, "");
+    }
+    return { code: withoutUnusedImports(text), map: null };
+  },
+};
+
+/** The start loads every file that is imported, even if nothing uses it any more. */
+function withoutUnusedImports(code: string): string {
+  return code.replace(/^import \{ (\w+) \} from "[^"]+";$/gm, (line, name: string) =>
+    code.replace(line, "").includes(name) ? line : "",
+  );
+}
+
+interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** The places of these properties in the arguments of defineEndpoint, in order. Handlers are skipped. */
+function saidIn(node: unknown, isGiven: boolean): Span[] {
+  if (Array.isArray(node)) return node.flatMap((one) => saidIn(one, isGiven));
+  if (typeof node !== "object" || node === null) return [];
+  const { type, callee, key, start, end } = node as {
+    type?: string;
+    callee?: { name?: string };
+    key?: { name?: string };
+    start: number;
+    end: number;
+  };
+  if (isGiven && type === "Property") {
+    if (SAID.has(key?.name ?? "")) return [{ start, end }];
+    if (key?.name === "handle") return [];
+  }
+  const isCall = type === "CallExpression" && callee?.name === "defineEndpoint";
+  return Object.values(node).flatMap((child) => saidIn(child, isGiven || isCall));
+}
+
+/**
+ * Builds a Worker into a folder of its own, unless it is there for the current sources. The folder has the main module,
+ * `<name>.js`, and `modules` with code that is shared or loaded on first use (labs, alignment, diagnosis). Returns the path of
+ * the main module.
+ */
+export async function buildWorker(main = "src/api/worker.ts"): Promise<string> {
+  const name = basename(main, ".ts");
+  const folder = join(ROOT, "build", name);
+  const built = join(folder, `${name}.js`);
+  const stamp = stampOf(built, main);
+  if (stamp.isCurrent) return built;
+  const { build } = await import("vite");
+  // Another oracle may be starting, so the finished folder is moved into place in one step.
+  const fresh = `${folder}.${process.pid}`;
+  await build({
+    root: ROOT,
+    configFile: false,
+    logLevel: "warn",
+    publicDir: false,
+    plugins: [WITHOUT_SCHEMAS, WITHOUT_DOCUMENTATION, VERSION_ALONE],
+    // A Worker has no node_modules, so all packages are bundled.
+    ssr: { noExternal: true, resolve: { conditions: ["workerd", "worker", "browser"] } },
+    build: {
+      ssr: main,
+      outDir: fresh,
+      emptyOutDir: true,
+      target: "es2024",
+      minify: true,
+      sourcemap: true,
+      rolldownOptions: {
+        treeshake: PURE_SCHEMAS,
+        checks: QUIET,
+        // The runtime treats every export of the main module as a handler, so shared code must be in other modules.
+        preserveEntrySignatures: "strict",
+        // Provided by the runtime.
+        external: [/^cloudflare:/],
+        output: {
+          entryFileNames: "[name].js",
+          chunkFileNames: "modules/[name].js",
+          // One module for all that a start loads is smaller than dozens that import each other. The main module stays
+          // apart: while it waits for the labs, these import that one.
+          codeSplitting: {
+            groups: [
+              { name: "start", tags: ["$initial"], test: (id) => id !== resolve(ROOT, main) },
+            ],
+          },
+        },
+      },
+    },
+  });
+  rmSync(folder, { recursive: true, force: true });
+  renameSync(fresh, folder);
+  stamp.write();
+  return built;
+}

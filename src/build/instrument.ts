@@ -1,0 +1,810 @@
+import type { Mutant } from "../labs/mutations/index.ts";
+import type { BrokenRule, Places } from "../labs/parts/places.ts";
+import type { SimulationSources } from "../labs/parts/simulation_sources.ts";
+import {
+  type Alternative,
+  alternatives,
+  type MutationSite,
+  ofCondition,
+  plausibilityRank,
+} from "./alternatives.ts";
+import {
+  bare,
+  children,
+  isFunction,
+  mayLeave,
+  type Node,
+  nameOf,
+  type Source,
+  some,
+} from "./ast.ts";
+import { KERNEL_MODULES } from "./kernel_modules.ts";
+import { asPublished } from "./published_names.ts";
+import { commentBefore, type Specification } from "./specification.ts";
+import { clean, isShort, isSpoken, type Phrase, phrase, shortHash } from "./wording.ts";
+
+/** A single change of a lab's simulation, and its place in the sources. */
+export interface MutantSite extends Mutant {
+  /** The region that a run must execute for the change to matter. Every run executes region 0. */
+  readonly region: number;
+  /** How likely the mistake is, from 0. */
+  readonly rank: number;
+  /** Whether it only changes code of our own. */
+  readonly ofHalves: boolean;
+  readonly ofMemory: boolean;
+  /** Whether it changes a constant of the module. */
+  readonly inConstant: boolean;
+  /** The first mutant at the same place. Only one mutant per place can be on. */
+  slot: number;
+  /** The function or method that contains it; 0 if it is outside of functions. */
+  body: number;
+}
+
+/** A module of a simulation. */
+export interface SimulationFile {
+  /** Relative to src/. */
+  readonly path: string;
+  /** The functions and constants to change; all of them if missing. */
+  readonly only?: readonly string[] | undefined;
+}
+
+/** What all sources of a lab share, and the mutants found in them. */
+export interface Found {
+  readonly specification: Specification;
+  readonly except: ReadonlySet<string>;
+  readonly beside: ReadonlySet<string>;
+  readonly own: SimulationSources["own"];
+  readonly places: Places;
+  /** The constant that holds the rules, and the names of the boolean ones. */
+  readonly rulesIn: string;
+  readonly rules: ReadonlySet<string>;
+  readonly signatures: MutationSite["signatures"];
+  readonly mutants: MutantSite[];
+  regions: number;
+  /** How many functions have been written in two versions. */
+  bodies: number;
+  readonly ids: Set<string>;
+}
+
+/** How to declare and how to call the separate function with the mutants. */
+interface Changed {
+  readonly head: string;
+  readonly call: string;
+}
+
+interface Region {
+  /** Null until something in the region is changed. */
+  id: number | null;
+}
+
+/** Code that labs share is named as if it were part of each lab: ids stay the same, and sentences use familiar names. */
+const SHARED: Readonly<Record<string, string>> = {
+  cluster_loop: "cluster",
+  ClusterLoop: "Cluster",
+};
+
+const nameInLab = (name: string): string =>
+  (Object.hasOwn(SHARED, name) ? SHARED[name] : name) as string;
+
+/** For code that runs when modules are loaded. */
+const EVERYWHERE: Region = { id: 0 };
+
+/** The function, class or constant around an expression. */
+interface Scope {
+  readonly name: string;
+  readonly section: string | null;
+  readonly fields: ReadonlyMap<string, string>;
+  readonly parameters: ReadonlyMap<string, string>;
+}
+
+const NO_TYPES: ReadonlyMap<string, string> = new Map();
+
+/** The types of parameters by function name; for a constructor, by class name. */
+export function signaturesOf({ program, text }: Source): [string, (string | null)[]][] {
+  const found: [string, (string | null)[]][] = [];
+  const visit = (node: Node, className: string): void => {
+    const name =
+      node.type === "FunctionDeclaration"
+        ? node["id"].name
+        : node.type === "MethodDefinition"
+          ? nameOf(node["key"])
+          : null;
+    if (name !== null) {
+      const made: Node = node.type === "MethodDefinition" ? node["value"] : node;
+      const types = (made["params"] as Node[]).map((parameter) => typeOf(parameter, text));
+      found.push([name === "constructor" ? className : name, types]);
+    }
+    const inner = node.type === "ClassDeclaration" ? node["id"].name : className;
+    for (const child of children(node)) visit(child, inner);
+  };
+  visit(program, "");
+  return found;
+}
+
+/** The names of the boolean properties of an exported object. These rules are changed by the catalogue of known bugs. */
+export function rulesOf({ program }: Source, name: string): string[] {
+  const found: string[] = [];
+  some(program, (node) => {
+    if (node.type !== "VariableDeclarator" || node["id"].name !== name) return false;
+    for (const property of bare(node["init"])["properties"] as Node[]) {
+      if (typeof property["value"]?.value === "boolean") found.push(property["key"].name);
+    }
+    return true;
+  });
+  return found;
+}
+
+/** The type of a field or parameter, as declared or as its initial value shows; null if neither does. */
+function typeOf(node: Node, text: string): string | null {
+  const declared = node["typeAnnotation"] ?? node["left"]?.typeAnnotation ?? null;
+  if (declared !== null) return text.slice(declared.start, declared.end).replace(/^:\s*/, "");
+  const first: Node | undefined = node["value"] ?? node["right"];
+  const value = first && bare(first)["value"];
+  if (typeof value === "number" || typeof value === "boolean") return typeof value;
+  return first !== undefined && /^-?[A-Z_]+$/.test(asPublished(text.slice(first.start, first.end)))
+    ? "number"
+    : null;
+}
+
+/** Rewrites one source so that each of its mutants can be switched on, and records the mutants. */
+export class Instrumenter {
+  private readonly file: SimulationFile;
+  private readonly source: Source;
+  private readonly found: Found;
+  private readonly ancestors: Node[] = [];
+  /** Additional alternatives for expressions, because of the place where they are used. */
+  private readonly extra = new Map<Node, (place: MutationSite) => Alternative[]>();
+  private names: readonly string[] = [];
+  private scope: Scope;
+  private region: Region = EVERYWHERE;
+  /** Functions with mutants that must follow the current function. */
+  private changed = "";
+  private off = 0;
+  private inConstant = false;
+
+  constructor(file: SimulationFile, source: Source, found: Found) {
+    this.file = file;
+    this.source = source;
+    this.found = found;
+    this.scope = { name: "", section: null, fields: NO_TYPES, parameters: NO_TYPES };
+  }
+
+  /** The source with its mutants. The caller must add an import of `$`. */
+  run(): string {
+    const parts = (this.source.program["body"] as Node[]).map((statement) =>
+      this.topLevel(statement),
+    );
+    return parts.join("\n");
+  }
+
+  // Declarations
+
+  private topLevel(statement: Node): string {
+    const isExported = statement.type === "ExportNamedDeclaration";
+    const declared: Node = (isExported ? statement["declaration"] : null) ?? statement;
+    if (declared.type === "VariableDeclaration") {
+      return (isExported ? "export " : "") + this.constants(declared);
+    }
+    if (!/^(Function|Class)Declaration$/.test(declared.type)) return this.slice(statement);
+    return this.slice({ ...statement, end: declared.start }) + this.emit(declared);
+  }
+
+  /** Wraps constants that have mutants in a function, which sets them again when a mutant is switched. */
+  private constants(declaration: Node): string {
+    const before = this.found.mutants.length;
+    this.inConstant = true;
+    const made = (declaration["declarations"] as Node[]).map((declarator) =>
+      this.named(declarator["id"].name, declaration, () => ({
+        name: declarator["id"].name as string,
+        value: this.within(declarator, () => this.emit(declarator["init"])),
+      })),
+    );
+    this.inConstant = false;
+    if (this.found.mutants.length === before) return this.slice(declaration);
+    const names = made.map(({ name }) => name).join(", ");
+    const values = made.map(({ name, value }) => `${name} = (${value});`).join(" ");
+    return `let ${names};\n$.constant(() => { ${values} });`;
+  }
+
+  /** Writes code inside a function, class or constant with the name `own`. */
+  private named<T>(own: string, node: Node, write: () => T, change: Partial<Scope> = {}): T {
+    const { names, scope } = this;
+    const name = nameInLab(asPublished(own));
+    this.names = [...names, name];
+    this.scope = {
+      ...scope,
+      ...change,
+      name,
+      section: this.sectionOf(name, node) ?? scope.section,
+    };
+    const written = this.found.except.has(name) ? this.untouched(write) : write();
+    this.names = names;
+    this.scope = scope;
+    return written;
+  }
+
+  private sectionOf(name: string, node: Node): string | null {
+    const { comments, text } = this.source;
+    const own = commentBefore(this.source, node);
+    const first = comments.length > 0 && this.names.length === 1 ? (comments[0] as Node) : null;
+    const cited = [own, first && text.slice(first.start, first.end)].filter((one) => one !== null);
+    return this.found.specification.sectionOf(name, cited);
+  }
+
+  private isWanted(): boolean {
+    const { only } = this.file;
+    return this.off === 0 && (only === undefined || this.names.some((name) => only.includes(name)));
+  }
+
+  // Nodes
+
+  private within<T>(node: Node, write: () => T): T {
+    this.ancestors.push(node);
+    const written = write();
+    this.ancestors.pop();
+    return written;
+  }
+
+  private slice({ start, end }: Pick<Node, "start" | "end">): string {
+    return this.source.text.slice(start, end);
+  }
+
+  private place(): MutationSite {
+    return {
+      source: this.source.text,
+      ancestors: this.ancestors,
+      signatures: this.found.signatures,
+      fields: this.scope.fields,
+      parameters: this.scope.parameters,
+      rules: this.found.rules,
+    };
+  }
+
+  private emit(node: Node): string {
+    if (/^(Import|TS\w*Declaration)/.test(node.type)) return this.slice(node);
+    const offers = this.isWanted()
+      ? [...(this.extra.get(node)?.(this.place()) ?? []), ...alternatives(node, this.place())]
+      : [];
+    const text = this.within(node, () => this.written(node));
+    return this.site(node, text, offers);
+  }
+
+  private written(node: Node): string {
+    switch (node.type) {
+      case "ClassDeclaration":
+        return this.named(node["id"].name, node, () => this.inner(node), {
+          fields: this.typesOfFields(node),
+        });
+      case "PropertyDefinition":
+        return this.found.beside.has(asPublished(nameOf(node["key"]) ?? ""))
+          ? this.untouched(() => this.inner(node))
+          : this.named(nameOf(node["key"]) ?? "", node, () => this.inner(node));
+      case "MethodDefinition":
+        return this.method(node);
+      case "FunctionDeclaration":
+        return this.withChanged(() =>
+          this.named(node["id"].name, node, () => this.inner(node), {
+            parameters: this.parametersOf(node),
+          }),
+        );
+      case "ArrowFunctionExpression":
+        return this.arrow(node);
+      case "BlockStatement":
+        return `{${this.body(node)}}`;
+      case "SwitchCase":
+        return this.switchCase(node);
+      case "IfStatement":
+        return this.ifStatement(node);
+      case "WhileStatement":
+      case "DoWhileStatement":
+      case "ForStatement":
+      case "ForOfStatement":
+        return this.loop(node);
+      case "ConditionalExpression":
+        this.condition(node["test"], false);
+        return this.pieces(node, [node["test"], node["consequent"], node["alternate"]], (child) =>
+          child === node["test"] ? this.emit(child) : this.arm(child),
+        );
+      case "LogicalExpression":
+        return this.pieces(node, [node["left"], node["right"]], (child) =>
+          child === node["left"] ? this.emit(child) : this.arm(child),
+        );
+      case "NewExpression":
+        return this.construction(node);
+      default:
+        return this.inner(node);
+    }
+  }
+
+  /** The text of a node, with its children rewritten. */
+  private inner(node: Node): string {
+    return this.pieces(node, children(node), (child) =>
+      isStatement(child) ? this.statement(child) : this.emit(child),
+    );
+  }
+
+  private pieces(node: Node, parts: readonly Node[], write: (part: Node) => string): string {
+    let text = "";
+    let at = node.start;
+    for (const part of parts) {
+      text += this.source.text.slice(at, part.start) + write(part);
+      at = part.end;
+    }
+    return text + this.source.text.slice(at, node.end);
+  }
+
+  /** Writes code without mutants. Only its loops and arrays cost fuel. */
+  private untouched<T>(write: () => T): T {
+    this.off++;
+    const written = write();
+    this.off--;
+    return written;
+  }
+
+  // Functions
+
+  private method(node: Node): string {
+    const key = nameOf(node["key"]) ?? "";
+    const name = key === "constructor" ? (this.names.at(-1) as string) : key;
+    return this.withChanged(() =>
+      this.named(name, node, () => this.inner(node), {
+        parameters: this.parametersOf(node["value"]),
+      }),
+    );
+  }
+
+  /** Writes a function, followed by its version with mutants if there is one. */
+  private withChanged(write: () => string): string {
+    const outer = this.changed;
+    this.changed = "";
+    const text = write() + this.changed;
+    this.changed = outer;
+    return text;
+  }
+
+  private typesOfFields({ body }: Node): ReadonlyMap<string, string> {
+    const types = new Map<string, string>();
+    for (const member of body.body as Node[]) {
+      const name = member.type === "PropertyDefinition" ? nameOf(member["key"]) : null;
+      const type = typeOf(member, this.source.text);
+      if (name === null || type === null || this.found.beside.has(asPublished(name))) continue;
+      types.set(name, type);
+    }
+    return types;
+  }
+
+  private parametersOf({ params }: Node): ReadonlyMap<string, string> {
+    const types = new Map<string, string>();
+    for (const parameter of params as Node[]) {
+      const type = typeOf(parameter, this.source.text);
+      const name: string | undefined = parameter["name"] ?? parameter["left"]?.name;
+      if (name !== undefined && type !== null) types.set(name, type);
+    }
+    return types;
+  }
+
+  private arrow(node: Node): string {
+    const { body } = node;
+    if (body.type === "BlockStatement") return this.inner(node);
+    return this.pieces(node, children(node), (child) =>
+      child === body ? `(${this.arm(body)})` : this.emit(child),
+    );
+  }
+
+  /** The statements of a block. The body of a function may also have a mutant that leaves out everything. */
+  private body(node: Node): string {
+    const [around, owner] = [this.ancestors.at(-2), this.ancestors.at(-3)];
+    const statements = node["body"] as Node[];
+    if (around === undefined || !isFunction(around)) return this.statements(statements);
+    const isConstructor = owner?.["kind"] === "constructor";
+    const isEmptied = !isConstructor && this.mayBeEmptied(around, statements);
+    const write = () => this.statements(statements, isEmptied ? around : null);
+    const isNamed = around.type === "FunctionDeclaration" || owner?.type === "MethodDefinition";
+    return isNamed && !isConstructor
+      ? this.twice(statements, write, this.changedOf(around, owner))
+      : write();
+  }
+
+  /** The separate function for the version with mutants; null if it can't be called with the same parameters. */
+  private changedOf(around: Node, owner: Node | undefined): Changed | null {
+    const names = (around["params"] as Node[]).map(
+      (one): string | undefined => one["name"] ?? one["left"]?.name,
+    );
+    if (around["generator"] || names.some((name) => name === undefined)) return null;
+    const isMethod = owner?.type === "MethodDefinition";
+    const name = `${nameOf(isMethod ? owner["key"] : around["id"])}$changed`;
+    const kind = isMethod ? (owner["static"] ? "static " : "") : "function ";
+    const parameters = (around["params"] as Node[]).map((one) => this.slice(one)).join();
+    return {
+      head: `${kind}${name}(${parameters})`,
+      call: `${isMethod ? "this." : ""}${name}(${names.join()})`,
+    };
+  }
+
+  /**
+   * Writes a function's body twice, without and with its mutants. The first version runs unless one of these mutants is on: with
+   * a check in every expression it would take twice as long, and would be compiled again for each mutant elsewhere. If possible,
+   * the second version becomes a function of its own, because engines only inline short functions.
+   */
+  private twice(statements: readonly Node[], write: () => string, apart: Changed | null): string {
+    const { mutants } = this.found;
+    const first = mutants.length;
+    const changed = write();
+    const own = mutants.slice(first);
+    // An inner function that was written twice checks for its own mutants.
+    if (own.length === 0 || own.some(({ body }) => body !== 0)) return changed;
+    const body = ++this.found.bodies;
+    for (const mutant of own) mutant.body = body;
+    const plain = this.untouched(() => this.statements(statements));
+    const unchanged = `if ($.b[${body}] === 0) {${plain}\nreturn;}\n`;
+    if (apart === null) return unchanged + changed;
+    this.changed += `\n${apart.head} {${changed}}`;
+    return `${unchanged}return ${apart.call};`;
+  }
+
+  private mayBeEmptied(around: Node, statements: readonly Node[]): boolean {
+    const returnsValue = ({ type, argument }: Node): boolean =>
+      type === "ReturnStatement" && argument !== null;
+    if (around.type === "ArrowFunctionExpression" || statements.length === 0) return false;
+    return !statements.some((statement) => some(statement, returnsValue, true));
+  }
+
+  // Statements
+
+  /** Writes statements in sequence. A statement that may leave early begins a new region after it. */
+  private statements(list: readonly Node[], emptied: Node | null = null): string {
+    const outer = this.region;
+    const lines: string[] = [];
+    let mark = 0;
+    const begin = (): void => {
+      this.region = { id: null };
+      mark = lines.push("") - 1;
+    };
+    const end = (): void => {
+      lines[mark] = markOf(this.region);
+    };
+    begin();
+    if (emptied !== null) lines.push(this.emptied(emptied));
+    let guard: number | null = null;
+    list.forEach((statement, i) => {
+      const next = list[i + 1];
+      const exchanged = next === undefined ? null : this.exchange(statement, next);
+      if (exchanged !== null)
+        lines.push(`if ($.s[${exchanged}] !== 0) { ${this.slice(next as Node)} }`);
+      const text = this.statement(statement);
+      lines.push(guard === null ? text : `if ($.s[${guard}] === 0) { ${text} }`);
+      guard = exchanged;
+      if (next !== undefined && mayLeave(statement)) {
+        end();
+        begin();
+      }
+    });
+    end();
+    this.region = outer;
+    return lines.join("\n");
+  }
+
+  private emptied(around: Node): string {
+    const number = this.register(around, {
+      mutator: "function-emptied",
+      text: "{}",
+      what: phrase`nothing is done`,
+    });
+    return number === null ? "" : `if ($.s[${number}] !== 0) return;`;
+  }
+
+  /** Adds a mutant that exchanges two statements, if that can matter. */
+  private exchange(first: Node, second: Node): number | null {
+    const movable = (statement: Node): boolean =>
+      /^(ExpressionStatement|IfStatement|ForOfStatement)$/.test(statement.type) &&
+      !this.isBeside(statement) &&
+      !mayLeave(statement) &&
+      // The moved copy isn't instrumented, so its loops would cost no fuel.
+      !some(statement, ({ type }) => /^(For|While|DoWhile)Statement$/.test(type));
+    if (!movable(first) || !movable(second)) return null;
+    // The order of two assignments rarely matters.
+    if (![first, second].some((one) => some(one, isCallStatement))) return null;
+    const [a, b] = [first, second].map((one) => headOf(one, this.source.text)) as [string, string];
+    const loop = ({ type }: Node): string => (type === "ForOfStatement" ? "the loop over " : "");
+    const what = phrase([loop(second), ` comes before ${loop(first)}`, ""], b, a);
+    if (loop(first) === loop(second) && what.code[0] === what.code[1]) return null;
+    return this.register(second, {
+      mutator: "statements-exchanged",
+      text: this.slice(first),
+      what,
+    });
+  }
+
+  /** Whether a statement has nothing to do with the rules of the simulation. */
+  private isBeside(statement: Node): boolean {
+    const { beside } = this.found;
+    const mentions = (node: Node): boolean =>
+      some(node, ({ type, name }) => type === "Identifier" && beside.has(asPublished(name)));
+    switch (statement.type) {
+      case "ThrowStatement":
+        return true;
+      case "BlockStatement":
+        return (statement["body"] as Node[]).every((one) => this.isBeside(one));
+      case "IfStatement": {
+        const { test, consequent, alternate } = statement as unknown as Record<string, Node | null>;
+        if (mentions(test as Node)) return true;
+        return (
+          this.isBeside(consequent as Node) &&
+          (alternate === null || this.isBeside(alternate as Node))
+        );
+      }
+      case "ForStatement":
+      case "ForOfStatement":
+      case "WhileStatement":
+        return this.isBeside(statement["body"]);
+      default:
+        return mentions(statement);
+    }
+  }
+
+  private statement(node: Node): string {
+    if (this.isBeside(node)) return this.untouched(() => this.emit(node));
+    const isLeft =
+      node.type === "ExpressionStatement" ||
+      (/^(Return|Break|Continue)Statement$/.test(node.type) && this.isOneOfSeveral(node));
+    if (!isLeft || (node.type === "ReturnStatement" && node["argument"] !== null))
+      return this.emit(node);
+    const number = this.register(node, {
+      mutator: "statement-left-out",
+      text: "",
+      what: phrase`${this.slice(node)} is left out`,
+    });
+    const text = this.emit(node);
+    return number === null ? text : `if ($.s[${number}] === 0) { ${text} }`;
+  }
+
+  /** False for a lone `return` in an `if`: leaving it out is the same as negating the condition. */
+  private isOneOfSeveral(node: Node): boolean {
+    const around = this.ancestors.at(-1);
+    const list: Node[] | undefined = around?.["body"] ?? around?.["consequent"];
+    return Array.isArray(list) && list.length > 1 && list.includes(node);
+  }
+
+  private ifStatement(node: Node): string {
+    const { test, consequent, alternate } = node;
+    this.condition(test, false);
+    const head = `if (${this.emit(test)}) {${this.branch(consequent)}}`;
+    return alternate === null ? head : `${head} else {${this.branch(alternate)}}`;
+  }
+
+  private branch(node: Node): string {
+    if (node.type !== "BlockStatement") return this.statements([node]);
+    return this.within(node, () => this.statements(node["body"]));
+  }
+
+  private switchCase(node: Node): string {
+    const head = node["test"] === null ? "default:" : `case ${this.emit(node["test"])}:`;
+    return `${head} ${this.statements(node["consequent"])}`;
+  }
+
+  private loop(node: Node): string {
+    const { body } = node;
+    const test: Node | null = node["test"] ?? null;
+    if (test !== null) this.condition(test, true);
+    const reversed = this.reversed(node);
+    const fuel = "if (--$.f < 0) $.out();\n";
+    const parts = [node["init"], node["right"], test, node["update"], body].filter(
+      Boolean,
+    ) as Node[];
+    parts.sort((a, b) => a.start - b.start);
+    return this.pieces(node, parts, (part) => {
+      if (part === body) return `{${fuel}${this.branch(body)}}`;
+      const other = reversed?.parts.get(part);
+      // A loop that counts in the wrong direction never ends, which teaches nothing.
+      const text = part === node["update"] ? this.slice(part) : this.emit(part);
+      if (other === undefined) return text;
+      if (part === node["init"]) return other(text);
+      return `($.s[${reversed?.number}] !== 0 ? ${other(text)} : ${text})`;
+    });
+  }
+
+  /** Adds a mutant that runs the loop backwards. Returns how it rewrites the parts of the loop's head. */
+  private reversed(
+    node: Node,
+  ): { number: number; parts: Map<Node, (text: string) => string> } | null {
+    const { init, test, update, right } = node as unknown as Record<string, Node | undefined>;
+    const change = {
+      mutator: "loop-backwards",
+      text: "backwards",
+      what: phrase`the loop over ${headOf(node, this.source.text)} runs backwards`,
+    };
+    if (node.type === "ForOfStatement" && right !== undefined) {
+      const number = this.register(node, change);
+      if (number === null) return null;
+      return { number, parts: new Map([[right, () => `[...${this.slice(right)}].reverse()`]]) };
+    }
+    const [declarator] = (init?.["declarations"] ?? []) as Node[];
+    const isCount =
+      init?.type === "VariableDeclaration" &&
+      init["declarations"].length === 1 &&
+      test?.["operator"] === "<" &&
+      test["left"].name === declarator?.["id"].name &&
+      update?.type === "UpdateExpression" &&
+      update["operator"] === "++";
+    if (!isCount || test === undefined || update === undefined) return null;
+    const number = this.register(node, change);
+    if (number === null) return null;
+    const name: string = declarator?.["id"].name;
+    const first = this.slice(declarator?.["init"]);
+    const end = this.slice(test["right"]);
+    return {
+      number,
+      parts: new Map([
+        [
+          init as Node,
+          (text: string) => text.replace("=", () => `= $.s[${number}] !== 0 ? (${end}) - 1 :`),
+        ],
+        [test, () => `${name} >= (${first})`],
+        [update, () => `${name}--`],
+      ]),
+    };
+  }
+
+  // Expressions
+
+  private condition(test: Node, isLoop: boolean): void {
+    this.extra.set(bare(test), (place) => ofCondition(bare(test), place, isLoop));
+  }
+
+  /** Writes an expression that isn't always evaluated. If something in it is changed, it gets a region of its own. */
+  private arm(node: Node): string {
+    const outer = this.region;
+    const own: Region = { id: null };
+    this.region = own;
+    const text = this.emit(node);
+    this.region = outer;
+    return own.id === null ? text : `($.c[${own.id}] = 1, ${text})`;
+  }
+
+  private construction(node: Node): string {
+    const name = nameOf(node["callee"]) ?? "";
+    const args = node["arguments"] as Node[];
+    if (!name.endsWith("Array") || args.length !== 1) return this.inner(node);
+    return `$.array(${name}, ${this.emit(args[0] as Node)})`;
+  }
+
+  private site(node: Node, text: string, offers: readonly Alternative[]): string {
+    const original = clean(this.slice(node));
+    const seen = new Set([original]);
+    const chosen: [number, string][] = [];
+    for (const offer of offers) {
+      const meaning = clean(offer.text);
+      if (seen.has(meaning)) continue;
+      seen.add(meaning);
+      const number = this.register(node, offer);
+      if (number !== null) chosen.push([number, offer.text]);
+    }
+    if (chosen.length === 0) return text;
+    const first = chosen[0]?.[0] as number;
+    for (const [number] of chosen) (this.found.mutants[number - 1] as MutantSite).slot = first;
+    const others = chosen
+      .slice(0, -1)
+      .map(([number, other]) => `$.s[${first}] === ${number} ? (${other}) : `)
+      .join("");
+    return `($.s[${first}] === 0 ? ${text} : ${others}(${chosen.at(-1)?.[1]}))`;
+  }
+
+  /** Records a mutant and returns its number; null if nothing may be changed here. */
+  private register(
+    node: Node,
+    { mutator, text, what, values, isTurned = false }: Alternative,
+  ): number | null {
+    if (!this.isWanted()) return null;
+    const { found, scope } = this;
+    if (this.region.id === null) this.region.id = ++found.regions;
+    const number = found.mutants.length + 1;
+    const file = this.file.path;
+    const before = this.source.text.slice(0, node.start);
+    const where = found.specification.nameOf(scope.name);
+    const words = { ...what, code: what.code.map((one) => found.specification.withNames(one)) };
+    const { halves, memory, messages } = found.own;
+    const isOurs = [file, this.names.join(".")].some((one) => messages.includes(one));
+    found.mutants.push({
+      number,
+      id: this.idOf(node, mutator, text),
+      file,
+      line: before.split("\n").length,
+      where,
+      section: scope.section,
+      mutator,
+      sentence: this.sentence(where, words),
+      rule: this.ruleOf(node, where, words, values),
+      rank: plausibilityRank(isTurned ? "condition-negated" : mutator, isOurs),
+      ofHalves: this.names.some((name) => halves.includes(name)),
+      ofMemory: this.mentions(node, memory),
+      region: this.region.id,
+      inConstant: this.inConstant,
+      slot: number,
+      body: 0,
+    });
+    return number;
+  }
+
+  /** Whether an expression or the one around it uses one of the names. */
+  private mentions(node: Node, names: readonly string[]): boolean {
+    const around = this.ancestors.at(-1);
+    const shown = around?.type.endsWith("Expression") ? [node, around] : [node];
+    return shown.some((one) =>
+      some(one, ({ type, name }) => type === "Identifier" && names.includes(asPublished(name))),
+    );
+  }
+
+  /** What the specification's readers can be told about a change. */
+  private ruleOf(
+    node: Node,
+    where: string,
+    words: Phrase,
+    values: Alternative["values"],
+  ): BrokenRule {
+    const { places, specification, rulesIn } = this.found;
+    const module = this.file.path.replace(/^.*\//, "");
+    const property = this.ancestors.findLast(({ type }) => type === "Property");
+    const rule =
+      where === rulesIn && property !== undefined
+        ? asPublished(nameOf(property["key"]) ?? "")
+        : null;
+    // Names in the kernel are our own, and only its modules have a place.
+    const names = KERNEL_MODULES.includes(this.file.path) ? [module] : [rule, where, module];
+    const place = names.find((name) => name !== null && Object.hasOwn(places, name)) ?? null;
+    // If a call is left out, or made under another condition, the rule of the called function is broken.
+    const around = [...this.ancestors, node].findLast(isStatement) ?? node;
+    const isGuard = around.type === "IfStatement" && !around["alternate"];
+    const call = isGuard ? around["consequent"] : node;
+    const called = isCallStatement(call) ? nameOf(call["expression"]["callee"]) : null;
+    const missing = called === null ? null : specification.nameOf(asPublished(called));
+    const isOfCalled = missing !== null && places[missing]?.isCalledByAll === undefined;
+    return {
+      breaks: isOfCalled && Object.hasOwn(places, missing) ? missing : (place ?? where),
+      place,
+      is_spoken: isSpoken(words, (name) => specification.has(name)),
+      values: values ?? null,
+    };
+  }
+
+  private sentence(where: string, { words, code }: Phrase): string {
+    const text = words.map((part, i) => part + (code[i] ?? "")).join("");
+    if (where === this.found.rulesIn) return `The rule ${text}.`;
+    const beginsWithName = words[0] === "" && code[0] === `\`${where}\``;
+    return beginsWithName ? `${text}.` : `${where}: ${text}.`;
+  }
+
+  /** The id is made from the function's name and the texts of the statement, the expression and its replacement. */
+  private idOf(node: Node, mutator: string, text: string): string {
+    const module = this.file.path.replace(/^.*\//, "").replace(/\.ts$/, "");
+    const around = this.ancestors.findLast(isStatement) ?? node;
+    const context = [headOf(around, this.source.text), this.slice(node), text]
+      .map(clean)
+      .join("\n");
+    const id = `${nameInLab(module)}.${this.names.join(".")}:${mutator}:${shortHash(context)}`;
+    let unique = id;
+    for (let i = 2; this.found.ids.has(unique); i++) unique = `${id}-${i}`;
+    this.found.ids.add(unique);
+    return unique;
+  }
+}
+
+function isCallStatement({ type, expression }: Node): boolean {
+  return type === "ExpressionStatement" && expression.type === "CallExpression";
+}
+
+function isStatement({ type }: Node): boolean {
+  return type.endsWith("Statement") || type === "VariableDeclaration";
+}
+
+/** The beginning of a statement, up to the statements inside it. */
+function headOf(node: Node, source: string): string {
+  const inner: Node | undefined =
+    node["consequent"] ?? (isStatement(node) ? node["body"] : undefined);
+  const head = source.slice(node.start, inner?.start ?? node.end);
+  const text = inner === undefined ? head : head.replace(/^for \((const|let) (.*)\)\s*$/s, "$2");
+  return isShort(text) ? text : asPublished(text).slice(0, 200);
+}
+
+function markOf({ id }: Region): string {
+  return id === null || id === 0 ? "" : `$.c[${id}] = 1;`;
+}

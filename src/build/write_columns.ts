@@ -1,0 +1,92 @@
+import type { ClassColumns, IdColumn, TextColumn } from "../labs/mutations/generated/index.js";
+import { differencesOf, joinSentence, splitSentence } from "../labs/mutations/mutant_columns.ts";
+import { keyOf, type MutantTable } from "../labs/parts/mutant_table.ts";
+import type { MutantSite } from "./instrument.ts";
+
+/** Writes the modules with what is known of each mutant, as src/labs/mutations/mutant_columns.ts describes it. */
+
+/** Shorter texts aren't worth an import. */
+const LEAST_SHARED = 100;
+
+export function idRow({ id }: MutantSite): Record<IdColumn, string> {
+  const [name = "", mutator = "", hash = ""] = id.split(":");
+  return { name, mutator, hash };
+}
+
+export function textRow(mutant: MutantSite): Record<TextColumn, string | number> {
+  const { file, line, where, section, sentence, rule } = mutant;
+  const { words, code } = splitSentence(sentence, where);
+  if (joinSentence(words, code, where) !== sentence) throw new Error(`can't store: ${sentence}`);
+  return {
+    ...{ file, line, where, section: section ?? "", words, code },
+    breaks: rule.breaks,
+    place: rule.place ?? "",
+    is_spoken: rule.is_spoken ? 1 : 0,
+    values: rule.values?.join(" ") ?? "",
+  };
+}
+
+/**
+ * The modules `<lab>/<name>.js` with the columns of each lab. Labs share source files, and so the parts of columns that come from
+ * these: `<name>.js` has them once.
+ */
+export function columnModules(
+  name: string,
+  labs: ReadonlyMap<string, readonly MutantSite[]>,
+  rowOf: (mutant: MutantSite) => Readonly<Record<string, string | number>>,
+): [path: string, text: string][] {
+  const tables = [...labs].map(([lab, mutants]) => {
+    const files = [...Map.groupBy(mutants, ({ file }) => file).values()];
+    const rows = files.map((some) => some.map(rowOf));
+    const columns = Object.keys(rows[0]?.[0] ?? {}).map((column) => ({
+      column,
+      parts: rows.map((some) => JSON.stringify(some.map((row) => row[column]).join("\n"))),
+    }));
+    return { lab, columns };
+  });
+  const all = tables.flatMap(({ columns }) => columns.flatMap(({ parts }) => parts));
+  const shared = [...new Set(all)].filter(
+    (part) => part.length >= LEAST_SHARED && all.indexOf(part) < all.lastIndexOf(part),
+  );
+  const used = (part: string) => (shared.includes(part) ? `shared.$${shared.indexOf(part)}` : part);
+  return [
+    [`${name}.js`, shared.map((part, i) => `export const $${i} = ${part};\n`).join("")],
+    ...tables.map(({ lab, columns }): [string, string] => {
+      const members = columns.map(
+        ({ column, parts }) => `${column}: [${parts.map(used).join(",\n")}].join("\\n"),\n`,
+      );
+      const imported = `import * as shared from "../${name}.js";`;
+      return [
+        `${lab}/${name}.js`,
+        `${imported}\nexport const ${name} = {\n${members.join("")}};\n`,
+      ];
+    }),
+  ];
+}
+
+/**
+ * The module with the classes worth trying. Mutants that are known to change no dump, or to crash or never end, are left out. A
+ * mutant that the table doesn't have gets a class of its own.
+ */
+export function classesModule(mutants: readonly MutantSite[], table: MutantTable | null): string {
+  const numbers = new Map(mutants.map(({ id, number }) => [keyOf(id), number]));
+  const { scenarios = [], classes = [], unseen = [], broken = [] } = table ?? {};
+  const known = classes
+    .map((one) => ({ ...one, members: one.members.flatMap((key) => numbers.get(key) ?? []) }))
+    .filter(({ members }) => members.length > 0);
+  for (const key of [...unseen, ...broken, ...classes.flatMap(({ members }) => members)]) {
+    numbers.delete(key);
+  }
+  const members = [
+    ...known.map((one) => one.members),
+    ...[...numbers.values()].map((one) => [one]),
+  ];
+  const columns: ClassColumns = {
+    scenarios,
+    sizes: members.map(({ length }) => length),
+    members: differencesOf(members.flat()),
+    outcomes: known.map(({ outcomes }) => outcomes).join(""),
+    bugs: Object.fromEntries(known.flatMap(({ bugs }, i) => (bugs.length > 0 ? [[i, bugs]] : []))),
+  };
+  return `export const classes = ${JSON.stringify(columns)};\n`;
+}

@@ -1,0 +1,56 @@
+import { cellsOf } from "../../base/text/line_cells.ts";
+
+/** A line of a listing: a step, and a word that stands for the state after it, such as a hash. */
+export interface DigestLine {
+  readonly step: number;
+  readonly word: string;
+}
+
+/** As programs print it. sha256sum adds the `-`. */
+const PLAIN = /^\s*(\d{1,15})\s+(\S+)(?:\s+-)?\s*$/;
+const MEMBER = String.raw`\s*"(\w+)"\s*:\s*(?:"([^"\\]+)"|([\w.+-]+))\s*`;
+const OBJECT = new RegExp(String.raw`^\s*\{${MEMBER},${MEMBER}\}[\s,]*$`);
+/** The name of the step in JSON, if both values are numbers. */
+const STEP = /^(step|tick|operation|op)$/i;
+
+/** Reads a line of a listing in any usual form; null if it is none. Words stay as they are: they may be longer numbers than JSON's. */
+export function digestLine(text: string): DigestLine | null {
+  const [, step, word] = PLAIN.exec(text) ?? [];
+  if (step !== undefined && word !== undefined) return { step: Number(step), word };
+  if (text.trimStart().startsWith("{")) return ofObject(text);
+  const [number = "", cell = "", ...others] = cellsOf(text);
+  const isRead = /^\d{1,15}$/.test(number) && /^\S+$/.test(cell) && others.length === 0;
+  return isRead ? { step: Number(number), word: cell } : null;
+}
+
+function ofObject(text: string): DigestLine | null {
+  const found = OBJECT.exec(text);
+  if (found === null) return null;
+  const members = [found.slice(1, 4), found.slice(4, 7)].map(([name = "", quoted, plain]) => ({
+    name,
+    word: quoted ?? plain ?? "",
+    isNumber: /^\d{1,15}$/.test(plain ?? ""),
+  }));
+  const numbers = members.filter(({ isNumber }) => isNumber);
+  const step = numbers.length === 1 ? numbers[0] : numbers.find(({ name }) => STEP.test(name));
+  const other = members.find((member) => member !== step);
+  if (step === undefined || other === undefined || other.word === "null") return null;
+  return { step: Number(step.word), word: other.word };
+}
+
+/** The same for a lab of ours, whose digests are SHA-256 in lower case. */
+export function hashLine(text: string): { readonly step: number; readonly sha256: string } | null {
+  const line = digestLine(text) ?? digestLine(cellsOf(text).toReversed().join(" "));
+  const isHash = line !== null && line.step < 1e10 && /^[0-9A-Fa-f]{64}$/.test(line.word);
+  return isHash ? { step: line.step, sha256: line.word.toLowerCase() } : null;
+}
+
+/** The heading of a listing from a spreadsheet: `step,sha256`. */
+export function isListingHeading(text: string): boolean {
+  const names = cellsOf(text);
+  return names.length === 2 && names.some((name) => STEP.test(name)) && names.some(isHashName);
+}
+
+function isHashName(name: string): boolean {
+  return /^(sha-?256|hash|digest)$/i.test(name);
+}

@@ -1,0 +1,343 @@
+import { Problem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { Pace } from "../../base/pace.ts";
+import { SubmittedLines } from "../../base/text/submitted_lines.ts";
+import { utf8Bytes } from "../../base/utf8_bytes.ts";
+import { ascii } from "../../formats/dump/value.ts";
+import type { StepRange } from "../../labs/digests/digests.ts";
+import { StateHashes } from "../../labs/digests/state_hashes.ts";
+import type { Run, Scenario } from "../../labs/lab.ts";
+import { withArticle } from "../../labs/parts/parameter_types.ts";
+import { hashLine, isListingHeading } from "./digest_line.ts";
+
+/**
+ * A listing is what a program prints with --digests: one line per step, `33 <64 hex digits>` or the same as JSON or from a
+ * spreadsheet. It may begin at any step and contain only every n-th one; the first two lines show which.
+ */
+
+/**
+ * How a listing compares with the right one. `mismatch` means that a line is wrong. In all other cases every line is right:
+ * `truncated` ends too early, and `partial` lacks lines at its beginning or in between. Missing lines prove nothing.
+ */
+export type ListingVerdict = "match" | "mismatch" | "truncated" | "partial" | "trailing-lines";
+
+/**
+ * Why each line matches the step before its own: the program counts from 1, or its run is one step late. This can only be
+ * decided if the listing has step 0 or has exactly the steps 1 .. N.
+ */
+export type ShiftCause = "numbering" | "run" | "undecided";
+
+/** The first wrong line of a listing. */
+export interface ListingDivergence {
+  readonly step: number;
+  /** The number of the line, from 1. */
+  readonly line: number;
+  readonly expected_sha256: string;
+  readonly actual_sha256: string;
+  /** The step of the line before; null if this is the first line. */
+  readonly last_agreeing_step: number | null;
+  /** How many lines are wrong, including this one, and the first step that is right again. */
+  readonly differing_lines: number;
+  readonly agrees_again: number | null;
+  /**
+   * Set if all lines from this one on match the step before (-1) or after (1) their own: how many lines there are, and the
+   * cause.
+   */
+  readonly shift: {
+    readonly steps: -1 | 1;
+    readonly lines: number;
+    readonly cause: ShiftCause;
+  } | null;
+}
+
+export interface ListingComparison {
+  readonly verdict: ListingVerdict;
+  /** How many lines are for steps of the run, the first and last of those steps, and the distance between them. */
+  readonly lines: number;
+  readonly first_step: number | null;
+  readonly last_step: number | null;
+  readonly stride: number;
+  /** The first step missing at the end; null if none is. */
+  readonly missing_from: number | null;
+  /** How many expected lines the listing lacks. */
+  readonly missing_lines: number;
+  /** How many lines are for steps after the run's end. */
+  readonly extra_lines: number;
+  readonly divergence: ListingDivergence | null;
+}
+
+export interface JudgedLine extends Line {
+  readonly agrees: boolean;
+}
+
+interface Line {
+  readonly step: number;
+  readonly sha256: string;
+}
+
+export interface ListingLimits {
+  readonly lines: number;
+  readonly hashed_bytes: number;
+}
+
+const LIMITS_OF_REQUEST: ListingLimits = {
+  lines: LIMITS.digest_lines,
+  // Each line is also compared with the step before it.
+  hashed_bytes: 2 * LIMITS.digest_bytes,
+};
+
+/** Describes a valid line, for error messages. */
+export const LISTING_LINE = '"<step> <64 hex digits>"';
+const DECODER = new TextDecoder();
+/** A line is compared with the steps before and after it as well as its own. */
+const KEPT_DIGESTS = 3;
+
+/** All steps of a run. */
+export function wholeRun({ steps }: Scenario): StepRange {
+  return { from: 0, until: steps, stride: 1 };
+}
+
+/**
+ * Compares a submitted listing with a right run. The listing may be pushed in pieces of any size; the simulation advances only
+ * as far as the lines do, and memory is bounded. Throws a Problem that names the first invalid line, or the line that exceeds
+ * a limit. The caller must always call {@link end}.
+ */
+export class ListingComparator {
+  private readonly scenario: Scenario;
+  private readonly limits: ListingLimits;
+  private readonly part: StepRange;
+  private readonly digests: DigestWindow;
+  private readonly submitted: SubmittedLines;
+  private first: number | null = null;
+  private last: number | null = null;
+  private lastOfRun: number | null = null;
+  private stride: number;
+  private lines = 0;
+  private extra = 0;
+  private divergence: Omit<ListingDivergence, "differing_lines" | "agrees_again" | "shift"> | null =
+    null;
+  private differing = 0;
+  private agreesAgain: number | null = null;
+  /** Whether all lines from the mismatch on still match the step before, or the step after. */
+  private isEarlier = false;
+  private isLater = false;
+  /** Whether the lines so far are numbered from 1 and each matches the step before its number. */
+  private isNumberedFromOne: boolean;
+  /** Whether every line so far matches the step before its own. */
+  private isAllEarlier = true;
+  /** All lines so far for steps of the run, and whether each is right; null beyond LIMITS.kept_lines. */
+  judged: JudgedLine[] | null = [];
+  /** A line that is yet to be compared with the step after it. */
+  private open: Line | null = null;
+
+  /** `part` has exactly the steps that the listing must contain. */
+  constructor(
+    scenario: Scenario,
+    part: StepRange,
+    limits: ListingLimits = LIMITS_OF_REQUEST,
+    pace?: Pace,
+    isExact = false,
+  ) {
+    const { digest_line_bytes } = LIMITS;
+    const take = (line: Uint8Array): Promise<void> => this.take(line);
+    this.submitted = new SubmittedLines(digest_line_bytes, LISTING_LINE, take, isExact);
+    this.scenario = scenario;
+    this.part = part;
+    this.stride = part.stride;
+    // A part's numbers can't show whether the program counts from 1.
+    this.isNumberedFromOne = part.from === 0 && part.stride === 1 && part.until === scenario.steps;
+    this.limits = limits;
+    this.digests = new DigestWindow(scenario.start(), limits.hashed_bytes, pace);
+  }
+
+  /** Takes the next bytes. The caller may reuse the piece afterwards. */
+  push(piece: Uint8Array): Promise<void> {
+    return this.submitted.push(piece);
+  }
+
+  /** The result, after all bytes have been pushed. */
+  async finish(): Promise<ListingComparison> {
+    await this.submitted.finish();
+    await this.settle();
+    const { from, until, stride } = this.part;
+    const next = this.last === null ? from : this.last + this.stride;
+    const missing_from = this.extra === 0 && next < until ? next : null;
+    const missing_lines = Math.ceil((until - from) / stride) - this.lines;
+    return {
+      verdict: this.verdict(missing_from, missing_lines),
+      lines: this.lines,
+      first_step: this.first,
+      last_step: this.lastOfRun,
+      stride: this.stride,
+      missing_from,
+      missing_lines,
+      extra_lines: this.extra,
+      divergence: this.divergence && {
+        ...this.divergence,
+        differing_lines: this.differing,
+        agrees_again: this.agreesAgain,
+        shift: this.shift(),
+      },
+    };
+  }
+
+  /** Releases the right run. */
+  end(): void {
+    this.digests.end();
+  }
+
+  private verdict(missingFrom: number | null, missingLines: number): ListingVerdict {
+    if (this.divergence !== null) return "mismatch";
+    if (missingFrom !== null) return "truncated";
+    if (this.extra > 0) return "trailing-lines";
+    return missingLines > 0 ? "partial" : "match";
+  }
+
+  /** Needs at least two wrong lines: a single one may match a neighbour by chance, since many steps change nothing. */
+  private shift(): ListingDivergence["shift"] {
+    const lines = this.lines - (this.divergence as { line: number }).line + 1;
+    if (this.isNumberedFromOne && this.last === this.scenario.steps) {
+      return { steps: -1, lines, cause: "numbering" };
+    }
+    if (this.differing < 2 || !(this.isEarlier || this.isLater)) return null;
+    if (!this.isEarlier) return { steps: 1, lines, cause: "run" };
+    const isDecided = this.first === 0 || !this.isAllEarlier;
+    return { steps: -1, lines, cause: isDecided ? "run" : "undecided" };
+  }
+
+  private async take(bytes: Uint8Array): Promise<void> {
+    const text = DECODER.decode(bytes);
+    if (this.submitted.count === 1 && isListingHeading(text)) return;
+    const line = this.parse(text);
+    const { offset } = this.submitted;
+    if (this.count > this.limits.lines) {
+      const { lines } = this.limits;
+      throw new Problem("invalid-body", [
+        {
+          offset,
+          detail: `the body has more than ${lines} lines; expected a part of the listing, or every n-th line`,
+        },
+      ]);
+    }
+    await this.compare(line);
+  }
+
+  /** The number of the current line among those of steps, from 1. */
+  private get count(): number {
+    return this.lines + this.extra + 1;
+  }
+
+  private parse(text: string): Line {
+    const { submitted, count } = this;
+    const line = hashLine(text);
+    if (line === null) {
+      throw submitted.malformed(`is ${JSON.stringify(ascii(utf8Bytes(text)).slice(0, 80))}`);
+    }
+    this.requirePart(line.step);
+    const expected = this.expectedStep();
+    if (expected === null || line.step === expected) return line;
+    if (count === 2 && line.step > expected) return line;
+    const { step_name } = this.scenario.lab;
+    const wanted =
+      count === 2 ? `${withArticle(step_name)} after ${this.last}` : `${step_name} ${expected}`;
+    throw submitted.malformed(`is for ${step_name} ${line.step}`, wanted);
+  }
+
+  /** Rejects a line outside of the requested part. */
+  private requirePart(step: number): void {
+    const { from, stride } = this.part;
+    if (step >= from && (step - from) % stride === 0) return;
+    const { step_name } = this.scenario.lab;
+    const every = stride === 1 ? "or a later one" : `or one of every ${stride} after it`;
+    throw this.submitted.malformed(
+      `is for ${step_name} ${step}`,
+      `${step_name} ${from} ${every}, as the query asks`,
+    );
+  }
+
+  /** The step that the next line must have. The second line may have a later one. Null for the first line. */
+  private expectedStep(): number | null {
+    return this.last === null ? null : this.last + this.stride;
+  }
+
+  private async compare(line: Line): Promise<void> {
+    const { count } = this;
+    if (count === 2) this.stride = line.step - (this.first as number);
+    this.first ??= line.step;
+    this.isNumberedFromOne &&= line.step === count && line.step <= this.scenario.steps;
+    if (line.step >= this.part.until) {
+      this.extra++;
+      this.last = line.step;
+      // If this is line N of 1 .. N, it must match the run's last step, which the window still holds.
+      this.isNumberedFromOne &&= line.sha256 === (await this.digests.of(line.step - 1));
+      return;
+    }
+    this.lines++;
+    this.lastOfRun = line.step;
+    await this.settle();
+    const before = await this.digests.of(line.step - 1);
+    const expected = await this.digests.of(line.step);
+    const agrees = line.sha256 === expected;
+    if (this.lines > LIMITS.kept_lines) this.judged = null;
+    this.judged?.push({ ...line, agrees });
+    if (agrees && this.divergence !== null) this.agreesAgain ??= line.step;
+    if (!agrees) {
+      this.differing++;
+      this.diverge(line, expected);
+    }
+    if (line.sha256 !== before) {
+      this.isEarlier = false;
+      this.isAllEarlier = false;
+      this.isNumberedFromOne = false;
+    }
+    if (this.isLater) this.open = line;
+    this.last = line.step;
+  }
+
+  private diverge({ step, sha256 }: Line, expected_sha256: string): void {
+    if (this.divergence !== null) return;
+    const [line, last_agreeing_step] = [this.submitted.number, this.last];
+    this.divergence = { step, line, expected_sha256, actual_sha256: sha256, last_agreeing_step };
+    this.isEarlier = true;
+    this.isLater = true;
+  }
+
+  /** Compares the previous line with the step after its own. The run's last step has none, so its line decides nothing. */
+  private async settle(): Promise<void> {
+    const { open } = this;
+    this.open = null;
+    if (open === null || open.step + 1 >= this.scenario.steps) return;
+    if (open.sha256 !== (await this.digests.of(open.step + 1))) this.isLater = false;
+  }
+}
+
+/** The last few digests of a run that only moves forward. */
+class DigestWindow {
+  private readonly hashes: StateHashes;
+  private readonly kept = new Map<number, string>();
+
+  constructor(run: Run, byteLimit: number, pace: Pace | undefined) {
+    this.hashes = new StateHashes(run, {
+      pace,
+      bytesOf: (state) => state.digestInput(),
+      limit: {
+        bytes: byteLimit,
+        remedyAt: () => ({ expected: "a part of the listing, or every n-th line" }),
+      },
+    });
+  }
+
+  /** The digest after `step`; -1 is the initial state. Steps must ascend, except for the last few. */
+  async of(step: number): Promise<string> {
+    const known = this.kept.get(step);
+    if (known !== undefined) return known;
+    const digest = await this.hashes.after(step);
+    this.kept.set(step, digest);
+    if (this.kept.size > KEPT_DIGESTS) this.kept.delete(this.kept.keys().next().value as number);
+    return digest;
+  }
+
+  end(): void {
+    this.hashes.end();
+  }
+}

@@ -1,0 +1,126 @@
+import type { Lab } from "../../labs/lab.ts";
+import type { EventRecord } from "./event_lines.ts";
+
+/** The rule of the specification that made an event happen. */
+export interface EventCause {
+  /**
+   * What the node was doing: handling a `message`, a `timer` or a `command`, or acting by itself in its `tick`. An `arrival` is
+   * the network's doing.
+   */
+  readonly by: "message" | "timer" | "command" | "tick" | "arrival";
+  /** The section with the rule: `zab.md, "Commit{e, z}"`. */
+  readonly section: string;
+  /** The message, timer or command behind it, if there is one. */
+  readonly event: EventRecord | null;
+}
+
+/** Names a section of a lab's specification: `zab.md, "Commit{e, z}"`. */
+export function sectionReference(lab: Lab, section: string): string {
+  return `${lab.id}.md, "${section}"`;
+}
+
+/** Whether the event is a message that arrives or gets lost on arrival. */
+export function isArrival({ kind }: EventRecord): boolean {
+  return kind === "delivered" || kind === "lost";
+}
+
+/** Follows the events of a listing and finds the cause of each: an event of the same node shortly before it. */
+export class CauseFollower {
+  private readonly lab: Lab;
+  /** The event that made the current node act, and that node. */
+  private beginning: EventRecord | null = null;
+  private node: unknown = null;
+  /** Whether the node acts in its tick without a timer. */
+  private isTick = false;
+
+  constructor(lab: Lab) {
+    this.lab = lab;
+  }
+
+  /** Takes the next event. */
+  follow(event: EventRecord): void {
+    const { kind } = event;
+    if (kind === "sent") {
+      if (!this.isOfTick(event) || this.isGoingOn(event, event["from"])) return;
+      this.begin(event, event["from"], true);
+    } else if (isArrival(event)) this.begin(event, event["to"], false);
+    else if (kind === "timer" || this.isBeginning(kind)) this.begin(event, event["node"], false);
+  }
+
+  /** Whether a node begins to act with this event. */
+  isAction({ kind }: EventRecord): boolean {
+    return kind === "delivered" || kind === "timer" || this.isBeginning(kind);
+  }
+
+  /** The cause of `event`, which must be the next one. */
+  causeOf(event: EventRecord): EventCause {
+    const { lab, beginning } = this;
+    const { kind } = event;
+    if (isArrival(event)) {
+      return { by: "arrival", section: lab.event_rules.arrival, event: null };
+    }
+    const tick: EventCause = { by: "tick", section: lab.event_rules.tick, event: null };
+    if (kind === "timer") return tick;
+    if (this.isBeginning(kind)) {
+      return { by: "command", section: this.sectionOfKind(kind), event: null };
+    }
+    const node = kind === "sent" ? event["from"] : event["node"];
+    const isOther = beginning === null || beginning["tick"] !== event["tick"] || node !== this.node;
+    if (isOther || this.isTick || (this.isOfTick(event) && beginning["kind"] !== "timer")) {
+      return tick;
+    }
+    if (beginning["kind"] === "timer")
+      return { by: "timer", section: tick.section, event: beginning };
+    if (beginning["kind"] === "delivered") {
+      return { by: "message", section: this.sectionOfMessage(beginning), event: beginning };
+    }
+    // A node doesn't react to a lost message.
+    if (beginning["kind"] === "lost") return tick;
+    return { by: "command", section: this.sectionOfKind(beginning["kind"]), event: beginning };
+  }
+
+  /** The cause of an event with a wrong member. The member may have a rule of its own. */
+  causeOfMember(event: EventRecord, member: string): EventCause {
+    const cause = this.causeOf(event);
+    const kind = this.lab.events.find((one) => one.kind === event["kind"]);
+    const section = kind?.members.find(({ name }) => name === member)?.section;
+    return section === undefined
+      ? cause
+      : { ...cause, section: sectionReference(this.lab, section) };
+  }
+
+  private begin(event: EventRecord, node: unknown, isTick: boolean): void {
+    this.beginning = event;
+    this.node = node;
+    this.isTick = isTick;
+  }
+
+  /** Whether the node is already acting in this tick, by itself or because of a timer. */
+  private isGoingOn(event: EventRecord, node: unknown): boolean {
+    const { beginning } = this;
+    if (beginning === null || beginning["tick"] !== event["tick"] || this.node !== node)
+      return false;
+    return this.isTick || beginning["kind"] === "timer";
+  }
+
+  private isBeginning(kind: unknown): boolean {
+    return this.lab.events.some((one) => one.kind === kind && one.begins === true);
+  }
+
+  private isOfTick({ kind, type }: EventRecord): boolean {
+    return (
+      kind === "sent" &&
+      (this.lab.messages ?? []).some((one) => one.name === type && one.isOfTick === true)
+    );
+  }
+
+  private sectionOfMessage({ type }: EventRecord): string {
+    const form = (this.lab.messages ?? []).find(({ name }) => name === type);
+    return sectionReference(this.lab, form?.section ?? "");
+  }
+
+  private sectionOfKind(kind: unknown): string {
+    const found = this.lab.events.find((one) => one.kind === kind);
+    return sectionReference(this.lab, found?.section ?? "");
+  }
+}

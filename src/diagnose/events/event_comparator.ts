@@ -1,0 +1,317 @@
+import { Problem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { Pace } from "../../base/pace.ts";
+import { SubmittedLines } from "../../base/text/submitted_lines.ts";
+import { ascii } from "../../formats/dump/value.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import { CauseFollower, type EventCause, isArrival } from "./event_cause.ts";
+import type { EventRecord } from "./event_lines.ts";
+import { type DifferingMember, differingMembers, withoutNumber } from "./event_lines.ts";
+import type { EventRange } from "./events_of_run.ts";
+import { LineFault, readEvent } from "./read_event.ts";
+import { type EventsAfter, RemainingEvents } from "./remaining_events.ts";
+import { RightEvents } from "./right_events.ts";
+
+/** How a listing of events compares with the right one. Unless it is a `mismatch`, no line is wrong. */
+export type EventsVerdict = "match" | "mismatch" | "truncated" | "trailing-lines";
+
+/** The first wrong event. */
+export interface EventDifference {
+  /** Whether a right event is missing, a wrong one was added, one differs from the right one, or two are in the wrong order. */
+  readonly kind: "missing" | "additional" | "different" | "reordered";
+  /** The line where the expected event should be, from 1; null if the listing has ended. */
+  readonly line: number | null;
+  readonly tick: number;
+  /** The event at this place in the right run and in the listing; null if that has ended. */
+  readonly expected: EventRecord | null;
+  readonly actual: EventRecord | null;
+  /** If one event replaces the other: the first members that differ. */
+  readonly members: readonly DifferingMember[];
+  /** The rule behind the wrong event: behind the expected one, or behind an additional one. */
+  readonly cause: EventCause;
+  /** The last right events before it, in order. */
+  readonly agreeing: readonly EventRecord[];
+  /** If a timer doesn't run out: the tick in which it does so later in the listing; otherwise null. */
+  readonly late_timer: number | null;
+}
+
+export interface EventComparison {
+  readonly verdict: EventsVerdict;
+  /** How many lines the listing has, and how many come before the first wrong one. */
+  readonly lines: number;
+  readonly agreeing_lines: number;
+  readonly difference: (EventDifference & EventsAfter) | null;
+}
+
+export interface ComparatorOptions {
+  readonly mostLines?: number;
+  /** The most events that one step of the right run may have. */
+  readonly mostInStep?: number;
+  readonly pace?: Pace | undefined;
+  /** Whether the listing comes directly from the program. Then it must follow the contract exactly. */
+  readonly isExact?: boolean;
+  /** Is called with every event of the listing. */
+  readonly onEvent?: (event: EventRecord) => void;
+}
+
+interface Divergence {
+  readonly line: number | null;
+  readonly expected: EventRecord | null;
+  readonly actual: EventRecord | null;
+  readonly members: readonly DifferingMember[];
+  readonly causes: { readonly expected: EventCause | null; readonly actual: EventCause | null };
+  readonly agreeing: readonly EventRecord[];
+  /** Whether the listing's event comes later in the same step of the right run, and the other way round. */
+  readonly isActualLater: boolean;
+  isExpectedLater: boolean;
+  late_timer: number | null;
+}
+
+/** Parsing a line as JSON takes as long as simulating this many messages. */
+const UNITS_OF_A_LINE = 20;
+const LAST_ASCII = 127;
+
+/**
+ * Compares a submitted listing of events with a right run. The listing may be pushed in pieces of any size; the simulation
+ * advances only as far as the lines do, and memory is bounded by the events of one step. Throws a Problem that names the
+ * first invalid line, or the line that exceeds a limit. The caller must always call {@link end}.
+ */
+export class EventComparator {
+  private readonly lab: Lab;
+  private readonly mostLines: number;
+  private readonly pace: Pace | undefined;
+  private readonly right: RightEvents;
+  private readonly causes: CauseFollower;
+  private readonly submitted: SubmittedLines;
+  private readonly onEvent: ((event: EventRecord) => void) | undefined;
+  /** The index of the next expected event in the current step. */
+  private at = 0;
+  private readonly agreeing: EventRecord[] = [];
+  private agreeingLines = 0;
+  private divergence: Divergence | null = null;
+  private rest: RemainingEvents | null = null;
+
+  constructor(
+    scenario: Scenario,
+    range: EventRange,
+    {
+      mostLines = LIMITS.verified_events,
+      mostInStep = LIMITS.step_events,
+      pace,
+      isExact,
+      onEvent,
+    }: ComparatorOptions = {},
+  ) {
+    const { event_line_bytes } = LIMITS;
+    const take = (line: Uint8Array): Promise<void> => this.take(line);
+    this.submitted = new SubmittedLines(
+      event_line_bytes,
+      "an event as one JSON object",
+      take,
+      isExact,
+    );
+    this.lab = scenario.lab;
+    this.onEvent = onEvent;
+    this.mostLines = mostLines;
+    this.pace = pace;
+    this.right = new RightEvents(scenario, range, mostInStep, pace);
+    this.causes = new CauseFollower(scenario.lab);
+  }
+
+  /** Takes the next bytes. The caller may reuse the piece afterwards. */
+  push(piece: Uint8Array): Promise<void> {
+    return this.submitted.push(piece);
+  }
+
+  /** The result, after all bytes have been pushed. */
+  async finish(): Promise<EventComparison> {
+    await this.submitted.finish();
+    if (this.divergence === null) {
+      const expected = await this.expected();
+      if (expected !== null) this.diverge(expected, null);
+    }
+    const after = await this.rest?.finish();
+    const { divergence } = this;
+    return {
+      verdict: verdictOf(divergence),
+      lines: this.submitted.count,
+      agreeing_lines: this.agreeingLines,
+      difference:
+        divergence === null || after === undefined ? null : { ...described(divergence), ...after },
+    };
+  }
+
+  /** Releases the right run. */
+  end(): void {
+    this.right.end();
+  }
+
+  private async take(bytes: Uint8Array): Promise<void> {
+    const { submitted } = this;
+    if (submitted.count > this.mostLines) {
+      const expected = "a part of the run's events (from and until)";
+      throw new Problem("invalid-body", [
+        {
+          offset: submitted.offset,
+          detail: `the body has more than ${this.mostLines} lines; expected ${expected}`,
+        },
+      ]);
+    }
+    if (!isAscii(bytes)) throw submitted.malformed("has a byte that is not ASCII");
+    const text = ascii(bytes);
+    if (this.rest === null) await this.compare(text);
+    else {
+      this.lookForTimer(text);
+      this.onEvent?.(this.read(text));
+      await this.rest.take(submitted.number, () => this.read(text), text);
+    }
+    if (this.pace?.pieces.isFull(UNITS_OF_A_LINE)) await this.pace.pause();
+  }
+
+  private async compare(text: string): Promise<void> {
+    const expected = await this.expected();
+    if (expected !== null) {
+      if (text === expected.line || JSON.stringify(this.read(text)) === expected.line) {
+        this.agree(expected.record);
+        this.onEvent?.(expected.record);
+        return;
+      }
+    }
+    const actual = this.read(text);
+    this.onEvent?.(actual);
+    this.diverge(expected, actual);
+    await this.rest?.take(this.submitted.number, () => actual, JSON.stringify(actual));
+  }
+
+  /** Records a timer event that was expected earlier and comes only now. */
+  private lookForTimer(text: string): void {
+    const { divergence } = this;
+    const timer = divergence?.expected;
+    if (timer?.["kind"] !== "timer" || divergence?.late_timer !== null) return;
+    if (!text.includes('"timer"')) return;
+    const event = this.read(text);
+    const isSame = event["timer"] === timer["timer"] && event["node"] === timer["node"];
+    if (isSame) divergence.late_timer = event["tick"] as number;
+  }
+
+  private async expected() {
+    const { right } = this;
+    if (this.at === right.events.length && !right.isEnded) {
+      await right.next();
+      this.at = 0;
+    }
+    return right.events[this.at] ?? null;
+  }
+
+  private agree(record: EventRecord): void {
+    this.at++;
+    this.agreeingLines++;
+    this.causes.follow(record);
+    this.agreeing.push(record);
+    if (this.agreeing.length > LIMITS.shown_events) this.agreeing.shift();
+  }
+
+  private diverge(
+    expected: { readonly record: EventRecord } | null,
+    actual: EventRecord | null,
+  ): void {
+    const record = expected?.record ?? null;
+    const isOneStep = record !== null && record["tick"] === actual?.["tick"];
+    const later = isOneStep ? this.right.events.slice(this.at + 1) : [];
+    const key = actual === null ? "" : withoutNumber(actual);
+    const members = record === null || actual === null ? [] : differingMembers(record, actual);
+    const divergence: Divergence = {
+      line: actual === null ? null : this.submitted.number,
+      expected: record,
+      actual,
+      members,
+      causes: {
+        expected: record && this.causes.causeOfMember(record, members[0]?.member ?? ""),
+        actual: actual && this.causes.causeOf(actual),
+      },
+      agreeing: [...this.agreeing],
+      isActualLater: later.some((one) => withoutNumber(one.record) === key),
+      isExpectedLater: false,
+      late_timer: null,
+    };
+    this.divergence = divergence;
+    if (actual !== null) this.lookForTimer(JSON.stringify(actual));
+    const wanted = isOneStep ? withoutNumber(record) : null;
+    // A message may be sent twice: a right event that comes later doesn't count as the missing one.
+    const others = new Set(later.map(({ line }) => line));
+    this.rest = new RemainingEvents(this.right, this.at, (line, event) => {
+      if (wanted === null || divergence.isExpectedLater || line === divergence.line) return;
+      if (event["tick"] === record?.["tick"] && !others.has(JSON.stringify(event))) {
+        divergence.isExpectedLater = withoutNumber(event) === wanted;
+      }
+    });
+  }
+
+  private read(text: string): EventRecord {
+    try {
+      return readEvent(this.lab, text);
+    } catch (error) {
+      if (error instanceof LineFault) throw this.submitted.malformed(error.found, error.expected);
+      throw error;
+    }
+  }
+}
+
+function isAscii(bytes: Uint8Array): boolean {
+  let all = 0;
+  for (let i = 0; i < bytes.length; i++) all |= bytes[i] as number;
+  return all <= LAST_ASCII;
+}
+
+function verdictOf(divergence: Divergence | null): EventsVerdict {
+  if (divergence === null) return "match";
+  if (divergence.actual === null) return "truncated";
+  return divergence.expected === null ? "trailing-lines" : "mismatch";
+}
+
+function described(divergence: Divergence): EventDifference {
+  const { expected, actual, causes, members, agreeing, line, late_timer } = divergence;
+  const kind = kindOfDifference(divergence);
+  const isOwn = isOfActual(divergence, kind);
+  const event = (isOwn ? actual : expected) as EventRecord;
+  return {
+    kind,
+    line,
+    tick: event["tick"] as number,
+    expected,
+    actual,
+    members: kind === "different" ? members.slice(0, LIMITS.shown_members) : [],
+    cause: (isOwn ? causes.actual : causes.expected) as EventCause,
+    agreeing,
+    late_timer,
+  };
+}
+
+/** Whether the listing's event is the wrong one: it was added, or a node acts before a message has arrived. */
+function isOfActual({ expected, actual }: Divergence, kind: EventDifference["kind"]): boolean {
+  if (expected === null || kind === "additional") return true;
+  return kind === "reordered" && isArrival(expected) && !isArrival(actual as EventRecord);
+}
+
+function kindOfDifference(divergence: Divergence): EventDifference["kind"] {
+  const { expected, actual, isActualLater, isExpectedLater } = divergence;
+  if (actual === null) return "missing";
+  if (expected === null) return "additional";
+  const apart = (actual["tick"] as number) - (expected["tick"] as number);
+  if (apart !== 0) return apart > 0 ? "missing" : "additional";
+  if (withoutNumber(expected) === withoutNumber(actual)) return "different";
+  if (isActualLater) return isExpectedLater ? "reordered" : "missing";
+  // A message that is like the right one, but that no right run sends in this step, has a wrong value.
+  if (isOneMessage(expected, actual)) return "different";
+  if (isExpectedLater || isArrival(expected) === isArrival(actual)) {
+    return isExpectedLater ? "additional" : "different";
+  }
+  // An arrival and a node's action are never the same event with other values.
+  const isOfTick = divergence.causes.actual?.by === "tick";
+  return isArrival(expected) && isOfTick ? "missing" : "additional";
+}
+
+function isOneMessage(expected: EventRecord, actual: EventRecord): boolean {
+  const isSame = (name: string): boolean => expected[name] === actual[name];
+  return expected["kind"] === "sent" && ["kind", "from", "to", "type"].every(isSame);
+}

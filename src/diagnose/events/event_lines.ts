@@ -1,0 +1,85 @@
+import type { Lab } from "../../labs/lab.ts";
+import {
+  isMessage,
+  isTimer,
+  kindOf,
+  type MessageSending,
+  type RunEvent,
+} from "../../labs/parts/events.ts";
+
+/**
+ * A listing of events is what a program prints with --events (conformance/README.md): one JSON object per line for each event
+ * of a run, including the messages it sends.
+ */
+
+/** An event as listed. An arriving message doesn't say when it was sent. */
+export type ListedEvent = RunEvent | MessageSending;
+
+/** An event's members in the order of a listing. */
+export type EventRecord = Readonly<Record<string, unknown>>;
+
+/** The kinds of events for messages. */
+export const LISTED_MESSAGES: readonly unknown[] = ["sent", "delivered", "lost"];
+
+/** Puts an event's members in the order of a listing. */
+export function eventRecord({ events }: Pick<Lab, "events">, event: ListedEvent): EventRecord {
+  const { kind, tick } = event;
+  if (isSending(event) || isMessage(event)) {
+    const { seq, from, to, type, contents } = event;
+    return { kind, tick, seq, from, to, type, contents };
+  }
+  const { node } = event;
+  if (isTimer(event)) return { kind, tick, node, timer: event.timer };
+  const record: Record<string, unknown> = { kind, tick, node };
+  for (const { name } of kindOf(events, event).members) record[name] = event[name];
+  return record;
+}
+
+/** The line of an event, including its LF. */
+export function eventLine(lab: Pick<Lab, "events">, event: ListedEvent): string {
+  return `${JSON.stringify(eventRecord(lab, event))}\n`;
+}
+
+function isSending(event: ListedEvent): event is MessageSending {
+  return event.kind === "sent";
+}
+
+/** A member that differs between two events, by its path: `contents.zxid.epoch`. A missing value is null. */
+export interface DifferingMember {
+  readonly member: string;
+  readonly expected: unknown;
+  readonly actual: unknown;
+}
+
+/**
+ * The members that differ between two events, in order. Empty if the events have different members. Contents are only compared
+ * for messages of the same type.
+ */
+export function differingMembers(expected: EventRecord, actual: EventRecord): DifferingMember[] {
+  if (Object.keys(expected).join() !== Object.keys(actual).join()) return [];
+  const isOfOneType = expected["type"] === actual["type"];
+  const [ours, theirs] = [leaves(expected, isOfOneType), leaves(actual, isOfOneType)];
+  const names = new Set([...ours.keys(), ...theirs.keys()]);
+  return [...names].flatMap((member) => {
+    const [own, other] = [ours.get(member) ?? null, theirs.get(member) ?? null];
+    return own === other ? [] : [{ member, expected: own, actual: other }];
+  });
+}
+
+function leaves(record: EventRecord, withContents: boolean): Map<string, unknown> {
+  const found = new Map<string, unknown>();
+  const visit = (value: object, prefix: string): void => {
+    for (const [name, one] of Object.entries(value)) {
+      if (typeof one !== "object" || one === null) found.set(prefix + name, one);
+      else if (withContents) visit(one, `${prefix}${name}.`);
+    }
+  };
+  visit(record, "");
+  return found;
+}
+
+/** An event as text without its message number, since one missing message changes the numbers of all later ones. */
+export function withoutNumber(record: EventRecord): string {
+  const { seq: _, ...rest } = record;
+  return JSON.stringify(rest);
+}

@@ -1,0 +1,110 @@
+import { Problem, WorkLimitError } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { type Pace, paced } from "../../base/pace.ts";
+import { textSha256 } from "../../base/sha256.ts";
+import { Pieces, type Work } from "../../base/work.ts";
+import { advance } from "../../labs/expected.ts";
+import type { Lab, Run, RunOptions, Scenario } from "../../labs/lab.ts";
+import { eventLine, type ListedEvent } from "./event_lines.ts";
+
+/** The steps `from` .. `until` - 1. */
+export interface EventRange {
+  readonly from: number;
+  readonly until: number;
+}
+
+interface EventOptions {
+  /** The most events to list; unlimited by default. */
+  readonly most?: number;
+  /** The most events to list for one step; unlimited by default. */
+  readonly mostInStep?: number;
+  readonly options?: RunOptions;
+}
+
+/** Listing an event takes as long as simulating this many messages. */
+export const UNITS_OF_AN_EVENT = 4;
+
+/**
+ * Lists a run's events in the steps of `range`, in pieces of whole lines. An empty piece is a chance to pause. Throws a Problem
+ * in the step that exceeds `most` events or a limit of the simulation. The run is always released, even if the caller stops
+ * early.
+ */
+export function* listedEvents(
+  scenario: Scenario,
+  { from, until }: EventRange,
+  {
+    most = Number.POSITIVE_INFINITY,
+    mostInStep = Number.POSITIVE_INFINITY,
+    options = {},
+  }: EventOptions = {},
+): Generator<string> {
+  const { lab } = scenario;
+  const run = scenario.start(options);
+  try {
+    for (const _ of advance(run, from)) yield "";
+    let count = 0;
+    let before = 0;
+    let text = "";
+    observeAll(run, (event) => {
+      // Counted here rather than after the step, because a single step may have a million events.
+      if (++count > most) throw tooMany(most, run.step_index);
+      if (count - before > mostInStep) throw tooManyInStep(mostInStep, run.step_index);
+      text += eventLine(lab, event);
+    });
+    const pieces = new Pieces();
+    while (run.step_index < until) {
+      before = count;
+      run.step();
+      if (!pieces.isFull((count - before) * UNITS_OF_AN_EVENT + 1)) continue;
+      yield text;
+      text = "";
+      yield "";
+    }
+    if (text !== "") yield text;
+  } finally {
+    run.release?.();
+  }
+}
+
+/** Reports the events and sent messages of all following steps, in order. */
+export function observeAll(run: Run, observer: (event: ListedEvent) => void): void {
+  run.observe(observer);
+  run.observeSends?.(observer);
+}
+
+/** The error for a step with too many events. */
+export function tooManyInStep(most: number, step: number): Problem {
+  return new WorkLimitError("events in one step", most, `step ${step}`);
+}
+
+function tooMany(most: number, step: number): Problem {
+  return new Problem("work-limit-exceeded", [
+    {
+      parameter: "until",
+      detail: `the range has more than ${most} events (the limit was reached at step ${step}); expected until at most ${step}; ask for the rest separately`,
+    },
+  ]);
+}
+
+/** The SHA-256 of everything that a new run prints with --events; null if that is more than LIMITS.verified_events lines. */
+export async function eventsSha256(
+  lab: Lab,
+  run: Run,
+  pace: Pace | undefined,
+): Promise<string | null> {
+  const text = await paced(listing(lab, run), pace);
+  return text === null ? null : textSha256(text);
+}
+
+function* listing(lab: Lab, run: Run): Work<string | null> {
+  const lines: string[] = [];
+  observeAll(run, (event) => void lines.push(eventLine(lab, event)));
+  const pieces = new Pieces();
+  while (run.step_index < run.steps) {
+    const before = lines.length;
+    run.step();
+    if (lines.length > LIMITS.verified_events) return null;
+    if (pieces.isFull((lines.length - before) * UNITS_OF_AN_EVENT + 1)) yield;
+  }
+  return lines.join("");
+}

@@ -1,0 +1,121 @@
+import { LIMITS } from "../../base/limits.ts";
+import { Pieces, type Work } from "../../base/work.ts";
+import { advance } from "../../labs/expected.ts";
+import type { Run, Scenario } from "../../labs/lab.ts";
+import { CauseFollower, type EventCause } from "./event_cause.ts";
+import { type EventRecord, eventRecord } from "./event_lines.ts";
+import { observeAll } from "./events_of_run.ts";
+
+/** A value of a node, in the steps up to and including `step`. */
+export interface Watched {
+  readonly node: number;
+  /** A column of the lab's scope, hidden or not. If there is no such column, the whole state is watched. */
+  readonly column: string;
+  readonly step: number;
+}
+
+/** Something that a node does in a right run, and the rule behind it. */
+export interface Action {
+  readonly tick: number;
+  readonly cause: EventCause;
+  /** The watched value after it, if it changes that value; null otherwise. */
+  value: string | null;
+}
+
+/** Reading a node's hidden state takes as long as handling this many messages. */
+const UNITS_OF_A_NODE = 40;
+/** Older actions are dropped: no timer that they set is still running. */
+const KEPT_ACTIONS = 20_000;
+
+/**
+ * A node's actions from step `from` on. The first stands for all before it, and has the value at that time. None if the run is too
+ * large. `onSent` gets each message of the node, and the actions so far.
+ */
+export function* actionsOf(
+  scenario: Scenario,
+  watched: Watched,
+  from = 0,
+  onSent?: (message: EventRecord, actions: readonly Action[]) => void,
+): Work<Action[]> {
+  const { lab } = scenario;
+  const { node, step } = watched;
+  const run = scenario.start();
+  try {
+    const nodes = run.scope().length;
+    if ((step + 1 - from) * nodes > LIMITS.full_trace_states) return [];
+    yield* advance(run, from);
+    const valueNow = readerOf(scenario, run, watched);
+    const follower = new CauseFollower(lab);
+    const actions: Action[] = [];
+    const begin = (tick: number, value: string | null = null): Action => {
+      const cause = follower.causeOf({ kind: "sent", tick, from: node });
+      if (actions.length >= KEPT_ACTIONS) actions.splice(0, KEPT_ACTIONS / 2);
+      actions.push({ tick, cause, value });
+      return actions.at(-1) as Action;
+    };
+    let known = begin(from, valueNow()).value;
+    let current: Action | null = null;
+    const close = (tick: number): void => {
+      const value = valueNow();
+      if (value !== known) (current ?? begin(tick)).value = value;
+      known = value;
+      current = null;
+    };
+    observeAll(run, (event) => {
+      const record = eventRecord(lab, event);
+      const isActing = (record["to"] ?? record["node"]) === node && follower.isAction(record);
+      if (isActing) close(run.step_index);
+      follower.follow(record);
+      if (isActing) current = begin(run.step_index);
+      if (record["kind"] === "sent" && record["from"] === node) onSent?.(record, actions);
+    });
+    const pieces = new Pieces();
+    while (run.step_index < Math.min(step + 1, run.steps)) {
+      const [sent, tick] = [run.messages, run.step_index];
+      run.step();
+      close(tick);
+      if (pieces.isFull(run.messages - sent + UNITS_OF_A_NODE * nodes)) yield;
+    }
+    return actions;
+  } finally {
+    run.release?.();
+  }
+}
+
+/** What a node does after it has sent a message, until it sends the next of that type to the same peer. */
+export interface Interval {
+  /** The tick of the earlier message; null if there is none. */
+  readonly since: number | null;
+  readonly actions: readonly Action[];
+}
+
+/** The interval that ends with a message of a right run; null if the run is too large. */
+export function* intervalBefore(
+  scenario: Scenario,
+  message: EventRecord,
+  column: string,
+): Work<Interval | null> {
+  const watched = { node: Number(message["from"]), column, step: Number(message["tick"]) };
+  let found: Interval | null = null;
+  let [since, last]: [number | null, Action | undefined] = [null, undefined];
+  yield* actionsOf(scenario, watched, 0, (sent, actions) => {
+    if (sent["to"] !== message["to"] || sent["type"] !== message["type"]) return;
+    if (sent["seq"] === message["seq"]) {
+      found = { since, actions: actions.slice(actions.lastIndexOf(last as Action) + 1) };
+    }
+    [since, last] = [Number(sent["tick"]), actions.at(-1)];
+  });
+  return found;
+}
+
+function readerOf({ lab }: Scenario, run: Run, { node, column }: Watched): () => string {
+  const [shown, hidden] = [lab.scope.columns, lab.scope.hidden ?? []].map((columns) =>
+    columns.findIndex(({ name }) => name === column),
+  ) as [number, number];
+  if (shown >= 0) return () => String(run.scope()[node]?.[shown]);
+  return () => String(hidden >= 0 ? run.hidden?.()[node]?.[hidden] : run.scope()[node]);
+}
+
+export function isChanging({ value }: Action): boolean {
+  return value !== null;
+}

@@ -1,0 +1,28 @@
+import type { Work } from "../../base/work.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import type { EventCause } from "./event_cause.ts";
+import { actionsOf, isChanging, type Watched } from "./node_actions.ts";
+
+/** An action of a node in a step, and whether it changes the watched value in a right run. */
+export interface StateCause {
+  readonly cause: EventCause;
+  readonly isChanging: boolean;
+}
+
+/** The watched value before a step, and what may change it in the step. */
+export interface StateChange {
+  readonly before: string;
+  readonly causes: readonly StateCause[];
+}
+
+/** The actions that could have changed a node's value in a step, in order. */
+export function* stateCauses(scenario: Scenario, watched: Watched): Work<StateChange> {
+  const [start, ...actions] = yield* actionsOf(scenario, watched, watched.step);
+  // In a lab without messages a step is one operation, which is reported after it is done.
+  const isOne = scenario.lab.scope.message_types.length === 0;
+  const causes = (isOne ? actions.slice(-1) : actions).map((one) => ({
+    cause: one.cause,
+    isChanging: isOne || isChanging(one),
+  }));
+  return { before: start?.value ?? "", causes };
+}

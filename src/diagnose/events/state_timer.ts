@@ -1,0 +1,43 @@
+import type { Work } from "../../base/work.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import type { EventRecord } from "./event_lines.ts";
+import type { StateCause } from "./state_cause.ts";
+import { type TimerCause, timerCause } from "./timer_cause.ts";
+
+/** The timer behind a wrong state, for a program that doesn't print events. */
+export interface StateTimer {
+  readonly event: EventRecord;
+  readonly isMissing: boolean;
+  readonly cause: TimerCause;
+}
+
+interface WrongState {
+  readonly step: number;
+  readonly node: number;
+  /** Whether the program's value is the one before the step. */
+  readonly isUnchanged: boolean;
+}
+
+/**
+ * The timer that ran out in a wrong tick, if the wrong state shows one. Either a right run changes the state by a timer and the
+ * program doesn't, or the program changes it though its node has nothing to do, and an earlier event explains this tick.
+ */
+export function* timerBehind(
+  scenario: Scenario,
+  { step, node, isUnchanged }: WrongState,
+  causes: readonly StateCause[],
+): Work<StateTimer | null> {
+  const expired = causes.find(({ isChanging, cause }) => isChanging && cause.by === "timer");
+  if (expired?.cause.event && isUnchanged) {
+    const { event } = expired.cause;
+    const cause = yield* timerCause(scenario, { event, isMissing: true, next: null });
+    return cause && { event, isMissing: true, cause };
+  }
+  if (causes.length > 0) return null;
+  for (const { name } of scenario.lab.timers ?? []) {
+    const event = { kind: "timer", tick: step, node, timer: name };
+    const cause = yield* timerCause(scenario, { event, isMissing: false, next: null });
+    if (cause?.cause) return { event, isMissing: false, cause };
+  }
+  return null;
+}

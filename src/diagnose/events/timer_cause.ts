@@ -1,0 +1,127 @@
+import type { Work } from "../../base/work.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import type { TimerForm } from "../../labs/parts/events.ts";
+import type { EventCause } from "./event_cause.ts";
+import type { EventRecord } from "./event_lines.ts";
+import { type Action, actionsOf, isChanging } from "./node_actions.ts";
+
+/** Why a timer runs out in another tick than in a right run. */
+export interface TimerCause {
+  /**
+   * `kept`: the program doesn't set the timer when a right run does. `set`: it sets the timer when a right run doesn't.
+   * `reckoned`: it calculates a wrong deadline. `compared`: the timer runs out one tick too early or too late.
+   */
+  readonly kind: "kept" | "set" | "reckoned" | "compared";
+  /** When the program made the mistake; null if the deadline itself is wrong. */
+  readonly tick: number | null;
+  readonly cause: EventCause | null;
+  /** False if the listing ends before the timer runs out. The deadline is then unknown, so this is only likely. */
+  readonly is_certain: boolean;
+}
+
+/** A timer that runs out too early, or doesn't run out when it should. */
+export interface WrongTimer {
+  readonly event: EventRecord;
+  readonly isMissing: boolean;
+  /** If it is missing here: when the program's timer runs out next; null if it doesn't. */
+  readonly next: number | null;
+}
+
+/** In ticks. */
+const LONGEST_TIMER = 1000;
+
+/**
+ * Finds the mistake that made a timer run out in the wrong tick. Until then both runs have the same events, so the deadline
+ * tells when the program set the timer. Null if the run is too large or the listing doesn't tell.
+ */
+export function* timerCause(scenario: Scenario, wrong: WrongTimer): Work<TimerCause | null> {
+  const form = formOf(scenario, wrong.event);
+  const actions = yield* actionsBefore(scenario, wrong.event);
+  const found = form && actions.length > 0 ? causeAmong(scenario, form, actions, wrong) : null;
+  return found && { ...found, is_certain: !wrong.isMissing || wrong.next !== null };
+}
+
+function causeAmong(
+  scenario: Scenario,
+  { due }: TimerForm,
+  actions: readonly Action[],
+  { event, isMissing, next }: WrongTimer,
+): Omit<TimerCause, "is_certain"> | null {
+  const [node, tick] = [event["node"] as number, event["tick"] as number];
+  if (due === undefined) return null;
+  const last = actions.findLastIndex(isChanging);
+  const deadline = Number(actions[last]?.value);
+  // The tick in which the program's timer runs out.
+  const own = isMissing ? next : tick;
+  if (own !== null && (deadline === own - 1 || deadline === own + 1)) {
+    return { kind: "compared", tick: null, cause: null };
+  }
+  if (own !== null) {
+    const isOwn = (one: Action): boolean => due(scenario.values, node, one.tick) === own;
+    const settings = actions.filter(isChanging);
+    const missed = settings.find((one, i) => {
+      const before = settings[i - 1];
+      // A leader doesn't look at its election timer, which then runs out as soon as it steps down.
+      const isOverdue = one.tick === own && Number(before?.value) < own;
+      return before !== undefined && (isOwn(before) || isOverdue);
+    });
+    if (missed !== undefined) return { kind: "kept", tick: missed.tick, cause: missed.cause };
+    const set = actions.filter((one) => !isChanging(one) && isOwn(one));
+    const likely = set.filter((one) => isLastOfItsKind(one, actions));
+    const found = likely.at(-1) ?? set.at(-1);
+    if (found !== undefined) return { kind: "set", tick: found.tick, cause: found.cause };
+    // Otherwise a later action may have set the timer again.
+    let isLater = false;
+    for (let at = Math.max(tick + 1, own - LONGEST_TIMER); isMissing && at < own; at++) {
+      isLater ||= due(scenario.values, node, at) === own;
+    }
+    if (!isLater) return { kind: "reckoned", tick: null, cause: null };
+  }
+  const kinds = actions.slice(last + 1).filter((one) => isLastOfItsKind(one, actions));
+  if (kinds.length === 0 && isMissing) return { kind: "reckoned", tick: null, cause: null };
+  const [only] = kinds;
+  return only !== undefined && kinds.length === 1
+    ? { kind: "set", tick: only.tick, cause: only.cause }
+    : null;
+}
+
+/** If every action of this kind set the timer, the last one decided the deadline. */
+function isLastOfItsKind(one: Action, actions: readonly Action[]): boolean {
+  const kind = kindOf(one);
+  return actions.findLast((other) => !isChanging(other) && kindOf(other) === kind) === one;
+}
+
+function kindOf({ cause: { by, section } }: Action): string {
+  return `${by} ${section}`;
+}
+
+function formOf({ lab }: Scenario, { timer }: EventRecord): TimerForm | undefined {
+  return lab.timers?.find(({ name }) => name === timer);
+}
+
+/** A node's actions in a right run before a timer's event, with the deadlines that they set. None if the run is too large. */
+export function* actionsBefore(scenario: Scenario, event: EventRecord): Work<Action[]> {
+  const { node, tick: step } = event;
+  const column = formOf(scenario, event)?.deadline;
+  if (column === undefined || typeof node !== "number" || typeof step !== "number") return [];
+  const actions = yield* actionsOf(scenario, { node, column, step });
+  // In the last tick the wrong timer itself sets the next deadline.
+  return actions.filter(({ tick, cause: { by } }) => tick < step || by === "message");
+}
+
+/** When and by which rule a right run sets a timer's deadline, and to which tick. */
+export interface DeadlineSetting {
+  readonly tick: number;
+  readonly deadline: number;
+  readonly cause: EventCause;
+}
+
+/**
+ * For a timer that runs out in a listing but shouldn't: the last time that a right run sets its deadline. The program fails to
+ * do that, perhaps hundreds of ticks earlier. Null if the run never sets the deadline after its start, or is too large.
+ */
+export function* lastSetting(scenario: Scenario, event: EventRecord): Work<DeadlineSetting | null> {
+  // The first one stands for the start.
+  const last = (yield* actionsBefore(scenario, event)).slice(1).findLast(isChanging);
+  return last ? { tick: last.tick, cause: last.cause, deadline: Number(last.value) } : null;
+}

@@ -1,0 +1,77 @@
+import type { Lab } from "../../labs/lab.ts";
+import type { EventRecord } from "./event_lines.ts";
+
+/** A fact about a wrong value in a message. It may be chance, but often shows what the program took instead. */
+export type ValueClue =
+  | { readonly kind: "off"; readonly by: 1 | -1 }
+  /** The handled message has the same value under `name`, or the node's state had it. */
+  | { readonly kind: "message" | "state"; readonly name: string; readonly value: string };
+
+interface WrongValue {
+  readonly expected: EventRecord | null;
+  readonly actual: EventRecord | null;
+  readonly members: readonly { readonly member: string }[];
+  readonly cause: { readonly event: EventRecord | null };
+}
+
+/** Smaller numbers are equal by chance too often. */
+const SMALLEST = 3;
+/** A value that stands in more places than this points to none of them. */
+const MOST_PLACES = 3;
+
+/** The facts about the first wrong value of a sent message. `state` is its sender's in a right run, before it acts. */
+export function valueClues(
+  { timers = [], scope }: Pick<Lab, "timers" | "scope">,
+  { expected, actual, members: [first], cause }: WrongValue,
+  state: EventRecord = {},
+): ValueClue[] {
+  if (expected?.["kind"] !== "sent" || !first?.member.startsWith("contents.")) return [];
+  const path = first.member.slice("contents.".length);
+  const [right, own, got] = [contentsOf(expected), contentsOf(actual), contentsOf(cause.event)];
+  const placesOf = (name: string): ValueClue[] => {
+    const value = own.get(name) ?? "";
+    if (!/^[\d.]*[1-9][\d.]*$/.test(value) || (!value.includes(".") && Number(value) < SMALLEST))
+      return [];
+    // A term and an index are only equal by chance.
+    const isTerm = (one: string) => one.includes(scope.reign?.word ?? "");
+    const isEqual = ([other, one]: [string, string]) =>
+      one === value && (value.includes(".") || isTerm(other) === isTerm(name));
+    const carried = [...got].filter(isEqual);
+    const kept = Object.entries(state)
+      .filter(([column]) => !timers.some(({ deadline }) => deadline === column))
+      .map(([column, one]) => ofPeer(column, String(one), expected["to"]))
+      .filter(isEqual);
+    return [
+      ...carried.map(([name]) => ({ kind: "message", name, value }) as const),
+      ...kept.map(([name]) => ({ kind: "state", name, value }) as const),
+    ];
+  };
+  // A whole zxid or ballot says more than its part.
+  const names = [path.replace(/\.\w+$/, ""), path];
+  const places = names.map(placesOf).find((found) => found.length > 0) ?? [];
+  const by = Number(own.get(path)) - Number(right.get(path));
+  return [
+    ...(by === 1 || by === -1 ? [{ kind: "off", by } as const] : []),
+    ...(places.length > MOST_PLACES ? [] : places),
+  ];
+}
+
+/** Picks one peer's name and value from a column such as `0:22 2:53`. Returns other columns as they are. */
+export function ofPeer(column: string, value: string, peer: unknown): [string, string] {
+  const own = value.split(" ").find((one) => one.startsWith(`${peer}:`));
+  return own === undefined ? [column, value] : [`${column}[${peer}]`, own.split(":")[1] ?? ""];
+}
+
+/** A message's values by their paths. A pair such as a zxid also stands as a whole, as in a trace: `1.5`. */
+function contentsOf(message: EventRecord | null): Map<string, string> {
+  const found = new Map<string, string>();
+  const visit = (value: object, prefix: string): void => {
+    for (const [name, one] of Object.entries(value)) {
+      const isWhole = typeof one === "object" && one !== null;
+      found.set(prefix + name, isWhole ? Object.values(one).join(".") : String(one));
+      if (isWhole) visit(one, `${prefix}${name}.`);
+    }
+  };
+  visit(message?.["contents"] ?? {}, "");
+  return found;
+}

@@ -1,0 +1,96 @@
+import { type Pace, paced } from "../../base/pace.ts";
+import { Draws } from "../../labs/kernel/draws.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import type { ChangedRuns } from "../changed_runs.ts";
+import type { EvidenceDiagnosis } from "../diagnose_evidence.ts";
+import { type Hypothesis, hypothesesOf } from "../hypotheses.ts";
+import { type Candidate, outcomeOf } from "../outcome.ts";
+
+/** A scenario that tells candidates apart. */
+export interface Deciding {
+  readonly scenario: Scenario;
+  /** How many different outcomes the candidates have. */
+  readonly parts: number;
+}
+
+export interface Asked {
+  /** The flags of scenarios that were already run. */
+  readonly seen: ReadonlySet<string>;
+  /** What is known of the program: every state, or only the final dump. */
+  readonly of: "states" | "end";
+  /** The most messages and steps of the scenario. */
+  readonly work?: number;
+}
+
+/** The most candidates to compare, and the most scenarios to try. */
+const CANDIDATES = 4;
+const SCENARIOS = 40;
+const WORK = 30_000;
+
+/** Looks for a random scenario in which the candidates differ, preferably all of them. Returns null if there is none. */
+export async function decidingScenario(
+  runs: ChangedRuns,
+  candidates: readonly Candidate[],
+  { seen, of, work = WORK }: Asked,
+  pace?: Pace,
+): Promise<Deciding | null> {
+  const { lab } = runs;
+  const asked = candidates.slice(0, CANDIDATES);
+  const draws = new Draws({ hi: 0, lo: 1 });
+  let best: Deciding | null = null;
+  for (let i = 0; i < SCENARIOS; i++) {
+    const draw = i % 2 === 0 ? lab.random : (lab.directed ?? lab.random);
+    const scenario = lab.scenario(draw(draws));
+    if (scenario.steps === 0 || scenario.steps > work / 4 || seen.has(scenario.flags)) continue;
+    const outcomes = new Set<number | null>();
+    for (const one of asked) {
+      const parts = one.map(({ part }) => part);
+      const start = () => runs.start(parts, scenario, { message_limit: work });
+      const every = of === "end" ? Number.POSITIVE_INFINITY : 1;
+      outcomes.add(await paced(outcomeOf(start, { every }), pace));
+      await pace?.pause();
+    }
+    if (outcomes.has(null) || outcomes.size <= (best?.parts ?? 1)) continue;
+    best = { scenario, parts: outcomes.size };
+    if (best.parts === asked.length) return best;
+  }
+  return best;
+}
+
+/** The most equivalent changes to compare with the cause. */
+const MOST = 2;
+/** Messages and steps of the scenario. It is low, because such a scenario is run before each proof. */
+const ALIKE_WORK = 4000;
+
+/**
+ * Some changes give the same dumps in all scenarios of the suites and therefore count as one. If only one cause is left, this looks
+ * for a random scenario in which it differs from its equivalents, so that the right one is reported. Returns null if there is none.
+ */
+export async function tellingAlikeApart(
+  runs: ChangedRuns,
+  { candidates: [candidate, ...others], findings: [finding] }: EvidenceDiagnosis,
+  what: Asked,
+  pace?: Pace,
+): Promise<Deciding | null> {
+  if (candidate === undefined || finding === undefined || others.length > 0) return null;
+  const { changes } = await hypothesesOf(runs.lab);
+  const each = changes.flatMap((one) => one.members?.each ?? [one]);
+  const alike = finding.changes
+    .map(({ id }): Hypothesis | undefined => each.find((one) => isOfChange(one, id)))
+    .filter((one) => one !== undefined)
+    .filter(({ id }) => candidate[0]?.id !== id)
+    .map((one): Candidate => [one]);
+  return alike.length === 0
+    ? null
+    : decidingScenario(
+        runs,
+        [candidate, ...alike.slice(0, MOST)],
+        { ...what, work: ALIKE_WORK },
+        pace,
+      );
+}
+
+/** Whether the hypothesis is the single change with this id. */
+function isOfChange({ id, part }: Hypothesis, change: string): boolean {
+  return id === change || id === `${part.of}:${change}`;
+}

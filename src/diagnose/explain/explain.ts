@@ -1,0 +1,344 @@
+import { LIMITS } from "../../base/limits.ts";
+import type { Pace } from "../../base/pace.ts";
+import { paced } from "../../base/pace.ts";
+import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import { mutantsOf } from "../../labs/mutations/index.ts";
+import { versionWith } from "../../labs/parts/suite.ts";
+import { type Account, accounting } from "../../labs/trace/account.ts";
+import { ChangedRuns } from "../changed_runs.ts";
+import type { EvidenceDiagnosis } from "../diagnose_evidence.ts";
+import { type Evidence, type EvidenceExtent, extentOf } from "../evidence.ts";
+import { isReproducing } from "../findings.ts";
+import { freshScenarios } from "../fresh.ts";
+import { type Hypothesis, hypothesesOf, type SingleChange } from "../hypotheses.ts";
+import { judgeProgram } from "../judge/judge_program.ts";
+import type { Memory } from "../reproduction.ts";
+import { isTelling, type Several, severalGiving } from "../several.ts";
+import { decidingScenario, tellingAlikeApart } from "./decide.ts";
+import {
+  evidenceOf,
+  type Observation,
+  type Observed,
+  Observing,
+  type ObservingLimits,
+  UNLIMITED,
+} from "./observations.ts";
+
+/** What to run next. */
+export type Question =
+  /** Get the hashes of the dump and of the listing in these scenarios. */
+  | { readonly kind: "hashes"; readonly scenarios: readonly Scenario[]; readonly why: QuestionWhy }
+  /** Get the whole listing in these scenarios. */
+  | {
+      readonly kind: "listings";
+      readonly scenarios: readonly Scenario[];
+      readonly why: QuestionWhy;
+    };
+
+export type QuestionWhy =
+  /** Some scenarios of the suites haven't been run. */
+  | { readonly kind: "suite"; readonly id: string }
+  /** The first wrong step in these scenarios is unknown. */
+  | { readonly kind: "first-wrong-step" }
+  /** The explanation must predict the program's hashes in new scenarios. */
+  | { readonly kind: "foretell" }
+  /** The scenario splits `of` explanations into `parts` groups. */
+  | { readonly kind: "decide"; readonly of: number; readonly parts: number };
+
+/** Where a program first goes wrong, in the smallest wrong scenario. */
+export interface FirstWrong {
+  readonly scenario: Scenario;
+  /** The first step after which its state is wrong; null if its states are unknown. */
+  readonly step: number | null;
+  /** What the right run does in that step; null if the step is unknown. */
+  readonly account: Account | null;
+  readonly rules: readonly RuleInPlay[];
+}
+
+/** A change of a set, with the sentences of all equivalent changes. */
+export interface MemberInWords {
+  readonly hypothesis: Hypothesis;
+  readonly changes: readonly SingleChange[];
+}
+
+/** What the observations say about a program. */
+export interface ProgramExplanation {
+  readonly lab: Lab;
+  readonly extent: EvidenceExtent;
+  /** Null if all observations are right. */
+  readonly first_wrong: FirstWrong | null;
+  /** Known bugs and single changes that explain all observations; null if nothing is wrong, or more must be run first. */
+  readonly diagnosis: EvidenceDiagnosis | null;
+  /** By a known bug's id: single changes that do the same. They say which section of the specification it breaks. */
+  readonly sections: ReadonlyMap<string, readonly SingleChange[]>;
+  /** Sets of several changes; null if one change explains everything, or if no sets were tried. */
+  readonly several: Several | null;
+  /** The members of these sets in words, by the hypothesis's id. */
+  readonly words: ReadonlyMap<string, MemberInWords>;
+  readonly next: Question | null;
+}
+
+export interface ExplainOptions {
+  readonly pace?: Pace | undefined;
+  /** Limits of the search for single changes and for sets. Default: those of a request. */
+  readonly single?: { readonly work: number; readonly bytes: number };
+  readonly several_work?: number;
+  /** The most steps to simulate when choosing new scenarios. Default: unlimited. */
+  readonly fresh_work?: number;
+  /** Limits of the right runs of the observed scenarios. Default: unlimited. */
+  readonly limits?: ObservingLimits;
+  /** Returns true when the search for sets should stop. */
+  readonly isOver?: () => boolean;
+  /** Returns true when the program won't be run again. */
+  readonly isEnded?: () => boolean;
+  /** Called before the search for sets. */
+  readonly onSeveral?: () => void;
+  /** What earlier calls about the same program found out. Without it, nothing is remembered between calls. */
+  readonly memory?: ExplainMemory;
+}
+
+export interface ExplainMemory {
+  readonly observed: Map<string, Observed>;
+  readonly given: Memory;
+}
+
+/** Ask for the whole listing of this many wrong scenarios. */
+const LISTINGS = 5;
+
+/**
+ * Finds what explains all observations of a program, and what to run next. The result depends only on the observations. Throws a
+ * WorkLimitError.
+ */
+export async function explain(
+  lab: Lab,
+  observations: readonly Observation[],
+  options: ExplainOptions = {},
+): Promise<ProgramExplanation> {
+  const { pace } = options;
+  const observed: Observed[] = [];
+  const observing = new Observing(pace, options.limits ?? UNLIMITED);
+  const { memory } = options;
+  for (const one of observations) {
+    const key = keyOfObservation(one);
+    const known = memory?.observed.get(key) ?? (await observing.of(one));
+    memory?.observed.set(key, known);
+    observed.push(known);
+  }
+  const evidence = evidenceOf(lab, observed);
+  const wrong = observed.filter(({ isWrong }) => isWrong).toSorted(bySize);
+  const first_wrong = await firstWrongOf(wrong, pace);
+  const base = {
+    lab,
+    extent: extentOf(evidence),
+    first_wrong,
+    diagnosis: null,
+    sections: new Map(),
+    several: null,
+    words: new Map(),
+  };
+  const unseen = unseenOf(lab, observed) ?? unlistedOf(wrong);
+  if (wrong.length === 0 || unseen !== null) return { ...base, next: unseen };
+
+  const diagnosis = await judgeProgram(evidence, {
+    pace,
+    memory: memory?.given,
+    ...options.single,
+  });
+  // A cause that gives every state but other messages won't give them together with another.
+  const isGiven = (diagnosis?.findings.length ?? 0) > 0 || diagnosis?.messages === "other";
+  const { isOver, several_work: work } = options;
+  // If the work limit is too low for single changes, it is too low for sets.
+  const isTriable = pace?.diagnosis_work === undefined;
+  const areTried = !isGiven && isTriable;
+  if (areTried && isOver?.() !== true) options.onSeveral?.();
+  const untried = diagnosis?.left_out ?? [];
+  const several = areTried ? await severalGiving(evidence, { pace, work, isOver, untried }) : null;
+  const members = [
+    ...(several?.sets.flatMap((one) => one.members) ?? []),
+    ...(several?.closest?.members ?? []),
+  ];
+  const found = { ...base, diagnosis, several };
+  return {
+    ...found,
+    sections: await sectionsOf(lab, found),
+    words: await inWords(members),
+    next:
+      options.isEnded?.() === true ? null : await questionOf(evidence, found, observed, options),
+  };
+}
+
+/** Identifies everything that was observed. */
+function keyOfObservation(one: Observation): string {
+  const { scenario, sha256, digests_sha256, digests, events_sha256 } = one;
+  // A listing of digests whose hash is unknown isn't kept.
+  const listing = digests === null ? digests_sha256 : `${digests_sha256 ?? digests.join()} lines`;
+  return [scenario.flags, sha256, listing, events_sha256].join(" ");
+}
+
+function bySize(a: Observed, b: Observed): number {
+  // A known first wrong step is worth more than a smaller scenario.
+  const rank = ({ first_wrong_step: step }: Observed): number => (step === null ? 1 : 0);
+  const length = ({ observation }: Observed): number => observation.scenario.flags.length;
+  return rank(a) - rank(b) || a.work - b.work || length(a) - length(b);
+}
+
+async function firstWrongOf(
+  [smallest]: readonly Observed[],
+  pace: Pace | undefined,
+): Promise<FirstWrong | null> {
+  if (smallest === undefined) return null;
+  const { scenario } = smallest.observation;
+  const step = smallest.first_wrong_step;
+  if (step === null) return { scenario, step, account: null, rules: [] };
+  return {
+    scenario,
+    step,
+    account: await paced(accounting(scenario, step, "digest"), pace),
+    rules: await rulesInPlay(scenario, step),
+  };
+}
+
+/**
+ * Asks for the scenarios of the suites that haven't been run; null if there are none. Saved observations may lack the scenarios that
+ * were added since.
+ */
+function unseenOf(lab: Lab, observed: readonly Observed[]): Question | null {
+  const seen = new Set(observed.flatMap(({ seen: { scenario } }) => scenario.listed?.id ?? []));
+  const scenarios = listedScenarios(lab).filter(({ id }) => !seen.has(id));
+  const all = lab.suites.at(-1);
+  if (scenarios.length === 0 || all === undefined || versionWith(all, seen) !== all) return null;
+  return {
+    kind: "hashes",
+    scenarios: scenarios.map((one) => scenarioOfSuite(lab, one)),
+    why: { kind: "suite", id: all.id },
+  };
+}
+
+/** Asks for the missing listings of the smallest wrong scenarios; null if there are none. */
+function unlistedOf(wrong: readonly Observed[]): Question | null {
+  const whole = wrong.filter(({ observation }) => observation.digests !== null);
+  let lines = whole.reduce((sum, { observation }) => sum + observation.scenario.steps, 0);
+  const scenarios = wrong
+    .map(({ observation }) => observation)
+    .filter(isListable)
+    .toSorted((a, b) => Number(isTelling(b.scenario)) - Number(isTelling(a.scenario)))
+    .slice(0, Math.max(0, LISTINGS - whole.length))
+    .map(({ scenario }) => scenario)
+    // Every request contains all observations, so the total must stay below the limit.
+    .filter(({ steps }) => {
+      lines += steps;
+      return lines <= LIMITS.kept_lines;
+    });
+  if (scenarios.length === 0) return null;
+  return { kind: "listings", scenarios, why: { kind: "first-wrong-step" } };
+}
+
+/** Whether the listing is missing but available: the program printed it, since its hash is known. */
+function isListable({ scenario, digests, digests_sha256 }: Observation): boolean {
+  return digests === null && digests_sha256 !== null && scenario.steps <= LIMITS.kept_lines;
+}
+
+async function sectionsOf(
+  lab: Lab,
+  { diagnosis, several }: Pick<ProgramExplanation, "diagnosis" | "several">,
+): Promise<Map<string, readonly SingleChange[]>> {
+  const named = new Set([
+    ...(diagnosis?.findings.flatMap(({ bugs }) => bugs) ?? []),
+    ...(several?.sets.flatMap(({ members }) => members.flatMap(({ bugs }) => bugs)) ?? []),
+    ...(several?.closest?.members.flatMap(({ bugs }) => bugs) ?? []),
+  ]);
+  const sections = new Map<string, readonly SingleChange[]>();
+  if (named.size === 0) return sections;
+  const { changes } = await hypothesesOf(lab);
+  for (const bug of named) {
+    const same = changes.filter(({ bugs }) => bugs.includes(bug));
+    const texts: SingleChange[] = [];
+    for (const one of same) texts.push(...(await one.inWords()));
+    sections.set(bug.id, texts.slice(0, LIMITS.listed_members));
+  }
+  return sections;
+}
+
+async function inWords(members: readonly Hypothesis[]): Promise<Map<string, MemberInWords>> {
+  const words = new Map<string, MemberInWords>();
+  for (const hypothesis of members) {
+    const changes = (await hypothesis.inWords()).slice(0, LIMITS.listed_members);
+    words.set(hypothesis.id, { hypothesis, changes });
+  }
+  return words;
+}
+
+/**
+ * Chooses what to run next, in this order: a missing listing for the closest set, a scenario in which explanations differ, or new
+ * scenarios to test the predictions of the first explanation.
+ */
+async function questionOf(
+  evidence: Evidence,
+  { diagnosis, several }: Pick<ProgramExplanation, "diagnosis" | "several">,
+  observed: readonly Observed[],
+  { pace, fresh_work: work }: ExplainOptions,
+): Promise<Question | null> {
+  const scenario = several?.closest?.scenario;
+  const open = observed.find(({ observation }) => observation.scenario === scenario);
+  if (open !== undefined && isListable(open.observation)) {
+    const scenarios = [open.observation.scenario];
+    return { kind: "listings", scenarios, why: { kind: "first-wrong-step" } };
+  }
+  const sets = several?.sets.filter(isReproducing);
+  const candidates = sets?.map(({ members }) => members) ?? diagnosis?.candidates ?? [];
+  if (candidates.length === 0) return null;
+  const runs = await ChangedRuns.of(evidence.lab);
+  const asked = new Set(observed.map(({ observation }) => observation.scenario.flags));
+  if (candidates.length > 1) {
+    const isListing = observed.some(({ observation }) => observation.digests_sha256 !== null);
+    const of = isListing ? "states" : "end";
+    const found = await decidingScenario(runs, candidates, { seen: asked, of }, pace);
+    const why = { kind: "decide", of: candidates.length, parts: found?.parts ?? 0 } as const;
+    if (found !== null) return { kind: "hashes", scenarios: [found.scenario], why };
+  }
+  const of = observed.some((one) => one.observation.digests_sha256 !== null) ? "states" : "end";
+  const telling =
+    diagnosis === null || several !== null
+      ? null
+      : await tellingAlikeApart(runs, diagnosis, { seen: asked, of }, pace);
+  if (telling !== null) {
+    const why = { kind: "decide", of: telling.parts, parts: telling.parts } as const;
+    return { kind: "hashes", scenarios: [telling.scenario], why };
+  }
+  const scenarios = await freshScenarios(evidence, candidates, runs, { pace, work, asked });
+  return scenarios.length === 0 ? null : { kind: "hashes", scenarios, why: { kind: "foretell" } };
+}
+
+/** A rule of the simulation that the right run uses in a step. */
+interface RuleInPlay {
+  /** The function or constant, by its name in the specification if it has one. */
+  readonly where: string;
+  /** For example `zab.md, "Node state"`; null if the specification doesn't have the rule. */
+  readonly section: string | null;
+  /** Whether the run didn't use it in the step before. */
+  readonly is_new: boolean;
+}
+
+/**
+ * The rules that the right run uses in a step. New ones come first, and those of the lab's own page come before others. Empty if the
+ * lab has no mutants.
+ */
+async function rulesInPlay(scenario: Scenario, step: number): Promise<RuleInPlay[]> {
+  const mutants = await mutantsOf(scenario.lab);
+  if (mutants === null) return [];
+  const words = await mutants.inWords();
+  const passed = (at: number): ReadonlySet<number> =>
+    at < 0 ? new Set() : mutants.passed(scenario, [], { from: at, until: at + 1, isBegun: false });
+  const before = new Set([...passed(step - 1)].flatMap((number) => words[number - 1]?.where ?? []));
+  const rules = new Map<string, RuleInPlay>();
+  for (const number of passed(step)) {
+    const { where, section } = words[number - 1] ?? {};
+    if (where === undefined || section === undefined) continue;
+    rules.set(where, { where, section, is_new: !before.has(where) });
+  }
+  const isOwn = ({ section }: RuleInPlay): boolean =>
+    section?.startsWith(`${scenario.lab.id}.md`) ?? false;
+  const rank = (rule: RuleInPlay): number => (rule.is_new ? 0 : 2) + (isOwn(rule) ? 0 : 1);
+  return [...rules.values()].toSorted((a, b) => rank(a) - rank(b));
+}

@@ -1,0 +1,115 @@
+import type { Scenario } from "../../labs/lab.ts";
+import { ChangedRuns } from "../changed_runs.ts";
+import type { EvidenceDiagnosis } from "../diagnose_evidence.ts";
+import {
+  type CaseEvidence,
+  type Evidence,
+  isSeenWhole,
+  isSuiteSeen,
+  isWhole,
+  isWrong,
+} from "../evidence.ts";
+import { freshScenarios } from "../fresh.ts";
+import { judgeProgram } from "../judge/judge_program.ts";
+import type { ReproductionOptions } from "../reproduction.ts";
+import { tellingAlikeApart } from "./decide.ts";
+import { type Observation, Observing, UNLIMITED } from "./observations.ts";
+
+/** A program that can be run again. */
+export interface AskedProgram {
+  /** Runs scenarios. The result lacks those in which the program failed. */
+  observe(scenarios: readonly Scenario[]): Promise<readonly Observation[]>;
+  /** Returns true when no more scenarios should be run. */
+  isOver(): boolean;
+}
+
+/** The most scenarios that run again for their events, unless something is to be proven. */
+const LISTED = 40;
+
+/**
+ * Diagnoses a program and tests the diagnosis: it must give the program's events, and predict the program in new scenarios. A wrong
+ * prediction is new evidence for the next diagnosis. Ends when something is proven, nothing is left, or the time is over. If the
+ * program wasn't run in all scenarios of the suites, no new ones are run. Returns null if nothing is wrong.
+ */
+export async function foretelling(
+  evidence: Evidence,
+  program: AskedProgram,
+  options?: ReproductionOptions,
+): Promise<EvidenceDiagnosis | null> {
+  return new Foretelling(evidence, program, options).run();
+}
+
+class Foretelling {
+  private readonly evidence: Evidence;
+  private readonly program: AskedProgram;
+  private readonly options: ReproductionOptions;
+  private readonly observing = new Observing(undefined, UNLIMITED);
+  private readonly cases: Map<string, CaseEvidence>;
+
+  constructor(evidence: Evidence, program: AskedProgram, options: ReproductionOptions = {}) {
+    this.evidence = evidence;
+    this.program = program;
+    this.options = { memory: new WeakMap(), ...options };
+    this.cases = new Map(evidence.cases.map((one) => [one.scenario.flags, one]));
+  }
+
+  async run(): Promise<EvidenceDiagnosis | null> {
+    const { evidence, program } = this;
+    let diagnosis = await this.diagnosed();
+    if (diagnosis === null || diagnosis.candidates.length === 0 || program.isOver()) {
+      return diagnosis;
+    }
+    const isProvable = isSuiteSeen(evidence);
+    if (await this.seeWhole(isProvable)) diagnosis = await this.diagnosed();
+    if (!isProvable) return diagnosis;
+    const runs = await ChangedRuns.of(evidence.lab);
+    const asked = new Set<string>();
+    while (diagnosis !== null && diagnosis.candidates.length > 0 && !program.isOver()) {
+      const { candidates } = diagnosis;
+      const of = [...this.cases.values()].some(isWhole) ? "states" : "end";
+      const telling = await tellingAlikeApart(runs, diagnosis, { seen: asked, of });
+      const drawn = await freshScenarios(this.seen, candidates, runs, { asked });
+      const fresh = telling === null ? drawn : [telling.scenario, ...drawn];
+      if (fresh.length === 0 || !(await this.see(fresh))) break;
+      for (const { flags } of fresh) asked.add(flags);
+      diagnosis = await this.diagnosed();
+    }
+    return diagnosis;
+  }
+
+  private get seen(): Evidence {
+    return { ...this.evidence, cases: [...this.cases.values()] };
+  }
+
+  private diagnosed(): Promise<EvidenceDiagnosis | null> {
+    return judgeProgram(this.seen, this.options);
+  }
+
+  /** Runs scenarios. Returns false if the program gave no answer in any. */
+  private async see(scenarios: readonly Scenario[]): Promise<boolean> {
+    const observations = await this.program.observe(scenarios);
+    for (const one of observations) {
+      this.cases.set(one.scenario.flags, (await this.observing.of(one)).seen);
+    }
+    return observations.length > 0;
+  }
+
+  /**
+   * Runs scenarios again of which not everything is known: an exam gets no events, and the states of only the first few wrong runs.
+   * The first one tells whether the program prints more at all.
+   */
+  private async seeWhole(isAll: boolean): Promise<boolean> {
+    const rank = (one: CaseEvidence): number => (isWhole(one) ? 2 : 0) + (isWrong(one) ? 0 : 1);
+    const [first, ...others] = [...this.cases.values()]
+      .filter((one) => !isSeenWhole(one) && one.scenario.steps > 0)
+      .toSorted((a, b) => rank(a) - rank(b) || a.scenario.steps - b.scenario.steps);
+    if (first === undefined || !(await this.see([first.scenario]))) return false;
+    const now = this.cases.get(first.scenario.flags) as CaseEvidence;
+    const hasEvents = (now.events ?? null) !== null;
+    if (!hasEvents && isWhole(now) === isWhole(first)) return false;
+    const open = hasEvents ? others : others.filter((one) => !isWhole(one));
+    const more = open.slice(0, isAll ? undefined : LISTED).map(({ scenario }) => scenario);
+    if (more.length > 0) await this.see(more);
+    return true;
+  }
+}

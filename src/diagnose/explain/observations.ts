@@ -1,0 +1,157 @@
+import { WorkLimitError } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { type Pace, paced } from "../../base/pace.ts";
+import { textSha256 } from "../../base/sha256.ts";
+import { StateHashes, stateSha256 } from "../../labs/digests/state_hashes.ts";
+import { advance, workOf } from "../../labs/expected.ts";
+import type { Lab, Run, Scenario } from "../../labs/lab.ts";
+import type { CaseEvidence, Evidence } from "../evidence.ts";
+
+/** The hashes that a program printed for one scenario, right or wrong, in lower case. */
+export interface Observation {
+  readonly scenario: Scenario;
+  /** The hash of the final dump; null if there is none. */
+  readonly sha256: string | null;
+  /** The SHA-256 of the whole output of --digests; null if unknown. */
+  readonly digests_sha256: string | null;
+  /** The digest of each step; null if unknown. */
+  readonly digests: readonly string[] | null;
+  /** The SHA-256 of the whole output of --events, in the contract's form; null or absent if unknown. */
+  readonly events_sha256?: string | null;
+}
+
+/** An observation compared with the right run. */
+export interface Observed {
+  readonly observation: Observation;
+  /** The observation in the form that a diagnosis needs: with the listing's lines if they are known, or else with its hash. */
+  readonly seen: CaseEvidence;
+  readonly isWrong: boolean;
+  /** The first step with a wrong digest; null if all are right or the listing is unknown. */
+  readonly first_wrong_step: number | null;
+  /** Messages and steps of the right run. 0 if it wasn't simulated, because nothing is wrong. */
+  readonly work: number;
+}
+
+/** Limits for all right runs together. */
+export interface ObservingLimits {
+  readonly work: number;
+  readonly steps: number;
+  /** Bytes of states to write and hash. */
+  readonly bytes: number;
+}
+
+export const UNLIMITED: ObservingLimits = {
+  work: Number.POSITIVE_INFINITY,
+  steps: Number.POSITIVE_INFINITY,
+  bytes: Number.POSITIVE_INFINITY,
+};
+
+interface Right {
+  readonly sha256: string;
+  readonly digests_sha256: string | null;
+  readonly digests: readonly string[] | null;
+  readonly work: number;
+}
+
+/** Compares observations with the right hashes: from the suite if possible, or else from a simulation. */
+export class Observing {
+  private readonly pace: Pace | undefined;
+  private work: number;
+  private steps: number;
+  private bytes: number;
+  private readonly limits: ObservingLimits;
+
+  constructor(pace: Pace | undefined, limits: ObservingLimits) {
+    this.pace = pace;
+    this.limits = limits;
+    this.work = limits.work;
+    this.steps = limits.steps;
+    this.bytes = limits.bytes;
+  }
+
+  /** Throws a WorkLimitError if a limit is exceeded. */
+  async of(observation: Observation): Promise<Observed> {
+    const { scenario, sha256, digests, digests_sha256, events_sha256: events = null } = observation;
+    const right = await this.rightOf(observation);
+    const states =
+      digests?.map((hash, step) => ({
+        step,
+        sha256: hash,
+        of: "digest" as const,
+        agrees: hash === right.digests?.[step],
+      })) ?? [];
+    const listing =
+      digests_sha256 === null || digests !== null
+        ? null
+        : { sha256: digests_sha256, agrees: digests_sha256 === right.digests_sha256 };
+    const final = sha256 === null ? null : { sha256, agrees: sha256 === right.sha256 };
+    const wrong = states.find(({ agrees }) => !agrees);
+    return {
+      observation,
+      seen: { scenario, final, listing, states, events },
+      isWrong: wrong !== undefined || listing?.agrees === false || final?.agrees === false,
+      first_wrong_step: wrong?.step ?? null,
+      work: right.work,
+    };
+  }
+
+  private async rightOf(observation: Observation): Promise<Right> {
+    const { scenario, digests, sha256, digests_sha256 } = observation;
+    const { listed, steps } = scenario;
+    const isTabled =
+      listed !== null &&
+      digests === null &&
+      (sha256 ?? listed.sha256) === listed.sha256 &&
+      (digests_sha256 ?? listed.digests_sha256) === listed.digests_sha256;
+    if (isTabled) {
+      const { sha256, digests_sha256 } = listed;
+      return { sha256, digests_sha256, digests: null, work: 0 };
+    }
+    this.steps -= steps;
+    if (this.steps < 0) {
+      throw new WorkLimitError("steps", this.limits.steps, scenario.command, FEWER);
+    }
+    const run = scenario.start({ message_limit: Math.min(this.work, LIMITS.messages) });
+    try {
+      const needsStates = digests !== null || (digests_sha256 !== null && !listed?.digests_sha256);
+      const lines = needsStates ? await this.statesOf(run, scenario) : null;
+      if (lines === null) await paced(advance(run, steps), this.pace);
+      this.work -= run.messages;
+      const text = lines?.map((hash, step) => `${step} ${hash}\n`).join("") ?? null;
+      return {
+        sha256: listed?.sha256 ?? (await stateSha256(run.dump())),
+        digests: lines,
+        digests_sha256: text === null ? (listed?.digests_sha256 ?? null) : await textSha256(text),
+        work: workOf(run),
+      };
+    } finally {
+      run.release?.();
+    }
+  }
+
+  private async statesOf(run: Run, { command }: Scenario): Promise<string[]> {
+    const hashes = new StateHashes(run, {
+      pace: this.pace,
+      bytesOf: (state) => state.digestInput(),
+      spend: (size) => {
+        this.bytes -= size;
+        if (this.bytes < 0) {
+          throw new WorkLimitError("bytes to hash", this.limits.bytes, command, FEWER);
+        }
+      },
+    });
+    const lines: string[] = [];
+    for (let step = 0; step < run.steps; step++) lines.push(await hashes.after(step));
+    return lines;
+  }
+}
+
+const FEWER = { expected: "fewer observations of scenarios that aren't in a suite" };
+
+export function evidenceOf(lab: Lab, observed: readonly Observed[]): Evidence {
+  return { lab, cases: observed.map(({ seen }) => seen).filter(isSeen) };
+}
+
+function isSeen({ final, listing, states }: CaseEvidence): boolean {
+  return final !== null || listing !== null || states.length > 0;
+}

@@ -1,0 +1,199 @@
+import { LIMITS } from "../../base/limits.ts";
+import { type Pace, paced } from "../../base/pace.ts";
+import type { Alignment, NoAlignment } from "../../diff/align/align.ts";
+import type { Comparison, Verdict } from "../../diff/stream/comparator.ts";
+import { isReadable } from "../../formats/dump/fields.ts";
+import { readDump } from "../../formats/dump/read_dump.ts";
+import type { Expected } from "../../labs/expected.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { labBegunIn, type Registry } from "../../labs/lab_entry.ts";
+import {
+  type DifferenceShape,
+  otherKeyOrder,
+  otherOrder,
+  otherParameter,
+  shapeOf,
+} from "../difference_shape.ts";
+import type { Diagnosis } from "../findings.ts";
+import { kindsOf, type RunbookRows, rowOfForeign, rowsOf } from "./runbook_row.ts";
+import type { Submission } from "./submission.ts";
+
+/**
+ * How far to examine a submission: find the first difference; then inserted, lost and reordered bytes; then known bugs that give it; then
+ * single changes that do. Each stage costs more than all earlier ones together.
+ */
+export type Stage = "place" | "alignment" | "bugs" | "diagnosis";
+
+/** The id of the bug for a dump of another lab. The catalogue is only loaded for a diagnosis. */
+const WRONG_LAB = "wrong-lab";
+
+const STAGES: readonly Stage[] = ["place", "alignment", "bugs", "diagnosis"];
+
+/** The submission was too large to be kept in memory, so it can't be aligned. */
+export interface NotKept {
+  readonly skipped: "not-kept";
+}
+
+/** The findings about a submission. */
+export interface Findings extends RunbookRows {
+  readonly expected: Expected;
+  readonly submission: Submission;
+  readonly verdict: Verdict;
+  /** Where the dump differs; null for a hash. */
+  readonly comparison: Comparison | null;
+  /** A pattern in the differences; null for a hash, or if there is no pattern. */
+  readonly shape: DifferenceShape | null;
+  /** The lab's invariants that the dump breaks. Empty for a hash and for a dump that wasn't kept. */
+  readonly violations: readonly Violation[];
+  /** The last completed stage. */
+  readonly stage: Stage;
+  /** Null for a match or a hash, or if the stage wasn't reached. */
+  readonly alignment: Alignment | NoAlignment | NotKept | null;
+  /** Null for a match, or if the stage wasn't reached. */
+  readonly diagnosis: Diagnosis | null;
+}
+
+/**
+ * Judges a submission. HTTP, exams, the command line and the page all use this function. `registry` has the labs from which the
+ * submission may come by mistake.
+ */
+export function judge(
+  expected: Expected,
+  submission: Submission,
+  until: Stage,
+  registry: Registry,
+  pace?: Pace,
+): Promise<Findings> {
+  return judgeFurther(located(expected, submission, registry), until, registry, pace);
+}
+
+/** Continues with the missing stages up to `until`. */
+export async function judgeFurther(
+  findings: Findings,
+  until: Stage,
+  registry: Registry,
+  pace?: Pace,
+): Promise<Findings> {
+  let reached = findings;
+  for (const stage of STAGES.slice(STAGES.indexOf(findings.stage) + 1, STAGES.indexOf(until) + 1)) {
+    if (stage === "alignment") reached = await aligned(reached, pace);
+    // The last stage also tries the known bugs, so skip the stage "bugs".
+    else if (stage === until) reached = await diagnosed(reached, stage, registry, pace);
+  }
+  return reached;
+}
+
+function located(expected: Expected, submission: Submission, registry: Registry): Findings {
+  const { scenario, dump } = expected;
+  const comparison = submission.kind === "dump" ? submission.comparison : null;
+  const isEqualHash = submission.sha256 === expected.sha256;
+  const verdict = comparison?.verdict ?? (isEqualHash ? "match" : "mismatch");
+  const bytes = submission.kind === "dump" && verdict !== "match" ? submission.bytes : null;
+  const kinds = kindsOf(scenario.lab, dump, bytes);
+  const other = bytes && labBegunIn(registry, bytes);
+  const isForeign = other !== null && other.id !== scenario.lab.id;
+  const rows = rowsOf(scenario.lab, dump, comparison, kinds);
+  const row = isForeign ? rowOfForeign(other) : rows.row;
+  return {
+    expected,
+    submission,
+    verdict,
+    comparison,
+    row,
+    published_row: rows.published_row,
+    shape: isForeign
+      ? null
+      : comparison && (otherParameter(scenario, comparison, row) ?? shapeOf(comparison, kinds)),
+    violations: isForeign ? [] : violationsOf(scenario.lab, bytes),
+    stage: "place",
+    alignment: null,
+    diagnosis: null,
+  };
+}
+
+/** Loads the code for aligning only when it is needed. The page's first view doesn't need it. */
+async function aligned(findings: Findings, pace: Pace | undefined): Promise<Findings> {
+  const { expected, submission, verdict } = findings;
+  const stage = "alignment";
+  if (verdict === "match" || submission.kind === "hash") return { ...findings, stage };
+  const { bytes } = submission;
+  if (bytes === null) return { ...findings, stage, alignment: { skipped: "not-kept" } };
+  const { aligningDumps, alignmentLimits } = await import("../../diff/align/align.ts");
+  const limits = alignmentLimits(pace?.diagnosis_work);
+  const work = aligningDumps(expected.scenario.lab.field_map, expected.dump, bytes, limits);
+  const alignment = await paced(work, pace);
+  if (findings.shape?.kind === "other-parameter") return { ...findings, stage, alignment };
+  const map = expected.scenario.lab.field_map;
+  // Keys in another order break an invariant, and only readable dumps are checked for that.
+  const shape =
+    ("skipped" in alignment ? null : otherOrder(alignment)) ??
+    (findings.violations.length > 0 ? otherKeyOrder(map, expected.dump, bytes) : null) ??
+    findings.shape;
+  return { ...findings, stage, alignment, shape };
+}
+
+async function diagnosed(
+  findings: Findings,
+  stage: Stage,
+  registry: Registry,
+  pace: Pace | undefined,
+): Promise<Findings> {
+  const { expected, submission, verdict, alignment, row, shape } = findings;
+  if (verdict === "match") return { ...findings, stage };
+  const { diagnose } = await import("../diagnose.ts");
+  const { kind, sha256 } = submission;
+  const bytes = kind === "dump" ? submission.bytes : null;
+  const isUnaligned = bytes === null || alignment === null || "skipped" in alignment;
+  const mismatch = {
+    sha256,
+    bytes,
+    isHash: kind === "hash",
+    // The runbook explains wrong fields. If bytes were only shifted, it would mislead.
+    row: isUnaligned || isReadable(expected.scenario.lab.field_map, bytes) ? row : null,
+    shape,
+  };
+  const diagnosis = await diagnose(expected, mismatch, registry, {
+    pace,
+    changes: stage === "diagnosis",
+  });
+  // A dump of another lab breaks this lab's invariants only by accident.
+  const isForeign = diagnosis.findings.some(({ bugs }) => bugs.some(({ id }) => id === WRONG_LAB));
+  const violations = isForeign ? [] : findings.violations;
+  return { ...findings, violations, stage, diagnosis };
+}
+
+/** An invariant that a submitted dump breaks. */
+export interface Violation {
+  /** The invariant's id. */
+  readonly invariant: string;
+  readonly statement: string;
+  /** Up to LIMITS.listed_breaches breaches in words. They may quote text from the dump. */
+  readonly details: readonly string[];
+  /** The number of all breaches. */
+  readonly total: number;
+}
+
+/**
+ * The invariants that a dump breaks, in the lab's order. Empty if the dump isn't valid in the lab's layout, wasn't kept, or is larger than
+ * LIMITS.weighed_dump_bytes.
+ */
+export function violationsOf(
+  { layout, dump_invariants = [] }: Lab,
+  bytes: Uint8Array | null,
+): readonly Violation[] {
+  if (bytes === null || bytes.length > LIMITS.weighed_dump_bytes) return [];
+  const dump = dump_invariants.length === 0 ? null : readDump(layout, bytes);
+  if (dump === null) return [];
+  const violations: Violation[] = [];
+  for (const invariant of dump_invariants) {
+    const details: string[] = [];
+    let total = 0;
+    for (const breach of invariant.breaches(dump)) {
+      if (total < LIMITS.listed_breaches) details.push(breach);
+      total++;
+    }
+    const { id, statement } = invariant;
+    if (total > 0) violations.push({ invariant: id, statement, details, total });
+  }
+  return violations;
+}

@@ -1,0 +1,51 @@
+import { LIMITS } from "../../base/limits.ts";
+import { type Pace, paced } from "../../base/pace.ts";
+import {
+  type BisectionFinding,
+  type JudgedState,
+  judgeStates,
+  type KnownState,
+  nextFinding,
+  type StateKind,
+} from "../../labs/digests/search.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import { type Account, accounting } from "../../labs/trace/account.ts";
+import type { Diagnosis } from "../findings.ts";
+import { diagnoseStates } from "./judge_program.ts";
+
+/** The findings about a program from some hashes of its states. */
+export interface BisectionFindings {
+  readonly scenario: Scenario;
+  readonly of: StateKind;
+  /** In ascending order of their steps. */
+  readonly judged: readonly JudgedState[];
+  readonly finding: BisectionFinding;
+  /** The first known wrong state, and what the right run does in its step; null if no state is wrong. */
+  readonly divergent: { readonly state: JudgedState; readonly account: Account } | null;
+  /** The bugs that explain all known hashes; null if none is wrong, or if more hashes are needed first. */
+  readonly diagnosis: Diagnosis | null;
+}
+
+/**
+ * Returns the steps to examine next, or the result. It only depends on the known states; nothing is remembered between calls. The run
+ * must have at least one step. Throws a WorkLimitError.
+ */
+export async function judgeBisection(
+  scenario: Scenario,
+  known: readonly KnownState[],
+  of: StateKind,
+  byteLimit: number = LIMITS.digest_bytes,
+  pace?: Pace,
+): Promise<BisectionFindings> {
+  const judged = await judgeStates(scenario, known, of, byteLimit, pace);
+  const finding = nextFinding(scenario.steps, judged);
+  const wrong =
+    finding.kind === "divergence" ? judged.find(({ step }) => step === finding.step) : undefined;
+  const divergent =
+    wrong === undefined
+      ? null
+      : { state: wrong, account: await paced(accounting(scenario, wrong.step, of), pace) };
+  const states = judged.map((state) => ({ ...state, of }));
+  const diagnosis = divergent && (await diagnoseStates(scenario, states, pace));
+  return { scenario, of, judged, finding, divergent, diagnosis };
+}

@@ -1,0 +1,114 @@
+import { LIMITS } from "../../base/limits.ts";
+import { type Pace, paced } from "../../base/pace.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import type { Alignment, NoAlignment } from "../../diff/align/align.ts";
+import type { GivenDump } from "../../diff/files/files_findings.ts";
+import { Comparator, type Comparison } from "../../diff/stream/comparator.ts";
+import { readingFault } from "../../formats/dump/fields.ts";
+import { listedScenarios } from "../../labs/define.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { type LabEntry, labBegunIn, type Registry } from "../../labs/lab_entry.ts";
+import { kindsOf, type RunbookRows, rowsOf } from "./runbook_row.ts";
+
+/** The findings about two dumps, without a scenario. */
+export interface GivenFindings extends RunbookRows {
+  readonly lab: Lab;
+  readonly expected: GivenDump;
+  readonly actual: GivenDump;
+  /** Why the second dump is the expected side; null if the first one is. */
+  readonly swapped: SwappedBecause | null;
+  /** The listed scenario whose right dump is the expected side; null if none is known. */
+  readonly right_in: string | null;
+  readonly comparison: Comparison;
+  readonly alignment: Alignment | NoAlignment;
+}
+
+/** The first dump can't be read with the lab's layout, or only the second one is the right dump of a listed scenario. */
+export type SwappedBecause = { readonly fault: string } | { readonly right_in: string };
+
+/** Neither of two dumps is a valid dump of the lab. `faults` has the reasons. */
+export class UnreadableDumps extends Error {
+  readonly faults: readonly [string, string];
+
+  constructor(lab: Lab, faults: readonly [string, string]) {
+    super(`neither dump reads as one of ${lab.id}`);
+    this.name = "UnreadableDumps";
+    this.faults = faults;
+  }
+}
+
+/** Whether bytes can be read with the lab's layout, whatever the values. */
+export function isDumpOf({ field_map }: Lab, bytes: Uint8Array): boolean {
+  return readingFault(field_map, bytes) === null;
+}
+
+/**
+ * Compares two dumps. The first is the expected side, unless only the second is a valid or a known right dump of the lab. With
+ * `isOrdered`, they are swapped only if the first is invalid. Throws {@link UnreadableDumps} if neither is valid.
+ */
+export async function judgeDumps(
+  lab: Lab,
+  [a, b]: readonly [Uint8Array, Uint8Array],
+  isOrdered = false,
+  pace?: Pace,
+): Promise<GivenFindings> {
+  const [first, second] = [await given(a), await given(b)];
+  const faults = [readingFault(lab.field_map, a), readingFault(lab.field_map, b)] as const;
+  if (faults[0] !== null && faults[1] !== null) {
+    throw new UnreadableDumps(lab, faults as readonly [string, string]);
+  }
+  const [right, otherRight] = [first, second].map(({ sha256 }) => rightIn(lab, sha256));
+  const swapped =
+    faults[0] !== null
+      ? { fault: faults[0] }
+      : !isOrdered && right === null && otherRight != null
+        ? { right_in: otherRight }
+        : null;
+  const [expected, actual] = swapped === null ? [first, second] : [second, first];
+  const comparator = new Comparator(lab.field_map, expected.bytes);
+  comparator.push(actual.bytes);
+  const comparison = comparator.finish();
+  const { aligningDumps, alignmentLimits } = await import("../../diff/align/align.ts");
+  const limits = alignmentLimits(pace?.diagnosis_work);
+  return {
+    lab,
+    expected,
+    actual,
+    swapped,
+    right_in: (swapped === null ? right : otherRight) ?? null,
+    comparison,
+    ...rowsOf(lab, expected.bytes, comparison, kindsOf(lab, expected.bytes, actual.bytes)),
+    alignment: await paced(
+      aligningDumps(lab.field_map, expected.bytes, actual.bytes, limits),
+      pace,
+    ),
+  };
+}
+
+async function given(bytes: Uint8Array): Promise<GivenDump> {
+  return { bytes, sha256: await sha256Hex(bytes) };
+}
+
+function rightIn(lab: Lab, sha256: string): string | null {
+  return listedScenarios(lab).find((one) => one.sha256 === sha256)?.id ?? null;
+}
+
+/** The labs of two dumps that begin like dumps of different labs; otherwise null. */
+export function labsApart(
+  registry: Registry,
+  [a, b]: readonly [Uint8Array, Uint8Array],
+): readonly [LabEntry, LabEntry] | null {
+  const [one, other] = [labBegunIn(registry, a), labBegunIn(registry, b)];
+  return one === null || other === null || one === other ? null : [one, other];
+}
+
+/** The lab of two dumps: one begins like its dumps, and one is a valid dump of it. Null for other programs. */
+export async function labOfDumps(
+  registry: Registry,
+  dumps: readonly Uint8Array[],
+): Promise<Lab | null> {
+  if (dumps.some(({ length }) => length > LIMITS.body_bytes)) return null;
+  const begun = dumps.map((dump) => labBegunIn(registry, dump)).find((entry) => entry !== null);
+  const lab = (await begun?.load()) ?? null;
+  return lab !== null && dumps.some((dump) => isDumpOf(lab, dump)) ? lab : null;
+}

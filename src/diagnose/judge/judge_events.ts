@@ -1,0 +1,93 @@
+import { paced } from "../../base/pace.ts";
+import { advance } from "../../labs/expected.ts";
+import type { Run, Scenario, ScopeValue } from "../../labs/lab.ts";
+import type { FoundationFault } from "../../labs/parts/events.ts";
+import { tracedRows } from "../../labs/trace/lines.ts";
+import { comparisonBy, type Feed } from "../digests/feed.ts";
+import {
+  type ComparatorOptions,
+  EventComparator,
+  type EventComparison,
+  type EventDifference,
+} from "../events/event_comparator.ts";
+import type { EventRecord } from "../events/event_lines.ts";
+import type { EventRange } from "../events/events_of_run.ts";
+import {
+  type DeadlineSetting,
+  lastSetting,
+  type TimerCause,
+  timerCause,
+  type WrongTimer,
+} from "../events/timer_cause.ts";
+
+/** The findings about a submitted listing of events. */
+export interface EventsFindings {
+  readonly scenario: Scenario;
+  /** The steps that the listing must cover. */
+  readonly range: EventRange;
+  readonly comparison: EventComparison;
+  /** The right state before the step of the first difference, with all columns of the scope; null if there is no difference. */
+  readonly state: readonly (readonly ScopeValue[])[] | null;
+  /** If a timer expires but shouldn't: where the right run last reset it. Otherwise null. */
+  readonly put_off: DeadlineSetting | null;
+  /** Why a timer expires in a wrong tick; null for other differences, or if the listing doesn't show the reason. */
+  readonly timer: TimerCause | null;
+  /** A mistake below the protocol, which comes first; null if the listing shows none, or begins later than the run. */
+  readonly foundation: FoundationFault | null;
+}
+
+/**
+ * Compares a listing of events with the right run. `feed` passes it on in pieces of any size.
+ * Throws a Problem for an invalid line or an exceeded limit.
+ */
+export async function judgeEvents(
+  scenario: Scenario,
+  range: EventRange,
+  feed: Feed,
+  options: ComparatorOptions = {},
+): Promise<EventsFindings> {
+  const watch =
+    range.from === 0 ? scenario.lab.event_rules.foundation?.(scenario.values) : undefined;
+  const onEvent = (event: EventRecord): void => {
+    watch?.take(event);
+    options.onEvent?.(event);
+  };
+  const comparator = new EventComparator(scenario, range, { ...options, onEvent });
+  const comparison = await comparisonBy(comparator, feed);
+  const { difference } = comparison;
+  const state =
+    difference === null ? null : await paced(stateBefore(scenario, difference.tick), options.pace);
+  const additional = difference?.kind === "additional" ? timerOf(difference.actual) : null;
+  const put_off =
+    additional === null ? null : await paced(lastSetting(scenario, additional), options.pace);
+  const wrong = difference && wrongTimer(difference);
+  const timer = wrong && (await paced(timerCause(scenario, wrong), options.pace));
+  const foundation = difference === null ? null : (watch?.fault() ?? null);
+  return { scenario, range, comparison, state, put_off, timer, foundation };
+}
+
+function timerOf(event: EventRecord | null): EventRecord | null {
+  return event?.["kind"] === "timer" ? event : null;
+}
+
+function wrongTimer(difference: EventDifference): WrongTimer | null {
+  const { kind, expected, actual, cause, late_timer } = difference;
+  const isMissing = kind !== "additional" && timerOf(expected) !== null;
+  const event = isMissing ? expected : timerOf(actual);
+  if (event === null || kind === "reordered") return null;
+  // If an answer or another act is missing, the listing's timer merely comes next.
+  const isInstead = kind === "additional" || (kind === "different" && cause.by === "tick");
+  if (!isMissing && !isInstead) return null;
+  return { event, isMissing, next: late_timer };
+}
+
+/** The state before a step; for a step after the end, the final state. */
+export function* stateBefore(scenario: Scenario, step: number) {
+  const run: Run = scenario.start();
+  try {
+    yield* advance(run, Math.min(step, run.steps));
+    return tracedRows(run, "all");
+  } finally {
+    run.release?.();
+  }
+}

@@ -1,0 +1,62 @@
+import { type Pace, paced } from "../../base/pace.ts";
+import type { StepRange } from "../../labs/digests/digests.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import { type Account, accounting } from "../../labs/trace/account.ts";
+import { comparisonBy, type Feed } from "../digests/feed.ts";
+import {
+  ListingComparator,
+  type ListingComparison,
+  type ListingLimits,
+} from "../digests/listing_comparator.ts";
+import type { Diagnosis } from "../findings.ts";
+import { diagnoseStates } from "./judge_program.ts";
+
+/** The findings about a submitted listing of digests. */
+export interface ListingFindings {
+  readonly scenario: Scenario;
+  /** The steps that the listing must cover. */
+  readonly part: StepRange;
+  readonly comparison: ListingComparison;
+  /** Whether the step before the first wrong one is known to be right. */
+  readonly is_exact: boolean;
+  /** What the right run does in the first wrong step; null unless `is_exact`. */
+  readonly account: Account | null;
+  /** The bugs that explain all lines; null if no line is wrong, there are too many lines, or no diagnosis was asked for. */
+  readonly diagnosis: Diagnosis | null;
+}
+
+export interface ListingOptions {
+  readonly limits?: ListingLimits;
+  readonly pace?: Pace | undefined;
+  /** Whether the listing comes directly from the program. Then it must have exactly the contract's form. */
+  readonly isExact?: boolean;
+  /** Whether to diagnose a wrong listing. */
+  readonly diagnoses?: boolean;
+}
+
+/**
+ * Compares a listing with the right run. `feed` passes it on in pieces of any size. Throws a
+ * Problem for an invalid line or an exceeded limit.
+ */
+export async function judgeListing(
+  scenario: Scenario,
+  part: StepRange,
+  feed: Feed,
+  { limits, pace, isExact, diagnoses = true }: ListingOptions = {},
+): Promise<ListingFindings> {
+  const comparator = new ListingComparator(scenario, part, limits, pace, isExact);
+  const comparison = await comparisonBy(comparator, feed);
+  const { divergence } = comparison;
+  const is_exact =
+    divergence !== null && (divergence.last_agreeing_step ?? -1) === divergence.step - 1;
+  // If only the numbering is wrong, there is no wrong step to describe.
+  const isTold = is_exact && divergence.shift?.cause !== "numbering";
+  const account = isTold
+    ? await paced(accounting(scenario, divergence.step, "digest"), pace)
+    : null;
+  // A wrong numbering of the lines explains them, so other causes aren't tried then.
+  const lines = diagnoses && divergence?.shift === null ? comparator.judged : null;
+  const states = lines?.map((line) => ({ ...line, of: "digest" as const }));
+  const diagnosis = states === undefined ? null : await diagnoseStates(scenario, states, pace);
+  return { scenario, part, comparison, is_exact, account, diagnosis };
+}

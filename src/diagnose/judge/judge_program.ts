@@ -1,0 +1,27 @@
+import type { Pace } from "../../base/pace.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import type { EvidenceDiagnosis } from "../diagnose_evidence.ts";
+import { type Evidence, isWrong, type SeenState } from "../evidence.ts";
+import type { Diagnosis } from "../findings.ts";
+import type { ReproductionOptions } from "../reproduction.ts";
+
+/** Finds bugs that explain these states of one scenario. At least one state must be wrong. */
+export async function diagnoseStates(
+  scenario: Scenario,
+  states: readonly SeenState[],
+  pace: Pace | undefined,
+): Promise<Diagnosis> {
+  const { diagnoseEvidence } = await import("../diagnose_evidence.ts");
+  const seen = { scenario, final: null, listing: null, states };
+  return diagnoseEvidence({ lab: scenario.lab, cases: [seen] }, { pace });
+}
+
+/** Finds bugs that explain a program's behaviour in several scenarios, including passed ones; null if nothing is wrong. */
+export async function judgeProgram(
+  evidence: Evidence,
+  options?: ReproductionOptions,
+): Promise<EvidenceDiagnosis | null> {
+  if (!evidence.cases.some(isWrong)) return null;
+  const { diagnoseEvidence } = await import("../diagnose_evidence.ts");
+  return diagnoseEvidence(evidence, options);
+}

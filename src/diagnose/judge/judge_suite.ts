@@ -1,0 +1,157 @@
+import { LIMITS } from "../../base/limits.ts";
+import { type Pace, paced } from "../../base/pace.ts";
+import { scenarioOfSuite } from "../../labs/define.ts";
+import { seal, simulating } from "../../labs/expected.ts";
+import type { Lab } from "../../labs/lab.ts";
+import type { Registry } from "../../labs/lab_entry.ts";
+import type { Bug, BugKind } from "../../labs/parts/bug.ts";
+import { isKnownTo, isRuledOut, type Suite, type SuiteScenario } from "../../labs/parts/suite.ts";
+import type { Evidence } from "../evidence.ts";
+import type { Diagnosis } from "../findings.ts";
+import { type Findings, judge } from "./judge.ts";
+import { judgeProgram } from "./judge_program.ts";
+
+/** The verdict on a scenario of a suite. `missing` means that the program gave no answer. */
+export type ScenarioVerdict = "passed" | "failed" | "missing" | "not-asked";
+
+/** Which known bugs of one kind the passed scenarios of a suite rule out. */
+export interface KindScore {
+  readonly kind: BugKind;
+  /** Bugs with which the program would have failed a passed scenario. */
+  readonly ruled_out: readonly Bug[];
+  readonly possible: readonly Bug[];
+  /** Bugs that no scenario can show or rule out. */
+  readonly unobservable: readonly Bug[];
+}
+
+export interface SuiteScore {
+  readonly suite: Suite;
+  /** The number of scenarios with each verdict. */
+  readonly counts: Readonly<Record<ScenarioVerdict, number>>;
+  /** An entry for each kind that has bugs. */
+  readonly kinds: readonly KindScore[];
+}
+
+/** Scores the verdicts on a suite's scenarios, given by id. A bug is ruled out if all its variants fail a passed scenario. */
+export function scoreOf(
+  suite: Suite,
+  bugs: readonly Bug[],
+  verdicts: ReadonlyMap<string, ScenarioVerdict>,
+): SuiteScore {
+  const ids = suite.scenarios.map(({ id }) => id);
+  const having = (verdict: ScenarioVerdict): string[] =>
+    ids.filter((id) => (verdicts.get(id) ?? "missing") === verdict);
+  const passed = new Set(having("passed"));
+  const judged = bugs.filter(({ id, is_observable }) => !is_observable || isKnownTo(suite, id));
+  const byKind = Map.groupBy(judged, ({ kind }) => kind);
+  return {
+    suite,
+    counts: {
+      passed: passed.size,
+      failed: having("failed").length,
+      missing: having("missing").length,
+      "not-asked": having("not-asked").length,
+    },
+    kinds: [...byKind].map(([kind, all]) => {
+      const unobservable = all.filter(({ is_observable }) => !is_observable);
+      const known = all.filter(({ is_observable }) => is_observable);
+      const ruled_out = known.filter((bug) => isRuledOut(suite, bug, passed));
+      const possible = known.filter((bug) => !ruled_out.includes(bug));
+      return { kind, ruled_out, possible, unobservable };
+    }),
+  };
+}
+
+/** A program's hashes for a scenario, in lower case: of the dump, and of the whole listing if it is known. */
+export interface GivenHashes {
+  readonly sha256: string;
+  readonly digests_sha256: string | null;
+}
+
+/** A scenario of a suite with a program's hashes. */
+export interface ScoredScenario {
+  readonly scenario: SuiteScenario;
+  readonly verdict: Exclude<ScenarioVerdict, "not-asked">;
+  /** Null where none was given. */
+  readonly actual: string | null;
+  /** Null where none was given. */
+  readonly actual_digests: string | null;
+  /** The findings about a wrong dump; null if it is right, or after LIMITS.diagnosed_cases. */
+  readonly findings: Findings | null;
+}
+
+export interface JudgedSuite {
+  readonly scenarios: readonly ScoredScenario[];
+  readonly score: SuiteScore;
+  /** The bugs that explain all hashes, including right ones; null if none is wrong. */
+  readonly diagnosis: Diagnosis | null;
+}
+
+/** A program's hashes by the scenarios' ids; null where it gave none. */
+export type HashesOfSuite = ReadonlyMap<string, GivenHashes | null>;
+
+/** Judges a program's hashes for a suite. */
+export async function judgeHashes(
+  lab: Lab,
+  suite: Suite,
+  hashes: HashesOfSuite,
+  registry: Registry,
+  pace?: Pace,
+): Promise<JudgedSuite> {
+  const scenarios: ScoredScenario[] = [];
+  let diagnosed = 0;
+  // Each diagnosis may use the whole budget. If the platform sets a smaller one, it is for the whole request, so only diagnose one.
+  const most = pace?.diagnosis_work === undefined ? LIMITS.diagnosed_cases : 1;
+  for (const scenario of suite.scenarios) {
+    const given = hashes.get(scenario.id) ?? null;
+    const actual = given?.sha256 ?? null;
+    const verdict = verdictOf(scenario, given);
+    const isWrong = actual !== null && actual !== scenario.sha256;
+    const isJudged = isWrong && diagnosed++ < most;
+    const findings = isJudged ? await findingsOfHash(lab, scenario, actual, registry, pace) : null;
+    const actual_digests = given?.digests_sha256 ?? null;
+    scenarios.push({ scenario, verdict, actual, actual_digests, findings });
+  }
+  const verdicts = new Map(scenarios.map(({ scenario: { id }, verdict }) => [id, verdict]));
+  const diagnosis = await judgeProgram(scoredEvidence(lab, scenarios), { pace });
+  return { scenarios, score: scoreOf(suite, lab.bugs, verdicts), diagnosis };
+}
+
+/** The hashes for all scenarios as evidence. */
+function scoredEvidence(lab: Lab, scored: readonly ScoredScenario[]): Evidence {
+  const cases = scored.flatMap(({ scenario, actual, actual_digests }) => {
+    if (actual === null) return [];
+    const final = { sha256: actual, agrees: actual === scenario.sha256 };
+    const listing =
+      actual_digests === null
+        ? null
+        : {
+            sha256: actual_digests,
+            agrees: actual_digests === scenario.digests_sha256,
+          };
+    return [{ scenario: scenarioOfSuite(lab, scenario), final, listing, states: [] }];
+  });
+  return { lab, cases };
+}
+
+/** If the hash of the listing is known, a program also fails if its run is wrong for a while but ends in the right state. */
+function verdictOf(
+  { sha256, digests_sha256 }: SuiteScenario,
+  given: GivenHashes | null,
+): ScoredScenario["verdict"] {
+  if (given === null) return "missing";
+  const isListingRight = given.digests_sha256 === null || given.digests_sha256 === digests_sha256;
+  return given.sha256 === sha256 && isListingRight ? "passed" : "failed";
+}
+
+async function findingsOfHash(
+  lab: Lab,
+  of: SuiteScenario,
+  sha256: string,
+  registry: Registry,
+  pace: Pace | undefined,
+): Promise<Findings> {
+  const scenario = scenarioOfSuite(lab, of);
+  const expected = await seal(scenario, await paced(simulating(scenario), pace));
+  return judge(expected, { kind: "hash", sha256 }, "bugs", registry, pace);
+}

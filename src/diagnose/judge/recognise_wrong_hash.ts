@@ -1,0 +1,29 @@
+import { scenarioOfSuite } from "../../labs/define.ts";
+import { seal, simulate } from "../../labs/expected.ts";
+import { loadLabs, type Registry } from "../../labs/lab_entry.ts";
+import { isReproducing } from "../findings.ts";
+import type { Recognised } from "../recognise.ts";
+import { judge } from "./judge.ts";
+
+/**
+ * Finds the published scenario, of any lab, in which a known bug gives this hash; null if there is none. Runs all known bugs in the
+ * published scenarios that detect them, which takes about a second for each lab.
+ */
+export async function recogniseWrongHash(
+  sha256: string,
+  registry: Registry,
+): Promise<Recognised | null> {
+  for (const lab of await loadLabs(registry)) {
+    for (const listed of lab.scenarios) {
+      const scenario = scenarioOfSuite(lab, listed);
+      const expected = await seal(scenario, simulate(scenario));
+      const submission = { kind: "hash" as const, sha256 };
+      const { diagnosis } = await judge(expected, submission, "bugs", registry);
+      const isFound = diagnosis?.findings.some(isReproducing);
+      if (isFound !== true) continue;
+      const found = { is_certain: true, is_right: false, is_guess: false };
+      return { ...found, lab, scenario: listed, shown: [] };
+    }
+  }
+  return null;
+}

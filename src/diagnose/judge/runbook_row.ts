@@ -1,0 +1,93 @@
+import { LIMITS } from "../../base/limits.ts";
+import type { Comparison } from "../../diff/stream/comparator.ts";
+import type { Leaf } from "../../formats/dump/field_map.ts";
+import { fieldsOf } from "../../formats/dump/fields.ts";
+import { isIntegerType, readInteger } from "../../formats/dump/numbers.ts";
+import { hex } from "../../formats/dump/value.ts";
+import type { KindDifferences, Lab, RunbookRow } from "../../labs/lab.ts";
+import type { LabEntry } from "../../labs/lab_entry.ts";
+
+/**
+ * The kinds of fields that differ at the same offsets, in the order of their first fields; null if the dumps have different sizes or
+ * are too large.
+ */
+export function kindsOf(
+  { field_map }: Lab,
+  expected: Uint8Array,
+  actual: Uint8Array | null,
+): readonly KindDifferences[] | null {
+  if (actual?.length !== expected.length || actual.length > LIMITS.weighed_dump_bytes) return null;
+  const byKind = new Map<string, { ours: string[]; theirs: string[]; differing: number }>();
+  for (const { leaf, offset, bytes } of fieldsOf(field_map, expected) ?? []) {
+    const of = byKind.get(leaf.kind) ?? { ours: [], theirs: [], differing: 0 };
+    byKind.set(leaf.kind, of);
+    const [our, their] = [hex(bytes), hex(actual.subarray(offset, offset + bytes.length))];
+    of.ours.push(our);
+    of.theirs.push(their);
+    if (our !== their) of.differing++;
+  }
+  return [...byKind].flatMap(([kind, { ours, theirs, differing }]) => {
+    if (differing === 0) return [];
+    const is_permuted = ours.toSorted().join() === theirs.toSorted().join();
+    return [{ kind, total: ours.length, differing, is_permuted }];
+  });
+}
+
+/** The rows of a lab's runbook that the first wrong byte falls into. Both are null for a match. */
+export interface RunbookRows {
+  /** The most specific row; null if none matches. */
+  readonly row: RunbookRow | null;
+  /** The published row for that place, which may be `row` itself; null if the lab has none. */
+  readonly published_row: RunbookRow | null;
+}
+
+const NO_ROWS: RunbookRows = { row: null, published_row: null };
+
+/** `comparison` is null for a hash. `kinds` has all differing fields if they are known; some rows depend on them. */
+export function rowsOf(
+  lab: Lab,
+  expected: Uint8Array,
+  comparison: Comparison | null,
+  kinds: readonly KindDifferences[] | null,
+): RunbookRows {
+  if (comparison === null || comparison.first === null) return NO_ROWS;
+  const { first, verdict, actual_size_bytes } = comparison;
+  const { leaf } = first;
+  const place = {
+    kind: leaf?.kind ?? first.path,
+    is_truncated: verdict === "truncated",
+    type: leaf?.type ?? null,
+    expected: first.expected,
+    actual: first.actual,
+    head: first.head,
+    expected_size_bytes: expected.length,
+    actual_size_bytes,
+    is_named: leaf && isNamed(leaf, first.actual),
+    kinds,
+  };
+  const matching = lab.runbook
+    .filter((row) => row.matches(place))
+    .map((row) => ({ ...row, culprit: row.culpritAt?.(place) ?? row.culprit }));
+  return {
+    row: matching[0] ?? null,
+    published_row: matching.find(({ source }) => source === "published") ?? null,
+  };
+}
+
+/** The row for a dump of another lab. */
+export function rowOfForeign({ id, name }: LabEntry): RunbookRow {
+  return {
+    id: "other-lab",
+    where: "the magic",
+    culprit: `This is a dump of ${name}: check it as ${id}.`,
+    source: "assay",
+    matches: () => true,
+  };
+}
+
+/** Whether a value is a member of the field's enumeration; null for other fields and for a truncated value. */
+function isNamed({ names, type, size }: Leaf, actual: Uint8Array): boolean | null {
+  if (names === null || !isIntegerType(type) || actual.length !== size) return null;
+  const view = new DataView(actual.buffer, actual.byteOffset, actual.byteLength);
+  return names[readInteger(type, view, 0)] !== undefined;
+}

@@ -1,0 +1,112 @@
+import { textSha256 } from "../../base/sha256.ts";
+import type { DigestList } from "../../labs/any_lab.ts";
+import type { ListingCheck } from "../../report/exam/exam.ts";
+import { plural } from "../../report/words/plural.ts";
+import { digestLine } from "../digests/digest_line.ts";
+
+/** A line that isn't of a listing. */
+export interface UnreadDigests {
+  /** `line 1 is "step hash"; expected a number and a word for each step`. */
+  readonly fault: string;
+  /** Whether the text is meant as a listing. If not, the program printed something else. */
+  readonly isListing: boolean;
+}
+
+/** Counts the lines that have the number of their step, in whatever form, from 0 or 1. */
+export class StepCount {
+  lines = 0;
+  private numbered = 0;
+
+  take(text: string): void {
+    // Lines that end with CR alone come as one.
+    for (const line of text.trim().split(/\r+/)) {
+      const number = Number(/\d+/.exec(line)?.[0] ?? Number.NaN);
+      if (number === this.lines || number === this.lines + 1) this.numbered++;
+      this.lines++;
+    }
+  }
+
+  /** Whether the lines are meant as a listing, though none can be read: they count the steps, or there is one for each of `steps`. */
+  isListing(steps: number | null): boolean {
+    return this.lines > 1 && (this.numbered === this.lines || this.lines === steps);
+  }
+}
+
+/** Reads a listing, whose steps follow each other. Empty lines don't count. `steps` is how many it should have, if that is known. */
+export function readDigests(text: string, steps: number | null = null): DigestList | UnreadDigests {
+  const words: string[] = [];
+  const count = new StepCount();
+  let [first, read, fault] = [0, 0, null as string | null];
+  for (const [index, whole] of text.split(/\r*\n|\r/).entries()) {
+    if (whole.trim() === "") continue;
+    count.take(whole);
+    const line = digestLine(whole);
+    if (line !== null) read++;
+    if (fault !== null) continue;
+    if (words.length === 0 && line !== null) first = line.step;
+    const next = first + words.length;
+    if (line?.step === next) words.push(line.word);
+    else {
+      const [found, expected] =
+        line === null
+          ? [JSON.stringify(whole.trim().slice(0, 80)), "a number and a word for each step"]
+          : [`of step ${line.step}`, `step ${next}`];
+      fault = `line ${index + 1} is ${found}; expected ${expected}`;
+    }
+  }
+  const { lines } = count;
+  if (fault === null && lines > 0) return { first, words };
+  const isListing = (read > 0 && 2 * read >= lines) || count.isListing(steps);
+  return { fault: fault ?? "it has no line", isListing };
+}
+
+export function digestText({ first, words }: DigestList): string {
+  return words.map((word, i) => `${first + i} ${word}\n`).join("");
+}
+
+/** Finds the first step whose digest differs, and the first after it that is equal again. */
+export async function compareDigests(
+  expected: DigestList,
+  actual: DigestList,
+): Promise<ListingCheck> {
+  const wordAt = ({ first, words }: DigestList, step: number) => words[step - first];
+  const start = Math.min(expected.first, actual.first);
+  const end = Math.min(...[expected, actual].map(({ first, words }) => first + words.length));
+  let [first, again] = [null, null] as [number | null, number | null];
+  for (let step = start; step < end; step++) {
+    const isSame = wordAt(expected, step) === wordAt(actual, step);
+    if (!isSame) first ??= step;
+    else if (first !== null) again ??= step;
+  }
+  const extra_lines = actual.first + actual.words.length - (expected.first + expected.words.length);
+  return {
+    verdict: first === null && extra_lines === 0 ? "match" : "mismatch",
+    expected_sha256: await textSha256(digestText(expected)),
+    actual_sha256: await textSha256(digestText(actual)),
+    first_step: first,
+    extra_lines,
+    agrees_again: again,
+  };
+}
+
+/**
+ * Whether two programs seem to make digests in the same way, because some step agrees. If none does, either the states differ
+ * from the first step on, or the digests can't be compared.
+ */
+export function areComparable(
+  expected: DigestList,
+  actual: DigestList,
+  { first_step, agrees_again }: ListingCheck,
+): boolean {
+  if (expected.first !== actual.first) return false;
+  return first_step === null || agrees_again !== null || first_step > expected.first;
+}
+
+/** What is wrong with the steps of a list, whatever its digests are; null if they fit. */
+export function faultInSteps(expected: DigestList, actual: DigestList): string | null {
+  if (actual.first !== expected.first) {
+    return `--digests starts with step ${actual.first}; expected ${expected.first}`;
+  }
+  const [steps, right] = [actual.words.length, expected.words.length];
+  return steps === right ? null : `--digests has ${plural(steps, "step")}; expected ${right}`;
+}

@@ -1,0 +1,53 @@
+import { GivenText } from "../../base/text/given_text.ts";
+
+/** Reads a lab's files, from a disk or from a Worker's assets. */
+export interface LabFiles {
+  /** Reads a path in the lab's folder, `golden/opening.bin`; null if there is no such file. */
+  read(path: string): Promise<Uint8Array | null>;
+}
+
+/** Describes the fields of a lab's dumps. */
+export const LAYOUT_FILE = "layout.ksy";
+
+/** A file in a lab's folder that can't be used. The message begins with its path. */
+export class LabFileError extends Error {
+  override name = "LabFileError";
+}
+
+/** Reads a text file with LF line ends, however it was saved; null if there is no such file. */
+export async function readLabText(files: LabFiles, path: string): Promise<string | null> {
+  const bytes = await files.read(path);
+  return bytes === null ? null : new GivenText(bytes).text.replaceAll("\r\n", "\n");
+}
+
+/** The asset that lists the lab folders an oracle serves. */
+export const LAB_INDEX = "/labs/index.json";
+
+export interface ServedLab {
+  readonly id: string;
+  /** Changes whenever the lab's files do. */
+  readonly version: string;
+}
+
+export function indexText(labs: readonly ServedLab[]): string {
+  return `${JSON.stringify({ labs }, null, 2)}\n`;
+}
+
+/** Folder names that can be a lab's id, as ids are parts of URLs. */
+export const LAB_ID = /^[A-Za-z0-9_][A-Za-z0-9._-]{0,79}$/;
+
+/** Replaces `..`, which URLs can't have. Labs need it for layouts that they share, outside their folders. */
+const UP = "_up";
+
+/** The asset that holds a file of a lab. */
+export function labAsset(id: string, path: string): string {
+  const parts = path.split("/").map((part) => (part === ".." ? UP : part));
+  return `/labs/${id}/${parts.join("/")}`;
+}
+
+/** The lab and the path in its folder for an asset; null for other assets. */
+export function fileOfAsset(asset: string): { readonly id: string; readonly path: string } | null {
+  const [, id = "", path = ""] = /^\/labs\/([^/]+)\/(.+)$/.exec(asset) ?? [];
+  const parts = path.split("/").map((part) => (part === UP ? ".." : part));
+  return id === "" ? null : { id, path: parts.join("/") };
+}

@@ -1,0 +1,119 @@
+import { SHA256_DIGITS } from "../../base/hash_text.ts";
+import { type FlagRow, readFlagTable } from "../../base/text/flag_table.ts";
+import { OpenQuoteError, shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
+import { shellWord } from "../../report/words/shell_word.ts";
+import { LabFileError } from "./lab_files.ts";
+
+/** A case of a lab in a folder: the flags of one run. */
+export interface RecordedCase {
+  readonly name: string;
+  /** The end of a shell command, quoted so that the shell expands nothing. See {@link quotedFlags} for the exception. */
+  readonly flags: string;
+}
+
+/** Names are parts of file names and URLs. */
+const NAME = /^[A-Za-z0-9_][A-Za-z0-9._-]{0,79}$/;
+/** What editors and spreadsheets may write before a name instead of a tab. */
+const OTHER_TAB = /( {2,}|,\s*)([A-Za-z][\w.-]*)$/;
+/** What word processors and spreadsheets make of `--`. */
+const LONG_DASH = /(?:^|\s)([\u2013\u2014])\w/;
+
+interface CasesOptions {
+  /** The flags of cases that are recorded, by name. */
+  readonly recorded?: ReadonlyMap<string, Pick<RecordedCase, "flags">> | undefined;
+  /** Whether the text is valid Unicode. If not, nobody knows its characters beyond ASCII. */
+  readonly isUnicode?: boolean;
+}
+
+/**
+ * Reads lines of `FLAGS<TAB>NAME`, one case each, or the same from a spreadsheet. A case without a name is named after its flags.
+ * Refuses a line that may be meant in two ways, unless the case is `recorded` like that.
+ */
+export function readCases(
+  file: string,
+  text: string,
+  { recorded, isUnicode = true }: CasesOptions = {},
+): RecordedCase[] {
+  const refuse = (line: number, message: string): never => {
+    throw new LabFileError(`${file}:${line}: ${message}`);
+  };
+  const cases = new Map<string, RecordedCase & { readonly line: number }>();
+  const rows = readFlagTable(text, refuse);
+  for (const row of rows) {
+    const { line } = row;
+    const [flags = "", ...others] = row.cells;
+    const isSuite = SHA256_DIGITS.test(others[1] ?? "");
+    const second = (isSuite ? others[2] : others.find((cell) => cell !== "")) ?? "";
+    const name = second === "" ? nameOfFlags(flags) : second.replace(/^"(.*)"$/, "$1");
+    const recordedFlags = recorded?.get(name)?.flags;
+    const quoted = quotedFlags(flags, recordedFlags, (why) => refuse(line, why));
+    if (recordedFlags !== quoted) {
+      const doubt = doubtIn(row, rows);
+      if (doubt !== null) refuse(line, doubt);
+      if (!isUnicode && /[^\0-\x7f]/.test(flags)) {
+        refuse(
+          line,
+          `the file isn't Unicode, so ${JSON.stringify(flags)} may be wrong; save it as UTF-8`,
+        );
+      }
+    }
+    if (!NAME.test(name)) {
+      refuse(
+        line,
+        second === ""
+          ? "this case needs a name; expected FLAGS<TAB>NAME"
+          : `${JSON.stringify(name)} can't be the name of a file; expected up to 80 letters a-z, digits, ".", "_" and "-"`,
+      );
+    }
+    // Some file systems treat Duel.bin and duel.bin as one file.
+    const known = cases.get(name.toLowerCase());
+    if (known === undefined) cases.set(name.toLowerCase(), { name, flags: quoted, line });
+    else if (known.name !== name || known.flags !== quoted) {
+      refuse(line, `line ${known.line} has the name ${known.name} too; expected another one`);
+    }
+  }
+  if (cases.size === 0) throw new LabFileError(`${file}: no cases; expected lines FLAGS<TAB>NAME`);
+  return [...cases.values()].map(({ name, flags }) => ({ name, flags }));
+}
+
+/**
+ * Quotes the words of a line if a shell would expand them. Earlier versions recorded such flags without quotes; those stay as they
+ * are, because the recorded dump is that of the expanded flags.
+ */
+function quotedFlags(
+  flags: string,
+  recorded: string | undefined,
+  refuse: (why: string) => never,
+): string {
+  if (flags === recorded || shellSyntaxIn(flags) === null) return flags;
+  try {
+    return splitWords(flags).map(shellWord).join(" ");
+  } catch (error) {
+    if (error instanceof OpenQuoteError) refuse(error.message);
+    throw error;
+  }
+}
+
+/** Why a line may be no case, or have other flags than are meant; null if it is clear. */
+function doubtIn(row: FlagRow, rows: readonly FlagRow[]): string | null {
+  const [flags = ""] = row.cells;
+  const [, sign = "", after = ""] = OTHER_TAB.exec(row.isDivided ? "" : flags) ?? [];
+  if (sign.startsWith(",")) {
+    return `a comma stands before ${after}; expected a tab. If ${after} belongs to the flags, write a tab and a name after it`;
+  }
+  if (sign !== "") return `spaces stand before ${after}; expected a tab`;
+  if (flags.includes("\u00a0")) {
+    return "a no-break space is in the flags, perhaps copied from a web page; type a plain one";
+  }
+  const [, dash] = LONG_DASH.exec(flags) ?? [];
+  if (dash !== undefined) return `the flags have a long dash, ${dash}; type -- instead`;
+  const isOdd = row === rows[0] && rows.length > 1 && /^[^\d-]+$/.test(flags);
+  return isOdd && rows.every((one) => one === row || one.cells[0]?.startsWith("-"))
+    ? `${JSON.stringify(flags)} may be a heading, because all other lines have flags that begin with -; write # before it`
+    : null;
+}
+
+/** `--seed 7 --ticks 60` gives `seed-7-ticks-60`. */
+function nameOfFlags(flags: string): string {
+  return flags.replaceAll(/[^A-Za-z0-9._]+/g, "-").replaceAll(/^[-.]+|-+$/g, "");
+}

@@ -1,0 +1,166 @@
+import { LIMITS } from "../../base/limits.ts";
+import type { Work } from "../../base/work.ts";
+import type { FieldMap } from "../../formats/dump/field_map.ts";
+import type { FieldSource } from "../../formats/dump/field_source.ts";
+import { isReadable } from "../../formats/dump/fields.ts";
+import type { AlignmentLimits, Change } from "./edit_script.ts";
+import { type Edit, type EditPattern, recurring } from "./edits.ts";
+import { type Reordering, reorderingsOf, type Swap, swapsOf } from "./order_findings.ts";
+import { type Interpretation, interpreting, readChanges, type Skipped } from "./reading.ts";
+import type { Meter } from "./wavefront.ts";
+
+/**
+ * How a submission differs from the expected dump: what was inserted, removed, replaced or put in another order. If fields
+ * are reordered or swapped, that is undone first, and the edits compare the expected dump with the result.
+ */
+export interface Alignment {
+  /**
+   * The bytes that differ, in order; both dumps are equal in between. Null if something is in another order, because such a
+   * list can't show that.
+   */
+  readonly changes: readonly Change[] | null;
+  /** The same as edits of fields, in order. Fields that are merely shifted are not edits. */
+  readonly edits: readonly Edit[];
+  /** Edits that occur several times, the most frequent first. */
+  readonly patterns: readonly EditPattern[];
+  readonly reordered: readonly Reordering[];
+  readonly swapped: readonly Swap[];
+  /** Bytes found in both dumps, and the rest of either dump. */
+  readonly equal_bytes: number;
+  readonly unaligned_expected_bytes: number;
+  readonly unaligned_actual_bytes: number;
+  /** How many expected fields contain an edit. */
+  readonly root_fields: number;
+  /** How many other fields are complete but at another offset. */
+  readonly knock_on_fields: number;
+}
+
+/** Why there is no alignment. */
+export interface NoAlignment {
+  readonly skipped: Skipped;
+}
+
+const LIMITS_OF_ALIGNMENT: AlignmentLimits = {
+  bytes: LIMITS.align_bytes,
+  ordered_bytes: LIMITS.ordered_bytes,
+  paired_bytes: LIMITS.shown_dump_bytes,
+  cost: LIMITS.align_cost,
+  steps: LIMITS.align_steps,
+};
+
+/** The limits of an alignment within a diagnosis. If the diagnosis may do less work than usual, so may the alignment. */
+export function alignmentLimits(work: number = LIMITS.diagnosis_work): AlignmentLimits {
+  const share = Math.min(1, work / LIMITS.diagnosis_work);
+  return { ...LIMITS_OF_ALIGNMENT, steps: Math.floor(LIMITS.align_steps * share) };
+}
+
+/**
+ * Aligns a submission with the expected dump. The fields are those of the expected dump; the submission is only bytes, unless
+ * `isOfLayout` says that it has the same layout. The time is proportional to the dumps, plus the search between their equal ends, which `limits` bounds.
+ */
+export function* aligningFields(
+  map: FieldSource,
+  expected: Uint8Array,
+  actual: Uint8Array,
+  limits: AlignmentLimits = LIMITS_OF_ALIGNMENT,
+  meter: Meter = { steps: 0 },
+  isOfLayout: (dump: Uint8Array) => boolean = () => false,
+): Work<Alignment | NoAlignment> {
+  const interpretation = yield* interpreting({
+    map,
+    expected,
+    actual,
+    limits,
+    meter,
+    isReadable: isOfLayout,
+  });
+  if (typeof interpretation === "string") return { skipped: interpretation };
+  return alignmentOf(interpretation, map, expected, actual);
+}
+
+/** The alignment that consists of changes found by other means. They must turn the expected dump into the actual one. */
+export function* aligningBy(
+  found: readonly Change[],
+  map: FieldSource,
+  expected: Uint8Array,
+  actual: Uint8Array,
+): Work<Alignment> {
+  const reading = yield* readChanges({ map, expected, actual }, found, true);
+  return alignmentOf({ ...reading, order: null }, map, expected, actual);
+}
+
+function alignmentOf(
+  { table, order, changes, edits, patterns }: Interpretation,
+  map: FieldSource,
+  expected: Uint8Array,
+  actual: Uint8Array,
+): Alignment {
+  let removed = 0;
+  let inserted = 0;
+  for (const { expected_size, actual_size } of changes) {
+    removed += expected_size;
+    inserted += actual_size;
+  }
+  const roots = edits.flatMap(({ root: { fields } }) =>
+    fields === null ? [] : { first: table.number(fields.first), last: table.number(fields.last) },
+  );
+  return {
+    changes: order === null ? changes : null,
+    edits,
+    patterns: recurring(patterns),
+    reordered: order === null ? [] : reorderingsOf(order.whole, order.repeats),
+    swapped: order === null ? [] : swapsOf(order.whole, order.swaps),
+    equal_bytes: expected.length - removed,
+    unaligned_expected_bytes: removed,
+    unaligned_actual_bytes: inserted,
+    root_fields: roots.reduce((sum, { first, last }) => sum + last - first + 1, 0),
+    knock_on_fields: countShifted(map, expected, actual, roots),
+  };
+}
+
+/** Aligns a dump of a lab. If the submission can be read too, each field is compared with the field of the same name. */
+export function aligningDumps(
+  map: FieldMap,
+  expected: Uint8Array,
+  actual: Uint8Array,
+  limits?: AlignmentLimits,
+): Work<Alignment | NoAlignment> {
+  const isOfLab = (dump: Uint8Array) => isReadable(map, dump);
+  return aligningFields(map, expected, actual, limits, undefined, isOfLab);
+}
+
+/** Fields by their number in the dump, both ends included. */
+interface FieldRange {
+  readonly first: number;
+  readonly last: number;
+}
+
+/** How many fields outside of `roots` are at another offset in the submission. `roots` must be in order. */
+function countShifted(
+  map: FieldSource,
+  expected: Uint8Array,
+  actual: Uint8Array,
+  roots: readonly FieldRange[],
+): number {
+  let shifted = 0;
+  let [root, field] = [0, 0];
+  const cursor = map.cursor(expected);
+  while (cursor.next()) {
+    while (root < roots.length && (roots[root] as FieldRange).last < field) root++;
+    const isRoot = root < roots.length && (roots[root] as FieldRange).first <= field;
+    if (!isRoot && !isAtOffset(expected, actual, cursor.offset, cursor.size)) shifted++;
+    field++;
+  }
+  return shifted;
+}
+
+function isAtOffset(
+  expected: Uint8Array,
+  actual: Uint8Array,
+  offset: number,
+  size: number,
+): boolean {
+  let i = offset;
+  while (i < offset + size && expected[i] === actual[i]) i++;
+  return i === offset + size;
+}

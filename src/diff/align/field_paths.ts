@@ -1,0 +1,74 @@
+import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import { partOf } from "./pair_elements.ts";
+
+/** Fields by their numbers; the last one is excluded. */
+export type FieldRange = readonly [from: number, until: number];
+
+/** A structure on the way to a field, by its number in each dump. `key` is the field that names it in a keyed list. */
+export interface Step {
+  readonly ours: number;
+  readonly theirs: number;
+  readonly key: string | null;
+}
+
+/** The path of one of our fields, inside the structures of `way`. */
+export function pathOf(ours: ReadFields, way: readonly Step[], at: number): string {
+  const around = way.map((step) => step.ours);
+  return ours.path(at, around);
+}
+
+/** A key that is a text is cut to this length. */
+const KEY_CHARACTERS = 40;
+
+/** The path with keys instead of indexes: `docks[0].ships[name=b]`. `key` is the field that names the last part. */
+export function pathByKeys(
+  fields: ReadFields,
+  way: readonly Step[],
+  side: "ours" | "theirs",
+  at: number,
+  key: string | null,
+): string {
+  const steps = [
+    ...way.slice(1).map((step) => [step[side], step.key] as const),
+    [at, key] as const,
+  ];
+  return steps.map(([one, by]) => nameByKey(fields, one, by)).join(".");
+}
+
+function nameByKey(fields: ReadFields, at: number, key: string | null): string {
+  const text = keyInPath(fields, at, key);
+  return text === null ? fields.name(at) : `${fields.kind(at).field?.id}[${text}]`;
+}
+
+/** `name=b`; null if the element has no such field. */
+export function keyInPath(fields: ReadFields, at: number, key: string | null): string | null {
+  const part = key === null ? -1 : partOf(fields, at, key);
+  return part < 0 ? null : `${key}=${fields.shown(part).slice(0, KEY_CHARACTERS)}`;
+}
+
+/** The elements of keyed lists inside some structures, each with the structures around it and its key. */
+export function* keyedElementsIn(
+  fields: ReadFields,
+  [from, until]: FieldRange,
+): Generator<{ readonly at: number; readonly around: readonly number[]; readonly key: string }> {
+  const around: number[] = [];
+  for (let at = from; at < until; ) {
+    while (around.length > 0 && fields.next(around.at(-1) as number) <= at) around.pop();
+    const { leaf, field, ignored } = fields.kind(at);
+    const key = field?.key ?? null;
+    const isInside = around.length > 0;
+    if (key !== null && ignored === null && isInside) yield { at, around: [...around], key };
+    if (key !== null || leaf !== null || ignored !== null) at = fields.next(at);
+    else around.push(at++);
+  }
+}
+
+/** The numbers of some neighbours, such as the elements of a list. */
+export function elementsIn(fields: ReadFields, [from, until]: FieldRange): Uint32Array {
+  let count = 0;
+  for (let at = from; at < until; at = fields.next(at)) count++;
+  const elements = new Uint32Array(count);
+  let i = 0;
+  for (let at = from; at < until; at = fields.next(at)) elements[i++] = at;
+  return elements;
+}

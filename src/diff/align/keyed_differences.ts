@@ -1,0 +1,120 @@
+import { firstDifference } from "../../base/bytes.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { hex } from "../../formats/dump/value.ts";
+import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import { listedValues } from "../stream/block_parts.ts";
+import { keyedElementsIn, pathByKeys } from "./field_paths.ts";
+import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
+
+/** A difference in a list whose elements have a key. The path shows the key: `units[id=7].hp`. */
+export interface KeyedDifference {
+  readonly what: "missing" | "added" | "different";
+  readonly path: string;
+  /** The path with the element's index: `units[3].hp`. */
+  readonly place: string;
+  /** Where a missing or added element is in its dump; null for a field. */
+  readonly bytes: { readonly start: number; readonly end: number } | null;
+  /** The field's values; null where the field is missing, and for whole elements. */
+  readonly expected: string | null;
+  readonly actual: string | null;
+}
+
+export interface KeyedDifferences {
+  readonly differences: readonly KeyedDifference[];
+  /** How many elements differ in all. */
+  readonly total: number;
+  /** Lists whose elements are in another order. */
+  readonly reordered: readonly string[];
+}
+
+/** The differences in lists with keys, wherever their elements are; null if there are none. */
+export function keyedDifferences(differences: LayoutDifferences): KeyedDifferences | null {
+  const { ours, kept, keyedTotal, moved } = differences;
+  const reordered = new Set(
+    moved.flatMap((list) => (list.isKeyed ? [ours.kind(list.ours[0]).field?.id ?? ""] : [])),
+  );
+  if (keyedTotal + reordered.size === 0) return null;
+  const found: KeyedDifference[] = [];
+  const elements = new Set<unknown>();
+  for (const difference of kept) {
+    const { way, key } = difference;
+    const element = way.find((step) => step.key !== null);
+    const all =
+      element !== undefined || key !== null
+        ? neighboursIn(differences, difference)
+        : elementsInside(differences, difference);
+    for (const one of all) {
+      elements.add(element ?? one);
+      if (elements.size > LIMITS.listed_elements) break;
+      found.push(one);
+    }
+  }
+  return { differences: found, total: keyedTotal, reordered: [...reordered] };
+}
+
+/** Elements of a keyed list that only one dump has, or fields that differ inside an element. */
+function* neighboursIn(
+  differences: LayoutDifferences,
+  { what, way, key, ...spans }: LayoutDifference,
+): Generator<KeyedDifference> {
+  const side = sideOf(what);
+  const fields = differences[side];
+  const around = way.map((step) => step[side]);
+  const isInElement = way.some((step) => step.key !== null);
+  const [from, until] = spans[side];
+  for (let at = from; at < until; at = fields.next(at)) {
+    const path = pathByKeys(fields, way, side, at, key);
+    const place = fields.path(at, around);
+    if (!isInElement) yield { ...element(what, fields, at), path, place };
+    else {
+      const whole = what === "different" || fields.kind(at).leaf === null ? null : fields.shown(at);
+      const value = listedValues(whole, null).expected_value;
+      const [expected, actual] =
+        what === "different"
+          ? shownValues(differences, at, spans.theirs[0])
+          : [what === "missing" ? value : null, what === "added" ? value : null];
+      yield { what, path, place, bytes: null, expected, actual };
+    }
+  }
+}
+
+/** Elements of keyed lists inside structures that only one dump has. */
+function* elementsInside(
+  differences: LayoutDifferences,
+  { what, way, ...spans }: LayoutDifference,
+): Generator<KeyedDifference> {
+  const side = sideOf(what);
+  const fields = differences[side];
+  const outer = way.map((step) => step[side]);
+  for (const { at, around, key } of keyedElementsIn(fields, spans[side])) {
+    const all = [...outer, ...around];
+    const steps = all.map((one) => ({ ours: one, theirs: one, key: null }));
+    const path = pathByKeys(fields, steps, side, at, key);
+    yield { ...element(what, fields, at), path, place: fields.path(at, all) };
+  }
+}
+
+function sideOf(what: LayoutDifference["what"]): "ours" | "theirs" {
+  return what === "added" ? "theirs" : "ours";
+}
+
+function element(what: LayoutDifference["what"], fields: ReadFields, at: number) {
+  const bytes = { start: fields.start(at) >>> 3, end: fields.start(fields.next(at)) >>> 3 };
+  return { what, bytes, expected: null, actual: null };
+}
+
+/** Values of up to WHOLE_BYTES are shown whole; of longer ones, PART_BYTES from the first mismatch on. */
+const WHOLE_BYTES = 64;
+const PART_BYTES = 8;
+
+function shownValues({ ours, theirs }: LayoutDifferences, i: number, j: number): [string, string] {
+  const [one, other] = [ours.bytes(i), theirs.bytes(j)];
+  if (Math.max(one.length, other.length) <= WHOLE_BYTES) return [ours.shown(i), theirs.shown(j)];
+  const from = firstDifference(one, other);
+  return [partOf(one, from), partOf(other, from)];
+}
+
+function partOf(bytes: Uint8Array, from: number): string {
+  const part = hex(bytes.subarray(from, from + PART_BYTES));
+  return `${from > 0 ? "…" : ""}${part}${from + PART_BYTES < bytes.length ? "…" : ""}`;
+}

@@ -1,0 +1,145 @@
+import { countDifferences } from "../../base/bytes.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
+import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import { areBlocks, differingRuns } from "../stream/block_parts.ts";
+import { isComparedLeaf } from "../stream/same_values.ts";
+import { type FieldRange, keyedElementsIn, type Step } from "./field_paths.ts";
+
+/** Where two dumps of one layout differ. What only one dump has is an empty span of the other, at its place there. */
+export interface LayoutDifference {
+  readonly what: "different" | "missing" | "added";
+  /** The structures around it, beginning with the whole dump. */
+  readonly way: readonly Step[];
+  readonly ours: FieldRange;
+  readonly theirs: FieldRange;
+  /** The field that names these elements if they are in a keyed list. */
+  readonly key: string | null;
+  /** Our field or element before it in the same structure; -1 if there is none. */
+  readonly before: number;
+}
+
+/** A list whose elements are in another order. */
+export interface MovedList {
+  readonly way: readonly Step[];
+  readonly ours: FieldRange;
+  readonly theirs: FieldRange;
+  /** The field by which the elements were paired; null if by their whole values. */
+  readonly key: string | null;
+  /** Our elements in the order of the actual dump, by their numbers; empty if some differ. */
+  readonly order: Uint32Array;
+  /** How many differences came before. If there were none, and no other order, this one is the first. */
+  readonly before: number;
+  /** Whether the elements themselves are the same. */
+  readonly isSame: boolean;
+  /** Whether a field names the elements: the layout says so, or some of them differ. */
+  readonly isKeyed: boolean;
+}
+
+/** A field that may differ, and does. */
+export interface IgnoredField {
+  readonly path: string;
+  readonly reason: string;
+}
+
+/** How often fields of a kind differ. */
+export interface KindCount {
+  count: number;
+  readonly first_offset: number;
+}
+
+/** More differences than this are only counted: the dumps have little in common. */
+const MOST_KEPT = LIMITS.align_cost;
+const MOST_IGNORED = 10_000;
+const MOST_SHIFTS = 100_000;
+
+/** The differences of two dumps, in the order of the layout. */
+export class LayoutDifferences {
+  readonly ours: ReadFields;
+  readonly theirs: ReadFields;
+  readonly kept: LayoutDifference[] = [];
+  total = 0;
+  /** Differing fields and bytes. A field that only one dump has differs. */
+  fields = 0;
+  bytes = 0;
+  readonly kinds = new Map<FieldKind, KindCount>();
+  readonly moved: MovedList[] = [];
+  /** Fields that may differ, and do: the first of them. */
+  readonly ignored: IgnoredField[] = [];
+  ignoredTotal = 0;
+  /** Where the first of them are. */
+  readonly ignoredSpans: Pick<LayoutDifference, "ours" | "theirs">[] = [];
+  /** Those with another size, which shift what follows. */
+  readonly shifts: Pick<LayoutDifference, "ours" | "theirs">[] = [];
+  shiftsTotal = 0;
+  /** Lists that are too long for a server to look for missing or moved elements. */
+  readonly byIndex = new Set<string>();
+  /** Differing elements of keyed lists. */
+  keyedTotal = 0;
+  private lastKeyed = -1;
+
+  constructor(ours: ReadFields, theirs: ReadFields) {
+    this.ours = ours;
+    this.theirs = theirs;
+  }
+
+  add(difference: LayoutDifference): void {
+    const { what, way, ours, theirs, key } = difference;
+    if (++this.total <= MOST_KEPT) this.kept.push({ ...difference, way: [...way] });
+    if (what === "different") {
+      const [expected, actual] = [this.ours.bytes(ours[0]), this.theirs.bytes(theirs[0])];
+      const areParts = areBlocks(this.ours.leaf(ours[0]), expected, actual);
+      let fields = areParts ? 0 : 1;
+      if (areParts) for (const _ of differingRuns(expected, actual)) fields++;
+      this.count(this.ours, ours[0], countDifferences(expected, actual), fields);
+    } else if (what === "missing") this.countAll(this.ours, ours);
+    else this.countAll(this.theirs, theirs);
+    const element = way.find((step) => step.key !== null)?.ours ?? -1;
+    if (element >= 0 && element !== this.lastKeyed) this.keyedTotal++;
+    this.lastKeyed = element;
+    if (element >= 0 || what === "different") return;
+    const [fields, span] = what === "added" ? [this.theirs, theirs] : [this.ours, ours];
+    if (key === null) for (const _ of keyedElementsIn(fields, span)) this.keyedTotal++;
+    else for (let at = span[0]; at < span[1]; at = fields.next(at)) this.keyedTotal++;
+  }
+
+  ignore(way: readonly Step[], ours: FieldRange, theirs: FieldRange): void {
+    // Nobody knows what differs in a part that can't be read.
+    if (this.ours.isUnread(ours[1] - 1) || this.theirs.isUnread(theirs[1] - 1)) return;
+    const [size, other] = [sizeOf(this.ours, ours), sizeOf(this.theirs, theirs)];
+    if (size + other === 0) return;
+    this.ignoredTotal++;
+    if (this.ignoredSpans.length < MOST_IGNORED) this.ignoredSpans.push({ ours, theirs });
+    if (size !== other && ++this.shiftsTotal <= MOST_SHIFTS) this.shifts.push({ ours, theirs });
+    if (this.ignored.length === LIMITS.listed_ignored) return;
+    const side = ours[0] < ours[1] ? "ours" : "theirs";
+    const [fields, [at, until]] = [this[side], side === "ours" ? ours : theirs];
+    let inside = at;
+    while (inside < until - 1 && fields.kind(inside).ignored === null) inside++;
+    const around = way.map((step) => step[side]);
+    this.ignored.push({
+      path: fields.path(at, around),
+      reason: fields.kind(inside).ignored ?? "",
+    });
+  }
+
+  private countAll(fields: ReadFields, [from, until]: FieldRange): void {
+    for (let at = from; at < until; at++) {
+      if (isComparedLeaf(fields.kind(at))) this.count(fields, at, fields.bytes(at).length);
+    }
+  }
+
+  private count(of: ReadFields, at: number, bytes: number, fields = 1): void {
+    this.fields += fields;
+    this.bytes += bytes;
+    const kind = of.kinds.first(of.kind(at));
+    const known = this.kinds.get(kind);
+    if (known === undefined) {
+      this.kinds.set(kind, { count: fields, first_offset: of.start(at) >>> 3 });
+    } else known.count += fields;
+  }
+}
+
+function sizeOf(fields: ReadFields, [from, until]: FieldRange): number {
+  return fields.start(until) - fields.start(from);
+}

@@ -1,0 +1,204 @@
+import { LIMITS } from "../../base/limits.ts";
+import type { Work } from "../../base/work.ts";
+import { Pieces } from "../../base/work.ts";
+import { UNITS_OF_A_FIELD } from "../../formats/dump/field_source.ts";
+import { hex } from "../../formats/dump/value.ts";
+import type { LayoutField } from "../../formats/kaitai/layout/field_type.ts";
+import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { FilesCause } from "../causes/files_cause.ts";
+import { type ElementKey, keyOf, type OrderName, OrderTest } from "../causes/named_orders.ts";
+import { elementsIn, type FieldRange, pathOf } from "./field_paths.ts";
+import type { LayoutDifferences, MovedList } from "./layout_differences.ts";
+import type { ElementNames, Reordering } from "./order_findings.ts";
+import { keysOf, partOf } from "./pair_elements.ts";
+
+/** The list at the first difference, if its elements are in another order. */
+export interface ReorderedList {
+  readonly of: "elements";
+  /** `docks[0].ships` */
+  readonly path: string;
+  /** The field that identifies its elements; null if their own values do. */
+  readonly key: string | null;
+  readonly count: number;
+  /** Whether only the order of the elements differs. */
+  readonly isSame: boolean;
+  /** Whether `key` sorts the elements of the expected dump. */
+  readonly isSorted: boolean;
+  /** A field with wrong values that sorts the elements of both dumps, so that the order follows from it; null if there is none. */
+  readonly sortedBy: string | null;
+}
+
+/** Fewer elements than this are sorted by nearly any field. That doesn't matter if the layout names the key. */
+const TELLING_ELEMENTS = 4;
+
+/** The list in another order that is the first difference of two dumps; null if something else is. */
+export function* findingReordered(differences: LayoutDifferences): Work<ReorderedList | null> {
+  const { ours, moved } = differences;
+  const [first] = moved.toSorted((a, b) => a.ours[0] - b.ours[0]);
+  if (first === undefined || first.before > 0) return null;
+  const field = fieldOf(ours, first);
+  const count = elementsIn(ours, first.ours).length;
+  const { key, orders } = yield* sortingKey(ours, field, first.ours, first.key);
+  const isTelling = field.key !== null || count >= TELLING_ELEMENTS;
+  const isSorted = isTelling && /^(numbers|UTF-8)$/.test(orders[0] ?? "");
+  const path = pathOfList(ours, first);
+  const sortedBy = count < TELLING_ELEMENTS ? null : yield* wrongSorter(differences, first);
+  return { of: "elements", path, key, count, isSame: first.isSame, isSorted, sortedBy };
+}
+
+function* wrongSorter(
+  { ours, theirs, kept }: LayoutDifferences,
+  list: MovedList,
+): Work<string | null> {
+  const [from, until] = list.ours;
+  const wrong = new Set<string>();
+  for (const { what, way, ours: one } of kept) {
+    const element = way.at(-1)?.ours ?? -1;
+    const isInList = element >= from && element < until && isElement(ours, element, list);
+    if (what === "different" && isInList) wrong.add(ours.kind(one[0]).field?.id ?? "");
+  }
+  for (const id of wrong) {
+    const order = yield* directionOf(ours, list.ours, id);
+    if (order !== 0 && order === (yield* directionOf(theirs, list.theirs, id))) return id;
+  }
+  return null;
+}
+
+function isElement(fields: ReadFields, at: number, list: MovedList): boolean {
+  return fields.kind(at).field === fieldOf(fields, list);
+}
+
+/** 1 if the elements of a list rise by a field, -1 if they fall, and otherwise 0. */
+function* directionOf(fields: ReadFields, [from, until]: FieldRange, id: string): Work<number> {
+  const pieces = new Pieces();
+  let [direction, last] = [0, null as ElementKey | null];
+  for (let at = from; at < until; at = fields.next(at)) {
+    if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+    const part = partOf(fields, at, id);
+    const value = part < 0 ? null : keyOf(fields.value(part));
+    if (value === null) return 0;
+    const step = last === null || value === last ? 0 : value > last ? 1 : -1;
+    if (step * direction < 0) return 0;
+    direction ||= step;
+    last = value;
+  }
+  return direction;
+}
+
+/** The order of one kind of list as the cause of all differences; null if anything else differs. */
+export function* findingOrder(differences: LayoutDifferences): Work<FilesCause | null> {
+  const { ours, theirs, moved, total } = differences;
+  const [first] = moved;
+  if (first === undefined || total > 0) return null;
+  const field = fieldOf(ours, first);
+  if (moved.some((list) => fieldOf(ours, list) !== field)) return null;
+  const all = [0, ours.size] as const;
+  const { key, orders, longest } = yield* sortingKey(ours, field, all, first.key);
+  const isTelling = field.key !== null || longest >= TELLING_ELEMENTS;
+  const [order = null] = isTelling ? orders : [];
+  const found = order && (yield* ordersBy(theirs, field, [0, theirs.size], key)).orders;
+  const actual = found?.find((one) => !orders.includes(one)) ?? null;
+  return { kind: "element-order", fields: [field.id], key, expected: order, actual };
+}
+
+interface SortedBy {
+  readonly key: string | null;
+  readonly orders: readonly OrderName[];
+  readonly longest: number;
+}
+
+/** The key that sorts the elements of lists; else the first that tells them apart. */
+function* sortingKey(
+  fields: ReadFields,
+  list: LayoutField,
+  span: FieldRange,
+  given: string | null,
+): Work<SortedBy> {
+  const { type } = fields.kind(firstElement(fields, list, span));
+  const keys = given !== null ? [given] : list.key !== null ? [list.key] : keysOf(type);
+  if (keys.length === 0) return yield* ordersBy(fields, list, span, null);
+  let other: SortedBy | null = null;
+  for (const key of keys) {
+    const found = yield* ordersBy(fields, list, span, key);
+    if (found.orders.length > 0) return found;
+    if (found.isUnique) other ??= found;
+  }
+  return other ?? { key: null, orders: [], longest: 0 };
+}
+
+function firstElement(fields: ReadFields, list: LayoutField, [from]: FieldRange) {
+  let at = from;
+  while (fields.kind(at).field !== list) at++;
+  return at;
+}
+
+/** How `key` sorts the elements of all lists of a kind, or how they are sorted by their own values. */
+function* ordersBy(
+  fields: ReadFields,
+  list: LayoutField,
+  [from, until]: FieldRange,
+  key: string | null,
+): Work<SortedBy & { readonly isUnique: boolean }> {
+  const pieces = new Pieces();
+  const test = new OrderTest();
+  const seen = new Set<unknown>();
+  let longest = 0;
+  for (let at = from; at < until; at++) {
+    if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+    if (fields.kind(at).field !== list) continue;
+    const part = key === null ? at : partOf(fields, at, key);
+    const value = part < 0 ? null : keyOf(fields.value(part));
+    if (value === null) return { key, orders: [], longest, isUnique: false };
+    const index = fields.index(at);
+    if (index === 0) {
+      test.add(null);
+      seen.clear();
+    }
+    if (seen.has(value)) return { key, orders: [], longest, isUnique: false };
+    if (seen.size < LIMITS.waiting_elements) seen.add(value);
+    test.add(value);
+    longest = Math.max(longest, index + 1);
+  }
+  return { key, orders: test.orders, longest, isUnique: true };
+}
+
+/** One reordering for each kind of list. */
+export function reorderingsIn({ ours, moved }: LayoutDifferences): Reordering[] {
+  const same = moved.filter(({ isSame }) => isSame);
+  const kinds = Map.groupBy(same, ({ ours: [from] }) => ours.kind(from).path);
+  return [...kinds.values()].map((all) => {
+    const first = all[0] as MovedList;
+    const elements = [...elementsIn(ours, first.ours)];
+    const middle = first.order.map((element) => ours.index(element));
+    const start = middle.reduce((least, place) => Math.min(least, place), elements.length);
+    const order = [...elements.keys()];
+    for (const [i, place] of middle.entries()) order[start + i] = place;
+    return {
+      kind: ours.kind(first.ours[0]).path.replace(/\[\]$/, ""),
+      path: pathOfList(ours, first),
+      order,
+      names: elements.length > LIMITS.waiting_elements ? null : namesOf(ours, elements),
+      places: all.length,
+    };
+  });
+}
+
+/** The first field with a different value in each element. */
+function namesOf(fields: ReadFields, elements: readonly number[]): ElementNames | null {
+  for (const key of keysOf(fields.kind(elements[0] as number).type)) {
+    const parts = elements.map((element) => partOf(fields, element, key));
+    if (parts.includes(-1)) continue;
+    const values = parts.map((part) => fields.bytes(part));
+    if (new Set(values.map(hex)).size < values.length) continue;
+    return { leaf: fields.leaf(parts[0] as number), label: key, values };
+  }
+  return null;
+}
+
+function fieldOf(fields: ReadFields, { ours: [from] }: MovedList): LayoutField {
+  return fields.kind(from).field as LayoutField;
+}
+
+function pathOfList(fields: ReadFields, { way, ours: [from] }: MovedList): string {
+  return pathOf(fields, way, from).replace(/\[\d+\]$/, "");
+}

@@ -1,0 +1,210 @@
+import { compareBytes } from "../../base/bytes.ts";
+import { firstOf } from "../stream/pairing.ts";
+import type { FieldTable, Repeat } from "./field_table.ts";
+
+/** A repeat whose elements are all in the submission, unchanged, but in another order. */
+export interface FoundOrder {
+  readonly repeat: Repeat;
+  /** The indexes of the expected elements, in the submission's order. */
+  readonly order: readonly number[];
+}
+
+/** Two neighbours in a group. */
+export interface Siblings {
+  readonly first: LeafRange;
+  readonly second: LeafRange;
+}
+
+/** A field or a group of fields, by its leaves. `to` is exclusive. */
+export interface LeafRange {
+  /** The path without indexes. */
+  readonly kind: string;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Neighbours that are swapped in the whole dump. */
+export interface FoundSwap extends Siblings {
+  /** The first field of the first neighbour, for each place where the two hold different bytes. */
+  readonly showing: readonly number[];
+  /** How often this pair occurs in the dump. */
+  readonly total: number;
+}
+
+/** What is in another order, and the submission with the expected order restored. */
+export interface Order {
+  readonly repeats: readonly FoundOrder[];
+  readonly swaps: readonly FoundSwap[];
+  readonly undone: Uint8Array;
+}
+
+/**
+ * Looks for elements and fields that are complete but in another order. `table` must have the whole dump. A repeat is
+ * expected at its own offset, counted from the beginning or from the end of the dump, so bytes inserted or removed on the
+ * other side don't matter. No element's encoding is a prefix of another's, because lengths come first, so each element is
+ * found without backtracking.
+ */
+export function findOrder(table: FieldTable, actual: Uint8Array): Order {
+  // A copy: slice() of a Node Buffer would share the bytes.
+  const undone = new Uint8Array(actual);
+  const shifts = [...new Set([0, actual.length - table.dump.length])];
+  const repeats: FoundOrder[] = [];
+  for (const repeat of table.repeats) {
+    const [start, end] = bounds(repeat);
+    for (const shift of shifts) {
+      if (start + shift < 0 || end + shift > undone.length) continue;
+      const region = undone.subarray(start + shift, end + shift);
+      if (compareBytes(table.dump.subarray(start, end), region) === 0) continue;
+      const order = orderOf(table.dump, repeat, region);
+      if (order === null) continue;
+      repeats.push({ repeat, order });
+      undone.set(table.dump.subarray(start, end), start + shift);
+      break;
+    }
+  }
+  const swaps: FoundSwap[] = [];
+  const places = placesOf(table);
+  for (const siblings of neighbours(table)) {
+    const found = shifts
+      .map((shift) => findSwap(table, places[siblings.first.from] ?? [], siblings, undone, shift))
+      .find((swap) => swap !== null);
+    if (found) swaps.push(found);
+  }
+  return { repeats, swaps, undone };
+}
+
+/** The fields of each leaf, by its index. */
+function placesOf(table: FieldTable): number[][] {
+  const places: number[][] = table.leaves.map(() => []);
+  for (let field = 0; field < table.size; field++) places[table.leaf(field).index]?.push(field);
+  return places;
+}
+
+function bounds({ elements }: Repeat): [start: number, end: number] {
+  return [elements[0]?.start ?? 0, elements.at(-1)?.end ?? 0];
+}
+
+/** A quick test: bytes in another order have the same sum. */
+function sumOf(bytes: Uint8Array): number {
+  let sum = 0;
+  for (let i = 0; i < bytes.length; i++) sum += bytes[i] as number;
+  return sum;
+}
+
+/** The indexes of the elements in the order of `region`; null if it contains anything else. */
+function orderOf(dump: Uint8Array, repeat: Repeat, region: Uint8Array): number[] | null {
+  if (sumOf(dump.subarray(...bounds(repeat))) !== sumOf(region)) return null;
+  const slice = (index: number) => {
+    const element = repeat.elements[index];
+    return dump.subarray(element?.start, element?.end);
+  };
+  const sorted = repeat.elements
+    .map(({ index }) => index)
+    .sort((a, b) => compareBytes(slice(a), slice(b)) || a - b);
+  /** How many of several equal elements have been found, by the place of the first in `sorted`. */
+  const found = new Map<number, number>();
+  const order: number[] = [];
+  for (let at = 0; at < region.length; ) {
+    const rest = region.subarray(at);
+    const low = firstOf(sorted.length, (i) => {
+      const candidate = slice(sorted[i] as number);
+      return compareBytes(candidate, rest.subarray(0, candidate.length)) >= 0;
+    });
+    const place = low + (found.get(low) ?? 0);
+    const index = sorted[place];
+    if (index === undefined) return null;
+    const element = slice(index);
+    if (compareBytes(element, rest.subarray(0, element.length)) !== 0 || element.length === 0) {
+      return null;
+    }
+    found.set(low, place - low + 1);
+    order.push(index);
+    at += element.length;
+  }
+  return order.length === repeat.elements.length ? order : null;
+}
+
+/**
+ * All pairs of neighbours in a group that contain no repeat. Pairs with the fewest fields come first, so that the two
+ * numbers of a zxid are found swapped rather than the zxid and its neighbour.
+ */
+function neighbours(table: FieldTable): Siblings[] {
+  const kinds = table.leaves.map(({ kind }) => kind);
+  const groups = new Map<string, LeafRange[]>();
+  for (const [leaf, kind] of kinds.entries()) {
+    for (let start = 0; start >= 0; ) {
+      const group = kind.slice(0, start);
+      const dot = kind.indexOf(".", start);
+      const name = dot < 0 ? kind : kind.slice(0, dot);
+      const members = groups.get(group) ?? [];
+      groups.set(group, members);
+      const before = members.at(-1);
+      if (before?.kind === name && before.to === leaf) {
+        members[members.length - 1] = { ...before, to: leaf + 1 };
+      } else members.push({ kind: name, from: leaf, to: leaf + 1 });
+      start = dot < 0 ? -1 : dot + 1;
+    }
+  }
+  const repeats = ({ kind, from, to }: LeafRange) =>
+    kind.endsWith("[]") || kinds.slice(from, to).some((leaf) => leaf.includes("[]", kind.length));
+  const pairs: Siblings[] = [];
+  for (const members of groups.values()) {
+    const areRepeated = members.map(repeats);
+    for (const [i, second] of members.entries()) {
+      const first = members[i - 1];
+      if (first === undefined || areRepeated[i - 1] || areRepeated[i]) continue;
+      if (isWhole(table, first.from, second.to)) pairs.push({ first, second });
+    }
+  }
+  const leaves = ({ first, second }: Siblings) => second.to - first.from;
+  return pairs.sort((a, b) => leaves(a) - leaves(b));
+}
+
+/** Whether these leaves are in the same optional part, or in none, so that they always occur together. */
+function isWhole({ leaves }: FieldTable, from: number, to: number): boolean {
+  return leaves.slice(from, to).every(({ optional }) => optional === leaves[from]?.optional);
+}
+
+/** Whether the field exists and the submission has its bytes, `shift` bytes further on. */
+function agrees(table: FieldTable, field: number, actual: Uint8Array, shift: number): boolean {
+  if (field < 0 || field >= table.size) return false;
+  const start = Math.max(0, table.start(field) + shift);
+  return compareBytes(table.bytes(field), actual.subarray(start, table.end(field) + shift)) === 0;
+}
+
+/**
+ * The swap of two neighbours, if the submission has them swapped everywhere. `fields` are the first of each place. The field before or after them must be in its
+ * place: otherwise a few bytes inserted before two small numbers would look like a swap.
+ */
+function findSwap(
+  table: FieldTable,
+  fields: readonly number[],
+  { first, second }: Siblings,
+  undone: Uint8Array,
+  shift: number,
+): FoundSwap | null {
+  const showing: number[] = [];
+  const places: [start: number, end: number][] = [];
+  for (const field of fields) {
+    const middle = field + first.to - first.from;
+    const [start, end] = [table.start(field), table.start(middle + second.to - second.from)];
+    const ours = table.dump.subarray(start, end);
+    const theirs = undone.subarray(Math.max(0, start + shift), Math.max(0, end + shift));
+    const sizeOfFirst = table.start(middle) - start;
+    const sizeOfSecond = end - table.start(middle);
+    const isSwapped =
+      compareBytes(ours.subarray(sizeOfFirst), theirs.subarray(0, sizeOfSecond)) === 0 &&
+      compareBytes(ours.subarray(0, sizeOfFirst), theirs.subarray(sizeOfSecond)) === 0;
+    if (!isSwapped) return null;
+    if (compareBytes(ours, theirs) !== 0) {
+      const after = middle + second.to - second.from;
+      const isFixed = [field - 1, after].some((other) => agrees(table, other, undone, shift));
+      if (!isFixed) return null;
+      showing.push(field);
+    }
+    places.push([start, end]);
+  }
+  if (showing.length === 0) return null;
+  for (const [start, end] of places) undone.set(table.dump.subarray(start, end), start + shift);
+  return { first, second, showing, total: places.length };
+}

@@ -1,0 +1,173 @@
+import type { Work } from "../../base/work.ts";
+
+/**
+ * Finds the cheapest way from one sequence of bytes to another by furthest-reaching points (Ukkonen; Landau and Vishkin),
+ * with affine gaps (Marco-Sola's wavefronts). Affine gaps make a missing history entry one gap rather than a dozen small
+ * ones that are equally short in total.
+ */
+
+/** The costs of edits: whole numbers from 1. Each byte of a gap also costs {@link GAP_BYTE_COST}. */
+export interface Costs {
+  /** Replacing a byte. */
+  readonly substitution: number;
+  /** Opening a gap. */
+  readonly gap: number;
+}
+
+export const GAP_BYTE_COST = 1;
+
+/** What happens to the next byte. Equal bytes may come before each step except an `extend` step. */
+export const STEP = {
+  substitute: 0,
+  openInsertion: 1,
+  extendInsertion: 2,
+  openRemoval: 3,
+  extendRemoval: 4,
+} as const;
+
+/** Counts the work done: bytes compared and points visited. */
+export interface Meter {
+  steps: number;
+}
+
+export interface SearchLimits {
+  /** The highest cost of an answer. */
+  readonly cost: number;
+  /** The highest meter reading; beyond it the search gives up. */
+  readonly steps: number;
+}
+
+/** Steps between two pauses: about ten milliseconds. */
+const STEPS_OF_A_PIECE = 200_000;
+
+/** Marks a point that can't be reached. It stays negative after a few additions. */
+const NOWHERE = -(2 ** 30);
+
+/** How a point was reached, in one byte: the lower bits are the last step, the others say whether a gap continues. */
+const BY_SUBSTITUTION = 0;
+const BY_INSERTION = 1;
+const BY_REMOVAL = 2;
+const LAST_STEP = 3;
+const INSERTION_GOES_ON = 4;
+const REMOVAL_GOES_ON = 8;
+
+/** How the points of one cost were reached. A diagonal is the position in `to` minus that in `from`. */
+interface Trace {
+  readonly lowest: number;
+  readonly reachedBy: Uint8Array;
+}
+
+/**
+ * The steps ({@link STEP}) of the cheapest way from `from` to `to`. Before each step that doesn't extend a gap, all equal
+ * bytes are skipped. Returns null if the way costs more than `limits.cost` or the search takes more than `limits.steps`.
+ * Memory: one byte for each cost and diagonal.
+ */
+export function* searchingWay(
+  from: Uint8Array | Uint32Array,
+  to: Uint8Array | Uint32Array,
+  costs: Costs,
+  limits: SearchLimits,
+  meter: Meter,
+): Work<number[] | null> {
+  const last = to.length - from.length;
+  if (Math.max(last, -last) > limits.cost) return null;
+  const opening = costs.gap + GAP_BYTE_COST;
+  // The current wavefront, and the earlier ones that it depends on.
+  const kept = Math.max(costs.substitution, opening) + 1;
+  const middle = Math.min(limits.cost, Math.max(from.length, to.length)) + 1;
+  const wavefronts = (count: number) =>
+    Array.from({ length: count }, () => new Int32Array(2 * middle + 1).fill(NOWHERE));
+  const [all, inserting, removing] = [wavefronts(kept), wavefronts(2), wavefronts(2)];
+  const traces: Trace[] = [];
+  let pause = meter.steps + STEPS_OF_A_PIECE;
+  for (let cost = 0; cost <= limits.cost; cost++) {
+    const points = all[cost % kept] as Int32Array;
+    const substitutable = all[(cost + kept - costs.substitution) % kept] as Int32Array;
+    const openable = all[(cost + kept - opening) % kept] as Int32Array;
+    const [insertions, removals] = [inserting[cost % 2], removing[cost % 2]] as Int32Array[];
+    const [inserted, removed] = [inserting[(cost + 1) % 2], removing[(cost + 1) % 2]];
+    // Only diagonals that this cost can reach, and from which the rest of the allowed cost leads to the end.
+    const reach = Math.max(0, cost - costs.gap);
+    const left = limits.cost - cost;
+    const lowest = Math.max(-reach, -from.length, last - left);
+    const highest = Math.min(reach, to.length, last + left);
+    const reachedBy = new Uint8Array(Math.max(0, highest - lowest + 1));
+    for (let diagonal = lowest; diagonal <= highest; diagonal++) {
+      const k = middle + diagonal;
+      const opened = (openable[k - 1] as number) + 1;
+      const wentOn = ((inserted as Int32Array)[k - 1] as number) + 1;
+      let insertion = Math.max(opened, wentOn);
+      if (insertion > to.length) insertion = NOWHERE;
+      const openedRemoval = openable[k + 1] as number;
+      const removalWentOn = (removed as Int32Array)[k + 1] as number;
+      let removal = Math.max(openedRemoval, removalWentOn);
+      if (removal - diagonal > from.length) removal = NOWHERE;
+      let furthest = cost === 0 ? 0 : (substitutable[k] as number) + 1;
+      if (furthest > to.length || furthest - diagonal > from.length) furthest = NOWHERE;
+      let by = BY_SUBSTITUTION;
+      if (insertion > furthest) {
+        furthest = insertion;
+        by = BY_INSERTION;
+      }
+      if (removal > furthest) {
+        furthest = removal;
+        by = BY_REMOVAL;
+      }
+      if (wentOn >= opened) by |= INSERTION_GOES_ON;
+      if (removalWentOn >= openedRemoval) by |= REMOVAL_GOES_ON;
+      (insertions as Int32Array)[k] = insertion;
+      (removals as Int32Array)[k] = removal;
+      reachedBy[diagonal - lowest] = by;
+      meter.steps++;
+      if (furthest >= 0) {
+        const start = furthest;
+        let i = furthest - diagonal;
+        while (furthest < to.length && i < from.length && from[i] === to[furthest]) {
+          furthest++;
+          i++;
+        }
+        meter.steps += furthest - start;
+      }
+      points[k] = furthest;
+      if (meter.steps > limits.steps) return null;
+    }
+    traces.push({ lowest, reachedBy });
+    if (meter.steps > pause) {
+      pause = meter.steps + STEPS_OF_A_PIECE;
+      yield;
+    }
+    if (points[middle + last] === to.length) return stepsBack(traces, costs, last);
+  }
+  return null;
+}
+
+/** Traces the steps back from the end of the last wavefront, and returns them from the first on. */
+function stepsBack(traces: readonly Trace[], costs: Costs, end: number): number[] {
+  const steps: number[] = [];
+  let cost = traces.length - 1;
+  let diagonal = end;
+  const reached = () => {
+    const { lowest, reachedBy } = traces[cost] as Trace;
+    return reachedBy[diagonal - lowest] as number;
+  };
+  while (cost > 0) {
+    const by = reached() & LAST_STEP;
+    if (by === BY_SUBSTITUTION) {
+      steps.push(STEP.substitute);
+      cost -= costs.substitution;
+      continue;
+    }
+    const isInsertion = by === BY_INSERTION;
+    const goesOn = isInsertion ? INSERTION_GOES_ON : REMOVAL_GOES_ON;
+    const towards = isInsertion ? -1 : 1;
+    while ((reached() & goesOn) !== 0) {
+      steps.push(isInsertion ? STEP.extendInsertion : STEP.extendRemoval);
+      cost -= GAP_BYTE_COST;
+      diagonal += towards;
+    }
+    steps.push(isInsertion ? STEP.openInsertion : STEP.openRemoval);
+    cost -= costs.gap + GAP_BYTE_COST;
+    diagonal += towards;
+  }
+  return steps.reverse();
+}

@@ -1,0 +1,115 @@
+import { isWhole } from "../../formats/kaitai/expressions/arithmetic.ts";
+import {
+  EnumValue,
+  Fraction,
+  type LayoutValue,
+} from "../../formats/kaitai/expressions/layout_value.ts";
+
+export type ElementKey = number | bigint | string;
+
+/** The value as a key; null if it can't be sorted. */
+export function keyOf(value: LayoutValue): ElementKey | null {
+  if (typeof value === "string" || isWhole(value)) return value;
+  if (value instanceof EnumValue) return value.value;
+  return value instanceof Fraction ? value.value : null;
+}
+
+/** An order in which programs sort elements by key. */
+export interface NamedOrder {
+  readonly name: OrderName;
+  readonly compare: (a: ElementKey, b: ElementKey) => number;
+}
+
+export type OrderName =
+  | "numbers"
+  | "text"
+  | "unsigned numbers"
+  | "little-endian bytes"
+  | "descending"
+  | "UTF-8"
+  | "UTF-16"
+  | "without case"
+  | "length";
+
+function plain(a: ElementKey, b: ElementKey): number {
+  return a < b ? -1 : a > b ? 1 : 0;
+}
+
+const BITS = 64;
+
+function isInteger(key: ElementKey): key is number | bigint {
+  return typeof key === "bigint" || Number.isSafeInteger(key);
+}
+
+/** Compares numbers byte by byte from the lowest, as memcmp does with little-endian numbers. */
+function byBytes(a: ElementKey, b: ElementKey): number {
+  // Not defined for fractions.
+  if (!(isInteger(a) && isInteger(b))) return Number.NaN;
+  let [x, y] = [a, b].map((one) => BigInt.asUintN(BITS, BigInt(one))) as [bigint, bigint];
+  for (; x !== y; x >>= 8n, y >>= 8n) {
+    const order = Number(x & 255n) - Number(y & 255n);
+    if (order !== 0) return order;
+  }
+  return 0;
+}
+
+/**
+ * Compares texts by code point, which is also the order of their UTF-8 bytes. UTF-16 puts code points above 0xffff before some
+ * others.
+ */
+function byCodePoints(a: ElementKey, b: ElementKey): number {
+  const [x, y] = [String(a), String(b)];
+  let at = 0;
+  while (at < x.length && x.charCodeAt(at) === y.charCodeAt(at)) at++;
+  // Go back to the first half of a surrogate pair.
+  if (at > 0 && /[\ud800-\udbff]/.test(x.charAt(at - 1))) at--;
+  return (x.codePointAt(at) ?? -1) - (y.codePointAt(at) ?? -1);
+}
+
+const NUMBERS: readonly NamedOrder[] = [
+  { name: "numbers", compare: plain },
+  { name: "text", compare: (a, b) => plain(String(a), String(b)) },
+  {
+    name: "unsigned numbers",
+    compare: (a, b) => (Number(a) < 0 === Number(b) < 0 ? plain(a, b) : plain(b, a)),
+  },
+  { name: "little-endian bytes", compare: byBytes },
+  { name: "descending", compare: (a, b) => plain(b, a) },
+];
+
+const TEXTS: readonly NamedOrder[] = [
+  { name: "UTF-8", compare: byCodePoints },
+  { name: "UTF-16", compare: plain },
+  { name: "numbers", compare: (a, b) => Number(a) - Number(b) },
+  {
+    name: "without case",
+    compare: (a, b) => plain(String(a).toLowerCase(), String(b).toLowerCase()),
+  },
+  {
+    name: "length",
+    compare: (a, b) => String(a).length - String(b).length || byCodePoints(a, b),
+  },
+  { name: "descending", compare: (a, b) => byCodePoints(b, a) },
+];
+
+/** Finds out how lists are sorted, key by key. */
+export class OrderTest {
+  /** The orders that all keys so far follow. */
+  private left: readonly NamedOrder[] | null = null;
+  private last: ElementKey | null = null;
+
+  /** Takes the next key. null begins another list. */
+  add(key: ElementKey | null): void {
+    const { last } = this;
+    this.last = key;
+    if (key === null) return;
+    this.left ??= typeof key === "string" ? TEXTS : NUMBERS;
+    // Not `>= 0`: NaN breaks the order, too.
+    const isBroken = ({ compare }: NamedOrder) => last !== null && !(compare(last, key) < 0);
+    if (this.left.some(isBroken)) this.left = this.left.filter((order) => !isBroken(order));
+  }
+
+  get orders(): readonly OrderName[] {
+    return (this.left ?? []).map(({ name }) => name);
+  }
+}

@@ -1,0 +1,100 @@
+import { areEqual } from "../../base/bytes.ts";
+import { type Pace, paced } from "../../base/pace.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import { hex } from "../../formats/dump/value.ts";
+import { THE_REST } from "../../formats/json/json_choice.ts";
+import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
+import { alignmentLimits } from "../align/align.ts";
+import type { IgnoredField } from "../align/layout_differences.ts";
+import type { Comparison } from "../stream/comparator.ts";
+import { comparingByLayout } from "./compare_by_layout.ts";
+import { compareRaw } from "./compare_raw.ts";
+import type { ByteSpan, Compared, FilesFindings, Ignoring, TwoFiles } from "./files_findings.ts";
+
+/** Compares two files of any program, with a layout if there is one. The time is proportional to their sizes. */
+export async function judgeFiles(
+  files: TwoFiles,
+  layout: LayoutFile | null,
+  ignoring: Ignoring,
+  pace?: Pace,
+): Promise<FilesFindings> {
+  const [expected, actual] = files;
+  const given = {
+    expected: { bytes: expected, sha256: await sha256Hex(expected) },
+    actual: { bytes: actual, sha256: await sha256Hex(actual) },
+  };
+  const before = ignoring.start?.offset ?? 0;
+  const spans = withoutSpans(files, ignoring.spans, before);
+  const compared = [expected, spans.actual] as const;
+  // Equal files need no names of fields, and have no ignored differences.
+  if (layout === null || areEqual(...compared)) {
+    let found = await compareRaw(compared, ignoring, pace);
+    // The expected bytes may have broken the JSON, or moved its fault.
+    if (spans.differing.length > 0 && isTakenForNoJson(found)) {
+      const whole = await judgeFiles(files, null, { ...ignoring, spans: [] }, pace);
+      const { text } = whole;
+      if (text?.json) {
+        return { ...whole, text: { ...text, notes: [...text.notes, { why: "spans-break-json" }] } };
+      }
+      found = { ...found, text: found.text && { ...found.text, broken: text?.broken ?? null } };
+    }
+    const comparison = inGivenBytes(found.comparison, found.base - before, actual);
+    const named = (found.text?.ignored ?? []).map((path) => ({
+      path,
+      reason: path === THE_REST ? "--only" : "--ignore",
+    }));
+    const ignored = [...spans.differing, ...named];
+    const isMixed = spans.differing.length > 0 && comparison.verdict !== "match";
+    const notes = [...(found.text?.notes ?? []), ...(isMixed ? [{ why: "spans" } as const] : [])];
+    const text = found.text && { ...found.text, notes };
+    return { ...given, ...found, comparison, text, ignored, ignored_total: ignored.length };
+  }
+  const limits = alignmentLimits(pace?.diagnosis_work);
+  const found = await paced(comparingByLayout(compared, actual, layout, ignoring, limits), pace);
+  return {
+    ...given,
+    ...found,
+    ignored: [...spans.differing, ...found.ignored],
+    ignored_total: spans.differing.length + found.ignored_total,
+    has_ignored: spans.differing.length > 0 || found.has_ignored === true,
+  };
+}
+
+/** Whether the report would say that the actual file may be no JSON. */
+function isTakenForNoJson({ text }: Compared): boolean {
+  if (text === null || text.isSame) return false;
+  return (
+    text.broken?.file === "actual" ||
+    text.notes.some(({ why }) => why === "no-json" || why === "only-json")
+  );
+}
+
+/** Shows the file's real bytes. For the comparison, ignored ones were replaced with the expected ones. */
+export function inGivenBytes(comparison: Comparison, base: number, actual: Uint8Array): Comparison {
+  const { first } = comparison;
+  if (first === null) return comparison;
+  const context = first.context.map((row) => {
+    const from = base + row.offset;
+    return { ...row, actual: hex(actual.subarray(from, from + row.actual.length / 2)) };
+  });
+  return { ...comparison, first: { ...first, context } };
+}
+
+/** `before` bytes of the files come before the given parts. */
+export function withoutSpans(
+  [expected, actual]: TwoFiles,
+  spans: readonly ByteSpan[],
+  before: number,
+) {
+  const differing: IgnoredField[] = [];
+  if (spans.length === 0) return { actual, differing };
+  const changed = new Uint8Array(actual);
+  for (const { from, until } of spans) {
+    const [start, end] = [Math.max(0, from - before), Math.max(0, until + 1 - before)];
+    const ours = expected.subarray(start, Math.min(end, actual.length));
+    if (ours.every((byte, i) => byte === actual[start + i])) continue;
+    changed.set(ours, start);
+    differing.push({ path: `bytes ${from} to ${until}`, reason: "--ignore" });
+  }
+  return { actual: changed, differing };
+}

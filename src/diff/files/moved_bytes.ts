@@ -1,0 +1,82 @@
+import { LIMITS } from "../../base/limits.ts";
+
+/** A range of bytes that are the same in another order, including the last one. */
+export interface MovedBytes {
+  readonly of: "bytes";
+  readonly from: number;
+  readonly until: number;
+}
+
+/** The shortest piece that is moved, in bytes. */
+const PIECE = 4;
+/** The most places to try for a piece. */
+const MOST_TRIED = 64;
+/** This percentage of the bytes must be in pieces. Otherwise the numbers probably have another byte order. */
+const MOST_IN_PIECES = 75;
+const HASHES = 1 << 16;
+
+/** Checks whether the part between the equal ends of two files of the same size consists of the same pieces in another order. */
+export function movedBytes(
+  expected: Uint8Array,
+  actual: Uint8Array,
+  { prefix, suffix }: { readonly prefix: number; readonly suffix: number },
+): MovedBytes | null {
+  const end = expected.length - suffix;
+  if (expected.length !== actual.length || end - prefix > LIMITS.ordered_bytes) return null;
+  const [ours, theirs] = [expected, actual].map((file) => file.subarray(prefix, end)) as [
+    Uint8Array,
+    Uint8Array,
+  ];
+  if (!haveSameBytes(ours, theirs)) return null;
+  const { bytes, isMoved } = piecesOf(ours, theirs);
+  const isExplained = 100 * bytes >= MOST_IN_PIECES * ours.length;
+  return isMoved && isExplained ? { of: "bytes", from: prefix, until: end - 1 } : null;
+}
+
+/** Whether every byte value is equally frequent in both. */
+function haveSameBytes(ours: Uint8Array, theirs: Uint8Array): boolean {
+  const counts = new Int32Array(256);
+  for (let i = 0; i < ours.length; i++) {
+    (counts[ours[i] as number] as number)++;
+    (counts[theirs[i] as number] as number)--;
+  }
+  return counts.every((count) => count === 0);
+}
+
+/** How many of their bytes are in pieces of ours, and whether the pieces are in another order. */
+function piecesOf(ours: Uint8Array, theirs: Uint8Array): { bytes: number; isMoved: boolean } {
+  const hashAt = (bytes: Uint8Array, at: number): number => {
+    let hash = 0;
+    for (let i = at; i < at + PIECE; i++) hash = Math.imul(hash ^ (bytes[i] ?? 0), 0x9e3779b1);
+    return hash >>> 16;
+  };
+  /** For each hash its last place, and for each place the previous one with the same hash. */
+  const last = new Int32Array(HASHES).fill(-1);
+  const before = new Int32Array(ours.length);
+  for (let at = 0; at + PIECE <= ours.length; at++) {
+    const hash = hashAt(ours, at);
+    before[at] = last[hash] as number;
+    last[hash] = at;
+  }
+  let [bytes, reached, isMoved] = [0, 0, false];
+  for (let at = 0; at < theirs.length; ) {
+    let [size, place] = [0, 0];
+    let candidate = last[hashAt(theirs, at)] as number;
+    for (let tried = 0; candidate >= 0 && tried < MOST_TRIED; tried++) {
+      let length = 0;
+      while (at + length < theirs.length && ours[candidate + length] === theirs[at + length]) {
+        length++;
+      }
+      if (length > size) [size, place] = [length, candidate];
+      candidate = before[candidate] as number;
+    }
+    if (size < PIECE) at++;
+    else {
+      if (place < reached) isMoved = true;
+      reached = place;
+      bytes += size;
+      at += size;
+    }
+  }
+  return { bytes, isMoved };
+}

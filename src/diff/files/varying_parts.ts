@@ -1,0 +1,62 @@
+import { LIMITS } from "../../base/limits.ts";
+import { utf8Bytes } from "../../base/utf8_bytes.ts";
+import type { Work } from "../../base/work.ts";
+import { LineMask, wordsIn } from "../../formats/lines/line_mask.ts";
+import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
+import type { LineDifferences } from "./line_differences.ts";
+
+/** A word varies if it differs in this share of the lines, and in at least so many. */
+const NEARLY_ALL = 0.8;
+const FEWEST_LINES = 5;
+const MOST_WORDS = 4;
+
+/**
+ * Compares `lineCount` lines as they are. If timestamps differ, or a word in nearly every line, it groups these parts, provided that this
+ * leaves no more differences.
+ */
+export function* noticingVarying(
+  compare: (grouped: readonly string[]) => Work<LineDifferences>,
+  ignored: readonly string[],
+  lineCount: () => number,
+): Work<LineDifferences> {
+  const plain = yield* compare([]);
+  let names = suspectsIn(plain).filter((name) => !ignored.includes(name));
+  // The second round is without the suspects that proved wrong.
+  for (let round = 0; round < 2 && names.length > 0; round++) {
+    const grouped = yield* compare(names);
+    const { lines = 0, counts } = grouped.varying ?? {};
+    const least = Math.max(FEWEST_LINES, NEARLY_ALL * (lineCount() - grouped.total));
+    const kept = names.filter(
+      (name) => (counts?.get(name) ?? 0) >= (name === TIMESTAMPS ? 1 : least),
+    );
+    if (kept.length === names.length) {
+      // Among lines that are all alike, a lost one would look like other timestamps in all that follow.
+      return lines <= plain.total && grouped.total <= plain.total ? grouped : plain;
+    }
+    names = kept;
+  }
+  return plain;
+}
+
+/** The names of the parts that may vary, judged by the first changed lines. */
+function suspectsIn({ differences }: LineDifferences): string[] {
+  const times = LineMask.of([TIMESTAMPS]) as LineMask;
+  const pairs = differences
+    .slice(0, LIMITS.listed_elements)
+    .flatMap(({ what, expected, actual }) =>
+      what === "changed" && expected && actual ? [[expected.text, actual.text] as const] : [],
+    );
+  const hasTimes = pairs.some(([a, b]) => times.differing(utf8Bytes(a), utf8Bytes(b)).size > 0);
+  // A timestamp stays one, also as the value of a word.
+  const read = (line: string) => wordsIn(new TextDecoder().decode(times.over(utf8Bytes(line))));
+  // After a lost line, a counter differs in every line too, but both files have its values.
+  const known = new Set(pairs.flatMap(([line]) => [...read(line).values()]));
+  const news = new Map<string, number>();
+  for (const [, line] of pairs) {
+    for (const [name, word] of read(line)) {
+      if (!known.has(word)) news.set(name, (news.get(name) ?? 0) + 1);
+    }
+  }
+  const words = [...news].flatMap(([name, count]) => (2 * count > pairs.length ? [name] : []));
+  return [...(hasTimes ? [TIMESTAMPS] : []), ...(words.length > MOST_WORDS ? [] : words)];
+}

@@ -1,0 +1,67 @@
+import { LIMITS } from "../../base/limits.ts";
+import { isUnnamed, rowEnd, unnamedPath } from "../../formats/dump/unnamed_bytes.ts";
+import { hex, hexOffset } from "../../formats/dump/value.ts";
+import type { Leaf } from "../../formats/dump/walk.ts";
+
+/** Blocks of up to this many bytes are compared as one value: hashes and keys are. */
+export const WHOLE_BYTES = 32;
+
+/** Bytes of a block that differ: `from` .. `until` - 1, counted in the block. */
+export interface DifferingRun {
+  readonly from: number;
+  readonly until: number;
+}
+
+/** Whether two values are blocks of bytes that are compared in parts. */
+export function areBlocks({ type, kind }: Leaf, ours: Uint8Array, theirs: Uint8Array): boolean {
+  if (type !== "hex" || ours.length !== theirs.length) return false;
+  return isUnnamed(kind) || ours.length > WHOLE_BYTES;
+}
+
+/** The parts of two blocks that differ, each within a row. */
+export function* differingRuns(ours: Uint8Array, theirs: Uint8Array): Generator<DifferingRun> {
+  for (let from = 0; from < ours.length; from++) {
+    if (ours[from] === theirs[from]) continue;
+    const end = rowEnd(from, ours.length);
+    let until = from + 1;
+    while (until < end && ours[until] !== theirs[until]) until++;
+    yield { from, until };
+    from = until - 1;
+  }
+}
+
+/** `ram[0x300]`; `@0x300` without a name. `start` is where the block begins in its dump. */
+export function pathOfRun(leaf: Leaf, path: string, start: number, { from }: DifferingRun): string {
+  return isUnnamed(leaf.kind) ? unnamedPath(start + from) : `${path}[${hexOffset(from)}]`;
+}
+
+/** `0x00`, or several bytes as `00 01`. */
+export function shownRun(leaf: Leaf, bytes: Uint8Array): string {
+  if (isUnnamed(leaf.kind)) return hex(bytes);
+  return (bytes.length === 1 ? "0x" : "") + (hex(bytes).match(/../g) ?? []).join(" ");
+}
+
+/** How much of long values is listed before their first difference. */
+const LISTED_BEFORE = 64;
+
+/** Two values as a report lists them: long ones from just before their first difference, with "..." for the rest. */
+export function listedValues(expected: string | null, actual: string | null) {
+  const [one, other] = [expected ?? "", actual ?? ""];
+  let same = 0;
+  if (Math.max(one.length, other.length) > LIMITS.listed_value) {
+    while (same < one.length && one[same] === other[same]) same++;
+  }
+  const from = Math.max(0, same - LISTED_BEFORE);
+  const until = from + LIMITS.listed_value;
+  const part = (value: string | null) => {
+    if (value === null || (from === 0 && value.length <= until)) return value;
+    const kept = value.slice(wholeAt(value, from), wholeAt(value, until));
+    return `${from > 0 ? "..." : ""}${kept}${value.length > until ? "..." : ""}`;
+  };
+  return { expected_value: part(expected), actual_value: part(actual) };
+}
+
+/** The place, or the one before it if it is in the middle of a character. */
+function wholeAt(text: string, at: number): number {
+  return (text.codePointAt(at - 1) ?? 0) > 0xffff ? at - 1 : at;
+}

@@ -1,0 +1,107 @@
+import { type FieldSource, FieldSteps } from "../../formats/dump/field_source.ts";
+import { isUnnamed, rowEnd } from "../../formats/dump/unnamed_bytes.ts";
+import { hexOffset } from "../../formats/dump/value.ts";
+import type { Leaf } from "../../formats/dump/walk.ts";
+import { shownRun, WHOLE_BYTES } from "./block_parts.ts";
+
+interface KnownBytes {
+  /** Whether the byte at an offset of the dump differs. */
+  isWrong(offset: number): boolean;
+  /** Whether the block with this number stays whole, because the other dump has none of its size. */
+  isWhole(field: number): boolean;
+}
+
+/**
+ * The fields of a dump, with each large block of bytes divided into the parts that differ and those that don't. A part is named
+ * by its offset in the block: `ram[0x300]`.
+ */
+export class DividedBlocks implements FieldSource {
+  readonly leaves: readonly Leaf[];
+  private readonly source: FieldSource;
+  private readonly known: KnownBytes;
+
+  constructor(source: FieldSource, known: KnownBytes) {
+    this.source = source;
+    this.known = known;
+    const { length } = source.leaves;
+    this.leaves = [...source.leaves, ...source.leaves.map((leaf) => partOf(leaf, length))];
+  }
+
+  cursor(dump: Uint8Array): DividedSteps {
+    return new DividedSteps(this.source.cursor(dump), this.leaves, this.known);
+  }
+
+  /** Spreads a number for each undivided field over the divided ones. Parts of blocks get -1. */
+  spread(dump: Uint8Array, numbers: Int32Array): Int32Array {
+    const [steps, all] = [this.cursor(dump), [] as number[]];
+    while (steps.next()) all.push(steps.leaf?.whole ? -1 : (numbers[steps.field] as number));
+    return Int32Array.from(all);
+  }
+}
+
+function partOf(whole: Leaf, count: number): Leaf {
+  const { index, kind, repeats } = whole;
+  return {
+    ...whole,
+    index: count + index,
+    kind: `${kind}[]`,
+    repeats: [...repeats, kind],
+    label: "hex",
+    whole,
+    shown: (bytes) => shownRun(whole, bytes),
+  };
+}
+
+class DividedSteps extends FieldSteps {
+  private readonly inner: FieldSteps;
+  private readonly leaves: readonly Leaf[];
+  private readonly known: KnownBytes;
+  /** The number of the undivided field. */
+  field = -1;
+
+  constructor(inner: FieldSteps, leaves: readonly Leaf[], known: KnownBytes) {
+    super();
+    this.inner = inner;
+    this.leaves = leaves;
+    this.known = known;
+  }
+
+  next(): boolean {
+    const start = this.offset + this.size;
+    const isInside = this.leaf?.whole !== undefined && start < this.inner.offset + this.inner.size;
+    if (!isInside && !this.inner.next()) return false;
+    if (!isInside) this.field++;
+    this.enter(isInside ? start : this.inner.offset);
+    return true;
+  }
+
+  path(): string {
+    const { offset, inner } = this;
+    const isPart = this.leaf?.whole !== undefined;
+    return isPart ? `${inner.path()}[${hexOffset(offset - inner.offset)}]` : inner.path();
+  }
+
+  indexAt(depth: number): number {
+    const isOffset = this.leaf?.whole?.repeats.length === depth;
+    return isOffset ? this.offset - this.inner.offset : this.inner.indexAt(depth);
+  }
+
+  /** Enters the part that begins at `start`, or the whole field if it is no large block. */
+  private enter(start: number): void {
+    const { offset, size, leaf } = this.inner;
+    this.offset = start;
+    const isBlock = leaf?.type === "hex" && !isUnnamed(leaf.kind) && size > WHOLE_BYTES;
+    if (!isBlock || this.known.isWhole(this.field)) {
+      this.leaf = leaf;
+      this.size = size;
+      return;
+    }
+    this.leaf = this.leaves[this.leaves.length / 2 + leaf.index] as Leaf;
+    const isWrong = this.known.isWrong(start);
+    // Wrong bytes are shown, so there are at most a row of them.
+    const limit = isWrong ? offset + rowEnd(start - offset, size) : offset + size;
+    let end = start + 1;
+    while (end < limit && this.known.isWrong(end) === isWrong) end++;
+    this.size = end - start;
+  }
+}

@@ -1,0 +1,67 @@
+import { enlarged, releaseLarge } from "../../base/memory.ts";
+
+/** Gives items numbers from 0 on, by their hashes of 64 bits: equal items get the same number. */
+export class Numbering {
+  size = 0;
+  /** For each slot the number of an item, plus 1. */
+  private slots = new Int32Array(64);
+  private hashes = new Int32Array(128);
+
+  numberOf(high: number, low: number): number {
+    if (4 * this.size >= 3 * this.slots.length) this.grow();
+    const mask = this.slots.length - 1;
+    const [a, b] = [high | 0, low | 0];
+    let slot = (a ^ (b >>> 7)) & mask;
+    for (;;) {
+      const number = (this.slots[slot] as number) - 1;
+      if (number < 0) break;
+      if (this.hashes[2 * number] === a && this.hashes[2 * number + 1] === b) return number;
+      slot = (slot + 1) & mask;
+    }
+    this.hashes[2 * this.size] = a;
+    this.hashes[2 * this.size + 1] = b;
+    this.slots[slot] = ++this.size;
+    return this.size - 1;
+  }
+
+  /** Frees its memory when all items have their numbers. `size` stays. */
+  release(): void {
+    releaseLarge(this.slots, this.hashes);
+  }
+
+  private grow(): void {
+    const size = 2 * this.slots.length;
+    releaseLarge(this.slots);
+    this.slots = new Int32Array(size);
+    // At most three of four slots are used.
+    const hashes = enlarged(this.hashes, (3 * size) >>> 1);
+    this.hashes = hashes;
+    const mask = this.slots.length - 1;
+    for (let number = 0; number < this.size; number++) {
+      const [a, b] = [hashes[2 * number] as number, hashes[2 * number + 1] as number];
+      let slot = (a ^ (b >>> 7)) & mask;
+      while (this.slots[slot] !== 0) slot = (slot + 1) & mask;
+      this.slots[slot] = number + 1;
+    }
+  }
+}
+
+/** Numbers in a row that grows. */
+export class GrowingRow {
+  size = 0;
+  private room = new Int32Array(16);
+
+  push(value: number): void {
+    if (this.size === this.room.length) this.room = enlarged(this.room, 2 * this.size);
+    this.room[this.size++] = value;
+  }
+
+  at(index: number): number {
+    return this.room[index] as number;
+  }
+
+  /** All of them. The next `push` may free them. */
+  get values(): Int32Array {
+    return this.room.subarray(0, this.size);
+  }
+}

@@ -1,0 +1,234 @@
+import { Pieces, type Work } from "../../base/work.ts";
+import { type Gap, searchEdits, trimmed } from "./edit_search.ts";
+
+/** Which items of two sequences belong together. */
+export interface Pairing {
+  /** For each of ours the index of its partner, or -1. Partners may differ: then an item was changed. */
+  readonly partners: Int32Array;
+  /** Whether items stand in another order. */
+  readonly isMoved: boolean;
+  /** Whether too much differs to find all inserted and missing items: the others are paired by their places. */
+  readonly isGivenUp: boolean;
+}
+
+/** An explanation by insertions must halve the number of differences: among equal numbers, a wrong one isn't two shifts. */
+const SAVING = 2;
+/** The most edits that are searched for in a whole sequence, and between two items that both have once. */
+const MOST_EDITS = 600;
+const MOST_BETWEEN = 60;
+
+/**
+ * Pairs the items of two sequences. Equal items have equal numbers, below `distinct`. If items differ, others count as moved only
+ * if `mayDiffer`. The time is proportional to the sequences.
+ */
+export function* pairItems(
+  ours: Int32Array,
+  theirs: Int32Array,
+  distinct: number,
+  mayDiffer: boolean,
+  pieces = new Pieces(),
+): Work<Pairing> {
+  const whole = trimmed(ours, theirs, {
+    from: 0,
+    until: ours.length,
+    start: 0,
+    end: theirs.length,
+  });
+  const [size, otherSize] = [whole.until - whole.from, whole.end - whole.start];
+  if (size === 0 || otherSize === 0) return paired(ours, theirs, [whole], false);
+  // Each step looks at every item once or twice.
+  const units = (size + otherSize) >>> 4;
+  if (pieces.isFull(units)) yield;
+  const same = occurrences(ours, theirs, whole, distinct);
+  const common = same.reduce((sum, partner) => sum + (partner < 0 ? 0 : 1), 0);
+  const changes = Math.max(size, otherSize) - common;
+  if (pieces.isFull(units)) yield;
+  if (changes === 0 || mayDiffer) {
+    const moved = common - longestRise(same).length;
+    if (moved > changes) return movedItems(ours, theirs, whole, same);
+  }
+  if (pieces.isFull(units)) yield;
+  const edits = searchEdits(ours, theirs, whole, MOST_EDITS);
+  if (pieces.isFull(units)) yield;
+  const found = edits ?? (yield* betweenAnchors(ours, theirs, whole, distinct, pieces));
+  const isShorter = SAVING * costOf(found) <= costByPlace(ours, theirs, whole);
+  return paired(ours, theirs, isShorter ? found : [whole], edits === null && isShorter);
+}
+
+/** Searches for edits between the items that both sequences have exactly once. */
+function* betweenAnchors(
+  ours: Int32Array,
+  theirs: Int32Array,
+  whole: Gap,
+  distinct: number,
+  pieces: Pieces,
+): Work<Gap[]> {
+  const found: Gap[] = [];
+  let { from, start } = whole;
+  const anchors = anchorsIn(ours, theirs, whole, distinct);
+  for (let at = 0; at <= anchors.length; at += 2) {
+    const [until, end] =
+      at < anchors.length
+        ? [anchors[at] as number, anchors[at + 1] as number]
+        : [whole.until, whole.end];
+    const gap = trimmed(ours, theirs, { from, until, start, end });
+    if (gap.from < gap.until || gap.start < gap.end) {
+      found.push(...(searchEdits(ours, theirs, gap, MOST_BETWEEN) ?? [gap]));
+    }
+    [from, start] = [until + 1, end + 1];
+    if (pieces.isFull(1)) yield;
+  }
+  return found;
+}
+
+/** Items that both have exactly once, in the same order: their indexes in ours and theirs, in turn. */
+function anchorsIn(ours: Int32Array, theirs: Int32Array, gap: Gap, distinct: number): number[] {
+  const [count, otherCount] = [new Uint8Array(distinct), new Uint8Array(distinct)];
+  const place = new Int32Array(distinct);
+  for (let i = gap.from; i < gap.until; i++) {
+    const item = ours[i] as number;
+    count[item] = Math.min(2, (count[item] as number) + 1);
+  }
+  for (let j = gap.start; j < gap.end; j++) {
+    const item = theirs[j] as number;
+    otherCount[item] = Math.min(2, (otherCount[item] as number) + 1);
+    place[item] = j;
+  }
+  const partners = new Int32Array(gap.until - gap.from).fill(-1);
+  for (let i = gap.from; i < gap.until; i++) {
+    const item = ours[i] as number;
+    if (count[item] === 1 && otherCount[item] === 1) partners[i - gap.from] = place[item] as number;
+  }
+  return longestRise(partners).flatMap((i) => [gap.from + i, partners[i] as number]);
+}
+
+/** For each item of ours between the equal ends the same one in theirs: the first with the first, and so on. */
+function occurrences(ours: Int32Array, theirs: Int32Array, gap: Gap, distinct: number): Int32Array {
+  const first = new Int32Array(distinct).fill(-1);
+  const next = new Int32Array(gap.end - gap.start);
+  for (let j = gap.end - 1; j >= gap.start; j--) {
+    const item = theirs[j] as number;
+    next[j - gap.start] = first[item] as number;
+    first[item] = j;
+  }
+  return ours.subarray(gap.from, gap.until).map((item) => {
+    const partner = first[item] as number;
+    if (partner >= 0) first[item] = next[partner - gap.start] as number;
+    return partner;
+  });
+}
+
+/** The indexes of a longest increasing subsequence. Skips negative numbers. */
+function longestRise(numbers: Int32Array): number[] {
+  /** By length: the index of the lowest last number, and for each index the one before it. */
+  const ends: number[] = [];
+  const before = new Int32Array(numbers.length);
+  for (const [i, number] of numbers.entries()) {
+    if (number < 0) continue;
+    const low = firstOf(ends.length, (at) => (numbers[ends[at] as number] as number) >= number);
+    before[i] = low === 0 ? -1 : (ends[low - 1] as number);
+    ends[low] = i;
+  }
+  const rise: number[] = [];
+  for (let i = ends.at(-1) ?? -1; i >= 0; i = before[i] as number) rise.push(i);
+  return rise.reverse();
+}
+
+/** Binary search: the first of 0 .. `count` - 1 for which `holds` is true; `count` if there is none. */
+export function firstOf(count: number, holds: (index: number) => boolean): number {
+  let [low, high] = [0, count];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (holds(middle)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+/** Pairs the same items wherever they stand, and what is left in order. */
+function movedItems(ours: Int32Array, theirs: Int32Array, whole: Gap, same: Int32Array): Pairing {
+  const { partners } = paired(ours, theirs, [whole], false);
+  partners.set(same, whole.from);
+  const taken = new Uint8Array(theirs.length);
+  for (const partner of partners) if (partner >= 0) taken[partner] = 1;
+  let free = whole.start;
+  for (let i = whole.from; i < whole.until; i++) {
+    if (partners[i] !== -1) continue;
+    while (free < whole.end && taken[free] === 1) free++;
+    if (free < whole.end) partners[i] = free++;
+  }
+  return { partners, isMoved: true, isGivenUp: false };
+}
+
+/** Whether partners stand in the same order. */
+export function isRising(partners: Int32Array): boolean {
+  let last = -1;
+  for (const partner of partners) {
+    if (partner < 0) continue;
+    if (partner < last) return false;
+    last = partner;
+  }
+  return true;
+}
+
+/**
+ * The pairs that aren't the same, and the items without a partner: -1 stands for the missing one. `next` is the first item of
+ * theirs that comes afterwards. `count` is the number of theirs.
+ */
+export function* differingPairs(
+  { partners, isMoved }: Omit<Pairing, "isGivenUp">,
+  count: number,
+  isSame: (ours: number, theirs: number) => boolean,
+): Generator<readonly [ours: number, theirs: number, next: number]> {
+  const taken = isMoved ? new Uint8Array(count) : null;
+  let next = 0;
+  for (const [i, partner] of partners.entries()) {
+    if (partner < 0) yield [i, -1, isMoved ? count : next];
+    else {
+      if (taken === null) for (; next < partner; next++) yield [-1, next, next];
+      else taken[partner] = 1;
+      next = partner + 1;
+      if (!isSame(i, partner)) yield [i, partner, next];
+    }
+  }
+  for (let j = taken === null ? next : 0; j < count; j++) {
+    if (taken?.[j] !== 1) yield [-1, j, j];
+  }
+}
+
+/** Pairs what lies between the gaps, and within a gap as many items as both have. */
+function paired(
+  ours: Int32Array,
+  theirs: Int32Array,
+  gaps: readonly Gap[],
+  isGivenUp: boolean,
+): Pairing {
+  const partners = new Int32Array(ours.length).fill(-1);
+  const pair = (i: number, j: number, count: number): void => {
+    for (let k = 0; k < count; k++) partners[i + k] = j + k;
+  };
+  let [i, j] = [0, 0];
+  for (const { from, until, start, end } of gaps) {
+    pair(i, j, from - i);
+    pair(from, start, Math.min(until - from, end - start));
+    [i, j] = [until, end];
+  }
+  pair(i, j, Math.min(ours.length - i, theirs.length - j));
+  return { partners, isMoved: false, isGivenUp };
+}
+
+function costOf(gaps: readonly Gap[]): number {
+  return gaps.reduce(
+    (sum, { from, until, start, end }) => sum + Math.max(until - from, end - start),
+    0,
+  );
+}
+
+function costByPlace(ours: Int32Array, theirs: Int32Array, gap: Gap): number {
+  const [size, otherSize] = [gap.until - gap.from, gap.end - gap.start];
+  let cost = Math.max(size, otherSize) - Math.min(size, otherSize);
+  for (let i = 0; i < Math.min(size, otherSize); i++) {
+    if (ours[gap.from + i] !== theirs[gap.start + i]) cost++;
+  }
+  return cost;
+}

@@ -1,0 +1,64 @@
+import { TextBuffer } from "../../base/text_buffer.ts";
+import type { FieldMap, Leaf } from "./field_map.ts";
+import { decodeValue, hexOffset, isTextType } from "./value.ts";
+
+/** Bytes per line of the listing. Longer fields continue on the next line. */
+const LINE_BYTES = 8;
+
+/**
+ * Lists one of our dumps the way the runbook prints it: one line per field with its offset, bytes, path and
+ * value. Long fields continue on lines of their own. Ends with a newline.
+ */
+export function annotate(map: FieldMap, dump: Uint8Array): string {
+  const lines = new FieldLines(dump);
+  const cursor = map.cursor(dump);
+  while (cursor.next()) {
+    const end = cursor.offset + cursor.size;
+    const value = valueText(cursor.leaf as Leaf, dump.subarray(cursor.offset, end));
+    lines.add(cursor.offset, end, cursor.path(), " = ", value);
+  }
+  return lines.text.take();
+}
+
+/** Writes the lines of a dump's fields. */
+export class FieldLines {
+  readonly text = new TextBuffer();
+  private readonly dump: Uint8Array;
+  private readonly width: number;
+
+  constructor(dump: Uint8Array) {
+    this.dump = dump;
+    this.width = hexOffset(dump.length).length;
+  }
+
+  /** Adds the lines of the field from `start` to `end`. `words` follow the bytes on the first line. */
+  add(start: number, end: number, ...words: readonly string[]): void {
+    const { text } = this;
+    const column = text.length + this.width + 3 * LINE_BYTES + 3;
+    const first = Math.min(end, start + LINE_BYTES);
+    this.addRow(start, first);
+    text.addSpaces(column - text.length);
+    for (const word of words) text.add(word);
+    text.trimEnd();
+    text.add("\n");
+    for (let at = first; at < end; at += LINE_BYTES) {
+      this.addRow(at, Math.min(end, at + LINE_BYTES));
+      text.add("\n");
+    }
+  }
+
+  private addRow(start: number, end: number): void {
+    const { text } = this;
+    const bytesAt = text.length + this.width + 1;
+    text.add("0x");
+    text.addHex(start);
+    if (start >= end) return;
+    text.addSpaces(bytesAt - text.length);
+    text.addBytes(this.dump, start, end);
+  }
+}
+
+function valueText(leaf: Leaf, bytes: Uint8Array): string {
+  const value = decodeValue(leaf, bytes, bytes.length);
+  return isTextType(leaf.type) ? JSON.stringify(value) : String(value);
+}

@@ -1,0 +1,309 @@
+import { release } from "../../base/memory.ts";
+import { utf8Bytes } from "../../base/utf8_bytes.ts";
+import type { Work } from "../../base/work.ts";
+import { compileElements, type EncodeElements, MOST_AT_ONCE } from "./encode_elements.ts";
+import type { Field, Layout, NumberField, Sequence } from "./layout.ts";
+import { writeCharacters } from "./numbered_text.ts";
+import { shapeOfNumber } from "./numbers.ts";
+import { writeNumber } from "./write_number.ts";
+import { Writer } from "./writer.ts";
+
+/** Writes part of a value at an offset and returns the offset after it. */
+type Encode<T> = (writer: Writer, offset: number, value: T) => number;
+
+/** A layout's encoder in parts, so that the work can pause: each sequence is a part of its own. */
+type Parts<T> = readonly (Encode<T> | SequencePart<T>)[];
+
+interface SequencePart<T> {
+  /** The repeat in the layout. */
+  readonly field: object;
+  items(of: T): Sequence<unknown>;
+  readonly encoder: ElementEncoder<unknown>;
+  /** The parts of one element; null if the element contains no sequence. */
+  readonly parts: Parts<unknown> | null;
+}
+
+/** Encodes the elements of a sequence one by one, or many at once if they have ids and a simple form. */
+interface ElementEncoder<T> {
+  readonly one: Encode<T>;
+  readonly many: EncodeElements<T> | null;
+}
+
+/** Encoders by layout. A layout is a constant of its lab, so it is compiled once. */
+const wholes = new WeakMap<Layout<never>, Encode<never>>();
+const inParts = new WeakMap<Layout<never>, Parts<never>>();
+
+/** Elements written between two pauses: about five milliseconds of work. */
+const ITEMS_OF_A_PIECE = 32_768;
+
+/**
+ * The canonical dump of `value`. The value must fit the layout: nothing is checked here, and a number that is too large
+ * loses its upper bits. Throws a {@link WorkLimitError} beyond LIMITS.dump_bytes.
+ */
+export function encode<T>(layout: Layout<T>, value: T): Uint8Array {
+  const writer = new Writer();
+  try {
+    return writer.finish(wholeOf(layout)(writer, 0, value));
+  } catch (error) {
+    writer.release();
+    throw error;
+  }
+}
+
+/** Like {@link encode}, but pauses in between. */
+export function* encoding<T>(layout: Layout<T>, value: T): Work<Uint8Array> {
+  const writer = new Writer();
+  let isWritten = false;
+  try {
+    const end = yield* encodingParts(writer, 0, partsOf(layout), value);
+    isWritten = true;
+    return writer.finish(end);
+  } finally {
+    // The caller may also stop before the end.
+    if (!isWritten) writer.release();
+  }
+}
+
+function* encodingParts<T>(writer: Writer, start: number, parts: Parts<T>, of: T): Work<number> {
+  let offset = start;
+  for (const part of parts) {
+    if (typeof part === "function") offset = part(writer, offset, of);
+    else offset = yield* encodingSequence(writer, offset, part, part.items(of));
+  }
+  return offset;
+}
+
+function* encodingSequence(
+  writer: Writer,
+  start: number,
+  { field, encoder, parts }: SequencePart<never>,
+  items: Sequence<unknown>,
+): Work<number> {
+  const { length, ids } = items;
+  if (parts !== null) {
+    let offset = start;
+    for (let i = 0; i < length; i++) {
+      offset = yield* encodingParts(writer, offset, parts, items.at(i));
+      reserveFor(writer, offset, offset - start, i, i + 1, length);
+    }
+    return offset;
+  }
+  const place = ids === undefined ? placeOf(start) : placeByIds(writer, start, field, ids);
+  while (place.next < length) {
+    encodeUntil(writer, items, place, Math.min(length, place.next + ITEMS_OF_A_PIECE), encoder);
+    if (place.next < length) yield;
+  }
+  return place.offset;
+}
+
+function wholeOf<T>(layout: Layout<T>): Encode<T> {
+  const known = wholes.get(layout) as Encode<T> | undefined;
+  const made = known ?? compileFields(layout);
+  wholes.set(layout, made as Encode<never>);
+  return made;
+}
+
+function partsOf<T>(layout: Layout<T>): Parts<T> {
+  const known = inParts.get(layout) as Parts<T> | undefined;
+  const made = known ?? compileParts(layout);
+  inParts.set(layout, made as Parts<never>);
+  return made;
+}
+
+function compileParts<T>(fields: readonly Field<T>[]): Parts<T> {
+  return withoutGroups(fields).map((field): Encode<T> | SequencePart<T> => {
+    if (field.kind !== "repeat") return compileFields([field]);
+    const { items } = field;
+    const parts = compileParts(field.fields) as Parts<unknown>;
+    const hasSequence = parts.some((part) => typeof part !== "function");
+    const encoder = compileElement(field.fields);
+    return { field, items, encoder, parts: hasSequence ? parts : null };
+  });
+}
+
+/** Compiles fields to one function, so that millions of them are encoded without looking at the layout. */
+function compileFields<T>(fields: readonly Field<T>[]): Encode<T> {
+  return inTurn(withoutGroups(fields).map(compileField));
+}
+
+function compileElement<T>(fields: readonly Field<T>[]): ElementEncoder<T> {
+  return { one: compileFields(fields), many: compileElements(withoutGroups(fields)) };
+}
+
+/** Up to this many steps run without a loop. */
+const FEW = 4;
+
+/** Combines steps into one function. It avoids the loop for few steps, which the elements of long sequences have. */
+function inTurn<T>(steps: readonly Encode<T>[]): Encode<T> {
+  const [a, b, c, d] = steps;
+  if (steps.length > FEW || a === undefined) {
+    return (writer, offset, of) => {
+      let end = offset;
+      for (const step of steps) end = step(writer, end, of);
+      return end;
+    };
+  }
+  if (b === undefined) return a;
+  if (c === undefined) return (writer, offset, of) => b(writer, a(writer, offset, of), of);
+  if (d === undefined) {
+    return (writer, offset, of) => c(writer, b(writer, a(writer, offset, of), of), of);
+  }
+  return (writer, offset, of) => d(writer, c(writer, b(writer, a(writer, offset, of), of), of), of);
+}
+
+/** Replaces groups with their fields, which are read from the same value. */
+function withoutGroups<T>(fields: readonly Field<T>[]): Exclude<Field<T>, { kind: "group" }>[] {
+  return fields.flatMap((field) =>
+    field.kind === "group" ? withoutGroups(field.fields) : [field],
+  );
+}
+
+function compileField<T>(field: Exclude<Field<T>, { kind: "group" }>): Encode<T> {
+  switch (field.kind) {
+    case "integer":
+    case "float":
+      return compileNumber(field);
+    case "text":
+      return field.type === "utf8"
+        ? (writer, offset, of) => writeBytes(writer, offset, utf8Bytes(field.value(of)))
+        : (writer, offset, of) => writeAscii(writer, offset, field.value(of));
+    case "bytes":
+      return (writer, offset, of) => writeBytes(writer, offset, field.value(of));
+    case "optional": {
+      const encodePart = compileFields(field.fields);
+      return (writer, offset, of) => {
+        const part = field.part(of);
+        return part === null ? offset : encodePart(writer, offset, part);
+      };
+    }
+    case "repeat": {
+      const encoder = compileElement(field.fields);
+      return (writer, offset, of) => {
+        const items = field.items(of);
+        const { ids, length } = items;
+        const place = ids === undefined ? placeOf(offset) : placeByIds(writer, offset, field, ids);
+        encodeUntil(writer, items, place, length, encoder);
+        return place.offset;
+      };
+    }
+  }
+}
+
+/** How much of a sequence has been written. */
+interface Place {
+  /** Where the first element begins. */
+  readonly start: number;
+  next: number;
+  /** Where the next element begins. */
+  offset: number;
+  /** Where each element with an id begins, and where the last one ends: bytes from `start`. */
+  readonly offsets: Uint32Array | null;
+}
+
+function placeOf(start: number): Place {
+  return { start, next: 0, offset: start, offsets: null };
+}
+
+/**
+ * Where to go on writing elements that have ids. Those that the previous sequence also began with are copied rather than
+ * encoded: the nodes of a cluster mostly hold the same log.
+ */
+function placeByIds(writer: Writer, start: number, field: object, ids: Int32Array): Place {
+  const before = writer.written.get(field);
+  if (before?.ids === ids) {
+    const offset = writer.repeat(start, before.start, before.offsets[ids.length] as number);
+    return { start, next: ids.length, offset, offsets: null };
+  }
+  const offsets = new Uint32Array(ids.length + 1);
+  let [next, offset] = [0, start];
+  if (before !== undefined) {
+    const common = Math.min(ids.length, before.ids.length);
+    while (next < common && ids[next] === before.ids[next]) next++;
+    offsets.set(before.offsets.subarray(0, next + 1));
+    offset = writer.repeat(start, before.start, before.offsets[next] as number);
+    release(before.offsets);
+  }
+  writer.written.set(field, { ids, start, offsets });
+  return { start, next, offset, offsets };
+}
+
+/** Writes the elements before `until`. */
+function encodeUntil<T>(
+  writer: Writer,
+  items: Sequence<T>,
+  place: Place,
+  until: number,
+  { one, many }: ElementEncoder<T | undefined>,
+): void {
+  const { start, offsets } = place;
+  const { length, ids } = items;
+  let { offset } = place;
+  let i = place.next;
+  if (many !== null && ids !== undefined && offsets !== null) {
+    const elements = { items, ids, start, offsets };
+    while (i < until) {
+      const end = Math.min(until, i + MOST_AT_ONCE);
+      if (!many(writer, elements, i, end)) break;
+      offset = start + (offsets[end] as number);
+      reserveFor(writer, offset, offset - start, i, end, length);
+      i = end;
+    }
+  }
+  for (; i < until; i++) {
+    offset = one(writer, offset, items.at(i));
+    if (offsets !== null) offsets[i + 1] = offset - start;
+    reserveFor(writer, offset, offset - start, i, i + 1, length);
+  }
+  place.next = until;
+  place.offset = offset;
+}
+
+/**
+ * Reserves room for the rest of `count` elements, judging by the `written` ones, which take `size` bytes. Elements are
+ * mostly alike, for instance the nodes of a cluster. The estimate is renewed whenever the number written has doubled;
+ * `before` is that number at the last call.
+ */
+function reserveFor(
+  writer: Writer,
+  offset: number,
+  size: number,
+  before: number,
+  written: number,
+  count: number,
+): void {
+  // The number hasn't passed a power of two since the last call.
+  if (Math.clz32(before) === Math.clz32(written)) return;
+  writer.reserve(offset, Math.ceil((size / written) * (count - written) * SPARE));
+}
+
+/** Spare room, because later elements may be longer: their numbers have more digits. */
+const SPARE = 17 / 16;
+
+function writeAscii(writer: Writer, offset: number, text: string): number {
+  writer.roomFor(offset, text.length);
+  writeCharacters(writer.bytes, offset, text);
+  return offset + text.length;
+}
+
+function writeBytes(writer: Writer, offset: number, bytes: Uint8Array): number {
+  writer.roomFor(offset, bytes.length);
+  writer.bytes.set(bytes, offset);
+  return offset + bytes.length;
+}
+
+/** Compiles a number. The most common type gets a function of its own, without any case distinction. */
+function compileNumber<T>({ type, value }: NumberField<T>): Encode<T> {
+  if (type === "u32le") {
+    return (writer, offset, of) => {
+      if (offset + 4 > writer.bytes.length) writer.roomFor(offset, 4);
+      writer.view.setUint32(offset, value(of) as number, true);
+      return offset + 4;
+    };
+  }
+  const shape = shapeOfNumber(type);
+  const { bytes } = shape;
+  return (writer, offset, of) => {
+    if (offset + bytes > writer.bytes.length) writer.roomFor(offset, bytes);
+    return writeNumber(writer.view, offset, shape, value(of));
+  };
+}

@@ -1,0 +1,172 @@
+import { compareBytes } from "../../base/bytes.ts";
+import type { U64 } from "../../base/u64.ts";
+import { sequenceBytes } from "../../base/utf8_bytes.ts";
+import type { Leaf } from "./field_map.ts";
+import {
+  type FloatType,
+  INTEGERS,
+  type IntegerType,
+  integerText,
+  isFloatType,
+  isIntegerType,
+  readInteger,
+} from "./numbers.ts";
+
+/** A decoded field: a number or text. 64-bit numbers, enumerations, characters and bytes are text. */
+export type FieldValue = number | string;
+
+/** Decodes `bytes` as a field of `size` bytes; null if there are fewer. */
+export function decodeValue(leaf: Leaf, bytes: Uint8Array, size: number): FieldValue | null {
+  if (bytes.length < size) return null;
+  if (leaf.shown !== undefined) return leaf.shown(bytes);
+  if (leaf.type === "bytes") return ascii(bytes);
+  if (leaf.type === "utf8") return utf8Text(bytes);
+  if (leaf.type === "hex") return hex(bytes);
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  return isIntegerType(leaf.type)
+    ? integerValue(leaf.type, leaf, view)
+    : floatText(leaf.type as FloatType, view);
+}
+
+/** Whether reports quote a field of this type as text: ASCII (`bytes`), UTF-8, or a text type of a user's layout. */
+export function isTextType(type: string): boolean {
+  return ["bytes", "utf8", "str", "strz"].includes(type);
+}
+
+/** Whether a field of this type is an integer or a binary64 number. */
+export function isNumberType(type: string): boolean {
+  return isIntegerType(type) || isFloatType(type);
+}
+
+function integerValue(type: IntegerType, { names, none }: Leaf, view: DataView): FieldValue {
+  const { bytes, isLittleEndian } = INTEGERS[type];
+  const number = readInteger(type, view, 0);
+  const value = bytes === 8 ? integerText(type, readHalves(view, isLittleEndian)) : number;
+  if (none !== null && none === String(value)) return `none (${value})`;
+  return names === null ? value : `${names[number] ?? "unknown"} (${value})`;
+}
+
+/** The shortest digits that read back as the same bits. NaNs show their bits, and -0 its sign. */
+function floatText(type: FloatType, view: DataView): string {
+  const isLittleEndian = type === "f64le";
+  const number = view.getFloat64(0, isLittleEndian);
+  if (Object.is(number, -0)) return "-0";
+  if (!Number.isNaN(number)) return String(number);
+  const { hi, lo } = readHalves(view, isLittleEndian);
+  const digits = [hi, lo].map((half) => half.toString(16).padStart(8, "0"));
+  return `NaN (0x${digits.join("")})`;
+}
+
+function readHalves(view: DataView, isLittleEndian: boolean): U64 {
+  const [high, low] = isLittleEndian ? [4, 0] : [0, 4];
+  return { hi: view.getUint32(high, isLittleEndian), lo: view.getUint32(low, isLittleEndian) };
+}
+
+/**
+ * Compares the keys of two elements, fields of this type: negative if `a` comes first. Numbers are compared by value, texts
+ * and bytes byte by byte; a prefix comes before the longer key.
+ */
+export function compareKeys(type: string, a: Uint8Array, b: Uint8Array): number {
+  if (!isIntegerType(type)) return compareBytes(a, b);
+  const { bytes, isSigned, isLittleEndian } = INTEGERS[type];
+  for (let i = 0; i < bytes; i++) {
+    const at = isLittleEndian ? bytes - 1 - i : i;
+    const sign = isSigned && i === 0 ? 0x80 : 0;
+    const difference = ((a[at] as number) ^ sign) - ((b[at] as number) ^ sign);
+    if (difference !== 0) return difference;
+  }
+  return 0;
+}
+
+/** Only texts up to this size are built with `+=`, because that keeps an object for each part until the text is read. */
+const PIECE_BYTES = 1024;
+
+/** The ASCII texts that a table has for the bytes, one after the other. */
+function spelled(bytes: Uint8Array, table: readonly string[]): string {
+  if (bytes.length <= PIECE_BYTES) {
+    let text = "";
+    for (const byte of bytes) text += table[byte];
+    return text;
+  }
+  // The byte 0 has the longest text.
+  const codes = new Uint8Array(bytes.length * (table[0] as string).length);
+  let size = 0;
+  for (let at = 0; at < bytes.length; at++) {
+    const part = table[bytes[at] as number] as string;
+    for (let i = 0; i < part.length; i++) codes[size++] = part.charCodeAt(i);
+  }
+  return DECODER.decode(codes.subarray(0, size));
+}
+
+const ASCII = Array.from({ length: 256 }, (_, byte) =>
+  isPlain(byte) ? String.fromCharCode(byte) : escaped(byte),
+);
+
+/** Bytes as printable ASCII. Every other byte, and the backslash, becomes `\xNN`. */
+export function ascii(bytes: Uint8Array): string {
+  return spelled(bytes, ASCII);
+}
+
+function isPlain(byte: number): boolean {
+  return byte >= 0x20 && byte < 0x7f && byte !== 0x5c;
+}
+
+const DECODER = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
+
+/** Characters that are invisible or look like a space, and U+FFFD, which readers would take for broken bytes. */
+const UNCLEAR = /[\p{Cc}\p{Cf}\p{Co}\p{Z}\p{Noncharacter_Code_Point}\uFFFD]/u;
+
+/**
+ * Bytes as UTF-8 text. Invalid bytes, the backslash and invisible characters become `\xNN`, so that two texts are equal
+ * only if their bytes are.
+ */
+export function utf8Text(bytes: Uint8Array): string {
+  const pieces: string[] = [];
+  for (let i = 0; i < bytes.length; ) {
+    const parts: string[] = [];
+    for (const end = Math.min(bytes.length, i + PIECE_BYTES); i < end; ) {
+      const byte = bytes[i] as number;
+      const size = byte < 0x80 ? 1 : Math.max(1, sequenceBytes(bytes, i));
+      parts.push(size === 1 ? (ASCII[byte] as string) : clear(bytes.subarray(i, i + size)));
+      i += size;
+    }
+    pieces.push(parts.join(""));
+  }
+  return pieces.join("");
+}
+
+/** A character beyond ASCII; its bytes if it would be invisible. */
+function clear(sequence: Uint8Array): string {
+  const character = DECODER.decode(sequence);
+  return UNCLEAR.test(character) ? Array.from(sequence, escaped).join("") : character;
+}
+
+function escaped(byte: number): string {
+  return `\\x${byte.toString(16).padStart(2, "0")}`;
+}
+
+const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
+
+/** Bytes as lower-case hex digits without separators. */
+export function hex(bytes: Uint8Array): string {
+  return spelled(bytes, HEX);
+}
+
+/** The shortest decimal that reads back as the same 32-bit float. Nine digits are always enough. */
+export function shortestSingle(value: number): number {
+  for (let digits = 1; ; digits++) {
+    const short = Number(value.toPrecision(digits));
+    if (digits === 9 || Float32Array.of(short)[0] === value) return short;
+  }
+}
+
+/** The bytes of hex digits without separators. */
+export function bytesOfHex(digits: string): Uint8Array<ArrayBuffer> {
+  const pair = (i: number): string => digits.slice(2 * i, 2 * i + 2);
+  return new Uint8Array(digits.length >> 1).map((_, i) => Number.parseInt(pair(i), 16));
+}
+
+/** An offset in bytes the way the runbook writes it: `0x2d`. */
+export function hexOffset(offset: number): string {
+  return `0x${offset.toString(16).padStart(2, "0")}`;
+}

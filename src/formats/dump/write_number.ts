@@ -1,0 +1,50 @@
+import type { U64 } from "../../base/u64.ts";
+import { halvesOf, type NumberShape } from "./numbers.ts";
+
+/** Writes a number and returns the offset after it. */
+export function writeNumber(
+  view: DataView,
+  offset: number,
+  { bytes, isLittleEndian, isFloat }: NumberShape,
+  value: number | U64,
+): number {
+  // The layout's types only allow halves for 64-bit fields.
+  const number = value as number;
+  switch (bytes) {
+    case 1:
+      view.setUint8(offset, number);
+      break;
+    case 2:
+      view.setUint16(offset, number, isLittleEndian);
+      break;
+    case 4:
+      view.setUint32(offset, number, isLittleEndian);
+      break;
+    case 8:
+      if (isFloat) setFloat(view, offset, value, isLittleEndian);
+      // Fast path: nearly all numbers fit into the lower half, and the upper one is still zero.
+      else if (isLittleEndian && typeof value === "number" && value >>> 0 === value) {
+        view.setUint32(offset, value, true);
+      } else setHalves(view, offset, halvesOf(value), isLittleEndian);
+  }
+  return offset + bytes;
+}
+
+function setHalves(view: DataView, offset: number, { hi, lo }: U64, isLittleEndian: boolean): void {
+  view.setUint32(isLittleEndian ? offset + 4 : offset, hi, isLittleEndian);
+  view.setUint32(isLittleEndian ? offset : offset + 4, lo, isLittleEndian);
+}
+
+/** Every NaN given as a number is written with these bits, because engines don't preserve a NaN's own. */
+const QUIET_NAN: U64 = { hi: 0x7ff8_0000, lo: 0 };
+
+function setFloat(
+  view: DataView,
+  offset: number,
+  value: number | U64,
+  isLittleEndian: boolean,
+): void {
+  if (typeof value !== "number") setHalves(view, offset, value, isLittleEndian);
+  else if (Number.isNaN(value)) setHalves(view, offset, QUIET_NAN, isLittleEndian);
+  else view.setFloat64(offset, value, isLittleEndian);
+}

@@ -1,0 +1,80 @@
+import { WorkLimitError } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { release } from "../../base/memory.ts";
+
+/** Where in the dump a sequence was written. */
+export interface WrittenSequence {
+  readonly ids: Int32Array;
+  /** Where the first element begins. */
+  readonly start: number;
+  /** Where each element begins, and where the last one ends: bytes from `start`. */
+  readonly offsets: Uint32Array;
+}
+
+/** Limits for room reserved on a guess: this many bytes, or this many times what has been written, if that is more. */
+const GUESSED_BYTES = 64 * 1024;
+const GUESSED_TIMES = 8;
+/** A minimum growth, so that several guesses that are slightly too low don't copy all bytes each time. */
+const LEAST_GROWTH = 5 / 4;
+
+/** A buffer that grows as it is written. The caller keeps the offset; all bytes after it are zero. */
+export class Writer {
+  bytes = new Uint8Array(1024);
+  view = new DataView(this.bytes.buffer);
+  /** By repeat: the last written sequence whose elements have ids. */
+  readonly written = new Map<object, WrittenSequence>();
+
+  /** Makes room for `size` bytes from `offset`, the end of what has been written. */
+  roomFor(offset: number, size: number): void {
+    const needed = offset + size;
+    if (needed <= this.bytes.length) return;
+    if (needed > LIMITS.dump_bytes) {
+      throw new WorkLimitError("bytes of dump", LIMITS.dump_bytes, `byte ${offset}`);
+    }
+    this.moveTo(offset, Math.min(Math.max(this.bytes.length * 2, needed), LIMITS.dump_bytes));
+  }
+
+  /** Copies `size` written bytes from `from` to `offset`. Returns the offset after them. */
+  repeat(offset: number, from: number, size: number): number {
+    this.roomFor(offset, size);
+    this.bytes.copyWithin(offset, from, from + size);
+    return offset + size;
+  }
+
+  /**
+   * Makes room for `size` bytes that will probably follow, which saves copying the buffer as it grows. The limits keep a
+   * wrong guess cheap.
+   */
+  reserve(offset: number, size: number): void {
+    const guess = Math.min(size, Math.max(GUESSED_BYTES, GUESSED_TIMES * offset));
+    const room = this.bytes.length;
+    const likely = Math.max(offset + guess, Math.ceil(room * LEAST_GROWTH));
+    const bounded = Math.min(likely, LIMITS.dump_bytes);
+    if (offset + guess > room && bounded > room) this.moveTo(offset, bounded);
+  }
+
+  /** The bytes before `offset`. Nothing can be written afterwards. */
+  finish(offset: number): Uint8Array {
+    this.releaseOffsets();
+    return this.bytes.subarray(0, offset);
+  }
+
+  /** Frees the buffer of an unfinished dump. */
+  release(): void {
+    this.releaseOffsets();
+    release(this.bytes);
+  }
+
+  private releaseOffsets(): void {
+    for (const { offsets } of this.written.values()) release(offsets);
+    this.written.clear();
+  }
+
+  private moveTo(written: number, size: number): void {
+    const larger = new Uint8Array(size);
+    larger.set(this.bytes.subarray(0, written));
+    release(this.bytes);
+    this.bytes = larger;
+    this.view = new DataView(larger.buffer);
+  }
+}

@@ -1,0 +1,127 @@
+import { compareBytes } from "../../../base/bytes.ts";
+import { EnumValue, Fraction, type LayoutValue } from "./layout_value.ts";
+import { exact } from "./parse_expression.ts";
+
+/** Bounds on the values that expressions build: instances that use each other could double them without end. */
+const MOST = 1n << 256n;
+const MOST_SHIFT = 256;
+const CHARACTERS = 1 << 24;
+
+type Whole = number | bigint;
+
+export function isWhole(value: LayoutValue): value is Whole {
+  return typeof value === "number" || typeof value === "bigint";
+}
+
+function bounded(value: bigint): Whole {
+  if (value > MOST || value < -MOST) throw new Error("a number has more than 256 bits");
+  return exact(value);
+}
+
+export function calculate(operator: string, left: LayoutValue, right: LayoutValue): LayoutValue {
+  if (isWhole(left) && isWhole(right)) return wholes(operator, left, right);
+  if (operator === "+" && typeof left === "string" && typeof right === "string") {
+    if (left.length + right.length > CHARACTERS) throw new Error("a text is too long");
+    return left + right;
+  }
+  const [a, b] = [fractionOf(left), fractionOf(right)];
+  if (a !== null && b !== null) {
+    if (operator === "+") return new Fraction(a + b);
+    if (operator === "-") return new Fraction(a - b);
+    if (operator === "*") return new Fraction(a * b);
+    if (operator === "/") return new Fraction(a / b);
+    if (operator === "%") return new Fraction(a - b * Math.floor(a / b));
+  }
+  throw new Error(`${operator} needs two numbers, not ${kindOf(left)} and ${kindOf(right)}`);
+}
+
+function fractionOf(value: LayoutValue): number | null {
+  if (value instanceof Fraction) return value.value;
+  return isWhole(value) ? Number(value) : null;
+}
+
+function wholes(operator: string, left: Whole, right: Whole): Whole {
+  if (typeof left === "number" && typeof right === "number") {
+    const quick = operator === "+" ? left + right : operator === "-" ? left - right : left * right;
+    if ((operator === "+" || operator === "-" || operator === "*") && Number.isSafeInteger(quick)) {
+      return quick === 0 ? 0 : quick;
+    }
+  }
+  const [a, b] = [BigInt(left), BigInt(right)];
+  switch (operator) {
+    case "+":
+      return bounded(a + b);
+    case "-":
+      return bounded(a - b);
+    case "*":
+      return bounded(a * b);
+    case "/":
+    case "%": {
+      if (b === 0n) throw new Error("a division by 0");
+      const rest = ((a % b) + b) % b;
+      return bounded(operator === "%" ? rest : (a - rest) / b);
+    }
+    case "&":
+      return bounded(a & b);
+    case "|":
+      return bounded(a | b);
+    case "^":
+      return bounded(a ^ b);
+    default:
+      if (b < 0n || b > MOST_SHIFT) throw new Error(`a shift by ${b} bits; expected 0 to 256`);
+      return bounded(operator === "<<" ? a << b : a >> b);
+  }
+}
+
+export function negated(operator: string, value: LayoutValue): LayoutValue {
+  if (operator === "not") return !truth(value);
+  if (value instanceof Fraction && operator !== "~") {
+    return operator === "-" ? new Fraction(-value.value) : value;
+  }
+  if (!isWhole(value)) throw new Error(`${operator} needs a number, not ${kindOf(value)}`);
+  const whole = BigInt(value);
+  return operator === "+" ? value : exact(operator === "-" ? -whole : ~whole);
+}
+
+export function truth(value: LayoutValue): boolean {
+  if (typeof value === "boolean") return value;
+  const way = isWhole(value) ? ": write … != 0" : "";
+  throw new Error(`true or false is needed here, not ${kindOf(value)}${way}`);
+}
+
+/** Negative if `left` comes first, 0 if both are equal, NaN if they differ but have no order. */
+export function compareValues(left: LayoutValue, right: LayoutValue): number {
+  if (typeof left === "number" && typeof right === "number") return left - right;
+  const a = left instanceof EnumValue ? left.value : left;
+  const b = right instanceof EnumValue ? right.value : right;
+  const [x, y] = [a instanceof Fraction ? a.value : a, b instanceof Fraction ? b.value : b];
+  if (
+    (isWhole(x) && isWhole(y)) ||
+    (typeof x === "string" && typeof y === "string") ||
+    (typeof x === "boolean" && typeof y === "boolean")
+  ) {
+    return x < y ? -1 : x > y ? 1 : x === y ? 0 : Number.NaN;
+  }
+  const [ours, theirs] = [bytesIn(x), bytesIn(y)];
+  if (ours !== null && theirs !== null) return compareBytes(ours, theirs);
+  return x === y ? 0 : Number.NaN;
+}
+
+/** The bytes of a byte array or of a list of numbers from 0 to 255; null for other values. */
+export function bytesIn(value: LayoutValue): Uint8Array | null {
+  if (value instanceof Uint8Array) return value;
+  if (!Array.isArray(value)) return null;
+  const isBytes = value.every((one) => typeof one === "number" && one >= 0 && one < 256);
+  return isBytes ? Uint8Array.from(value as number[]) : null;
+}
+
+export function kindOf(value: LayoutValue): string {
+  if (value === null) return "a field that isn't there";
+  if (isWhole(value)) return `the number ${value}`;
+  if (typeof value === "string") return "a text";
+  if (typeof value === "boolean") return String(value);
+  if (value instanceof Uint8Array) return "bytes";
+  if (value instanceof Fraction) return "a fraction";
+  if (value instanceof EnumValue) return "a member of an enum: write .to_i";
+  return Array.isArray(value) ? "a list" : "a structure";
+}

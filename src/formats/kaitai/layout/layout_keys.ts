@@ -1,0 +1,149 @@
+import { didYouMean, distance } from "../../../base/text/near_names.ts";
+import { type FieldType, LEFTOVER_MARK } from "./field_type.ts";
+import { refuse, type SourcePlace } from "./layout_error.ts";
+import { wholeNumberOf, type YamlNode } from "./yaml_node.ts";
+
+type Members = ReadonlyMap<string, YamlNode>;
+
+/** Takes a warning about a line of the layout. */
+export type Warn = (place: SourcePlace, message: string) => void;
+
+const words = (text: string): ReadonlySet<string> => new Set(text.split(" "));
+
+/** The keys of each part of a layout, as Kaitai Struct defines them. Keys that begin with a dash are extensions. */
+export const KEYS = {
+  type: words("meta doc doc-ref params seq instances types enums to-string"),
+  meta: words(
+    "id title application file-extension xref license ks-version ks-debug ks-opaque-types " +
+      "ks-zero-copy-substream imports encoding endian bit-endian tags",
+  ),
+  param: words("id type enum doc doc-ref"),
+  switch: words("switch-on cases"),
+  member: words("id doc doc-ref"),
+  value: words("value doc doc-ref enum if"),
+} as const;
+
+/** Our extensions of fields. */
+const OWN_KEYS = [
+  "-assay-ignore",
+  LEFTOVER_MARK,
+  "-assay-culprit",
+  "-assay-key",
+  "-assay-signed",
+  "-assay-value",
+];
+
+const OF_ANY_FIELD = words(
+  "id doc doc-ref type if terminator consume include eos-error valid repeat repeat-expr repeat-until",
+);
+const OF_INSTANCES = words("pos io");
+const OF_BYTES = words("contents size size-eos pad-right parent process");
+
+/** The other keys that a field may have, by the kind of its type. */
+const OF_TYPES: Readonly<Record<FieldType["kind"], ReadonlySet<string>>> = {
+  integer: words("enum"),
+  float: words("enum"),
+  bits: words("enum"),
+  text: words("size size-eos pad-right encoding process"),
+  bytes: OF_BYTES,
+  contents: OF_BYTES,
+  own: OF_BYTES,
+  // Its cases may be texts or numbers.
+  switch: new Set([...OF_BYTES, "encoding", "enum"]),
+};
+
+/**
+ * Refuses an unknown key if it may be meant to change how bytes are read or compared, and warns of any other, such as `author`.
+ * Extensions of other programs begin with a dash and are ignored; ours begin with -assay-.
+ */
+export function checkKeys(
+  of: string,
+  members: Members,
+  keys: ReadonlySet<string>,
+  warn: Warn,
+): void {
+  for (const [key, node] of members) {
+    const isOurs = key.startsWith("-assay-");
+    if (keys.has(key) || OWN_KEYS.includes(key) || (key.startsWith("-") && !isOurs)) continue;
+    const known = isOurs ? OWN_KEYS : [...keys];
+    if (isOurs || readingKeysAround(keys).some((one) => mayMean(key, one))) {
+      const remedy = didYouMean(key, known, `expected one of ${known.join(", ")}`);
+      refuse(node, `${of} has the unknown key ${key}; ${remedy}`);
+    }
+    warn(
+      node,
+      `${of} has the unknown key ${key}, which has no effect; write -${key} to keep it as a remark`,
+    );
+  }
+}
+
+/** The keys that say how bytes are read, by the part that has them. */
+const READING = {
+  meta: words("imports encoding endian bit-endian"),
+  type: words("meta params seq instances types enums"),
+};
+const DESCRIBING = words("id doc doc-ref");
+
+/** The keys that say how bytes are read, and that may have been misspelt or misplaced in a part with these `keys`. */
+function readingKeysAround(keys: ReadonlySet<string>): string[] {
+  if (keys === KEYS.member) return [];
+  const ofTypes = [...READING.meta, ...READING.type];
+  if (keys === KEYS.meta) return ofTypes;
+  return [...ofTypes, ...KEYS.switch, ...ALL].filter((key) => !DESCRIBING.has(key));
+}
+
+/** Whether a key is a known one with a few wrong letters, or a word of it: `until` for `repeat-until`. */
+function mayMean(key: string, known: string): boolean {
+  const typed = key.toLowerCase();
+  const isWord = !known.startsWith("-") && known.split("-").includes(typed);
+  return isWord || distance(typed, known) <= Math.max(typed.length, known.length) / 3;
+}
+
+const ALL = new Set([
+  ...OF_ANY_FIELD,
+  ...OF_INSTANCES,
+  "value",
+  ...OWN_KEYS,
+  ...Object.values(OF_TYPES).flatMap((keys) => [...keys]),
+]);
+
+/** Checks for keys that no field may have, and refuses `pos` and its like outside instances. */
+export function checkFieldKeys(
+  id: string,
+  members: Members,
+  isInstance: boolean,
+  warn: Warn,
+): void {
+  checkKeys(id, members, ALL, warn);
+  if (isInstance) return;
+  for (const key of ["pos", "io", "value"]) {
+    const node = members.get(key);
+    if (node !== undefined) refuse(node, `${id} has ${key}; expected that only under instances`);
+  }
+}
+
+/** Refuses keys that have no effect on a field of this type, such as `size` on a number. Only warns if they agree with the type. */
+export function checkKeysOfType(id: string, members: Members, type: FieldType, warn: Warn): void {
+  const { kind, label } = type;
+  for (const [key, node] of members) {
+    const isKnown = key.startsWith("-") || OF_ANY_FIELD.has(key) || OF_INSTANCES.has(key);
+    if (isKnown || !ALL.has(key) || OF_TYPES[kind].has(key)) continue;
+    const others = Object.entries(OF_TYPES).filter(([, keys]) => keys.has(key));
+    const where = others.map(([other]) => NAMES[other as FieldType["kind"]]).join(", ");
+    const isItsSize =
+      "bytes" in type && node.kind === "text" && wholeNumberOf(node.text) === BigInt(type.bytes);
+    const tell = key === "encoding" || (key === "size" && isItsSize) ? warn : refuse;
+    tell(node, `${id} has ${key}, but its type is ${label}; expected that only on ${where}`);
+  }
+}
+
+const NAMES: Readonly<Record<FieldType["kind"], string>> = {
+  integer: "whole numbers",
+  float: "fractions",
+  bits: "bits",
+  text: "texts",
+  bytes: "bytes",
+  contents: "constants",
+  own: "types of your own",
+  switch: "switch-on",
+};

@@ -1,0 +1,150 @@
+import { TextBuffer } from "../../../base/text_buffer.ts";
+import { FieldLines } from "../../dump/annotate.ts";
+import { hex, hexOffset } from "../../dump/value.ts";
+import { EnumValue } from "../expressions/layout_value.ts";
+import type { LayoutFile } from "../layout/read_layout.ts";
+import type { FoundField } from "../walk/found_field.ts";
+import { type DumpReading, listed } from "../walk/list_fields.ts";
+import { DumpWalk } from "../walk/walk_dump.ts";
+import { hidesBytes, UnusedBitLines } from "./hidden_bytes.ts";
+import { NamedBytes } from "./named_bytes.ts";
+import { jsonOf, shownField, shownFound } from "./shown_field.ts";
+
+/** A dump as text: a line for each field with its offset, bytes, path and value. */
+export function* annotatedText(
+  layout: LayoutFile,
+  dump: Uint8Array,
+  reading: DumpReading,
+): Generator<string> {
+  const lines = new FieldLines(dump);
+  const unnamed = new UnnamedBytes(layout, dump, (start, end) => {
+    lines.add(start, end, `@${hexOffset(start)}`);
+  });
+  yield* listed(walkFor(layout, dump).withValues(), reading, lines.text, (found, ...path) => {
+    unnamed.name(found.start, found.end);
+    lines.add(found.start, found.end, ...path, " = ", shownValue(found));
+  });
+  unnamed.end();
+  yield lines.text.take();
+}
+
+/** Longer bytes are shown in parts of this size, so that a change marks only its own part. */
+const PART_BYTES = 32;
+
+/**
+ * A dump as names and values, a line each. Unlike offsets, they stay the same if something before them grows. Different dumps get
+ * different lines, or git would hide a change.
+ */
+export function* namesAndValues(
+  layout: LayoutFile,
+  dump: Uint8Array,
+  reading: DumpReading,
+): Generator<string> {
+  const text = new TextBuffer();
+  const add = (...words: readonly string[]): void => {
+    for (const word of words) text.add(word);
+    text.trimEnd();
+    text.add("\n");
+  };
+  const addParts = (start: number, end: number, name: (offset: number) => string): void => {
+    for (let at = start; at < end; at += PART_BYTES) {
+      add(name(at), " = ", hex(dump.subarray(at, Math.min(end, at + PART_BYTES))));
+    }
+  };
+  const unnamed = new UnnamedBytes(layout, dump, (start, end) => {
+    addParts(start, end, (at) => `@${hexOffset(at)}`);
+  });
+  const unused = new UnusedBitLines(dump, (path, bits) => add(path, " = ", bits));
+  yield* listed(walkFor(layout, dump).withValues(), reading, text, (found, ...path) => {
+    const { start, end, type } = found;
+    unused.take(found);
+    unnamed.name(start, end);
+    if (type.kind !== "bytes" || end - start <= PART_BYTES) {
+      const bytes = hidesBytes(found, dump) ? ` [${hex(dump.subarray(start, end))}]` : "";
+      add(...path, " = ", shownValue(found), bytes);
+    } else addParts(start, end, (at) => `${path.join("")}[${hexOffset(at - start)}]`);
+  });
+  unused.end();
+  if (reading.fault !== null) add("The layout reads no further: ", reading.fault);
+  unnamed.end();
+  yield text.take();
+}
+
+function walkFor(layout: LayoutFile, dump: Uint8Array): DumpWalk {
+  return new DumpWalk(layout, dump).withInstances();
+}
+
+function shownValue(found: FoundField): string {
+  const { kind, label } = found.type;
+  if (label === "nothing") return "nothing";
+  if (kind === "text") return `"${shownFound(found)}"`;
+  const value = found.value();
+  if (kind === "value" && typeof value === "string") return `"${shownField(value)}"`;
+  if (kind !== "contents" || !(value instanceof Uint8Array)) return shownField(value);
+  // Constants are mostly text.
+  const text = Array.from(value, (byte) => String.fromCharCode(byte)).join("");
+  return PRINTABLE.test(text) ? `"${text}"` : hex(value);
+}
+
+const PRINTABLE = /^[\x20-\x7e]+$/;
+
+/** A dump as JSON: `{"fields":[…]}`, a line for each field. */
+export function* annotatedJson(
+  layout: LayoutFile,
+  dump: Uint8Array,
+  reading: DumpReading,
+): Generator<string> {
+  const text = new TextBuffer();
+  let separator = "\n";
+  text.add('{"fields":[');
+  // Programs get the fields of all structures.
+  yield* listed(walkFor(layout, dump), reading, text, (found, ...path) => {
+    const value = found.value();
+    const name = value instanceof EnumValue ? `,"name":${JSON.stringify(value.name)}` : "";
+    const members = [
+      `"offset":${found.start}`,
+      `"size_bytes":${found.end - found.start}`,
+      `"field":${JSON.stringify(path.join(""))}`,
+      `"type":${JSON.stringify(found.type.label)}`,
+      `"value":${jsonOf(value)}${name}`,
+    ];
+    text.add(`${separator}{${members.join(",")}}`);
+    separator = ",\n";
+  });
+  text.add(`\n],"fault":${JSON.stringify(reading.fault)},`);
+  text.add(`"breaches":${JSON.stringify(reading.breaches)}}\n`);
+  yield text.take();
+}
+
+/** Lists the bytes without a name: where they lie, or after all fields if instances may still name them. */
+class UnnamedBytes {
+  private readonly size: number;
+  private readonly list: (start: number, end: number) => void;
+  /** null if no instance has a position. */
+  private readonly named: NamedBytes | null;
+  /** The end of the last field. */
+  private done = 0;
+
+  constructor(
+    { hasPlaced }: LayoutFile,
+    { length }: Uint8Array,
+    list: (start: number, end: number) => void,
+  ) {
+    this.named = hasPlaced ? new NamedBytes(length) : null;
+    this.size = length;
+    this.list = list;
+  }
+
+  /** Takes the next field, and lists the bytes before it. */
+  name(start: number, end: number): void {
+    if (this.named === null && this.done < start) this.list(this.done, start);
+    this.named?.add(start, end);
+    this.done = Math.max(this.done, end);
+  }
+
+  /** Lists the rest. */
+  end(): void {
+    this.name(this.size, this.size);
+    for (const [start, end] of this.named?.gaps() ?? []) this.list(start, end);
+  }
+}

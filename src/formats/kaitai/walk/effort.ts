@@ -1,0 +1,57 @@
+import { LIMITS } from "../../../base/limits.ts";
+
+/** Work is counted in units: reading a field takes 16, an operator of an expression takes one. */
+export const FIELD_UNITS = 16;
+/** More than one field a byte, because fields may be empty or smaller than a byte. */
+const FIELDS_PER_BYTE = 16;
+/** Units between two pauses: a few milliseconds. */
+const PIECE_UNITS = 160_000;
+
+/** Counts the work that a layout causes, because a few lines of it may ask for any amount. */
+export class Effort {
+  /** Whether `layout.most_steps` is the bound, rather than the size of the dump. */
+  readonly isCapped: boolean;
+  private left: number;
+  /** The work ends when `left` gets below this. */
+  private floor = 0;
+  private pieceEnd: number;
+  private readonly refuse: () => never;
+
+  /** `refuse` throws the error when the whole work takes too much. */
+  constructor(bytes: number, most: number | undefined, refuse: () => never) {
+    const usual = LIMITS.layout_steps + FIELDS_PER_BYTE * bytes;
+    this.isCapped = most !== undefined && most < usual;
+    this.left = FIELD_UNITS * Math.min(usual, most ?? usual);
+    this.pieceEnd = this.left - PIECE_UNITS;
+    this.refuse = refuse;
+  }
+
+  spend(units: number): void {
+    this.left -= units;
+    if (this.left >= this.floor) return;
+    if (this.left < 0) this.refuse();
+    const most = LIMITS.layout_expression_steps;
+    throw new Error(`its expression takes more than ${most} steps (layout_expression_steps)`);
+  }
+
+  /** Whether the whole work has taken too much. */
+  get isSpent(): boolean {
+    return this.left < 0;
+  }
+
+  /** Bounds the work until `endExpression`: nothing can pause while an expression is evaluated. */
+  beginExpression(): void {
+    this.floor = Math.max(0, this.left - LIMITS.layout_expression_steps);
+  }
+
+  endExpression(): void {
+    this.floor = 0;
+  }
+
+  /** Whether it is time to pause. */
+  isPieceOver(): boolean {
+    if (this.left > this.pieceEnd) return false;
+    this.pieceEnd = this.left - PIECE_UNITS;
+    return true;
+  }
+}

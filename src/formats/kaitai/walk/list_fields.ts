@@ -1,0 +1,56 @@
+import type { TextBuffer } from "../../../base/text_buffer.ts";
+import { DumpFault } from "../expressions/dump_expressions.ts";
+import { pathIn, type ReadStruct } from "../expressions/layout_value.ts";
+import type { LayoutField } from "../layout/field_type.ts";
+import type { FoundField } from "./found_field.ts";
+import type { DumpWalk } from "./walk_dump.ts";
+
+/** How reading a dump ended. */
+export interface DumpReading {
+  /** Why the dump can't be read any further; null if all fields were read. */
+  fault: string | null;
+  /** The end of the last field, in bytes. */
+  end: number;
+  /** Values that break a rule of the layout, each as a sentence. */
+  breaches: readonly string[];
+  /** Instances that can't be read, each as a sentence. Layouts may describe some that only other files have. */
+  unreadable?: readonly string[];
+}
+
+/** Writes one field. A path comes in pieces: joining them for millions of fields takes long. */
+type WriteField = (found: FoundField, ...path: readonly string[]) => void;
+
+/** Text is passed on in pieces of this many bytes. */
+const PIECE = 1 << 16;
+
+/** Writes the fields of a walk, and yields the text whenever there is enough. `reading` is complete when the generator ends. */
+export function* listed(
+  walk: DumpWalk,
+  reading: DumpReading,
+  text: TextBuffer,
+  write: WriteField,
+): Generator<string> {
+  let holder: ReadStruct | null = null;
+  let prefix = "";
+  try {
+    while (walk.next()) {
+      const { found } = walk;
+      const { id } = found.field as LayoutField;
+      if (found.holder !== holder) {
+        holder = found.holder as ReadStruct;
+        prefix = pathIn(holder, "", -1);
+      }
+      if (found.index < 0) write(found, prefix, id);
+      else write(found, prefix, id, `[${found.index}]`);
+      reading.end = Math.max(reading.end, found.end);
+      if (text.length >= PIECE) yield text.take();
+    }
+  } catch (error) {
+    if (!(error instanceof DumpFault)) throw error;
+    reading.fault = error.message;
+  }
+  reading.unreadable = walk.unreadable;
+  reading.breaches = walk.breaches.map(
+    ({ path, offset, rule }) => `${path} at byte ${offset} ${rule}`,
+  );
+}

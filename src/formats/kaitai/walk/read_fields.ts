@@ -1,0 +1,362 @@
+import { enlarged, releaseLarge } from "../../../base/memory.ts";
+import { finished, type Work } from "../../../base/work.ts";
+import { unnamedPath } from "../../dump/unnamed_bytes.ts";
+import { decodeValue } from "../../dump/value.ts";
+import { DumpFault } from "../expressions/dump_expressions.ts";
+import type { LayoutValue, ReadStruct } from "../expressions/layout_value.ts";
+import { type FieldKind, FieldKinds, type LayoutLeaf, leafFrom } from "../layout/field_kinds.ts";
+import { type FieldExtent, type LayoutField, mayHaveLeftover } from "../layout/field_type.ts";
+import type { LayoutFile } from "../layout/read_layout.ts";
+import { unusedAfter, unusedType } from "../layout/unused_bits.ts";
+import type { FoundField } from "./found_field.ts";
+import { DumpWalk, type LayoutBreach } from "./walk_dump.ts";
+
+/** A structure that is being read, with its number. */
+interface OpenStruct {
+  /** null for the whole dump. */
+  readonly struct: ReadStruct | null;
+  readonly kind: FieldKind;
+  readonly at: number;
+}
+
+/** Bytes after the terminator of a text that the layout lets differ. `at` is the number of the text. */
+export interface Leftover {
+  readonly at: number;
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Of more leftovers nothing is told. */
+const MOST_LEFTOVERS = 1000;
+
+const FIRST_SIZE = 1024;
+/** Marks the ids of structures. */
+const STRUCT = 1 << 30;
+
+/**
+ * The fields and structures of a dump, numbered from 0 in its order: a structure comes before its parts. They cover the dump up to
+ * byte `end`, because unused bits and bytes without a name are fields too. Twelve bytes for each, since a dump may have millions.
+ * Positions are in bits.
+ */
+export class ReadFields {
+  readonly dump: Uint8Array;
+  /** The same with all leftovers. If the layout doesn't fit, these may be anything. */
+  readonly written: Uint8Array;
+  readonly kinds: FieldKinds;
+  size = 0;
+  private end = 0;
+  /** Why it can't be read any further; null if it was read to its end. */
+  fault: string | null = null;
+  breaches: readonly LayoutBreach[] = [];
+  /** How many bytes come after the last field. */
+  unnamed_end = 0;
+  /** The number of what can't be read; -1 if there is nothing. */
+  unread = -1;
+  /** The first leftovers that aren't padding. */
+  readonly leftovers: Leftover[] = [];
+  /** The dump with padding in their places; null if there are none. */
+  private padded: Uint8Array | null = null;
+
+  private kindIds = new Uint32Array(FIRST_SIZE);
+  private indexes = new Int32Array(FIRST_SIZE);
+  /** Where a field starts; for a structure, the number after its last part. */
+  private places = new Uint32Array(FIRST_SIZE);
+  private endBit = 0;
+  /** The structure that has the last field. */
+  private holder: ReadStruct | null = null;
+  private readonly counts: number[] = [];
+  private readonly open: OpenStruct[] = [];
+
+  private constructor(kinds: FieldKinds, dump: Uint8Array) {
+    this.dump = dump;
+    this.written = dump;
+    this.kinds = kinds;
+    const { main } = kinds;
+    this.open.push({ struct: null, kind: main, at: this.add(main, -1, 0) });
+  }
+
+  /** Reads a dump, with pauses. Two dumps can only be compared if they have the same `kinds`. */
+  static *of(kinds: FieldKinds, dump: Uint8Array): Work<ReadFields> {
+    const fields = new ReadFields(kinds, dump);
+    const walk = new DumpWalk(kinds.layout, dump);
+    if (kinds.hasValues) walk.withValues();
+    try {
+      for (let reached = walk.step(); reached !== "end"; reached = walk.step()) {
+        if (reached === "pause") yield;
+        else fields.take(walk.found);
+      }
+    } catch (error) {
+      if (!(error instanceof DumpFault)) throw error;
+      fields.fault = error.message;
+      fields.addUnread(error.place);
+    }
+    fields.breaches = walk.breaches;
+    fields.unnamed_end = dump.length - fields.end;
+    if (fields.fault === null) fields.skipTo(dump.length);
+    while (fields.open.length > 0) fields.leave();
+    fields.places[fields.size] = 8 * dump.length;
+    return fields;
+  }
+
+  /** Frees the memory of these fields, and of those made from them by `in` or `withoutLeftovers`. */
+  release(): void {
+    releaseLarge(this.kindIds, this.indexes, this.places);
+    if (this.padded !== null) releaseLarge(this.padded);
+  }
+
+  /** The same fields in another dump of the same size. */
+  in(dump: Uint8Array): ReadFields {
+    return Object.assign(Object.create(ReadFields.prototype), { ...this, dump });
+  }
+
+  /** The same fields without leftovers, so that only values are compared. */
+  withoutLeftovers(): ReadFields {
+    return this.padded === null ? this : this.in(this.padded);
+  }
+
+  /** A warning if the layout ends before the dump does; else null. */
+  get shortness(): string | null {
+    const { dump, unnamed_end, fault, kinds } = this;
+    // Instances may describe the rest.
+    if (unnamed_end === 0 || fault !== null || kinds.layout.hasPlaced) return null;
+    const file = kinds.layout.main.fields[0]?.file ?? "the layout";
+    return `${file} names only ${dump.length - unnamed_end} of ${dump.length} bytes; check it with assay annotate`;
+  }
+
+  /** Whether this can't be read, or comes after that. */
+  isUnread(at: number): boolean {
+    return this.unread >= 0 && at >= this.unread;
+  }
+
+  kind(at: number): FieldKind {
+    return this.kinds.all[(this.kindIds[at] as number) & ~STRUCT] as FieldKind;
+  }
+
+  private isStruct(at: number): boolean {
+    return ((this.kindIds[at] as number) & STRUCT) !== 0;
+  }
+
+  /** The index in a list; -1 outside of lists. */
+  index(at: number): number {
+    return this.indexes[at] as number;
+  }
+
+  /** The number after its last part. */
+  next(at: number): number {
+    return this.isStruct(at) ? (this.places[at] as number) : at + 1;
+  }
+
+  /** Its first bit. At `size`, where the last field ends. */
+  start(at: number): number {
+    let first = at;
+    while (first < this.size && this.isStruct(first)) first++;
+    return this.places[first] as number;
+  }
+
+  /** The bytes from the field `from` up to the field `until`; a bit field's first byte may belong to others too. */
+  bytes(from: number, until = this.next(from)): Uint8Array {
+    return this.dump.subarray(this.start(from) >>> 3, (this.start(until) + 7) >>> 3);
+  }
+
+  /** How many fields or structures of a kind there are. */
+  count({ id }: FieldKind): number {
+    return this.counts[id] ?? 0;
+  }
+
+  leaf(at: number): LayoutLeaf {
+    return leafFrom(this.kind(at).leaf ?? this.kinds.leaves[0], this.start(at) & 7);
+  }
+
+  /** The value of a field; null if it has none. */
+  value(at: number): LayoutValue {
+    return (
+      this.leaf(at)
+        .read(this.bytes(at), this.start(at) & 7)
+        ?.value() ?? null
+    );
+  }
+
+  /** The value of a field for people to read. */
+  shown(at: number): string {
+    const bytes = this.bytes(at);
+    return String(decodeValue(this.leaf(at), bytes, bytes.length));
+  }
+
+  /** `units[3]`, the name of a field or structure in the structure around it. */
+  name(at: number): string {
+    const index = this.index(at);
+    const id = this.kind(at).field?.id ?? unnamedPath(this.start(at) >>> 3);
+    return index < 0 ? id : `${id}[${index}]`;
+  }
+
+  /** The path of a field or structure: `docks[0].ships[3]`. */
+  path(at: number, around: readonly number[] = this.structuresAround(at)): string {
+    if (this.kind(at).field === null) return this.name(at);
+    // The first one is the whole dump.
+    return [...around.slice(1), at].map((one) => this.name(one)).join(".");
+  }
+
+  /** The structures around a field, the outermost first. */
+  structuresAround(at: number): number[] {
+    const around: number[] = [];
+    for (let i = 0; i < at; ) {
+      if (this.next(i) <= at) i = this.next(i);
+      else around.push(i++);
+    }
+    return around;
+  }
+
+  /** The field or structure at the same place as one of another dump, with the same indexes; -1 if there is none. */
+  like(others: ReadFields, other: number): number {
+    let found = 0;
+    for (const one of [...others.structuresAround(other), other].slice(1)) {
+      const [{ field }, index] = [others.kind(one), others.index(one)];
+      const end = this.next(found);
+      let at = found + 1;
+      while (at < end && !(this.kind(at).field === field && this.index(at) === index)) {
+        at = this.next(at);
+      }
+      if (at >= end) return -1;
+      found = at;
+    }
+    return found;
+  }
+
+  /** One bit of a field. Bits are counted in the order in which the field's type reads them. */
+  bit(at: number, bit: number): number {
+    const { type } = this.kind(at);
+    const isLowFirst = "kind" in type && type.kind === "bits" && type.isLittleEndian;
+    const place = isLowFirst ? bit & 7 : 7 - (bit & 7);
+    return ((this.dump[bit >>> 3] as number) >> place) & 1;
+  }
+
+  private take(found: FoundField): void {
+    const { field, holder, type, index } = found;
+    if (field === null || holder === null) return;
+    this.skipTo(found.start);
+    const { kind } = this.enter(holder);
+    const start = type.kind === "bits" ? found.firstBit : 8 * found.start;
+    const at = this.add(this.kinds.of(kind, field, type, holder, index), index, start);
+    if (field.ignoredLeftover !== null && "extent" in type && mayHaveLeftover(type)) {
+      this.addLeftover(at, found, type.extent);
+    }
+    this.holder = holder;
+    this.end = Math.max(this.end, found.end);
+    this.endBit = type.kind === "bits" ? start + type.bits : 8 * found.end;
+  }
+
+  private addLeftover(
+    at: number,
+    { valueEnd, end }: FoundField,
+    { terminator, include, pad }: FieldExtent,
+  ): void {
+    const start = valueEnd + (include ? 0 : (terminator?.length ?? 0));
+    let byte = start;
+    while (byte < end && this.dump[byte] === (pad ?? 0)) byte++;
+    if (byte >= end) return;
+    this.padded ??= new Uint8Array(this.dump);
+    this.padded.fill(pad ?? 0, start, end);
+    if (this.leftovers.length < MOST_LEFTOVERS) this.leftovers.push({ at, start, end });
+  }
+
+  /** Adds all that can't be read as one field: the one at which the reading stopped. */
+  private addUnread(place: DumpFault["place"]): void {
+    if (place !== null) this.endParts(place.holder);
+    const { kinds } = this;
+    if (place === null) {
+      while (this.open.length > 1) this.leave();
+      this.unread = this.add(kinds.unnamed, -1, this.endBit);
+    } else {
+      if (place.field.type.kind !== "bits") this.skipTo(this.end);
+      const { kind } = this.enter(place.holder);
+      this.unread = this.add(kinds.unreadable(kind, place.field), place.index, this.endBit);
+    }
+  }
+
+  /** Adds the last bytes of parts with a size of their own that `holder` isn't in. They don't belong to what can't be read. */
+  private endParts(holder: ReadStruct): void {
+    const around = new Set<ReadStruct | null>([null]);
+    for (let at: ReadStruct | null = holder; at !== null; at = at.holder) around.add(at);
+    const { struct: part = null } =
+      this.open.find(({ struct }) => !around.has(struct) && struct?.io !== struct?.holder?.io) ??
+      {};
+    if (part !== null) this.skipTo(part.io.end);
+  }
+
+  private add(kind: FieldKind, index: number, place: number): number {
+    const at = this.size++;
+    if (this.size === this.places.length) this.grow();
+    this.counts[kind.id] = this.count(kind) + 1;
+    this.kindIds[at] = kind.leaf === null ? kind.id | STRUCT : kind.id;
+    this.indexes[at] = index;
+    this.places[at] = place;
+    return at;
+  }
+
+  private grow(): void {
+    const size = 2 * this.places.length;
+    this.kindIds = enlarged(this.kindIds, size);
+    this.indexes = enlarged(this.indexes, size);
+    this.places = enlarged(this.places, size);
+  }
+
+  /** Ends the structures that `holder` isn't in, and begins those that it is in. */
+  private enter(holder: ReadStruct): OpenStruct {
+    const { open, kinds } = this;
+    const begun: ReadStruct[] = [];
+    let at = holder;
+    while (at.holder !== null && open[at.depth]?.struct !== at) {
+      begun.push(at);
+      at = at.holder;
+    }
+    while (open.length > at.depth + 1) this.leave();
+    for (let i = begun.length - 1; i >= 0; i--) {
+      const struct = begun[i] as ReadStruct;
+      const outer = open.at(-1) as OpenStruct;
+      const { field, type, index } = struct;
+      const holder = struct.holder as ReadStruct;
+      const kind = kinds.of(outer.kind, field as LayoutField, type, holder, index);
+      open.push({ struct, kind, at: this.add(kind, index, 0) });
+    }
+    return open.at(-1) as OpenStruct;
+  }
+
+  private leave(): void {
+    const struct = this.open.pop();
+    if (struct !== undefined) this.places[struct.at] = this.size;
+  }
+
+  /** Adds the bits and bytes before byte `offset` that no field has. They belong to the structure whose size includes them. */
+  private skipTo(offset: number): void {
+    if (8 * offset < this.endBit) return;
+    if ((this.endBit & 7) !== 0) this.addUnused();
+    while (this.end < offset) {
+      const { struct } = this.open.at(-1) as OpenStruct;
+      const isSized = struct !== null && struct.io !== struct.holder?.io;
+      const until = struct === null ? offset : isSized ? Math.min(offset, struct.io.end) : 0;
+      if (until > this.end) {
+        this.add(this.kinds.unnamed, -1, 8 * this.end);
+        this.end = until;
+      } else this.leave();
+    }
+    this.endBit = 8 * this.end;
+  }
+
+  /** Adds the rest of the byte in which the last field ends. */
+  private addUnused(): void {
+    const { field, type } = this.kind(this.size - 1);
+    const { kind: outer } = this.open.at(-1) as OpenStruct;
+    const unused = unusedAfter(field as LayoutField);
+    const bits = unusedType(-this.endBit & 7, "isLittleEndian" in type && type.isLittleEndian);
+    this.add(this.kinds.of(outer, unused, bits, this.holder as ReadStruct, -1), -1, this.endBit);
+  }
+}
+
+/** Reads a dump alone, without pauses. `free` names fields that may differ. */
+export function readDump(
+  layout: LayoutFile,
+  dump: Uint8Array,
+  free: readonly string[] = [],
+): ReadFields {
+  return finished(ReadFields.of(new FieldKinds(layout, free), dump));
+}

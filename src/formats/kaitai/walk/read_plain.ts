@@ -1,0 +1,135 @@
+import { areEqual } from "../../../base/bytes.ts";
+import { ascii, hex } from "../../dump/value.ts";
+import { type DumpExpressions, faultAt } from "../expressions/dump_expressions.ts";
+import type { ByteRange, ReadStruct } from "../expressions/layout_value.ts";
+import { bytesOfUnits, type CountedUnit } from "../expressions/text_units.ts";
+import type { FieldExtent, LayoutField } from "../layout/field_type.ts";
+import type { Effort } from "./effort.ts";
+import type { ElementaryType, FoundField, PlainType } from "./found_field.ts";
+import { type Measured, measure } from "./measure.ts";
+import { readBits } from "./read_bits.ts";
+
+/** For types of the layout, those that a program uses instead. */
+export type WrittenTypes = ReadonlyMap<PlainType, ElementaryType>;
+
+/** Reads fields that aren't structures. */
+export class PlainReader {
+  private readonly dump: Uint8Array;
+  private readonly expressions: DumpExpressions;
+  private readonly effort: Effort;
+  private readonly unit: CountedUnit | null;
+  private readonly written: WrittenTypes;
+
+  /** `unit` is what the lengths of texts count; null for bytes, as layouts mean it. */
+  constructor(
+    dump: Uint8Array,
+    expressions: DumpExpressions,
+    unit: CountedUnit | null,
+    written: WrittenTypes,
+  ) {
+    this.dump = dump;
+    this.expressions = expressions;
+    this.effort = expressions.effort;
+    this.unit = unit;
+    this.written = written;
+  }
+
+  /** Reads a field into `found`. Returns what is wrong with a constant, else null. */
+  read(
+    found: FoundField,
+    struct: ReadStruct,
+    field: LayoutField,
+    io: ByteRange,
+    index: number,
+    given: ElementaryType | null,
+  ): string | null {
+    const type =
+      given === null || this.written.size === 0 ? given : (this.written.get(given) ?? given);
+    if (type?.kind === "bits") {
+      const isBegun = io.bitsLeft > 0 && io.lowFirst === type.isLittleEndian;
+      const start = isBegun ? io.at - 1 : io.at;
+      const size = Math.ceil((type.bits - (isBegun ? io.bitsLeft : 0)) / 8);
+      this.requireBytes(struct, field, io, index, size);
+      found.firstBit = 8 * start + (isBegun ? 8 - io.bitsLeft : 0);
+      found.bits = readBits(io, this.dump, type.bits, type.isLittleEndian);
+      found.enter(struct, field, index, type, start, io.at);
+      return null;
+    }
+    // After bit fields, other fields begin at the next whole byte.
+    io.bitsLeft = 0;
+    if (type === null) {
+      found.enter(struct, field, index, type, io.at, io.at);
+      return null;
+    }
+    if ("extent" in type) {
+      const counted = type.kind === "text" && type.extent.size?.kind === "name" ? type : null;
+      const { start, end, next } = this.measured(struct, field, io, index, type.extent, counted);
+      found.enter(struct, field, index, type, io.at, next);
+      found.valueStart = start;
+      found.valueEnd = end;
+      io.at = next;
+      return null;
+    }
+    const size = type.kind === "contents" ? type.expected.length : type.bytes;
+    this.requireBytes(struct, field, io, index, size);
+    found.enter(struct, field, index, type, io.at, io.at + size);
+    io.at += size;
+    return type.kind === "contents" ? this.wrongConstant(found, type.expected) : null;
+  }
+
+  /** Finds the end of a field or structure. `counted` is a text whose length may count characters. */
+  measured(
+    struct: ReadStruct,
+    field: LayoutField,
+    io: ByteRange,
+    index: number,
+    extent: FieldExtent,
+    counted: { readonly encoding: string } | null = null,
+  ): Measured {
+    const { size: rule } = extent;
+    const given = rule === null ? null : this.expressions.number(rule, struct, field, index);
+    const isCount = given !== null && counted !== null && this.unit !== null;
+    const size = isCount
+      ? bytesOfUnits(this.dump, io.at, given, this.unit, counted.encoding)
+      : given;
+    if (size !== null) this.requireBytes(struct, field, io, index, size);
+    const found = measure(this.dump, io, extent, size);
+    if (found === null) {
+      throw faultAt(struct, field, index, "has no end: its terminator isn't there", io.at);
+    }
+    this.effort.spend((found.next - io.at) >> 5);
+    return found;
+  }
+
+  private requireBytes(
+    struct: ReadStruct,
+    field: LayoutField,
+    io: ByteRange,
+    index: number,
+    size: number,
+  ): void {
+    const left = Math.max(0, io.end - io.at);
+    if (size >= 0 && size <= left) return;
+    const where = io.end < this.dump.length ? "in its part" : "in the dump";
+    const words =
+      size < 0
+        ? `would have ${size} bytes`
+        : `needs ${size} ${size === 1 ? "byte" : "bytes"}; ${left} ${left === 1 ? "is" : "are"} left ${where}`;
+    throw faultAt(struct, field, index, words, io.at);
+  }
+
+  private wrongConstant({ start, end, field }: FoundField, expected: Uint8Array): string | null {
+    this.effort.spend((end - start) >> 3);
+    const bytes = this.dump.subarray(start, end);
+    if (areEqual(bytes, expected)) return null;
+    const areTexts = isPrintable(bytes) && isPrintable(expected);
+    const [found, constant] = [bytes, expected].map((one) =>
+      areTexts ? `"${ascii(one)}"` : hex(one),
+    );
+    return `is ${found}, expected ${constant} (${field?.file}:${field?.line})`;
+  }
+}
+
+function isPrintable(bytes: Uint8Array): boolean {
+  return bytes.every((byte) => byte >= 0x20 && byte < 0x7f);
+}

@@ -1,0 +1,102 @@
+import { Problem } from "../base/errors.ts";
+import type { Pace } from "../base/pace.ts";
+import type { RecordedCase } from "../diagnose/recorded/read_cases.ts";
+import { goldenFile, type RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
+import type { Ignoring } from "../diff/files/files_findings.ts";
+import { judgeFiles } from "../diff/files/judge_files.ts";
+import type { RightDump } from "../labs/any_lab.ts";
+import { ENGINE_VERSION, SCHEMA_VERSION, type Versions } from "../labs/version.ts";
+import { reportOfFiles } from "../report/files/files_report.ts";
+import type { Report } from "../report/schema.ts";
+
+/** The versions in an answer about the lab. */
+export function recordedVersions({ sha256 }: RecordedLab): Versions {
+  return { engine: ENGINE_VERSION, specification: "layout", suite_sha256: sha256 };
+}
+
+/**
+ * Compares a program's dump with the right one. `name` is the dump's name in messages; `reproduce` has commands for the reader.
+ */
+export async function judgeRecorded(
+  lab: RecordedLab,
+  one: RecordedCase,
+  right: RightDump,
+  dump: Uint8Array,
+  name: string,
+  reproduce: Report["reproduce"],
+  pace?: Pace,
+  ignoring: Ignoring = { fields: [], spans: [] },
+): Promise<Report> {
+  const { layout, layout_sha256 } = lab;
+  const findings = await judgeFiles([right.dump, dump], layout, ignoring, pace);
+  const names = {
+    expected: nameOfRight(one, right),
+    actual: name,
+    layout: layout && { name: lab.id, sha256: layout_sha256 ?? "" },
+  };
+  return {
+    ...reportOfFiles(findings, names, reproduce.program),
+    lab: lab.id,
+    scenario: one.name,
+    after: right.after ?? null,
+    provenance: right.provenance,
+    versions: recordedVersions(lab),
+    reproduce,
+  };
+}
+
+/**
+ * Compares a hash with the right one. Throws a Problem if they differ but some fields may differ: only the dump can tell then.
+ */
+export function judgeRecordedHash(
+  lab: RecordedLab,
+  one: RecordedCase,
+  right: RightDump,
+  sha256: string,
+  reproduce: Report["reproduce"],
+): Report {
+  const isRight = sha256 === right.sha256;
+  if (!isRight && lab.ignored.length > 0) {
+    const detail = `this isn't the hash of the right dump, but ${mayDiffer(lab)}; send the dump itself`;
+    throw new Problem("invalid-parameters", [{ parameter: "sha256", detail }]);
+  }
+  return {
+    schema_version: SCHEMA_VERSION,
+    verdict: isRight ? "match" : "mismatch",
+    lab: lab.id,
+    scenario: one.name,
+    parameters: {},
+    after: right.after ?? null,
+    provenance: right.provenance,
+    expected: { sha256: right.sha256, size_bytes: right.dump.length },
+    actual: { sha256, size_bytes: null },
+    first_divergence: null,
+    differences: null,
+    violations: [],
+    alignment: null,
+    alignment_skipped: null,
+    diagnosis: null,
+    unseen: null,
+    versions: recordedVersions(lab),
+    files: {
+      expected: nameOfRight(one, right),
+      actual: "the hash",
+      read_as: lab.layout === null ? "bytes" : "layout",
+      doc: null,
+      other_order: null,
+      ignored: [],
+      notes: [],
+    },
+    reproduce,
+  };
+}
+
+function nameOfRight({ name }: RecordedCase, { provenance }: RightDump): string {
+  return provenance === "recorded" ? goldenFile(name) : "the reference's dump";
+}
+
+/** `saved_at may differ`: a part of a sentence about the ignored fields. */
+export function mayDiffer({ ignored }: Pick<RecordedLab, "ignored">): string {
+  const shown = ignored.slice(0, 3).join(", ");
+  return `${shown}${ignored.length > 3 ? " and others" : ""} may differ`;
+}

@@ -1,0 +1,59 @@
+import { LIMITS } from "../../base/limits.ts";
+import type { Pace } from "../../base/pace.ts";
+import type { RunOptions, Scenario } from "../lab.ts";
+import type { BugVariant } from "../parts/bug.ts";
+import { StateHashes } from "./state_hashes.ts";
+
+/** The steps `from` .. `until` - 1 of a run, every `stride`-th of them. */
+export interface StepRange {
+  readonly from: number;
+  readonly until: number;
+  readonly stride: number;
+}
+
+/** The digest of the state after a step, counted from 0. */
+export interface StepDigest {
+  readonly step: number;
+  readonly sha256: string;
+}
+
+/** Options for digests; without any they are those of a right run. */
+interface DigestOptions {
+  /** The most bytes to hash; by default LIMITS.digest_bytes. */
+  readonly byteLimit?: number;
+  /** The options and the encoding of a run with a known bug. */
+  readonly options?: RunOptions;
+  readonly encoding?: BugVariant | undefined;
+  readonly pace?: Pace | undefined;
+}
+
+/**
+ * The digests of a run after each step of `range` (docs/specification/kernel.md, "Digests"). Throws a WorkLimitError if
+ * there are too many bytes to hash or the simulation exceeds its limits.
+ */
+export async function* digestsOf(
+  scenario: Scenario,
+  range: StepRange,
+  { byteLimit = LIMITS.digest_bytes, options = {}, encoding, pace }: DigestOptions = {},
+): AsyncGenerator<StepDigest> {
+  const { from, until, stride } = range;
+  const hashes = new StateHashes(scenario.start(options), {
+    pace,
+    bytesOf: (run) => run.digestInput(encoding),
+    limit: {
+      bytes: byteLimit,
+      remedyAt: (step) => ({
+        parameter: "until",
+        expected: `until at most ${step}, or a larger stride; ask for the rest separately`,
+      }),
+    },
+  });
+  try {
+    for (let step = from; step < until; step += stride) {
+      yield { step, sha256: await hashes.after(step) };
+    }
+  } finally {
+    // Also after an error, and if the caller stops early.
+    hashes.end();
+  }
+}

@@ -1,0 +1,115 @@
+import type { Pace } from "../../base/pace.ts";
+import type { Scenario } from "../lab.ts";
+import { StateHashes } from "./state_hashes.ts";
+
+/** Which bytes of a state are hashed: the dump that the scenario asks for, or the input of its digest. */
+export type StateKind = "dump" | "digest";
+
+/** The hash of a program's state after a step, counted from 0. */
+export interface KnownState {
+  readonly step: number;
+  readonly sha256: string;
+}
+
+/** Whether a program's state after a step is the right one. */
+export interface JudgedState extends KnownState {
+  readonly expected: string;
+  readonly agrees: boolean;
+}
+
+/** The next question, or the result. */
+export type BisectionFinding =
+  | {
+      readonly kind: "ask";
+      readonly step: number;
+      /** How many questions remain at most, including this one. */
+      readonly at_most: number;
+    }
+  | {
+      readonly kind: "agreement";
+      /** Whether every step is known to be right, not just some of them. */
+      readonly is_complete: boolean;
+    }
+  | {
+      readonly kind: "divergence";
+      /** The first wrong state found. The state before it is right, or there is none. */
+      readonly step: number;
+      /** The next step that is known to be right; null if there is none. */
+      readonly agrees_again: number | null;
+      /** Whether all steps before it are known to be right. */
+      readonly is_first: boolean;
+    };
+
+/**
+ * Chooses the next question of the search for the first wrong step, from the known states alone. The last step comes first: a
+ * run that ends right counts as right. After that it halves the range between the lowest wrong step and the highest right one
+ * before it. A later step that is right again is reported, since an earlier mistake may then have been skipped. `steps` is at
+ * least 1, and no step may be known twice.
+ */
+export function nextFinding(
+  steps: number,
+  known: readonly Pick<JudgedState, "step" | "agrees">[],
+): BisectionFinding {
+  const right = known.filter(({ agrees }) => agrees).map(({ step }) => step);
+  const wrong = known.filter(({ agrees }) => !agrees).map(({ step }) => step);
+  if (wrong.length === 0) {
+    const isEndKnown = right.includes(steps - 1);
+    if (isEndKnown) return { kind: "agreement", is_complete: right.length === steps };
+    return { kind: "ask", step: steps - 1, at_most: 1 + halvings(steps - 1 - highest(right)) };
+  }
+  const differing = wrong.reduce((least, step) => Math.min(least, step));
+  const agreeing = highest(right.filter((step) => step < differing));
+  if (differing - agreeing > 1) {
+    const step = Math.floor((agreeing + differing) / 2);
+    return { kind: "ask", step, at_most: halvings(differing - agreeing) };
+  }
+  const later = right.filter((step) => step > differing);
+  return {
+    kind: "divergence",
+    step: differing,
+    agrees_again: later.length === 0 ? null : later.reduce((least, step) => Math.min(least, step)),
+    is_first: right.length - later.length === differing,
+  };
+}
+
+function highest(steps: readonly number[]): number {
+  return steps.reduce((most, step) => Math.max(most, step), -1);
+}
+
+/** How often a distance must be halved to reach 1. */
+function halvings(distance: number): number {
+  let count = 0;
+  for (let rest = distance; rest > 1; rest -= Math.floor(rest / 2)) count++;
+  return count;
+}
+
+/**
+ * Compares a program's states with those of a right run, which goes as far as the last of them. Throws a WorkLimitError if
+ * that takes more than `byteLimit` bytes to hash.
+ */
+export async function judgeStates(
+  scenario: Scenario,
+  known: readonly KnownState[],
+  of: StateKind,
+  byteLimit: number,
+  pace?: Pace,
+): Promise<JudgedState[]> {
+  const hashes = new StateHashes(scenario.start(), {
+    pace,
+    bytesOf: (run) => (of === "digest" ? run.digestInput() : run.dump()),
+    limit: {
+      bytes: byteLimit,
+      remedyAt: () => ({ expected: "fewer hashes: send only those that were asked for" }),
+    },
+  });
+  const judged: JudgedState[] = [];
+  try {
+    for (const { step, sha256 } of known.toSorted((a, b) => a.step - b.step)) {
+      const expected = await hashes.after(step);
+      judged.push({ step, sha256, expected, agrees: sha256 === expected });
+    }
+    return judged;
+  } finally {
+    hashes.end();
+  }
+}

@@ -1,0 +1,102 @@
+import { Problem } from "../base/errors.ts";
+import { sha256Hex } from "../base/sha256.ts";
+import { finished, PIECE, type Work } from "../base/work.ts";
+import type { Run, RunOptions, Scenario } from "./lab.ts";
+
+/** Whether the lab has published this hash, or it only follows from the specification. */
+export type Provenance = "published" | "computed";
+
+/** The right dump of a scenario. */
+export interface Expected {
+  readonly scenario: Scenario;
+  readonly dump: Uint8Array;
+  readonly sha256: string;
+  readonly provenance: Provenance;
+}
+
+const NOT_LISTED = { listed: null, published: null };
+
+/** The work of a run so far: its messages and steps. */
+export function workOf({ messages, step_index }: Pick<Run, "messages" | "step_index">): number {
+  return messages + step_index;
+}
+
+/** Makes a run's steps before `until`. Throws a WorkLimitError if the run exceeds a limit. */
+export function* advance(run: Run, until: number): Work<void> {
+  let next = workOf(run) + PIECE;
+  while (run.step_index < until) {
+    run.step();
+    const spent = workOf(run);
+    if (spent < next) continue;
+    next = spent + PIECE;
+    yield;
+  }
+}
+
+/**
+ * Runs a scenario to its end, or to the step that it asks for. Throws a WorkLimitError if the run exceeds a limit.
+ */
+export function* running(scenario: Scenario, options?: RunOptions): Work<Run> {
+  const run = scenario.start(options);
+  let isRun = false;
+  try {
+    yield* advance(run, lastStepOf(scenario, run));
+    isRun = true;
+    return run;
+  } finally {
+    // After an error, or if the caller stops early, nobody else can release the run.
+    if (!isRun) run.release?.();
+  }
+}
+
+/** How many steps to make: all, or up to the step that the scenario asks for. */
+function lastStepOf({ after }: Scenario, { steps }: Run): number {
+  return after === null ? steps : after + 1;
+}
+
+/** Like {@link running}, without pauses. */
+export function runOf(scenario: Scenario, options?: RunOptions): Run {
+  return finished(running(scenario, options));
+}
+
+/** Simulates a scenario's right dump. Throws a WorkLimitError if the run exceeds a limit. */
+export function* simulating(scenario: Scenario): Work<Uint8Array> {
+  const run = scenario.start();
+  try {
+    yield* advance(run, lastStepOf(scenario, run));
+    yield;
+    return run.lastDump === undefined ? run.dump() : yield* run.lastDump();
+  } finally {
+    // Also after an error, and if the caller stops early.
+    run.release?.();
+  }
+}
+
+/** Like {@link simulating}, without pauses. */
+export function simulate(scenario: Scenario): Uint8Array {
+  return finished(simulating(scenario));
+}
+
+/**
+ * Hashes a simulated dump. If one of the lab's suites has a hash for the scenario, the two must agree; if they don't, the
+ * mistake is ours, and the error says so.
+ */
+export async function seal(scenario: Scenario, dump: Uint8Array): Promise<Expected> {
+  return sealed(scenario, dump, await sha256Hex(dump));
+}
+
+/** Like {@link seal}, for a dump whose hash is known. */
+export function sealed(scenario: Scenario, dump: Uint8Array, sha256: string): Expected {
+  const { lab } = scenario;
+  // The suites only have hashes of final dumps.
+  const { listed, published } = scenario.after === null ? scenario : NOT_LISTED;
+  if (listed !== null && listed.sha256 !== sha256) {
+    const source = published === null ? "its suite's" : "the published";
+    throw new Problem("oracle-inconsistent", [
+      {
+        detail: `scenario ${listed.id} of ${lab.id} was computed as ${sha256}; expected ${source} ${listed.sha256}`,
+      },
+    ]);
+  }
+  return { scenario, dump, sha256, provenance: published === null ? "computed" : "published" };
+}

@@ -1,0 +1,253 @@
+import { finished, Pieces, type Work } from "../../base/work.ts";
+import type { Lab, RunOptions, Scenario } from "../lab.ts";
+import type { BugVariant } from "../parts/bug.ts";
+import type { BrokenRule } from "../parts/places.ts";
+import type { ClassColumns, GeneratedLab, InstrumentedLab, TextColumn } from "./generated/index.js";
+import { joinSentence, readColumns, sumsOf } from "./mutant_columns.ts";
+import { DEARER, MOST_FUEL, MutantEnded, MutantRun } from "./run.ts";
+
+/** One small change to a lab's simulation, described in words. */
+export interface Mutant {
+  /** From 1. Only valid in this build. */
+  readonly number: number;
+  /** Stays the same when other code changes: `node.Node.resetTimer:constant-plus-one:1x2y3z4`. */
+  readonly id: string;
+  /** The source file, relative to src/, and the line. */
+  readonly file: string;
+  readonly line: number;
+  /** The function, message or constant, as the specification calls it if it has a name for it. */
+  readonly where: string;
+  /** `zab.md, "Node state"`; null if neither a comment nor the specification says it. */
+  readonly section: string | null;
+  /** The kind of change, for example `condition-true` or `statement-left-out`. */
+  readonly mutator: string;
+  /** One sentence that says exactly what is different. */
+  readonly sentence: string;
+  readonly rule: BrokenRule;
+}
+
+/** Which mutants a right run can be affected by, and its cost. */
+export interface Reach {
+  /** The mutants whose code the run executes. All others run exactly like the right simulation. */
+  readonly mutants: ReadonlySet<number>;
+  /** The run's work in units of {@link MutantOptions.fuel}. */
+  readonly fuel: number;
+  readonly messages: number;
+}
+
+export interface MutantOptions extends RunOptions {
+  /** The run is stopped after this many loop iterations. Every eight words of allocated arrays count as one, too. */
+  readonly fuel?: number;
+}
+
+/** Mutants that give the same dumps in all listed scenarios. Only one of them needs to run. */
+export interface MutantClass {
+  /** The mutant to run. */
+  readonly number: number;
+  /** All mutants of the class, beginning with the one to run. */
+  readonly members: readonly number[];
+  /** The mutant's outcome in a listed scenario, a letter as in MutantData.outcomes; null if it isn't known. */
+  readonly outcomeIn: (scenario: string) => string | null;
+  /** Known bugs with the same outcomes. They give the class its name. */
+  readonly bugs: readonly BugVariant[];
+}
+
+const loaded = new Map<string, Promise<Mutants | null>>();
+
+/**
+ * The mutants of a lab's simulation; null if the lab hasn't declared its sources. They are loaded on first use and kept, so
+ * programs that don't need them pay nothing.
+ */
+export function mutantsOf(lab: Lab): Promise<Mutants | null> {
+  const known = loaded.get(lab.id) ?? load(lab);
+  loaded.set(lab.id, known);
+  return known;
+}
+
+async function load(lab: Lab): Promise<Mutants | null> {
+  const { GENERATED } = await import("./generated/index.js");
+  const generated = GENERATED[lab.id];
+  return generated === undefined ? null : new Mutants(generated, await generated.simulation());
+}
+
+/** The mutants of one lab, and runs with some of them switched on. */
+export class Mutants {
+  /** How many there are; they are numbered 1 .. count. */
+  readonly count: number;
+  private readonly generated: GeneratedLab;
+  private readonly made: InstrumentedLab;
+  private readonly ids: readonly string[];
+  private texts: Promise<readonly Mutant[]> | null = null;
+  private classified: Promise<readonly MutantClass[]> | null = null;
+
+  constructor(generated: GeneratedLab, made: InstrumentedLab) {
+    this.generated = generated;
+    this.made = made;
+    const { name, mutator, hash } = readColumns(made.ids);
+    this.ids = ["", ...name.map((one, i) => `${one}:${mutator[i]}:${hash[i]}`)];
+    this.count = name.length;
+  }
+
+  idOf(number: number): string {
+    return this.ids[number] as string;
+  }
+
+  /** How likely a mistake is: 0 is the likeliest. */
+  rankOf(number: number): number {
+    return this.made.ranks[number] as number;
+  }
+
+  /** Whether a mutant only changes code that other programs don't have: the arithmetic of halves, or the places of words in memory. */
+  isOfOurs(number: number, what: "halves" | "memory"): boolean {
+    return this.made.own[what].includes(number);
+  }
+
+  /** The number of a mutant; null if this build doesn't have it. */
+  numberOf(id: string): number | null {
+    const number = this.ids.indexOf(id);
+    return number > 0 ? number : null;
+  }
+
+  /** The descriptions of all mutants; mutant n is at index n - 1. Loaded on first use. */
+  inWords(): Promise<readonly Mutant[]> {
+    this.texts ??= this.generated.texts().then(({ texts }) => {
+      const columns = readColumns(texts);
+      return this.ids
+        .slice(1)
+        .map((id, i) => mutantOf(i + 1, id, (name) => columns[name][i] ?? ""));
+    });
+    return this.texts;
+  }
+
+  /** The classes worth trying: without mutants that are known to change no dump, or to crash or never end. */
+  classes(): Promise<readonly MutantClass[]> {
+    this.classified ??= this.generated.classes().then(({ classes }) => classesOf(classes));
+    return this.classified;
+  }
+
+  /** Runs the right simulation as far as the scenario asks for, and records which mutants' code it executes. */
+  reach(scenario: Scenario, options: RunOptions = {}): Reach {
+    return finished(this.reaching(scenario, options));
+  }
+
+  /** Like {@link reach}, with pauses in which other runs may take place. */
+  *reaching(scenario: Scenario, options: RunOptions = {}): Work<Reach> {
+    const { $ } = this.made;
+    $.forget();
+    $.watch(true);
+    try {
+      const run = this.startAll(scenario, [], options);
+      const steps = scenario.after === null ? run.steps : scenario.after + 1;
+      const pieces = new Pieces();
+      let spent = 0;
+      while (run.step_index < steps) {
+        run.step();
+        const before = spent;
+        spent = run.messages + run.step_index;
+        if (!pieces.isFull(DEARER * (spent - before))) continue;
+        const seen = $.c.slice();
+        $.watch(false);
+        yield;
+        $.watch(true);
+        $.c.set(seen);
+      }
+      const { fuel } = run;
+      run.digestInput();
+      run.dump();
+      return { mutants: this.cameBy(), fuel: MOST_FUEL - fuel, messages: run.messages };
+    } finally {
+      $.watch(false);
+    }
+  }
+
+  /**
+   * The mutants whose code a run executes in the steps `from` .. `until` - 1 and while writing the state afterwards. The run has
+   * the given mutants switched on. `isBegun` includes code that runs before the first step.
+   */
+  passed(
+    scenario: Scenario,
+    numbers: readonly number[],
+    {
+      from,
+      until,
+      isBegun,
+    }: { readonly from: number; readonly until: number; readonly isBegun: boolean },
+    options: MutantOptions = {},
+  ): ReadonlySet<number> {
+    const { $ } = this.made;
+    $.forget();
+    $.watch(true);
+    try {
+      const run = this.startAll(scenario, numbers, options);
+      while (run.step_index < from) run.step();
+      if (!isBegun) $.forget();
+      while (run.step_index < until) run.step();
+      run.digestInput();
+    } catch (error) {
+      // What it has executed until then still counts.
+      if (!(error instanceof MutantEnded)) throw error;
+    } finally {
+      $.watch(false);
+    }
+    return this.cameBy(isBegun);
+  }
+
+  private cameBy(isBegun = true): Set<number> {
+    const { $, regions } = this.made;
+    const mutants = new Set<number>();
+    for (let number = 1; number <= this.count; number++) {
+      const region = regions[number] as number;
+      if (region === 0 ? isBegun : $.c[region] === 1) mutants.add(number);
+    }
+    return mutants;
+  }
+
+  /**
+   * Starts a run with one mutant; 0 stands for the right simulation. Several runs may take turns. This method, `step` and `dump`
+   * throw a MutantEnded if the mutant crashes or has used up its fuel.
+   */
+  start(scenario: Scenario, number: number, options: MutantOptions = {}): MutantRun {
+    return this.startAll(scenario, number === 0 ? [] : [number], options);
+  }
+
+  /** Starts a run with several mutants. No two may change the same place ({@link areApart}). */
+  startAll(scenario: Scenario, numbers: readonly number[], options: MutantOptions = {}): MutantRun {
+    return new MutantRun(this.made, scenario, numbers, options);
+  }
+
+  /** Whether these mutants can be on together: no two of them change the same place. */
+  areApart(numbers: readonly number[]): boolean {
+    return new Set(numbers.map((number) => this.made.$.slotOf(number))).size === numbers.length;
+  }
+}
+
+function mutantOf(number: number, id: string, text: (column: TextColumn) => string): Mutant {
+  const [own, right] = text("values").split(" ");
+  return {
+    number,
+    id,
+    file: text("file"),
+    line: Number(text("line")),
+    where: text("where"),
+    section: text("section") || null,
+    mutator: id.split(":")[1] as string,
+    sentence: joinSentence(text("words"), text("code"), text("where")),
+    rule: {
+      breaks: text("breaks"),
+      place: text("place") || null,
+      is_spoken: text("is_spoken") === "1",
+      values: own === undefined || right === undefined ? null : [own, right],
+    },
+  };
+}
+
+function classesOf({ scenarios, sizes, members, outcomes, bugs }: ClassColumns): MutantClass[] {
+  const columns = new Map(scenarios.map((id, column) => [id, column]));
+  const numbers = sumsOf(members);
+  return sumsOf(sizes).map((end, i, ends) => {
+    const own = numbers.slice(ends[i - 1] ?? 0, end);
+    const letters = outcomes.slice(i * columns.size, (i + 1) * columns.size);
+    const outcomeIn = (id: string) => letters[columns.get(id) ?? -1] ?? null;
+    return { number: own[0] as number, members: own, outcomeIn, bugs: bugs[i] ?? [] };
+  });
+}

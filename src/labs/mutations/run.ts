@@ -1,0 +1,154 @@
+import { WorkLimitError } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { BrokenInvariant, DigestPart, Run, RunOptions, Scenario, ScopeValue } from "../lab.ts";
+import type { Encoding } from "../parts/bug.ts";
+import type { Observer, SendObserver } from "../parts/events.ts";
+import type { LogEntry } from "../parts/log_entry.ts";
+import type { InstrumentedLab } from "./generated/index.js";
+import { OutOfFuel } from "./switch.ts";
+
+/**
+ * The default fuel: about a second of CPU. The right runs of the published scenarios need at most 35 000.
+ */
+export const MOST_FUEL = 1 << 24;
+
+/** In the instrumented code, a message or a step takes up to this many times as long. */
+export const DEARER = 4;
+
+/** Why a mutant stopped early: it used up its fuel, or it crashed. */
+export type Ending = "endless" | "crash";
+
+/** Thrown by a mutant's run when it can't go on. */
+export class MutantEnded extends Error {
+  readonly ending: Ending;
+
+  constructor(cause: unknown) {
+    super(cause instanceof Error ? cause.message : String(cause), { cause });
+    this.name = "MutantEnded";
+    const isSpent = cause instanceof OutOfFuel || cause instanceof WorkLimitError;
+    this.ending = isSpent ? "endless" : "crash";
+  }
+}
+
+/** Whether an error means that a changed run has crashed or would never end. */
+export function isEnded(error: unknown): error is MutantEnded | WorkLimitError {
+  return error instanceof MutantEnded || error instanceof WorkLimitError;
+}
+
+/** A run with some mutants. It switches them on, and all others off, before each call. */
+export class MutantRun implements Run {
+  /** The fuel that is left for the steps. */
+  fuel: number;
+  private readonly made: InstrumentedLab;
+  private readonly numbers: readonly number[];
+  private readonly total: number;
+  private readonly run: Run;
+
+  constructor(
+    made: InstrumentedLab,
+    scenario: Scenario,
+    numbers: readonly number[],
+    { fuel = MOST_FUEL, ...options }: RunOptions & { readonly fuel?: number },
+  ) {
+    this.made = made;
+    this.numbers = numbers;
+    this.total = fuel;
+    this.fuel = fuel;
+    this.run = this.within(fuel, () => made.start(made.resolve(scenario.values), options));
+    this.fuel = made.$.f;
+  }
+
+  get steps(): number {
+    return this.run.steps;
+  }
+
+  get step_index(): number {
+    return this.run.step_index;
+  }
+
+  /** 0 if the mutant has broken its message counter. */
+  get messages(): number {
+    try {
+      return this.run.messages;
+    } catch {
+      return 0;
+    }
+  }
+
+  observe(observer: Observer): void {
+    this.run.observe(observer);
+  }
+
+  observeSends(observer: SendObserver | null): void {
+    this.run.observeSends?.(observer);
+  }
+
+  step(): void {
+    const { $ } = this.made;
+    const { run } = this;
+    const before = run.step_index;
+    $.f = this.fuel;
+    $.select(this.numbers);
+    try {
+      run.step();
+      // A mutant that doesn't count its steps would never end.
+      if (run.step_index !== before + 1) throw new OutOfFuel();
+    } catch (error) {
+      throw new MutantEnded(error);
+    } finally {
+      this.fuel = $.f;
+    }
+  }
+
+  dump(encoding?: Encoding): Uint8Array {
+    return this.within(this.total, () => this.run.dump(encoding));
+  }
+
+  digestInput(encoding?: Encoding): Uint8Array {
+    return this.within(this.total, () => this.run.digestInput(encoding));
+  }
+
+  digestParts(encoding?: Encoding): readonly DigestPart[] {
+    return this.within(this.total, () => this.run.digestParts(encoding));
+  }
+
+  scope(): readonly (readonly ScopeValue[])[] {
+    return this.within(this.total, () => this.run.scope());
+  }
+
+  hidden(): readonly (readonly ScopeValue[])[] {
+    return this.within(this.total, () => this.run.hidden?.() ?? []);
+  }
+
+  *log(node: number, last: string | null): Iterable<LogEntry> {
+    const entries = this.within(this.total, () => this.run.log?.(node, last) ?? []);
+    const reading = entries[Symbol.iterator]();
+    // A changed log may have no end.
+    for (let count = 0; count < LIMITS.messages; count++) {
+      const { done, value } = this.within(this.total, () => reading.next());
+      if (done) return;
+      yield value;
+    }
+    throw new MutantEnded(new OutOfFuel());
+  }
+
+  holders(node: number, last: string): number {
+    return this.within(this.total, () => this.run.holders?.(node, last) ?? 0);
+  }
+
+  /** Always empty: checking invariants has no fuel limit and relies on a right history. */
+  violations(): readonly BrokenInvariant[] {
+    return [];
+  }
+
+  private within<T>(fuel: number, work: () => T): T {
+    const { $ } = this.made;
+    $.f = fuel;
+    $.select(this.numbers);
+    try {
+      return work();
+    } catch (error) {
+      throw new MutantEnded(error);
+    }
+  }
+}

@@ -1,0 +1,104 @@
+/** Thrown in the middle of a mutant's step when its fuel is used up: it would never end, or take too long. */
+export class OutOfFuel extends Error {
+  constructor() {
+    super("the mutant has used up its work");
+    this.name = "OutOfFuel";
+  }
+}
+
+/** Where a lab's mutants are, by mutant number. Index 0 is unused. */
+export interface MutantPlaces {
+  /** The first mutant at the same place. Only one mutant per place can be on. */
+  readonly slots: readonly number[];
+  /** The function that the mutant changes; 0 if it is outside of functions. */
+  readonly bodies: readonly number[];
+  /** The mutants that change a constant. */
+  readonly in_constants: readonly number[];
+  readonly region_count: number;
+  readonly body_count: number;
+}
+
+/** Controls a lab's instrumented simulation while it runs. Each lab has one. src/build generates the code that uses it. */
+export class Switch {
+  /** By slot: the mutant that is on; 0 if none is. */
+  readonly s: Uint16Array;
+  /** By function: whether to run its instrumented copy (1) or the plain one (0). */
+  readonly b: Uint8Array;
+  /** The fuel that is left: loop iterations, and eighths of allocated words. */
+  f = 0;
+  /** By region of the sources: 1 if a run has executed it since {@link forget}. Only recorded while {@link watch} is on. */
+  readonly c: Uint8Array;
+  /** Functions that set the modules' constants, in the order in which the modules were loaded. */
+  private readonly constants: (() => void)[] = [];
+  /** By mutant: 1 if it changes a constant. Switching it sets all constants again. */
+  private readonly changesConstant: Uint8Array;
+  /** By mutant: its slot and its function. */
+  private readonly slots: Uint16Array;
+  private readonly bodies: Uint16Array;
+  private on: readonly number[] = [];
+  private isWatching = false;
+
+  constructor({ slots, bodies, in_constants, region_count, body_count }: MutantPlaces) {
+    this.s = new Uint16Array(slots.length);
+    this.slots = Uint16Array.from(slots);
+    this.b = new Uint8Array(body_count);
+    this.bodies = Uint16Array.from(bodies);
+    this.c = new Uint8Array(region_count);
+    this.changesConstant = new Uint8Array(slots.length);
+    for (const number of in_constants) this.changesConstant[number] = 1;
+  }
+
+  /** Registers a function that sets constants of a module, and calls it. */
+  constant(make: () => void): void {
+    this.constants.push(make);
+    make();
+  }
+
+  /** Switches these mutants on, at most one per slot, and all others off. */
+  select(mutants: readonly number[]): void {
+    const before = this.on;
+    if (before === mutants) return;
+    this.on = mutants;
+    for (const mutant of before) this.s[this.slotOf(mutant)] = 0;
+    for (const mutant of mutants) this.s[this.slotOf(mutant)] = mutant;
+    this.chooseBodies();
+    if (!this.changeConstants(before) && !this.changeConstants(mutants)) return;
+    for (const make of this.constants) make();
+  }
+
+  /** Starts or stops recording which regions are executed. Only the instrumented copies record that. */
+  watch(isWatching: boolean): void {
+    this.isWatching = isWatching;
+    this.chooseBodies();
+  }
+
+  private chooseBodies(): void {
+    this.b.fill(this.isWatching ? 1 : 0);
+    for (const mutant of this.on) this.b[this.bodies[mutant] as number] = 1;
+  }
+
+  slotOf(mutant: number): number {
+    return this.slots[mutant] as number;
+  }
+
+  private changeConstants(mutants: readonly number[]): boolean {
+    return mutants.some((mutant) => this.changesConstant[mutant] === 1);
+  }
+
+  forget(): void {
+    this.c.fill(0);
+  }
+
+  out(): never {
+    throw new OutOfFuel();
+  }
+
+  /** Makes a typed array. Its memory costs fuel, because a mutant may ask for far too much. */
+  array<A>(Type: new (length: number) => A, length: unknown): A {
+    if (typeof length === "number") {
+      this.f -= length >>> 3;
+      if (this.f < 0) this.out();
+    }
+    return new Type(length as number);
+  }
+}

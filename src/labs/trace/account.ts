@@ -1,0 +1,57 @@
+import { LIMITS } from "../../base/limits.ts";
+import { finished, type Work } from "../../base/work.ts";
+import type { StateKind } from "../digests/search.ts";
+import { advance } from "../expected.ts";
+import type { DigestPart, Run, Scenario } from "../lab.ts";
+import type { RunEvent } from "../parts/events.ts";
+import { type ChangedField, changesBetween } from "./changes.ts";
+
+/** What a right run does in one step. */
+export interface Account {
+  readonly step: number;
+  /** The first events in order. */
+  readonly events: readonly RunEvent[];
+  readonly events_total: number;
+  /** The first fields that it changes. */
+  readonly changes: readonly ChangedField[];
+  readonly changes_total: number;
+}
+
+/** Describes what a right run does in a step. Throws a WorkLimitError. */
+export function* accounting(scenario: Scenario, step: number, of: StateKind): Work<Account> {
+  const run = scenario.start();
+  try {
+    return yield* accountIn(run, scenario, step, of);
+  } finally {
+    run.release?.();
+  }
+}
+
+function* accountIn(run: Run, scenario: Scenario, step: number, of: StateKind): Work<Account> {
+  yield* advance(run, step);
+  const before = partsOf(run, of);
+  const events: RunEvent[] = [];
+  let events_total = 0;
+  run.observe((event) => {
+    if (events_total++ < LIMITS.listed_events) events.push(event);
+  });
+  run.step();
+  const { field_map } = scenario.lab;
+  const changes = changesBetween(field_map, before, partsOf(run, of), LIMITS.listed_changes);
+  return {
+    step,
+    events,
+    events_total,
+    changes: changes.listed,
+    changes_total: changes.total,
+  };
+}
+
+/** Like {@link accounting}, without pauses. */
+export function accountOf(scenario: Scenario, step: number, of: StateKind): Account {
+  return finished(accounting(scenario, step, of));
+}
+
+function partsOf(run: Run, of: StateKind): readonly DigestPart[] {
+  return of === "digest" ? run.digestParts() : [{ prefix: "", dump: run.dump() }];
+}

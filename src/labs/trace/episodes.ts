@@ -1,0 +1,55 @@
+import { LIMITS } from "../../base/limits.ts";
+import { finished, Pieces, type Work } from "../../base/work.ts";
+import type { Run, Scenario } from "../lab.ts";
+import type { Episode, Narration } from "../parts/narration.ts";
+
+/** Examining a node's state takes as long as this many messages. */
+const UNITS_OF_A_NODE = 2;
+
+/** The episodes of a run in order of their beginning. */
+export interface Episodes {
+  /** The first LIMITS.listed_episodes episodes that ended. */
+  readonly listed: readonly Episode[];
+  readonly total: number;
+}
+
+/** Tells a right run as episodes; empty if the lab doesn't support that. Throws a WorkLimitError. */
+export function* narrating(scenario: Scenario): Work<Episodes> {
+  const { narration } = scenario.lab;
+  if (narration === undefined) return { listed: [], total: 0 };
+  const run = scenario.start();
+  try {
+    return yield* listening(run, scenario, narration);
+  } finally {
+    run.release?.();
+  }
+}
+
+function* listening(run: Run, scenario: Scenario, narration: Narration): Work<Episodes> {
+  const listed: Episode[] = [];
+  let total = 0;
+  const first = run.scope();
+  const tell = (episode: Episode): void => {
+    total++;
+    if (listed.length < LIMITS.listed_episodes) listed.push(episode);
+  };
+  const narrator = narration(scenario, first, tell, (node, last) => run.log?.(node, last) ?? []);
+  run.observe((event) => narrator.event(event));
+  const pieces = new Pieces();
+  while (run.step_index < run.steps) {
+    const sent = run.messages;
+    run.step();
+    narrator.step(run.step_index - 1, run.scope());
+    if (pieces.isFull(run.messages - sent + UNITS_OF_A_NODE * first.length)) yield;
+  }
+  narrator.end();
+  // A cut comes before what it causes.
+  const place = ({ kind }: Episode): number => (kind === "cut" ? 0 : 1);
+  listed.sort((a, b) => a.from - b.from || place(a) - place(b) || a.until - b.until);
+  return { listed, total };
+}
+
+/** Like {@link narrating}, without pauses. */
+export function episodesOf(scenario: Scenario): Episodes {
+  return finished(narrating(scenario));
+}

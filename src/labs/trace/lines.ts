@@ -1,0 +1,146 @@
+import { Problem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { finished, Pieces, type Work } from "../../base/work.ts";
+import type { StepRange } from "../digests/digests.ts";
+import { advance } from "../expected.ts";
+import type { Run, Scenario, Scope, ScopeValue } from "../lab.ts";
+import type { RunEvent } from "../parts/events.ts";
+
+/** Examining a node's state takes as long as this many messages. */
+const UNITS_OF_A_ROW = 4;
+/** The same with hidden fields. Some of these are lists of all nodes. */
+const UNITS_OF_A_FULL_ROW = 40;
+
+/** The cluster after a step. */
+export interface TraceLine {
+  readonly step: number;
+  /** By node: the values of the scope's columns, followed by the hidden ones if asked for. */
+  readonly rows: readonly (readonly ScopeValue[])[];
+  /** The nodes that have changed since the previous step. */
+  readonly changed: readonly number[];
+  /** The events of the step; null if they weren't asked for. */
+  readonly events: readonly RunEvent[] | null;
+}
+
+/** The contents of a trace. */
+export interface TraceSelection {
+  /** Whether to leave out steps that change nothing. */
+  readonly changes: boolean;
+  readonly events: boolean;
+  /** The columns of the scope (default), or also the hidden ones. */
+  readonly fields?: TracedFields;
+}
+
+export type TracedFields = "scope" | "all";
+
+/** The columns of a trace. */
+export function tracedColumns({ columns, hidden = [] }: Scope, fields: TracedFields) {
+  return fields === "all" ? [...columns, ...hidden] : columns;
+}
+
+/** By node: its values in the order of the columns. */
+type TracedRows = readonly (readonly ScopeValue[])[];
+
+/** The values of a run's nodes in these columns. */
+export function tracedRows(run: Run, fields: TracedFields): TracedRows {
+  const rows = run.scope();
+  const hidden = fields === "all" ? run.hidden?.() : undefined;
+  return hidden === undefined ? rows : rows.map((row, i) => [...row, ...(hidden[i] ?? [])]);
+}
+
+/** Traces a run step by step. Throws a Problem if it exceeds LIMITS.trace_rows, LIMITS.trace_events or a limit of the simulation. */
+export function* tracing(
+  scenario: Scenario,
+  range: StepRange,
+  selection: TraceSelection,
+): Work<TraceLine[]> {
+  const run = scenario.start();
+  try {
+    return yield* telling(run, range, selection);
+  } finally {
+    run.release?.();
+  }
+}
+
+function* telling(
+  run: Run,
+  { from, until, stride }: StepRange,
+  selection: TraceSelection,
+): Work<TraceLine[]> {
+  const nodes = run.scope().length;
+  const { fields = "scope" } = selection;
+  const isFull = fields === "all";
+  const mostStates = isFull ? LIMITS.full_trace_states : LIMITS.trace_states;
+  const mostRows = isFull ? LIMITS.full_trace_rows : LIMITS.trace_rows;
+  const unitsOfRow = isFull ? UNITS_OF_A_FULL_ROW : UNITS_OF_A_ROW;
+  // Each line needs the states after its step and before it. Without a stride, the latter is already known.
+  const looks = stride === 1 ? 1 : 2;
+  const told = Math.ceil((until - from) / stride);
+  checkLimit("states to look at", looks * told * nodes, mostStates, from);
+  if (!selection.changes) {
+    // The number of rows is known before the run.
+    const rows = told * nodes;
+    const last = from + Math.floor(mostRows / nodes) * stride;
+    checkLimit("rows", rows, mostRows, last);
+  }
+  yield* advance(run, from);
+  const lines: TraceLine[] = [];
+  const pieces = new Pieces();
+  let before = tracedRows(run, fields);
+  let [rowCount, eventCount] = [0, 0];
+  for (let step = from; step < until; step++) {
+    const isTold = (step - from) % stride === 0;
+    if (isTold && stride > 1) before = keptOf(tracedRows(run, fields), before);
+    const events: RunEvent[] = [];
+    // A step may have a million events. Keep only enough to exceed the limit.
+    const room = LIMITS.trace_events + 1 - eventCount;
+    run.observe(
+      isTold && selection.events ? (event) => events.length < room && events.push(event) : null,
+    );
+    const sent = run.messages;
+    run.step();
+    if (pieces.isFull(run.messages - sent + (isTold ? looks * unitsOfRow * nodes : 1))) yield;
+    if (!isTold) continue;
+    const rows = keptOf(tracedRows(run, fields), before);
+    const changed = rows.flatMap((row, node) => (row === before[node] ? [] : [node]));
+    before = rows;
+    if (selection.changes && changed.length === 0) continue;
+    rowCount += rows.length;
+    eventCount += events.length;
+    checkLimit("rows", rowCount, mostRows, step);
+    checkLimit("events", eventCount, LIMITS.trace_events, step);
+    lines.push({ step, rows, changed, events: selection.events ? events : null });
+  }
+  return lines;
+}
+
+/** Like {@link tracing}, without pauses. */
+export function traceOf(
+  scenario: Scenario,
+  range: StepRange,
+  selection: TraceSelection,
+): TraceLine[] {
+  return finished(tracing(scenario, range, selection));
+}
+
+/** Reuses the objects of unchanged rows, so that many lines need little memory. */
+function keptOf(rows: TracedRows, before: TracedRows): TracedRows {
+  return rows.map((row, node) => {
+    const known = before[node];
+    return known !== undefined && isEqual(row, known) ? known : row;
+  });
+}
+
+function isEqual(row: readonly ScopeValue[], other: readonly ScopeValue[]): boolean {
+  return row.every((value, i) => value === other[i]);
+}
+
+function checkLimit(what: string, count: number, limit: number, step: number): void {
+  if (count <= limit) return;
+  throw new Problem("work-limit-exceeded", [
+    {
+      parameter: "until",
+      detail: `the trace has more than ${limit} ${what} (the limit was reached at step ${step}); expected a smaller range, or a larger stride`,
+    },
+  ]);
+}

@@ -1,0 +1,92 @@
+import { Problem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { finished, type Work } from "../../base/work.ts";
+import { advance } from "../expected.ts";
+import { LONGEST_DELAY } from "../kernel/message_queue.ts";
+import type { Run, Scenario, ScopeValue } from "../lab.ts";
+import { isMessage, type LocalEvent, type MessageArrival } from "../parts/events.ts";
+
+/** All data of some steps of a run, for a diagram. */
+export interface TraceWindow {
+  readonly from: number;
+  readonly until: number;
+  /** The nodes' states after each step from `from` - 1 (before the window) to `until` - 1. */
+  readonly states: readonly (readonly (readonly ScopeValue[])[])[];
+  /** The messages that are sent or arrive in the window. */
+  readonly messages: readonly MessageArrival[];
+  readonly events: readonly LocalEvent[];
+}
+
+/**
+ * Collects the steps from <= step < until of a run. Throws a Problem if they exceed LIMITS.diagram_steps, LIMITS.diagram_messages or a
+ * limit of the simulation.
+ */
+export function* windowing(scenario: Scenario, from: number, until: number): Work<TraceWindow> {
+  if (until - from > LIMITS.diagram_steps) {
+    throw tooLarge(from, until, `${LIMITS.diagram_steps} ${scenario.lab.step_name}s`);
+  }
+  const run = scenario.start();
+  try {
+    return yield* looking(run, from, until);
+  } finally {
+    run.release?.();
+  }
+}
+
+function* looking(run: Run, from: number, until: number): Work<TraceWindow> {
+  const messages: MessageArrival[] = [];
+  const events: LocalEvent[] = [];
+  yield* advance(run, from);
+  // Count during the step, because a single step may have a million events.
+  run.observe((event) => {
+    if (isMessage(event)) {
+      if (event.sent >= until) return;
+      if (messages.push(event) <= LIMITS.diagram_messages) return;
+      throw tooLarge(from, until, `${LIMITS.diagram_messages} messages`);
+    }
+    if (event.tick >= until) return;
+    if (events.push(event) <= LIMITS.diagram_events) return;
+    throw tooLarge(from, until, `${LIMITS.diagram_events} timers and proposals`);
+  });
+  const states = [run.scope()];
+  const end = Math.min(until + LONGEST_DELAY, run.steps);
+  while (run.step_index < end) {
+    run.step();
+    if (run.step_index <= until) states.push(run.scope());
+  }
+  return { from, until, states, messages: messages.sort(inOrder), events };
+}
+
+/** Sorts messages by arrival: by tick, then by sender, then by number. */
+function inOrder(a: MessageArrival, b: MessageArrival): number {
+  return a.tick - b.tick || a.from - b.from || a.seq - b.seq;
+}
+
+/** Like {@link windowing}, without pauses. */
+export function windowOf(scenario: Scenario, from: number, until: number): TraceWindow {
+  return finished(windowing(scenario, from, until));
+}
+
+function tooLarge(from: number, until: number, limit: string): Problem {
+  return new Problem("work-limit-exceeded", [
+    {
+      parameter: "until",
+      detail: `the window from ${from} until ${until} has more than ${limit}; expected a smaller one`,
+    },
+  ]);
+}
+
+/** The number of steps in a diagram by default, and how many of them come before the marked one. */
+const USUAL_STEPS = 40;
+const BEFORE_MARK = 25;
+
+/** The default window of a diagram: around the marked step, or at the beginning of the run. */
+export function defaultWindow(
+  { steps }: Scenario,
+  given: { readonly from: number | null; readonly until: number | null },
+  mark: number | null,
+): { from: number; until: number } {
+  const before = given.until === null ? (mark ?? 0) - BEFORE_MARK : given.until - USUAL_STEPS;
+  const from = given.from ?? Math.max(0, before);
+  return { from, until: given.until ?? Math.min(steps, from + USUAL_STEPS) };
+}

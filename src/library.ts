@@ -1,0 +1,123 @@
+/**
+ * Assay as a library: `import { diff, expected, verify } from "assay"`. The types are declared here in full, so that the package's
+ * declarations need no other package. The report's types are generated from its schema.
+ */
+
+import { Problem } from "./base/errors.ts";
+import { hashInText } from "./base/hash_text.ts";
+import { checkedFile, checkedOptions, refused } from "./front_door/checked_arguments.ts";
+import type { OptionsBy } from "./front_door/compare_options.ts";
+import * as assay from "./index.ts";
+import { afterStep, scenarioById } from "./labs/define.ts";
+import { findLab } from "./labs/index.ts";
+import type { Scenario } from "./labs/lab.ts";
+import { REGISTRY } from "./labs/registry.ts";
+import type { Report } from "./report/schema.ts";
+import { renderText } from "./report/text.ts";
+
+export { Problem } from "./base/errors.ts";
+export type { Report } from "./report/schema.ts";
+
+/** Commands in reports begin with npx: the package includes the command line. */
+const CONTEXT = { registry: REGISTRY, assay: "npx assay" };
+
+/** Names a scenario: either one of a suite by its id, or any by the lab's parameters. */
+export interface ScenarioRequest {
+  /** The lab's id, as `assay labs` lists it. */
+  readonly lab: string;
+  /** The id of a scenario in one of the lab's suites. */
+  readonly scenario?: string;
+  /**
+   * The lab's parameters by the names of the API. Pass numbers beyond 2^53 - 1 as a bigint or as decimal digits, and lists as
+   * text with commas.
+   */
+  readonly parameters?: Readonly<Record<string, string | number | bigint>>;
+  /** Asks for the state after this step (tick, operation), from 0, instead of the final state. */
+  readonly after?: number;
+}
+
+/** The right dump of a scenario. */
+export interface ExpectedDump {
+  /** 64 lower-case hex digits, as a program under test must print them. */
+  readonly sha256: string;
+  readonly dump: Uint8Array;
+  /** `published` if the lab has published this hash, `computed` if it only follows from the specification. */
+  readonly provenance: "published" | "computed";
+}
+
+/** Computes the right dump of a scenario. Throws a {@link Problem} that names what is wrong with the request. */
+export async function expected(request: ScenarioRequest): Promise<ExpectedDump> {
+  const { sha256, dump, provenance } = await assay.expected(scenarioOf(request));
+  return { sha256, dump, provenance };
+}
+
+/**
+ * Checks a dump, or its hash as 64 hex digits or a line of sha256sum. Returns the report that `assay verify --format json`
+ * prints; a wrong dump is a verdict, not an error. Throws a {@link Problem} that names what is wrong with the request.
+ */
+export async function verify(
+  request: ScenarioRequest,
+  submission: Uint8Array | string,
+): Promise<Report> {
+  const scenario = scenarioOf(request);
+  if (typeof submission !== "string" && !(submission instanceof Uint8Array)) {
+    throw refused("submission", submission, "a Uint8Array, or 64 hex digits");
+  }
+  const given = typeof submission === "string" ? hashOf(submission) : submission;
+  return assay.verify(await assay.expected(scenario), given, CONTEXT);
+}
+
+/** A file to compare: its bytes, its text, or its bytes with a name for the report. */
+export type DiffFile = Uint8Array | string | { readonly name: string; readonly bytes: Uint8Array };
+
+/** The options of `assay diff`, by the names of its flags. A file is given as its text, or as named texts if it has imports. */
+export type DiffOptions = OptionsBy<{
+  flag: boolean;
+  text: string;
+  list: readonly string[];
+  file: string | readonly { readonly name: string; readonly text: string }[];
+}>;
+
+/**
+ * Compares two files of any program. Returns the report that `assay diff --format json` prints; a difference is a verdict, not an
+ * error. Throws a {@link Problem} that names an argument or option that can't be used.
+ */
+export async function diff(
+  expected: DiffFile,
+  actual: DiffFile,
+  options: DiffOptions = {},
+): Promise<Report> {
+  const files = [checkedFile("expected", expected), checkedFile("actual", actual)] as const;
+  return assay.compare(...files, checkedOptions(options), CONTEXT);
+}
+
+/** Formats a report as text, as `assay verify` and `assay diff` print it. Ends with a newline. With `details`, it lists all differences of texts. */
+export function asText(report: Report, options: { readonly details?: boolean } = {}): string {
+  return renderText(report, undefined, options.details);
+}
+
+function scenarioOf({ lab: id, scenario, parameters, after }: ScenarioRequest): Scenario {
+  const lab = findLab(String(id));
+  if (scenario !== undefined && parameters !== undefined) {
+    throw refused("parameters", parameters, "either scenario or parameters");
+  }
+  const whole =
+    scenario === undefined ? lab.scenario(textsOf(parameters ?? {})) : scenarioById(lab, scenario);
+  return after === undefined ? whole : afterStep(whole, String(after));
+}
+
+function textsOf(parameters: NonNullable<ScenarioRequest["parameters"]>): Map<string, string> {
+  return new Map(
+    Object.entries(parameters).map(([name, value]) => {
+      const isText = typeof value === "string" || typeof value === "bigint";
+      if (isText || Number.isSafeInteger(value)) return [name, String(value)];
+      throw refused(name, value, "a safe integer, a bigint or a string");
+    }),
+  );
+}
+
+function hashOf(text: string): string {
+  const hash = hashInText(text);
+  if (hash !== null) return hash;
+  throw refused("submission", text, "64 hex digits, or the dump as a Uint8Array");
+}

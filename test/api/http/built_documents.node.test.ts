@@ -1,0 +1,46 @@
+import { expect, test } from "vitest";
+import { builtDocuments } from "../../../src/api/routes/openapi_document.ts";
+import { LABS } from "../../../src/labs/index.ts";
+import type { Lab } from "../../../src/labs/lab.ts";
+import { ring } from "../../support/ring/index.ts";
+
+/** The documents that are built together with the page, for other labs than the built-in ones. */
+
+test("the OpenAPI document only has the labs that it is built for", () => {
+  const only = LABS.at(-1) as Lab;
+  const document = builtDocuments([only]).get("/openapi.json") as string;
+  expect(document).toMatch(new RegExp(`_${only.id}\\b`));
+  for (const { id } of LABS.slice(0, -1)) {
+    expect(document).not.toMatch(new RegExp(`(\\b|_)${id}\\b`));
+  }
+});
+
+test("any lab's trace lines and events are documented", () => {
+  const documents = builtDocuments([ring]);
+  expect(documents.get("/openapi.json")).toContain("TraceLine_ring");
+  expect(documents.get("/schemas/trace-ring.json")).toContain('"passed"');
+});
+
+test("schemas allow additional members in answers, but not in requests", () => {
+  const { components } = JSON.parse(builtDocuments(LABS).get("/openapi.json") as string);
+  const { Report, Exam, BisectRequest } = components.schemas;
+  expect(JSON.stringify([Report, Exam])).not.toContain('"additionalProperties":false');
+  expect(BisectRequest.additionalProperties).toBe(false);
+  expect(builtDocuments(LABS).get("/schemas/trace-zab.json")).not.toContain(
+    '"additionalProperties": false',
+  );
+});
+
+test("no documented header is one that OpenAPI tools ignore", () => {
+  const { paths } = JSON.parse(builtDocuments(LABS).get("/openapi.json") as string);
+  type Operation = { parameters?: { in: string; name: string }[] };
+  const operations = Object.values(paths).flatMap((path) => Object.values(path as object));
+  const headers = (operations as Operation[])
+    .flatMap(({ parameters = [] }) => parameters)
+    .flatMap(({ in: place, name }) => (place === "header" ? [name.toLowerCase()] : []));
+  expect(headers).toContain("origin");
+  // OpenAPI 3.1.1, "Parameter Object", name.
+  for (const ignored of ["accept", "authorization", "content-type"]) {
+    expect(headers).not.toContain(ignored);
+  }
+});

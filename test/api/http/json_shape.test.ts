@@ -1,0 +1,70 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import type * as z from "zod";
+import type { BodyShape, Flaw } from "../../../src/api/http/json_shape.ts";
+import { hashBodyShape } from "../../../src/api/http/whole_body.ts";
+import { bisectRequestShape } from "../../../src/api/routes/bisect.ts";
+import { scenarioBodySchema, scenarioShape } from "../../../src/api/routes/by_body.ts";
+import { explainRequestShape } from "../../../src/api/routes/explain.ts";
+import { hashesSchema, hashesShape } from "../../../src/api/routes/score.ts";
+import { hashBodySchema } from "../../../src/api/routes/verify.ts";
+import { LIMITS } from "../../../src/base/limits.ts";
+import { explainRequestSchema } from "../../../src/report/explain/explain_schema.ts";
+import { bisectRequestSchema } from "../../../src/report/runs/bisect_answer.ts";
+
+/** The shapes that the Worker checks, and their schemas in the OpenAPI document. */
+const BODIES: readonly [string, BodyShape<unknown>, z.ZodType][] = [
+  ["a hash", hashBodyShape, hashBodySchema],
+  ["the hashes of a suite", hashesShape, hashesSchema],
+  ["a scenario", scenarioShape, scenarioBodySchema],
+  ["a bisection request", bisectRequestShape, bisectRequestSchema],
+  ["observations for explain", explainRequestShape, explainRequestSchema],
+];
+
+const HASHES = ["ab".repeat(32), "AB".repeat(32), "ab".repeat(31), "xy".repeat(32), ""];
+const leaf = fc.oneof(
+  fc.constantFrom<unknown>(...HASHES, "dump", "digest", null, true, 0, -1, 7, 0.5, 2 ** 53, 1e300),
+  fc.string({ maxLength: 5 }),
+);
+const entry = fc.oneof(
+  leaf,
+  fc.record({ step: leaf, sha256: leaf, more: leaf }, { requiredKeys: [] }),
+);
+const body = fc.oneof(
+  leaf,
+  fc.array(entry, { maxLength: 3 }),
+  fc.record(
+    {
+      sha256: leaf,
+      hashes: fc.oneof(leaf, fc.dictionary(fc.constantFrom("A", "B"), leaf)),
+      digests: fc.oneof(leaf, fc.array(entry, { maxLength: 3 })),
+      of: leaf,
+      seed: leaf,
+    },
+    { requiredKeys: [] },
+  ),
+);
+
+test.each(BODIES)("%s is valid exactly if its documented schema accepts it", (_, shape, schema) => {
+  fc.assert(
+    fc.property(body, (value) => {
+      const flaws: Flaw[] = [];
+      const read = shape(value, [], flaws);
+      const parsed = schema.safeParse(value);
+      expect([value, flaws.length === 0]).toEqual([value, parsed.success]);
+      if (parsed.success) expect(read).toEqual(parsed.data);
+    }),
+    { numRuns: 2_000 },
+  );
+});
+
+test("a list that is too long is rejected with its length and the limit", () => {
+  const digests = Array.from({ length: LIMITS.bisect_digests + 1 }, (_, step) => ({
+    step,
+    sha256: HASHES[0],
+  }));
+  const flaws: Flaw[] = [];
+  bisectRequestShape({ digests }, [], flaws);
+  const what = { entries: LIMITS.bisect_digests + 1, most: LIMITS.bisect_digests };
+  expect(flaws).toEqual([{ path: ["digests"], what }]);
+});

@@ -1,0 +1,119 @@
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { RequestPace } from "../../../src/api/http/request_pace.ts";
+import { LIMITS } from "../../../src/base/limits.ts";
+
+const paces: RequestPace[] = [];
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => {
+  // The last first, so that nobody who waits gets a turn.
+  for (const pace of paces.splice(0).reverse()) pace.end(true);
+  vi.useRealTimers();
+});
+
+function light(signal = new AbortController().signal, work?: number): RequestPace {
+  const pace = new RequestPace(signal, work);
+  paces.push(pace);
+  return pace;
+}
+
+function heavy(signal?: AbortSignal): RequestPace {
+  const pace = light(signal);
+  pace.weigh(32 * 1024 * 1024);
+  return pace;
+}
+
+/** Tells at any time what has become of a promise: "waits", "done", or the code or name of its error. */
+function watched(promise: Promise<unknown>): { state: string } {
+  const seen = { state: "waits" };
+  promise.then(
+    () => (seen.state = "done"),
+    (error) => (seen.state = error.name === "AbortError" ? error.name : error.code),
+  );
+  return seen;
+}
+
+const pass = (milliseconds: number) => vi.advanceTimersByTimeAsync(milliseconds);
+
+test("a request that has waited too long gets 429, and later ones keep their place", async () => {
+  const first = heavy();
+  const work = async (seconds: number) => {
+    for (let i = 0; i < seconds; i++) await Promise.all([first.pause(), pass(1_000)]);
+  };
+  await first.begin();
+  const early = watched(heavy().begin());
+  await work(LIMITS.waiting_seconds - 5);
+  expect(early.state).toBe("waits");
+  const late = watched(heavy().begin());
+  await work(10);
+  expect([early.state, late.state]).toEqual(["too-many-requests", "waits"]);
+  first.end();
+  await pass(0);
+  expect(late.state).toBe("done");
+});
+
+test("a diagnosis waits for much memory, unless its limit is low", async () => {
+  const all = [light(), light(), light(undefined, 8_000)].map((pace) => watched(pace.queue()));
+  await pass(1_000);
+  expect(all.map(({ state }) => state)).toEqual(["done", "waits", "done"]);
+});
+
+test("a light request needs much memory after ten pieces of work", async () => {
+  await heavy().begin();
+  const pace = light();
+  const work = async () => {
+    while (pace.worked < 20) await pace.pause();
+  };
+  watched(work());
+  await pass(1_000);
+  expect(pace.worked).toBe(11);
+});
+
+test("a lost client gives up its memory and its place at once", async () => {
+  const [first, second] = [new AbortController(), new AbortController()];
+  await heavy(first.signal).begin();
+  const all = [heavy(second.signal), heavy()].map((pace) => watched(pace.begin()));
+  second.abort();
+  first.abort();
+  await pass(0);
+  expect(all.map(({ state }) => state)).toEqual(["AbortError", "done"]);
+});
+
+test("a large answer may be received slowly, unless others wait", async () => {
+  const breakOff = vi.fn();
+  const pace = light();
+  await pace.arrive();
+  pace.sending(breakOff);
+  pace.end();
+  await pass(30_000);
+  expect(breakOff).not.toHaveBeenCalled();
+  const next = watched(heavy().begin());
+  await pass(0);
+  expect([breakOff.mock.calls.length, next.state]).toEqual([1, "done"]);
+});
+
+describe("a large body", () => {
+  const HALF = LIMITS.held_bodies_bytes / 2;
+
+  test("is read when there is room for it", async () => {
+    const first = light();
+    const all = [first, light(), light()].map((pace) =>
+      watched(pace.reading(HALF, async () => {})),
+    );
+    const small = watched(light().reading(1_000, async () => {}));
+    await pass(1_000);
+    expect([...all, small].map(({ state }) => state)).toEqual(["done", "done", "waits", "done"]);
+    first.end();
+    await pass(0);
+    expect(all[2]?.state).toBe("done");
+  });
+
+  test("may arrive slowly, unless others wait", async () => {
+    const slow = watched(light().reading(2 * HALF, () => new Promise(() => {})));
+    await pass(30_000);
+    expect(slow.state).toBe("waits");
+    const other = watched(light().reading(HALF, async () => {}));
+    await pass(0);
+    expect([slow.state, other.state]).toEqual(["too-many-requests", "done"]);
+  });
+});

@@ -1,0 +1,139 @@
+import fc from "fast-check";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { Scheduler, SILENT_MS, Task } from "../../../src/api/http/scheduler.ts";
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+const PIECE_MS = 5;
+const PATIENCE_MS = 60_000;
+const CAPACITY = 4;
+
+interface Request {
+  /** When it arrives, in pieces. */
+  readonly at: number;
+  readonly pieces: number;
+  readonly memory?: number;
+}
+
+/**
+ * Runs requests on a simulated clock. A piece of work moves the clock and lets no timer fire, as computing does. Returns which request
+ * began a piece at which time, and the most memory in use.
+ */
+async function simulate(requests: readonly Request[]) {
+  const scheduler = new Scheduler();
+  const pool = { capacity: CAPACITY };
+  const start = Date.now();
+  const now = () => (Date.now() - start) / PIECE_MS;
+  const pieces: { request: number; time: number }[] = [];
+  let [used, most] = [0, 0];
+  const run = async (request: number) => {
+    const { pieces: count, memory = 0 } = requests[request] as Request;
+    const task = new Task();
+    for (let i = 0; i < count; i++) {
+      expect(
+        await scheduler.turn(task, memory > 0 ? { pool, amount: memory } : null, PATIENCE_MS),
+      ).toBe(true);
+      if (i === 0) used += memory;
+      most = Math.max(most, used);
+      pieces.push({ request, time: now() });
+      vi.setSystemTime(Date.now() + PIECE_MS);
+      admit();
+    }
+    used -= memory;
+    scheduler.leave(task);
+  };
+  const coming = new Set(requests.keys());
+  const all: Promise<void>[] = [];
+  const admit = () => {
+    for (const request of coming) {
+      if ((requests[request] as Request).at > now()) continue;
+      coming.delete(request);
+      all.push(run(request));
+    }
+  };
+  const total = requests.reduce((sum, one) => sum + one.pieces, 0);
+  while (pieces.length < total) {
+    const done = pieces.length;
+    admit();
+    // One round of the event loop. Only if no work gets done in it does time pass otherwise.
+    for (let i = 0; i < 10; i++) await null;
+    if (pieces.length === done) vi.advanceTimersToNextTimer();
+    for (let i = 0; i < 10; i++) await null;
+    if (pieces.length === done && vi.getTimerCount() === 0) vi.advanceTimersByTime(PIECE_MS);
+  }
+  await Promise.all(all);
+  vi.clearAllTimers();
+  return { pieces, most };
+}
+
+test("it is never idle while a request can run, and never gives out more memory than it has", async () => {
+  const request = fc.record({
+    at: fc.nat(60),
+    pieces: fc.integer({ min: 1, max: 12 }),
+    memory: fc.nat(CAPACITY),
+  });
+  await fc.assert(
+    fc.asyncProperty(fc.array(request, { minLength: 1, maxLength: 30 }), async (requests) => {
+      const { pieces, most } = await simulate(requests);
+      // Without idling, a piece begins when the one before it has ended, or else when its request arrives.
+      const arrivals = requests
+        .flatMap(({ at, pieces }) => Array(pieces).fill(at))
+        .sort((a, b) => a - b);
+      let free = 0;
+      const times = arrivals.map((at) => {
+        free = Math.max(free, at) + 1;
+        return free - 1;
+      });
+      expect(pieces.map(({ time }) => time)).toEqual(times);
+      expect(most).toBeLessThanOrEqual(CAPACITY);
+    }),
+  );
+});
+
+test("cheap requests go before one that has done more work", async () => {
+  const { pieces } = await simulate([
+    { at: 0, pieces: 12 },
+    { at: 10, pieces: 2 },
+    { at: 10, pieces: 1 },
+  ]);
+  expect(pieces.map(({ request }) => request).join("")).toBe("000000000012100");
+});
+
+test("a flood of cheap requests doesn't starve a costly one", async () => {
+  const flood = Array.from({ length: 300 }, (_, i) => ({ at: 25 + Math.max(0, i - 2), pieces: 1 }));
+  const { pieces } = await simulate([{ at: 0, pieces: 30 }, ...flood]);
+  expect(pieces.findLast(({ request }) => request === 0)?.time).toBeLessThan(200);
+});
+
+test("small claims don't pass a large one that waits for the same pool", async () => {
+  const { pieces } = await simulate([
+    { at: 0, pieces: 4, memory: 1 },
+    { at: 1, pieces: 1, memory: CAPACITY },
+    { at: 2, pieces: 1, memory: 1 },
+  ]);
+  expect(pieces.map(({ request }) => request).join("")).toBe("000012");
+});
+
+test("a request that the runtime has ended in silence loses its turn and its memory", async () => {
+  const scheduler = new Scheduler();
+  const claim = { pool: { capacity: 1 }, amount: 1 };
+  await scheduler.turn(new Task(), claim, PATIENCE_MS);
+  // Its timers end with it.
+  vi.clearAllTimers();
+  const start = Date.now();
+  const granted = scheduler.turn(new Task(), claim, PATIENCE_MS).then(() => Date.now() - start);
+  await vi.advanceTimersByTimeAsync(2 * SILENT_MS);
+  expect(await granted).toBe(SILENT_MS);
+});
+
+test("a waiting request goes on after somebody's very long piece of work", async () => {
+  const scheduler = new Scheduler();
+  const first = new Task();
+  await scheduler.turn(first, null, PATIENCE_MS);
+  const second = scheduler.turn(new Task(), null, PATIENCE_MS);
+  vi.setSystemTime(Date.now() + 10 * SILENT_MS);
+  scheduler.leave(first);
+  await vi.advanceTimersByTimeAsync(SILENT_MS);
+  expect(await second).toBe(true);
+});

@@ -1,0 +1,186 @@
+import { describe, expect, test } from "vitest";
+import { LIMITS } from "../../src/base/limits.ts";
+import { type Pace, paced } from "../../src/base/pace.ts";
+import { finished, PIECE, Pieces, type Work } from "../../src/base/work.ts";
+import { judge } from "../../src/diagnose/judge/judge.ts";
+import { judgeListing } from "../../src/diagnose/judge/judge_listing.ts";
+import { aligningFields } from "../../src/diff/align/align.ts";
+import { digestsOf } from "../../src/labs/digests/digests.ts";
+import { judgeStates } from "../../src/labs/digests/search.ts";
+import { runOf, seal, simulate, simulating } from "../../src/labs/expected.ts";
+import { kv } from "../../src/labs/kv/index.ts";
+import { REGISTRY } from "../../src/labs/registry.ts";
+import { tracing } from "../../src/labs/trace/lines.ts";
+import { windowing } from "../../src/labs/trace/window.ts";
+import { zab } from "../../src/labs/zab/index.ts";
+import { testRows } from "../support/deep.ts";
+import { published } from "../support/scenarios.ts";
+
+class Counting implements Pace {
+  readonly pieces = new Pieces();
+  pauses = 0;
+  async pause(): Promise<void> {
+    this.pauses++;
+  }
+}
+
+class Stopping implements Pace {
+  readonly pieces = new Pieces();
+  async pause(): Promise<void> {
+    throw new Error("stopped");
+  }
+}
+
+const ofKv = (query: string) => kv.scenario(new Map(new URLSearchParams(query)));
+const long = ofKv("seed=1&ops=400000&keys=9&workload=default");
+const range = { from: 390_000, until: 395_000, stride: 1 };
+
+describe("long work gives the same result with pauses, and stops if a pause throws:", () => {
+  const hashes = [{ step: 399_000, sha256: "0".repeat(64) }];
+  const listing = new TextEncoder().encode(`399000 ${"0".repeat(64)}\n`);
+  const all = { from: 0, until: long.steps, stride: 1 };
+  const run = runOf(ofKv("seed=1&ops=100000&keys=4294967295&workload=default"));
+  function* manyKeys(): Work<number> {
+    // The keys are sorted on the first call.
+    const dump = yield* (run.lastDump as () => Work<Uint8Array>)();
+    return dump.reduce((sum, byte) => (Math.imul(sum, 31) + byte) | 0, 0);
+  }
+  const dump = simulate(ofKv("seed=1&ops=2000&keys=2000&workload=default"));
+  const wrong = dump.map((byte, i) => (i % 9 === 0 ? byte ^ 1 : byte));
+  const aligned = () => aligningFields(kv.field_map, dump, wrong);
+  const digests = async (pace?: Pace) => {
+    const found = [];
+    for await (const digest of digestsOf(long, range, { pace })) found.push(digest);
+    return found;
+  };
+  testRows<[string, number, (pace?: Pace) => Promise<unknown>]>(3, [
+    ["a simulation", 20, (pace) => paced(simulating(long), pace)],
+    ["digests", 40, digests],
+    ["checking hashes", 20, (pace) => judgeStates(long, hashes, "dump", 1e9, pace)],
+    [
+      "a listing that is judged",
+      20,
+      (pace) => judgeListing(long, all, (push) => push(listing), { pace }),
+    ],
+    ["a trace", 20, (pace) => paced(tracing(long, range, { changes: true, events: true }), pace)],
+    ["the dump of many keys", 6, (pace) => paced(manyKeys(), pace)],
+    ["an alignment", 4, (pace) => paced(aligned(), pace)],
+    ["a window", 20, (pace) => paced(windowing(long, 399_000, 399_100), pace)],
+  ])("%s", async (_, least, work) => {
+    const pace = new Counting();
+    expect(JSON.stringify(await work(pace))).toBe(JSON.stringify(await work()));
+    expect(pace.pauses).toBeGreaterThan(least);
+    await expect(work(new Stopping())).rejects.toThrow("stopped");
+  });
+
+  // A lab without a simulated network, and one with it.
+  testRows(1, [kv, zab])(
+    "a diagnosis in $id, even if another for the same dump runs at the same time",
+    async (lab) => {
+      const scenario = published(lab, "A");
+      const expected = async () => seal(scenario, simulate(scenario));
+      const diagnosed = async (one: Awaited<ReturnType<typeof expected>>, pace?: Pace) =>
+        judge(one, { kind: "hash", sha256: "0".repeat(64) }, "diagnosis", REGISTRY, pace);
+      const right = (await diagnosed(await expected())).diagnosis;
+      const shared = await expected();
+      const pace = new Counting();
+      const both = await Promise.all([diagnosed(shared, pace), diagnosed(shared, pace)]);
+      for (const { diagnosis } of both) expect(diagnosis).toEqual(right);
+      expect(pace.pauses).toBeGreaterThan(2);
+      await expect(diagnosed(await expected(), new Stopping())).rejects.toThrow("stopped");
+      await expect(diagnosed(shared, new Stopping())).rejects.toThrow("stopped");
+      expect((await diagnosed(shared)).diagnosis).toEqual(right);
+    },
+  );
+});
+
+test("it is time to pause whenever PIECE units have been spent", () => {
+  const pieces = new Pieces();
+  expect([PIECE - 1, 1, PIECE - 1, 5].map((units) => pieces.isFull(units))).toEqual([
+    false,
+    true,
+    false,
+    true,
+  ]);
+});
+
+test("`finished` and `paced` return the result of the work", async () => {
+  function* work(): Work<number> {
+    yield;
+    return 7;
+  }
+  expect(finished(work())).toBe(7);
+  expect(await paced(work(), new Counting())).toBe(7);
+});
+
+describe("a step with too many events throws an error early", () => {
+  const cut = [0, 1, 2].flatMap((src) =>
+    [0, 1, 2].filter((dst) => dst !== src).map((dst) => `8,508,${src},${dst}`),
+  );
+  const given = { seed: "1", nodes: "3", rounds: "1000", proposals: "190000" };
+  const burst = zab.scenario(new Map(Object.entries({ ...given, outage: cut.join() })));
+
+  test("in a trace", () => {
+    const events = { changes: false, events: true };
+    const part = { from: 508, until: 530, stride: 1 };
+    expect(() => finished(tracing(burst, part, events))).toThrow("more than 50000 events");
+  });
+
+  test("too many rows throw an error before anything runs", () => {
+    const all = { changes: false, events: false };
+    const work = tracing(long, { from: 300_000, until: 400_000, stride: 1 }, all);
+    // If the run had begun, it would pause before the error.
+    expect(() => work.next()).toThrow(
+      "more than 100000 rows (the limit was reached at step 320000)",
+    );
+  });
+
+  test("in a diagram", () => {
+    expect(() => finished(windowing(burst, 500, 530))).toThrow("more than");
+  });
+
+  test("events of steps that the trace skips don't count", () => {
+    const events = { changes: false, events: true };
+    const told = finished(tracing(burst, { from: 507, until: 515, stride: 100 }, events));
+    expect(told.map(({ step }) => step)).toEqual([507]);
+  });
+});
+
+describe("with a million keys that were never written,", () => {
+  const keys = "seed=1&ops=1000000&keys=4294967295";
+  const idle = ofKv(`${keys}&workload=partition&cut=0&cut_from=0&cut_until=1000000`);
+  const from = 980_000;
+  const zeros = "0".repeat(64);
+
+  // If each step looked at all keys, this would take an hour.
+  test("the largest allowed range of digests takes seconds", {
+    tags: "deep",
+    timeout: 120_000,
+  }, async () => {
+    let lines = 0;
+    const all = { from, until: idle.steps, stride: 1 };
+    for await (const _ of digestsOf(idle, all, {})) lines++;
+    expect(lines).toBe(LIMITS.digest_lines);
+  });
+
+  test("checking as many hashes as allowed takes seconds", {
+    tags: "deep",
+    timeout: 120_000,
+  }, async () => {
+    const steps = Array.from({ length: LIMITS.bisect_digests }, (_, i) => from + i);
+    const hashes = steps.map((step) => ({ step, sha256: zeros }));
+    const { length } = await judgeStates(idle, hashes, "digest", 1e9);
+    expect(length).toBe(LIMITS.bisect_digests);
+  });
+
+  test("a run that has made one step doesn't reserve memory for the others", () => {
+    const before = process.memoryUsage().arrayBuffers;
+    const runs = Array.from({ length: 20 }, () => {
+      const run = ofKv(`${keys}&workload=default`).start();
+      run.step();
+      return run;
+    });
+    expect(runs.every(({ step_index }) => step_index === 1)).toBe(true);
+    expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(20 * 1024 * 1024);
+  });
+});

@@ -1,0 +1,43 @@
+import { expect, test } from "vitest";
+import type { EventRecord } from "../../../src/diagnose/events/event_lines.ts";
+import { listedEvents } from "../../../src/diagnose/events/events_of_run.ts";
+import { findLab, LABS } from "../../../src/labs/index.ts";
+import type { RunOptions, Scenario } from "../../../src/labs/lab.ts";
+import type { FoundationFault } from "../../../src/labs/parts/events.ts";
+import { published } from "../../support/scenarios.ts";
+
+function faultOf(scenario: Scenario, options: RunOptions = {}): FoundationFault | null {
+  const watch = scenario.lab.event_rules.foundation?.(scenario.values);
+  const text = [...listedEvents(scenario, { from: 0, until: scenario.steps }, { options })].join(
+    "",
+  );
+  for (const line of text.trimEnd().split("\n")) watch?.take(JSON.parse(line) as EventRecord);
+  return watch?.fault() ?? null;
+}
+
+const bug = (id: string): RunOptions => ({ bugs: [{ bug: id, variant: 0 }] });
+
+test.each(LABS)("a right run of $id has a right foundation", (lab) => {
+  for (const id of lab.id === "kv" ? ["A", "B"] : ["A", "B", "C", "F"]) {
+    expect([id, faultOf(published(lab, id))]).toEqual([id, null]);
+  }
+});
+
+test.each(LABS)("bugs of the protocol of $id don't show in its foundation", (lab) => {
+  const ids = lab.bugs.filter(({ kind, is_observable }) => kind === "protocol" && is_observable);
+  const faults = ids.filter(({ id }) => faultOf(published(lab, "A"), bug(id)) !== null);
+  const below = ["vigna-constant", "generator-mix-first"];
+  expect(faults.map(({ id }) => id).filter((id) => !below.includes(id))).toEqual([]);
+});
+
+test.each(LABS)("another constant of splitmix64 in $id is recognised by the numbers", (lab) => {
+  expect(faultOf(published(lab, "B"), bug("vigna-constant"))).toMatchObject({
+    kind: "generator",
+    does: expect.stringContaining("E5B9"),
+  });
+});
+
+test("messages of one tick that arrive in the order of sending are in the wrong order", () => {
+  const fault = faultOf(published(findLab("paxos"), "B"), { misreading: "arrivals-by-seq" });
+  expect(fault).toMatchObject({ kind: "order" });
+});

@@ -1,0 +1,29 @@
+import { expect, test } from "vitest";
+import { type Drawing, generatorFault, randomOf } from "../../../src/labs/parts/generator.ts";
+
+const cut = (random: bigint): bigint => BigInt.asUintN(32, random);
+
+/** Three numbers below 10 000 that a program takes from its random numbers. */
+function drawings(use: string, first: bigint, take: (random: bigint) => bigint): Drawing[] {
+  return [first, first + 1n, first + 2n].map((x) => ({
+    use,
+    x,
+    fits: (random) => random % 10_000n === take(randomOf(x)) % 10_000n,
+    chance: 1,
+  }));
+}
+
+test("numbers that are cut to 32 bits are blamed on the generator only if several uses show it", () => {
+  const values = drawings("value", 0n, cut);
+  expect(generatorFault(values, 0n)).toBeNull();
+  expect(generatorFault([...values, ...drawings("key", 3n, cut)], 0n)?.does).toMatch(
+    /lower 32 bits/,
+  );
+});
+
+test("unknown numbers are blamed on the generator only if the seed is too small to be misread", () => {
+  const other = (random: bigint): bigint => random / 7n;
+  const all = [...drawings("value", 0n, other), ...drawings("key", 3n, other)];
+  expect(generatorFault(all, 42n)).toEqual({ drawings: 6, right: 0, does: null });
+  expect(generatorFault(all, 2n ** 60n + 1n)).toBeNull();
+});

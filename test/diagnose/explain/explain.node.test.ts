@@ -1,0 +1,240 @@
+import { describe, expect, test } from "vitest";
+import { explain, type ProgramExplanation } from "../../../src/diagnose/explain/explain.ts";
+import type { Observation } from "../../../src/diagnose/explain/observations.ts";
+import { listedScenarios, scenarioOfSuite } from "../../../src/labs/define.ts";
+import { findLab } from "../../../src/labs/index.ts";
+import type { Lab, RunOptions, Scenario } from "../../../src/labs/lab.ts";
+import { versionsOf } from "../../../src/labs/version.ts";
+import { explainAnswer } from "../../../src/report/explain/explain_document.ts";
+import { renderAnswerMarkdown } from "../../../src/report/explain/explain_markdown.ts";
+import {
+  explainAnswerSchema,
+  explainReportSchema,
+} from "../../../src/report/explain/explain_schema.ts";
+import { renderExplainScreen } from "../../../src/report/explain/explain_screen.ts";
+import { renderAnswerText, renderExplainText } from "../../../src/report/explain/explain_text.ts";
+import { finalOf, seenOf } from "../../support/evidence.ts";
+
+const kv = findLab("kv");
+
+const having = (...bugs: string[]): RunOptions => ({
+  bugs: bugs.map((bug) => ({ bug, variant: 0 })),
+});
+
+interface Output {
+  /** Whether the program offers --digests. */
+  readonly listings: boolean;
+}
+
+/** The observation of a program in a scenario, with the whole listing only if asked for. */
+async function observe(
+  scenario: Scenario,
+  options: RunOptions,
+  { listings }: Output,
+): Promise<Observation & { readonly all: readonly string[] | null }> {
+  const run = scenario.start(options);
+  const seen = listings ? await seenOf(run) : null;
+  return {
+    scenario,
+    sha256: seen?.dump_sha256 ?? (await finalOf(run)),
+    digests_sha256: seen?.listing_sha256 ?? null,
+    digests: null,
+    all: seen?.digests ?? null,
+  };
+}
+
+/** The same limits as on the command line. */
+const PATIENT = { single: { work: 60_000_000, bytes: 1 << 29 }, several_work: 60_000_000 };
+
+/**
+ * Runs all scenarios that the explanations ask for, as the command line does, except fresh ones (foretelling.node.test.ts tests those).
+ * Returns all explanations in order.
+ */
+function conversation(
+  lab: Lab,
+  options: RunOptions,
+  output: Output = { listings: true },
+): Promise<ProgramExplanation[]> {
+  const key = JSON.stringify([lab.id, options, output]);
+  const known = conversations.get(key) ?? converse(lab, options, output);
+  conversations.set(key, known);
+  return known;
+}
+const conversations = new Map<string, Promise<ProgramExplanation[]>>();
+
+async function converse(
+  lab: Lab,
+  options: RunOptions,
+  output: Output,
+): Promise<ProgramExplanation[]> {
+  const seen = new Map<string, Awaited<ReturnType<typeof observe>>>();
+  const answers: ProgramExplanation[] = [];
+  for (;;) {
+    const answer = await explain(lab, [...seen.values()], PATIENT);
+    answers.push(answer);
+    if (answer.next === null || answer.next.why.kind === "foretell" || answers.length > 8) {
+      return answers;
+    }
+    for (const scenario of answer.next.scenarios) {
+      const one = seen.get(scenario.flags) ?? (await observe(scenario, options, output));
+      const digests = answer.next.kind === "listings" ? one.all : null;
+      seen.set(scenario.flags, { ...one, digests });
+    }
+  }
+}
+
+const last = (answers: ProgramExplanation[]): ProgramExplanation =>
+  answers.at(-1) as ProgramExplanation;
+
+describe("what explains a program", () => {
+  test("is found by running all suites, then listing a few wrong scenarios", async () => {
+    const answers = await conversation(kv, having("gap-refused"));
+    expect(answers.slice(0, 2).map(({ next }) => next?.kind)).toEqual(["hashes", "listings"]);
+    expect(answers[0]?.next?.scenarios).toHaveLength(listedScenarios(kv).length);
+    const { diagnosis, several, first_wrong, next } = last(answers);
+    expect(diagnosis?.findings[0]).toMatchObject({ certainty: "reproduces" });
+    expect(diagnosis?.findings[0]?.bugs.map(({ id }) => id)).toEqual(["gap-refused"]);
+    // One change explains everything.
+    expect(several).toBeNull();
+    // It is a hypothesis until its predictions are tested.
+    expect(next?.why.kind).toBe("foretell");
+    expect(next?.scenarios.filter(({ listed }) => listed !== null)).toEqual([]);
+    expect(next?.scenarios.length).toBeGreaterThanOrEqual(200);
+    expect(first_wrong?.step).not.toBeNull();
+    expect(first_wrong?.account?.step).toBe(first_wrong?.step);
+    expect(first_wrong?.rules.map(({ section }) => section)).toContain('kv.md, "Operations"');
+  });
+
+  test("is two bugs if no single one fits", { tags: "deep" }, async () => {
+    const { several, diagnosis } = last(
+      await conversation(kv, having("draws-on-demand", "no-commit-count")),
+    );
+    expect(diagnosis?.findings).toEqual([]);
+    const sets = several?.sets.map(({ members }) =>
+      members.map(({ bugs: [bug] }) => bug?.id).sort(),
+    );
+    expect(sets).toEqual([["draws-on-demand", "no-commit-count"]]);
+  });
+
+  test("is nothing for a right program", async () => {
+    const { first_wrong, diagnosis, next, extent } = last(await conversation(kv, {}));
+    expect({ first_wrong, diagnosis, next }).toEqual({
+      first_wrong: null,
+      diagnosis: null,
+      next: null,
+    });
+    expect(extent.scenarios).toBe(listedScenarios(kv).length);
+  });
+
+  test("can be found from hashes alone", async () => {
+    const found = last(await conversation(kv, having("commit-late"), { listings: false }));
+    expect(found.first_wrong?.step).toBeNull();
+    expect(found.diagnosis?.findings[0]?.bugs.map(({ id }) => id)).toEqual(["commit-late"]);
+  });
+
+  test("is not proven if a scenario gave no answer", async () => {
+    const scenarios = listedScenarios(kv).map((one) => scenarioOfSuite(kv, one));
+    const seen: Observation[] = [];
+    for (const [i, scenario] of scenarios.entries()) {
+      const { all, ...one } = await observe(scenario, having("commit-late"), { listings: false });
+      seen.push(i === 0 ? { ...one, sha256: null } : one);
+    }
+    const found = await explain(kv, seen);
+    expect(found.next?.kind).not.toBe("listings");
+    expect(found.diagnosis?.findings[0]?.certainty).toBe("reproduces");
+  });
+});
+
+describe("an answer", () => {
+  test.each([
+    ["nothing seen", {}, 0],
+    ["a single bug", having("gap-refused"), 3],
+    ["two", having("draws-on-demand", "no-commit-count"), 3],
+    ["a right program", {}, 3],
+  ])("fits its schema, and renders as text and Markdown: %s", async (_, options, rounds) => {
+    const answers = await conversation(kv, options);
+    const found = answers[Math.min(rounds, answers.length - 1)] as ProgramExplanation;
+    const answer = explainAnswer(found, await versionsOf(kv), "https://oracle.test");
+    expect(explainAnswerSchema.parse(answer)).toEqual(answer);
+    expect(renderAnswerText(kv, answer)).toContain(answer.message);
+    expect(renderAnswerMarkdown(kv, answer)).toMatch(/^## \w/);
+    if (answer.first_wrong !== null) {
+      expect(answer.page).toMatch(/^https:\/\/oracle\.test\/#explore\?lab=kv&.*tick=\d+$/);
+    }
+  });
+});
+
+test("the report starts with the first mismatch, its rule and how often it was seen", async () => {
+  const seen = (await conversation(kv, having("gap-refused"))).at(1) as ProgramExplanation;
+  const answer = explainAnswer(seen, await versionsOf(kv), null);
+  const fault = {
+    sentence: "In operation 3 this is missing: Put k0 = 1.",
+    section: 'kv.md, "Operations"',
+    lines: ["expected  Put k0 = 1"],
+    around: ["before    Del k1"],
+    command: "./kvctl --ops 4 --events",
+    scenarios: 2,
+  };
+  const report = {
+    schema_version: 1,
+    program: "./kvctl",
+    contract: { kept: 14, broken: [] },
+    lacks: [],
+    is_ended: false,
+    trouble: [],
+    differing_runs: null,
+    crash: null,
+    spent_budget: null,
+    smallest: null,
+    beyond_suites: 0,
+    unweighed: 0,
+    faults: [fault, { ...fault, sentence: "In operation 5 this is missing: Put k1 = 2." }],
+    rules: { 'kv.md, "Operations"': ["A quorum is three."] },
+    first_event: null,
+    answer,
+  } as const;
+  const text = renderExplainText(kv, explainReportSchema.parse(report));
+  const [, first, second] = text.split("\n\n");
+  expect(first).toBe(
+    [
+      "what goes wrong first",
+      "  In operation 3 this is missing: Put k0 = 1.",
+      "    expected  Put k0 = 1",
+      '    rule      kv.md, "Operations"',
+      "              | A quorum is three.",
+      "    before    Del k1",
+      "    rerun     ./kvctl --ops 4 --events",
+      "    seen in   2 scenarios",
+    ].join("\n"),
+  );
+  // Only the first one has the surrounding events.
+  expect(second).toContain("Put k1 = 2.");
+  expect(second).not.toContain("before ");
+
+  const ended = { ...report, is_ended: true, unweighed: 3 };
+  expect(renderExplainText(kv, explainReportSchema.parse(ended))).toContain(
+    "\n  unchecked 3 scenarios that the program ran after the cause was found\n",
+  );
+
+  const quoted = {
+    section: 'kv.md, "Operations"',
+    place: 'kv.md, "Operations": propose',
+    lines: ["1. …"],
+  };
+  const screen = (more: object): string[] =>
+    renderExplainScreen(kv, explainReportSchema.parse({ ...report, rule: quoted, ...more })).split(
+      "\n",
+    );
+  expect(screen({}).slice(1, 4)).toEqual([
+    "  wrong     In operation 3 this is missing: Put k0 = 1.",
+    '  rule      kv.md, "Operations": propose',
+    "            | 1. …",
+  ]);
+  const differing_runs = { message: "the program is random", command: "./kvctl --digests" };
+  expect(screen({ differing_runs, faults: [{ ...fault, rule: quoted }] }).slice(0, 4)).toEqual([
+    "BROKEN  the program is random",
+    "  run twice ./kvctl --digests",
+    "  one run   In operation 3 this is missing: Put k0 = 1.",
+    '  rule      kv.md, "Operations": propose',
+  ]);
+});

@@ -1,0 +1,143 @@
+import { describe, expect, test } from "vitest";
+import {
+  diagnoseEvidence,
+  type EvidenceDiagnosis,
+} from "../../../src/diagnose/diagnose_evidence.ts";
+import { eventsSha256 } from "../../../src/diagnose/events/events_of_run.ts";
+import type { CaseEvidence, Evidence } from "../../../src/diagnose/evidence.ts";
+import { foretelling } from "../../../src/diagnose/explain/foretelling.ts";
+import { TO_FORETELL } from "../../../src/diagnose/findings.ts";
+import { listedScenarios } from "../../../src/labs/define.ts";
+import { kv } from "../../../src/labs/kv/index.ts";
+import type { Scenario } from "../../../src/labs/lab.ts";
+import { diagnosisDocument } from "../../../src/report/diagnosis/diagnosis_words.ts";
+import { examEvidence, having, hypothesis, type Program, seenOf } from "../../support/evidence.ts";
+
+const PATIENT = { work: 60_000_000, bytes: 2 ** 30 };
+
+/** The findings for a program after an exam of all suites and of the fresh scenarios. */
+async function said(
+  program: Program,
+  { listings = true, isOver = (): boolean => false, budget = PATIENT } = {},
+): Promise<{ readonly diagnosis: EvidenceDiagnosis; readonly asked: readonly Scenario[] }> {
+  const evidence = await examEvidence(kv, program, "thorough", { listings });
+  const asked: Scenario[] = [];
+  const diagnosis = await foretelling(
+    evidence,
+    {
+      isOver,
+      async observe(scenarios) {
+        asked.push(...scenarios);
+        const seen = scenarios.map(async (scenario) => {
+          const { dump_sha256, listing_sha256 } = await seenOf(program(scenario));
+          const digests_sha256 = listings ? listing_sha256 : null;
+          const events_sha256 = listings
+            ? await eventsSha256(kv, program(scenario), undefined)
+            : null;
+          return { scenario, sha256: dump_sha256, digests_sha256, digests: null, events_sha256 };
+        });
+        return Promise.all(seen);
+      },
+    },
+    budget,
+  );
+  return { diagnosis: diagnosis as EvidenceDiagnosis, asked };
+}
+
+const sayings = ({ findings }: EvidenceDiagnosis): string[] =>
+  findings.map(({ certainty, bugs }) => `${certainty}: ${bugs[0]?.id ?? "a change"}`);
+
+/** These tests need hundreds of runs. */
+const LONG = { timeout: 300_000 };
+
+describe("a bug that explains all suites", LONG, () => {
+  test("is proven if it predicts the program in fresh scenarios", { tags: "deep" }, async () => {
+    const { diagnosis, asked } = await said(having(await hypothesis(kv, "bug:commit-late/0")));
+    expect(sayings(diagnosis)).toEqual(["proven: commit-late"]);
+    const { runs = 0, wrong = 0 } = diagnosis.foretold ?? {};
+    expect(runs).toBeGreaterThanOrEqual(TO_FORETELL.runs);
+    expect(wrong).toBeGreaterThanOrEqual(TO_FORETELL.wrong);
+    expect(asked.filter(({ listed }) => listed !== null)).toEqual([]);
+    expect(diagnosis.next).toBeNull();
+  });
+
+  test("is dropped if it predicts a fresh run wrongly", { tags: "deep" }, async () => {
+    const late = having(await hypothesis(kv, "bug:commit-late/0"));
+    // A program that only rarely does something else.
+    const isOdd = ({ listed, steps }: Scenario): boolean => listed === null && steps % 16 === 5;
+    const program: Program = (scenario) => (isOdd(scenario) ? scenario.start() : late(scenario));
+    expect(sayings((await said(program)).diagnosis)).toEqual([]);
+  });
+
+  test("isn't proven by final hashes, even if all predictions are right", {
+    tags: "deep",
+  }, async () => {
+    const program = having(await hypothesis(kv, "bug:commit-late/0"));
+    const { diagnosis, asked } = await said(program, { listings: false });
+    expect(asked.length).toBeGreaterThanOrEqual(TO_FORETELL.runs);
+    expect(sayings(diagnosis)).toEqual(["reproduces: commit-late"]);
+  });
+
+  test("is kept if there is too little work left for all fresh scenarios", {
+    tags: "deep",
+  }, async () => {
+    // Changes that are equivalent in all suites are run separately in fresh scenarios.
+    const program = having(await hypothesis(kv, "`firstDeletingKind` is `4`"));
+    const budget = { ...PATIENT, bytes: 2 ** 26 };
+    const { diagnosis, asked } = await said(program, { budget });
+    expect(asked.length).toBe(TO_FORETELL.runs);
+    expect(sayings(diagnosis)).toEqual(["reproduces: a change"]);
+    expect(diagnosis.left_out).toContainEqual({ what: "more-observations", why: "work-spent" });
+    expect(diagnosis.foretold?.runs).toBeLessThan(TO_FORETELL.runs);
+    const [finding] = diagnosisDocument(kv, diagnosis).findings;
+    expect(finding?.evidence).toMatch(
+      /^gives everything your program printed in the \d+ of \d+ scenarios it was tried in, /,
+    );
+  });
+
+  test("isn't proven if the time is over before", { tags: "deep" }, async () => {
+    const program = having(await hypothesis(kv, "bug:commit-late/0"));
+    const { diagnosis } = await said(program, { isOver: () => true });
+    expect(sayings(diagnosis)).toEqual(["reproduces: commit-late"]);
+    expect(diagnosis.next).toEqual({ kind: "fresh", runs: 0, wrong: 0 });
+  });
+});
+
+test("a program with a bug's states and other messages doesn't have that bug", async () => {
+  // Its events tell another key, which no state shows.
+  const late = having(await hypothesis(kv, "bug:commit-late/0"));
+  const evidence = await examEvidence(kv, late, "published");
+  const [first, ...others] = evidence.cases;
+  const cases = [{ ...(first as CaseEvidence), events: "0".repeat(64) }, ...others];
+  const { findings, candidates } = await diagnoseEvidence({ lab: kv, cases }, PATIENT);
+  expect(findings.map(({ certainty }) => certainty)).toEqual(["consistent"]);
+  expect(candidates).toEqual([]);
+});
+
+test("without events, nothing is proven, and the next step is to print them", async () => {
+  const late = having(await hypothesis(kv, "bug:commit-late/0"));
+  const { cases } = await examEvidence(kv, late, "thorough");
+  const seen = cases.map((one) => ({ ...one, events: null }));
+  const { findings, next } = await diagnoseEvidence({ lab: kv, cases: seen }, PATIENT);
+  expect(findings.map(({ certainty }) => certainty)).toEqual(["reproduces"]);
+  expect(next).toEqual({ kind: "events" });
+});
+
+test("a program isn't run in fresh scenarios unless it was run in all suites", {
+  tags: "deep",
+}, async () => {
+  const program = having(await hypothesis(kv, "bug:commit-late/0"));
+  const { cases } = await examEvidence(kv, program, "published");
+  expect(cases.length).toBeLessThan(listedScenarios(kv).length);
+  const evidence: Evidence = { lab: kv, cases };
+  const asked: Scenario[] = [];
+  const diagnosis = await foretelling(evidence, {
+    isOver: () => false,
+    observe: async (scenarios) => {
+      asked.push(...scenarios);
+      return [];
+    },
+  });
+  expect(diagnosis?.findings[0]?.certainty).toBe("reproduces");
+  expect(asked.filter(({ listed }) => listed === null)).toEqual([]);
+});

@@ -1,0 +1,32 @@
+import { expect, test } from "vitest";
+import { judgeDumps } from "../../../src/diagnose/judge/judge_dumps.ts";
+import { scenarioById } from "../../../src/labs/define.ts";
+import { simulate } from "../../../src/labs/expected.ts";
+import { findLab } from "../../../src/labs/index.ts";
+
+const raft = findLab("raft");
+const right = simulate(scenarioById(raft, "A"));
+const wrong = right.with(-1, (right.at(-1) as number) ^ 1);
+
+test("the right dump of a listed scenario is the expected side", async () => {
+  for (const pair of [
+    [right, wrong],
+    [wrong, right],
+  ] as const) {
+    const { expected, right_in, swapped } = await judgeDumps(raft, pair);
+    expect(expected.bytes).toBe(right);
+    expect(right_in).toBe("A");
+    expect(swapped).toEqual(pair[0] === right ? null : { right_in: "A" });
+  }
+});
+
+test("the order stays if the first dump was called the expected one", async () => {
+  const { expected, right_in } = await judgeDumps(raft, [wrong, right], true);
+  expect([expected.bytes, right_in]).toEqual([wrong, null]);
+});
+
+test("an unknown pair stays in its order", async () => {
+  const other = wrong.with(-2, (wrong.at(-2) as number) ^ 1);
+  const { expected, right_in, swapped } = await judgeDumps(raft, [wrong, other]);
+  expect([expected.bytes, right_in, swapped]).toEqual([wrong, null, null]);
+});

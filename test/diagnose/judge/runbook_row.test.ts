@@ -1,0 +1,187 @@
+import { describe, expect, test } from "vitest";
+import { judge } from "../../../src/diagnose/judge/judge.ts";
+import { judgeDumps } from "../../../src/diagnose/judge/judge_dumps.ts";
+import { submissionOf } from "../../../src/diagnose/judge/submission.ts";
+import { fieldsOf } from "../../../src/formats/dump/fields.ts";
+import { findLab, LABS } from "../../../src/labs/index.ts";
+import { REGISTRY } from "../../../src/labs/registry.ts";
+import { versionsOf } from "../../../src/labs/version.ts";
+import { reportOf, reportOfGiven } from "../../../src/report/build.ts";
+import { runbookInWords } from "../../../src/report/diagnosis/field_hint.ts";
+import { htmlOfReport } from "../../../src/report/formats/html.ts";
+import { asVersion02 } from "../../../src/report/older_answer.ts";
+import { readAnswer } from "../../../src/report/read_answer.ts";
+import { reportSchema } from "../../../src/report/schema.ts";
+import { renderText } from "../../../src/report/text.ts";
+import { expectedOf, joined, text } from "../../support/diagnoses.ts";
+import { published } from "../../support/scenarios.ts";
+
+/** By lab: a kind of field, what is added to its first byte, the id of `culprit`, and that of `published_row`. */
+const CHANGES = {
+  zab: [
+    ["magic", 1, "magic", "magic"],
+    ["node_count", 1, "node_count", "node_count"],
+    ["nodes[].id", 1, "node-id", null],
+    ["nodes[].role", -1, "role-state", "role"],
+    ["nodes[].role", 7, "role", "role"],
+    ["nodes[].current_epoch", 1, "epochs", "epochs"],
+    ["nodes[].accepted_epoch", 1, "epochs", "epochs"],
+    ["nodes[].last_zxid.epoch", 1, "last_zxid", "last_zxid"],
+    ["nodes[].last_zxid.counter", 1, "last_zxid", "last_zxid"],
+    ["nodes[].last_committed.epoch", 1, "last_committed", "last_committed"],
+    ["nodes[].last_committed.counter", 1, "last_committed", "last_committed"],
+    ["nodes[].history_len", 1, "history_len", "history_len"],
+    ["nodes[].history[].zxid.epoch", 1, "history-value", "history-entry"],
+    ["nodes[].history[].zxid.counter", 1, "history-value", "history-entry"],
+    ["nodes[].history[].payload_len", 1, "history-value", "history-entry"],
+    ["nodes[].history[].payload", 1, "history-value", "history-entry"],
+    ["end_of_dump", 1, "end", null],
+  ],
+  kv: [
+    ["magic", 1, "magic", "magic"],
+    ["commit_index", 1, "commit_index", "commit_index"],
+    ["current_term", 1, "current_term", null],
+    ["live_keys", 1, "keys", "keys"],
+    ["entries[].key_len", 1, "keys", "keys"],
+    ["entries[].key", 1, "keys", "keys"],
+    ["entries[].value_len", 1, "value", "value"],
+    ["entries[].value", 1, "value", "value"],
+    ["end_of_dump", 1, "end", "end"],
+  ],
+  raft: [
+    ["magic", 1, "magic", "magic"],
+    ["node_count", 1, "node_count", null],
+    ["nodes[].id", 1, "node-id", null],
+    ["nodes[].current_term", 1, "current_term", "current_term"],
+    ["nodes[].voted_for", 1, "voted_for", "voted_for"],
+    ["nodes[].role", 1, "role", "role"],
+    ["nodes[].commit_index", 1, "commit_index", "commit_index"],
+    ["nodes[].log_len", 1, "log_len", "log_len"],
+    ["nodes[].log[].term", 1, "entry-term", "entry-term"],
+    ["nodes[].log[].payload_len", 1, "entry-payload", null],
+    ["nodes[].log[].payload", 1, "entry-payload", null],
+    ["end_of_dump", 1, "end", null],
+  ],
+  paxos: [
+    ["magic", 1, "magic", "magic"],
+    ["node_count", 1, "node_count", "node_count"],
+    ["nodes[].id", 1, "node-id", null],
+    ["nodes[].promised.round", 1, "ballot-rounds", "promised"],
+    ["nodes[].promised.round", 50, "promised", "promised"],
+    ["nodes[].promised.proposer", 1, "promised", "promised"],
+    ["nodes[].role", 1, "role", "role"],
+    ["nodes[].role", 2, "two-leaders", "role"],
+    ["nodes[].my_ballot.round", 1, "ballot-rounds", "my_ballot"],
+    ["nodes[].my_ballot.round", 50, "my_ballot", "my_ballot"],
+    ["nodes[].my_ballot.proposer", 1, "my_ballot", "my_ballot"],
+    ["nodes[].accepts_len", 1, "accepts-more", null],
+    ["nodes[].accepts_len", -1, "len-fewer", null],
+    ["nodes[].accepts[].slot", 1, "slot", "slot"],
+    ["nodes[].accepts[].ballot.round", 1, "accept-ballot", "accept-ballot"],
+    ["nodes[].accepts[].ballot.proposer", 1, "accept-ballot", "accept-ballot"],
+    ["nodes[].accepts[].value_len", 1, "accept-value", "accept-value"],
+    ["nodes[].accepts[].value", 1, "accept-value", "accept-value"],
+    ["nodes[].learned_len", 1, "learned_len", null],
+    ["nodes[].learned_len", -1, "learned_len", null],
+    ["nodes[].learned[].slot", 1, "slot", "slot"],
+    ["nodes[].learned[].value_len", 1, "learned-value", "learned-value"],
+    ["nodes[].learned[].value", 1, "learned-value", "learned-value"],
+    ["end_of_dump", 1, "end", null],
+  ],
+};
+
+/** The expected dump of a lab's scenario A, and its fields. */
+async function scenarioOf(id) {
+  const lab = findLab(id);
+  const expected = await expectedOf(published(lab, "A"));
+  return { lab, expected, dump: expected.dump, fields: fieldsOf(lab.field_map, expected.dump) };
+}
+
+async function reportOn({ lab, expected }, dump) {
+  const findings = await judge(expected, await submissionOf(expected, dump), "place", REGISTRY);
+  return reportOf(findings, await versionsOf(lab), null);
+}
+
+/** The dump with a change in the first field of this kind. */
+function changed({ dump, fields }, kind, by) {
+  if (kind === "end_of_dump") return joined(dump, text("\n"));
+  const wrong = dump.slice();
+  wrong[fields.find(({ leaf }) => leaf.kind === kind).offset] += by;
+  return wrong;
+}
+
+async function reportOnChange(id, kind, by = 1) {
+  const scenario = await scenarioOf(id);
+  return reportOn(scenario, changed(scenario, kind, by));
+}
+
+function idsOf({ first_divergence: { culprit, published_row } }) {
+  return [culprit.id, published_row === null ? null : published_row.id];
+}
+
+describe.each(LABS.map(({ id }) => id))("%s", (id) => {
+  test("has a change for every kind of field", async () => {
+    const kinds = (await scenarioOf(id)).fields.map(({ leaf }) => leaf.kind);
+    expect(new Set(CHANGES[id].map(([kind]) => kind))).toEqual(new Set([...kinds, "end_of_dump"]));
+  });
+
+  test.each(CHANGES[id])("%s changed by %i has the rows %s and %s", async (kind, by, ...ids) => {
+    const scenario = await scenarioOf(id);
+    const { lab, dump } = scenario;
+    const wrong = changed(scenario, kind, by);
+    const verified = await reportOn(scenario, wrong);
+    const compared = reportOfGiven(await judgeDumps(lab, [dump, wrong]), verified.versions, "");
+    for (const report of [verified, compared]) {
+      expect(idsOf(report)).toEqual(ids);
+      const { culprit, published_row } = report.first_divergence;
+      for (const row of [culprit, published_row ?? culprit]) {
+        expect(renderText(report)).toContain(`"${row.where}" suggests: ${row.text}\n`);
+      }
+    }
+  });
+});
+
+test.each([
+  ["zab", "nodes[].history[].zxid.epoch", 1, /^A zxid /, /payload/],
+  ["zab", "nodes[].history[].zxid.counter", 1, /^A zxid /, /payload/],
+  ["zab", "nodes[].history[].payload_len", 1, /^payload_len /, /zxid/],
+  ["zab", "nodes[].history[].payload", 1, /^A payload /, /zxid|payload_len/],
+  ["paxos", "nodes[].learned_len", 1, /too high/, /too low/],
+  ["paxos", "nodes[].learned_len", -1, /too low/, /too high/],
+])("the hint for %s's %s changed by %i is about that alone", async (id, kind, by, about, other) => {
+  const { culprit } = (await reportOnChange(id, kind, by)).first_divergence;
+  expect(culprit.text).toMatch(about);
+  expect(culprit.text).not.toMatch(other);
+});
+
+test("history entries in another order have only the published row", async () => {
+  const scenario = await scenarioOf("zab");
+  const [a, b] = scenario.fields.filter(({ leaf }) => leaf.kind.endsWith("].zxid.counter"));
+  const wrong = scenario.dump.slice();
+  wrong.set(a.bytes, b.offset);
+  wrong.set(b.bytes, a.offset);
+  const report = await reportOn(scenario, wrong);
+  expect(idsOf(report)).toEqual(["history-entry", "history-entry"]);
+  expect(runbookInWords(report)).toHaveLength(1);
+});
+
+test("if the bytes show the cause, the rows are named without advice", async () => {
+  const scenario = await scenarioOf("zab");
+  const report = await reportOn(scenario, scenario.dump.subarray(0, 0x21));
+  expect(runbookInWords(report)).toEqual([
+    `Published row "a node's last_committed"; Assay's row "the dump ends too early but is right up to there"`,
+  ]);
+});
+
+test("a saved page names the published row", async () => {
+  const report = await reportOnChange("zab", "nodes[].history[].zxid.counter");
+  expect(htmlOfReport(report, "dump.bin")).toContain("inside a history entry");
+});
+
+test("a report without published_row is read, and shows its one row", async () => {
+  const report = await reportOnChange("zab", "nodes[].history_len");
+  const { first_divergence } = asVersion02(report);
+  expect(first_divergence).not.toHaveProperty("published_row");
+  const { value } = readAnswer(reportSchema, { ...report, first_divergence });
+  expect(renderText(value)).toBe(renderText(report));
+});

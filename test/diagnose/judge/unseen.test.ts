@@ -1,0 +1,14 @@
+import { expect, test } from "vitest";
+import { unseenBy } from "../../../src/diagnose/judge/unseen.ts";
+import { scenarioById } from "../../../src/labs/define.ts";
+import { LABS } from "../../../src/labs/index.ts";
+
+test.each(LABS)(
+  "the next scenario of $id catches as many of the passing bugs as it says",
+  (lab) => {
+    const unseenIn = (id = "") => unseenBy(scenarioById(lab, id));
+    const first = unseenIn("A");
+    const left = unseenIn(first?.next?.scenario)?.bugs ?? [];
+    expect(first?.bugs.filter((bug) => !left.includes(bug))).toHaveLength(first?.next?.sees ?? -1);
+  },
+);

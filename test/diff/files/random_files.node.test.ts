@@ -1,0 +1,36 @@
+import { expect, test } from "vitest";
+import { Choices } from "../../support/judge/choices.ts";
+import { falsehoods, judgeSamples, smallestOf } from "../../support/judge/run_samples.ts";
+import { SUBJECTS, type Subject } from "../../support/judge/subjects.ts";
+
+test.each(SUBJECTS.map((subject) => [subject.name, subject] as const))(
+  "what a report says about random %s is true",
+  async (_, subject) => {
+    const { groups } = await judgeSamples(subject, 1, 0, Math.ceil(700 * subject.share));
+    const [first] = groups.values();
+    expect(first && (await smallestOf(subject, first))).toBeUndefined();
+  },
+);
+
+/** Rare samples: switches whose cases share a path, names with an index, keys that look like something else. */
+const RARE = [
+  ["dumps", 5005, [6110, 14938, 44677, 117334, 156780]],
+  ["dumps", 5, [8972]],
+  ["dumps", 6, [7274]],
+  ["dumps", 11, [2312, 19853, 54169, 112156, 122437, 144496, 237754]],
+  ["dumps", 12, [32008, 195442, 259862]],
+  ["dumps", 2718, [176453, 176456]],
+  ["dumps", 31415, [79677]],
+  ["dumps", 57721, [25685]],
+  ["dumps", 271828, [9652, 49196, 72690, 143910, 150632, 204287, 293253, 308773]],
+  ["dumps", 314159, [43381]],
+  ["json", 5005, [42904, 53257]],
+  ["json", 57721, [13193]],
+] as const;
+
+test.each(RARE)("and about rare %s of the seed %i", async (name, seed, samples) => {
+  const [subject] = SUBJECTS.filter((one) => one.name === name) as [Subject<unknown>];
+  for (const sample of samples) {
+    expect(await falsehoods(subject, Choices.random(seed, sample))).toEqual([]);
+  }
+});

@@ -1,0 +1,28 @@
+import { expect, test } from "vitest";
+import { GroupedSights } from "../../../scripts/support/grouped_sights.ts";
+
+const MUTANTS = Array.from({ length: 40 }, (_, i) => i + 1);
+/** Numbers 2n and 2n + 1 change the same place. */
+const PLACES = {
+  areApart: (numbers: readonly number[]) =>
+    new Set(numbers.map((number) => number >> 1)).size === numbers.length,
+};
+
+/** A scenario that reveals each mutant of `alone`, and those of `pair` only together. */
+function scene(alone: readonly number[], pair: readonly number[]) {
+  return {
+    isSeen(numbers: readonly number[]): boolean {
+      expect(PLACES.areApart(numbers)).toBe(true);
+      const has = (number: number) => numbers.includes(number);
+      return alone.some(has) || pair.every(has);
+    },
+  };
+}
+
+test("running mutants in groups finds exactly those that a scenario reveals", () => {
+  const groups = new GroupedSights(MUTANTS, PLACES);
+  expect(groups.shownBy(scene([], [3, 30]))).toEqual([]);
+  expect(groups.shownBy(scene([7, 8, 21], [3, 30])).toSorted((a, b) => a - b)).toEqual([7, 8, 21]);
+  expect(groups.shownBy(scene([7, 30], [3, 30]))).toEqual([30]);
+  expect(groups.size).toBe(MUTANTS.length - 4);
+});

@@ -1,0 +1,27 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import {
+  differencesOf,
+  joinSentence,
+  splitSentence,
+  sumsOf,
+} from "../../../src/labs/mutations/mutant_columns.ts";
+
+test("numbers come back from their differences", () => {
+  fc.assert(
+    fc.property(fc.array(fc.nat(9999)), (numbers) => {
+      expect(sumsOf(differencesOf(numbers))).toEqual(numbers);
+    }),
+  );
+});
+
+test.each([
+  "f: `a <= 2` instead of `a < 2`.",
+  "`SPREAD` is `151` in place of `150`.",
+  "The rule `f` is off.",
+  "f: `$.x` and `$&` change places.",
+  "f: nothing is done.",
+])("a sentence comes back from its columns: %s", (sentence) => {
+  const { words, code } = splitSentence(sentence, "f");
+  expect(joinSentence(words, code, "f")).toBe(sentence);
+});

@@ -1,0 +1,27 @@
+import { expect, test } from "vitest";
+import { dataOf } from "../../../scripts/support/mutant_file.ts";
+import { keyOf, type MutantTable, tableOf } from "../../../src/labs/parts/mutant_table.ts";
+
+const of = (...ids: string[]): string[] => ids.map(keyOf);
+
+test("a table is read back as it was written", () => {
+  const table: MutantTable = {
+    scenarios: ["A", "B", "K01"],
+    random: 7,
+    seed: 1,
+    unseen: of("a:b:1", "a:b:2"),
+    broken: [],
+    classes: [
+      { members: of("c"), outcomes: "d.l", bugs: [] },
+      {
+        members: of("d", "e", "f"),
+        outcomes: "..e",
+        bugs: [
+          { bug: "role-u32", variant: 0 },
+          { bug: "no-commit", variant: 12 },
+        ],
+      },
+    ],
+  };
+  expect(tableOf(JSON.parse(JSON.stringify(dataOf(table))))).toEqual(table);
+});

@@ -1,0 +1,40 @@
+import { expect, test } from "vitest";
+import { updated } from "../../../scripts/support/update_table.ts";
+import { readTable } from "../../../src/build/build_mutants.ts";
+import { LABS } from "../../../src/labs/index.ts";
+import type { Lab } from "../../../src/labs/lab.ts";
+import { type Mutants, mutantsOf } from "../../../src/labs/mutations/index.ts";
+import type { MutantTable } from "../../../src/labs/parts/mutant_table.ts";
+
+const BUG = "votes-kept-on-election";
+
+const raft = LABS.find(({ id }) => id === "raft") as Lab;
+const table = readTable(raft.id) as MutantTable;
+
+/** Updates a table of raft. With a single known bug, only a few classes must run. */
+async function update(before: MutantTable, bug: string): Promise<MutantTable> {
+  const lab = { ...raft, bugs: raft.bugs.filter(({ id }) => id === bug) };
+  return updated(lab, (await mutantsOf(raft)) as Mutants, before, { progress: () => {} });
+}
+
+const linked = ({ classes }: MutantTable, id: string) =>
+  classes.filter(({ bugs }) => bugs.some(({ bug }) => bug === id));
+
+test("an update links an existing class to a new known bug that equals it", async () => {
+  const unlinked = { ...table, classes: table.classes.map((row) => ({ ...row, bugs: [] })) };
+  expect(linked(table, BUG)).toHaveLength(1);
+  expect(linked(await update(unlinked, BUG), BUG)).toEqual(linked(table, BUG));
+});
+
+test("a class stays whole and keeps its known bug when new members sort first in it", async () => {
+  const row = table.classes.find(({ members, bugs }) => members.length > 2 && bugs.length === 1);
+  const bug = row?.bugs[0]?.bug as string;
+  const classes = table.classes.map((one) =>
+    one === row ? { ...one, members: one.members.slice(2) } : one,
+  );
+  const after = await update({ ...table, classes }, bug);
+  expect(linked(after, bug)).toContainEqual(row);
+  expect(after.classes.map(({ members }) => members)).toEqual(
+    table.classes.map(({ members }) => members),
+  );
+});
