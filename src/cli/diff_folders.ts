@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { Problem } from "../base/errors.ts";
+import { plural } from "../base/text/plural.ts";
 import type { Comparer } from "../front_door/compare.ts";
 import type { Case } from "../report/exam/exam.ts";
 import { examOf, examOfReport } from "../report/exam/exam_of.ts";
@@ -13,7 +14,6 @@ import {
 import type { Report } from "../report/schema.ts";
 import { renderText } from "../report/text.ts";
 import type { Paint } from "../report/words/labelled.ts";
-import { plural } from "../report/words/plural.ts";
 import { visible } from "../report/words/visible.ts";
 import { artifactOf } from "./artifact.ts";
 import { pairsOf } from "./files.ts";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { basename, delimiter, dirname, join, relative, resolve, sep } from "node:path";
-import { shellWord } from "../report/words/shell_word.ts";
+import { shellWord } from "../base/text/shell_word.ts";
 
 /**
  * How assay was called, for commands that readers can paste: `bin/assay` in a checkout (it says so in ASSAY_COMMAND), `npx

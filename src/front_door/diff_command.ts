@@ -1,4 +1,4 @@
-import { fileWord, shellWord } from "../report/words/shell_word.ts";
+import { fileWord, shellWord } from "../base/text/shell_word.ts";
 import { type CompareOptions, givenValues } from "./compare_options.ts";
 
 /** The command line that compares two files with these options. */

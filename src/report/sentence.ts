@@ -1,6 +1,6 @@
+import { plural } from "../base/text/plural.ts";
 import { hexOffset } from "../formats/dump/value.ts";
 import type { Report } from "./schema.ts";
-import { plural } from "./words/plural.ts";
 import { shownValue } from "./words/shown_value.ts";
 import { visible } from "./words/visible.ts";
 

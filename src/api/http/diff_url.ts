@@ -1,4 +1,4 @@
-import { quotedWord } from "../../report/words/shell_word.ts";
+import { quotedWord } from "../../base/text/shell_word.ts";
 
 /** The media type for sending two dumps. */
 export const MULTIPART_TYPE = "multipart/form-data";

@@ -1,11 +1,11 @@
 import { areEqual } from "../../base/bytes.ts";
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
+import { shellWord } from "../../base/text/shell_word.ts";
 import { compare } from "../../front_door/compare.ts";
 import { givenValues } from "../../front_door/compare_options.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import type { Report } from "../../report/schema.ts";
-import { shellWord } from "../../report/words/shell_word.ts";
 import { type DiffForm, fileOf, readDiffForm } from "../http/diff_form.ts";
 import { diffUrl } from "../http/diff_url.ts";
 import type { RequestPace } from "../http/request_pace.ts";

@@ -1,8 +1,8 @@
 import type * as z from "zod";
+import { plural } from "../../base/text/plural.ts";
 import { goldenOf, type RecordedLab } from "../../diagnose/recorded/recorded_lab.ts";
 import { readDump } from "../../formats/kaitai/walk/read_fields.ts";
 import { recordedVersions } from "../../front_door/judge_recorded.ts";
-import { plural } from "../../report/words/plural.ts";
 import type {
   LabDocument,
   labSummarySchema,

@@ -1,3 +1,4 @@
+import { shellWord } from "../../base/text/shell_word.ts";
 import { areComparable, compareDigests } from "../../diagnose/recorded/digest_list.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { DigestList, RightDump } from "../../labs/any_lab.ts";
@@ -6,7 +7,6 @@ import { isListingFailure } from "../../report/exam/summary.ts";
 import { renderText } from "../../report/text.ts";
 import { blocksOf, labelled, type Paint } from "../../report/words/labelled.ts";
 import { folderCommand } from "../../report/words/local_commands.ts";
-import { shellWord } from "../../report/words/shell_word.ts";
 import { visible } from "../../report/words/visible.ts";
 import { ProgramInFolder } from "../exam/exam_in_folder.ts";
 import { type FolderLine, folderOf, ignoresNothing } from "../lab_folder/folder_line.ts";

@@ -1,5 +1,5 @@
 import { didYouMean } from "../../base/text/near_names.ts";
-import { fileWord } from "../../report/words/shell_word.ts";
+import { fileWord } from "../../base/text/shell_word.ts";
 import { isTextFile, readText } from "../files.ts";
 import { readCommandLine } from "../options.ts";
 import { checkOutputs, writeAll } from "../output.ts";

@@ -1,8 +1,8 @@
+import { plural } from "../../base/text/plural.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { Case, ListingCheck } from "../../report/exam/exam.ts";
 import { caseLines } from "../../report/exam/summary.ts";
 import { type Paint, paragraphs } from "../../report/words/labelled.ts";
-import { plural } from "../../report/words/plural.ts";
 import { matchingCases, select } from "../exam/cases.ts";
 import { inParallel } from "../exam/examine.ts";
 import { folderCase, folderLineOf } from "../lab_folder/folder_line.ts";

@@ -1,4 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
+import { plural } from "../../base/text/plural.ts";
 import type { CaseEvidence, Evidence } from "../../diagnose/evidence.ts";
 import { type AskedProgram, foretelling } from "../../diagnose/explain/foretelling.ts";
 import { type Diagnosis, isReproducing } from "../../diagnose/findings.ts";
@@ -8,7 +9,6 @@ import { suiteSha256 } from "../../labs/version.ts";
 import { conclusionOf, isFailure } from "../../report/exam/conclusion.ts";
 import type { Case, Conclusion, Exam, Score } from "../../report/exam/exam.ts";
 import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
-import { plural } from "../../report/words/plural.ts";
 import type { Interruption } from "../interruption.ts";
 import { jobsOf, labOf, type OptionName, readCommandLine } from "../options.ts";
 import { LOCAL_BUDGET } from "../oracles/explain_oracle.ts";

@@ -1,12 +1,12 @@
 import { Problem } from "../../base/errors.ts";
 import { HASH_OF_NOTHING } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
+import { plural } from "../../base/text/plural.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { type Versions, versionsOf } from "../../labs/version.ts";
 import type { Case, Trouble } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
 import { programLines } from "../../report/words/local_commands.ts";
-import { plural } from "../../report/words/plural.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
 import { type Judge, stateOracleOf } from "../oracles/oracles.ts";
 import { Listings } from "../program/listings.ts";

@@ -1,4 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
+import { plural } from "../../base/text/plural.ts";
 import { eventsSha256 } from "../../diagnose/events/events_of_run.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
 import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
@@ -6,7 +7,6 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { SCHEMA_VERSION, versionsOf } from "../../labs/version.ts";
 import { contractOf } from "../../report/contract.ts";
 import type { ExplainAnswer, ExplainReport, Fault } from "../../report/explain/explain_schema.ts";
-import { plural } from "../../report/words/plural.ts";
 import type { Interruption } from "../interruption.ts";
 import type { Asking, ExplainOracle } from "../oracles/explain_oracle.ts";
 import { contractChecks } from "../program/contract_checks.ts";

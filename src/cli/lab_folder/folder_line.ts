@@ -1,4 +1,5 @@
 import { basename, resolve } from "node:path";
+import { shellWord } from "../../base/text/shell_word.ts";
 import { LabFileError } from "../../diagnose/recorded/lab_files.ts";
 import { type RecordedCase, readCases } from "../../diagnose/recorded/read_cases.ts";
 import {
@@ -9,7 +10,6 @@ import {
 import type { Ignoring } from "../../diff/files/files_findings.ts";
 import { ignoringOf } from "../../front_door/chosen_names.ts";
 import type { Exam } from "../../report/exam/exam.ts";
-import { shellWord } from "../../report/words/shell_word.ts";
 import { readText } from "../files.ts";
 import {
   type CommandLine,

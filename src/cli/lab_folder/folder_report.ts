@@ -1,10 +1,10 @@
+import { shellWord } from "../../base/text/shell_word.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { judgeRecorded, recordedVersions } from "../../front_door/judge_recorded.ts";
 import type { RightDump } from "../../labs/any_lab.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { examOf } from "../../report/exam/exam_of.ts";
 import type { Report } from "../../report/schema.ts";
-import { shellWord } from "../../report/words/shell_word.ts";
 import { artifactOf } from "../artifact.ts";
 import type { OwnProgram } from "../program/own_program.ts";
 import type { FolderLine } from "./folder_line.ts";

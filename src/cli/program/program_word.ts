@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { shellWord } from "../../report/words/shell_word.ts";
+import { shellWord } from "../../base/text/shell_word.ts";
 import { isFile, isFolder } from "../files.ts";
 import { type CommandLine, requireText } from "../options.ts";
 

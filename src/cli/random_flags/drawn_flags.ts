@@ -1,5 +1,5 @@
+import { shellWord } from "../../base/text/shell_word.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
-import { shellWord } from "../../report/words/shell_word.ts";
 import type { FlagGroup, FlagPattern, PatternPiece, PatternWord } from "./flag_pattern.ts";
 
 /** What was drawn for a piece of a word. */

@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { didYouMean } from "../../base/text/near_names.ts";
-import { shellWord } from "../../report/words/shell_word.ts";
+import { shellWord } from "../../base/text/shell_word.ts";
 import { UsageError } from "../usage.ts";
 import { MARK, plainName, VALUE } from "./type_text.ts";
 

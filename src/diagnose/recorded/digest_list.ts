@@ -1,7 +1,7 @@
 import { textSha256 } from "../../base/sha256.ts";
+import { plural } from "../../base/text/plural.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { ListingCheck } from "../../report/exam/exam.ts";
-import { plural } from "../../report/words/plural.ts";
 import { digestLine } from "../digests/digest_line.ts";
 
 /** A line that isn't of a listing. */

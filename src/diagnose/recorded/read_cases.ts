@@ -1,7 +1,7 @@
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { type FlagRow, readFlagTable } from "../../base/text/flag_table.ts";
+import { shellWord } from "../../base/text/shell_word.ts";
 import { OpenQuoteError, shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
-import { shellWord } from "../../report/words/shell_word.ts";
 import { LabFileError } from "./lab_files.ts";
 
 /** A case of a lab in a folder: the flags of one run. */

@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { plural } from "../../base/text/plural.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import {
@@ -9,7 +10,6 @@ import {
   type ListedSuite,
 } from "../../labs/parts/suite.ts";
 import { columnLines } from "../words/labelled.ts";
-import { plural } from "../words/plural.ts";
 
 /** Of an entry in a list of suites. */
 export const ALIAS_OF = z

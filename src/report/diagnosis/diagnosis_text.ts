@@ -1,8 +1,8 @@
+import { plural } from "../../base/text/plural.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
 import { listed, withoutStop } from "../../labs/parts/narration.ts";
 import type { DiagnosisDocument, FindingDocument, ForetoldDocument, Report } from "../schema.ts";
 import { labelled } from "../words/labelled.ts";
-import { plural } from "../words/plural.ts";
 import { runToTellApart } from "./diagnosis_words.ts";
 import { readReference } from "./specification_address.ts";
 

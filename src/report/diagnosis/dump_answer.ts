@@ -1,10 +1,10 @@
+import { plural } from "../../base/text/plural.ts";
 import { dumpFileLine } from "../../labs/parts/dumping_line.ts";
 import { capital } from "../../labs/parts/narration.ts";
 import type { GuessedScenario, PageState } from "../page_url.ts";
 import { alsoFitsInWords } from "../runs/asked_run.ts";
 import type { Report } from "../schema.ts";
 import { labelled } from "../words/labelled.ts";
-import { plural } from "../words/plural.ts";
 import { bugOf, nextStep } from "./diagnosis_text.ts";
 import {
   causeOf,

@@ -1,8 +1,8 @@
+import { plural } from "../../base/text/plural.ts";
+import { shellWord } from "../../base/text/shell_word.ts";
 import { linkedFinding, pageUrl } from "../page_link.ts";
 import { columnLines, labelled, type Paint, paragraphs, UNPAINTED } from "../words/labelled.ts";
 import { folderCommand, givenParameters, parameterOptions } from "../words/local_commands.ts";
-import { plural } from "../words/plural.ts";
-import { shellWord } from "../words/shell_word.ts";
 import { visible } from "../words/visible.ts";
 import { concludingLines, hasOneCause } from "./conclusion.ts";
 import type { Case, Exam } from "./exam.ts";

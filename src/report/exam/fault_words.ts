@@ -1,3 +1,4 @@
+import { plural } from "../../base/text/plural.ts";
 import { type EventRecord, LISTED_MESSAGES } from "../../diagnose/events/event_lines.ts";
 import type { Interval } from "../../diagnose/events/node_actions.ts";
 import type { StateCause } from "../../diagnose/events/state_cause.ts";
@@ -28,7 +29,6 @@ import {
 } from "../runs/events_words.ts";
 import type { Report } from "../schema.ts";
 import { rowLine } from "../words/labelled.ts";
-import { plural } from "../words/plural.ts";
 import { shownValue } from "../words/shown_value.ts";
 import { inShort, type RuleInputs } from "./rule_values.ts";
 

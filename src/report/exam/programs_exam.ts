@@ -1,8 +1,8 @@
+import { plural } from "../../base/text/plural.ts";
+import { shellWord } from "../../base/text/shell_word.ts";
 import { listed } from "../../labs/parts/narration.ts";
 import { hintsInWords, runbookNote } from "../diagnosis/field_hint.ts";
 import { folderCommand } from "../words/local_commands.ts";
-import { plural } from "../words/plural.ts";
-import { shellWord } from "../words/shell_word.ts";
 import { visible } from "../words/visible.ts";
 import type { Case, Exam, ProgramsExam } from "./exam.ts";
 import { examOf } from "./exam_of.ts";

@@ -1,6 +1,6 @@
+import { plural } from "../../base/text/plural.ts";
 import { indented, labelled, type Paint, paragraphs, UNPAINTED } from "../words/labelled.ts";
 import { folderCommand } from "../words/local_commands.ts";
-import { plural } from "../words/plural.ts";
 import { visible } from "../words/visible.ts";
 import type { Case, Exam } from "./exam.ts";
 import { failedLine } from "./exam_text.ts";

@@ -1,9 +1,9 @@
+import { plural } from "../../base/text/plural.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
 import { bugOf, isOnlyCause, wrongRule } from "../diagnosis/diagnosis_text.ts";
 import type { FindingDocument, Report } from "../schema.ts";
 import { renderDetails } from "../text.ts";
 import { indented, labelled, UNPAINTED } from "../words/labelled.ts";
-import { plural } from "../words/plural.ts";
 import { shownValue } from "../words/shown_value.ts";
 import { shorten, visible } from "../words/visible.ts";
 import type { Case, Exam, Outcome } from "./exam.ts";

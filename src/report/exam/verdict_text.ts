@@ -1,8 +1,8 @@
+import { plural } from "../../base/text/plural.ts";
 import { MOST_TOLD, toldOf } from "../files/alignment_words.ts";
 import { lostBitsInWords, stepsApart, stepsInWords } from "../files/numbers_apart.ts";
 import type { Report } from "../schema.ts";
 import { UNPAINTED } from "../words/labelled.ts";
-import { plural } from "../words/plural.ts";
 import { pairInWords, shownValue } from "../words/shown_value.ts";
 import { visible } from "../words/visible.ts";
 

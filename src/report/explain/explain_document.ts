@@ -1,4 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
+import { plural } from "../../base/text/plural.ts";
 import type { FirstWrong, ProgramExplanation, Question } from "../../diagnose/explain/explain.ts";
 import type { Finding } from "../../diagnose/findings.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
@@ -11,7 +12,6 @@ import { changeInWords } from "../diagnosis/change_words.ts";
 import { changeDocument, leftOutDocument } from "../diagnosis/diagnosis_words.ts";
 import { EMPTY_STATE, fragmentOf, subjectOf } from "../page_url.ts";
 import { accountDocument } from "../runs/trace_schema.ts";
-import { plural } from "../words/plural.ts";
 import type { ExplainAnswer, ExplainedChange } from "./explain_schema.ts";
 
 type Answered = ExplainAnswer["explanations"][number];

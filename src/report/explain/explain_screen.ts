@@ -1,10 +1,10 @@
+import { plural } from "../../base/text/plural.ts";
+import { shellWord } from "../../base/text/shell_word.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { withoutStop } from "../../labs/parts/narration.ts";
 import { isSure } from "../diagnosis/diagnosis_text.ts";
 import { labelled, wrapped } from "../words/labelled.ts";
 import { parameterOptions } from "../words/local_commands.ts";
-import { plural } from "../words/plural.ts";
-import { shellWord } from "../words/shell_word.ts";
 import type { ExplainAnswer, ExplainedChange, ExplainReport } from "./explain_schema.ts";
 import {
   asFinding,

@@ -1,3 +1,5 @@
+import { plural } from "../../base/text/plural.ts";
+import { shellWord } from "../../base/text/shell_word.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { listed } from "../../labs/parts/narration.ts";
 import type { Account } from "../../labs/trace/account.ts";
@@ -7,8 +9,6 @@ import { stderrLines } from "../exam/summary.ts";
 import { accountLines } from "../runs/trace_words.ts";
 import { labelled } from "../words/labelled.ts";
 import { DEFAULT_PORT, parameterOptions } from "../words/local_commands.ts";
-import { plural } from "../words/plural.ts";
-import { shellWord } from "../words/shell_word.ts";
 import { visible } from "../words/visible.ts";
 import type { ExplainAnswer, ExplainedChange, ExplainReport, Fault } from "./explain_schema.ts";
 import { quotedRule } from "./quoted_rule.ts";

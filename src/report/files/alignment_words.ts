@@ -1,5 +1,6 @@
 import { firstDifference } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
+import { plural } from "../../base/text/plural.ts";
 import type { NotKept } from "../../diagnose/judge/judge.ts";
 import type { Alignment, NoAlignment } from "../../diff/align/align.ts";
 import { type Edit, type EditPattern, likeness } from "../../diff/align/edits.ts";
@@ -12,7 +13,6 @@ import type {
 import type { Leaf } from "../../formats/dump/field_map.ts";
 import { decodeValue, hex, isNumberType, isTextType } from "../../formats/dump/value.ts";
 import type { Report } from "../schema.ts";
-import { plural } from "../words/plural.ts";
 
 type AlignmentDocument = NonNullable<Report["alignment"]>;
 

@@ -1,7 +1,7 @@
+import { plural } from "../../base/text/plural.ts";
 import { filesSentence, renderVerdict, wrongInFiles } from "../exam/verdict_text.ts";
 import type { Report } from "../schema.ts";
 import { columnLines, indented } from "../words/labelled.ts";
-import { plural } from "../words/plural.ts";
 import { visible } from "../words/visible.ts";
 
 /** Rows of the table, and names in a row. */

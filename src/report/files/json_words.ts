@@ -1,7 +1,7 @@
+import { plural } from "../../base/text/plural.ts";
 import type { JsonDifferences } from "../../diff/files/json_differences.ts";
 import { FORMS } from "../../diff/files/json_forms.ts";
 import type { JsonDifference } from "../../diff/files/json_places.ts";
-import { plural } from "../words/plural.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
 import { shorten } from "../words/visible.ts";
 import { numbersApartInWords } from "./numbers_apart.ts";

@@ -1,6 +1,6 @@
+import { plural } from "../../base/text/plural.ts";
 import type { FilesFindings } from "../../diff/files/files_findings.ts";
 import type { Report } from "../schema.ts";
-import { plural } from "../words/plural.ts";
 import { differenceInWords } from "./files_cause_words.ts";
 import { FROM_A_MAP } from "./json_words.ts";
 import { textOrder } from "./text_words.ts";

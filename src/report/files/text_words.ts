@@ -1,4 +1,5 @@
 import { losslessBytes } from "../../base/text/lossless_text.ts";
+import { plural } from "../../base/text/plural.ts";
 import type {
   LineDifference,
   LineDifferences,
@@ -9,7 +10,6 @@ import type { BrokenJson, TextDifferences, TextNote } from "../../diff/files/tex
 import { hex, hexOffset } from "../../formats/dump/value.ts";
 import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
 import type { Report } from "../schema.ts";
-import { plural } from "../words/plural.ts";
 import { shorten } from "../words/visible.ts";
 import { FROM_A_MAP, jsonInWords, jsonNotes } from "./json_words.ts";
 import { linesApartInWords } from "./numbers_apart.ts";

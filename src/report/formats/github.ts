@@ -1,3 +1,4 @@
+import { plural } from "../../base/text/plural.ts";
 import { hintsInWords, runbookNote } from "../diagnosis/field_hint.ts";
 import { concludingLines } from "../exam/conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
@@ -14,7 +15,6 @@ import {
   totalsLine,
 } from "../exam/summary.ts";
 import { toldOf } from "../files/alignment_words.ts";
-import { plural } from "../words/plural.ts";
 import { shorten, visible } from "../words/visible.ts";
 
 /** GitHub shows ten error annotations of a step, and says nothing of the others. */

@@ -1,3 +1,4 @@
+import { plural } from "../../base/text/plural.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
 import { hex } from "../../formats/dump/value.ts";
 import { capital } from "../../labs/parts/narration.ts";
@@ -33,7 +34,6 @@ import { type GuessedScenario, toBase64 } from "../page_url.ts";
 import type { Report } from "../schema.ts";
 import { nextOfCause, sentenceOf, violationsInWords } from "../sentence.ts";
 import { parametersInWords, unseenInWords, whyLines } from "../text.ts";
-import { plural } from "../words/plural.ts";
 import type { Format } from "./formats.ts";
 import { escaped, escapedLines, htmlDocument, table } from "./html_document.ts";
 

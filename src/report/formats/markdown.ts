@@ -1,3 +1,4 @@
+import { plural } from "../../base/text/plural.ts";
 import { utf8Length } from "../../base/utf8_bytes.ts";
 import { listed } from "../../labs/parts/narration.ts";
 import { concludingLines } from "../exam/conclusion.ts";
@@ -15,7 +16,6 @@ import {
   TOOL,
   totalsLine,
 } from "../exam/summary.ts";
-import { plural } from "../words/plural.ts";
 import { visible } from "../words/visible.ts";
 import { escaped } from "./html_document.ts";
 import { programsTable } from "./programs_text.ts";

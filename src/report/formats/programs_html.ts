@@ -1,3 +1,4 @@
+import { plural } from "../../base/text/plural.ts";
 import { listed } from "../../labs/parts/narration.ts";
 import { hintsInWords } from "../diagnosis/field_hint.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
@@ -12,7 +13,6 @@ import {
   TOOL,
   totalsLine,
 } from "../exam/summary.ts";
-import { plural } from "../words/plural.ts";
 import { examParts } from "./html.ts";
 import { escaped, htmlDocument, table } from "./html_document.ts";
 

@@ -1,10 +1,10 @@
+import { plural } from "../../base/text/plural.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
 import type { Recognised } from "../../diagnose/recognise.ts";
 import type { ShownValue } from "../../diagnose/shown_parameters.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { listed, named, spanned } from "../../labs/parts/narration.ts";
 import type { Report } from "../schema.ts";
-import { plural } from "../words/plural.ts";
 
 /** `5 nodes and at least 30 proposals` */
 export function shownInWords(shown: readonly ShownValue[]): string {

@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
+import { plural } from "../../base/text/plural.ts";
 import type { BisectionFindings } from "../../diagnose/judge/judge_bisection.ts";
 import type { BisectionFinding, StateKind } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
@@ -18,7 +19,6 @@ import {
   versionsSchema,
 } from "../schema.ts";
 import { blocksOf, labelled } from "../words/labelled.ts";
-import { plural } from "../words/plural.ts";
 import { versionsInWords } from "../words/versions_words.ts";
 import { accountDocument, accountSchema } from "./trace_schema.ts";
 import { accountLines, subjectDocument, subjectInWords } from "./trace_words.ts";

@@ -1,11 +1,11 @@
 import * as z from "zod";
 import { LIMITS } from "../../base/limits.ts";
+import { plural } from "../../base/text/plural.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { spanned } from "../../labs/parts/narration.ts";
 import type { Episodes } from "../../labs/trace/episodes.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { schemaVersion, subjectFields, versionsSchema } from "../schema.ts";
-import { plural } from "../words/plural.ts";
 
 const episodeSchema = z.strictObject({
   kind: z.string().describe("Such as election, leadership or cut; each lab has its own"),

@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { LIMITS } from "../../base/limits.ts";
+import { plural } from "../../base/text/plural.ts";
 import type { EventCause } from "../../diagnose/events/event_cause.ts";
 import type { EventDifference } from "../../diagnose/events/event_comparator.ts";
 import { differingMembers, type EventRecord } from "../../diagnose/events/event_lines.ts";
@@ -13,7 +14,6 @@ import { queryOf } from "../build.ts";
 import { sectionAddresses } from "../diagnosis/specification_address.ts";
 import { schemaVersion, stepSchema as step, subjectFields, versionsSchema } from "../schema.ts";
 import { blocksOf, labelled, rowLine, type ToldRow } from "../words/labelled.ts";
-import { plural } from "../words/plural.ts";
 import { versionsInWords } from "../words/versions_words.ts";
 import {
   cluesInWords,

@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { plural } from "../../base/text/plural.ts";
 import type { ShiftCause } from "../../diagnose/digests/listing_comparator.ts";
 import type { ListingFindings } from "../../diagnose/judge/judge_listing.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
@@ -18,7 +19,6 @@ import {
   versionsSchema,
 } from "../schema.ts";
 import { blocksOf, labelled, rowLine, type ToldRow } from "../words/labelled.ts";
-import { plural } from "../words/plural.ts";
 import { versionsInWords } from "../words/versions_words.ts";
 import { accountDocument, accountSchema } from "./trace_schema.ts";
 import { accountLines, subjectDocument, subjectInWords } from "./trace_words.ts";

@@ -1,7 +1,7 @@
+import { plural } from "../../base/text/plural.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { isMessage, isTimer, kindOf, type RunEvent } from "../../labs/parts/events.ts";
 import type { Account } from "../../labs/trace/account.ts";
-import { plural } from "../words/plural.ts";
 
 /** An event of a lab in words, on one line. */
 export function eventInWords(

@@ -1,8 +1,8 @@
+import { shellWord } from "../../base/text/shell_word.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { dumpFileLine } from "../../labs/parts/dumping_line.ts";
 import type { Exam } from "../exam/exam.ts";
 import type { Report } from "../schema.ts";
-import { shellWord } from "./shell_word.ts";
 import { visible } from "./visible.ts";
 
 /** The default port of `assay serve`. */

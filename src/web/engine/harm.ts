@@ -1,3 +1,4 @@
+import { plural } from "../../base/text/plural.ts";
 import { changedScenarios } from "../../diagnose/changed_scenario.ts";
 import { violationsOf } from "../../diagnose/judge/judge.ts";
 import { listedScenarios } from "../../labs/define.ts";
@@ -6,7 +7,6 @@ import { capital } from "../../labs/parts/narration.ts";
 import { isKnownToPass } from "../../labs/parts/suite.ts";
 import { valueInWords } from "../../labs/trace/consequences.ts";
 import { firstOf, type Subject } from "../../report/page_url.ts";
-import { plural } from "../../report/words/plural.ts";
 import { shown } from "../model/drawn_logs.ts";
 import { inStep } from "./acts.ts";
 import { lostEntry } from "./lost_entry.ts";

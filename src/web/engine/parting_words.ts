@@ -1,3 +1,4 @@
+import { plural } from "../../base/text/plural.ts";
 import { differingMembers, eventRecord, withoutNumber } from "../../diagnose/events/event_lines.ts";
 import { NEVER } from "../../labs/cluster/election_deadline.ts";
 import { HIDDEN_IN_WORDS } from "../../labs/cluster/hidden_in_words.ts";
@@ -9,7 +10,6 @@ import { entryNames } from "../../labs/trace/committed_entries.ts";
 import { valueInWords } from "../../labs/trace/consequences.ts";
 import { refusalsIn } from "../../labs/trace/told_events.ts";
 import { deedOf } from "../../report/runs/deed_words.ts";
-import { plural } from "../../report/words/plural.ts";
 import { deadlineOf, leadingOf } from "../model/timeline.ts";
 import { type Act, type Deed, isSent, messageOf, rowOf, toldReason } from "./acts.ts";
 import type { NodeValue, Said, ToldReason } from "./protocol.ts";

@@ -1,9 +1,9 @@
 import { characterStart } from "../../base/text/excerpt.ts";
+import { plural } from "../../base/text/plural.ts";
 import { changedPart, changedWords } from "../../diff/files/changed_words.ts";
 import type { TwoFiles } from "../../diff/files/files_findings.ts";
 import type { LineDifferences, MovedLines } from "../../diff/files/line_differences.ts";
 import type { LineMask } from "../../formats/lines/line_mask.ts";
-import { plural } from "../../report/words/plural.ts";
 
 /** A line, with its number from 1; 0 for a remark. */
 interface NumberedLine {

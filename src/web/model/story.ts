@@ -1,10 +1,10 @@
+import { plural } from "../../base/text/plural.ts";
 import { LONGEST_TIMER } from "../../labs/cluster/election_deadline.ts";
 import type { Scope } from "../../labs/lab.ts";
 import type { PlannedCut } from "../../labs/parts/cut_plan.ts";
 import { capital, compareNumbers, named } from "../../labs/parts/narration.ts";
 import type { ColumnChange } from "../../labs/trace/causes.ts";
 import type { ToldEvent } from "../../labs/trace/told_events.ts";
-import { plural } from "../../report/words/plural.ts";
 import type { LabSummary } from "../engine/protocol.ts";
 import { shown } from "./drawn_logs.ts";
 import { leadingOf, type Timeline, type Track, valueAt } from "./timeline.ts";

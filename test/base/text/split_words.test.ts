@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { shellWord } from "../../../src/base/text/shell_word.ts";
 import { shellSyntaxIn, splitWords } from "../../../src/base/text/split_words.ts";
-import { shellWord } from "../../../src/report/words/shell_word.ts";
 
 test.each([
   ["", [], null],

@@ -1,5 +1,5 @@
 import type { VNode } from "preact";
-import { plural } from "../../../report/words/plural.ts";
+import { plural } from "../../../base/text/plural.ts";
 import type { Sides } from "../../engine/protocol.ts";
 import { type Cell, cellsOf } from "../../model/columns.ts";
 import { fieldAt } from "../../model/dump_fields.ts";

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { plural } from "../../../base/text/plural.ts";
 import type { JsonRows } from "../../../report/files/json_words.ts";
-import { plural } from "../../../report/words/plural.ts";
 import { visible } from "../../../report/words/visible.ts";
 import type { LineDiff, LineRow } from "../../model/line_diff.ts";
 import { Steps } from "../bytes/browsing.tsx";

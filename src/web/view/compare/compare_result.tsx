@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useRef } from "preact/hooks";
+import { plural } from "../../../base/text/plural.ts";
 import { utf8Bytes } from "../../../base/utf8_bytes.ts";
 import { capital } from "../../../labs/parts/narration.ts";
 import type { CauseInWords } from "../../../report/diagnosis/dump_answer.ts";
@@ -12,7 +13,6 @@ import { EMPTY_STATE, firstOf, fragmentOf } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import { sentenceOf } from "../../../report/sentence.ts";
 import { renderText } from "../../../report/text.ts";
-import { plural } from "../../../report/words/plural.ts";
 import { ask } from "../../engine/client.ts";
 import type { ComparedFiles, GivenFile } from "../../engine/protocol.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";

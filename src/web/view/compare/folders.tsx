@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
+import { plural } from "../../../base/text/plural.ts";
 import { pairNames } from "../../../diff/files/paired_names.ts";
 import { filesSentence } from "../../../report/exam/verdict_text.ts";
-import { plural } from "../../../report/words/plural.ts";
 import { ask } from "../../engine/client.ts";
 import type { GivenLayout } from "../../engine/protocol.ts";
 import { pathOf } from "../parts/drop.tsx";

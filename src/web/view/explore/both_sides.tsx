@@ -1,6 +1,6 @@
+import { plural } from "../../../base/text/plural.ts";
 import { withoutNumber } from "../../../diagnose/events/event_lines.ts";
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
-import { plural } from "../../../report/words/plural.ts";
 import type { ComparedStep, Departure, Harm } from "../../engine/protocol.ts";
 import { cutLinks, FLIGHT } from "../../model/story.ts";
 import "../../style/both.css";

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from "preact/hooks";
+import { plural } from "../../../base/text/plural.ts";
 import type { Subject } from "../../../report/page_url.ts";
-import { plural } from "../../../report/words/plural.ts";
 import { ask } from "../../engine/client.ts";
 import type { Departure, LabSummary } from "../../engine/protocol.ts";
 import type { Timeline } from "../../model/timeline.ts";

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
+import { plural } from "../../../base/text/plural.ts";
 import { capital } from "../../../labs/parts/narration.ts";
-import { plural } from "../../../report/words/plural.ts";
 import { ask } from "../../engine/client.ts";
 import type { SuiteSummary } from "../../engine/protocol.ts";
 import "../../style/suites.css";

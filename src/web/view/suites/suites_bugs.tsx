@@ -1,5 +1,5 @@
+import { plural } from "../../../base/text/plural.ts";
 import { EMPTY_STATE, firstOf, fragmentOf, type Tab } from "../../../report/page_url.ts";
-import { plural } from "../../../report/words/plural.ts";
 import type { SuiteSummary } from "../../engine/protocol.ts";
 import { bugGroups } from "../../model/bug_groups.ts";
 

@@ -1,5 +1,5 @@
+import { plural } from "../../../base/text/plural.ts";
 import type { Answer, CauseInWords } from "../../../report/diagnosis/dump_answer.ts";
-import { plural } from "../../../report/words/plural.ts";
 import { ReadRule } from "../parts/read_rule.tsx";
 import { RuleText } from "../parts/rule_text.tsx";
 

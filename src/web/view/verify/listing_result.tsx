@@ -1,4 +1,5 @@
 import type { ComponentChild } from "preact";
+import { plural } from "../../../base/text/plural.ts";
 import { capital } from "../../../labs/parts/narration.ts";
 import {
   AFTER_PARTIAL,
@@ -9,7 +10,6 @@ import {
 } from "../../../report/diagnosis/dump_answer.ts";
 import { runnableIn } from "../../../report/diagnosis/dump_causes.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
-import { plural } from "../../../report/words/plural.ts";
 import type { HeldListing, LabSummary, RightStep, ToldListing } from "../../engine/protocol.ts";
 import { ReadRule, ReadSteps } from "../parts/read_rule.tsx";
 import { SectionLink } from "../parts/rule_text.tsx";

@@ -1,4 +1,5 @@
 import type { ComponentChild } from "preact";
+import { plural } from "../../../base/text/plural.ts";
 import { decodeValue, hex, hexOffset } from "../../../formats/dump/value.ts";
 import { triedInWords } from "../../../report/diagnosis/diagnosis_text.ts";
 import { afterMatch, answerOf } from "../../../report/diagnosis/dump_answer.ts";
@@ -7,7 +8,6 @@ import { linkedValue } from "../../../report/page_link.ts";
 import type { LinkedFinding, Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import { sentenceOf, wrongFieldIn } from "../../../report/sentence.ts";
-import { plural } from "../../../report/words/plural.ts";
 import { shownValue } from "../../../report/words/shown_value.ts";
 import type { Elsewhere } from "../../engine/elsewhere.ts";
 import type { LabSummary, Sides, Verified } from "../../engine/protocol.ts";

@@ -1,4 +1,4 @@
-import { plural } from "../../../report/words/plural.ts";
+import { plural } from "../../../base/text/plural.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { dumpScript } from "../../model/dump_script.ts";
 import { saveFile } from "../parts/copy.tsx";

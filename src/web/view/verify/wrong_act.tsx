@@ -1,6 +1,6 @@
 import type { ComponentChild } from "preact";
+import { plural } from "../../../base/text/plural.ts";
 import { capital } from "../../../labs/parts/narration.ts";
-import { plural } from "../../../report/words/plural.ts";
 import type { LabSummary, Said, WrongAct } from "../../engine/protocol.ts";
 import { cutLinks, FLIGHT } from "../../model/story.ts";
 import "../../style/listing.css";
