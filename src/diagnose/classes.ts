@@ -2,7 +2,7 @@ import { LIMITS } from "../base/limits.ts";
 import type { Lab } from "../labs/lab.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { bySmallSuites, failingOf } from "../labs/parts/suite.ts";
-import type { Certainty, Finding, Ground, Shared } from "./findings.ts";
+import type { Certainty, Finding, Shared, Support } from "./findings.ts";
 import type { Hypothesis, SingleChange } from "./hypotheses.ts";
 
 /** Hypotheses that are equivalent in all scenarios of the suites: a known bug with its changes, or unnamed changes. */
@@ -61,7 +61,7 @@ export async function findingsOfClasses(
   lab: Lab,
   classes: readonly ChangeClass[],
   certainty: Certainty,
-  ground: Ground,
+  support: Support,
   seen: ReadonlySet<string> = new Set(),
 ): Promise<Finding[]> {
   const findings: Finding[] = [];
@@ -69,11 +69,11 @@ export async function findingsOfClasses(
   for (const one of classes) {
     const changes = await inWords(one);
     if (one.bugs.length === 0 && unnamed++ < LIMITS.listed_classes) {
-      findings.push({ certainty, bugs: [], ...changes, ground, confirm: [] });
+      findings.push({ certainty, bugs: [], ...changes, support, confirm: [] });
     }
     for (const bug of one.bugs) {
       const confirm = failedBy(lab, bug).filter((id) => !seen.has(id));
-      findings.push({ certainty, bugs: [bug], ...changes, ground, confirm });
+      findings.push({ certainty, bugs: [bug], ...changes, support, confirm });
     }
   }
   return findings;

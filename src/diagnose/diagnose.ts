@@ -14,7 +14,7 @@ import { Budget, type LeftOut } from "./budget.ts";
 import { bestScenario } from "./causes_apart.ts";
 import { type ChangeClass, classesOf, failedBy, inWords, sharedOf } from "./classes.ts";
 import type { DifferenceShape } from "./difference_shape.ts";
-import type { Diagnosis, Finding, Ground, NextObservation } from "./findings.ts";
+import type { Diagnosis, Finding, NextObservation, Support } from "./findings.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { recognise } from "./recognise.ts";
 import {
@@ -36,7 +36,7 @@ import {
   WRONG_STEP,
 } from "./transports.ts";
 import { DumpTrial, HashTrial, type Trial } from "./trial.ts";
-import { type Explanation, Scales } from "./weigh.ts";
+import { DumpScorer, type Explanation } from "./weigh.ts";
 
 /** A submission that differs from the expected dump. */
 export interface Mismatch {
@@ -191,9 +191,9 @@ class Diagnosing {
     const other = { bugs: [WRONG_LAB], changes: [], changes_total: 0, confirm: [] };
     if (is_right && scenario !== null) {
       this.reproduce([WRONG_LAB], { kind: "listed-hash", lab, scenario });
-      return { certainty: "reproduces", ...other, ground: { kind: "listed-hash", lab, scenario } };
+      return { certainty: "reproduces", ...other, support: { kind: "listed-hash", lab, scenario } };
     }
-    return { certainty: "likely", ...other, ground: { kind: "other-magic", lab, scenario } };
+    return { certainty: "likely", ...other, support: { kind: "other-magic", lab, scenario } };
   }
 
   /** Whether the dump was damaged in transport. Then the program isn't the cause. */
@@ -220,29 +220,29 @@ class Diagnosing {
     trial: Trial | null,
   ): Promise<Finding[]> {
     const findings: Finding[] = [];
-    for (const { bugs, ground } of this.reproducing) {
+    for (const { bugs, support } of this.reproducing) {
       const [bug, other] = bugs as readonly [Bug, Bug?];
       const own = classes.find((one) => other === undefined && one.bugs.includes(bug));
       const changes = await inWords(own ?? { bugs, hypotheses: [] });
       const confirm = other === undefined ? this.confirming(bug) : [];
-      findings.push({ certainty: "reproduces", bugs, ...changes, ground, confirm });
+      findings.push({ certainty: "reproduces", bugs, ...changes, support, confirm });
     }
     const unnamed = classes.filter(({ bugs }) => bugs.length === 0);
     for (const one of unnamed.slice(0, LIMITS.listed_classes)) {
-      const ground = (trial as Trial).ground;
+      const support = (trial as Trial).support;
       findings.push({
         certainty: "reproduces",
         bugs: [],
         ...(await inWords(one)),
-        ground,
+        support,
         confirm: [],
       });
     }
     // The state of a distant step may fit by chance, so every other cause is likelier. The first and the final state are no chance.
-    const isChance = ({ ground }: Finding) =>
+    const isChance = ({ support }: Finding) =>
       this.hasTriedAllSteps &&
-      ground.kind === "other-steps" &&
-      !ground.found.some((step) => step === -1 || step === ground.total - 1);
+      support.kind === "other-steps" &&
+      !support.found.some((step) => step === -1 || step === support.total - 1);
     return [...findings.filter((one) => !isChance(one)), ...findings.filter(isChance)];
   }
 
@@ -263,13 +263,13 @@ class Diagnosing {
     this.recognise();
     const { dump } = this.expected;
     this.tried.bugs += TRANSPORT_BUGS.length;
-    for (const bug of await this.carriers(trial, dump)) this.reproduce([bug], trial.ground);
+    for (const bug of await this.carriers(trial, dump)) this.reproduce([bug], trial.support);
     const printed = this.mismatch.isHash ? printedByPowerShell(dump) : null;
     if (printed !== null && (await this.isOf(trial, printed))) {
-      this.reproduce([POWERSHELL], trial.ground);
+      this.reproduce([POWERSHELL], trial.support);
     }
     for (const { bugs, bytes } of [...(await this.encodings()), ...(await this.protocols())]) {
-      if (await this.isOf(trial, bytes)) this.reproduce(bugs, trial.ground);
+      if (await this.isOf(trial, bytes)) this.reproduce(bugs, trial.support);
     }
     this.tried.bugs += this.suspects.ran.size;
     await this.recogniseByHash();
@@ -316,9 +316,9 @@ class Diagnosing {
   /** For a dump that is too large for anything else. */
   private recogniseWays(): void {
     if (this.arrived === null) return;
-    const ground = { kind: "same-bytes", size_bytes: this.arrived.length } as const;
+    const support = { kind: "same-bytes", size_bytes: this.arrived.length } as const;
     for (const { bug, isOf } of this.ways) {
-      if (isOf(this.expected.dump)) this.reproduce([bug], ground);
+      if (isOf(this.expected.dump)) this.reproduce([bug], support);
     }
     this.tried.bugs += this.ways.length;
   }
@@ -333,9 +333,9 @@ class Diagnosing {
     return this.ways
       .filter(({ undone }) => isDump(undone))
       .map(({ bug }) => {
-        const ground = { kind: "undone", bug } as const;
+        const support = { kind: "undone", bug } as const;
         const nothing = { bugs: [], changes: [], changes_total: 0, confirm: [] };
-        return { certainty: "likely", ...nothing, ground };
+        return { certainty: "likely", ...nothing, support };
       });
   }
 
@@ -405,19 +405,19 @@ class Diagnosing {
     for (const { bugs, bytes } of [...(await this.encodings()), ...(await this.protocols())]) {
       this.tried.pairs++;
       for (const carrier of await this.carriers(trial, bytes)) {
-        this.reproduce([...bugs, carrier], trial.ground);
+        this.reproduce([...bugs, carrier], trial.support);
       }
     }
     // A right dump may be damaged twice on its way.
     for (const { bug, bytes } of carriedDumps(this.expected.dump)) {
       this.tried.pairs++;
       for (const second of await this.carriers(trial, bytes.slice())) {
-        if (second !== bug) this.reproduce([bug, second], trial.ground);
+        if (second !== bug) this.reproduce([bug, second], trial.support);
       }
     }
     for (const { bugs, bytes } of await this.use(this.suspects.pairs())) {
       this.tried.pairs++;
-      if (await this.isOf(trial, bytes)) this.reproduce(bugs, trial.ground);
+      if (await this.isOf(trial, bytes)) this.reproduce(bugs, trial.support);
     }
   }
 
@@ -426,7 +426,7 @@ class Diagnosing {
     const { bytes } = this.mismatch;
     if (bytes === null || bytes.length > LIMITS.weighed_dump_bytes) return [];
     const { field_map } = this.lab;
-    const scales = new Scales(field_map, this.expected.dump, bytes);
+    const scales = new DumpScorer(field_map, this.expected.dump, bytes);
     const weighed: { suspect: Suspect; found: Explanation }[] = [];
     for (const suspect of [...(await this.encodings()), ...(await this.protocols())]) {
       const { encoding } = suspect;
@@ -456,11 +456,11 @@ class Diagnosing {
       confirm: [],
     } as const;
     return [
-      ...(shape === null ? [] : [{ ...likely, ground: { kind: "shape", shape } as const }]),
+      ...(shape === null ? [] : [{ ...likely, support: { kind: "shape", shape } as const }]),
       // If a byte is damaged or an element is moved, the first wrong field means nothing.
       ...(row === null || shape?.kind === "damaged-byte" || this.isOnlyOrder
         ? []
-        : [{ ...likely, ground: { kind: "runbook", row } as const }]),
+        : [{ ...likely, support: { kind: "runbook", row } as const }]),
     ];
   }
 
@@ -481,12 +481,12 @@ class Diagnosing {
     return failedBy(this.lab, bug).filter((other) => other !== listed?.id);
   }
 
-  private reproduce(bugs: readonly Bug[], ground: Ground): void {
+  private reproduce(bugs: readonly Bug[], support: Support): void {
     const isKnown = this.reproducing.some(
       (known) => known.bugs[0] === bugs[0] && known.bugs[1] === bugs[1],
     );
     // Two variants of a bug may give the same bytes.
-    if (!isKnown) this.reproducing.push({ bugs, ground });
+    if (!isKnown) this.reproducing.push({ bugs, support });
   }
 
   /** The next step: usually the listing, which has every state and not only the last. */
@@ -503,12 +503,12 @@ class Diagnosing {
 /** A bug or a pair that gives the submission. */
 interface Named {
   readonly bugs: readonly Bug[];
-  readonly ground: Ground;
+  readonly support: Support;
 }
 
 function partial(bugs: readonly Bug[], explanation: Explanation): Finding {
-  const ground = { kind: "partial", explanation } as const;
-  return { certainty: "consistent", bugs, changes: [], changes_total: 0, ground, confirm: [] };
+  const support = { kind: "partial", explanation } as const;
+  return { certainty: "consistent", bugs, changes: [], changes_total: 0, support, confirm: [] };
 }
 
 function isPrefix(bytes: Uint8Array, dump: Uint8Array): boolean {

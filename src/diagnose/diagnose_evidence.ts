@@ -80,8 +80,8 @@ function findingsOf(
   certainty: Certainty,
   seen: number,
 ): Promise<Finding[]> {
-  const ground = { kind: "evidence", extent: extentOf(evidence), seen } as const;
-  return findingsOfClasses(evidence.lab, classes, certainty, ground, seenScenarios(evidence));
+  const support = { kind: "evidence", extent: extentOf(evidence), seen } as const;
+  return findingsOfClasses(evidence.lab, classes, certainty, support, seenScenarios(evidence));
 }
 
 function seenScenarios({ cases }: Evidence): Set<string> {

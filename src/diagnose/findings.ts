@@ -11,7 +11,7 @@ import type { Explanation } from "./weigh.ts";
 /** The findings of a diagnosis. report/diagnosis_words.ts writes the sentences. */
 
 /** The evidence for a finding. Sizes are in bytes, and steps count from 0. */
-export type Ground =
+export type Support =
   /** The bug gives exactly the submitted bytes or hash. */
   | { readonly kind: "same-bytes"; readonly size_bytes: number }
   | { readonly kind: "same-hash" }
@@ -62,7 +62,7 @@ export interface Finding {
    */
   readonly changes: readonly SingleChange[];
   readonly changes_total: number;
-  readonly ground: Ground;
+  readonly support: Support;
   /** The ids of other scenarios that detect the bug. */
   readonly confirm: readonly string[];
 }

@@ -38,7 +38,7 @@ export async function givesEvents(
 }
 
 /** What is known about a cause that gives every state of a program. */
-export interface Grounds {
+export interface CertaintyInput {
   readonly evidence: Evidence;
   readonly messages: Messages;
   /** Whether nothing else that was tried gives the same. */
@@ -48,7 +48,13 @@ export interface Grounds {
 }
 
 /** Decides how sure a cause is. Exams and explanations both ask it, so they agree. */
-export function suretyOf({ evidence, messages, is_alone, left_out, foretold }: Grounds): Certainty {
+export function suretyOf({
+  evidence,
+  messages,
+  is_alone,
+  left_out,
+  foretold,
+}: CertaintyInput): Certainty {
   if (messages === "other") return "consistent";
   const isForetold =
     foretold !== null && foretold.runs >= TO_FORETELL.runs && foretold.wrong >= TO_FORETELL.wrong;

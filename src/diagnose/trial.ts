@@ -4,7 +4,7 @@ import { hex } from "../formats/dump/value.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import type { Arrival } from "./arrivals.ts";
 import type { Budget } from "./budget.ts";
-import type { Ground } from "./findings.ts";
+import type { Support } from "./findings.ts";
 import { carriedDumps, hashedInstead } from "./transports.ts";
 
 /** Checks whether a submission, a dump or a hash, is the one that a bug gives. */
@@ -13,8 +13,8 @@ export interface Trial {
   isOf(dump: Uint8Array): Promise<boolean>;
   /** The transport bugs that turn this dump into the submission. */
   carriers(dump: Uint8Array): Promise<Bug[]>;
-  /** The ground for a finding of this trial. */
-  readonly ground: Ground;
+  /** What a finding of this trial rests on. */
+  readonly support: Support;
 }
 
 function distinct(bugs: readonly Bug[]): Bug[] {
@@ -22,7 +22,7 @@ function distinct(bugs: readonly Bug[]): Bug[] {
 }
 
 export class DumpTrial implements Trial {
-  readonly ground: Ground;
+  readonly support: Support;
   private readonly submitted: Uint8Array;
   private readonly budget: Budget;
   private readonly ways: readonly Arrival[];
@@ -31,7 +31,7 @@ export class DumpTrial implements Trial {
     this.ways = ways;
     this.submitted = submitted;
     this.budget = budget;
-    this.ground = { kind: "same-bytes", size_bytes: submitted.length };
+    this.support = { kind: "same-bytes", size_bytes: submitted.length };
   }
 
   async isOf(dump: Uint8Array): Promise<boolean> {
@@ -55,7 +55,7 @@ export class DumpTrial implements Trial {
 }
 
 export class HashTrial implements Trial {
-  readonly ground: Ground = { kind: "same-hash" };
+  readonly support: Support = { kind: "same-hash" };
   private readonly submitted: string;
   private readonly budget: Budget;
 

@@ -38,7 +38,7 @@ function compareFields(map: FieldMap, a: Uint8Array, b: Uint8Array): Explanation
  * Finds suspected dumps that explain a part of a submission. Such a dump agrees with the submission beyond its first difference
  * from the right dump. Also, either the submission only ends early, or at most half as many fields differ as from the right dump.
  */
-export class Scales {
+export class DumpScorer {
   private readonly submission: Uint8Array;
   private readonly divergence: number;
   /** The number of fields that differ from the right dump; null if the right layout can't read the submission. */

@@ -5,7 +5,7 @@ import { isReproducing } from "../../diagnose/findings.ts";
 import { afterStep } from "../../labs/define.ts";
 import type { KnownState } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { Account } from "../../labs/trace/account.ts";
+import type { StepSummary } from "../../labs/trace/account.ts";
 import { bugOf, isReproduced } from "../../report/diagnosis/diagnosis_text.ts";
 import { reproducingFindings } from "../../report/exam/summary.ts";
 import { type ListingReport, shiftInWords } from "../../report/runs/listing_report.ts";
@@ -36,7 +36,7 @@ interface WrongState {
   /** The end of the sentence about the finding, or "". */
   readonly remark: string;
   /** What a right run does in that step. */
-  readonly account: Account;
+  readonly account: StepSummary;
   /** The diagnosis of all compared states; null if none was made. */
   readonly diagnosis: DiagnosisDocument | null;
 }
@@ -77,7 +77,7 @@ export class SimulatedSteps implements SteppedCase {
     this.known.push({ step, sha256: await sha256Hex(await this.ask(`--dump-after ${step}`)) });
     const answer = await this.examined.oracle.onDumps(this.scenario, this.known);
     const { first_divergence: first, diagnosis } = answer;
-    const account = answer.account as Account;
+    const account = answer.account as StepSummary;
     this.wrong = first && {
       sha256: first.actual_sha256,
       flag: "--dump-after",
@@ -178,7 +178,7 @@ export class SimulatedSteps implements SteppedCase {
     const again =
       agrees_again === null ? "" : `; the one after ${step_name} ${agrees_again} is right again`;
     const remark = shift === null ? again : `; ${shiftInWords(shift, step_name)}`;
-    const account = report.account as Account;
+    const account = report.account as StepSummary;
     this.wrong = { sha256, flag: "--digests", remark, account, diagnosis };
     return { step, isComplete: true };
   }

@@ -5,7 +5,7 @@ import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { mutantsOf } from "../../labs/mutations/index.ts";
 import { versionWith } from "../../labs/parts/suite.ts";
-import { type Account, accounting } from "../../labs/trace/account.ts";
+import { accounting, type StepSummary } from "../../labs/trace/account.ts";
 import { ChangedRuns } from "../changed_runs.ts";
 import type { EvidenceDiagnosis } from "../diagnose_evidence.ts";
 import { type Evidence, type EvidenceExtent, extentOf } from "../evidence.ts";
@@ -52,7 +52,7 @@ export interface FirstWrong {
   /** The first step after which its state is wrong; null if its states are unknown. */
   readonly step: number | null;
   /** What the right run does in that step; null if the step is unknown. */
-  readonly account: Account | null;
+  readonly account: StepSummary | null;
   readonly rules: readonly RuleInPlay[];
 }
 

@@ -9,7 +9,7 @@ import {
   type StateKind,
 } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { type Account, accounting } from "../../labs/trace/account.ts";
+import { accounting, type StepSummary } from "../../labs/trace/account.ts";
 import type { Diagnosis } from "../findings.ts";
 import { diagnoseStates } from "./judge_program.ts";
 
@@ -21,7 +21,7 @@ export interface BisectionFindings {
   readonly judged: readonly JudgedState[];
   readonly finding: BisectionFinding;
   /** The first known wrong state, and what the right run does in its step; null if no state is wrong. */
-  readonly divergent: { readonly state: JudgedState; readonly account: Account } | null;
+  readonly divergent: { readonly state: JudgedState; readonly account: StepSummary } | null;
   /** The bugs that explain all known hashes; null if none is wrong, or if more hashes are needed first. */
   readonly diagnosis: Diagnosis | null;
 }

@@ -1,7 +1,7 @@
 import { type Pace, paced } from "../../base/pace.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { type Account, accounting } from "../../labs/trace/account.ts";
+import { accounting, type StepSummary } from "../../labs/trace/account.ts";
 import { comparisonBy, type Feed } from "../digests/feed.ts";
 import {
   ListingComparator,
@@ -20,7 +20,7 @@ export interface ListingFindings {
   /** Whether the step before the first wrong one is known to be right. */
   readonly is_exact: boolean;
   /** What the right run does in the first wrong step; null unless `is_exact`. */
-  readonly account: Account | null;
+  readonly account: StepSummary | null;
   /** The bugs that explain all lines; null if no line is wrong, there are too many lines, or no diagnosis was asked for. */
   readonly diagnosis: Diagnosis | null;
 }

@@ -26,15 +26,15 @@ export interface PlannedCut {
 }
 
 /** Which messages of a node a cut loses: all, those that it sends, or those to it. */
-export const WAYS = ["both", "from", "to"] as const;
-export type Way = (typeof WAYS)[number];
+export const LINK_DIRECTIONS = ["both", "from", "to"] as const;
+export type LinkDirection = (typeof LINK_DIRECTIONS)[number];
 
 /** A cut that a user adds. */
 export interface NewCut {
   readonly node: number;
   /** The node at the other end; null for all other nodes. */
   readonly other: number | null;
-  readonly way: Way;
+  readonly way: LinkDirection;
   readonly from: number;
   readonly until: number;
 }

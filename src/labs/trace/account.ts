@@ -7,7 +7,7 @@ import type { RunEvent } from "../parts/events.ts";
 import { type ChangedField, changesBetween } from "./changes.ts";
 
 /** What a right run does in one step. */
-export interface Account {
+export interface StepSummary {
   readonly step: number;
   /** The first events in order. */
   readonly events: readonly RunEvent[];
@@ -18,7 +18,7 @@ export interface Account {
 }
 
 /** Describes what a right run does in a step. Throws a WorkLimitError. */
-export function* accounting(scenario: Scenario, step: number, of: StateKind): Work<Account> {
+export function* accounting(scenario: Scenario, step: number, of: StateKind): Work<StepSummary> {
   const run = scenario.start();
   try {
     return yield* accountIn(run, scenario, step, of);
@@ -27,7 +27,7 @@ export function* accounting(scenario: Scenario, step: number, of: StateKind): Wo
   }
 }
 
-function* accountIn(run: Run, scenario: Scenario, step: number, of: StateKind): Work<Account> {
+function* accountIn(run: Run, scenario: Scenario, step: number, of: StateKind): Work<StepSummary> {
   yield* advance(run, step);
   const before = partsOf(run, of);
   const events: RunEvent[] = [];
@@ -48,7 +48,7 @@ function* accountIn(run: Run, scenario: Scenario, step: number, of: StateKind): 
 }
 
 /** Like {@link accounting}, without pauses. */
-export function accountOf(scenario: Scenario, step: number, of: StateKind): Account {
+export function accountOf(scenario: Scenario, step: number, of: StateKind): StepSummary {
   return finished(accounting(scenario, step, of));
 }
 

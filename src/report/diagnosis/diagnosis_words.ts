@@ -1,7 +1,7 @@
 import { fixOf } from "../../diagnose/arrival_bugs.ts";
 import type { LeftOut, Part, Reason } from "../../diagnose/budget.ts";
 import type { DifferenceShape } from "../../diagnose/difference_shape.ts";
-import type { Diagnosis, Finding, Ground, NextObservation } from "../../diagnose/findings.ts";
+import type { Diagnosis, Finding, NextObservation, Support } from "../../diagnose/findings.ts";
 import { TO_FORETELL } from "../../diagnose/findings.ts";
 import type { SingleChange } from "../../diagnose/hypotheses.ts";
 import type { Explanation } from "../../diagnose/weigh.ts";
@@ -36,16 +36,16 @@ export function diagnosisDocument(
 }
 
 export function findingDocument(lab: Lab, finding: Finding, program?: string): FindingDocument {
-  const { certainty, bugs, changes, changes_total, ground, confirm } = finding;
+  const { certainty, bugs, changes, changes_total, support, confirm } = finding;
   return {
     certainty,
     bug: bugs[0]?.id ?? null,
     with: bugs[1]?.id ?? null,
     detail: null,
     ...wordsOf(lab, finding, program),
-    evidence: groundInWords(lab, ground),
-    gives: givenBy(ground),
-    runbook: ground.kind === "runbook" ? ground.row.id : null,
+    evidence: supportInWords(lab, support),
+    gives: givenBy(support),
+    runbook: support.kind === "runbook" ? support.row.id : null,
     breaks: bugs.length < 2 ? brokenBy(lab, changes) : null,
     changes: changes.map(changeDocument),
     changes_total,
@@ -59,8 +59,8 @@ export function changeDocument({ rule: _, ...change }: SingleChange): ChangeDocu
 }
 
 /** How much of a submission a cause gives when it is run; null if it was recognised without a run. */
-function givenBy(ground: Ground): FindingDocument["gives"] {
-  switch (ground.kind) {
+function givenBy(support: Support): FindingDocument["gives"] {
+  switch (support.kind) {
     case "same-bytes":
       return "dump";
     case "same-hash":
@@ -68,7 +68,7 @@ function givenBy(ground: Ground): FindingDocument["gives"] {
     case "evidence":
       return "output";
     case "listing":
-      return ground.until === null ? "output" : "part";
+      return support.until === null ? "output" : "part";
     case "partial":
       return "part";
     default:
@@ -79,23 +79,23 @@ function givenBy(ground: Ground): FindingDocument["gives"] {
 type FindingWords = Pick<FindingDocument, "kind" | "title" | "explanation" | "fix"> &
   Partial<Pick<FindingDocument, "detail">>;
 
-function wordsOf(lab: Lab, { bugs, changes, ground }: Finding, program?: string): FindingWords {
-  if (ground.kind === "runbook") {
+function wordsOf(lab: Lab, { bugs, changes, support }: Finding, program?: string): FindingWords {
+  if (support.kind === "runbook") {
     return {
       kind: null,
-      title: `What usually causes this: ${ground.row.where}`,
-      explanation: ground.row.culprit,
-      fix: isOfNoDump(ground.row.id)
+      title: `What usually causes this: ${support.row.where}`,
+      explanation: support.row.culprit,
+      fix: isOfNoDump(support.row.id)
         ? "Send the dump itself: check the file name."
         : `Find the first wrong ${lab.step_name}: run assay bisect, or POST /v1/labs/${lab.id}/bisect.`,
     };
   }
-  if (ground.kind === "undone") {
-    const [{ title }, fix] = [ground.bug, fixOf(ground.bug, program)];
+  if (support.kind === "undone") {
+    const [{ title }, fix] = [support.bug, fixOf(support.bug, program)];
     return { kind: null, title, explanation: `${title}, and something else is wrong too.`, fix };
   }
-  if (ground.kind === "other-magic") {
-    const { lab: other, scenario } = ground;
+  if (support.kind === "other-magic") {
+    const { lab: other, scenario } = support;
     return {
       kind: "transport",
       title: `A dump of ${other.name}`,
@@ -103,7 +103,7 @@ function wordsOf(lab: Lab, { bugs, changes, ground }: Finding, program?: string)
       fix: `Check it there: --lab ${other.id}${scenario === null ? "" : ` --scenario ${scenario.id}`}, or /v1/labs/${other.id}/verify.`,
     };
   }
-  if (ground.kind === "shape") return { kind: null, ...shapeInWords(lab, ground.shape) };
+  if (support.kind === "shape") return { kind: null, ...shapeInWords(lab, support.shape) };
   const [own] = changes;
   if (bugs.length > 0 || own === undefined) {
     const of = (text: (bug: Bug) => string, between = " Also: "): string =>
@@ -199,8 +199,8 @@ function nextInWords({ step_name }: Lab, next: NextObservation): string {
  * The evidence for a finding. For a bug or change that was run it begins with a verb: `gives exactly your dump`. Otherwise it is a
  * sentence without a full stop.
  */
-function groundInWords(lab: Lab, ground: Ground): string {
-  switch (ground.kind) {
+function supportInWords(lab: Lab, support: Support): string {
+  switch (support.kind) {
     case "same-bytes":
       return "gives exactly your dump";
     case "same-hash":
@@ -210,32 +210,32 @@ function groundInWords(lab: Lab, ground: Ground): string {
     case "empty-hash":
       return "this is the hash of 0 bytes: did the program run?";
     case "prefix":
-      return `your dump is the first ${ground.size_bytes} of the right dump's ${ground.of_bytes} bytes`;
+      return `your dump is the first ${support.size_bytes} of the right dump's ${support.of_bytes} bytes`;
     case "listed-hash": {
-      const { id, title } = ground.scenario;
-      return `it is right for scenario ${id} of ${ground.lab.id} (${title})`;
+      const { id, title } = support.scenario;
+      return `it is right for scenario ${id} of ${support.lab.id} (${title})`;
     }
     case "other-magic": {
-      const { lab: other, scenario } = ground;
+      const { lab: other, scenario } = support;
       const like = scenario && `; the most similar scenario is ${scenario.id} (${scenario.title})`;
       return `it begins like every dump of ${other.id}${like ?? ""}`;
     }
     case "other-scenarios": {
-      const found = ground.found.map(({ what, command }) => `${what}: ${command}`);
+      const found = support.found.map(({ what, command }) => `${what}: ${command}`);
       return `it is right for ${found.join("; and for ")}`;
     }
     case "other-steps":
-      return `it is the state ${stepsInWords(ground.found, lab.step_name, ground.total)} of the run`;
+      return `it is the state ${stepsInWords(support.found, lab.step_name, support.total)} of the run`;
     case "evidence":
-      return extentInWords(ground, lab.step_name);
+      return extentInWords(support, lab.step_name);
     case "listing":
-      return ground.until === null
+      return support.until === null
         ? "gives every line of your listing"
-        : `gives your listing before ${lab.step_name} ${ground.until}, including its first wrong line, but not the rest`;
+        : `gives your listing before ${lab.step_name} ${support.until}, including its first wrong line, but not the rest`;
     case "partial":
-      return explanationInWords(ground.explanation);
+      return explanationInWords(support.explanation);
     case "shape":
-      if (ground.shape.kind === "other-order" && ground.shape.isAll) {
+      if (support.shape.kind === "other-order" && support.shape.isAll) {
         return "with the order restored, it is the expected dump";
       }
       return "the differences look like it, but no known bug or single change fits";
@@ -246,10 +246,10 @@ function groundInWords(lab: Lab, ground: Ground): string {
   }
 }
 
-type EvidenceGround = Extract<Ground, { readonly kind: "evidence" }>;
+type EvidenceSupport = Extract<Support, { readonly kind: "evidence" }>;
 
 /** `gives everything your program printed in 6 scenarios, 5 of them failing` */
-function extentInWords({ extent, seen }: EvidenceGround, stepName: string): string {
+function extentInWords({ extent, seen }: EvidenceSupport, stepName: string): string {
   const { scenarios, wrong_scenarios, states, wrong_states } = extent;
   const listing =
     states > 1 ? ` (the states after ${states} ${stepName}s, ${wrong_states} wrong)` : "";

@@ -81,8 +81,8 @@ function messageOf(
         total === 1
           ? ""
           : `; ${plural(total - 1, "other explanation")} ${total === 2 ? "fits" : "fit"} as well`;
-      const ground = diagnosis?.findings[0]?.ground;
-      const tried = ground?.kind === "evidence" ? ground.extent.scenarios : extent.scenarios;
+      const support = diagnosis?.findings[0]?.support;
+      const tried = support?.kind === "evidence" ? support.extent.scenarios : extent.scenarios;
       const where = tried < extent.scenarios ? `the ${tried} it was tried in, of ${seen}` : seen;
       return `${what} everything seen in ${where}${others}`;
     }

@@ -2,7 +2,7 @@ import { plural } from "../../base/text/plural.ts";
 import { shellWord } from "../../base/text/shell_word.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { listed } from "../../labs/parts/narration.ts";
-import type { Account } from "../../labs/trace/account.ts";
+import type { StepSummary } from "../../labs/trace/account.ts";
 import { foretoldInWords, sureness } from "../diagnosis/diagnosis_text.ts";
 import { readReference, sectionAddresses } from "../diagnosis/specification_address.ts";
 import { stderrLines } from "../exam/summary.ts";
@@ -413,7 +413,7 @@ function nextSection(
 
 /** The first wrong state, and the rules that a right run applies in its step. */
 function stateSection(lab: Lab, { sentence, account, rules }: First): Section {
-  const told = account as Account | null;
+  const told = account as StepSummary | null;
   const sections = appliedSections(rules);
   return {
     title: "the first wrong state",

@@ -5,7 +5,7 @@ import { plural } from "../../base/text/plural.ts";
 import type { BisectionFindings } from "../../diagnose/judge/judge_bisection.ts";
 import type { BisectionFinding, StateKind } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { Account } from "../../labs/trace/account.ts";
+import type { StepSummary } from "../../labs/trace/account.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { queryOf } from "../build.ts";
 import { diagnosisLines, triedInWords } from "../diagnosis/diagnosis_text.ts";
@@ -183,7 +183,7 @@ export function renderBisectAnswer({ lab }: Scenario, answer: BisectAnswer): str
       ...(diagnosis === null ? [] : diagnosisLines(diagnosis)),
       ...labelled("rerun", reproduce.program, reproduce.curl),
     ],
-    account === null ? [] : accountLines(lab, account as Account),
+    account === null ? [] : accountLines(lab, account as StepSummary),
     [
       ...(first === null
         ? []

@@ -4,7 +4,7 @@ import type { ShiftCause } from "../../diagnose/digests/listing_comparator.ts";
 import type { ListingFindings } from "../../diagnose/judge/judge_listing.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import type { Account } from "../../labs/trace/account.ts";
+import type { StepSummary } from "../../labs/trace/account.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { queryOf } from "../build.ts";
 import { diagnosisLines, sectionsOfCause, triedInWords } from "../diagnosis/diagnosis_text.ts";
@@ -165,7 +165,7 @@ export function renderListingReport(scenario: Scenario, report: ListingReport): 
       ...partLines(scenario, report),
       ...labelled("rerun", reproduce.program, reproduce.curl),
     ],
-    account === null ? [] : accountLines(lab, account as Account),
+    account === null ? [] : accountLines(lab, account as StepSummary),
     [
       ...labelled("lines", extentInWords(lab, report)),
       ...(first === null ? [] : rowsOfPlace(lab, listing, first).map(rowLine)),

@@ -2,7 +2,7 @@ import * as z from "zod";
 import { LIMITS } from "../../base/limits.ts";
 import type { Lab, ScopeColumn } from "../../labs/lab.ts";
 import { type EventMember, isMessage, type RunEvent } from "../../labs/parts/events.ts";
-import type { Account } from "../../labs/trace/account.ts";
+import type { StepSummary } from "../../labs/trace/account.ts";
 import { stepSchema as step } from "../schema.ts";
 
 /** The schemas of single steps of a run. */
@@ -77,7 +77,7 @@ export const accountSchema = z
   .meta({ id: "Account", description: "What a right run does in one step" });
 
 /** An account as the schema has it. */
-export function accountDocument(account: Account): z.infer<typeof accountSchema> {
+export function accountDocument(account: StepSummary): z.infer<typeof accountSchema> {
   const { events, changes, ...totals } = account;
   return { ...totals, events: events.map(eventDocument), changes: [...changes] };
 }

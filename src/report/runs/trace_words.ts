@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { isMessage, isTimer, kindOf, type RunEvent } from "../../labs/parts/events.ts";
-import type { Account } from "../../labs/trace/account.ts";
+import type { StepSummary } from "../../labs/trace/account.ts";
 
 /** An event of a lab in words, on one line. */
 export function eventInWords(
@@ -20,7 +20,7 @@ export function eventInWords(
 }
 
 /** What a right run does in a step, and which fields it changes. */
-export function accountLines(lab: Lab, account: Account): string[] {
+export function accountLines(lab: Lab, account: StepSummary): string[] {
   const { step, events, events_total, changes, changes_total } = account;
   const quiet = `no message arrives and no timer runs out${changes_total === 0 ? "" : "; the nodes act by themselves"}`;
   return [

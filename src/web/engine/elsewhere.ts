@@ -26,7 +26,7 @@ export async function elsewhereOf(
   const isChange = findings[0]?.changes.length && findings[0].bugs.length === 0;
   const found = isChange ? [] : findings.flatMap((finding) => questionsOf(scenario, finding));
   const isOther = findings.some(
-    ({ ground }) => ground.kind === "shape" && ground.shape.kind === "other-parameter",
+    ({ support }) => support.kind === "shape" && support.shape.kind === "other-parameter",
   );
   if (found.length > 0 || dump === null || !isOther) return found;
   const like = await recognise(dump, REGISTRY);
@@ -44,23 +44,23 @@ function listedIn(
   return { subject: { ...firstOf(id), scenario: scenario?.id ?? null }, title, bug };
 }
 
-function questionsOf(scenario: Scenario, { certainty, ground }: Finding): Elsewhere[] {
-  if (ground.kind === "other-magic") return [listedIn(ground.lab, ground.scenario, null)];
+function questionsOf(scenario: Scenario, { certainty, support }: Finding): Elsewhere[] {
+  if (support.kind === "other-magic") return [listedIn(support.lab, support.scenario, null)];
   if (certainty !== "proven" && certainty !== "reproduces") return [];
-  switch (ground.kind) {
+  switch (support.kind) {
     case "listed-hash": {
-      const { lab, scenario: other } = ground;
+      const { lab, scenario: other } = support;
       const bug = lab === scenario.lab ? nameOfScenario({ listed: other, query: [] }) : null;
       return [listedIn(lab, other, bug)];
     }
     case "other-scenarios":
-      return ground.found.map(({ what, scenario: other }) => ({
+      return support.found.map(({ what, scenario: other }) => ({
         subject: subjectOf(other),
         title: what,
         bug: nameOfScenario(other),
       }));
     case "other-steps": {
-      const step = ground.found.find((one) => one >= 0 && one < scenario.steps);
+      const step = support.found.find((one) => one >= 0 && one < scenario.steps);
       if (step === undefined) return [];
       const title = `the state after ${scenario.lab.step_name} ${step}`;
       return [{ subject: subjectOf({ ...scenario, after: step }), title, bug: null }];

@@ -13,7 +13,7 @@ import { digestsOf } from "../../labs/digests/digests.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { capital } from "../../labs/parts/narration.ts";
-import type { Account } from "../../labs/trace/account.ts";
+import type { StepSummary } from "../../labs/trace/account.ts";
 import { versionsOf } from "../../labs/version.ts";
 import { isOnlyCause } from "../../report/diagnosis/diagnosis_text.ts";
 import { diagnosisDocument, findingDocument } from "../../report/diagnosis/diagnosis_words.ts";
@@ -112,7 +112,7 @@ function causeIn(diagnosis: DiagnosisDocument | null) {
 const TOLD_EVENTS = 4;
 
 /** The acts of the right run that change its state in a step, or else all of its events, with their rules. */
-function rightStep(scenario: Scenario, account: Account): RightStep {
+function rightStep(scenario: Scenario, account: StepSummary): RightStep {
   const { lab } = scenario;
   const { step, changes, changes_total } = account;
   const story = explainedStory(scenario, step, step);
@@ -189,9 +189,9 @@ async function partialCause(
     }
   }
   if (best === null) return null;
-  const ground = { kind: "listing", until: most } as const;
+  const support = { kind: "listing", until: most } as const;
   const rest = { changes: [], changes_total: 0, confirm: [] };
-  return findingDocument(scenario.lab, { certainty: "consistent", bugs: [best], ground, ...rest });
+  return findingDocument(scenario.lab, { certainty: "consistent", bugs: [best], support, ...rest });
 }
 
 async function digestIn(scenario: Scenario, step: number): Promise<string | null> {

@@ -31,7 +31,7 @@ export interface Diagnosed {
 const loadReplay = () => import("./replay.tsx");
 
 /** What the first cause of a dump does to the run. */
-export function Way(all: Diagnosed) {
+export function LinkDirection(all: Diagnosed) {
   const { report, lab, elsewhere } = all;
   const asked = askedRun(all);
   const headingOf = (found: Departure | null) =>
