@@ -1,4 +1,4 @@
-import { hex } from "../formats/dump/value.ts";
+import { hex } from "./hex.ts";
 import { utf8Bytes } from "./utf8_bytes.ts";
 
 /** The part of Node's `crypto` module that is used here. Other runtimes may have it in part. */

@@ -1,8 +1,9 @@
+import { hex } from "../base/hex.ts";
 import type { Alignment } from "../diff/align/align.ts";
 import type { Comparison } from "../diff/stream/comparator.ts";
 import type { FieldMap, Leaf } from "../formats/dump/field_map.ts";
 import { type IntegerType, isIntegerType, readInteger } from "../formats/dump/numbers.ts";
-import { hex, isTextType } from "../formats/dump/value.ts";
+import { isTextType } from "../formats/dump/value.ts";
 import type { KindDifferences, RunbookRow, Scenario } from "../labs/lab.ts";
 
 /** A pattern in the differences. */

@@ -1,6 +1,6 @@
 import { areEqual } from "../base/bytes.ts";
+import { hex } from "../base/hex.ts";
 import { sha256 } from "../base/sha256.ts";
-import { hex } from "../formats/dump/value.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import type { Arrival } from "./arrivals.ts";
 import type { Budget } from "./budget.ts";

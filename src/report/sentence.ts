@@ -1,5 +1,5 @@
+import { hexOffset } from "../base/hex.ts";
 import { plural } from "../base/text/plural.ts";
-import { hexOffset } from "../formats/dump/value.ts";
 import type { Report } from "./schema.ts";
 import { shownValue } from "./words/shown_value.ts";
 import { visible } from "./words/visible.ts";

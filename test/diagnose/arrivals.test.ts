@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { areEqual, concatenated } from "../../src/base/bytes.ts";
+import { hex } from "../../src/base/hex.ts";
 import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
 import { ARRIVAL_BUGS } from "../../src/diagnose/arrival_bugs.ts";
 import { printedByPowerShell, waysOf } from "../../src/diagnose/arrivals.ts";
-import { hex } from "../../src/formats/dump/value.ts";
 
 type Carry = (dump: Uint8Array) => Uint8Array | Promise<Uint8Array>;
 

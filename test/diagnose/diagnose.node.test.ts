@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { areEqual } from "../../src/base/bytes.ts";
 import { HASH_OF_NOTHING } from "../../src/base/hash_text.ts";
+import { hex } from "../../src/base/hex.ts";
 import { LIMITS } from "../../src/base/limits.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { diagnose } from "../../src/diagnose/diagnose.ts";
-import { hex } from "../../src/formats/dump/value.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { areEqual } from "../../src/base/bytes.ts";
+import { hex } from "../../src/base/hex.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { TRANSPORT_BUGS } from "../../src/diagnose/transports.ts";
-import { hex } from "../../src/formats/dump/value.ts";
 import type { Expected } from "../../src/labs/expected.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { dumpWith, readings } from "../support/bugs.ts";

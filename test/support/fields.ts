@@ -1,5 +1,6 @@
+import { hex } from "../../src/base/hex.ts";
 import type { FieldMap, Leaf } from "../../src/formats/dump/field_map.ts";
-import { decodeValue, type FieldValue, hex } from "../../src/formats/dump/value.ts";
+import { decodeValue, type FieldValue } from "../../src/formats/dump/value.ts";
 
 /** The fields of a dump: offset, bytes in hex, path and value. */
 export function fieldsOf(

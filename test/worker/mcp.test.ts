@@ -1,7 +1,7 @@
 import { Client, StreamableHTTPClientTransport } from "@modelcontextprotocol/client";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { hex } from "../../src/base/hex.ts";
 import { LIMITS } from "../../src/base/limits.ts";
-import { hex } from "../../src/formats/dump/value.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { call, dumpOf, type ProblemBody, post } from "./client.ts";
 

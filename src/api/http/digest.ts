@@ -1,7 +1,7 @@
 import { parseDictionary, serializeDictionary } from "structured-headers";
 import { concatenated } from "../../base/bytes.ts";
 import { Problem } from "../../base/errors.ts";
-import { bytesOfHex, hex } from "../../formats/dump/value.ts";
+import { bytesOfHex, hex } from "../../base/hex.ts";
 
 /** The digest algorithms that we support, by their names in RFC 9530, with WebCrypto's name and the digest's bytes. */
 const ALGORITHMS = {

@@ -1,10 +1,10 @@
 import type { Context } from "hono";
+import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { release } from "../../base/memory.ts";
 import { paced } from "../../base/pace.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
-import { hex } from "../../formats/dump/value.ts";
 import { type Expected, sealed, simulating } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { deploymentOf } from "./conditional.ts";

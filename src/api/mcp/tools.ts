@@ -1,4 +1,4 @@
-import { bytesOfHex } from "../../formats/dump/value.ts";
+import { bytesOfHex } from "../../base/hex.ts";
 import {
   COMPARE_OPTIONS,
   type CompareOption,

@@ -1,10 +1,10 @@
 import type { Context } from "hono";
 import { areEqual } from "../../base/bytes.ts";
+import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import { type DumpSubmission, SubmissionReader } from "../../diagnose/judge/submission.ts";
 import { annotate } from "../../formats/dump/annotate.ts";
-import { hex } from "../../formats/dump/value.ts";
 import { verify } from "../../front_door/verify.ts";
 import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import { digestsOf, type StepRange } from "../../labs/digests/digests.ts";

@@ -1,8 +1,17 @@
 import { textSha256 } from "../../base/sha256.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
-import type { ListingCheck } from "../../report/exam/exam.ts";
 import { digestLine } from "../digests/digest_line.ts";
+
+/** How two lists of digests compare. An exam reports it as its `ListingCheck`, whose schema describes the members. */
+export interface DigestComparison {
+  readonly verdict: "match" | "mismatch";
+  readonly expected_sha256: string;
+  readonly actual_sha256: string;
+  readonly first_step: number | null;
+  readonly extra_lines: number;
+  readonly agrees_again: number | null;
+}
 
 /** A line that isn't of a listing. */
 export interface UnreadDigests {
@@ -68,7 +77,7 @@ export function digestText({ first, words }: DigestList): string {
 export async function compareDigests(
   expected: DigestList,
   actual: DigestList,
-): Promise<ListingCheck> {
+): Promise<DigestComparison> {
   const wordAt = ({ first, words }: DigestList, step: number) => words[step - first];
   const start = Math.min(expected.first, actual.first);
   const end = Math.min(...[expected, actual].map(({ first, words }) => first + words.length));
@@ -96,7 +105,7 @@ export async function compareDigests(
 export function areComparable(
   expected: DigestList,
   actual: DigestList,
-  { first_step, agrees_again }: ListingCheck,
+  { first_step, agrees_again }: DigestComparison,
 ): boolean {
   if (expected.first !== actual.first) return false;
   return first_step === null || agrees_again !== null || first_step > expected.first;

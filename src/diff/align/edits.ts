@@ -1,6 +1,7 @@
+import { hex } from "../../base/hex.ts";
 import type { Leaf } from "../../formats/dump/field_map.ts";
 import { isUnnamed } from "../../formats/dump/unnamed_bytes.ts";
-import { hex, isNumberType } from "../../formats/dump/value.ts";
+import { isNumberType } from "../../formats/dump/value.ts";
 import { END_OF_DUMP } from "../stream/comparator.ts";
 import { type Element, elementPath, type FieldTable } from "./field_table.ts";
 import type { Root } from "./roots.ts";

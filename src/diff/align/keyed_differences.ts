@@ -1,6 +1,6 @@
 import { firstDifference } from "../../base/bytes.ts";
+import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { hex } from "../../formats/dump/value.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { listedValues } from "../stream/block_parts.ts";
 import { keyedElementsIn, pathByKeys } from "./field_paths.ts";

@@ -1,8 +1,8 @@
+import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Work } from "../../base/work.ts";
 import { Pieces } from "../../base/work.ts";
 import { UNITS_OF_A_FIELD } from "../../formats/dump/field_source.ts";
-import { hex } from "../../formats/dump/value.ts";
 import type { LayoutField } from "../../formats/kaitai/layout/field_type.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import type { FilesCause } from "../causes/files_cause.ts";

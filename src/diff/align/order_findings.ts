@@ -1,5 +1,5 @@
+import { hex } from "../../base/hex.ts";
 import type { Leaf } from "../../formats/dump/field_map.ts";
-import { hex } from "../../formats/dump/value.ts";
 import type { FieldTable, Repeat } from "./field_table.ts";
 import type { FoundOrder, FoundSwap, LeafRange } from "./order.ts";
 

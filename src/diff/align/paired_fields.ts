@@ -1,4 +1,5 @@
 import { areEqual } from "../../base/bytes.ts";
+import { hex } from "../../base/hex.ts";
 import { Pieces, type Work } from "../../base/work.ts";
 import {
   type FieldSource,
@@ -6,7 +7,6 @@ import {
   UNITS_OF_A_FIELD,
 } from "../../formats/dump/field_source.ts";
 import { isUnnamed } from "../../formats/dump/unnamed_bytes.ts";
-import { hex } from "../../formats/dump/value.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
 import { firstOf } from "../stream/pairing.ts";
 import { type Change, ChangeList, equalEnds } from "./edit_script.ts";

@@ -1,7 +1,7 @@
 import { areEqual } from "../../base/bytes.ts";
+import { hex } from "../../base/hex.ts";
 import { type Pace, paced } from "../../base/pace.ts";
 import { sha256Hex } from "../../base/sha256.ts";
-import { hex } from "../../formats/dump/value.ts";
 import { THE_REST } from "../../formats/json/json_choice.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
 import { alignmentLimits } from "../align/align.ts";

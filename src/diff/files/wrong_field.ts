@@ -1,5 +1,5 @@
+import { hex } from "../../base/hex.ts";
 import { unnamedPath } from "../../formats/dump/unnamed_bytes.ts";
-import { hex } from "../../formats/dump/value.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { leftoverHint } from "../causes/leftover_hint.ts";

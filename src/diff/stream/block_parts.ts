@@ -1,6 +1,6 @@
+import { hex, hexOffset } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { isUnnamed, rowEnd, unnamedPath } from "../../formats/dump/unnamed_bytes.ts";
-import { hex, hexOffset } from "../../formats/dump/value.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
 
 /** Blocks of up to this many bytes are compared as one value: hashes and keys are. */

@@ -1,7 +1,8 @@
+import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Leaf } from "../../formats/dump/field_map.ts";
 import type { FieldSource, FieldSteps } from "../../formats/dump/field_source.ts";
-import { decodeValue, type FieldValue, hex } from "../../formats/dump/value.ts";
+import { decodeValue, type FieldValue } from "../../formats/dump/value.ts";
 
 /** How a submitted dump relates to the expected one. */
 export type Verdict = "match" | "mismatch" | "truncated" | "trailing-bytes";

@@ -1,6 +1,6 @@
+import { hexOffset } from "../../base/hex.ts";
 import { type FieldSource, FieldSteps } from "../../formats/dump/field_source.ts";
 import { isUnnamed, rowEnd } from "../../formats/dump/unnamed_bytes.ts";
-import { hexOffset } from "../../formats/dump/value.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
 import { shownRun, WHOLE_BYTES } from "./block_parts.ts";
 

@@ -1,6 +1,7 @@
+import { hexOffset } from "../../base/hex.ts";
 import { TextBuffer } from "../../base/text_buffer.ts";
 import type { FieldMap, Leaf } from "./field_map.ts";
-import { decodeValue, hexOffset, isTextType } from "./value.ts";
+import { decodeValue, isTextType } from "./value.ts";
 
 /** Bytes per line of the listing. Longer fields continue on the next line. */
 const LINE_BYTES = 8;

@@ -1,8 +1,9 @@
+import { hex } from "../../base/hex.ts";
 import { fieldMapOf } from "./field_map.ts";
 import { fieldsOf, type ReadField } from "./fields.ts";
 import type { Field, Layout } from "./layout.ts";
 import { type FloatType, INTEGERS, isIntegerType, readInteger } from "./numbers.ts";
-import { hex, utf8Text } from "./value.ts";
+import { utf8Text } from "./value.ts";
 
 /**
  * A value in a dump: a number (64 bits: a bigint), text, bytes as hex digits, a group's fields by name, or a repeat's

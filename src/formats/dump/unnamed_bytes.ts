@@ -1,4 +1,4 @@
-import { hexOffset } from "./value.ts";
+import { hexOffset } from "../../base/hex.ts";
 import { type Leaf, plainLeaf } from "./walk.ts";
 
 /** The kind of bytes that belong to no field. */

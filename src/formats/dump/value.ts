@@ -1,4 +1,5 @@
 import { compareBytes } from "../../base/bytes.ts";
+import { hex, PIECE_BYTES, spelled } from "../../base/hex.ts";
 import type { U64 } from "../../base/u64.ts";
 import { sequenceBytes } from "../../base/utf8_bytes.ts";
 import type { Leaf } from "./field_map.ts";
@@ -78,26 +79,6 @@ export function compareKeys(type: string, a: Uint8Array, b: Uint8Array): number 
   return 0;
 }
 
-/** Only texts up to this size are built with `+=`, because that keeps an object for each part until the text is read. */
-const PIECE_BYTES = 1024;
-
-/** The ASCII texts that a table has for the bytes, one after the other. */
-function spelled(bytes: Uint8Array, table: readonly string[]): string {
-  if (bytes.length <= PIECE_BYTES) {
-    let text = "";
-    for (const byte of bytes) text += table[byte];
-    return text;
-  }
-  // The byte 0 has the longest text.
-  const codes = new Uint8Array(bytes.length * (table[0] as string).length);
-  let size = 0;
-  for (let at = 0; at < bytes.length; at++) {
-    const part = table[bytes[at] as number] as string;
-    for (let i = 0; i < part.length; i++) codes[size++] = part.charCodeAt(i);
-  }
-  return DECODER.decode(codes.subarray(0, size));
-}
-
 const ASCII = Array.from({ length: 256 }, (_, byte) =>
   isPlain(byte) ? String.fromCharCode(byte) : escaped(byte),
 );
@@ -145,28 +126,10 @@ function escaped(byte: number): string {
   return `\\x${byte.toString(16).padStart(2, "0")}`;
 }
 
-const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
-
-/** Bytes as lower-case hex digits without separators. */
-export function hex(bytes: Uint8Array): string {
-  return spelled(bytes, HEX);
-}
-
 /** The shortest decimal that reads back as the same 32-bit float. Nine digits are always enough. */
 export function shortestSingle(value: number): number {
   for (let digits = 1; ; digits++) {
     const short = Number(value.toPrecision(digits));
     if (digits === 9 || Float32Array.of(short)[0] === value) return short;
   }
-}
-
-/** The bytes of hex digits without separators. */
-export function bytesOfHex(digits: string): Uint8Array<ArrayBuffer> {
-  const pair = (i: number): string => digits.slice(2 * i, 2 * i + 2);
-  return new Uint8Array(digits.length >> 1).map((_, i) => Number.parseInt(pair(i), 16));
-}
-
-/** An offset in bytes the way the runbook writes it: `0x2d`. */
-export function hexOffset(offset: number): string {
-  return `0x${offset.toString(16).padStart(2, "0")}`;
 }

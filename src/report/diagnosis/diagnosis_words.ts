@@ -1,3 +1,4 @@
+import { hexOffset } from "../../base/hex.ts";
 import { fixOf } from "../../diagnose/arrival_bugs.ts";
 import type { LeftOut, Part, Reason } from "../../diagnose/budget.ts";
 import type { DifferenceShape } from "../../diagnose/difference_shape.ts";
@@ -5,7 +6,6 @@ import type { Diagnosis, Finding, NextObservation, Support } from "../../diagnos
 import { TO_FORETELL } from "../../diagnose/findings.ts";
 import type { SingleChange } from "../../diagnose/hypotheses.ts";
 import type { Explanation } from "../../diagnose/weigh.ts";
-import { hexOffset } from "../../formats/dump/value.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { isOfNoDump } from "../../labs/parts/runbook.ts";

@@ -1,4 +1,5 @@
 import { firstDifference } from "../../base/bytes.ts";
+import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { NotKept } from "../../diagnose/judge/judge.ts";
@@ -11,7 +12,7 @@ import type {
   Swap,
 } from "../../diff/align/order_findings.ts";
 import type { Leaf } from "../../formats/dump/field_map.ts";
-import { decodeValue, hex, isNumberType, isTextType } from "../../formats/dump/value.ts";
+import { decodeValue, isNumberType, isTextType } from "../../formats/dump/value.ts";
 import type { Report } from "../schema.ts";
 
 type AlignmentDocument = NonNullable<Report["alignment"]>;

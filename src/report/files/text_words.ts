@@ -1,3 +1,4 @@
+import { hex, hexOffset } from "../../base/hex.ts";
 import { losslessBytes } from "../../base/text/lossless_text.ts";
 import { plural } from "../../base/text/plural.ts";
 import type {
@@ -7,7 +8,6 @@ import type {
   MovedLines,
 } from "../../diff/files/line_differences.ts";
 import type { BrokenJson, TextDifferences, TextNote } from "../../diff/files/text_differences.ts";
-import { hex, hexOffset } from "../../formats/dump/value.ts";
 import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
 import type { Report } from "../schema.ts";
 import { shorten } from "../words/visible.ts";

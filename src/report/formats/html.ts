@@ -1,6 +1,6 @@
+import { hex } from "../../base/hex.ts";
 import { plural } from "../../base/text/plural.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
-import { hex } from "../../formats/dump/value.ts";
 import { capital } from "../../labs/parts/narration.ts";
 import { nextStep, sectionsOfCause } from "../diagnosis/diagnosis_text.ts";
 import {

@@ -1,6 +1,6 @@
+import { hexOffset } from "../../base/hex.ts";
 import type { FieldSource } from "../../formats/dump/field_source.ts";
 import { isUnnamed, unnamedPath } from "../../formats/dump/unnamed_bytes.ts";
-import { hexOffset } from "../../formats/dump/value.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
 import { lastWhere } from "./last_where.ts";
 

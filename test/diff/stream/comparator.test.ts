@@ -1,8 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { hex } from "../../../src/base/hex.ts";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { Comparator, type Comparison, END_OF_DUMP } from "../../../src/diff/stream/comparator.ts";
-import { decodeValue, hex } from "../../../src/formats/dump/value.ts";
+import { decodeValue } from "../../../src/formats/dump/value.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import type { Lab } from "../../../src/labs/lab.ts";

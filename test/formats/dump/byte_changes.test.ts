@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { hex } from "../../../src/base/hex.ts";
 import { NamedChanges } from "../../../src/diagnose/named_changes.ts";
 import { byteChangesOf } from "../../../src/formats/dump/byte_changes.ts";
 import { encode } from "../../../src/formats/dump/encode.ts";
@@ -11,7 +12,6 @@ import {
   u32le,
   u64le,
 } from "../../../src/formats/dump/layout.ts";
-import { hex } from "../../../src/formats/dump/value.ts";
 import { LABS } from "../../../src/labs/index.ts";
 
 interface State {

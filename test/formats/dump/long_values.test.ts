@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { ascii, hex, utf8Text } from "../../../src/formats/dump/value.ts";
+import { hex } from "../../../src/base/hex.ts";
+import { ascii, utf8Text } from "../../../src/formats/dump/value.ts";
 
 test.each([hex, ascii, utf8Text])("a long value reads like its parts: %o", (show) => {
   const part = Uint8Array.of(...new TextEncoder().encode("a\\\0é€😀\u200b"), 0xff, 0xc3, 0x41);

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { hex } from "../../../src/base/hex.ts";
 import type { U64 } from "../../../src/base/u64.ts";
 import { encode } from "../../../src/formats/dump/encode.ts";
 import { FieldMap } from "../../../src/formats/dump/field_map.ts";
@@ -23,7 +24,6 @@ import {
 } from "../../../src/formats/dump/layout.ts";
 import { bigEndian } from "../../../src/formats/dump/layout_bugs.ts";
 import { fitsInteger, isIntegerType } from "../../../src/formats/dump/numbers.ts";
-import { hex } from "../../../src/formats/dump/value.ts";
 import { fieldsOf } from "../../support/fields.ts";
 
 const INTEGERS = {

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { hex } from "../../../src/base/hex.ts";
 import { encode } from "../../../src/formats/dump/encode.ts";
 import { FieldMap } from "../../../src/formats/dump/field_map.ts";
 import { readingFault } from "../../../src/formats/dump/fields.ts";
@@ -22,7 +23,7 @@ import {
   u16le,
   u64le,
 } from "../../../src/formats/dump/layout.ts";
-import { compareKeys, hex } from "../../../src/formats/dump/value.ts";
+import { compareKeys } from "../../../src/formats/dump/value.ts";
 import { fieldsOf } from "../../support/fields.ts";
 
 /** The path and value of every field. */

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { hex } from "../../../src/base/hex.ts";
 import { utf8Length } from "../../../src/base/utf8_bytes.ts";
 import { finished } from "../../../src/base/work.ts";
 import { aligningFields } from "../../../src/diff/align/align.ts";
@@ -30,7 +31,7 @@ import {
   utf8,
 } from "../../../src/formats/dump/layout.ts";
 import { retyped } from "../../../src/formats/dump/layout_bugs.ts";
-import { hex, isNumberType, isTextType } from "../../../src/formats/dump/value.ts";
+import { isNumberType, isTextType } from "../../../src/formats/dump/value.ts";
 import { sharedRows } from "../../../src/labs/parts/runbook.ts";
 import { changesBetween } from "../../../src/labs/trace/changes.ts";
 import { alignmentDocument } from "../../../src/report/files/alignment_words.ts";

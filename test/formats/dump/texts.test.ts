@@ -1,11 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { hex } from "../../../src/base/hex.ts";
 import { utf8Length } from "../../../src/base/utf8_bytes.ts";
 import { annotate } from "../../../src/formats/dump/annotate.ts";
 import { encode } from "../../../src/formats/dump/encode.ts";
 import { FieldMap } from "../../../src/formats/dump/field_map.ts";
 import { bytes, type Layout, text, u8, u16be, utf8 } from "../../../src/formats/dump/layout.ts";
-import { hex, utf8Text } from "../../../src/formats/dump/value.ts";
+import { utf8Text } from "../../../src/formats/dump/value.ts";
 import { fieldsOf } from "../../support/fields.ts";
 
 interface Note {

@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import { scoresOf } from "../../../scripts/support/classify.ts";
 import { Examined } from "../../../scripts/support/mutant_runs.ts";
 import { areEqual } from "../../../src/base/bytes.ts";
+import { hex } from "../../../src/base/hex.ts";
 import { readTable } from "../../../src/build/build_mutants.ts";
-import { hex } from "../../../src/formats/dump/value.ts";
 import {
   listedScenarios,
   scenarioById,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { hex } from "../../../src/formats/dump/value.ts";
+import { hex } from "../../../src/base/hex.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { fieldsOf } from "../../support/fields.ts";

@@ -1,5 +1,5 @@
+import { hex } from "../../../base/hex.ts";
 import { unnamedLeaf } from "../../dump/unnamed_bytes.ts";
-import { hex } from "../../dump/value.ts";
 import { type Leaf, plainLeaf } from "../../dump/walk.ts";
 import { pathIn, type ReadStruct } from "../expressions/layout_value.ts";
 import { isInValue } from "../naming/named_field.ts";

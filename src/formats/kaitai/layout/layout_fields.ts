@@ -1,6 +1,6 @@
+import { hex } from "../../../base/hex.ts";
 import { type FieldSource, FieldSteps } from "../../dump/field_source.ts";
 import { rowEnd } from "../../dump/unnamed_bytes.ts";
-import { hex } from "../../dump/value.ts";
 import type { ReadFields } from "../walk/read_fields.ts";
 import type { LayoutLeaf } from "./field_kinds.ts";
 

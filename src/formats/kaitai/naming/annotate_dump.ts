@@ -1,6 +1,6 @@
+import { hex, hexOffset } from "../../../base/hex.ts";
 import { TextBuffer } from "../../../base/text_buffer.ts";
 import { FieldLines } from "../../dump/annotate.ts";
-import { hex, hexOffset } from "../../dump/value.ts";
 import { EnumValue } from "../expressions/layout_value.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
 import type { FoundField } from "../walk/found_field.ts";

@@ -1,4 +1,5 @@
-import { hex, shortestSingle, utf8Text } from "../../dump/value.ts";
+import { hex } from "../../../base/hex.ts";
+import { shortestSingle, utf8Text } from "../../dump/value.ts";
 import { isWhole, kindOf } from "../expressions/arithmetic.ts";
 import { EnumValue, Fraction, type LayoutValue } from "../expressions/layout_value.ts";
 import type { FoundField } from "../walk/found_field.ts";

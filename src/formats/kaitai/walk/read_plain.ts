@@ -1,5 +1,6 @@
 import { areEqual } from "../../../base/bytes.ts";
-import { ascii, hex } from "../../dump/value.ts";
+import { hex } from "../../../base/hex.ts";
+import { ascii } from "../../dump/value.ts";
 import { type DumpExpressions, faultAt } from "../expressions/dump_expressions.ts";
 import type { ByteRange, ReadStruct } from "../expressions/layout_value.ts";
 import { bytesOfUnits, type CountedUnit } from "../expressions/text_units.ts";

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useMemo, useState } from "preact/hooks";
 import { firstDifference } from "../../../base/bytes.ts";
+import { hexOffset } from "../../../base/hex.ts";
 import { LIMITS } from "../../../base/limits.ts";
-import { hexOffset } from "../../../formats/dump/value.ts";
 import { abandon, ask } from "../../engine/client.ts";
 import type { ComparedFiles, GivenFile, GivenLayout } from "../../engine/protocol.ts";
 import { sidesAround } from "../../engine/sides.ts";

@@ -1,6 +1,7 @@
 import type { ComponentChild } from "preact";
+import { hex, hexOffset } from "../../../base/hex.ts";
 import { plural } from "../../../base/text/plural.ts";
-import { decodeValue, hex, hexOffset } from "../../../formats/dump/value.ts";
+import { decodeValue } from "../../../formats/dump/value.ts";
 import { triedInWords } from "../../../report/diagnosis/diagnosis_text.ts";
 import { afterMatch, answerOf } from "../../../report/diagnosis/dump_answer.ts";
 import { isDamagedOnly, whyOf } from "../../../report/diagnosis/dump_causes.ts";

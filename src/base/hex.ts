@@ -1,0 +1,39 @@
+/** Only texts up to this size are built with `+=`, because that keeps an object for each part until the text is read. */
+export const PIECE_BYTES = 1024;
+
+const DECODER = new TextDecoder();
+
+/** The ASCII texts that a table has for the bytes, one after the other. */
+export function spelled(bytes: Uint8Array, table: readonly string[]): string {
+  if (bytes.length <= PIECE_BYTES) {
+    let text = "";
+    for (const byte of bytes) text += table[byte];
+    return text;
+  }
+  // The byte 0 has the longest text.
+  const codes = new Uint8Array(bytes.length * (table[0] as string).length);
+  let size = 0;
+  for (let at = 0; at < bytes.length; at++) {
+    const part = table[bytes[at] as number] as string;
+    for (let i = 0; i < part.length; i++) codes[size++] = part.charCodeAt(i);
+  }
+  return DECODER.decode(codes.subarray(0, size));
+}
+
+const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
+
+/** Bytes as lower-case hex digits without separators. */
+export function hex(bytes: Uint8Array): string {
+  return spelled(bytes, HEX);
+}
+
+/** The bytes of hex digits without separators. */
+export function bytesOfHex(digits: string): Uint8Array<ArrayBuffer> {
+  const pair = (i: number): string => digits.slice(2 * i, 2 * i + 2);
+  return new Uint8Array(digits.length >> 1).map((_, i) => Number.parseInt(pair(i), 16));
+}
+
+/** An offset in bytes the way the runbook writes it: `0x2d`. */
+export function hexOffset(offset: number): string {
+  return `0x${offset.toString(16).padStart(2, "0")}`;
+}
