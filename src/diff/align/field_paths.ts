@@ -43,7 +43,14 @@ function nameByKey(fields: ReadFields, at: number, key: string | null): string {
 /** `name=b`; null if the element has no such field. */
 export function keyInPath(fields: ReadFields, at: number, key: string | null): string | null {
   const part = key === null ? -1 : partOf(fields, at, key);
-  return part < 0 ? null : `${key}=${fields.shown(part).slice(0, KEY_CHARACTERS)}`;
+  if (part < 0) return null;
+  // A key that is a structure has several values: `id=7,1`.
+  const values: string[] = [];
+  for (let one = part; one < fields.next(part) && values.length < KEY_CHARACTERS; one++) {
+    const { leaf, isUnused } = fields.kind(one);
+    if (leaf !== null && !isUnused) values.push(fields.shown(one));
+  }
+  return `${key}=${values.join(",").slice(0, KEY_CHARACTERS)}`;
 }
 
 /** The elements of keyed lists inside some structures, each with the structures around it and its key. */

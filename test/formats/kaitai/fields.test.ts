@@ -234,7 +234,7 @@ describe("the error for an invalid layout has the line and a remedy", () => {
     ["seq:\n  - {id: a, type: u1, valid: {in-enum: true}}", "t.ksy:2: a has in-enum, but no enum"],
     [
       "seq:\n  - {id: a, type: pair, repeat: eos, -assay-key: b}\ntypes: {pair: {seq: []}}",
-      "t.ksy:2: -assay-key is b; expected a field of pair that is a number or a text",
+      "t.ksy:2: -assay-key is b; expected a field of pair that is a number, a text or a structure",
     ],
     [
       "seq:\n  - {id: a, type: u1, repeat: eos, -assay-key: a}",

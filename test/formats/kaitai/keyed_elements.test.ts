@@ -166,3 +166,21 @@ types:
     "ships[id=2].map is …080506, expected …070506",
   ]);
 });
+
+test("a key may be a structure, even if its caption leaves out a field", async () => {
+  const text = `
+seq: [{id: ships, type: ship, repeat: eos, -assay-key: id}]
+types:
+  ship: {seq: [{id: id, type: handle}, {id: hp, type: u1}]}
+  handle:
+    -webide-representation: "{slot}"
+    seq: [{id: slot, type: u1}, {id: age, type: u1}]
+`;
+  const files = [Uint8Array.of(7, 1, 50, 7, 2, 60), Uint8Array.of(7, 2, 61)] as const;
+  const stored = readLayout("t.ksy", text, () => null);
+  const { keyed } = await judgeFiles(files, stored, { fields: [], spans: [] });
+  expect(keyed?.differences).toMatchObject([
+    { what: "missing", path: "ships[id=7,1]" },
+    { what: "different", path: "ships[id=7,2].hp", expected: "60", actual: "61" },
+  ]);
+});

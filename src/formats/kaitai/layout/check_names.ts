@@ -38,7 +38,7 @@ export function* checkingNames(names: LayoutNames, pieces: Pieces): Work<void> {
   for (const type of new Set(files.values())) yield* checking(type);
 }
 
-/** An -assay-key must name a number or a text in the list's elements. */
+/** An -assay-key must name a number, a text or a structure in the list's elements. */
 function checkKey(key: string, field: LayoutField, from: LayoutType, names: LayoutNames): void {
   const { type, repeat } = field;
   if (type.kind !== "own" || repeat === null) {
@@ -47,14 +47,12 @@ function checkKey(key: string, field: LayoutField, from: LayoutType, names: Layo
   const element = names.typeOf(type.path, from, field);
   const found = element.fields.find(({ id }) => id === key);
   // A computed byte order is a switch between two numbers.
-  const isPlain = found !== undefined && /^(integer|float|text|bits|switch)$/.test(found.type.kind);
-  const isValue =
-    found?.type.kind === "own" && names.typeOf(found.type.path, element, found).shown !== null;
-  const isKey = found?.repeat === null && (isPlain || isValue);
+  const isKey =
+    found?.repeat === null && /^(integer|float|text|bits|switch|own)$/.test(found.type.kind);
   if (!isKey)
     refuse(
       field,
-      `-assay-key is ${key}; expected a field of ${element.name} that is a number or a text`,
+      `-assay-key is ${key}; expected a field of ${element.name} that is a number, a text or a structure`,
     );
 }
 
