@@ -1,0 +1,121 @@
+import type { Pieces } from "../base/work.ts";
+import type { Path } from "../formats/path.ts";
+import type { Distance } from "../formats/tolerance.ts";
+import type { Span } from "../formats/tree.ts";
+
+/** "moved" is said of a list or record whose parts are in another order; "respelled" of other bytes that mean the same. */
+export type What = "changed" | "missing" | "added" | "moved" | "respelled";
+
+/** A node of one file. For "respelled", the span and text are those of the piece that differs. */
+export interface Side extends Span {
+  readonly node: number;
+  readonly text: string;
+}
+
+/** The first place with a difference, and how many like it there are. */
+export interface Difference {
+  readonly what: What;
+  /** In the actual file; of what is missing, in the expected one. */
+  readonly path: Path;
+  /** null if that file lacks the node. */
+  readonly expected: Side | null;
+  readonly actual: Side | null;
+  /** Where it begins in each file, or would stand. */
+  readonly offsets: readonly [expected: number, actual: number];
+  /** The name under which `--ignore` hides it, if no value differs: "member order", "line ends". Otherwise null. */
+  readonly form: string | null;
+  /** Whether it is a size, count, offset or checksum. */
+  readonly follows: boolean;
+  /** The number of places, this one included. */
+  readonly count: number;
+  /** Whether all these places have the same two values. */
+  readonly isUniform: boolean;
+  /** Of missing or added elements: the paths of the next ones, as many as are listed. */
+  readonly others: readonly Path[];
+  /** If the path leads through exactly one list: how many elements both files have, and whether the actual one has more. */
+  readonly among: { readonly elements: number; readonly hasAdded: boolean } | null;
+  /** null unless "moved". */
+  readonly order: Order | null;
+  /** null unless "respelled" in the name or tag of a part. */
+  readonly piece: "lead" | null;
+}
+
+export interface Order {
+  readonly of: "members" | "elements";
+  /** How many the actual file has. */
+  readonly count: number;
+  /** Whether nothing else differs in them. */
+  readonly isWhole: boolean;
+  /** The member by which elements were paired; null if by their whole values. */
+  readonly key: string | null;
+  /** Where the two orders part: the element, or the member's name, that each file has there. */
+  readonly parting: readonly [expected: Side, actual: Side];
+}
+
+/** Something that differs, but may. */
+export interface Ignored {
+  /** The text of the rule, or the form. If the tree gave the reason, the path of the first such node. */
+  readonly name: string;
+  /** "--ignore", "--only", "--tolerance", or what the tree says. */
+  readonly reason: string;
+  readonly count: number;
+}
+
+/** Floats that differ by a finite amount. */
+export interface FloatSummary {
+  readonly count: number;
+  /** The largest distance in each measure. */
+  readonly most: Distance;
+  /** Where the distance in ulp is largest. */
+  readonly path: Path;
+}
+
+export interface Diff {
+  /** Whether all that is compared agrees. Bytes confirm it; hashes only pair. */
+  readonly isSame: boolean;
+  /**
+   * As many as are listed, in this order: wrong, missing and moved things; members that only the actual file has; what follows from
+   * other fields; spellings; the order of members. Within each, in the order of the file.
+   */
+  readonly differences: readonly Difference[];
+  /** How many there would be without that limit. */
+  readonly total: number;
+  /** The number of places at which a value is wrong, missing or added. */
+  readonly wrong: number;
+  readonly ignored: readonly Ignored[];
+  /** The floats that count as different; null if there are none. */
+  readonly floats: FloatSummary | null;
+  /** The floats that differ within the tolerance; null if there are none. */
+  readonly tolerated: FloatSummary | null;
+  /** Whether too much differs to find all elements that were inserted or lost. */
+  readonly isGivenUp: boolean;
+}
+
+/** One place that differs. It is only valid during the call that passes it. */
+export interface Found {
+  readonly what: What;
+  /** Nodes; NONE if the file lacks it. */
+  readonly expected: number;
+  readonly actual: number;
+  readonly offsets: Difference["offsets"];
+  /** Why it may differ; null if it counts. */
+  readonly ignoredBy: string | null;
+  /** Of "moved": for each expected part, the index of its actual partner, or -1. */
+  readonly partners: Int32Array | null;
+  path(): Path;
+}
+
+export interface DiffOptions {
+  /** How many differences are kept; LIMITS.listed_elements by default. */
+  readonly listed?: number | undefined;
+  /**
+   * What counts as one difference. "kinds", the default: all places whose paths differ only in their indexes. "places": each place by
+   * itself, but one for a run of missing or added elements, and one for each form.
+   */
+  readonly group?: "kinds" | "places";
+  /** Sees every place, listed or not, ignored ones too: for guesses and for edits of bytes. */
+  readonly each?: (found: Found) => void;
+  /** Lists with more elements between their equal ends are paired by index, to save memory. Then the diff `isGivenUp`. */
+  readonly mostPaired?: number;
+  readonly pieces?: Pieces | undefined;
+}

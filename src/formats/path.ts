@@ -1,0 +1,81 @@
+/** One step from a node to a part of it. */
+export type Step =
+  /** `repeat` counts the earlier parts of the same name. */
+  | { readonly name: string; readonly repeat?: number }
+  | { readonly index: number }
+  /** The element whose member `key` is shown as `value`. */
+  | { readonly key: string; readonly value: string }
+  | typeof ANY;
+
+/** Every element of a list. */
+export const ANY = { any: true } as const;
+
+export type Path = readonly Step[];
+
+/** `units[2].hp`, `units[id=7]`, `units[]`, `["the wind"]`, `hp (2nd)`. Empty for the root. {@link readPath} reads it back. */
+export function pathText(path: Path): string {
+  return path.map((step, i) => stepText(step, i === 0)).join("");
+}
+
+/** The path with every element in place of a certain one. */
+export function kindOf(path: Path): Path {
+  return path.map((step) => ("name" in step ? step : ANY));
+}
+
+export function isSameStep(one: Step, other: Step): boolean {
+  return stepText(one, true) === stepText(other, true);
+}
+
+const PLAIN_NAME = /^[\w$-]+$/;
+const QUOTED = String.raw`"(?:[^"\\]|\\.)*"`;
+/** A value that a path can hold as it is. Any other is written as `[key=="..."]`. */
+const PLAIN_VALUE = String.raw`${QUOTED}|[^\]"=][^\]"]*`;
+const IS_PLAIN_VALUE = new RegExp(`^(?:${PLAIN_VALUE})$`);
+
+function stepText(step: Step, isFirst: boolean): string {
+  if ("any" in step) return "[]";
+  if ("index" in step) return `[${step.index}]`;
+  if ("key" in step) {
+    const key = PLAIN_NAME.test(step.key) ? step.key : JSON.stringify(step.key);
+    const value = IS_PLAIN_VALUE.test(step.value) ? step.value : `=${JSON.stringify(step.value)}`;
+    return `[${key}=${value}]`;
+  }
+  const { name, repeat = 0 } = step;
+  const text = PLAIN_NAME.test(name) ? (isFirst ? name : `.${name}`) : `[${JSON.stringify(name)}]`;
+  return repeat === 0 ? text : `${text} (${["2nd", "3rd"][repeat - 1] ?? `${repeat + 1}th`})`;
+}
+
+const REPEAT = String.raw` \((?<repeat>\d+)(?:nd|rd|th)\)`;
+const STEP = new RegExp(
+  [
+    String.raw`(?:\.?(?<name>[^.[\]"]+?)|\[(?<quoted>${QUOTED})\])(?:${REPEAT})?(?=[.[]|$)`,
+    String.raw`\[(?<index>\d*)\]`,
+    String.raw`\[(?<key>[\w$-]+|${QUOTED})=(?:=(?<odd>${QUOTED})|(?<value>${PLAIN_VALUE}))\]`,
+  ].join("|"),
+  "y",
+);
+
+/** Returns null if the text is no path, or is empty. */
+export function readPath(text: string): Path | null {
+  const steps: Step[] = [];
+  for (STEP.lastIndex = 0; STEP.lastIndex < text.length; ) {
+    const groups = STEP.exec(text)?.groups;
+    if (groups === undefined) return null;
+    const { name, quoted = "", repeat, index, key, odd = "", value } = groups;
+    if (index !== undefined) steps.push(index === "" ? ANY : { index: Number(index) });
+    else if (key !== undefined) steps.push({ key: unquoted(key), value: value ?? unquoted(odd) });
+    else if (repeat === undefined) steps.push({ name: name ?? unquoted(quoted) });
+    else steps.push({ name: name ?? unquoted(quoted), repeat: Number(repeat) - 1 });
+  }
+  return steps.length === 0 ? null : steps;
+}
+
+/** A text with an escape that JSON doesn't know stands for itself. */
+function unquoted(text: string): string {
+  if (!text.startsWith('"')) return text;
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text.slice(1, -1);
+  }
+}

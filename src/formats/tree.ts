@@ -1,0 +1,106 @@
+import type { Work } from "../base/work.ts";
+import type { Tolerance } from "./tolerance.ts";
+
+/** Turns bytes into a tree. A format knows nothing about pairing, `--ignore` or sentences. */
+export interface Format {
+  readonly name: string;
+  /** Whether a file that begins with `head` may be of this format. */
+  detect(head: Uint8Array, fileName: string): boolean;
+  /** Does all that takes long, with pauses. Bad bytes give a tree with a fault, never an exception. */
+  open(bytes: Uint8Array): Work<Tree>;
+}
+
+/** A record has parts with names, a list has elements, and a value has no parts. */
+export type Shape = "record" | "list" | "value";
+
+/** Bytes of a file; `end` is excluded. */
+export interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Where reading stopped. Everything before it is still a tree. */
+export interface Fault {
+  readonly offset: number;
+  readonly message: string;
+}
+
+/** No node. */
+export const NONE = -1;
+
+/**
+ * A file as nested parts. A node is a 32-bit integer other than NONE that only its tree understands: an offset, or a row of a table.
+ *
+ * A tree may be lazy: the differ never looks into two nodes with equal bytes, and finds the equal ends of a list by a binary search.
+ * No method pauses, so each must be quick.
+ */
+export interface Tree {
+  readonly bytes: Uint8Array;
+  readonly root: number;
+  readonly fault: Fault | null;
+  shape(node: number): Shape;
+  /** A node's bytes include those of its parts. A bit field may begin and end at eighths, such as 3.625. */
+  start(node: number): number;
+  end(node: number): number;
+  /** The direct parts of a record or list. Elements are in the order of their bytes. The differ keeps the array, and never changes it. */
+  parts(node: number): ArrayLike<number>;
+  /** The name of a part of a record. A record may have a name twice. */
+  name(part: number): string;
+  /** Writes what a value means. Two values are the same exactly if they write the same, however they are spelled. */
+  value(node: number, into: ValueSink): void;
+  /** Any node on one line, for a report. A long one is cut; byte `from` of the node stays in view. */
+  show(node: number, from?: number): string;
+  /** Return one object for all nodes of a kind: this is asked for every node that is hashed. */
+  about?(node: number): About;
+  /** What paths call the element at index `i` of `list`, such as its line number. It must rise with `i`. The default is `i`. */
+  index?(list: number, i: number): number;
+  /** Where the name or tag that introduces a part begins, if it stands before {@link start}. */
+  lead?(part: number): number;
+  /**
+   * Names the forms in which two pieces of bytes differ though they mean the same, such as "line ends". `--ignore` takes these names.
+   * No name means that the difference doesn't count. The default is ["value spelling"].
+   */
+  spelling?(piece: Piece, ours: Spelled, theirs: Spelled): readonly string[];
+}
+
+/** The bytes of a value; those from a part's lead to its start; or those of a record or list before, between or after its parts. */
+export type Piece = "value" | "lead" | "gap";
+
+/** A piece of a node. */
+export interface Spelled extends Span {
+  readonly tree: Tree;
+  readonly node: number;
+}
+
+/** Takes the meaning of a value, to hash or to compare it. */
+export interface ValueSink {
+  /** If true, write each float with {@link number} instead of as bytes, so that its distance can be measured. */
+  readonly wantsNumbers: boolean;
+  /** Any 32-bit integer: a byte, a character, or a tag that keeps types apart. */
+  add(unit: number): void;
+  /** The same as {@link add} for each byte. */
+  addBytes(bytes: Uint8Array, start: number, end: number): void;
+  /** "integer" is for text, where 1 may be a float: it is measured against a float, but two integers must be equal. */
+  number(value: number, type: NumberType): void;
+}
+
+export type NumberType = "f4" | "f8" | "integer";
+
+/** What a format or layout knows about a node. */
+export interface About {
+  /** Such as "u4le". */
+  readonly type?: string;
+  readonly doc?: string;
+  /** Records that have the same names but are of different variants are compared as whole values. */
+  readonly variant?: string;
+  /** Of a list: the member that names its elements, even if that is ignored. Without it, the differ looks for one. */
+  readonly key?: string;
+  /** The reason why this node may differ, or be absent. */
+  readonly mayDiffer?: string;
+  /** A size, count, offset or checksum. Its difference is told after the others. */
+  readonly follows?: true;
+  /** `--only` doesn't leave it out: nobody knows which field these bytes belong to. */
+  readonly isAlwaysCompared?: true;
+  /** Of a value: it takes the place of `--tolerance`. */
+  readonly tolerance?: Tolerance;
+}
