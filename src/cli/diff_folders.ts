@@ -88,7 +88,8 @@ export async function diffFolders(
   ];
   const facts = { program: "", lab: shown.lab, suite: "two folders", versions: shown.versions };
   const artifact = isMatch ? null : artifactOf("", [shown.files?.actual ?? b]);
-  writeOutputs(line, examOf(facts, cases, [], { artifact }), (paint) =>
+  const more = { artifact, ...(notes.length > 0 && { notes: [...notes] }) };
+  writeOutputs(line, examOf(facts, cases, [], more), (paint) =>
     told(paint)
       .filter((text) => text !== "")
       .join("\n"),

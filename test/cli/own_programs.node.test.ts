@@ -434,6 +434,30 @@ describe("assay diff of two folders", () => {
   });
 
   test.each([
+    ["one pair", { "1.passed": GAME }, { "1.failed": GAME }, 2],
+    [
+      "beside equal names",
+      { "0.passed": GAME, "a1.passed": GAME, "a2.passed": GAME },
+      { "0.passed": GAME, "a1.failed": GAME, "a2.failed": GAME },
+      1,
+    ],
+  ])("doesn't pair different names: %s", async (name, a, b, code) => {
+    const ended = await within(["diff", ...folders(a, b, name)]);
+    expect(ended.code).toBe(code);
+    expect(ended.stdout + ended.stderr).toMatch(/1\.failed.* is only in/);
+  });
+
+  test.each(["json", "markdown", "junit", "sarif", "github", "tap", "html"])(
+    "says in %s that different names were paired",
+    async (format) => {
+      const steps = (word) => ({ [`n1_${word}`]: GAME, [`n2_${word}`]: GAME });
+      const files = folders(steps("java"), steps("cpp"), `paired-${format}`);
+      const { stdout } = await within(["diff", ...files, "--format", format]);
+      expect(stdout).toContain("cpp stands for java");
+    },
+  );
+
+  test.each([
     ["agree", { "1": GAME }, { "1": GAME }, 0, /^MATCH {2}.*: 1 file agrees\n$/],
     [
       "lack a file",

@@ -8,7 +8,7 @@ export interface PairedNames {
   readonly notes: readonly string[];
 }
 
-/** Pairs equal names, and others by what they share. */
+/** Pairs equal names. If there are none, it pairs names that differ in one word. */
 export function pairNames(a: readonly string[], b: readonly string[]): PairedNames {
   const [left, right] = [new Set(a), new Set(b)];
   const pairs: (readonly [string, string])[] = [];
@@ -28,7 +28,8 @@ export function pairNames(a: readonly string[], b: readonly string[]): PairedNam
     notes.push(`${one} is there ${how}: ${other}`);
     pair(one, other);
   }
-  const words = commonNames([...left], [...right]);
+  // Beside equal names, job1.passed and job1.failed are a difference and no pattern.
+  const words = pairs.length === 0 ? commonNames(a, b) : null;
   if (words !== null) {
     for (const [one, other] of words.pairs) pair(one, other);
     notes.push(`files were paired by the rest of their names: ${words.how}`);
@@ -58,7 +59,8 @@ function commonNames(ours: readonly string[], theirs: readonly string[]) {
     found.set(how, pairs.set(one.name, other.name));
   }
   const [best, next] = [...found].sort(([, one], [, other]) => other.size - one.size);
-  if (best === undefined || best[1].size === next?.[1].size) return null;
+  // One pair shows no pattern: accepted.txt and rejected.txt differ in one word too.
+  if (best === undefined || best[1].size < 2 || best[1].size === next?.[1].size) return null;
   return { how: best[0], pairs: best[1] };
 }
 

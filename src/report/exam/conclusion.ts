@@ -1,3 +1,4 @@
+import { visible } from "../words/visible.ts";
 import type { Diagnosis } from "../../diagnose/findings.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { failingOf } from "../../labs/parts/suite.ts";
@@ -141,8 +142,9 @@ export function concludingLines(
     score,
     conclusion,
     cases = [],
+    notes = [],
     differing_runs: random,
-  }: Pick<Exam, "score" | "conclusion" | "differing_runs"> & Partial<Pick<Exam, "cases">>,
+  }: Pick<Exam, "score" | "conclusion" | "differing_runs" | "notes"> & Partial<Pick<Exam, "cases">>,
   paint = UNPAINTED,
 ): string[] {
   // The passes of a random program prove nothing.
@@ -155,6 +157,7 @@ export function concludingLines(
   const [one, ...others] = cases;
   const unseen = others.length === 0 && one?.report ? unseenInWords(one.report) : "";
   return [
+    ...labelled("note", ...notes.map((note) => visible(note))),
     ...(unseen === "" ? [] : labelled("next", unseen)),
     ...(conclusion === null ? [] : conclusionLines(conclusion, paint)),
     ...(score === null || unseen !== "" || hasOneCause(conclusion) ? [] : scoreLine(score)),

@@ -176,6 +176,10 @@ export const examSchema = z
         "Given if runs of one command differ: the program is random, and there is no conclusion",
       ),
     lacks: z.array(z.string()).describe("Optional flags that the program refused"),
+    notes: z
+      .array(z.string())
+      .optional()
+      .describe("For two folders: how files of different names were paired, if any were"),
     folder: z
       .strictObject({
         path: z.string(),

@@ -10,6 +10,8 @@ import { type FilesState, readGiven } from "./linked_files.ts";
 
 /** Files of two folders, paired by their paths inside. One side is null if its folder has no such file. */
 export interface Folders {
+  /** How files of different names were paired. */
+  readonly notes: readonly string[];
   readonly names: readonly [string, string];
   readonly pairs: readonly {
     readonly path: string;
@@ -47,7 +49,7 @@ export function foldersIn(files: readonly File[]): Folders | null {
 type Group = readonly [name: string, files: ReadonlyMap<string, File>];
 
 function paired([a, left]: Group, [b, right]: Group): Folders {
-  const { pairs, only } = pairNames([...left.keys()], [...right.keys()]);
+  const { pairs, only, notes } = pairNames([...left.keys()], [...right.keys()]);
   const all = [
     ...pairs,
     ...only[0].map((name) => [name, ""]),
@@ -55,6 +57,7 @@ function paired([a, left]: Group, [b, right]: Group): Folders {
   ];
   return {
     names: [a, b],
+    notes,
     pairs: all.map(([one = "", other = ""]) => ({
       path: other || one,
       files: [left.get(one) ?? null, right.get(other) ?? null],
@@ -68,7 +71,7 @@ export function FolderList({
   layouts,
   put,
 }: Pick<FilesState, "put"> & { folders: Folders; layouts: readonly GivenLayout[] }) {
-  const { names, pairs } = folders;
+  const { names, pairs, notes } = folders;
   const [found, setFound] = useState<readonly string[]>([]);
   useEffect(() => {
     let isWanted = true;
@@ -98,6 +101,9 @@ export function FolderList({
           ? `, ${wrong === 0 ? "all the same" : `${wrong} differ`}`
           : ""}
       </h2>
+      {notes.map((note) => (
+        <p key={note}>{note}</p>
+      ))}
       {found.length < pairs.length && (
         <progress aria-label="Compared files" value={found.length} max={pairs.length} />
       )}
