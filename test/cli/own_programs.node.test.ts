@@ -197,8 +197,7 @@ test.each([
   expect(stderr).toContain(`${options[0]} ${options[1]} ${fault}`);
 });
 
-describe("what follows the expected end is only called other output if it may be", () => {
-  const ADVICE = "all other output belongs on standard error";
+describe("what follows the expected end is named, without a lab's advice", () => {
   const fields = (name: string, seq: string) => [
     "--layout",
     write(
@@ -217,37 +216,34 @@ describe("what follows the expected end is only called other output if it may be
   const sized = [...fields("sized", `${N}, {id: name, type: str, size: n}`), "--only", "name"];
 
   test.each([
-    ["\x01ab", "\x02abcd", counted, "byte 3: recs[1] is there, but not expected", false],
+    ["\x01ab", "\x02abcd", counted, "byte 3: recs[1] is there, but not expected"],
     [
       "\x01ab",
       "\x03abcdef",
       counted,
       "byte 3: 2 elements are there, but not expected; the first is recs[1]",
-      false,
     ],
     [
       "\x02abcd",
       "\x01ab",
       counted,
       "byte 3: recs[1].hp: the dump ends here, 2 of 5 bytes are missing",
-      false,
     ],
-    ["\x01ab", "\x01abcd", counted, 'byte 3: 2 bytes too many ("cd")', true],
-    ["ab", "abcd", open, "byte 2: recs[1] is there, but not expected", false],
-    ["ab", "abend\n", open, 'byte 2: 4 bytes too many ("end\\x0a")', true],
-    ["\x01a", "\x02ab", sized, 'byte 2: name is "ab", expected "a"', false],
+    ["\x01ab", "\x01abcd", counted, 'byte 3: 2 bytes too many ("cd")'],
+    ["ab", "abcd", open, "byte 2: recs[1] is there, but not expected"],
+    ["ab", "abend\n", open, 'byte 2: 4 bytes too many ("end\\x0a")'],
+    ["\x01a", "\x02ab", sized, 'byte 2: name is "ab", expected "a"'],
     [
       '{"a":1}\n',
       '{"a":1}\n{"a":2}\n',
       ["--only", "line[].a"],
       'byte 8: line[2] is there, but not expected: {"a":2}',
-      false,
     ],
-    ['{"a":1}\n', '{"a":1}\nend', [], 'byte 8: 3 bytes too many ("end")', true],
-  ])("%j and %j", async (expected, actual, options, line, isAdvised) => {
+    ['{"a":1}\n', '{"a":1}\nend', [], 'byte 8: 3 bytes too many ("end")'],
+  ])("%j and %j", async (expected, actual, options, line) => {
     const { first, all } = await diff(expected, actual, ...options);
     expect(first?.replace(/^\S+ +b\.bin, /, "")).toBe(line);
-    expect(all.includes(ADVICE)).toBe(isAdvised);
+    expect(all).not.toContain("standard error");
   });
 });
 

@@ -1,4 +1,3 @@
-import { visible } from "../words/visible.ts";
 import type { Diagnosis } from "../../diagnose/findings.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { failingOf } from "../../labs/parts/suite.ts";
@@ -9,6 +8,7 @@ import { faultAndRule } from "../explain/quoted_rule.ts";
 import type { DiagnosisDocument, FindingDocument, Report } from "../schema.ts";
 import { unseenInWords } from "../text.ts";
 import { labelled, type Paint, paintedCause, UNPAINTED } from "../words/labelled.ts";
+import { visible } from "../words/visible.ts";
 import type { Case, Conclusion, Exam, Outcome } from "./exam.ts";
 import { scoreLine } from "./score.ts";
 import { reproducingFindings } from "./summary.ts";

@@ -159,7 +159,7 @@ function sentence(
       const copy = detail.copied === null ? "" : `: ${detail.copied} once more`;
       const isFirst = root.expected_offset === 0 && detail.relation === "before";
       if (isFirst && isPrintedText(actual)) {
-        return `${inserted} before ${subject}: the text ${printedText(actual)}; what is printed for people belongs on standard error`;
+        return `${inserted} before ${subject}: the text ${printedText(actual)}`;
       }
       return `${inserted} ${detail.relation} ${subject}${number === "some" ? "" : end + copy}`;
     }

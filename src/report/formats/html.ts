@@ -94,7 +94,9 @@ export function examParts(exam: Exam): string[] {
 
 /** Whether there is nothing to say beside the one case. */
 function isAlone(exam: Exam): boolean {
-  return exam.program === "" && exam.conclusion === null && !exam.notes && faultsOf(exam).length === 0;
+  return (
+    exam.program === "" && exam.conclusion === null && !exam.notes && faultsOf(exam).length === 0
+  );
 }
 
 /** One report as a file of its own; `name` is the scenario's, for its title. */

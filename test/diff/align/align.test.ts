@@ -702,7 +702,7 @@ test("lists are limited, counts are not", () => {
   const [edit] = alignFields(zab.field_map, dump, insert(dump, 0, banner))?.edits ?? [];
   expect(edit?.actual_bytes).toBe("2a".repeat(LIMITS.edit_bytes));
   expect(edit?.description).toBe(
-    `500 bytes (2a 2a 2a 2a 2a 2a 2a 2a …) were inserted before magic: the text "${"*".repeat(40)}"…; what is printed for people belongs on standard error`,
+    `500 bytes (2a 2a 2a 2a 2a 2a 2a 2a …) were inserted before magic: the text "${"*".repeat(40)}"…`,
   );
 });
 
