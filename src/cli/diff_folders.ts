@@ -16,9 +16,9 @@ import { renderText } from "../report/text.ts";
 import type { Paint } from "../report/words/labelled.ts";
 import { visible } from "../report/words/visible.ts";
 import { artifactOf } from "./artifact.ts";
+import { writeOutputs } from "./exam_output.ts";
 import { pairsOf } from "./files.ts";
 import type { CommandLine } from "./options.ts";
-import { writeOutputs } from "./output.ts";
 import { EXIT, messagesOf, UsageError } from "./usage.ts";
 
 /** Compares all files of two folders in pairs. Shows the first that differ, and a table of all. Returns the exit code. */

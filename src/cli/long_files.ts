@@ -3,17 +3,12 @@ import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { LIMITS } from "../base/limits.ts";
 import { isText } from "../diff/files/compare_raw.ts";
 import type { LongText, TextLines } from "../front_door/compare_long.ts";
-import { faultOf, statsOf } from "./files.ts";
+import { faultOf, isLong } from "./files.ts";
 import { UsageError } from "./usage.ts";
 
 const PIECE_BYTES = 1024 * 1024;
 /** The longest line. */
 const LINE_BYTES = 16 * PIECE_BYTES;
-
-/** Whether a file is too long to be held in memory. */
-export function isLong(file: string): boolean {
-  return (statsOf(file)?.size ?? 0) > LIMITS.file_bytes;
-}
 
 export function longText(name: string): LongText {
   return { name, open: () => new LinesOfFile(name) };

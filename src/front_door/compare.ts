@@ -9,11 +9,9 @@ import { findLabIn, type LabEntry, type Registry } from "../labs/lab_entry.ts";
 import type { Report } from "../report/schema.ts";
 import { ignoringOf, OnlyNames } from "./chosen_names.ts";
 import { compareBytes } from "./compare_bytes.ts";
-import { compareInLab } from "./compare_in_lab.ts";
-import { compareLong, type LongText, partsOfLong } from "./compare_long.ts";
-import { type CompareOptions, listItems, optionsFrom } from "./compare_options.ts";
+import type { LongText } from "./compare_long.ts";
+import { type CompareOptions, listItems, type OptionFile, optionsFrom } from "./compare_options.ts";
 import { diffCommand } from "./diff_command.ts";
-import { givenLayout } from "./given_layout.ts";
 import { OptionError } from "./option_error.ts";
 
 export interface NamedFile {
@@ -80,7 +78,7 @@ export class Comparer {
       throw new OptionError("lab", null, "is given beside a layout; expected one or the other");
     }
     const lab = options.lab === undefined ? null : await findLabIn(registry, options.lab).load();
-    const read = await paced(givenLayout(options.layout ?? []), pace);
+    const read = await layoutIn(options.layout ?? [], pace);
     const layout = read && layoutSteps !== undefined ? { ...read, most_steps: layoutSteps } : read;
     // A command only names the main layout, and finds the imports itself.
     const main = options.layout?.filter(({ name }) => name === layout?.main.file);
@@ -126,6 +124,7 @@ export class Comparer {
     const commandFor = (ordered: readonly string[]) =>
       diffCommand(ordered, { ...options, lab: lab.id }, context.assay);
     const isOrdered = context.isUnordered !== true;
+    const { compareInLab } = await import("./compare_in_lab.ts");
     const found = await compareInLab(lab, { names, dumps, spans, isOrdered, commandFor }, pace);
     const apart = this.lab === null ? labsApart(context.registry, dumps) : null;
     if (apart !== null) {
@@ -153,6 +152,7 @@ export class Comparer {
 
   /** Compares two texts of any length, up to the first difference. */
   async compareLong(a: LongText, b: LongText): Promise<Report> {
+    const { compareLong, partsOfLong } = await import("./compare_long.ts");
     const command = diffCommand([a.name, b.name], this.options, this.context.assay);
     const report = await compareLong([a, b], this.ignoring(this.options, []), command).catch(
       refuseNothing,
@@ -173,6 +173,13 @@ export class Comparer {
     const ignoring = ignoringOf(options, this.layout, dumps);
     return listed === undefined ? ignoring : { ...ignoring, listed };
   }
+}
+
+/** The layout language is half of the code that a comparison can need, so it only loads for a layout. */
+async function layoutIn(files: readonly OptionFile[], pace?: Pace): Promise<LayoutFile | null> {
+  if (files.length === 0) return null;
+  const { givenLayout } = await import("./given_layout.ts");
+  return paced(givenLayout(files), pace);
 }
 
 function refuseNothing(error: unknown): never {

@@ -5,6 +5,7 @@ import { artifactOf } from "../artifact.ts";
 import { SimulatedSteps } from "../bisection/bisect_simulated.ts";
 import { bisect, type ToldCase } from "../bisection/bisection.ts";
 import { versionsBehind } from "../exam/examine_scenario.ts";
+import { writeOutputs } from "../exam_output.ts";
 import { labFolderIn } from "../lab_folder/lab_option.ts";
 import {
   type CommandLine,
@@ -15,7 +16,7 @@ import {
   timeoutOf,
 } from "../options.ts";
 import { judgeOf, stateOracleOf } from "../oracles/oracles.ts";
-import { checkOutputs, writeOutputs } from "../output.ts";
+import { checkOutputs } from "../output.ts";
 import { OwnProgram } from "../program/own_program.ts";
 import { programOf } from "../program/program_word.ts";
 import { exitCodeOf, type Invocation, UsageError } from "../usage.ts";

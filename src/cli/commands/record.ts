@@ -5,6 +5,7 @@ import { caseLines } from "../../report/exam/summary.ts";
 import { type Paint, paragraphs } from "../../report/words/labelled.ts";
 import { matchingCases, select } from "../exam/cases.ts";
 import { inParallel } from "../exam/examine.ts";
+import { writeOutputs } from "../exam_output.ts";
 import { folderCase, folderLineOf } from "../lab_folder/folder_line.ts";
 import { alone } from "../lab_folder/folder_lock.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
@@ -20,7 +21,7 @@ import {
   requireText,
   timeoutOf,
 } from "../options.ts";
-import { checkOutputs, progress, writeOutputs } from "../output.ts";
+import { checkOutputs, progress } from "../output.ts";
 import { OwnProgram } from "../program/own_program.ts";
 import { programOf } from "../program/program_word.ts";
 import { exitCodeOf, type Invocation, UsageError } from "../usage.ts";

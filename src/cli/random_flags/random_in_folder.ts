@@ -4,6 +4,7 @@ import { Draws } from "../../labs/kernel/draws.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { renderRandomText } from "../../report/exam/random_text.ts";
 import { programsOf } from "../exam/program_names.ts";
+import { writeExams } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
 import type { FolderLine } from "../lab_folder/folder_line.ts";
 import { folderLineOf } from "../lab_folder/folder_line.ts";
@@ -19,7 +20,7 @@ import {
   timeoutOf,
   wholeNumber,
 } from "../options.ts";
-import { checkOutputs, writeExams } from "../output.ts";
+import { checkOutputs } from "../output.ts";
 import { OwnProgram } from "../program/own_program.ts";
 import { EXIT, type Invocation } from "../usage.ts";
 import { drawFlags, flagText } from "./drawn_flags.ts";

@@ -1,0 +1,27 @@
+import type { Exam, ProgramsExam } from "../report/exam/exam.ts";
+import { FORMATS } from "../report/formats/formats.ts";
+import { HTML } from "../report/formats/html.ts";
+import { PROGRAMS_FORMATS } from "../report/formats/programs_formats.ts";
+import type { CommandLine } from "./options.ts";
+import { type Painted, writeRendered } from "./output.ts";
+
+const WRITTEN = { ...FORMATS, html: HTML };
+
+/**
+ * Writes an exam in every requested format. `text` is the exam for people; its start `beginning` was
+ * already printed by `printBeginning`.
+ */
+export function writeOutputs(line: CommandLine, exam: Exam, text: Painted, beginning = ""): void {
+  writeRendered(line, (format) => WRITTEN[format].render(exam), text, beginning);
+}
+
+/** Writes the exam of one program, or a table of several. */
+export function writeExams(
+  line: CommandLine,
+  programs: ProgramsExam["programs"],
+  text: Painted,
+): void {
+  const [only, ...others] = programs;
+  if (only !== undefined && others.length === 0) writeOutputs(line, only.exam, text);
+  else writeRendered(line, (format) => PROGRAMS_FORMATS[format]({ programs }), text);
+}
