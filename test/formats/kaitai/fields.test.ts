@@ -175,7 +175,7 @@ describe("the error for an invalid layout has the line and a remedy", () => {
     ],
     [
       "seq: []\ntypes:\n  a: {seq: [], -assay-ignored: b}",
-      "t.ksy:3: a has the unknown key -assay-ignored; did you mean -assay-ignore?",
+      "t.ksy:3: a has the unknown key -assay-ignored; did you mean -assay-ignore or -assay-signed?",
     ],
     [
       "seq:\n  - {id: a type: u1}",
