@@ -19,6 +19,7 @@ import { type FirstDifference, findingDifference, firstWrong } from "../stream/f
 import { haveSameUnread, SameValues } from "../stream/same_values.ts";
 import { isText } from "./compare_raw.ts";
 import type { FilesFindings, Ignoring, LayoutReading, TwoFiles } from "./files_findings.ts";
+import { NothingCompared } from "./text_differences.ts";
 import { type DifferentWidths, explainingFiles } from "./written_otherwise.ts";
 import { wrongField } from "./wrong_field.ts";
 import { wrongInstance } from "./wrong_instance.ts";
@@ -50,6 +51,8 @@ export function* comparingByLayout(
     const found = yield* comparingByLayout([expected, actual], given, whole, nothing, limits);
     return { ...found, ignores_nothing: true };
   }
+  const uncompared = (ignoring.only ?? []).filter((name) => !isCompared(name, kinds));
+  if (difference === null) confirmChosen([ours, theirs], ignoring, uncompared);
   const differences = yield* comparingFields(ours, theirs, difference);
   const first = difference && withWholeEnd(firstWrong(values, difference), differences);
   const isFit = fitsAlike(ours, theirs);
@@ -87,7 +90,7 @@ export function* comparingByLayout(
     ...explained,
     extra: first?.verdict === "trailing-bytes" && isFit ? extraFields(differences) : null,
     has_ignored: kinds.hasIgnored,
-    uncompared: (ignoring.only ?? []).filter((name) => !isCompared(name, kinds)),
+    uncompared,
     by_index: [...differences.byIndex],
     text: null,
     readings: [readingOf(ours), readingOf(theirs)],
@@ -101,6 +104,25 @@ export function* comparingByLayout(
     one?.release();
   }
   return found;
+}
+
+/** Throws {@link NothingCompared} if the dumps only agree in the chosen fields because those weren't found. */
+function confirmChosen(
+  both: readonly ReadFields[],
+  { only = [], fields }: Ignoring,
+  uncompared: readonly string[],
+): void {
+  if (only.length === 0) return;
+  for (const [i, { wrongConstant }] of both.entries()) {
+    if (wrongConstant === null) continue;
+    const { path, offset, rule } = wrongConstant;
+    if (fields.some((name) => isWithin(path, name))) continue;
+    const file = i === 0 ? "expected" : "actual";
+    const why = `the layout doesn't fit the ${file} file: ${path} at byte ${offset} ${rule}`;
+    throw new NothingCompared(only, why);
+  }
+  if (uncompared.length < only.length) return;
+  throw new NothingCompared(only, `neither file has ${only.join(" or ")}, or it is ignored`);
 }
 
 /** An extra or missing end may begin with ignored fields. Their bytes count as extra or missing too. */

@@ -153,7 +153,7 @@ function lineNumber(name: string): number | null {
 
 /** Neither file has what the user wants to compare. */
 export class NothingCompared extends Error {
-  constructor(names: readonly string[]) {
-    super(`neither file has ${names.join(" or ")}`);
+  constructor(names: readonly string[], why = `neither file has ${names.join(" or ")}`) {
+    super(why);
   }
 }

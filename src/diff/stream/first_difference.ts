@@ -1,4 +1,4 @@
-import { firstDifference } from "../../base/bytes.ts";
+import { areEqual, firstDifference } from "../../base/bytes.ts";
 import type { Work } from "../../base/work.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import type { Verdict } from "./comparator.ts";
@@ -172,7 +172,9 @@ function equalBytes(ours: ReadFields, i: number, theirs: ReadFields, j: number):
   const [start, other] = [ours.start(i), theirs.start(j)];
   const [end, otherEnd] = [ours.start(i + 1), theirs.start(j + 1)];
   if (((start | other | end | otherEnd) & 7) === 0) {
-    return firstDifference(ours.bytes(i), theirs.bytes(j));
+    const [one, two] = [ours.bytes(i), theirs.bytes(j)];
+    // Equal bytes in opposite byte orders are wrong from the start.
+    return areEqual(one, two) ? 0 : firstDifference(one, two);
   }
   const size = Math.min(end - start, otherEnd - other);
   let bit = 0;

@@ -92,8 +92,16 @@ export function areComparable(ours: ReadFields, i: number, theirs: ReadFields, j
   return !kind.isUnused || kind.type === other.type;
 }
 
-/** Whether two fields have the same bytes, or the same bits. */
+/** Whether an ignored field gives two numbers opposite byte orders, and so other values. */
+function areReversed(ours: ReadFields, i: number, theirs: ReadFields, j: number): boolean {
+  const [{ type }, { type: other }] = [ours.kind(i), theirs.kind(j)];
+  if (type === other || !("bytes" in type && "bytes" in other)) return false;
+  return type.isLittleEndian !== other.isLittleEndian && ours.shown(i) !== theirs.shown(j);
+}
+
+/** Whether two fields have the same bytes, or the same bits, and these mean the same. */
 export function haveSameBytes(ours: ReadFields, i: number, theirs: ReadFields, j: number): boolean {
+  if (ours.kinds.hasIgnored && areReversed(ours, i, theirs, j)) return false;
   const [start, other] = [ours.start(i), theirs.start(j)];
   const size = ours.start(ours.next(i)) - start;
   if (theirs.start(theirs.next(j)) - other !== size) return false;

@@ -21,26 +21,30 @@ export function unfitForOnly(layout: LayoutFile, name: string): string | null {
   return /\[\d/.test(name) ? remedy : unknownField(layout, name);
 }
 
-/** The fields and structures that neither hold one of the `chosen` fields nor are inside one. */
+/** The fields and structures that neither hold one of the `chosen` fields nor are inside one. The keys of lists on the way are needed. */
 export function fieldsBeside({ main, names }: LayoutFile, chosen: readonly string[]): string[] {
   const beside: string[] = [];
-  const add = (types: Iterable<LayoutType>, prefix: string): void => {
+  const add = (types: Iterable<LayoutType>, prefix: string, keys: readonly unknown[]): void => {
     const fields = [...types].flatMap((type) =>
       withUnused(type.fields).map((field) => ({ field, type })),
     );
     // The cases of a switch may share a name.
     for (const [id, all] of Map.groupBy(fields, ({ field }) => field.id)) {
       const forms = [`${prefix}${id}`, `${prefix}${id}[]`];
-      if (forms.some((form) => chosen.includes(form))) continue;
+      if (keys.includes(id) || forms.some((form) => chosen.includes(form))) continue;
       const ways = forms.filter((form) => chosen.some((name) => name.startsWith(`${form}.`)));
       if (ways.length === 0) beside.push(`${prefix}${id}`);
       for (const way of ways) {
         const inner = all.flatMap(({ field, type }) => typesOf(field.type, field, type, names));
-        add(new Set(inner), `${way}.`);
+        add(
+          new Set(inner),
+          `${way}.`,
+          all.map(({ field }) => field.key),
+        );
       }
     }
   };
-  if (chosen.length > 0) add([main], "");
+  if (chosen.length > 0) add([main], "", []);
   return beside;
 }
 

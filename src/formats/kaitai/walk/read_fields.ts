@@ -48,6 +48,7 @@ export class ReadFields {
   /** Why it can't be read any further; null if it was read to its end. */
   fault: string | null = null;
   breaches: readonly LayoutBreach[] = [];
+  wrongConstant: LayoutBreach | null = null;
   /** How many bytes come after the last field. */
   unnamed_end = 0;
   /** The number of what can't be read; -1 if there is nothing. */
@@ -91,6 +92,7 @@ export class ReadFields {
       fields.addUnread(error.place);
     }
     fields.breaches = walk.breaches;
+    fields.wrongConstant = walk.wrongConstant;
     fields.unnamed_end = dump.length - fields.end;
     if (fields.fault === null) fields.skipTo(dump.length);
     while (fields.open.length > 0) fields.leave();

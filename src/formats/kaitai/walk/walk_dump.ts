@@ -34,6 +34,8 @@ export class DumpWalk {
   /** The current field. */
   found: FoundField;
   readonly breaches: LayoutBreach[] = [];
+  /** The first constant with other bytes, such as a magic number, unless the layout ignores it. */
+  wrongConstant: LayoutBreach | null = null;
 
   /** The structures around the current field, the innermost at `depth`. Frames beyond it are reused. */
   private readonly frames: WalkFrame[];
@@ -321,9 +323,13 @@ export class DumpWalk {
   }
 
   private breach({ struct, start, element }: WalkFrame, field: LayoutField, rule: string): void {
-    if (this.breaches.length === LISTED_BREACHES) return;
+    const isFirstConstant =
+      this.wrongConstant === null && field.type.kind === "contents" && field.ignored === null;
+    const isListed = this.breaches.length < LISTED_BREACHES;
+    if (!isListed && !isFirstConstant) return;
     const path = pathIn(struct, field.id, field.repeat === null ? -1 : element);
-    this.breaches.push({ path, offset: start, rule });
+    if (isListed) this.breaches.push({ path, offset: start, rule });
+    if (isFirstConstant) this.wrongConstant = { path, offset: start, rule };
   }
 }
 
