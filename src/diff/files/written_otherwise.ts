@@ -17,7 +17,7 @@ import { findingByteOrder, findingWriting } from "../causes/other_writing.ts";
 export interface WrittenOtherwise {
   /** A single mistake that explains all compared bytes of the actual file. */
   readonly cause: FilesCause | null;
-  /** The differing elements of keyed lists; null if there are none, or if there is a cause. */
+  /** The differing elements of keyed lists; null if there are none, or if a cause other than their order explains them. */
   readonly keyed: KeyedDifferences | null;
   /** The list at the first difference if its elements are in another order. */
   readonly moved: ReorderedList | null;
@@ -106,10 +106,5 @@ export function* explainingFiles(
   if (!isFit) return NOTHING;
   const order = yield* findingOrder(differences);
   const first = yield* findingReordered(differences);
-  return {
-    ...NOTHING,
-    cause: order,
-    moved: first,
-    keyed: order === null ? keyedDifferences(differences) : null,
-  };
+  return { ...NOTHING, cause: order, moved: first, keyed: keyedDifferences(differences) };
 }
