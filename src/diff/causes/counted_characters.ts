@@ -7,6 +7,7 @@ import {
   type CountedUnit,
   unitsIn,
 } from "../../formats/kaitai/expressions/text_units.ts";
+import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { LayoutField } from "../../formats/kaitai/layout/field_type.ts";
 import type { FoundField } from "../../formats/kaitai/walk/found_field.ts";
 import { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
@@ -28,6 +29,17 @@ export function* findingCharacters(
     if (places !== null) return { kind: "length", fields: places, unit };
   }
   return null;
+}
+
+/** Whether a field is a text with a length, or that length. Only if one of them differs may lengths count characters. */
+export function mayBeMiscounted({ field, outer }: FieldKind): boolean {
+  const fields = outer !== null && "fields" in outer.type ? outer.type.fields : [];
+  return fields.some((one) => {
+    const size = "extent" in one.type ? one.type.extent?.size : null;
+    // A switch may choose a text.
+    if (one.type.kind === "switch") return one === field;
+    return size?.kind === "name" && (one === field || size.name === field?.id);
+  });
 }
 
 /** Whether a field gives the size of a text. */

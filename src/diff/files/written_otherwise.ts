@@ -8,6 +8,7 @@ import { comparingFields } from "../align/layout_pairs.ts";
 import {
   type CountedLengths,
   findingCharacters,
+  mayBeMiscounted,
   readingByCharacters,
 } from "../causes/counted_characters.ts";
 import type { FilesCause } from "../causes/files_cause.ts";
@@ -89,16 +90,21 @@ export function* explainingFiles(
   const actual = isFit ? theirs.dump : theirs.written;
   const reversed = yield* findingByteOrder(ours, actual);
   if (reversed !== null) return { ...NOTHING, cause: { kind: "byte-order", fields: reversed } };
+  // A wrong length cuts its text short.
+  const mayBeCounted = !isFit || [...differences.kinds.keys()].some(mayBeMiscounted);
   const cause =
     ours.dump.length === theirs.dump.length
-      ? yield* findingCharacters(ours, actual)
+      ? mayBeCounted
+        ? yield* findingCharacters(ours, actual)
+        : null
       : // Bytes that seem to be behind the end of a text may be anything if the fields are shifted.
         yield* findingWriting(ours, theirs.written, ignored);
   if (cause !== null && !isPaddingInPart(cause, ours)) return { ...NOTHING, cause };
   const widths = yield* findingWidths(differences);
   if (widths !== null) return { ...NOTHING, widths };
   // A text that ends with a NUL may hide that the length before it is wrong: then the file can be read to its end all the same.
-  const counted = ours.fault === null ? yield* readingByCharacters(ours, theirs) : null;
+  const counted =
+    mayBeCounted && ours.fault === null ? yield* readingByCharacters(ours, theirs) : null;
   if (counted !== null) {
     const corrected = yield* comparingFields(ours, counted.corrected);
     return { ...NOTHING, counted, keyed: keyedDifferences(corrected) };
