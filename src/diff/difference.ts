@@ -36,8 +36,8 @@ export interface Difference {
   readonly among: { readonly elements: number; readonly hasAdded: boolean } | null;
   /** null unless "moved". */
   readonly order: Order | null;
-  /** null unless "respelled" in the name or tag of a part. */
-  readonly piece: "lead" | null;
+  /** Of "respelled": the piece that differs, unless it is the value. Otherwise null. */
+  readonly piece: "lead" | "gap" | null;
 }
 
 export interface Order {
@@ -100,8 +100,9 @@ export interface Found {
   readonly offsets: Difference["offsets"];
   /** Why it may differ; null if it counts. */
   readonly ignoredBy: string | null;
-  /** Of "moved": for each expected part, the index of its actual partner, or -1. */
+  /** Of "moved": for each expected part, the index of its actual partner, or -1. Both count from part `from`; those before and after are equal. */
   readonly partners: Int32Array | null;
+  readonly from: number;
   path(): Path;
 }
 

@@ -92,8 +92,10 @@ export class Scope {
   readonly leftOutBy: Rule | null;
   /** Whether only some chosen parts are compared. Then their order and the bytes between them don't count. */
   readonly isOnly: boolean;
-  /** Whether a rule names a certain element, so that equal elements may be treated differently. */
-  readonly namesElements: boolean;
+  /** Whether `--only` chooses elements by their index. Then they are paired by it. */
+  readonly choosesIndexes: boolean;
+  /** Whether a rule names a repeat of a member, such as `hp (2nd)`. If not, nobody needs to count them. */
+  readonly namesRepeats: boolean;
   private readonly ignored: readonly Reached[];
   private readonly only: readonly Reached[];
   private readonly steps: readonly Step[];
@@ -106,7 +108,8 @@ export class Scope {
     this.leftOutBy = leftOutBy;
     this.isOnly = only.length > 0;
     this.steps = [...ignored, ...only].map(({ rest }) => rest[0] as Step);
-    this.namesElements = this.steps.some((step) => "index" in step || "key" in step);
+    this.choosesIndexes = only.some(({ rest }) => "index" in (rest[0] as Step));
+    this.namesRepeats = this.steps.some((step) => "repeat" in step);
   }
 
   /** A name without `(2nd)` stands for all its repeats. */

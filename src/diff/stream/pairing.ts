@@ -103,7 +103,12 @@ function anchorsIn(ours: Int32Array, theirs: Int32Array, gap: Gap, distinct: num
 }
 
 /** For each item of ours between the equal ends the same one in theirs: the first with the first, and so on. */
-function occurrences(ours: Int32Array, theirs: Int32Array, gap: Gap, distinct: number): Int32Array {
+export function occurrences(
+  ours: Int32Array,
+  theirs: Int32Array,
+  gap: Gap,
+  distinct: number,
+): Int32Array {
   const first = new Int32Array(distinct).fill(-1);
   const next = new Int32Array(gap.end - gap.start);
   for (let j = gap.end - 1; j >= gap.start; j--) {

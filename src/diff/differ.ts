@@ -1,0 +1,426 @@
+import { areEqual } from "../base/bytes.ts";
+import { releaseLarge } from "../base/memory.ts";
+import { Pieces, type Work } from "../base/work.ts";
+import { ANY, type Step } from "../formats/path.ts";
+import {
+  MEMBER_ORDER,
+  memberOf,
+  type Scope,
+  Selection,
+  THE_REST,
+  VALUE_SPELLING,
+  WHOLE,
+} from "../formats/selection.ts";
+import { isWithinTolerance } from "../formats/tolerance.ts";
+import { NONE, type Piece, type Span, type Tree } from "../formats/tree.ts";
+import type { Diff, DiffOptions, Order } from "./difference.ts";
+import { isRising } from "./stream/pairing.ts";
+import { type Elements, type TwoLists, withoutEqualEnds } from "./walk/elements.ts";
+import { EqualBytes } from "./walk/equal_bytes.ts";
+import { type Finding, Findings } from "./walk/findings.ts";
+import { Members } from "./walk/members.ts";
+import { NodeHashes, reasonToDiffer } from "./walk/node_hashes.ts";
+import { ListPairer, type ListPairing, pairedByIndex } from "./walk/pair_lists.ts";
+import { Kind, type Place } from "./walk/place.ts";
+import { Values } from "./walk/values.ts";
+
+/** What differs deeper is told as one value: the stack has no room for more. */
+export const MOST_DEPTH = 256;
+
+/** Compares two trees. It only reads the nodes whose bytes differ, and their direct parts. */
+export function diff(
+  expected: Tree,
+  actual: Tree,
+  selection = new Selection(),
+  options: DiffOptions = {},
+): Work<Diff> {
+  return new Differ(expected, actual, selection, options).run();
+}
+
+/** Two nodes with the same place. One may be NONE. */
+interface Pair {
+  readonly one: number;
+  readonly other: number;
+  readonly place: Place;
+  readonly scope: Scope;
+}
+
+/** The parts of two records or lists that may differ, and how they are paired. Indexes count from `from`. */
+interface Paired {
+  readonly ours: Pick<Elements, "parts" | "from" | "size">;
+  readonly theirs: Pick<Elements, "parts" | "from" | "size">;
+  readonly partners: Int32Array;
+  readonly isMoved: boolean;
+  /** The place and scope of our part `i` and their part `j`. One index may be -1. */
+  locate(i: number, j: number): Pick<Pair, "place" | "scope">;
+}
+
+class Differ {
+  private readonly ours: Tree;
+  private readonly theirs: Tree;
+  private readonly selection: Selection;
+  private readonly mostPaired: number;
+  private readonly pieces: Pieces;
+  private readonly bytes: EqualBytes;
+  private readonly values: Values;
+  private readonly hashes: readonly [NodeHashes, NodeHashes];
+  private readonly findings: Findings;
+
+  constructor(ours: Tree, theirs: Tree, selection: Selection, options: DiffOptions) {
+    this.ours = ours;
+    this.theirs = theirs;
+    this.selection = selection;
+    this.mostPaired = options.mostPaired ?? Infinity;
+    this.pieces = options.pieces ?? new Pieces();
+    this.bytes = new EqualBytes(ours.bytes, theirs.bytes);
+    this.values = new Values(ours, theirs);
+    const hashesOf = (tree: Tree) =>
+      new NodeHashes(tree, selection.tolerance !== null, this.pieces);
+    this.hashes = [hashesOf(ours), hashesOf(theirs)];
+    this.findings = new Findings(ours, theirs, this.bytes, options);
+  }
+
+  *run(): Work<Diff> {
+    const { ours, theirs } = this;
+    const place = { kind: new Kind(), above: null, depth: 0, isElement: false, step: () => ANY };
+    const root = { one: ours.root, other: theirs.root, place, scope: this.selection.root };
+    if (!this.haveSameBytes(root.one, root.other)) yield* this.compare(root);
+    const unread = ({ bytes, fault }: Tree) => bytes.subarray(fault?.offset ?? bytes.length);
+    const isRestSame = !ours.fault === !theirs.fault && areEqual(unread(ours), unread(theirs));
+    return this.findings.result(isRestSame);
+  }
+
+  /** Compares two nodes whose bytes differ. */
+  private *compare(given: Pair): Work<void> {
+    const { ours, theirs } = this;
+    const { one, other, place, scope } = given;
+    const reason = reasonToDiffer(theirs, other, scope);
+    if (reason !== null && reasonToDiffer(ours, one, scope) !== null) {
+      // Bit fields share their bytes with others.
+      const isSame = !this.areWholeBytes(given) && ours.show(one) === theirs.show(other);
+      if (!isSame) this.ignore({ what: "changed", one, other, place }, reason, scope);
+      return;
+    }
+    const pair = scope.leftOutBy === null ? given : { ...given, scope: WHOLE };
+    const shape = ours.shape(one);
+    const isAlike =
+      shape === theirs.shape(other) && ours.about?.(one).variant === theirs.about?.(other).variant;
+    if (isAlike && shape === "value") this.compareValues(pair);
+    else if (!isAlike || place.depth === MOST_DEPTH) {
+      this.findings.add({ what: "changed", one, other, place });
+    } else if (shape === "record") yield* this.compareRecords(pair);
+    else yield* this.compareLists(pair);
+  }
+
+  private compareValues(pair: Pair): void {
+    const { ours, theirs, values, findings } = this;
+    const { one, other, place } = pair;
+    if (values.areSame(one, other)) {
+      if (!this.areWholeBytes(pair)) return;
+      this.compareSpelling("value", pair, spanOf(ours, one), spanOf(theirs, other));
+      return;
+    }
+    const marked = ours.about?.(one).tolerance;
+    const tolerance = marked ?? this.selection.tolerance;
+    const distances = values.distances(one, other);
+    let isTolerated = tolerance !== null && distances !== null;
+    for (const distance of distances ?? []) {
+      const isNear = tolerance !== null && isWithinTolerance(distance, tolerance);
+      findings.measure(distance, place, isNear ? "tolerated" : "floats");
+      isTolerated &&= isNear;
+    }
+    const finding = { what: "changed", one, other, place } as const;
+    if (isTolerated) findings.ignore(finding, marked ? "tolerance" : "--tolerance", null);
+    else findings.add(finding);
+  }
+
+  private *compareRecords(pair: Pair): Work<void> {
+    const { place: above, scope } = pair;
+    const [ours, theirs] = [new Members(this.ours, pair.one), new Members(this.theirs, pair.other)];
+    const partners = yield* ours.partnersIn(theirs, this.pieces);
+    const paired: Paired = {
+      ours: { parts: ours.parts, from: 0, size: ours.parts.length },
+      theirs: { parts: theirs.parts, from: 0, size: theirs.parts.length },
+      partners,
+      isMoved: !isRising(partners),
+      locate: (i, j) => {
+        const [members, at] = j < 0 ? [ours, i] : [theirs, j];
+        const name = members.name(at);
+        const step = (): Step => {
+          const repeat = members.repeat(at);
+          return repeat === 0 ? { name } : { name, repeat };
+        };
+        const kind = above.kind.member(name, () => members.repeat(at));
+        const place = { kind, above, depth: above.depth + 1, isElement: false, step };
+        return { place, scope: members.scope(at, scope) };
+      },
+    };
+    // The order of members that may differ doesn't count.
+    const isCompared = (i: number) =>
+      reasonToDiffer(this.ours, ours.parts[i] as number, ours.scope(i, scope)) === null;
+    const counted = paired.isMoved && partners.map((j, i) => (isCompared(i) ? j : -1));
+    const order =
+      counted && !scope.isOnly && !isRising(counted)
+        ? this.addOrder(pair, { ...paired, partners: counted }, "members", null)
+        : null;
+    yield* this.compareParts(pair, paired, order);
+  }
+
+  private *compareLists(pair: Pair): Work<void> {
+    const { place: above, scope } = pair;
+    const whole = (tree: Tree, list: number, hashes: NodeHashes): Elements => {
+      const parts = tree.parts(list);
+      return { tree, hashes, list, parts, from: 0, size: parts.length };
+    };
+    const lists = withoutEqualEnds(
+      [whole(this.ours, pair.one, this.hashes[0]), whole(this.theirs, pair.other, this.hashes[1])],
+      this.bytes,
+      scope.choosesIndexes,
+    );
+    const [ours, theirs] = lists;
+    const { partners, isMoved, isGivenUp, key } = yield* this.pairElements(lists, scope);
+    this.findings.isGivenUp ||= isGivenUp;
+    const elements = partners.reduce((sum, j) => sum - (j < 0 ? 1 : 0), ours.parts.length);
+    const kind = above.kind.element({ elements, hasAdded: elements < theirs.parts.length });
+    const scopeOf = ({ tree, list, parts, from }: Elements, i: number) =>
+      scope.element(tree, list, from + i, parts[from + i] as number);
+    const locate = (i: number, j: number) => {
+      const step = () => (j < 0 ? stepTo(ours, i, key) : stepTo(theirs, j, key));
+      const place = { kind, above, depth: above.depth + 1, isElement: true, step };
+      // A path names the actual element, so that one decides; but what --only chooses in either file is compared.
+      const inner = j < 0 ? null : scopeOf(theirs, j);
+      const isOurs = inner === null || (inner.leftOutBy === THE_REST && i >= 0);
+      return { place, scope: isOurs ? scopeOf(ours, i) : inner };
+    };
+    const paired = { ours, theirs, partners, isMoved, locate };
+    const order = isMoved ? this.addOrder(pair, paired, "elements", key) : null;
+    yield* this.compareParts(pair, paired, order);
+    releaseLarge(partners);
+  }
+
+  private *pairElements(lists: TwoLists, scope: Scope): Work<ListPairing> {
+    if (scope.choosesIndexes) return pairedByIndex(lists);
+    if (lists.some(({ size }) => size > this.mostPaired)) {
+      return { ...pairedByIndex(lists), isGivenUp: true };
+    }
+    const hasTolerance = this.selection.tolerance !== null;
+    return yield* new ListPairer(lists, scope, hasTolerance, this.pieces).pair();
+  }
+
+  /** Visits the parts in the order of the files. `order` learns whether anything else differs. */
+  private *compareParts(
+    whole: Pair,
+    paired: Paired,
+    order: { isWhole: boolean } | null,
+  ): Work<void> {
+    const { findings, pieces } = this;
+    const { ours, theirs, partners, isMoved } = paired;
+    const { wrong } = findings;
+    const isTaken = new Uint8Array(isMoved ? theirs.size : 0);
+    let next = 0;
+    let isAllPaired = !isMoved && ours.size === theirs.size;
+    for (let i = 0; i < ours.size; i++) {
+      if (pieces.isFull(1)) yield;
+      const j = partners[i] as number;
+      if (j < 0) {
+        this.addLone(whole, paired, i, -1, isMoved ? theirs.size : next);
+        isAllPaired = false;
+        continue;
+      }
+      if (isMoved) isTaken[j] = 1;
+      for (; !isMoved && next < j; next++) {
+        if (pieces.isFull(1)) yield;
+        this.addLone(whole, paired, -1, next, i);
+      }
+      next = j + 1;
+      if (i > 0 && partners[i - 1] === j - 1 && j > 0) {
+        this.compareGap(whole, paired, ours.from + i, theirs.from + j);
+      }
+      const one = ours.parts[ours.from + i] as number;
+      const other = theirs.parts[theirs.from + j] as number;
+      const [isSame, isLeadSame] = [this.haveSameBytes(one, other), this.haveSameLead(one, other)];
+      if (isSame && isLeadSame) continue;
+      const { place, scope } = paired.locate(i, j);
+      const [pair, before] = [{ one, other, place, scope }, findings.wrong];
+      if (pieces.isFull(8)) yield;
+      if (!isSame) yield* this.compare(pair);
+      // A lead may hold a length, which only follows from a wrong value.
+      if (!isLeadSame && findings.wrong === before) this.compareLead(pair);
+    }
+    for (let j = isMoved ? 0 : next; j < theirs.size; j++) {
+      if (pieces.isFull(1)) yield;
+      if (isTaken[j] !== 1) this.addLone(whole, paired, -1, j, ours.size);
+    }
+    const isRight = findings.wrong === wrong;
+    if (order !== null) order.isWhole = isRight;
+    // So may the bytes before the first part.
+    if (isAllPaired && isRight) this.compareGap(whole, paired, 0, 0);
+    if (ours.size > 0 && theirs.size > 0 && partners.at(-1) === theirs.size - 1) {
+      this.compareGap(whole, paired, ours.parts.length, theirs.parts.length);
+    }
+  }
+
+  /** Adds our part `i` or their part `j`, which the other file lacks before its part `next`. */
+  private addLone(whole: Pair, paired: Paired, i: number, j: number, next: number): void {
+    const isMissing = j < 0;
+    const [tree, lacking] = isMissing ? [this.ours, this.theirs] : [this.theirs, this.ours];
+    const [has, lacks] = isMissing ? [paired.ours, paired.theirs] : [paired.theirs, paired.ours];
+    const around = isMissing ? whole.other : whole.one;
+    const after = lacks.parts[lacks.from + next];
+    // Nobody knows what follows a fault.
+    if (after === undefined && lacking.end(around) >= (lacking.fault?.offset ?? Infinity)) return;
+    const last = lacks.parts[lacks.parts.length - 1];
+    const end = last === undefined ? lacking.start(around) : lacking.end(last);
+    const node = has.parts[has.from + Math.max(i, j)] as number;
+    const { place, scope } = paired.locate(i, j);
+    const finding: Finding = {
+      what: isMissing ? "missing" : "added",
+      one: isMissing ? node : NONE,
+      other: isMissing ? NONE : node,
+      place,
+      at: after === undefined ? end : leadOf(lacking, after),
+    };
+    const reason = reasonToDiffer(tree, node, scope);
+    // `units[]` lets each element differ, but not their number.
+    const isCounted = reason === "--ignore" && scope.leftOutBy?.path?.at(-1) === ANY;
+    if (reason === null || isCounted) this.findings.add(finding);
+    else this.ignore(finding, reason, scope);
+  }
+
+  /** Returns the order if it is listed, so that it can learn later whether anything else differs. */
+  private addOrder(
+    { one, other, place }: Pair,
+    { ours, theirs, partners }: Paired,
+    of: Order["of"],
+    key: string | null,
+  ): { isWhole: boolean } | null {
+    let listed: (Order & { isWhole: boolean }) | null = null;
+    const order = (): Order => {
+      const sideOf = (tree: Tree, node: number) => {
+        const side = this.findings.sideOf(tree, node);
+        return of === "members" ? { ...side, text: JSON.stringify(tree.name(node)) } : side;
+      };
+      const [i, j] = firstMoved(partners);
+      const parting = [
+        sideOf(this.ours, ours.parts[ours.from + i] as number),
+        sideOf(this.theirs, theirs.parts[theirs.from + j] as number),
+      ] as const;
+      listed = { of, count: theirs.parts.length, isWhole: false, key, parting };
+      return listed;
+    };
+    const finding = { what: "moved", one, other, place, order, partners, from: ours.from } as const;
+    if (of === "members") this.addForm({ ...finding, form: MEMBER_ORDER });
+    else this.findings.add(finding);
+    return listed;
+  }
+
+  /** Compares the bytes before our part `i` and their part `j`. After the last part, they reach to the end of the whole. */
+  private compareGap(whole: Pair, { ours, theirs }: Paired, i: number, j: number): void {
+    if (whole.scope.isOnly) return;
+    const mine = gapBefore(this.ours, whole.one, ours.parts, i);
+    const their = gapBefore(this.theirs, whole.other, theirs.parts, j);
+    const isGap = ({ start, end }: Span) =>
+      Number.isInteger(start) && Number.isInteger(end) && start <= end;
+    if (!isGap(mine) || !isGap(their)) return;
+    if (this.bytes.areEqual(mine.start, mine.end, their.start, their.end)) return;
+    this.compareSpelling("gap", whole, mine, their);
+  }
+
+  private compareLead(pair: Pair): void {
+    const { ours, theirs } = this;
+    if (reasonToDiffer(theirs, pair.other, pair.scope) !== null) return;
+    const spanBefore = (tree: Tree, node: number) => ({
+      start: leadOf(tree, node),
+      end: tree.start(node),
+    });
+    this.compareSpelling("lead", pair, spanBefore(ours, pair.one), spanBefore(theirs, pair.other));
+  }
+
+  private compareSpelling(
+    piece: Piece,
+    { one, other, place }: Pair,
+    mine: Span,
+    their: Span,
+  ): void {
+    const { ours, theirs } = this;
+    const forms = ours.spelling?.(
+      piece,
+      { tree: ours, node: one, start: mine.start, end: mine.end },
+      { tree: theirs, node: other, start: their.start, end: their.end },
+    ) ?? [VALUE_SPELLING];
+    for (const form of forms) {
+      const finding = { what: "respelled", one, other, place, form } as const;
+      this.addForm(piece === "value" ? finding : { ...finding, piece, spans: [mine, their] });
+    }
+  }
+
+  private addForm(finding: Finding & { readonly form: string }): void {
+    if (!this.selection.ignoresForm(finding.form)) this.findings.add(finding);
+    else this.findings.ignore(finding, "--ignore", finding.form);
+  }
+
+  private ignore(finding: Finding, reason: string, { leftOutBy }: Scope): void {
+    this.findings.ignore(finding, reason, /^--(ignore|only)$/.test(reason) ? leftOutBy : null);
+  }
+
+  private haveSameBytes(one: number, other: number): boolean {
+    const { ours, theirs } = this;
+    return this.bytes.areEqual(
+      ours.start(one),
+      ours.end(one),
+      theirs.start(other),
+      theirs.end(other),
+    );
+  }
+
+  private haveSameLead(one: number, other: number): boolean {
+    const { ours, theirs } = this;
+    return (
+      ours.lead === undefined ||
+      this.bytes.areEqual(
+        ours.lead(one),
+        ours.start(one),
+        leadOf(theirs, other),
+        theirs.start(other),
+      )
+    );
+  }
+
+  private areWholeBytes({ one, other }: Pair): boolean {
+    const { ours, theirs } = this;
+    return [ours.start(one), ours.end(one), theirs.start(other), theirs.end(other)].every(
+      Number.isInteger,
+    );
+  }
+}
+
+function spanOf(tree: Tree, node: number): Span {
+  return { start: tree.start(node), end: tree.end(node) };
+}
+
+function leadOf(tree: Tree, part: number): number {
+  return tree.lead?.(part) ?? tree.start(part);
+}
+
+function gapBefore(tree: Tree, whole: number, parts: ArrayLike<number>, i: number): Span {
+  return {
+    start: i === 0 ? tree.start(whole) : tree.end(parts[i - 1] as number),
+    end: i === parts.length ? tree.end(whole) : leadOf(tree, parts[i] as number),
+  };
+}
+
+function stepTo({ tree, list, parts, from }: Elements, i: number, key: string | null): Step {
+  if (key === null) return { index: tree.index?.(list, from + i) ?? from + i };
+  return { key, value: tree.show(memberOf(tree, parts[from + i] as number, key)) };
+}
+
+/** Of the parts that both files have, the first two that stand in the same place and aren't partners. */
+function firstMoved(partners: Int32Array): [expected: number, actual: number] {
+  let [i, j, least] = [0, 0, Infinity];
+  for (let at = partners.length - 1; at >= 0; at--) {
+    const partner = partners[at] as number;
+    if (partner > least) [i, j] = [at, least];
+    else if (partner >= 0) least = partner;
+  }
+  return [i, j];
+}

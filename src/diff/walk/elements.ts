@@ -1,0 +1,53 @@
+import type { Tree } from "../../formats/tree.ts";
+import { firstOf } from "../stream/pairing.ts";
+import type { EqualBytes } from "./equal_bytes.ts";
+import type { NodeHashes } from "./node_hashes.ts";
+
+/** The elements of a list that may differ: `size` of them, from index `from` on. */
+export interface Elements {
+  readonly tree: Tree;
+  readonly hashes: NodeHashes;
+  readonly list: number;
+  /** All elements of the list. */
+  readonly parts: ArrayLike<number>;
+  readonly from: number;
+  readonly size: number;
+}
+
+export type TwoLists = readonly [ours: Elements, theirs: Elements];
+
+export function elementAt({ parts, from }: Elements, i: number): number {
+  return parts[from + i] as number;
+}
+
+/** So many equal records stay on both sides of what differs. They show whether a member is a key. */
+const MARGIN = 32;
+
+/** Cuts off the first and last elements that have equal bytes, without reading them. `isByIndex` keeps elements at their index. */
+export function withoutEqualEnds(lists: TwoLists, bytes: EqualBytes, isByIndex: boolean): TwoLists {
+  const [ours, theirs] = lists;
+  const shorter = Math.min(ours.size, theirs.size);
+  if (shorter === 0) return lists;
+  const startOf = (list: Elements, i: number) => list.tree.start(elementAt(list, i));
+  const endOf = (list: Elements, i: number) => list.tree.end(elementAt(list, i));
+  const [start, otherStart] = [startOf(ours, 0), startOf(theirs, 0)];
+  const [end, otherEnd] = [endOf(ours, ours.size - 1), endOf(theirs, theirs.size - 1)];
+  if (![start, otherStart, end, otherEnd].every(Number.isInteger)) return lists;
+  const most = Math.min(end - start, otherEnd - otherStart);
+  const prefix = bytes.after(start, otherStart, most);
+  let first = firstOf(shorter, (i) => {
+    const size = endOf(ours, i) - start;
+    return size > prefix || size !== endOf(theirs, i) - otherStart;
+  });
+  const suffix = bytes.before(end, otherEnd, most);
+  let last = firstOf(isByIndex && ours.size !== theirs.size ? 0 : shorter - first, (i) => {
+    const size = end - startOf(ours, ours.size - 1 - i);
+    return size > suffix || size !== otherEnd - startOf(theirs, theirs.size - 1 - i);
+  });
+  // The bytes between two elements are compared with them, so at least one equal element stays.
+  const margin = ours.tree.shape(elementAt(ours, 0)) === "record" ? MARGIN : 1;
+  first = Math.max(0, first - margin);
+  last = Math.max(0, last - margin);
+  const cut = (list: Elements) => ({ ...list, from: first, size: list.size - first - last });
+  return [cut(ours), cut(theirs)];
+}

@@ -1,0 +1,62 @@
+/** A shorter run is compared again rather than remembered. */
+const LONG_RUN = 4096;
+
+/** Equal bytes: ours from `from` to `until`, and theirs `shift` bytes later. */
+interface Run {
+  readonly from: number;
+  readonly until: number;
+  readonly shift: number;
+}
+
+/** Measures runs of equal bytes in two files. Nested nodes begin in the same long run, so the last one is remembered. */
+export class EqualBytes {
+  private readonly ours: DataView;
+  private readonly theirs: DataView;
+  private ahead: Run = { from: 0, until: 0, shift: 0 };
+  private behind: Run = { from: 0, until: 0, shift: 0 };
+
+  constructor(ours: Uint8Array, theirs: Uint8Array) {
+    this.ours = new DataView(ours.buffer, ours.byteOffset, ours.length);
+    this.theirs = new DataView(theirs.buffer, theirs.byteOffset, theirs.length);
+  }
+
+  /** How many bytes are equal from our byte `i` and their byte `j` on; at most `most`. */
+  after(i: number, j: number, most: number): number {
+    const { ours, theirs, ahead } = this;
+    const isKnown = j - i === ahead.shift && ahead.from <= i && i < ahead.until;
+    const known = isKnown ? Math.min(most, ahead.until - i) : 0;
+    let size = known;
+    while (size + 4 <= most && ours.getInt32(i + size, true) === theirs.getInt32(j + size, true)) {
+      size += 4;
+    }
+    while (size < most && ours.getUint8(i + size) === theirs.getUint8(j + size)) size++;
+    if (size - known > LONG_RUN) this.ahead = { from: i, until: i + size, shift: j - i };
+    return size;
+  }
+
+  /** The same for the bytes before `i` and `j`. */
+  before(i: number, j: number, most: number): number {
+    const { ours, theirs, behind } = this;
+    const isKnown = j - i === behind.shift && behind.from < i && i <= behind.until;
+    const known = isKnown ? Math.min(most, i - behind.from) : 0;
+    let size = known;
+    while (
+      size + 4 <= most &&
+      ours.getInt32(i - size - 4, true) === theirs.getInt32(j - size - 4, true)
+    ) {
+      size += 4;
+    }
+    while (size < most && ours.getUint8(i - size - 1) === theirs.getUint8(j - size - 1)) size++;
+    if (size - known > LONG_RUN) this.behind = { from: i - size, until: i, shift: j - i };
+    return size;
+  }
+
+  /** Whether two spans are equal. Those of bit fields must begin at the same bit, and have equal whole bytes around them. */
+  areEqual(start: number, end: number, otherStart: number, otherEnd: number): boolean {
+    if (end - start !== otherEnd - otherStart || !Number.isInteger(start - otherStart))
+      return false;
+    const from = Math.floor(start);
+    const size = Math.ceil(end) - from;
+    return this.after(from, Math.floor(otherStart), size) === size;
+  }
+}

@@ -1,0 +1,246 @@
+import { LIMITS } from "../../base/limits.ts";
+import { excerpts } from "../../base/text/excerpt.ts";
+import { type Path, pathText } from "../../formats/path.ts";
+import type { Rule } from "../../formats/selection.ts";
+import type { Distance } from "../../formats/tolerance.ts";
+import { NONE, type Span, type Tree } from "../../formats/tree.ts";
+import type {
+  Diff,
+  Difference,
+  DiffOptions,
+  FloatSummary,
+  Ignored,
+  Order,
+  Side,
+  What,
+} from "../difference.ts";
+import type { EqualBytes } from "./equal_bytes.ts";
+import { type Place, pathOf } from "./place.ts";
+
+/** A place that differs. */
+export interface Finding {
+  readonly what: What;
+  readonly place: Place;
+  /** NONE if that file lacks the node. */
+  readonly one: number;
+  readonly other: number;
+  /** Where a node that a file lacks would stand there. */
+  readonly at?: number;
+  readonly form?: string;
+  /** The bytes that differ, if they aren't the whole nodes. */
+  readonly spans?: readonly [expected: Span, actual: Span];
+  readonly piece?: "lead" | "gap";
+  /** Of "moved": the partners of the parts from index `from` on. */
+  readonly partners?: Int32Array;
+  readonly from?: number;
+  readonly order?: () => Order;
+}
+
+type Writable<T> = { -readonly [name in keyof T]: T[name] };
+/** null if the group is only counted. */
+type Group = (Writable<Difference> & { readonly others: Path[] }) | null;
+
+const RANKS = { wrong: 0, addedMember: 1, follows: 2, spelling: 3, memberOrder: 4 } as const;
+
+/** Groups, counts and ranks what the differ finds. Only what is listed gets a path and a text. */
+export class Findings {
+  /** The number of places with a wrong, missing or added value. */
+  wrong = 0;
+  isGivenUp = false;
+  private total = 0;
+  private readonly ranked: Difference[][] = Object.values(RANKS).map(() => []);
+  private readonly ignored = new Map<unknown, Writable<Ignored>>();
+  private readonly floats: Record<"floats" | "tolerated", Writable<FloatSummary> | null> = {
+    floats: null,
+    tolerated: null,
+  };
+  /** If places aren't grouped by kinds: the group of each form, and the last place. */
+  private readonly forms = new Map<string, unknown>();
+  private last: Finding | null = null;
+  private readonly ours: Tree;
+  private readonly theirs: Tree;
+  private readonly bytes: EqualBytes;
+  private readonly options: DiffOptions;
+  private readonly listed: number;
+
+  constructor(ours: Tree, theirs: Tree, bytes: EqualBytes, options: DiffOptions) {
+    this.ours = ours;
+    this.theirs = theirs;
+    this.bytes = bytes;
+    this.options = options;
+    this.listed = options.listed ?? LIMITS.listed_elements;
+  }
+
+  add(finding: Finding): void {
+    const { what, place, form, piece } = finding;
+    if (form === undefined && what !== "moved") this.wrong++;
+    this.tell(finding, null);
+    const key = piece === "lead" ? `${form} of a name` : (form ?? what);
+    const groups = this.groupsFor(finding);
+    const known = groups.get(key) as Group | undefined;
+    if (known === undefined) groups.set(key, this.begin(finding));
+    if (known == null) return;
+    known.count++;
+    if (what === "missing" || what === "added") {
+      if (place.isElement && known.others.length < this.listed) known.others.push(pathOf(place));
+    } else known.isUniform &&= this.hasSameBytes(known, finding);
+  }
+
+  /** `rule` is a rule of the selection, or the name of a form; null if the tree gave the reason. */
+  ignore(finding: Finding, reason: string, rule: Rule | string | null): void {
+    this.tell(finding, reason);
+    const key = rule ?? finding.place.kind;
+    const known = this.ignored.get(key);
+    if (known !== undefined) known.count++;
+    else if (this.ignored.size < LIMITS.listed_ignored) {
+      const name =
+        typeof rule === "string" ? rule : (rule?.text ?? pathText(pathOf(finding.place)));
+      this.ignored.set(key, { name, reason, count: 1 });
+    }
+  }
+
+  measure(distance: Distance, place: Place, which: "floats" | "tolerated"): void {
+    if (!Number.isFinite(distance.absolute)) return;
+    const summary = this.floats[which] ?? { count: 0, most: distance, path: pathOf(place) };
+    this.floats[which] = summary;
+    summary.count++;
+    const { relative, absolute, ulp } = summary.most;
+    if (distance.ulp > ulp) summary.path = pathOf(place);
+    summary.most = {
+      relative: Math.max(relative, distance.relative),
+      absolute: Math.max(absolute, distance.absolute),
+      ulp: Math.max(ulp, distance.ulp),
+    };
+  }
+
+  result(isRestSame: boolean): Diff {
+    const { total, wrong, isGivenUp } = this;
+    const differences = this.ranked.flat().slice(0, this.listed);
+    const [first, second] = differences;
+    // A wrong value may be the reason for another order.
+    if (first?.what === "moved" && second?.what === "changed" && isInside(second, first)) {
+      differences.splice(0, 2, second, first);
+    }
+    const ignored = [...this.ignored.values()];
+    const isSame = total === 0 && isRestSame;
+    return { isSame, differences, total, wrong, ignored, ...this.floats, isGivenUp };
+  }
+
+  /** A node with its text. */
+  sideOf(tree: Tree, node: number, from = 0): Side {
+    return { node, start: tree.start(node), end: tree.end(node), text: tree.show(node, from) };
+  }
+
+  private groupsFor(finding: Finding): Map<string, unknown> {
+    const { what, place, at, form } = finding;
+    if (this.options.group !== "places") {
+      place.kind.groups ??= new Map();
+      return place.kind.groups;
+    }
+    if (form !== undefined) return this.forms;
+    const { last } = this;
+    const isRun = place.isElement && at !== undefined && last?.what === what && last.at === at;
+    if (!isRun) this.forms.delete(what);
+    this.last = finding;
+    return this.forms;
+  }
+
+  private begin(finding: Finding): Group {
+    const { what, place, one, other, form = null, piece = null } = finding;
+    const about = one === NONE ? this.theirs.about?.(other) : this.ours.about?.(one);
+    const follows = what === "changed" && about?.follows === true;
+    const ranked = this.ranked[rankOf(finding, follows)] as Difference[];
+    this.total++;
+    if (ranked.length === this.listed) return null;
+    const [expected, actual] = this.sidesOf(finding);
+    const group = {
+      what,
+      path: pathOf(place),
+      expected,
+      actual,
+      offsets: this.offsetsOf(finding),
+      form,
+      follows,
+      count: 1,
+      isUniform: true,
+      others: [],
+      among: place.kind.among,
+      order: finding.order?.() ?? null,
+      piece,
+    };
+    ranked.push(group);
+    return group;
+  }
+
+  private sidesOf({ one, other, spans }: Finding): readonly [Side | null, Side | null] {
+    const { ours, theirs } = this;
+    if (one === NONE) return [null, this.sideOf(theirs, other)];
+    if (other === NONE) return [this.sideOf(ours, one), null];
+    if (spans !== undefined) {
+      const [mine, their] = spans;
+      const { texts } = excerpts(
+        ours.bytes.subarray(mine.start, mine.end),
+        theirs.bytes.subarray(their.start, their.end),
+      );
+      return [
+        { node: one, start: mine.start, end: mine.end, text: texts[0] },
+        { node: other, start: their.start, end: their.end, text: texts[1] },
+      ];
+    }
+    const [start, otherStart] = [Math.floor(ours.start(one)), Math.floor(theirs.start(other))];
+    const most = Math.floor(Math.min(ours.end(one) - start, theirs.end(other) - otherStart));
+    const from = this.bytes.after(start, otherStart, most);
+    return [this.sideOf(ours, one, from), this.sideOf(theirs, other, from)];
+  }
+
+  private offsetsOf({ one, other, at = 0, spans }: Finding): Difference["offsets"] {
+    if (spans !== undefined) return [spans[0].start, spans[1].start];
+    return [
+      Math.floor(one === NONE ? at : this.ours.start(one)),
+      Math.floor(other === NONE ? at : this.theirs.start(other)),
+    ];
+  }
+
+  /** Whether a later place has the same two values as the first. */
+  private hasSameBytes({ expected, actual }: Difference, { one, other, spans }: Finding): boolean {
+    const isSame = (tree: Tree, first: Side | null, node: number, span?: Span): boolean => {
+      const { start, end } = span ?? { start: tree.start(node), end: tree.end(node) };
+      if (first === null || end - start !== first.end - first.start) return false;
+      if (!Number.isInteger(start) || !Number.isInteger(end)) return tree.show(node) === first.text;
+      for (let i = 0; i < end - start; i++) {
+        if (tree.bytes[start + i] !== tree.bytes[first.start + i]) return false;
+      }
+      return true;
+    };
+    return (
+      isSame(this.ours, expected, one, spans?.[0]) && isSame(this.theirs, actual, other, spans?.[1])
+    );
+  }
+
+  private tell(finding: Finding, ignoredBy: string | null): void {
+    const { what, place, one, other, partners = null, from = 0 } = finding;
+    this.options.each?.({
+      what,
+      expected: one,
+      actual: other,
+      offsets: this.offsetsOf(finding),
+      ignoredBy,
+      partners,
+      from,
+      path: () => pathOf(place),
+    });
+  }
+}
+
+/** Additional members rarely matter, and forms change no value. */
+function rankOf({ what, place, form }: Finding, follows: boolean): number {
+  if (form !== undefined) return what === "moved" ? RANKS.memberOrder : RANKS.spelling;
+  if (follows) return RANKS.follows;
+  return what === "added" && !place.isElement ? RANKS.addedMember : RANKS.wrong;
+}
+
+function isInside({ actual }: Difference, { actual: outer }: Difference): boolean {
+  return (
+    actual !== null && outer !== null && outer.start <= actual.start && actual.end <= outer.end
+  );
+}

@@ -1,0 +1,219 @@
+import type { Pieces, Work } from "../../base/work.ts";
+import { type Scope, WHOLE } from "../../formats/selection.ts";
+import type { NumberType, Tree, ValueSink } from "../../formats/tree.ts";
+
+/** The hash of a longer node is kept, because each list around it asks for it again. */
+const KEPT_BYTES = 2048;
+
+/** A hash of 64 bits. Hashes only pair; bytes and values decide. */
+export class Hash implements ValueSink {
+  high = 0;
+  low = 0;
+  wantsNumbers = false;
+  /** Whether a float was passed over. */
+  hasFloat = false;
+  /** Whether integers are passed over too: in text, 1 is within the tolerance of 1.0000001. */
+  private readonly isOfKeys: boolean;
+
+  constructor(isOfKeys = false) {
+    this.isOfKeys = isOfKeys;
+  }
+
+  ofValue(tree: Tree, node: number, hasTolerance: boolean): void {
+    this.begin();
+    this.wantsNumbers = hasTolerance;
+    tree.value(node, this);
+    this.finish();
+  }
+
+  ofText(text: string): void {
+    this.begin();
+    for (let i = 0; i < text.length; i++) this.add(text.charCodeAt(i));
+    this.finish();
+  }
+
+  add(unit: number): void {
+    this.high = Math.imul(this.high ^ unit, 0x01000193);
+    this.low = Math.imul(turned(this.low) ^ unit, 0xc2b2ae35);
+  }
+
+  addBytes(bytes: Uint8Array, start: number, end: number): void {
+    let { high, low } = this;
+    for (let at = start; at < end; at++) {
+      high = Math.imul(high ^ (bytes[at] as number), 0x01000193);
+      low = Math.imul(turned(low) ^ (bytes[at] as number), 0xc2b2ae35);
+    }
+    this.high = high;
+    this.low = low;
+  }
+
+  number(value: number, type: NumberType): void {
+    this.hasFloat ||= type !== "integer";
+    this.add(this.isOfKeys ? value | 0 : 0);
+    this.add(this.isOfKeys ? (value / 2 ** 32) | 0 : 0);
+  }
+
+  private begin(): void {
+    this.high = 0x011c9dc5;
+    this.low = 0x2545f491;
+  }
+
+  private finish(): void {
+    this.high = spread(this.high);
+    this.low = spread(this.low);
+  }
+}
+
+/** A record or list that is being hashed. */
+interface Open {
+  readonly node: number;
+  readonly isRecord: boolean;
+  readonly parts: ArrayLike<number>;
+  readonly scope: Scope;
+  /** The part that is being hashed, and its name. */
+  index: number;
+  name: string;
+  high: number;
+  low: number;
+}
+
+/** Which members of the node itself count. */
+export type IsCounted = (name: string) => boolean;
+
+/** Hashes what is compared of a node. Spellings, the order of members and floats with a tolerance don't change it. */
+export class NodeHashes {
+  /** The hash of the last node. */
+  high = 0;
+  low = 0;
+  private readonly tree: Tree;
+  private readonly hasTolerance: boolean;
+  private readonly pieces: Pieces;
+  private readonly hash = new Hash();
+  private readonly open: Open[] = [];
+  private readonly kept = new Map<number, Pick<Open, "scope" | "high" | "low">>();
+  private isCounted: IsCounted | null = null;
+
+  constructor(tree: Tree, hasTolerance: boolean, pieces: Pieces) {
+    this.tree = tree;
+    this.hasTolerance = hasTolerance;
+    this.pieces = pieces;
+  }
+
+  /** Returns true if it is time to pause: then call {@link rest}. Most nodes are small, and a generator for each would be slow. */
+  begin(node: number, scope: Scope, isCounted: IsCounted | null = null): boolean {
+    this.isCounted = isCounted;
+    if (this.isLeftOut(node, scope)) this.leave(1, 1);
+    else if (this.enter(node, scope)) return this.run();
+    return this.pieces.isFull(1);
+  }
+
+  *rest(): Work<void> {
+    do yield;
+    while (this.run());
+  }
+
+  /** A loop, not a recursion: a tree may be deep. */
+  private run(): boolean {
+    const { tree, open } = this;
+    for (let top = open.at(-1); top !== undefined; top = open.at(-1)) {
+      if (this.pieces.isFull(1)) return true;
+      if (++top.index === top.parts.length) {
+        this.close(top);
+        continue;
+      }
+      const part = top.parts[top.index] as number;
+      if (top.isRecord) top.name = tree.name(part);
+      const scope = top.isRecord
+        ? top.scope.member(top.name)
+        : top.scope.element(tree, top.node, top.index, part);
+      if (!this.isLeftOut(part, scope)) {
+        if (top.isRecord && open.length === 1 && this.isCounted?.(top.name) === false) continue;
+        if (!this.enter(part, scope)) this.addPart(top);
+      } else if (!top.isRecord) {
+        // An element that is left out still has its place.
+        this.leave(1, 1);
+        this.addPart(top);
+      }
+    }
+    return false;
+  }
+
+  private isLeftOut(node: number, scope: Scope): boolean {
+    return reasonToDiffer(this.tree, node, scope) !== null;
+  }
+
+  /** Opens a node and returns true, or leaves its hash. */
+  private enter(node: number, given: Scope): boolean {
+    const { tree, hash } = this;
+    const shape = tree.shape(node);
+    if (shape === "value") {
+      hash.ofValue(tree, node, this.hasTolerance || tree.about?.(node).tolerance !== undefined);
+      this.leave(hash.high, hash.low);
+      return false;
+    }
+    const scope = given.leftOutBy === null ? given : WHOLE;
+    const kept = this.kept.size === 0 || this.isFiltered() ? undefined : this.kept.get(node);
+    if (kept?.scope === scope) {
+      this.leave(kept.high, kept.low);
+      return false;
+    }
+    const isRecord = shape === "record";
+    const parts = tree.parts(node);
+    this.open.push({ node, isRecord, parts, scope, index: -1, name: "", high: +isRecord, low: 7 });
+    return true;
+  }
+
+  private close({ node, scope, high, low }: Open): void {
+    const { tree, open } = this;
+    open.pop();
+    this.leave(spread(high + 2), spread(low));
+    if (!this.isFiltered() && tree.end(node) - tree.start(node) >= KEPT_BYTES) {
+      this.kept.set(node, { scope, high: this.high, low: this.low });
+    }
+    const above = open.at(-1);
+    if (above !== undefined) this.addPart(above);
+  }
+
+  private isFiltered(): boolean {
+    return this.isCounted !== null && this.open.length === 0;
+  }
+
+  /** Adds the last hash to that of its record or list. */
+  private addPart(whole: Open): void {
+    if (!whole.isRecord) {
+      whole.high = Math.imul(turned(whole.high) ^ this.high, 0x85ebca6b);
+      whole.low = Math.imul(turned(whole.low) ^ this.low, 0xc2b2ae35);
+      return;
+    }
+    const { hash } = this;
+    hash.ofText(whole.name);
+    // A sum doesn't depend on the order.
+    whole.high = (whole.high + spread(turned(hash.high) ^ this.high)) | 0;
+    whole.low = (whole.low + spread(turned(hash.low) ^ this.low)) | 0;
+  }
+
+  private leave(high: number, low: number): void {
+    this.high = high;
+    this.low = low;
+  }
+}
+
+/** Why a node may differ: "--ignore", "--only", or what its tree says. null if any of it is compared. */
+export function reasonToDiffer(tree: Tree, node: number, { leftOutBy }: Scope): string | null {
+  const about = tree.about?.(node);
+  if (about?.mayDiffer !== undefined) return about.mayDiffer;
+  if (leftOutBy === null) return null;
+  if (leftOutBy.path !== null) return "--ignore";
+  return about?.isAlwaysCompared ? null : "--only";
+}
+
+function turned(value: number): number {
+  return (value << 5) | (value >>> 27);
+}
+
+/** Makes each bit depend on all others, so that added hashes don't cancel out. */
+function spread(value: number): number {
+  let mixed = Math.imul(value ^ (value >>> 16), 0x85ebca6b);
+  mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35);
+  return mixed ^ (mixed >>> 16);
+}

@@ -1,0 +1,228 @@
+import { releaseLarge } from "../../base/memory.ts";
+import type { Pieces, Work } from "../../base/work.ts";
+import { memberOf, type Scope, WHOLE } from "../../formats/selection.ts";
+import { NONE } from "../../formats/tree.ts";
+import { Numbering } from "../stream/numbering.ts";
+import { isRising, type Pairing, pairItems } from "../stream/pairing.ts";
+import { type Elements, elementAt, type TwoLists } from "./elements.ts";
+import { Hash, type IsCounted } from "./node_hashes.ts";
+
+/** Indexes count from the first of the {@link Elements}. */
+export interface ListPairing extends Pairing {
+  /** The member that names the elements; null if their indexes do. */
+  readonly key: string | null;
+}
+
+/** The elements of two lists by numbers below `distinct`: those that are alike have the same. */
+interface Numbered {
+  readonly numbers: readonly [ours: Int32Array, theirs: Int32Array];
+  readonly distinct: number;
+}
+
+/** So many members of an element are tried as its key. */
+const MOST_KEYS = 4;
+/** So many elements show which members ever agree. */
+const SAMPLE = 1000;
+
+export function pairedByIndex([ours, theirs]: TwoLists, key: string | null = null): ListPairing {
+  const partners = new Int32Array(ours.size).map((_, i) => (i < theirs.size ? i : -1));
+  return { partners, isMoved: false, isGivenUp: false, key };
+}
+
+/** Finds out which elements of two lists belong together. */
+export class ListPairer {
+  private readonly lists: TwoLists;
+  private readonly scope: Scope;
+  private readonly hasTolerance: boolean;
+  private readonly pieces: Pieces;
+  /** The members that count; null if all do. */
+  private agreeing: ReadonlySet<string> | null = null;
+  private alike: Numbered | null = null;
+
+  constructor(lists: TwoLists, scope: Scope, hasTolerance: boolean, pieces: Pieces) {
+    this.lists = lists;
+    this.scope = scope;
+    this.hasTolerance = hasTolerance;
+    this.pieces = pieces;
+  }
+
+  *pair(): Work<ListPairing> {
+    const pairing = yield* this.search();
+    releaseLarge(...(this.alike?.numbers ?? []));
+    return pairing;
+  }
+
+  private *search(): Work<ListPairing> {
+    const { lists, pieces } = this;
+    const [ours, theirs] = lists;
+    const declared = ours.tree.about?.(ours.list).key;
+    const given = declared === undefined ? null : yield* this.keysOf(declared);
+    if (declared !== undefined && given !== null) return yield* this.pairedByKey(declared, given);
+    if (ours.size * theirs.size <= 1) return pairedByIndex(lists);
+    const areRecords = lists.every((list) => list.tree.shape(elementAt(list, 0)) === "record");
+    for (const name of areRecords ? this.candidates() : []) {
+      const keys = yield* this.keysOf(name);
+      if (keys === null) continue;
+      const [mine, their] = keys.numbers;
+      const isCompared = this.scopeOf(ours, 0).member(name).leftOutBy === null;
+      const isInPlace = mine.length === their.length && mine.every((key, i) => key === their[i]);
+      if (isInPlace && isCompared) return pairedByIndex(lists);
+      if (yield* this.explainsMore(keys, isCompared)) return yield* this.pairedByKey(name, keys);
+      releaseLarge(mine, their);
+    }
+    const { numbers, distinct } = yield* this.numberedAlike(areRecords);
+    return { ...(yield* pairItems(...numbers, distinct, areRecords, pieces)), key: null };
+  }
+
+  private candidates(): string[] {
+    const [{ tree }] = this.lists;
+    const parts = tree.parts(elementAt(this.lists[0], 0));
+    const names: string[] = [];
+    for (let i = 0; i < parts.length && names.length < MOST_KEYS; i++) {
+      if (tree.shape(parts[i] as number) === "value") names.push(tree.name(parts[i] as number));
+    }
+    return names;
+  }
+
+  /** Numbers the values of a member; null if an element lacks it, if two have the same, or if it has a tolerance. */
+  private *keysOf(name: string): Work<Numbered | null> {
+    const [numbering, hash] = [new Numbering(), new Hash(true)];
+    const numbers = this.rows();
+    const seenIn = new Uint8Array(numbers[0].length + numbers[1].length);
+    for (const [side, list] of this.lists.entries()) {
+      const { tree, size } = list;
+      for (let i = 0; i < size; i++) {
+        if (this.pieces.isFull(4)) yield;
+        const part = memberOf(tree, elementAt(list, i), name);
+        if (part === NONE || tree.shape(part) !== "value") return null;
+        hash.ofValue(tree, part, this.hasTolerance || tree.about?.(part).tolerance !== undefined);
+        const number = numbering.numberOf(hash.high, hash.low);
+        if (hash.hasFloat || seenIn[number] === side + 1) return null;
+        seenIn[number] = side + 1;
+        (numbers[side] as Int32Array)[i] = number;
+      }
+    }
+    numbering.release();
+    return { numbers, distinct: numbering.size };
+  }
+
+  /** Whether elements with the same key agree more often than those at the same index: so they were moved, inserted or removed. */
+  private *explainsMore(keys: Numbered, isCompared: boolean): Work<boolean> {
+    const partners = partnersOf(keys);
+    if (!partners.some((j, i) => j >= 0 && j !== i)) return false;
+    const [ours, theirs] = (yield* this.numberedAlike(true)).numbers;
+    const gain = partners.reduce(
+      (sum, j, i) => sum + Number(ours[i] === theirs[j]) - Number(ours[i] === theirs[i]),
+      0,
+    );
+    // Hashes can't tell if the shifted elements have changed too, or if they only have numbers with a tolerance.
+    const isLikely = isCompared && (ours.length !== theirs.length || this.hasTolerance);
+    return gain > 0 || (gain === 0 && isLikely);
+  }
+
+  private *pairedByKey(key: string, keys: Numbered): Work<ListPairing> {
+    const partners = partnersOf(keys);
+    releaseLarge(...keys.numbers);
+    yield* this.pairChangedKeys(partners, key);
+    return { partners, isMoved: !isRising(partners), isGivenUp: false, key };
+  }
+
+  /** Pairs elements without a partner that follow the same element and differ only in their key. */
+  private *pairChangedKeys(partners: Int32Array, key: string): Work<void> {
+    const [ours, theirs] = this.lists;
+    const isCounted = (name: string) => name !== key && (this.agreeing?.has(name) ?? true);
+    const isFree = new Uint8Array(theirs.size).fill(1);
+    for (const partner of partners) if (partner >= 0) isFree[partner] = 0;
+    for (let i = 0; i < partners.length; i++) {
+      if (partners[i] !== -1) continue;
+      let j = (partners[i - 1] ?? -1) + 1;
+      let [until, end] = [i, j];
+      while (partners[until] === -1) until++;
+      while (isFree[end] === 1) end++;
+      while (i < until && j < end) {
+        if (this.hash(ours, i, isCounted)) yield* ours.hashes.rest();
+        if (this.hash(theirs, j, isCounted)) yield* theirs.hashes.rest();
+        const surplus = until - i - (end - j);
+        const isSame = ours.hashes.high === theirs.hashes.high;
+        if (isSame) partners[i] = j;
+        // Otherwise the side with more elements has lost or gained this one.
+        if (isSame || surplus >= 0) i++;
+        if (isSame || surplus <= 0) j++;
+      }
+      i = until;
+    }
+  }
+
+  /** If few records are equal, only members that agree somewhere count: one program may write more members, or some as text. */
+  private *numberedAlike(areRecords: boolean): Work<Numbered> {
+    if (this.alike !== null) return this.alike;
+    this.alike = yield* this.numbered(null);
+    if (!areRecords || haveMuchInCommon(this.alike)) return this.alike;
+    const names = yield* this.agreeingNames();
+    if (names.size === 0) return this.alike;
+    this.agreeing = names;
+    releaseLarge(...this.alike.numbers);
+    this.alike = yield* this.numbered((name) => names.has(name));
+    return this.alike;
+  }
+
+  private *numbered(isCounted: IsCounted | null): Work<Numbered> {
+    const [numbering, numbers] = [new Numbering(), this.rows()];
+    for (const [side, list] of this.lists.entries()) {
+      const { hashes, size } = list;
+      for (let i = 0; i < size; i++) {
+        if (this.hash(list, i, isCounted)) yield* hashes.rest();
+        (numbers[side] as Int32Array)[i] = numbering.numberOf(hashes.high, hashes.low);
+      }
+    }
+    numbering.release();
+    return { numbers, distinct: numbering.size };
+  }
+
+  private *agreeingNames(): Work<Set<string>> {
+    const [values, names] = [new Set<string>(), new Set<string>()];
+    for (const list of this.lists) {
+      const { tree, hashes } = list;
+      for (let i = 0; i < Math.min(SAMPLE, list.size); i++) {
+        const element = elementAt(list, i);
+        const parts = tree.shape(element) === "record" ? tree.parts(element) : [];
+        for (let at = 0; at < Math.min(SAMPLE, parts.length); at++) {
+          if (hashes.begin(parts[at] as number, WHOLE)) yield* hashes.rest();
+          const name = tree.name(parts[at] as number);
+          if (list === this.lists[0]) values.add(`${hashes.high} ${name}`);
+          else if (values.has(`${hashes.high} ${name}`)) names.add(name);
+        }
+      }
+    }
+    return names;
+  }
+
+  private hash(list: Elements, i: number, isCounted: IsCounted | null): boolean {
+    return list.hashes.begin(elementAt(list, i), this.scopeOf(list, i), isCounted);
+  }
+
+  private scopeOf(list: Elements, i: number): Scope {
+    return this.scope.element(list.tree, list.list, list.from + i, elementAt(list, i));
+  }
+
+  private rows(): Numbered["numbers"] {
+    return [new Int32Array(this.lists[0].size), new Int32Array(this.lists[1].size)];
+  }
+}
+
+/** For each of ours, the index of theirs with the same number; -1 if there is none. */
+function partnersOf({ numbers: [ours, theirs], distinct }: Numbered): Int32Array {
+  const places = new Int32Array(distinct).fill(-1);
+  for (let j = 0; j < theirs.length; j++) places[theirs[j] as number] = j;
+  const partners = ours.map((number) => places[number] as number);
+  releaseLarge(places);
+  return partners;
+}
+
+/** Whether half of the shorter list is in the other. */
+function haveMuchInCommon({ numbers: [ours, theirs], distinct }: Numbered): boolean {
+  const seen = new Uint8Array(distinct);
+  for (const number of ours) seen[number] = 1;
+  const common = theirs.reduce((sum, number) => sum + (seen[number] as number), 0);
+  return 2 * common >= Math.min(ours.length, theirs.length);
+}

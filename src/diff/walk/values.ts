@@ -1,0 +1,96 @@
+import { enlarged } from "../../base/memory.ts";
+import { type Distance, distanceOf } from "../../formats/tolerance.ts";
+import type { NumberType, Tree, ValueSink } from "../../formats/tree.ts";
+
+/** Stands before a unit that is no smaller byte. */
+const WIDE = 0xff;
+/** Marks the place of a number among the other units. */
+const A_NUMBER = -2;
+
+/** All that a value has written. */
+class Meaning implements ValueSink {
+  wantsNumbers = false;
+  readonly numbers: number[] = [];
+  readonly types: NumberType[] = [];
+  private units = new Uint8Array(256);
+  private size = 0;
+
+  read(tree: Tree, node: number, wantsNumbers: boolean): void {
+    this.wantsNumbers = wantsNumbers;
+    this.size = 0;
+    if (this.numbers.length > 0) this.numbers.length = this.types.length = 0;
+    tree.value(node, this);
+  }
+
+  add(unit: number): void {
+    if (this.size + 5 > this.units.length) this.units = enlarged(this.units, 2 * this.units.length);
+    const isByte = unit >= 0 && unit < WIDE;
+    this.units[this.size++] = isByte ? unit : WIDE;
+    if (!isByte)
+      for (let shift = 0; shift < 32; shift += 8) this.units[this.size++] = unit >> shift;
+  }
+
+  addBytes(bytes: Uint8Array, start: number, end: number): void {
+    const needed = this.size + end - start + 5;
+    if (needed > this.units.length) {
+      this.units = enlarged(this.units, Math.max(needed, 2 * this.units.length));
+    }
+    for (let at = start; at < end; at++) this.add(bytes[at] as number);
+  }
+
+  number(value: number, type: NumberType): void {
+    this.add(A_NUMBER);
+    this.numbers.push(value);
+    this.types.push(type);
+  }
+
+  hasSameUnits(other: Meaning): boolean {
+    if (this.size !== other.size) return false;
+    for (let i = 0; i < this.size; i++) if (this.units[i] !== other.units[i]) return false;
+    return true;
+  }
+}
+
+/** Compares values by what they mean. */
+export class Values {
+  private readonly ours: Tree;
+  private readonly theirs: Tree;
+  private readonly one = new Meaning();
+  private readonly other = new Meaning();
+
+  constructor(ours: Tree, theirs: Tree) {
+    this.ours = ours;
+    this.theirs = theirs;
+  }
+
+  areSame(node: number, otherNode: number): boolean {
+    const { one, other } = this;
+    this.read(node, otherNode, false);
+    return (
+      one.hasSameUnits(other) && one.numbers.every((value, i) => Object.is(value, other.numbers[i]))
+    );
+  }
+
+  /** How far apart the floats are that differ in two values; null if anything else differs, or if they have no floats. */
+  distances(node: number, otherNode: number): Distance[] | null {
+    const { one, other } = this;
+    this.read(node, otherNode, true);
+    if (!one.hasSameUnits(other)) return null;
+    const distances: Distance[] = [];
+    let hasFloat = false;
+    for (let i = 0; i < one.numbers.length; i++) {
+      const [value, otherValue] = [one.numbers[i] as number, other.numbers[i] as number];
+      const type = (one.types[i] === "integer" ? other.types[i] : one.types[i]) as NumberType;
+      hasFloat ||= type !== "integer";
+      if (value === otherValue || Object.is(value, otherValue)) continue;
+      if (type === "integer") return null;
+      distances.push(distanceOf(value, otherValue, type));
+    }
+    return hasFloat ? distances : null;
+  }
+
+  private read(node: number, otherNode: number, wantsNumbers: boolean): void {
+    this.one.read(this.ours, node, wantsNumbers);
+    this.other.read(this.theirs, otherNode, wantsNumbers);
+  }
+}
