@@ -51,8 +51,8 @@ test("the page shows its run", async () => {
   const subject = { lab: "ring", scenario: "R1", parameters: {}, after: null };
   const timeline = await HANDLERS.timeline({ subject, bug: null });
   expect(timeline.tracks).toHaveLength(3);
-  expect(timeline.marks.some(({ text }) => text !== "")).toBe(true);
-  const { sides } = await HANDLERS.state({ subject, bug: null });
+  expect(timeline.first_event).not.toBeNull();
+  const { sides } = await HANDLERS.dumps({ subject, bug: null });
   expect(sides?.fields).toBeDefined();
   expect(await HANDLERS.suites({ lab: "ring" })).toMatchObject([
     { id: "examples" },

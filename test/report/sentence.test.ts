@@ -1,13 +1,16 @@
 import { describe, expect, test } from "vitest";
+import { scenarioById } from "../../src/labs/define.ts";
+import { simulate } from "../../src/labs/expected.ts";
+import { findLab } from "../../src/labs/index.ts";
 import { sentenceOf } from "../../src/report/sentence.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
 import type { GivenFile } from "../../src/web/engine/protocol.ts";
 
 const NAMING = { actual: "Your dump", right: "right" };
 const subject = { lab: "zab", scenario: "D", parameters: {}, after: null };
+const expected = simulate(scenarioById(findLab("zab"), "D"));
 
 async function sentence(change: (dump: Uint8Array) => Uint8Array): Promise<string> {
-  const { expected } = await HANDLERS.state({ subject, bug: null });
   const submission = { dump: change(expected.slice()), sha256: null };
   const { report } = await HANDLERS.verify({ subject, submission, origin: "http://oracle.test" });
   return sentenceOf(report, NAMING);
@@ -81,7 +84,6 @@ describe("the engine", () => {
   });
 
   test("aligns inserted bytes, so that the other bytes agree", async () => {
-    const { expected } = await HANDLERS.state({ subject, bug: null });
     const dump = Uint8Array.from([...expected.subarray(0, 45), 0, 0, ...expected.subarray(45)]);
     const submission = { dump, sha256: null };
     const { sides } = await HANDLERS.verify({ subject, submission, origin: "" });
@@ -90,7 +92,6 @@ describe("the engine", () => {
   });
 
   test("recognises the lab even if only one of two dumps is readable", async () => {
-    const { expected } = await HANDLERS.state({ subject, bug: null });
     const wrong = expected.slice(0, 50);
     const [a, b] = [expected, wrong].map((bytes) => ({ name: "one.bin", bytes })) as [
       GivenFile,

@@ -5,7 +5,7 @@ import { LIMITS } from "../../src/base/limits.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { call, dumpOf, type ProblemBody, post } from "./client.ts";
 
-const MCP = "https://oracle.test/api/mcp";
+const MCP = "https://oracle.test/mcp";
 
 async function connected(): Promise<Client> {
   const client = new Client({ name: "test", version: "1" });

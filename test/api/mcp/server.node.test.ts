@@ -57,7 +57,7 @@ async function compare(given: object, more: HeaderList): Promise<void> {
   };
   const all = Object.entries({ ...usual, ...more });
   const headers = all.filter((one): one is [string, string] => one[1] !== null);
-  const request = () => new Request("http://oracle.test/api/mcp", { method: "POST", headers });
+  const request = () => new Request("http://oracle.test/mcp", { method: "POST", headers });
   const expected = await gistOf(await sdk.fetch(request(), { parsedBody: message }));
   expect(await gistOf(await ours(request(), message)), JSON.stringify([given, more])).toEqual(
     expected,
@@ -155,7 +155,7 @@ test.each<[string, Arguments[], string]>([
     Accept: "application/json, text/event-stream",
     "MCP-Protocol-Version": revision,
   };
-  const request = () => new Request("http://oracle.test/api/mcp", { method: "POST", headers });
+  const request = () => new Request("http://oracle.test/mcp", { method: "POST", headers });
   const gistsOf = async (response: Response) => {
     const events = (await response.text()).trim().split("\n\n");
     return Promise.all(events.map((event) => gistOf(new Response(event || null, response))));
@@ -172,7 +172,7 @@ test.each([
   [MODERN, { versionNegotiation: { mode: "auto" } }],
 ] as const)("the SDK's client works in revision %s", async (revision, options) => {
   const client = new Client({ name: "test", version: "1" }, options);
-  const transport = new StreamableHTTPClientTransport(new URL("http://oracle.test/api/mcp"), {
+  const transport = new StreamableHTTPClientTransport(new URL("http://oracle.test/mcp"), {
     fetch: async (url, init) =>
       init?.method === "POST"
         ? ours(new Request(url, init), JSON.parse(init.body as string))
