@@ -50,4 +50,5 @@ jobs:
           cache: false
       # The runner already has rustup, a C++ compiler, CMake and Chrome.
       - run: rustup toolchain install stable --profile minimal --component clippy,rustfmt && rustup default stable
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq gdb
       - run: bash scripts/deep.sh

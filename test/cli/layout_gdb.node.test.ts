@@ -60,7 +60,10 @@ const compared = (text: string) => [...fieldsIn(text).fields].filter(([, one]) =
 const comparedPaths = (text: string) => compared(text).map(([path]) => path);
 const bitsOf = ({ offset, width }) => Array.from({ length: width }, (_, i) => offset + i);
 
-describe.skipIf(!has("gdb", "gcc", "g++"))("C and C++", () => {
+/** verify.sh needs no compilers, so these run with the slow tests. There a skipped test counts as failed. */
+const NEEDS_TOOLS = { tags: "deep" };
+
+describe.skipIf(!has("gdb", "gcc", "g++"))("C and C++", NEEDS_TOOLS, () => {
   test.each([1, 2])("random structs agree with offsetof, seed %i", async (seed) => {
     const program = compiled("g++", `random${seed}.cpp`, randomStructs(seed, 60));
     const [size, ...rows] = execFileSync(program, { encoding: "utf8" }).trim().split("\n");
@@ -154,18 +157,22 @@ int main() {}`,
   });
 });
 
-test.skipIf(!has("gdb", "rustc"))("Rust's enums keep their tags and their data", async () => {
-  const program = compiled(
-    "rustc",
-    "ship.rs",
-    `#[derive(Default)] #[repr(C)]
+test.skipIf(!has("gdb", "rustc"))(
+  "Rust's enums keep their tags and their data",
+  NEEDS_TOOLS,
+  async () => {
+    const program = compiled(
+      "rustc",
+      "ship.rs",
+      `#[derive(Default)] #[repr(C)]
 struct State { target: Option<u32>, home: Option<Box<u8>>, flag: Option<bool>, name: &'static str, large: Option<u128> }
 fn main() { std::hint::black_box(&State::default()); }`,
-  );
-  const text = await layoutOf(program, "State");
-  const paths = comparedPaths(text);
-  expect(paths.slice(0, 4)).toEqual(["target.tag", "target.Some_0", "flag", "name.length"]);
-  // Versions of gdb differ on a tag of 128 bits; all its bytes must be compared.
-  const large = compared(text).filter(([path]) => path.startsWith("large"));
-  expect(large.reduce((sum, [, { width }]) => sum + width, 0)).toBe(256);
-});
+    );
+    const text = await layoutOf(program, "State");
+    const paths = comparedPaths(text);
+    expect(paths.slice(0, 4)).toEqual(["target.tag", "target.Some_0", "flag", "name.length"]);
+    // Versions of gdb differ on a tag of 128 bits; all its bytes must be compared.
+    const large = compared(text).filter(([path]) => path.startsWith("large"));
+    expect(large.reduce((sum, [, { width }]) => sum + width, 0)).toBe(256);
+  },
+);
