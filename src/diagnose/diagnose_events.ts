@@ -1,20 +1,23 @@
 import { LIMITS } from "../base/limits.ts";
+import { type Pace, paced } from "../base/pace.ts";
+import { Pieces, type Work } from "../base/work.ts";
 import { workOf } from "../labs/expected.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
-import { isEnded } from "../labs/mutations/run.ts";
+import { DEARER, isEnded } from "../labs/mutations/run.ts";
 import { isWriting, limitedBy } from "./changed_runs.ts";
 import { classesAmong, findingsOfClasses, sharedOf } from "./classes.ts";
 import { eventRecord } from "./events/event_lines.ts";
-import { observeAll } from "./events/events_of_run.ts";
+import { observeAll, UNITS_OF_AN_EVENT } from "./events/events_of_run.ts";
 import type { Diagnosis } from "./findings.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { workOfRight } from "./reproduction.ts";
 
-/** The events of a whole run, as a program has listed them. */
+/** The events that a program has listed. */
 export interface SeenEvents {
   /** The line of each event in the contract's form, without its LF, and its step. */
   readonly lines: readonly (readonly [line: string, step: number])[];
-  /** The step of the first wrong line. */
+  /** The first step that the listing covers, and the step of its first wrong line. */
+  readonly from: number;
   readonly wrong: number;
 }
 
@@ -22,31 +25,45 @@ export interface SeenEvents {
  * Finds known bugs and single changes that give every line of a wrong listing of events. If none does, finds those that give the most
  * steps of it, the first wrong one included.
  */
-export async function diagnoseEvents(scenario: Scenario, seen: SeenEvents): Promise<Diagnosis> {
+export async function diagnoseEvents(
+  scenario: Scenario,
+  seen: SeenEvents,
+  pace?: Pace,
+): Promise<Diagnosis> {
+  await pace?.queue?.();
   const { bugs, changes } = await hypothesesOf(scenario.lab);
-  const options = limitedBy(await workOfRight(scenario, undefined), 1);
+  const options = limitedBy(await workOfRight(scenario, pace), 1);
   const tried = { bugs: new Set<unknown>(), changes: 0 };
-  let work = LIMITS.changed_work;
-  /** A hypothesis gives the listing up to, but not including, the returned step. */
-  const reachOf = (hypothesis: Hypothesis): number => {
-    const comparedFrom = (from: number): number => {
-      const run = unlessEnded(() => hypothesis.start(scenario, options));
-      if (run === null) return seen.wrong;
-      const until = firstOtherStep(scenario, run, seen, from);
+  const share = Math.min(1, (pace?.diagnosis_work ?? Infinity) / LIMITS.diagnosis_work);
+  let work = share * (pace?.patience ?? 1) * LIMITS.changed_work;
+  const pieces = pace?.pieces ?? new Pieces();
+  function* comparedFrom(hypothesis: Hypothesis, from: number): Work<number> {
+    const run = unlessEnded(() => hypothesis.start(scenario, options));
+    if (run === null) return seen.wrong;
+    try {
+      return yield* firstOtherStep(scenario, run, seen, from, pieces);
+    } finally {
       work -= workOf(run);
       run.release?.();
-      return until;
-    };
-    // Nearly all runs fail in the wrong step, and observing the steps before it would take the most time.
-    return comparedFrom(seen.wrong) > seen.wrong ? comparedFrom(0) : seen.wrong;
-  };
+    }
+  }
+  /** Each hypothesis gives the listing up to, but not including, its returned step. */
+  function* reachesOf(hypotheses: readonly Hypothesis[]): Work<number[]> {
+    const reaches: number[] = [];
+    for (const one of hypotheses) {
+      // Nearly all runs fail in the wrong step, and observing the steps before it would take the most time.
+      const isBeyond = (yield* comparedFrom(one, seen.wrong)) > seen.wrong;
+      reaches.push(isBeyond ? yield* comparedFrom(one, seen.from) : seen.wrong);
+    }
+    return reaches;
+  }
   let [found, best]: [Hypothesis[], number] = [[], seen.wrong + 1];
   for (const hypothesis of [...bugs, ...changes]) {
     if (work < 0) break;
     if (isWriting(hypothesis.part) || hypothesis.isOfMemory) continue;
     // Changes with the same states in all suites may still send other messages.
     const { each, only } = hypothesis.members ?? { each: [hypothesis], only: () => hypothesis };
-    const reaches = each.map(reachOf);
+    const reaches = await paced(reachesOf(each), pace);
     const most = Math.max(...reaches);
     if (most > best) [found, best] = [[], most];
     if (most === best) found.push(only(each.filter((_, i) => reaches[i] === most)));
@@ -63,7 +80,8 @@ export async function diagnoseEvents(scenario: Scenario, seen: SeenEvents): Prom
     foretold: null,
     next: null,
     tried: { bugs: tried.bugs.size, changes: tried.changes, pairs: 0, scenarios: 0, steps: 0 },
-    left_out: work < 0 ? [{ what: "more-hypotheses", why: "work-spent" }] : [],
+    left_out:
+      work < 0 ? [{ what: "more-hypotheses", why: share < 1 ? "small-budget" : "work-spent" }] : [],
   };
 }
 
@@ -78,11 +96,17 @@ function unlessEnded<T>(work: () => T): T | null {
 }
 
 /** The first step from `from` on in which a run has other events than the listing; infinite if it gives all of its lines. */
-function firstOtherStep({ lab }: Scenario, run: Run, { lines }: SeenEvents, from: number): number {
+function* firstOtherStep(
+  { lab }: Scenario,
+  run: Run,
+  { lines }: SeenEvents,
+  from: number,
+  pieces: Pieces,
+): Work<number> {
   let at = lines.findIndex(([, step]) => step >= from);
   let isSame = true;
   while (run.step_index < run.steps && at < lines.length) {
-    const step = run.step_index;
+    const [step, spent, compared] = [run.step_index, workOf(run), at];
     if (step === from) {
       observeAll(run, (event) => {
         isSame &&=
@@ -92,6 +116,7 @@ function firstOtherStep({ lab }: Scenario, run: Run, { lines }: SeenEvents, from
     const isMade = unlessEnded(() => run.step() ?? true) !== null;
     const isMissing = step >= from && (lines[at]?.[1] ?? Number.POSITIVE_INFINITY) <= step;
     if (!isMade || !isSame || isMissing) return step;
+    if (pieces.isFull(DEARER * (workOf(run) - spent) + UNITS_OF_AN_EVENT * (at - compared))) yield;
   }
   return at < lines.length ? run.step_index : Number.POSITIVE_INFINITY;
 }

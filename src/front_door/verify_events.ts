@@ -1,25 +1,24 @@
 import type { Feed } from "../diagnose/digests/feed.ts";
-import type { ComparatorOptions } from "../diagnose/events/event_comparator.ts";
 import type { EventRange } from "../diagnose/events/events_of_run.ts";
-import { judgeEvents } from "../diagnose/judge/judge_events.ts";
+import { type EventsOptions, judgeEvents } from "../diagnose/judge/judge_events.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { versionsOf } from "../labs/version.ts";
 import { type EventsReport, eventsReport } from "../report/runs/events_report.ts";
 
-interface EventsContext extends ComparatorOptions {
+interface EventsContext extends EventsOptions {
   /** The server that the report's commands ask. */
   readonly origin?: string | null;
   /** The command of the user's program, if it is known. */
   readonly program?: string;
 }
 
-/** Checks a program's event log while it arrives, and finds the first wrong event. */
+/** Checks a program's event log while it arrives, and finds the first wrong event and its cause. */
 export async function verifyEvents(
   scenario: Scenario,
   range: EventRange,
   feed: Feed,
   { origin = null, program, ...options }: EventsContext = {},
 ): Promise<EventsReport> {
-  const findings = await judgeEvents(scenario, range, feed, options);
+  const findings = await judgeEvents(scenario, range, feed, { diagnoses: true, ...options });
   return eventsReport(findings, await versionsOf(scenario.lab), origin, program);
 }

@@ -249,7 +249,7 @@ describe("from the verdict to the run", () => {
     await page.getByRole("link", { name: /^See both runs in tick \d+$/ }).click();
     await side(page, "The other scenario").waitFor();
     await page.getByText(explanation).waitFor();
-    await expect.poll(() => tickIn(page)).toBe(String(departureOf(scenario, simulated)));
+    await expect.poll(() => tickIn(page)).toBe(String(departureOf(scenario, simulated)?.step));
   });
 
   test("a listing of digests shows its first wrong line and its cause, and links to both runs", {
@@ -261,7 +261,7 @@ describe("from the verdict to the run", () => {
     for await (const { step, sha256 } of digestsOf(changed.scenario, wholeRun(scenario))) {
       lines.push(`${step} ${sha256}\n`);
     }
-    const tick = departureOf(scenario, changed.scenario);
+    const tick = departureOf(scenario, changed.scenario)?.first;
     const page = await open("#suites?lab=zab&scenario=E");
     await page.locator(".scenarios").first().waitFor();
     await dropFile(page, "digests.txt", new TextEncoder().encode(lines.join("")));

@@ -102,6 +102,11 @@ describe("an MCP client", () => {
     const listing = await (await call("/v1/labs/zab/digests?scenario=D")).text();
     const digests = listing.replace(/^7 \w{8}/m, "7 deadbeef");
     expect((await use("verify", { ...named, digests })).text).toContain("tick 7");
+    const events = (await (await call("/v1/labs/zab/events?scenario=D")).text()).replace(
+      /.*\n/,
+      "",
+    );
+    expect((await use("verify", { ...named, events })).text).toContain("line 1, tick 0");
   });
 
   test("learns what to run next, and what explains a program", async () => {

@@ -82,7 +82,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
       name: "verify",
       title: "Verify a dump, a hash or a listing",
       description:
-        "Compares a program's output with the right one. For a dump: the verdict, the first divergence (offset, node, field, both values) and its likely cause. For a listing (--digests): the first wrong tick. Give exactly one of sha256, dump_hex, dump_base64, digests.",
+        "Compares a program's output with the right one. For a dump: the verdict, the first divergence (offset, node, field, both values) and its likely cause. For --digests or --events: the first wrong tick or event, and its cause. Give exactly one of sha256, dump_hex, dump_base64, digests, events.",
       input: objectOf(
         {
           lab,
@@ -100,6 +100,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
             description:
               "The program's output with --digests: a line `<step> <hash>` for each step",
           },
+          events: { type: "string", description: "The program's output with --events" },
           format: FORMAT,
         },
         ["lab"],
@@ -213,7 +214,7 @@ function textsOf(parameters: unknown): [string, string][] {
   return Object.entries(parameters ?? {}).map(([name, value]) => [name, String(value)]);
 }
 
-const SUBMISSIONS = ["sha256", "dump_hex", "dump_base64", "digests"];
+const SUBMISSIONS = ["sha256", "dump_hex", "dump_base64", "digests", "events"];
 
 function verifying(given: Arguments): Ask {
   const sent = SUBMISSIONS.filter((name) => given[name] !== undefined);
@@ -226,14 +227,14 @@ function verifying(given: Arguments): Ask {
   }
   const submission = String(given[name]);
   const asked = { format: "text", ...given };
-  if (name === "digests") {
+  if (name === "digests" || name === "events") {
     if (given["after"] !== undefined) {
       throw new ArgumentError(
-        "after is given beside digests, which cover every step; leave it out",
+        `after is given beside ${name}, which cover every step; leave it out`,
       );
     }
     const type = "application/octet-stream";
-    return { path: pathOf("digests/verify", asked, ["format"]), type, body: submission };
+    return { path: pathOf(`${name}/verify`, asked, ["format"]), type, body: submission };
   }
   const path = pathOf("verify", asked, ["after", "format"]);
   if (name === "sha256") {

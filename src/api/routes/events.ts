@@ -53,7 +53,7 @@ export const verifyEvents = defineEndpoint({
   summary: "Find the first wrong line of your --events",
   description:
     "Says whether the event is missing, additional, different or in the wrong order. Also shows the last right events, the " +
-    "state of the node before the event, the rule in the specification, and whether later events are right again. " +
+    "state of the node before the event, the rule in the specification, whether later events are right again, and the bug that gives your lines. " +
     "from and until select a part of the run.",
   query: {
     from: FROM,

@@ -11,7 +11,7 @@ import { EXIT, type Invocation, notice } from "../usage.ts";
 export const help = `assay events --lab LAB (--scenario ID | parameters) [options]
 
 Prints every message, timer and proposal of a right run, one line of JSON each, as a program does with --events
-(conformance/README.md). With --program, finds your program's first wrong event instead.
+(conformance/README.md). With --program, finds your program's first wrong event instead, and its cause.
 
 If a handler changes something and sends nothing, the first wrong event is the next message with the wrong value:
 assay trace --fields all shows the states in between. There is no verdict if your program has no --events, or prints a

@@ -16,6 +16,7 @@ export async function judgeProgramEvents(
   timed: TimedProgram,
   scenario: Scenario,
   range: EventRange,
+  diagnoses = true,
 ): Promise<EventsReport | { readonly trouble: Trouble }> {
   const flags = `${scenario.flags} ${eventFlags(scenario, range)}`;
   const feed = fedBy(timed, flags);
@@ -23,6 +24,7 @@ export async function judgeProgramEvents(
   try {
     return await verifyEvents(scenario, range, feed, {
       ...limits,
+      diagnoses,
       isExact: true,
       program: timed.program,
     });
@@ -39,7 +41,7 @@ export async function firstEventIn(
 ): Promise<EventDifferenceDocument | "none" | null> {
   const range = { from: 0, until: scenario.steps };
   try {
-    const found = await judgeProgramEvents(timed, scenario, range);
+    const found = await judgeProgramEvents(timed, scenario, range, false);
     if (!("trouble" in found)) return found.first_difference;
     return found.trouble.kind === "refused" ? "none" : null;
   } catch (error) {

@@ -4,63 +4,85 @@ import { finished, Pieces, unitsOfDump, type Work } from "../../base/work.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
 import { eventRecord } from "./event_lines.ts";
 import { observeAll, UNITS_OF_AN_EVENT } from "./events_of_run.ts";
+import { differenceInStep, type StepDifference } from "./step_difference.ts";
 
 /**
- * The first step in which a changed run differs from the right one, in its events or in the state afterwards. Null if they are
- * the same as far as both go. Once the states add up to LIMITS.changed_bytes, only the lab's scope is compared.
+ * Where a changed run leaves the right one. A bug may act and leave no trace, or spoil a hidden value that only shows later. So `step`
+ * may be after or before `first`.
  */
-function* departing(right: Scenario, changed: Scenario): Work<number | null> {
-  const [own, other] = [new Side(right), new Side(changed)];
-  try {
-    const pieces = new Pieces();
-    let bytes = LIMITS.changed_bytes;
-    const steps = Math.min(own.run.steps, other.run.steps);
-    while (own.run.step_index < steps) {
-      const step = own.run.step_index;
-      if (own.step() !== other.step()) return step;
-      let units = 2 * own.events * UNITS_OF_AN_EVENT;
-      if (bytes > 0) {
-        const state = own.run.digestInput();
-        if (!areEqual(state, other.run.digestInput())) return step;
-        bytes -= state.length;
-        units += 2 * unitsOfDump(state.length);
-      }
-      if (pieces.isFull(units + 2)) yield;
-    }
-    return null;
-  } finally {
-    for (const { run } of [own, other]) run.release?.();
-  }
-}
-
-/** Like {@link departing}, without pauses. */
-export function departureOf(right: Scenario, changed: Scenario): number | null {
-  return finished(departing(right, changed));
+export interface Departure extends StepDifference {
+  /** The first step whose events or dump differ. */
+  readonly first: number;
+  /** Whether the runs differ from `step` to their end. If they agree again or are too large to follow, `step` is `first`. */
+  readonly is_lasting: boolean;
 }
 
 /** Every message arrives within this many steps. After that many equal steps, no differing message is still under way. */
 const QUIET_STEPS = 4;
 
-/**
- * The step from which two runs differ for good. A bug may act and leave no trace: the runs then agree again, also in the state that
- * isn't dumped, and only a later step leads to the wrong dump. Null if they end equal, or if their states are too large to follow.
- */
-export function lastDeparture(right: Scenario, changed: Scenario): number | null {
+/** Reading a node's hidden state takes as long as handling this many messages. */
+const UNITS_OF_A_NODE = 10;
+
+/** Null if the events and dumps are the same as far as both runs go, or as far as `most` units of work reach. */
+export function* departing(
+  right: Scenario,
+  changed: Scenario,
+  most: number = LIMITS.changed_work,
+): Work<Departure | null> {
+  const { first, lasting } = yield* differingSteps(right, changed, most);
+  if (first === null) return null;
+  const step = lasting ?? first;
+  const difference = (yield* differenceInStep(right, changed, step)) ?? {
+    step,
+    cause: { by: "tick", section: right.lab.event_rules.tick, event: null },
+    right: null,
+    wrong: null,
+    fields: [],
+    reactions: { right: 0, wrong: 0 },
+  };
+  return { ...difference, first, is_lasting: lasting !== null };
+}
+
+/** Like {@link departing}, without pauses or a limit. */
+export function departureOf(right: Scenario, changed: Scenario): Departure | null {
+  return finished(departing(right, changed, Number.POSITIVE_INFINITY));
+}
+
+/** The first step that differs visibly, and the step since which the runs differ in anything. */
+function* differingSteps(right: Scenario, changed: Scenario, most: number) {
   const [own, other] = [new Side(right), new Side(changed)];
-  const steps = Math.min(right.steps, changed.steps, (right.after ?? right.steps) + 1);
-  let [last, quiet, bytes]: [number | null, number, number] = [null, 0, LIMITS.changed_bytes];
-  for (let step = 0; step < steps && bytes > 0; step++) {
-    const isSame = own.step() === other.step();
-    const state = own.run.digestInput();
-    bytes -= state.length;
-    const isSeen = !isSame || !areEqual(state, other.run.digestInput());
-    const [ours, theirs] = [own, other].map(({ run, sent }) => `${sent} ${run.hidden?.()}`);
-    quiet = isSeen || ours !== theirs ? 0 : quiet + 1;
-    if (isSeen) last ??= step;
-    else if (quiet >= QUIET_STEPS) last = null;
+  try {
+    const steps = Math.min(right.steps, changed.steps, (right.after ?? right.steps) + 1);
+    const nodes = own.run.scope().length;
+    const pieces = new Pieces();
+    let first: number | null = null;
+    let since: number | null = null;
+    let [quiet, isShown, work, bytes] = [0, false, most, LIMITS.changed_bytes];
+    for (let step = 0; step < steps; step++) {
+      if (work < 0 || (bytes < 0 && first !== null)) return { first, lasting: null };
+      let isVisible = own.step() !== other.step();
+      let units = 2 * (1 + own.events * UNITS_OF_AN_EVENT);
+      // Once the states add up to the limit, only events and the scope are compared.
+      if (!isVisible && bytes >= 0) {
+        const state = own.run.digestInput();
+        isVisible = !areEqual(state, other.run.digestInput());
+        bytes -= state.length;
+        units += 2 * unitsOfDump(state.length);
+      }
+      const isHidden = !isVisible && own.hidden() !== other.hidden();
+      if (!isVisible) units += 2 * nodes * UNITS_OF_A_NODE;
+      quiet = isVisible || isHidden ? 0 : quiet + 1;
+      if (quiet === 0) since ??= step;
+      else if (quiet >= QUIET_STEPS) [since, isShown] = [null, false];
+      if (isVisible) first ??= step;
+      isShown ||= isVisible;
+      work -= units;
+      if (pieces.isFull(units)) yield;
+    }
+    return { first, lasting: isShown ? since : null };
+  } finally {
+    for (const { run } of [own, other]) run.release?.();
   }
-  for (const { run } of [own, other]) run.release?.();
-  return bytes > 0 ? last : null;
 }
 
 /** One of two runs that advance side by side. */
@@ -69,7 +91,7 @@ class Side {
   /** The number of events in the last step. */
   events = 0;
   /** The number of messages so far. It decides the `seq` of the next one. */
-  sent = 0;
+  private sent = 0;
   private text = "";
 
   constructor(scenario: Scenario) {
@@ -87,5 +109,10 @@ class Side {
     this.text = "";
     this.run.step();
     return this.text + JSON.stringify(this.run.scope());
+  }
+
+  /** What no dump or event shows, as text. */
+  hidden(): string {
+    return `${this.sent} ${this.run.hidden?.().join(";")}`;
   }
 }

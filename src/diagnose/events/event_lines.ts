@@ -40,7 +40,7 @@ export function eventLine(lab: Pick<Lab, "events">, event: ListedEvent): string 
   return `${JSON.stringify(eventRecord(lab, event))}\n`;
 }
 
-function isSending(event: ListedEvent): event is MessageSending {
+export function isSending(event: ListedEvent): event is MessageSending {
   return event.kind === "sent";
 }
 

@@ -1,8 +1,10 @@
+import { LIMITS } from "../../base/limits.ts";
 import { paced } from "../../base/pace.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Run, Scenario, ScopeValue } from "../../labs/lab.ts";
 import type { FoundationFault } from "../../labs/parts/events.ts";
 import { tracedRows } from "../../labs/trace/lines.ts";
+import { diagnoseEvents } from "../diagnose_events.ts";
 import { comparisonBy, type Feed } from "../digests/feed.ts";
 import {
   type ComparatorOptions,
@@ -19,6 +21,7 @@ import {
   timerCause,
   type WrongTimer,
 } from "../events/timer_cause.ts";
+import type { Diagnosis } from "../findings.ts";
 
 /** The findings about a submitted listing of events. */
 export interface EventsFindings {
@@ -34,6 +37,13 @@ export interface EventsFindings {
   readonly timer: TimerCause | null;
   /** A mistake below the protocol, which comes first; null if the listing shows none, or begins later than the run. */
   readonly foundation: FoundationFault | null;
+  /** The bugs that give the listing; null if no line is wrong, there are too many lines, or no diagnosis was asked for. */
+  readonly diagnosis: Diagnosis | null;
+}
+
+export interface EventsOptions extends ComparatorOptions {
+  /** Whether to search for the bug behind a wrong listing, which takes seconds. */
+  readonly diagnoses?: boolean;
 }
 
 /**
@@ -44,13 +54,17 @@ export async function judgeEvents(
   scenario: Scenario,
   range: EventRange,
   feed: Feed,
-  options: ComparatorOptions = {},
+  options: EventsOptions = {},
 ): Promise<EventsFindings> {
   const watch =
     range.from === 0 ? scenario.lab.event_rules.foundation?.(scenario.values) : undefined;
+  const lines: [line: string, step: number][] = [];
   const onEvent = (event: EventRecord): void => {
     watch?.take(event);
     options.onEvent?.(event);
+    if (options.diagnoses && lines.length < LIMITS.verified_events) {
+      lines.push([JSON.stringify(event), Number(event["tick"])]);
+    }
   };
   const comparator = new EventComparator(scenario, range, { ...options, onEvent });
   const comparison = await comparisonBy(comparator, feed);
@@ -63,7 +77,10 @@ export async function judgeEvents(
   const wrong = difference && wrongTimer(difference);
   const timer = wrong && (await paced(timerCause(scenario, wrong), options.pace));
   const foundation = difference === null ? null : (watch?.fault() ?? null);
-  return { scenario, range, comparison, state, put_off, timer, foundation };
+  const isSought = comparison.verdict === "mismatch" && lines.length === comparison.lines;
+  const seen = isSought && difference && { lines, from: range.from, wrong: difference.tick };
+  const diagnosis = seen ? await diagnoseEvents(scenario, seen, options.pace) : null;
+  return { scenario, range, comparison, state, put_off, timer, foundation, diagnosis };
 }
 
 function timerOf(event: EventRecord | null): EventRecord | null {

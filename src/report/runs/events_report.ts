@@ -11,8 +11,16 @@ import type { Lab, Scenario, ScopeColumn } from "../../labs/lab.ts";
 import { tracedColumns } from "../../labs/trace/lines.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { queryOf } from "../build.ts";
+import { diagnosisLines } from "../diagnosis/diagnosis_text.ts";
+import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
 import { sectionAddresses } from "../diagnosis/specification_address.ts";
-import { schemaVersion, stepSchema as step, subjectFields, versionsSchema } from "../schema.ts";
+import {
+  diagnosisSchema,
+  schemaVersion,
+  stepSchema as step,
+  subjectFields,
+  versionsSchema,
+} from "../schema.ts";
 import { blocksOf, labelled, rowLine, type ToldRow } from "../words/labelled.ts";
 import { versionsInWords } from "../words/versions_words.ts";
 import {
@@ -154,6 +162,13 @@ export const eventsReportSchema = z
       agreeing_lines: z.int().min(0).describe("Lines before the first difference"),
     }),
     first_difference: eventDifferenceSchema.nullable(),
+    diagnosis: diagnosisSchema
+      .nullable()
+      .default(null)
+      .describe(
+        "Which known bugs and mutations give every line, or else the most ticks; null if no line is wrong, " +
+          `or if there are more than ${LIMITS.verified_events} lines`,
+      ),
     versions: versionsSchema,
     reproduce: z.strictObject({
       program: z.string(),
@@ -170,7 +185,7 @@ export type EventDifferenceDocument = z.infer<typeof eventDifferenceSchema>;
  * of the program that printed the listing, if it is known.
  */
 export function eventsReport(
-  { scenario, range, comparison, state, put_off, timer, foundation }: EventsFindings,
+  { scenario, range, comparison, state, put_off, timer, foundation, diagnosis }: EventsFindings,
   versions: Versions,
   origin: string | null,
   program: string = scenario.lab.program,
@@ -206,6 +221,7 @@ export function eventsReport(
         ...Object.fromEntries(columns.map(({ name }, i) => [name, row[i] as string])),
       })),
     },
+    diagnosis: diagnosis && diagnosisDocument(lab, diagnosis),
     versions,
     reproduce: {
       program: `${program} ${flags} --events${bounds} > events.txt`,
@@ -225,7 +241,7 @@ function withoutLateTimer({ late_timer: _, ...rest }: EventDifference & EventsAf
 
 /** The report for a person; ends with a newline. */
 export function renderEventsReport({ lab }: Scenario, report: EventsReport): string {
-  const { verdict, listing, first_difference: first, reproduce, versions } = report;
+  const { verdict, listing, first_difference: first, diagnosis, reproduce, versions } = report;
   const head = `${verdict.toUpperCase()}  ${subjectInWords(report)}: ${answerOf(lab, report)}\n`;
   if (first === null) return head;
   const { wrong, around } = toldRows(lab, first);
@@ -239,6 +255,7 @@ export function renderEventsReport({ lab }: Scenario, report: EventsReport): str
       ...wrong.map(rowLine),
       ...labelled("clues", ...clues),
       ...rules,
+      ...(diagnosis?.findings.length ? diagnosisLines(diagnosis) : []),
       ...labelled("rerun", reproduce.program, reproduce.curl),
     ],
     around.map(rowLine),

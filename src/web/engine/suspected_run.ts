@@ -3,7 +3,7 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { ChangedRuns } from "../../diagnose/changed_runs.ts";
 import { type ChangedScenario, changedScenarios } from "../../diagnose/changed_scenario.ts";
-import { departureOf, lastDeparture } from "../../diagnose/events/departure.ts";
+import { departureOf } from "../../diagnose/events/departure.ts";
 import { listedEvents } from "../../diagnose/events/events_of_run.ts";
 import { judgeEvents } from "../../diagnose/judge/judge_events.ts";
 import { runOf } from "../../labs/expected.ts";
@@ -153,7 +153,7 @@ function valueIn(field: string | null) {
 
 /** Where the runs part for good, if they agree again after the first step that differs; else null. */
 function laterParting(right: Scenario, other: Scenario, first: number): ComparedStep | null {
-  const step = lastDeparture(right, other) ?? first;
+  const step = Math.max(first, departureOf(right, other)?.step ?? first);
   return step === first ? null : partingIn(right, other, step);
 }
 
@@ -185,7 +185,7 @@ function firstShown(
 }
 
 function stepOf(scenario: Scenario, { kind, simulated }: ChangedScenario): number | null {
-  return kind === "written" ? null : departureOf(scenario, simulated);
+  return kind === "written" ? null : (departureOf(scenario, simulated)?.first ?? null);
 }
 
 /** The rule behind the first wrong event of a step. If that is a timer which runs out too early, also why it should still run. */

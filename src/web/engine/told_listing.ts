@@ -1,7 +1,6 @@
 import { areEqual } from "../../base/bytes.ts";
 import { WorkLimitError } from "../../base/errors.ts";
 import { changedScenarios } from "../../diagnose/changed_scenario.ts";
-import { diagnoseEvents } from "../../diagnose/diagnose_events.ts";
 import { comparisonBy } from "../../diagnose/digests/feed.ts";
 import { ListingComparator, wholeRun } from "../../diagnose/digests/listing_comparator.ts";
 import { sectionReference } from "../../diagnose/events/event_cause.ts";
@@ -16,7 +15,7 @@ import { capital } from "../../labs/parts/narration.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";
 import { versionsOf } from "../../labs/version.ts";
 import { isOnlyCause } from "../../report/diagnosis/diagnosis_text.ts";
-import { diagnosisDocument, findingDocument } from "../../report/diagnosis/diagnosis_words.ts";
+import { findingDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import { dumpCauses } from "../../report/diagnosis/dump_causes.ts";
 import { runInWords } from "../../report/runs/asked_run.ts";
 import { eventsReport, eventsTold, renderEventsReport } from "../../report/runs/events_report.ts";
@@ -51,7 +50,7 @@ export async function toldEventListing({
   const scenario = await scenarioOfSubject(subject);
   const events: EventRecord[] = [];
   const onEvent = (event: EventRecord) => void events.push(event);
-  const options = { mostLines: UNBOUNDED, onEvent };
+  const options = { mostLines: UNBOUNDED, onEvent, diagnoses };
   const findings = await judgeEvents(
     scenario,
     wholeRun(scenario),
@@ -61,16 +60,11 @@ export async function toldEventListing({
   const report = eventsReport(findings, await versionsOf(scenario.lab), null);
   const { verdict, first_difference: first } = report;
   const tick = first?.tick ?? null;
-  const isSought = diagnoses && verdict === "mismatch" && tick !== null;
-  const lineOf = (one: EventRecord) => [JSON.stringify(one), Number(one["tick"])] as const;
-  const found = isSought
-    ? await diagnoseEvents(scenario, { lines: events.map(lineOf), wrong: tick })
-    : null;
   return {
     ...{ verdict, tick, run: runInWords(scenario), report: renderEventsReport(scenario, report) },
     ...eventsTold(scenario, report),
     act: first && wrongAct(scenario, first, events),
-    ...causeIn(found && diagnosisDocument(scenario.lab, found)),
+    ...causeIn(report.diagnosis),
   };
 }
 

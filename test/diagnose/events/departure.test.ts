@@ -41,7 +41,7 @@ testRows(1, LABS)(
           const name = `${changed.name} in ${scenario.command}`;
           expect(changed.kind, name).toBe(kind === "encoding" ? "written" : "run");
           if (kind === "encoding") continue;
-          const step = departureOf(scenario, changed.scenario);
+          const step = departureOf(scenario, changed.scenario)?.first ?? null;
           const state = firstOtherState(scenario, changed.scenario);
           if (state !== null) expect(step ?? Number.NaN, name).toBeLessThanOrEqual(state);
           if (step !== null) departed++;
@@ -75,7 +75,7 @@ test("two bugs together, a misreading and another scenario can be run by name", 
   const alone = await run("leader-not-self-accepting");
   expect(both.name).toBe("leader-not-self-accepting:0+role-u32:0");
   // A different encoding doesn't change the run itself.
-  expect(departureOf(scenario, both.simulated)).toBe(departureOf(scenario, alone.scenario));
+  expect(departureOf(scenario, both.simulated)).toEqual(departureOf(scenario, alone.scenario));
   expect(areEqual(runOf(both.scenario).dump(), runOf(alone.scenario).dump())).toBe(false);
 
   const more = await run("parameters:proposals:plus-one");

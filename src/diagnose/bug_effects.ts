@@ -1,0 +1,61 @@
+import { type Pace, paced } from "../base/pace.ts";
+import { sha256Hex } from "../base/sha256.ts";
+import { running } from "../labs/expected.ts";
+import type { Scenario } from "../labs/lab.ts";
+import { isEnded } from "../labs/mutations/run.ts";
+import { type ChangedScenario, changedScenarios } from "./changed_scenario.ts";
+import { type Departure, departing } from "./events/departure.ts";
+import { type Harm, harmOfBug } from "./harm.ts";
+
+/** What a bug does to a run. It is simulated, so it says nothing certain about a user's program. */
+export interface BugEffects {
+  /** The variant of the bug that was run. */
+  readonly changed: ChangedScenario;
+  /** Null if the bug only changes how the dump is written, or if no difference was found. */
+  readonly departure: Departure | null;
+  readonly harm: Harm | null;
+}
+
+interface EffectOptions {
+  /** The hash of the program's dump. It picks the variant; otherwise the first one that shows is taken. */
+  readonly sha256?: string | null;
+  readonly pace?: Pace | undefined;
+  /** The most units of work for comparing two runs; LIMITS.changed_work by default. */
+  readonly most?: number;
+}
+
+/** Runs a scenario with a bug, given by a name for {@link changedScenarios}, beside the right run. */
+export async function effectsOfBug(
+  scenario: Scenario,
+  name: string,
+  { sha256 = null, pace, most }: EffectOptions = {},
+): Promise<BugEffects> {
+  const variants = await changedScenarios(scenario, name);
+  const giving = variants.length > 1 && sha256 ? await givingDump(variants, sha256, pace) : null;
+  for (const changed of giving === null ? variants : [giving]) {
+    if (changed.kind === "written") continue;
+    const departure = await paced(departing(scenario, changed.simulated, most), pace);
+    if (departure === null) continue;
+    const harm = changed.kind === "run" ? await harmOfBug(scenario, changed.name, pace) : null;
+    return { changed, departure, harm };
+  }
+  return { changed: giving ?? variants[0], departure: null, harm: null };
+}
+
+async function givingDump(
+  variants: readonly ChangedScenario[],
+  sha256: string,
+  pace: Pace | undefined,
+): Promise<ChangedScenario | null> {
+  for (const variant of variants) {
+    try {
+      const run = await paced(running(variant.scenario), pace);
+      const dump = run.dump();
+      run.release?.();
+      if ((await sha256Hex(dump)) === sha256) return variant;
+    } catch (error) {
+      if (!isEnded(error)) throw error;
+    }
+  }
+  return null;
+}

@@ -1,0 +1,114 @@
+import type { Lab, Run, ScopeValue } from "../../labs/lab.ts";
+import { isMessage, isTimer, kindOf, type RunEvent } from "../../labs/parts/events.ts";
+import { CauseFollower, type EventCause } from "./event_cause.ts";
+import { eventRecord, isSending, type ListedEvent } from "./event_lines.ts";
+import { observeAll } from "./events_of_run.ts";
+
+/** In a larger cluster, reading all nodes before each message takes too long. */
+export const WATCHED_NODES = 16;
+
+/** A node's columns of the lab's scope, by name. */
+export type NodeValues = Readonly<Record<string, ScopeValue>>;
+
+/** What a node does about one message, timer or command, or by itself in its tick. */
+export interface Reaction {
+  readonly step: number;
+  /** Null for the start of a step, before any node acts. In a lab without messages, that is the whole step. */
+  readonly node: number | null;
+  /** Null if the node acts by itself. */
+  readonly trigger: RunEvent | null;
+  /** The messages that it sends, and the lab's own events. */
+  readonly events: readonly ListedEvent[];
+  /** All nodes before and after; empty in a cluster of more than {@link WATCHED_NODES}. */
+  readonly before: readonly NodeValues[];
+  readonly after: readonly NodeValues[];
+}
+
+/** A value of a node that is different at two moments, or in two runs. */
+export interface DifferingValue {
+  readonly node: number;
+  readonly name: string;
+  readonly one: ScopeValue;
+  readonly other: ScopeValue;
+}
+
+/** The nodes of a run as they are now. */
+export function valuesIn(run: Run, { scope }: Lab, withHidden = true): NodeValues[] {
+  const names = [...scope.columns, ...(scope.hidden ?? [])].map(({ name }) => name);
+  const hidden = (withHidden && run.hidden?.()) || [];
+  return run
+    .scope()
+    .map((row, node) =>
+      Object.fromEntries([...row, ...(hidden[node] ?? [])].map((value, i) => [names[i], value])),
+    );
+}
+
+/** Compares the values that both sides have. */
+export function differingValues(
+  ones: readonly NodeValues[],
+  others: readonly NodeValues[],
+): DifferingValue[] {
+  return ones.flatMap((values, node) =>
+    Object.entries(values).flatMap(([name, one]) => {
+      const other = others[node]?.[name] ?? one;
+      return one === other ? [] : [{ node, name, one, other }];
+    }),
+  );
+}
+
+interface ReactionOptions {
+  /** Whether to read the hidden columns too, which takes longer. */
+  readonly withHidden?: boolean;
+  /** Is called with each reaction while the run is as the reaction left it. */
+  readonly onEnd?: (reaction: Reaction, index: number) => void;
+}
+
+/** Makes a step, and divides it into reactions. */
+export function reactionsOfStep(
+  run: Run,
+  lab: Lab,
+  { withHidden = true, onEnd }: ReactionOptions = {},
+): Reaction[] {
+  const step = run.step_index;
+  const hasMessages = lab.scope.message_types.length > 0;
+  const isWatched = !hasMessages || run.scope().length <= WATCHED_NODES;
+  const read = () => (isWatched ? valuesIn(run, lab, withHidden) : []);
+  const all: Reaction[] = [];
+  let events: ListedEvent[] = [];
+  let open: Pick<Reaction, "node" | "trigger" | "before"> = {
+    node: null,
+    trigger: null,
+    before: read(),
+  };
+  const begin = (node: number | null, trigger: RunEvent | null) => {
+    const ended = { step, ...open, events, after: read() };
+    onEnd?.(ended, all.length);
+    all.push(ended);
+    [open, events] = [{ node, trigger, before: ended.after }, []];
+  };
+  observeAll(run, (event) => {
+    if (isSending(event)) {
+      const isOfTick = lab.messages?.find(({ name }) => name === event.type)?.isOfTick;
+      const isAnswering = open.trigger !== null && !isTimer(open.trigger);
+      if (isOfTick && (isAnswering || open.node !== event.from)) begin(event.from, null);
+      events.push(event);
+    } else if (isMessage(event)) begin(event.to, event);
+    else if (isTimer(event)) begin(event.node, event);
+    else if (hasMessages && kindOf(lab.events, event).begins) begin(event.node, event);
+    else events.push(event);
+  });
+  run.step();
+  begin(null, null);
+  run.observe(null);
+  run.observeSends?.(null);
+  return all;
+}
+
+/** The rule that a reaction follows, and the event that triggers it. */
+export function causeOfReaction(lab: Lab, { step, node, trigger, events }: Reaction): EventCause {
+  const follower = new CauseFollower(lab);
+  const first = trigger?.kind === "lost" ? trigger : node === null ? events[0] : undefined;
+  if (first !== undefined) return follower.causeOf(eventRecord(lab, first));
+  if (trigger !== null) follower.follow(eventRecord(lab, trigger));
+  return follower.causeOf({ kind: "sent", tick: step, from: node });
+}

@@ -1,0 +1,130 @@
+import { LIMITS } from "../../base/limits.ts";
+import type { Work } from "../../base/work.ts";
+import { LayoutMismatch } from "../../formats/dump/field_map.ts";
+import { advance } from "../../labs/expected.ts";
+import type { DigestPart, Lab, Scenario, ScopeValue } from "../../labs/lab.ts";
+import { changesBetween } from "../../labs/trace/changes.ts";
+import type { EventCause } from "./event_cause.ts";
+import { type EventRecord, eventRecord, type ListedEvent, withoutNumber } from "./event_lines.ts";
+import { causeOfReaction, differingValues, type Reaction, reactionsOfStep } from "./reactions.ts";
+
+/** A value that is different in a changed run. */
+export interface DifferingField {
+  /** The node and a column of its scope, hidden or not; or null and the path of a field of the dump. */
+  readonly node: number | null;
+  readonly name: string;
+  /** Null if that run lacks the field. */
+  readonly expected: ScopeValue | null;
+  readonly actual: ScopeValue | null;
+}
+
+/** The first thing that a changed run does differently in a step. */
+export interface StepDifference {
+  readonly step: number;
+  /** The rule that is running. It has an event only if both runs handle that event. */
+  readonly cause: EventCause;
+  /** The first event that differs; null for a run that has none in its place. */
+  readonly right: EventRecord | null;
+  readonly wrong: EventRecord | null;
+  /** The first values that differ since then, and didn't before the step. */
+  readonly fields: readonly DifferingField[];
+  /** How many reactions of the step each run has made by then. */
+  readonly reactions: { readonly right: number; readonly wrong: number };
+}
+
+/** Compares a step of two runs, reaction by reaction. Null if their events and states differ in nothing new. */
+export function* differenceInStep(
+  right: Scenario,
+  changed: Scenario,
+  step: number,
+): Work<StepDifference | null> {
+  const { lab } = right;
+  const [own, other] = [yield* madeStep(right, step), yield* madeStep(changed, step)];
+  // One missing message changes the numbers of all later ones, so numbers only count if nothing else differs.
+  const found =
+    differingReaction(lab, own.reactions, other.reactions, withoutNumber) ??
+    differingReaction(lab, own.reactions, other.reactions, JSON.stringify);
+  if (found !== null) return found;
+  const fields = fieldsOfDumps(lab, own.parts, other.parts);
+  const [start] = own.reactions;
+  if (start === undefined || fields.length === 0) return null;
+  const reactions = { right: own.reactions.length, wrong: other.reactions.length };
+  return { step, cause: causeOfReaction(lab, start), right: null, wrong: null, fields, reactions };
+}
+
+function* madeStep(scenario: Scenario, step: number) {
+  const run = scenario.start();
+  try {
+    yield* advance(run, Math.min(step, run.steps));
+    const reactions = step < run.steps ? reactionsOfStep(run, scenario.lab) : [];
+    return { reactions, parts: run.digestParts() };
+  } finally {
+    run.release?.();
+  }
+}
+
+function differingReaction(
+  lab: Lab,
+  ours: readonly Reaction[],
+  theirs: readonly Reaction[],
+  textOfRecord: (record: EventRecord) => string,
+): StepDifference | null {
+  const recordOf = (event?: ListedEvent | null) => (event ? eventRecord(lab, event) : null);
+  const textOf = (event?: ListedEvent | null) => textOfRecord(recordOf(event) ?? {});
+  const startOf = (one?: Reaction) => one && `${one.node} ${textOf(one.trigger)}`;
+  const old = differingValues(ours[0]?.before ?? [], theirs[0]?.before ?? []);
+  const fieldsAfter = (own?: Reaction, other?: Reaction): DifferingField[] =>
+    differingValues(own?.after ?? [], other?.after ?? [])
+      .filter(({ node, name }) => !old.some((one) => one.node === node && one.name === name))
+      .slice(0, LIMITS.shown_members)
+      .map(({ node, name, one, other }) => ({ node, name, expected: one, actual: other }));
+  for (let at = 0; at < Math.max(ours.length, theirs.length); at++) {
+    const [own, other] = [ours[at], theirs[at]];
+    if (own && other && startOf(own) === startOf(other)) {
+      const longer = own.events.length < other.events.length ? other : own;
+      const i = longer.events.findIndex(
+        (_, i) => textOf(own.events[i]) !== textOf(other.events[i]),
+      );
+      const fields = fieldsAfter(own, other);
+      if (i < 0 && fields.length === 0) continue;
+      const [right, wrong] = [recordOf(own.events[i]), recordOf(other.events[i])];
+      const reactions = { right: at + 1, wrong: at + 1 };
+      return { step: own.step, cause: causeOfReaction(lab, own), right, wrong, fields, reactions };
+    }
+    // A run whose reaction comes later in the other run only lacks one. It stops before its own.
+    const isLater = (one: Reaction | undefined, all: readonly Reaction[]) =>
+      one === undefined || all.slice(at).some((later) => startOf(later) === startOf(one));
+    const [isOwnLater, isOtherLater] = [isLater(own, theirs), isLater(other, ours)];
+    const right = isOwnLater && !isOtherLater ? undefined : own;
+    const wrong = isOtherLater && !isOwnLater ? undefined : other;
+    const made = (right ?? wrong) as Reaction;
+    const reactions = { right: right ? at + 1 : at, wrong: wrong ? at + 1 : at };
+    return {
+      step: made.step,
+      cause: { ...causeOfReaction(lab, made), event: null },
+      right: recordOf(right?.trigger ?? right?.events[0]),
+      wrong: recordOf(wrong?.trigger ?? wrong?.events[0]),
+      fields: fieldsAfter(ours[reactions.right - 1], theirs[reactions.wrong - 1]),
+      reactions,
+    };
+  }
+  return null;
+}
+
+/** Finds differences that no column shows, such as the contents of a log. */
+function fieldsOfDumps(
+  { field_map }: Lab,
+  ours: readonly DigestPart[],
+  theirs: readonly DigestPart[],
+): DifferingField[] {
+  try {
+    const shared = theirs.slice(0, ours.length);
+    return changesBetween(field_map, ours, shared, LIMITS.shown_members).listed.map(
+      ({ field, before, after }) => ({ node: null, name: field, expected: before, actual: after }),
+    );
+  } catch (error) {
+    // A mutation may write a dump that can't be read.
+    if (error instanceof LayoutMismatch) return [];
+    throw error;
+  }
+}

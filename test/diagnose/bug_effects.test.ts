@@ -1,0 +1,73 @@
+import { expect, test } from "vitest";
+import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
+import { finished, Pieces } from "../../src/base/work.ts";
+import { effectsOfBug } from "../../src/diagnose/bug_effects.ts";
+import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
+import { departing } from "../../src/diagnose/events/departure.ts";
+import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
+import { verifyEvents } from "../../src/front_door/verify_events.ts";
+import { scenarioById } from "../../src/labs/define.ts";
+import { findLab } from "../../src/labs/index.ts";
+
+const raft = (id: string) => scenarioById(findLab("raft"), id);
+
+test("a wrong commit is a field that differs after a message that both runs handle", async () => {
+  const { departure, harm } = await effectsOfBug(raft("K03"), "commit-any-term");
+  expect(departure).toMatchObject({
+    step: 715,
+    first: 715,
+    is_lasting: true,
+    cause: { by: "message", event: { type: "AppendReply", from: 0, to: 1 } },
+    fields: [{ node: 1, name: "commit_index", expected: 24, actual: 25 }],
+  });
+  expect(harm).toMatchObject({ isHere: false, invariant: "leader-complete" });
+});
+
+test("a timer that isn't reset differs from its message on, long before it runs out", async () => {
+  const { departure } = await effectsOfBug(raft("E"), "append-no-reset");
+  expect(departure).toMatchObject({ step: 244, first: 491, right: null, wrong: null });
+  expect(departure?.fields).toMatchObject([{ actual: 491 }]);
+});
+
+test("a difference that leaves no trace isn't the departure", async () => {
+  const { departure } = await effectsOfBug(raft("K02"), "vote-ignores-log");
+  expect(departure).toMatchObject({
+    step: 1275,
+    right: { contents: { granted: false } },
+    wrong: { contents: { granted: true } },
+  });
+  expect(departure?.first).toBeLessThan(1275);
+});
+
+test("an event that only one run has stands beside none", async () => {
+  const { departure } = await effectsOfBug(raft("K02"), "delay-by-seq");
+  expect(departure).toMatchObject({ right: null, wrong: { kind: "delivered" } });
+});
+
+test("a broken invariant has its tick, and an encoding bug has no effect on the run", async () => {
+  const paxos = scenarioById(findLab("paxos"), "K05");
+  expect((await effectsOfBug(paxos, "recovery-first-promise")).harm).toMatchObject({
+    scenario: "K05",
+    isHere: true,
+    step: 651,
+  });
+  const written = await effectsOfBug(scenarioById(findLab("zab"), "A"), "role-u32");
+  expect(written).toMatchObject({ departure: null, harm: null });
+});
+
+test("the comparison pauses, and stops when its work is spent", async () => {
+  const [{ simulated }] = await changedScenarios(raft("K03"), "commit-any-term");
+  expect([...departing(raft("K03"), simulated)].length).toBeGreaterThan(1);
+  expect(finished(departing(raft("K03"), simulated, 100))).toBeNull();
+});
+
+test.each([0, 200])("an event log from tick %i on gets its cause, with pauses", async (from) => {
+  const [{ scenario }] = await changedScenarios(raft("A"), "noop-always");
+  const range = { from, until: 400 };
+  const log = utf8Bytes([...listedEvents(scenario, range)].join(""));
+  let pauses = 0;
+  const pace = { pieces: new Pieces(), pause: async () => void pauses++ };
+  const { diagnosis } = await verifyEvents(raft("A"), range, (push) => push(log), { pace });
+  expect(diagnosis?.findings[0]).toMatchObject({ bug: "noop-always", certainty: "reproduces" });
+  expect(pauses).toBeGreaterThan(5);
+});
