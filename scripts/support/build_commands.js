@@ -21,8 +21,8 @@ const ROOT = join(import.meta.dirname, "../..");
 const COMMANDS = join(ROOT, "build/commands");
 const PACKAGES = join(ROOT, "build/packages");
 const hasAll = existsSync(join(ROOT, "node_modules/.installed"));
-/** The bundler, and what the sources of the command line import. */
-const NAMES = ["js-yaml", "rolldown", "zod"];
+/** The bundler, the reader of the specification, and what the sources of the command line import. */
+const NAMES = ["js-yaml", "marked", "rolldown", "zod"];
 /** Only the oracle needs them. It isn't started from here. */
 const ELSEWHERE = ["miniflare", "vite", "wrangler"];
 

@@ -10,6 +10,7 @@ import { BuildStamp, filesIn } from "./build_stamp.ts";
 import { type Found, Instrumenter, type MutantSite, rulesOf, signaturesOf } from "./instrument.ts";
 import { KERNEL_MODULES } from "./kernel_modules.ts";
 import { asCurrent, declaredNames, renamingsOf, withBothNames } from "./published_names.ts";
+import { rulesModule } from "./rule_table.ts";
 import { Specification } from "./specification.ts";
 import { classesModule, columnModules, idRow, textRow } from "./write_columns.ts";
 
@@ -31,7 +32,7 @@ export interface InstrumentedSources {
   readonly modules: ReadonlyMap<string, string>;
 }
 
-/** Generates the instrumented simulations of all labs, unless they are there for the current sources. */
+/** Generates the instrumented simulations of all labs and the table of their rules, unless they are there for the current sources. */
 export async function buildMutants(): Promise<void> {
   const index = join(GENERATED, "index.js");
   const tables = filesIn("data").filter((path) => path.endsWith("/changes.json"));
@@ -63,6 +64,7 @@ classes: () => import("./${lab}/classes.js"),
 },`,
   );
   for (const [path, text] of columns) modules.set(path, text);
+  modules.set("rules.js", await rulesModule(labs));
   modules.set("index.js", `export const GENERATED = {\n${entries.join("\n")}\n};\n`);
   for (const [path, text] of modules) writeIfNew(join(GENERATED, path), text);
   for (const path of filesIn("src/labs/mutations/generated")) {

@@ -3,15 +3,18 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Marked, type Token, type Tokens } from "marked";
 import type { Labs } from "../labs/lab_entry.ts";
+import type { RuleId } from "../labs/parts/rule_id.ts";
 import {
   anchorOfHeading,
   SPECIFICATION,
   specificationOf,
 } from "../report/diagnosis/specification_address.ts";
 import { escaped } from "./markup.ts";
+import { writtenRules } from "./specification_steps.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
-const FOLDER = join(ROOT, "docs/specification");
+const RULES = "docs/specification";
+const FOLDER = join(ROOT, RULES);
 const OVERVIEW = "README";
 /** The manual of the API. It isn't part of the specification, but served beside it. */
 const API = "api";
@@ -68,7 +71,7 @@ export function specificationPages(labs: Labs, page: string): ReadonlyMap<string
     });
     // Some browsers save Markdown instead of showing it.
     files.set(`${SPECIFICATION}/${name}.txt`, text);
-    const folder = name === API ? "docs" : "docs/specification";
+    const folder = name === API ? "docs" : RULES;
     files.set(`${SPECIFICATION}/${name}.html`, documentOf(text, head, navigation, labs, folder));
   }
   return files;
@@ -144,12 +147,6 @@ function rendered(
         headings.push({ depth, id, markup });
         return `<h${depth} id="${id}"><a href="#${id}">${markup}</a></h${depth}>\n`;
       },
-      // A procedure has no heading, but rules and links name it.
-      paragraph({ tokens }) {
-        const name = /^\*\*`(\w+)/.exec(tokens[0]?.raw ?? "")?.[1];
-        const id = name === undefined || ids.has(name) ? "" : ` id="${idOf(name)}"`;
-        return `<p${id}>${this.parser.parseInline(tokens)}</p>\n`;
-      },
       codespan({ text }) {
         const isLong = text.split(" ").some((word) => word.length > UNBROKEN);
         // Browsers break a line after each hyphen of a flag.
@@ -163,12 +160,22 @@ function rendered(
     },
   });
   const tokens = marked.lexer(text);
+  if (folder === RULES) addAnchors(tokens);
   // A heading without text confuses screen readers.
   const markup = marked
     .parser(tokens.filter((token) => !isContents(token)))
     .replaceAll("<th></th>", "<td></td>");
   const [title] = headings;
   return { title: title?.markup.replace(/<[^>]*>/g, "") ?? "", headings, markup };
+}
+
+/** Gives each rule and step an anchor. A rule's anchor is at its first step, unless its heading has the same one. */
+function addAnchors(tokens: readonly Token[]): void {
+  for (const { id, heading, steps } of writtenRules("page", tokens)) {
+    const anchorOf = (rule: RuleId) => `<span id="${rule.split("#")[1]}"></span>`;
+    for (const step of steps) step.prepend(anchorOf(step.id));
+    if (id !== `page#${anchorOfHeading(heading)}`) steps[0]?.prepend(anchorOf(id));
+  }
 }
 
 /** Whether it is a list of links to the sections: every page has one beside its text. */

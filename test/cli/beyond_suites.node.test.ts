@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { lookBeyondSuites } from "../../src/cli/exam/beyond_suites.ts";
-import { quoteOf } from "../../src/cli/quoted_rules.ts";
 import type { Observation } from "../../src/diagnose/explain/observations.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { RunOptions, Scenario } from "../../src/labs/lab.ts";
+import { quoteOfSection } from "../../src/report/diagnosis/rule_quote.ts";
 import { seenOf } from "../support/evidence.ts";
 
 const kv = findLab("kv");
@@ -46,11 +46,11 @@ test("the search ends with the first random scenarios in which a program is wron
 });
 
 test("only short sections of the specification are quoted, without links", () => {
-  expect(quoteOf('paxos.md, "CatchUp{s}"')).toEqual([
+  expect(quoteOfSection('paxos.md, "CatchUp{s}"')).toEqual([
     "Whatever the role: send f `Decided{slot, learned[slot]}` for each slot >= s in learned, ascending.",
   ]);
-  expect(quoteOf('zab.md, "Commit{e, z}"').join("\n")).not.toContain("](");
-  expect(["zab.md", 'zab.md, "Node state"', 'zab.md, "nothing"'].map(quoteOf)).toEqual([
+  expect(quoteOfSection('zab.md, "Commit{e, z}"').join("\n")).not.toContain("](");
+  expect(["zab.md", 'zab.md, "Node state"', 'zab.md, "nothing"'].map(quoteOfSection)).toEqual([
     [],
     [],
     [],

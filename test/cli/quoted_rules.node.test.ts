@@ -1,19 +1,21 @@
 import { describe, expect, test } from "vitest";
-import {
-  brokenRuleOf,
-  likeliestRules,
-  ruleOfCause,
-  rulesOfPage,
-  ruleWith,
-} from "../../src/cli/quoted_rules.ts";
+import { brokenRuleOf } from "../../src/cli/quoted_rules.ts";
 import { hypothesesOf } from "../../src/diagnose/hypotheses.ts";
+import { ruleOfEvent, ruleOfTimer } from "../../src/diagnose/rules/event_rule.ts";
+import { ruleOfField, ruleOfUntold } from "../../src/diagnose/rules/field_rule.ts";
+import { pathOf, upToCondition } from "../../src/diagnose/rules/rule_paths.ts";
+import { ruleOf, stepOf, stepsOfChange } from "../../src/diagnose/rules/rule_table.ts";
+import {
+  anyOf,
+  likeliestRules,
+  pathsToEffect,
+  type Suspect,
+  withInputs,
+} from "../../src/diagnose/rules/suspect.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import {
-  type RuleSought,
-  ruleOfField,
-  ruleOfTimer,
-} from "../../src/report/diagnosis/sought_rule.ts";
+import type { RuleId } from "../../src/labs/parts/rule_id.ts";
+import { quoteOf, quoteOfCause } from "../../src/report/diagnosis/rule_quote.ts";
 import type {
   ExplainAnswer,
   ExplainedChange,
@@ -32,6 +34,29 @@ const cause = (more: Partial<ExplainedChange>): ExplainedChange => ({
   ...more,
 });
 
+const ruleWith = ({ paths }: Suspect) => quoteOf(paths[0]);
+
+/** The suspects if one of the sections was running, and the steps have the wrong effect. */
+function leading(sections: string | string[], ...steps: RuleId[]): Suspect {
+  const all = [sections].flat();
+  const lab = findLab(all[0]?.split(".")[0] ?? "");
+  return { paths: pathsToEffect(lab, all, [anyOf(steps)]).map((path) => withInputs(lab, path)) };
+}
+
+/** The suspect for a field of node 0 that changes in a section. */
+function setting(section: string, field: string, isChanging = true): Suspect {
+  const cause = { by: "message", section, event: null } as const;
+  const lab = findLab(section.split(".")[0] ?? "");
+  return ruleOfField(lab, `nodes[0].${field}`, [{ cause, isChanging }], false);
+}
+
+const resetIn = (id: string, section: string): Suspect =>
+  ruleOfTimer(
+    findLab(id),
+    { kind: "kept", cause: { by: "message", section, event: null } },
+    "election",
+  );
+
 test("a leader that steps down without a message breaks the rule for stepping down", () => {
   const raft = LABS.find(({ id }) => id === "raft") as Lab;
   const ruleFor = (role: string) =>
@@ -41,86 +66,78 @@ test("a leader that steps down without a message breaks the rule for stepping do
 });
 
 test("a rule is found by its effect, even if another procedure has it", () => {
-  const sought = { sections: ['zab.md, "Ack{z}"'], words: ["Commit{"] };
+  const sought = leading('zab.md, "Ack{z}"', "zab#try_commit.d");
   expect(ruleWith(sought)).toMatchObject({
     section: 'zab.md, "Node state"',
     place: 'zab.md, "Ack{z}": try_commit',
     lines: expect.arrayContaining(["- z > last_committed;"]),
   });
-  expect(ruleWith({ sections: ["nothing.md"], words: [] })).toBeNull();
+  expect(ruleWith({ paths: pathsToEffect(findLab("zab"), ["nothing.md"], []) })).toBeNull();
 });
 
 const APPEND = 'raft.md, "AppendEntries{term, prev_index, prev_term, entries, commit}"';
 const REPLY = 'raft.md, "AppendReply{term, ok, match, n}"';
 
-test.each<[string, RuleSought, string]>([
+test.each<[string, Suspect, string]>([
   [
     "a check that stops the rule, if a right run keeps the value",
-    { sections: [APPEND], words: ["commit_index ="], about: "kept" },
+    setting(APPEND, "commit_index", false),
     "3. If prev_index > length",
   ],
   [
-    "the steps below its first line, if it looks for no word",
-    { sections: ['raft.md, "on_tick"'], words: [] },
+    "the steps below its first line, if no step is known",
+    leading('raft.md, "on_tick"'),
     "heartbeat_due = t + 50",
   ],
   [
     "all conditions of a list, though one of them compares the value",
-    {
-      sections: ['raft.md, "RequestVote{term, last_index, l}"'],
-      words: ["RequestVoteReply{"],
-      also: ["term ="],
-    },
+    leading('raft.md, "RequestVote{term, last_index, l}"', "raft#RequestVote.e"),
     "lexicographically",
   ],
-  [
-    "the cases of a step",
-    { sections: [APPEND], words: ["log"], about: "kept" },
-    "Nothing else is removed.",
-  ],
+  ["the cases of a step", setting(APPEND, "log_len", false), "Nothing else is removed."],
   [
     "the guard of the handler that calls the procedure",
-    { sections: ['zab.md, "Commit{e, z}"'], words: ["last_committed ="] },
+    setting('zab.md, "Commit{e, z}"', "last_committed"),
     "Ignored unless Following, synced",
   ],
   [
     "the other procedure that the handler may call",
-    { sections: ['zab.md, "NewEpoch{e, ce, z}"'], words: ["reset_timer"], about: "alone" },
+    resetIn("zab", 'zab.md, "NewEpoch{e, ce, z}"'),
     "follow: `reset_timer(t)`.",
   ],
   [
     "the procedure itself, not the first one that calls it",
-    { sections: ['zab.md, "Node state"'], words: ["try_commit"] },
+    { paths: pathOf(stepsOfChange("zab", 'zab.md, "Node state"', "try_commit")) },
     "- z > last_committed;",
   ],
   [
     "the case under which a procedure is called",
-    { sections: ['paxos.md, "Prepare{b}"'], words: ["role = Follower"] },
+    setting('paxos.md, "Prepare{b}"', "role"),
     "If b >= promised:",
   ],
   [
     "the steps of the handler, if a message isn't due",
-    { sections: [REPLY], words: ["AppendEntries{"], isAdded: true },
+    { paths: leading(REPLY, "raft#replicate.a").paths.map(upToCondition) },
     "4. `advance_commit`.",
   ],
   [
     "the condition of an else",
-    { sections: ['zab.md, "Heartbeat{e, z, done}"'], words: ["last_committed ="] },
+    setting('zab.md, "Heartbeat{e, z, done}"', "last_committed"),
     "if z > last_zxid",
   ],
   [
     "a procedure that runs with the handler and sets the same value",
-    { sections: ['raft.md, "RequestVote{term, last_index, l}"'], words: ["voted_for ="] },
+    setting('raft.md, "RequestVote{term, last_index, l}"', "voted_for"),
     "become_follower: voted_for = none.",
   ],
   [
     "the procedure that a step without events calls",
-    { sections: ['kv.md, "Operations"'], words: ["formerly partitioned"], about: "untold" },
+    ruleOfUntold(findLab("kv"), "heal()", { paths: [] }),
     "Empty the state machine",
   ],
   [
     "the rows of a table for the right message and for the program's",
-    { sections: ['zab.md, "on_tick"'], words: ["NewLeader{"], also: ["Heartbeat{"] },
+    leading('zab.md, "on_tick"', "zab#on_tick.Leading.2.b", "zab#on_tick.Leading.2.a"),
     "in leader_acks  `Heartbeat{",
   ],
 ])("a quote has %s", (_, sought, text) => {
@@ -129,34 +146,41 @@ test.each<[string, RuleSought, string]>([
 
 describe("values that no dump has", () => {
   test("come with the steps that set them, if the rule reads them", () => {
-    const rule = ruleWith({ sections: [REPLY], words: ["commit_index ="] });
-    expect(quotedRule(rule).slice(-3)).toEqual([
+    const rule = ruleWith(setting(REPLY, "commit_index"));
+    expect(quotedRule(rule).slice(-4)).toEqual([
       "or        match_index went wrong earlier, which no dump would show:",
-      "          | become_leader: For each peer p: next_index[p] = length, match_index[p] = 0",
-      "          | AppendReply: match_index[f] = max(match_index[f], match)",
+      "          | become_leader: For each peer p: next_index[p] = length, match_index[p] = 0.",
+      "          | tail_seen = false.",
+      "          | AppendReply: match_index[f] = max(match_index[f], match).",
     ]);
   });
 
-  test.each<[string, RuleSought, string[] | undefined]>([
-    ["a set", { sections: ['zab.md, "Ack{z}"'], words: ["Commit{"] }, ["acked"]],
+  test.each<[string, Suspect, string[] | undefined]>([
+    ["a set", leading('zab.md, "Ack{z}"', "zab#try_commit.d"), ["acked"]],
     [
       "what a wrong message carries",
-      {
-        sections: ['zab.md, "LookForLeader{epoch, zxid, candidate}"'],
-        words: ["Vote{"],
-        carried: "leader",
-        about: "value",
-      },
+      ruleOfEvent(findLab("zab"), {
+        kind: "different",
+        expected: { kind: "sent", type: "Vote", contents: { leader: 1 } },
+        actual: { kind: "sent", type: "Vote", contents: { leader: 2 } },
+        members: [{ member: "contents.leader", expected: 1, actual: 2 }],
+        cause: {
+          by: "message",
+          section: 'zab.md, "LookForLeader{epoch, zxid, candidate}"',
+          event: null,
+        },
+        timer: null,
+      }),
       ["leader"],
     ],
     [
       "none that the rule only sets",
-      { sections: ['zab.md, "NewLeader{e, h}"'], words: ["history ="] },
+      setting('zab.md, "NewLeader{e, h}"', "history_len"),
       undefined,
     ],
     [
       "none for a deadline",
-      { sections: ['zab.md, "on_tick"'], words: ["heartbeat_due ="], about: "alone" },
+      ruleOfTimer(findLab("zab"), { kind: "reckoned", cause: null }, "heartbeat"),
       undefined,
     ],
   ])("are found: %s", (_, sought, names) => {
@@ -178,7 +202,7 @@ test("a wrong heartbeat timer doesn't lead to the rule of the election timer", (
 
 test("a single change leaves the quote to the fault if both are in one rule", () => {
   const zab = LABS.find(({ id }) => id === "zab") as Lab;
-  const rule = ruleWith({ sections: ['zab.md, "on_tick"'], words: ["Heartbeat{"] });
+  const rule = ruleWith(leading('zab.md, "on_tick"', "zab#on_tick.Leading.2.a"));
   const quoteFor = (section: string, word: string) => {
     const changes = [cause({ changes: [{ section, word }] as ExplainedChange["changes"] })];
     return brokenRuleOf(zab, [{ rule } as Fault], { explanations: [{ changes }] } as ExplainAnswer);
@@ -235,21 +259,21 @@ describe("of several suspects", () => {
     'zab.md, "LookForLeader{epoch, zxid, candidate}"',
     'zab.md, "NewEpoch{e, ce, z}"',
   ];
-  const both = { sections: [LOOK, EPOCH], words: ["current_epoch ="] };
+  const both = leading([LOOK, EPOCH], "zab#check_discovery.1");
 
   test("the one in the most scenarios is quoted", () => {
     const several = { rule: both, scenarios: new Set(["A", "B"]) };
-    const one = { rule: { ...both, sections: [EPOCH] }, scenarios: new Set(["C"]) };
-    expect(likeliestRules([several])[0]?.quoted?.path.at(-1)).toBe("check_discovery");
+    const one = { rule: leading(EPOCH, "zab#check_discovery.1"), scenarios: new Set(["C"]) };
+    expect(likeliestRules([several])[0]?.path?.rules.at(-1)).toBe("zab#check_discovery");
     expect(likeliestRules([several, one])).toMatchObject([
-      { quoted: { place: EPOCH }, support: 3, suspects: 2 },
-      { quoted: { place: EPOCH }, support: 3, suspects: 1 },
+      { path: { rules: ["zab#NewEpoch"] }, support: 3, suspects: 2 },
+      { path: { rules: ["zab#NewEpoch"] }, support: 3, suspects: 1 },
     ]);
   });
 
   test("a rival gains the scenarios of the rule that hides it", () => {
-    const rival = { sections: ['kv.md, "State"'], words: ["A Del removes"] };
-    const heal = { sections: ['kv.md, "Operations"'], words: ["formerly partitioned"], rival };
+    const rival = { paths: pathOf(["kv#State.c"]) };
+    const heal = ruleOfUntold(findLab("kv"), "heal()", rival);
     const rules = likeliestRules([
       { rule: heal, scenarios: new Set(["A", "B"]) },
       { rule: rival, scenarios: new Set(["C"]) },
@@ -261,7 +285,7 @@ describe("of several suspects", () => {
 describe.each(LABS)("of $id", (lab) => {
   test("every observable bug has a short quote without links", () => {
     for (const { id } of lab.bugs) {
-      const rule = ruleOfCause(lab, cause({ bug: id }));
+      const rule = quoteOfCause(lab.id, cause({ bug: id }));
       expect([id, rule?.lines.length]).toEqual([id, expect.any(Number)]);
       expect(rule?.lines.length).toBeGreaterThan(0);
       expect(rule?.lines.length).toBeLessThanOrEqual(6);
@@ -271,9 +295,10 @@ describe.each(LABS)("of $id", (lab) => {
 
   test("every named place has a rule with its word", async () => {
     for (const [name, { section, word }] of Object.entries(lab.places ?? {})) {
-      const [, page = "", title] = /^(\w+\.md), "(.+)"$/.exec(section) ?? [];
-      const rules = rulesOfPage(page).filter((one) => one.section === title);
-      const text = rules.flatMap(({ name: own, lines }) => [own ?? "", ...lines]).join("\n");
+      const steps = stepsOfChange(lab.id, section, word).flatMap(
+        (id) => stepOf(id) ?? ruleOf(id)?.steps ?? [],
+      );
+      const text = steps.map((step) => `${step.id} ${step.text}`).join("\n");
       expect([name, text.includes(word)]).toEqual([name, true]);
     }
     expect((await hypothesesOf(lab)).changes.length).toBeGreaterThan(0);

@@ -1,13 +1,14 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { rulesOfPage, ruleWith } from "../../src/cli/quoted_rules.ts";
 import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
 import { judgeEvents } from "../../src/diagnose/judge/judge_events.ts";
+import { ruleOf, stepsOfBug } from "../../src/diagnose/rules/rule_table.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab, RunOptions, Scenario } from "../../src/labs/lab.ts";
 import { versionsOf } from "../../src/labs/version.ts";
+import { quoteOf } from "../../src/report/diagnosis/rule_quote.ts";
 import { eventFault } from "../../src/report/exam/fault_words.ts";
 import { eventsReport } from "../../src/report/runs/events_report.ts";
 
@@ -24,18 +25,17 @@ async function placeOf(lab: Lab, bug: string): Promise<string | null> {
     const bytes = new TextEncoder().encode(listing);
     const found = await judgeEvents(scenario, whole(scenario), async (push) => push(bytes));
     const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
-    return first && (ruleWith(eventFault(lab, first).rule)?.place ?? null);
+    return first && (quoteOf(eventFault(lab, first).rule.paths[0])?.place ?? null);
   }
   return null;
 }
 
 /** Whether the specification mentions a bug at the rule that the place names. */
 function isMarkedAt(place: string, lab: Lab, bug: string): boolean {
-  return ["kernel.md", `${lab.id}.md`]
-    .flatMap(rulesOfPage)
-    .filter(({ lines }) => lines.some((line) => line.includes(`#${lab.id}-${bug})`)))
-    .some(({ page, section, name }) =>
-      name === null ? place.startsWith(`${page}, "${section}"`) : place.includes(name),
+  return stepsOfBug(lab.id, bug)
+    .flatMap((step) => ruleOf(step) ?? [])
+    .some(({ id, kind, section }) =>
+      kind === "procedure" ? place.includes(id.split("#")[1] as string) : place.startsWith(section),
     );
 }
 

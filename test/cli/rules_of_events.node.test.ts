@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { finished } from "../../src/base/work.ts";
-import { ruleWith } from "../../src/cli/quoted_rules.ts";
 import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
 import { intervalBefore } from "../../src/diagnose/events/node_actions.ts";
 import { judgeEvents } from "../../src/diagnose/judge/judge_events.ts";
+import { ruleOfEvent } from "../../src/diagnose/rules/event_rule.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { versionsOf } from "../../src/labs/version.ts";
-import { ruleOfEvent } from "../../src/report/diagnosis/sought_rule.ts";
+import { quoteOf } from "../../src/report/diagnosis/rule_quote.ts";
 import { eventFault } from "../../src/report/exam/fault_words.ts";
 import { eventsReport } from "../../src/report/runs/events_report.ts";
 
@@ -20,7 +20,7 @@ async function quoteFor(id: string, edit: (listing: string) => string, areStates
   const found = await judgeEvents(scenario, range, async (push) => push(bytes));
   const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
   if (first === null) throw new Error("the edit changes nothing");
-  return ruleWith(eventFault(lab, first, areStatesRight).rule)
+  return quoteOf(eventFault(lab, first, areStatesRight).rule.paths[0])
     ?.lines.join(" ")
     .replace(/ +/g, " ");
 }
@@ -57,7 +57,9 @@ test("a wrong value that a new leader proposes again leads to the merging of pro
     cause: { by: "message", section: 'paxos.md, "Promise{b, a}"', event: { type: "Promise" } },
     timer: null,
   });
-  expect(ruleWith(sought)?.lines.join(" ")).toMatch(/merged's value.*if a's ballot for it is/);
+  expect(quoteOf(sought.paths[0])?.lines.join(" ")).toMatch(
+    /if a's ballot for it is.*merged's value/,
+  );
 });
 
 test("a command that isn't proposed leads to the schedule and to the choice of the leader", async () => {
@@ -96,7 +98,7 @@ test.each([
   const interval = finished(intervalBefore(scenario, first.expected, "next_index"));
   const fault = eventFault(lab, first, true, interval);
   expect(fault.sentence).toMatch(sentence);
-  expect(ruleWith(fault.rule)?.path.at(-1)).toBe(name);
+  expect(quoteOf(fault.rule.paths[0])?.path.at(-1)).toBe(name);
 });
 
 test("nodes that tick in another order lead to the cluster loop", async () => {

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
 import { judgeEvents } from "../../src/diagnose/judge/judge_events.ts";
+import { ruleOfEvent } from "../../src/diagnose/rules/event_rule.ts";
 import { afterStep, scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { versionsOf } from "../../src/labs/version.ts";
 import { reportOf } from "../../src/report/build.ts";
-import { ruleOfEvent } from "../../src/report/diagnosis/sought_rule.ts";
 import { eventFault, stateFault } from "../../src/report/exam/fault_words.ts";
 import { eventsReport } from "../../src/report/runs/events_report.ts";
 import { expectedOf, judgedDump } from "../support/diagnoses.ts";
@@ -23,7 +23,7 @@ test("a replica that is wrong after heal() leads to the rule for healing", async
   const behind = { causes: [], timer: null, untold: untold(3), before: null };
   expect(stateFault(lab, report, "replica 1", behind)).toMatchObject({
     sentence: expect.stringMatching(/^After operation 3 \(heal\(\)\) .* of replica 1 is /),
-    rule: { sections: ['kv.md, "Operations"'], words: ["formerly partitioned"] },
+    rule: { paths: [{ rules: ["kv#heal", "kv#truncate_and_replay"] }] },
   });
 });
 
@@ -52,7 +52,7 @@ test("two messages to one node in the wrong order are told apart, and lead to th
     lines[other] = second.replace('"slot":1,"value":"val-1"', '"slot":0,"value":"val-0"');
   });
   expect(sentence).toMatch(/too late: .*slot 0.*; before it comes: .*slot 1/);
-  expect(rule.words).toEqual(["Accept{"]);
+  expect(rule.paths[0]?.steps).toContain("paxos#propose_at.3");
 });
 
 test("a no-op that isn't due leads to its own rule, not to that of the next message", async () => {
@@ -63,7 +63,7 @@ test("a no-op that isn't due leads to its own rule, not to that of the next mess
     const sent = lines[at + 1]?.replace('"entries":0', '"entries":1') ?? "";
     lines.splice(at + 1, 1, JSON.stringify({ kind: "no_op", tick, node, term: 1, index: 1 }), sent);
   });
-  expect(rule.words).toEqual(["a no-op"]);
+  expect(rule.paths[0]?.steps).toEqual(["raft#on_tick.Leader.2"]);
 });
 
 test("a wrong epoch in a vote leads to the vote, though another field has that value", () => {
@@ -77,7 +77,7 @@ test("a wrong epoch in a vote leads to the vote, though another field has that v
     timer: null,
     state: [{ current_epoch: 0, accepted_epoch: 1 }],
   });
-  expect(rule.words).toEqual(["vote ="]);
+  expect(rule.paths[0]?.steps[0]).toBe("zab#LookForLeader.2");
 });
 
 test("a missing message isn't blamed on the timer that is the next event", async () => {
@@ -87,5 +87,5 @@ test("a missing message isn't blamed on the timer that is the next event", async
     lines.splice(at, lines.findIndex((line) => line.includes('"heartbeat"')) - at);
   });
   expect(sentence).toMatch(/this is missing: node \d sends AppendReply/);
-  expect(rule.words).toEqual(["AppendReply{"]);
+  expect(rule.paths[0]?.steps).toContain("raft#AppendEntries.6");
 });

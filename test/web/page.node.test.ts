@@ -58,7 +58,7 @@ describe("a dropped listing of events", () => {
     await page.locator(".read-rule .broken", { hasText: "Broadcast NewEpoch" }).waitFor();
     await page.locator(".events dd", { hasText: "vote_view 0:" }).waitFor();
     await expect.poll(() => textOf(page.locator(".held"))).toContain("events.txt");
-    expect(requests.filter((url) => !/\/assets\/|\/zab\.txt$/.test(url))).toEqual([]);
+    expect(requests.filter((url) => !url.includes("/assets/"))).toEqual([]);
     expect(await violations(page)).toEqual([]);
     await page.getByText("See the right run in tick 4").click();
     await page.getByRole("heading", { name: "Tick 4", exact: true }).waitFor();

@@ -1,13 +1,12 @@
 import { describe, expect, test } from "vitest";
+import { ruleOf, stepsOfBug } from "../../src/diagnose/rules/rule_table.ts";
 import { HIDDEN_IN_WORDS } from "../../src/labs/cluster/hidden_in_words.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { mutantsOf } from "../../src/labs/mutations/index.ts";
 import { bugsOf } from "../../src/labs/parts/bug.ts";
 import { failingOf, isKnownTo } from "../../src/labs/parts/suite.ts";
-import { ruleOfBugIn, rulesIn } from "../../src/report/diagnosis/specification_rules.ts";
 import { comparedStep, departureOfBug } from "../../src/web/engine/suspected_run.ts";
 import type { DrawnEntry } from "../../src/web/model/drawn_logs.ts";
-import { filesUnder } from "../support/files.ts";
 
 /** Finds the first step in which the run with a bug differs from the right one. */
 function departure(lab: string, scenario: string, bug: string) {
@@ -130,9 +129,8 @@ describe("the first event that differs", () => {
   test("names the rule that the bug breaks, not the rule of the event around it", async () => {
     const { rule } = await departure("raft", "K02", "next-index-plus-one");
     expect(rule).toBe('raft.md, "AppendReply{term, ok, match, n}"');
-    const page = (await filesUnder("docs/specification"))["docs/specification/raft.md"] ?? "";
-    const marked = ruleOfBugIn(rulesIn("raft.md", page), "raft", "next-index-plus-one");
-    expect(`${marked?.page}, "${marked?.section}"`).toBe(rule);
+    const marked = stepsOfBug("raft", "next-index-plus-one");
+    expect(marked.map((step) => ruleOf(step)?.section)).toEqual([rule]);
   });
 
   test.each(LABS)(

@@ -36,7 +36,7 @@ test("a wrong value is told with the message that the node got, and with where i
     right: { messages: [{ contents: { prev: { index: 52 } } }] },
     own: { messages: [{ contents: { prev: { index: 22 } } }] },
     facts: ["You sent 22, the same as log_len of the incoming AppendReply."],
-    rules: [{ section: 'raft.md, "AppendReply{term, ok, match, n}"' }],
+    rules: [{ rule: { section: 'raft.md, "AppendReply{term, ok, match, n}"' } }],
     picture: { nodes: [1] },
   });
   expect(report).toMatch(/clues +you sent 22, the same as log_len of the incoming AppendReply/);
@@ -59,7 +59,7 @@ test("a value that was set earlier leads to that event and its rule", async () =
   expect(act?.facts).toEqual([
     "A right node takes this value from next_index[0], and last set that in tick 170, when it handled AppendReply of node 0.",
   ]);
-  expect(act?.rules[1]?.section).toMatch(/AppendReply/);
+  expect(act?.rules[0]?.rule.section).toMatch(/AppendReply/);
 });
 
 test("missing messages have a clue only if they are just those for learned slots", async () => {

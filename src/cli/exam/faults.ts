@@ -4,12 +4,15 @@ import { type Interval, intervalBefore } from "../../diagnose/events/node_action
 import { stateCauses } from "../../diagnose/events/state_cause.ts";
 import { timerBehind } from "../../diagnose/events/state_timer.ts";
 import { actionsBefore } from "../../diagnose/events/timer_cause.ts";
+import { wrongEvent } from "../../diagnose/events/wrong_event.ts";
 import { type Observation, Observing, UNLIMITED } from "../../diagnose/explain/observations.ts";
 import { stateBefore } from "../../diagnose/judge/judge_events.ts";
+import { contentRuleOf } from "../../diagnose/rules/event_rule.ts";
+import { likeliestRules } from "../../diagnose/rules/suspect.ts";
 import { afterStep } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { tracedColumns } from "../../labs/trace/lines.ts";
-import { contentRuleOf, isColumnOf, wrongEvent } from "../../report/diagnosis/sought_rule.ts";
+import { quoteOf } from "../../report/diagnosis/rule_quote.ts";
 import {
   type BehindState,
   eventFault,
@@ -25,7 +28,6 @@ import { dumpsOfDigest } from "../program/dumps_of_digest.ts";
 import { runProgram } from "../program/program.ts";
 import { lastWords } from "../program/program_failure.ts";
 import type { NoAnswer, ProgramObserver } from "../program/program_observer.ts";
-import { likeliestRules } from "../quoted_rules.ts";
 import { OracleError } from "../usage.ts";
 import { inParallel } from "./examine.ts";
 import { commandOf, type Examination } from "./examine_scenario.ts";
@@ -99,6 +101,7 @@ export class Faults {
           b.seen.size - a.seen.size ||
           a.scenario.steps - b.scenario.steps,
       )
+      .map((found) => ({ ...found, quoted: quoteOf(found.path) }))
       .map(({ quoted, ...found }) => ({
         sentence: `${(found.isCertain ? found.confirmed : null) ?? found.sentence}${leftAlone(found.rule, quoted, found.support)}`,
         section: found.section,
@@ -248,7 +251,8 @@ function fieldBehind({ lab }: Scenario, first: EventDifferenceDocument): FieldTe
   const [node, name] = [`nodes[${wrong["from"]}].`, member?.member.split(".")[1]];
   const isRole: FieldTest = (field) => field === node + lab.scope.state;
   if (name === undefined || typeof member?.expected === "boolean") return isRole;
-  const isCopy = lab.scope.columns.some((one) => isColumnOf(one.name, name));
+  // A message calls `current_term` just `term`.
+  const isCopy = lab.scope.columns.some((one) => `_${one.name}`.endsWith(`_${name}`));
   if (!isCopy && !contentRuleOf(lab, first)?.isDumped) return null;
   return (field) => field.startsWith(node) && !isRole(field);
 }

@@ -78,14 +78,13 @@ export const events: readonly EventKind[] = [
     section: "Workload",
     when: "after the last step of an iteration: committed is what propose has returned",
     members: [
-      { name: "operation", type: "text", word: "kind", description: "Put or Del" },
+      { name: "operation", type: "text", description: "Put or Del" },
       { name: "key", type: "text", description: "The key" },
       { name: "value", type: "text", isNullable: true, description: "The value of a Put" },
       {
         name: "committed",
         type: "flag",
         section: "Operations",
-        word: "quorum",
         description: "Whether a quorum has acknowledged it",
       },
     ],
@@ -99,31 +98,15 @@ export const events: readonly EventKind[] = [
   },
 ];
 
-const order = { word: "Keys sort", section: 'kv.md, "Snapshot"' };
-
-const machine = {
-  word: "A Del removes",
-  section: 'kv.md, "State"',
-  applies: { section: 'kv.md, "Operations"', text: "apply entries" },
-};
-
 export const eventRules: EventRules = {
   foundation: (values) => new WorkloadFoundation(values),
   arrival: 'kv.md, "Operations"',
   tick: 'kv.md, "Workload"',
-  fields: {
-    // The number of keys is right, but their order is wrong.
-    "entries[].key_len": order,
-    "entries[].key": order,
-    commit_index: { word: "`commit_to(entry.idx)`", section: 'kv.md, "Operations"' },
-    live_keys: machine,
-    entries: machine,
-  },
   untold(values, step) {
     const { workload, cut, cut_until, replica } = resolve(values as Parameters<typeof resolve>[0]);
     const isHealed = workload === "partition" && step === cut_until;
     // The leader is never replayed.
     if (!isHealed || replica === 0 || cut?.some(({ id }) => id === replica) !== true) return null;
-    return { name: "heal()", word: "formerly partitioned", section: 'kv.md, "Operations"' };
+    return "heal()";
   },
 };

@@ -61,8 +61,6 @@ export interface EventMember {
   readonly isNullable?: boolean;
   /** The section with the rule for its value. Default: that of the event. */
   readonly section?: string;
-  /** Its name in that rule. Default: `name`. */
-  readonly word?: string;
   readonly description: string;
 }
 
@@ -92,60 +90,10 @@ export interface EventRules {
   readonly arrival: string;
   /** What a node does in each tick without a message. */
   readonly tick: string;
-  /**
-   * By field of the dump: its name in the rules if that differs, the section if that isn't the event's, and a step of another rule
-   * that `applies` it.
-   */
-  readonly fields?: Readonly<
-    Record<
-      string,
-      { readonly word: string; readonly section?: string; readonly applies?: RuleStep }
-    >
-  >;
-  /**
-   * The rule for a value in a message, if that isn't the rule that sends the message. By `Type content`, `Type content.part`, or
-   * `Type content.part on Handled` if it only applies while the sender handles that message.
-   */
-  readonly contents?: Readonly<Record<string, ContentRule>>;
-  /**
-   * By `Type column`: the words of the receiver's rule for the column that a message changes; `Type log` if it replaces entries.
-   * The first that applies decides.
-   */
-  readonly effects?: Readonly<Record<string, string>>;
-  /** The rule by which a leader gives up its role. Absent if it may do so without a message. */
-  readonly resigning?: { readonly word: string; readonly section: string };
-  /** The step before every handler, which applies if a message has a newer term than its receiver. */
-  readonly newer?: RuleStep;
   /** Watches a program's events for mistakes below the protocol. `values` are the scenario's parameters. */
   foundation?(values: object): FoundationWatch;
-  /** What changes the dumped node in a step without events. `values` are the scenario's parameters. */
-  untold?(values: object, step: number): UntoldAct | null;
-}
-
-/** The step with a text, in a section or in a procedure that it calls. */
-export interface RuleStep {
-  readonly section: string;
-  readonly text: string;
-}
-
-/** The rule that sets a value which a message carries. */
-export interface ContentRule {
-  readonly word: string;
-  readonly section: string;
-  /** The text of the step that passes the value on. Default: the message. */
-  readonly passed?: string;
-  /** Whether the sender's dump has the value. If that is right, the program keeps this rule. */
-  readonly isDumped?: true;
-  /** The hidden column with the value. It tells which rule set the value last. */
-  readonly column?: string;
-}
-
-/** A procedure that changes a node's state, and its rule. */
-export interface UntoldAct {
-  /** The procedure's name in the specification. */
-  readonly name: string;
-  readonly word: string;
-  readonly section: string;
+  /** The procedure that changes the dumped node in a step without events. `values` are the scenario's parameters. */
+  untold?(values: object, step: number): string | null;
 }
 
 /** A timer of a node. Events refer to it by its name. */
@@ -163,13 +111,7 @@ export interface TimerForm extends EventRule {
 export interface EventKind extends EventRule {
   readonly kind: string;
   readonly description: string;
-  /** What its rule calls it. Default: nothing, so the whole section is quoted. */
-  readonly word?: string;
-  /** The words of other steps that decide whether it happens. */
-  readonly also?: readonly string[];
-  /** The procedure in which it happens, by its name in the specification. Default: that of the message, or the tick. */
-  readonly procedure?: string;
-  /** Whether it happens in every call of the procedure. If it is missing, the rule that calls the procedure is broken. */
+  /** Whether it happens in every call of its procedure. If it is missing, the rule that calls the procedure is broken. */
   readonly isOfEveryCall?: true;
   /** Whether the node's next actions without a message also follow this event's rule. */
   readonly begins?: true;

@@ -9,7 +9,6 @@ export const events: readonly EventKind[] = [
     kind: "elected",
     description: "A candidate has votes from a quorum and becomes the leader",
     section: "Node state",
-    procedure: "become_leader",
     isOfEveryCall: true,
     when: "in become_leader, after its step 3",
     members: [
@@ -29,8 +28,6 @@ export const events: readonly EventKind[] = [
     description: "A leader proposes a client command",
     begins: true,
     section: "Cluster loop",
-    word: "**Inject.**",
-    also: ["**Schedule.**"],
     when: "in step 2 of a tick, before the payload is proposed",
     members: [
       { name: "term", type: "integer", description: "The term of the entry" },
@@ -44,7 +41,6 @@ export const events: readonly EventKind[] = [
   {
     kind: "no_op",
     description: "A leader appends an empty entry",
-    word: "a no-op",
     section: "on_tick",
     when: "by a Leader, after its step 2, if it appends one",
     members: [
@@ -67,28 +63,4 @@ export const eventRules: EventRules = {
   foundation: (values) => new ClusterFoundation(values, RIGHT),
   arrival: 'raft.md, "The network"',
   tick: 'raft.md, "on_tick"',
-  resigning: { word: "role = Follower", section: 'raft.md, "Node state"' },
-  newer: { section: 'raft.md, "Handlers"', text: "Before any handler" },
-  contents: {
-    "AppendEntries prev.index on RequestVoteReply": {
-      word: "next_index =",
-      section: 'raft.md, "Node state"',
-    },
-    "AppendEntries prev.index": {
-      word: "next_index =",
-      column: "next_index",
-      passed: "prev_index =",
-      section: 'raft.md, "AppendReply{term, ok, match, n}"',
-    },
-    "AppendEntries commit": {
-      word: "commit_index =",
-      section: 'raft.md, "AppendReply{term, ok, match, n}"',
-      isDumped: true,
-    },
-  },
-  effects: {
-    "AppendEntries log": "an entry of another term",
-    "AppendEntries log_len": "For the k-th carried entry",
-    "AppendEntries commit_index": "commit_index =",
-  },
 };

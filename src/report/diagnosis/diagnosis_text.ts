@@ -1,10 +1,10 @@
 import { plural } from "../../base/text/plural.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
 import { listed, withoutStop } from "../../labs/parts/narration.ts";
+import { readReference } from "../../labs/parts/rule_id.ts";
 import type { DiagnosisDocument, FindingDocument, ForetoldDocument, Report } from "../schema.ts";
 import { labelled } from "../words/labelled.ts";
 import { runToTellApart } from "./diagnosis_words.ts";
-import { readReference } from "./specification_address.ts";
 
 /** The cause in the fewest words that its evidence allows. */
 

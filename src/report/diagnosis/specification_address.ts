@@ -1,3 +1,5 @@
+import { type RuleId, readReference } from "../../labs/parts/rule_id.ts";
+
 /** The folder where the specification is served: as pages, and as plain text with `.txt` at the end. */
 export const SPECIFICATION = "/specification";
 /** docs/api.md, which is served beside it. */
@@ -20,18 +22,15 @@ export function specificationOf(name: string, section: string | null = null): st
   return `${SPECIFICATION}/${name}${anchor}`;
 }
 
-/** Splits `LAB.md, "Node state"` into its page and title; null for anything else. */
-export function readReference(
-  reference: string,
-): { readonly page: string; readonly section: string } | null {
-  const [, page, section] = /^(\w+\.md), "(.+)"$/.exec(reference) ?? [];
-  return page === undefined || section === undefined ? null : { page, section };
+/** The address of a rule or a step. */
+export function ruleAddress(id: RuleId): string {
+  return `${SPECIFICATION}/${id}`;
 }
 
 /** The address of a section such as `LAB.md, "Node state"`; null for anything else. */
 export function sectionAddress(reference: string | null): string | null {
   const named = readReference(reference ?? "");
-  return named && specificationOf(named.page.slice(0, -".md".length), named.section);
+  return named && specificationOf(named.page, named.section);
 }
 
 /** The whole addresses of sections. `link` is any address of the oracle; without one there are none. */

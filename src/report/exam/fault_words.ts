@@ -3,26 +3,22 @@ import { type EventRecord, LISTED_MESSAGES } from "../../diagnose/events/event_l
 import type { Interval } from "../../diagnose/events/node_actions.ts";
 import type { StateCause } from "../../diagnose/events/state_cause.ts";
 import type { StateTimer } from "../../diagnose/events/state_timer.ts";
-import type { Lab } from "../../labs/lab.ts";
-import type { UntoldAct } from "../../labs/parts/events.ts";
-import { listed } from "../../labs/parts/narration.ts";
+import { isTooEarly, wrongEvent } from "../../diagnose/events/wrong_event.ts";
 import {
   contentRuleOf,
-  isTooEarly,
-  type RuleSought,
   ruleOfEvent,
-  ruleOfField,
   ruleOfTimer,
   settersIn,
-  wrongEvent,
-} from "../diagnosis/sought_rule.ts";
-import { hasWord } from "../diagnosis/specification_rules.ts";
+} from "../../diagnose/rules/event_rule.ts";
+import { ruleOfField, ruleOfUntold } from "../../diagnose/rules/field_rule.ts";
+import type { Suspect } from "../../diagnose/rules/suspect.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { listed } from "../../labs/parts/narration.ts";
 import type { QuotedRule } from "../explain/explain_schema.ts";
 import { toldOf } from "../files/alignment_words.ts";
 import { type EventDifferenceDocument, ruleOf, toldRows } from "../runs/events_report.ts";
 import {
   eventCauseInWords,
-  FOUNDATIONS,
   foundationInWords,
   recordInWords,
   timerInWords,
@@ -30,7 +26,7 @@ import {
 import type { Report } from "../schema.ts";
 import { rowLine } from "../words/labelled.ts";
 import { shownValue } from "../words/shown_value.ts";
-import { inShort, type RuleInputs } from "./rule_values.ts";
+import { inShort, type RuleInputs, wordsIn } from "./rule_values.ts";
 
 /** Something that a program does wrong by its own output, in words. */
 export interface FaultInWords {
@@ -42,7 +38,7 @@ export interface FaultInWords {
   /** The section of the specification with the rule of an event; null of a state. */
   readonly section: string | null;
   /** The rule to quote. */
-  readonly rule: RuleSought;
+  readonly rule: Suspect;
   /** The wrong thing and the right one. */
   readonly lines: readonly string[];
   /** What stands around it. */
@@ -64,28 +60,27 @@ export function eventFault(
 ): FaultInWords {
   const rows = toldRows(lab, first);
   const { kind, cause, timer, foundation } = first;
+  const section = ruleOf(first);
+  const rule = ruleOfEvent(lab, first, areStatesRight, interval);
   if (foundation !== null) {
-    const { section, word } = FOUNDATIONS[foundation.kind];
     const told = foundationInWords(lab, foundation);
     return {
       kind: `foundation ${foundation.kind}`,
       sentence: `${told.charAt(0).toUpperCase()}${told.slice(1)}.`,
       confirmed: null,
       section,
-      rule: { sections: [section], words: [word] },
+      rule,
       lines: rows.wrong.map(rowLine),
       around: rows.around.map(rowLine),
       inputs: null,
       is_foundation: true,
     };
   }
-  const section = ruleOf(first);
   const wrong = wrongEvent(first);
   // One wrong rule shows in many ways; what a node does in its tick is of many rules.
   const isOfTick = cause.by === "tick" || cause.by === "timer";
   const what = isOfTick ? [kind, wrong["kind"], wrong["type"] ?? wrong["timer"]] : [];
-  const rule = ruleOfEvent(lab, first, areStatesRight, interval);
-  const suspects = interval === null ? [] : [...new Set(rule.sections)].toSorted();
+  const suspects = interval === null ? [] : runningIn(rule).toSorted();
   const how = timer === null ? what : [timer.kind, wrong["timer"]];
   return {
     kind: ["event", section, ...how, ...suspects].join(" "),
@@ -102,6 +97,10 @@ export function eventFault(
   };
 }
 
+function runningIn({ paths }: Suspect): string[] {
+  return paths.map(({ rules }) => rules[0] as string);
+}
+
 /** Says that the program changed a hidden value, although no rule that sets it has run. Empty otherwise. */
 function untouched(lab: Lab, first: EventDifferenceDocument, interval: Interval | null): string {
   const own = contentRuleOf(lab, first);
@@ -111,11 +110,11 @@ function untouched(lab: Lab, first: EventDifferenceDocument, interval: Interval 
 
 /** Says why a rule is quoted for a value that it doesn't name. Empty if it names the value. */
 export function leftAlone(
-  { changed }: RuleSought,
+  { changed }: Suspect,
   quoted: QuotedRule | null,
   scenarios: number,
 ): string {
-  if (!changed || !quoted || quoted.lines.some((line) => hasWord(line, [changed]))) return "";
+  if (!changed || !quoted || wordsIn(quoted.lines).has(changed)) return "";
   return ` The quoted rule doesn't mention ${changed}, so check whether your code for it changes ${changed}. This rule is a suspect in ${plural(scenarios, "failing scenario")}.`;
 }
 
@@ -197,8 +196,8 @@ function inAClause(lab: Lab, event: EventRecord): string {
 export interface BehindState {
   readonly causes: readonly StateCause[];
   readonly timer: StateTimer | null;
-  /** What else happened to the node, without an event. */
-  readonly untold: UntoldAct | null;
+  /** The procedure that changed the node without an event. */
+  readonly untold: string | null;
   /** The node and its state before the step; null if that is unknown. */
   readonly before: Omit<RuleInputs, "message"> | null;
   /** Its role after the step in a right run. */
@@ -230,19 +229,16 @@ export function stateFault(
     timer === null
       ? ruleOfField(lab, field, causes, after === 0 || after === null, before?.state, roles)
       : ruleOfTimer(lab, timer.cause, String(timer.event["timer"]));
-  const rule: RuleSought =
-    untold === null
-      ? rival
-      : { sections: [untold.section], words: [untold.word], about: "untold", rival };
+  const rule = untold === null ? rival : ruleOfUntold(lab, untold, rival);
   const likely = changing.length > 0 ? changing : causes;
   const [doing, ...others] = likely;
   const event = others.length === 0 ? (doing?.cause.event ?? null) : null;
   const why = timer === null ? "" : `: ${timerFault(lab, timer)}`;
   const told = timer !== null ? null : event === null ? arrivals(likely) : inAClause(lab, event);
-  const acts = [untold?.name, told].filter((text) => typeof text === "string");
+  const acts = [untold, told].filter((text) => typeof text === "string");
   const during = acts.length === 0 ? "" : ` (${acts.join(", then ")})`;
   return {
-    kind: `state ${field.replace(/\[[^\]]*\]/g, "[]")} ${[...new Set(rule.sections)].join()}`,
+    kind: `state ${field.replace(/\[[^\]]*\]/g, "[]")} ${runningIn(rule).join()}`,
     sentence: `${when}${during} ${fieldInWords(lab, field, place)} is ${actual}, expected ${expected}${why}.`,
     confirmed: null,
     section: null,

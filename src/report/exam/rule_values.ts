@@ -1,6 +1,5 @@
 import type { EventRecord } from "../../diagnose/events/event_lines.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { hasWord } from "../diagnosis/specification_rules.ts";
 
 /** What a rule decides by: the node's state before the step, and the message that it handles. */
 export interface RuleInputs {
@@ -17,8 +16,9 @@ export function valuesOfRule(
   { step, node, state, message }: RuleInputs,
   lines: readonly string[],
 ): string[] {
+  const words = wordsIn(lines);
   const named = Object.entries(state).filter(
-    ([name]) => name !== scope.row_name && lines.some((line) => hasWord(line, wordsFor(name))),
+    ([name]) => name !== scope.row_name && wordsFor(name).some((word) => words.has(word)),
   );
   const values = named.map(([name, value]) => `${name} ${value}`).join(", ");
   const contents = message?.["contents"];
@@ -28,6 +28,10 @@ export function valuesOfRule(
       ? []
       : [`${message?.["type"]} of ${scope.row_name} ${message?.["from"]}: ${inShort(contents)}`]),
   ];
+}
+
+export function wordsIn(lines: readonly string[]): Set<string> {
+  return new Set(lines.join(" ").match(/\w+/g));
 }
 
 /** The rules call the column `log_len` the length. */

@@ -370,7 +370,7 @@ export function toldRows(
 
 /** The section with the broken rule; for a timer, the rule that should have set it, or should not have. */
 export function ruleOf({ cause, put_off, timer, foundation }: EventDifferenceDocument): string {
-  if (foundation !== null) return FOUNDATIONS[foundation.kind].section;
+  if (foundation !== null) return FOUNDATIONS[foundation.kind];
   if (timer !== null) return timer.cause?.section ?? cause.section;
   return put_off?.cause.section ?? cause.section;
 }

@@ -99,12 +99,10 @@ export function cluesInWords(
   ];
 }
 
-/** The rules below the protocol, which all labs share. */
-export const FOUNDATIONS: Readonly<
-  Record<FoundationFault["kind"], { readonly section: string; readonly word: string }>
-> = {
-  generator: { section: 'kernel.md, "splitmix64"', word: "mix(z):" },
-  order: { section: 'kernel.md, "Ticks and messages"', word: "Order of handling." },
+/** The sections with the rules below the protocol, which all labs share. */
+export const FOUNDATIONS: Readonly<Record<FoundationFault["kind"], string>> = {
+  generator: 'kernel.md, "splitmix64"',
+  order: 'kernel.md, "Ticks and messages"',
 };
 
 /** A mistake below the protocol, as a sentence without a full stop. */

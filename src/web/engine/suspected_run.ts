@@ -6,6 +6,7 @@ import { type ChangedScenario, changedScenarios } from "../../diagnose/changed_s
 import { departureOf } from "../../diagnose/events/departure.ts";
 import { listedEvents } from "../../diagnose/events/events_of_run.ts";
 import { judgeEvents } from "../../diagnose/judge/judge_events.ts";
+import { ruleOfEvent } from "../../diagnose/rules/event_rule.ts";
 import { runOf } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { capital, withoutStop } from "../../labs/parts/narration.ts";
@@ -19,7 +20,7 @@ import { type ToldEvent, type ToldEvents, toldEvents } from "../../labs/trace/to
 import { versionsOf } from "../../labs/version.ts";
 import { changeInWords } from "../../report/diagnosis/change_words.ts";
 import type { AnswerRow } from "../../report/diagnosis/dump_answer.ts";
-import { ruleOfEvent } from "../../report/diagnosis/sought_rule.ts";
+import { quoteOf } from "../../report/diagnosis/rule_quote.ts";
 import { eventsReport, ruleOf } from "../../report/runs/events_report.ts";
 import { inStep } from "./acts.ts";
 import { explainedStory } from "./explained_story.ts";
@@ -203,7 +204,8 @@ async function firstWrongEvent(scenario: Scenario, changed: Scenario, step: numb
   if (first === null) return { rule: null, timer: null };
   const { put_off, actual } = first;
   // What a message holds may have a rule of its own, beside that for sending it.
-  if (put_off === null) return { rule: ruleOfEvent(lab, first).sections[0] ?? null, timer: null };
+  if (put_off === null)
+    return { rule: quoteOf(ruleOfEvent(lab, first).paths[0])?.path[0] ?? null, timer: null };
   const { row_name } = lab.scope;
   const { by, event } = put_off.cause;
   const because = by === "message" ? `, when it heard from ${row_name} ${event?.["from"]}` : "";

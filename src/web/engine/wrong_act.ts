@@ -3,20 +3,21 @@ import { CauseFollower, type EventCause } from "../../diagnose/events/event_caus
 import { type EventRecord, eventRecord, withoutNumber } from "../../diagnose/events/event_lines.ts";
 import { type Action, actionsOf } from "../../diagnose/events/node_actions.ts";
 import { ofPeer, valueClues } from "../../diagnose/events/value_clues.ts";
+import { wrongEvent } from "../../diagnose/events/wrong_event.ts";
+import { contentRuleOf, ruleOfEvent } from "../../diagnose/rules/event_rule.ts";
+import { ruleOf as ruleWithId } from "../../diagnose/rules/rule_table.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { MessageSending } from "../../labs/parts/events.ts";
 import { capital } from "../../labs/parts/narration.ts";
-import { contentRuleOf, ruleOfEvent, wrongEvent } from "../../report/diagnosis/sought_rule.ts";
 import { deedOf } from "../../report/runs/deed_words.ts";
-import { type EventDifferenceDocument, ruleOf } from "../../report/runs/events_report.ts";
+import type { EventDifferenceDocument } from "../../report/runs/events_report.ts";
 import {
   cluesInWords,
   doingInWords,
-  FOUNDATIONS,
   foundationInWords,
   timerInWords,
 } from "../../report/runs/events_words.ts";
-import type { SoughtSteps } from "../model/rule_quote.ts";
+import { shownRule } from "../model/shown_rule.ts";
 import { leadingOf } from "../model/timeline.ts";
 import { type Act, actsIn, actsOfStep, inStep, isSent, messageOf, same } from "./acts.ts";
 import { explainedStory } from "./explained_story.ts";
@@ -78,12 +79,9 @@ export function wrongAct(
     .slice(0, 1)
     .flatMap((one) => entriesIn(lab, one, after?.logs[node]).slice(0, 1))
     .flatMap((entry) => entry?.place ?? []);
-  const rules = [runningRule(lab, first, role, setter !== undefined && earlier === undefined)];
-  if (earlier?.action) {
-    const { tick, cause } = earlier.action;
-    const title = `The rule that set ${earlier.name} in ${lab.step_name} ${tick}`;
-    rules.push({ title, section: cause.section, words: [`${earlier.column} =`] });
-  }
+  const rules = ruleOfEvent(lab, first)
+    .paths.flatMap((path) => shownRule(path) ?? [])
+    .map((rule) => ({ title: "The rule", rule }));
   return {
     tick,
     event: act ? placeInStory(scenario, act) : null,
@@ -254,7 +252,8 @@ function setterOf(scenario: Scenario, first: First) {
   const { lab } = scenario;
   const rule = contentRuleOf(lab, first);
   const { seq, to, from } = first.expected ?? {};
-  const names = [rule?.word.replace(" =", ""), first.members[0]?.member.split(".")[1]];
+  const carried = first.members[0]?.member.split(".")[1];
+  const names = [carried, `${carried}_index`];
   const column = rule?.column ?? lab.scope.columns.find(({ name }) => names.includes(name))?.name;
   if (column === undefined || !(rule?.column || rule?.isDumped)) return undefined;
   let [name, action]: [string, Action | undefined] = [column, undefined];
@@ -270,46 +269,13 @@ function setterOf(scenario: Scenario, first: First) {
     const [field, value] = one.value === null ? [name, known] : ofPeer(column, one.value, to);
     // A rule may also set the value that it had.
     const isOfPeer = field === column || one.cause.event?.["from"] === to;
-    const isSet = value !== known || (one.cause.section === rule.section && isOfPeer);
+    const isSet =
+      value !== known ||
+      (one.cause.section === ruleWithId(rule.steps[0] ?? "#")?.section && isOfPeer);
     if (isSet && known !== undefined) action = one;
     [name, known] = [field, value];
   }
   return action && { column, name, action };
-}
-
-/** The rule that is running when the listing goes wrong. `isSetter` says that it also sets the wrong value. */
-function runningRule(
-  lab: Lab,
-  first: First,
-  role: string | undefined,
-  isSetter: boolean,
-): SoughtSteps {
-  const title = "The rule";
-  if (first.foundation !== null) {
-    const { section, word } = FOUNDATIONS[first.foundation.kind];
-    return { title, section, words: [word] };
-  }
-  const content = contentRuleOf(lab, first);
-  if (content !== undefined) {
-    const words = [`${first.expected?.["type"]}{`];
-    // Without a column, the value is worked out on the spot.
-    if (isSetter || (!content.column && !content.isDumped)) words.push(content.word);
-    return {
-      title,
-      section: first.cause.section,
-      words,
-      also: [content.passed ?? []].flat(),
-      role,
-    };
-  }
-  const { sections, words, also = [], unless: other } = ruleOfEvent(lab, first);
-  // A step that answers no doesn't send a missing yes.
-  const flag = Object.values(wrongEvent(first)["contents"] ?? {}).find(
-    (one) => typeof one === "boolean",
-  );
-  const unless = first.members.length === 0 && flag !== undefined ? `, ${!flag},` : other;
-  const section = first.put_off && !first.timer ? ruleOf(first) : (sections[0] ?? ruleOf(first));
-  return { title, section, words: words.slice(0, 1), also: [...words, ...also], unless, role };
 }
 
 /** The place of an act's event among those that Explore tells of its step; null for the first. */

@@ -5,7 +5,7 @@ import { ask } from "../../engine/client.ts";
 import type { Departure, LabSummary } from "../../engine/protocol.ts";
 import type { Timeline } from "../../model/timeline.ts";
 import { CopyLink } from "../parts/copy.tsx";
-import { ruleOfBug } from "../parts/read_rule.tsx";
+import { ruleOfCause } from "../parts/read_rule.tsx";
 import { RuleText, SectionLink } from "../parts/rule_text.tsx";
 import { isFocusFree } from "../parts/view_focus.ts";
 import { useAnswer } from "./explore_hooks.ts";
@@ -64,8 +64,10 @@ export function DepartureHead({
   const words = effect ? `${title}. ${effect.join(": ")}` : explanation;
   const { step_name } = lab;
   // The rule that Verify shows for a known bug, else that of the first wrong event.
-  const { key, result: marked } = useAnswer(bug, () => ruleOfBug(lab.id, id));
-  const rule = key !== bug ? null : marked ? `${marked.page}, "${marked.section}"` : departure.rule;
+  const { key, result: marked } = useAnswer(bug, () =>
+    ruleOfCause(lab.id, { bug: id, changes: [] }),
+  );
+  const rule = key !== bug ? null : (marked?.section ?? departure.rule);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     // The link to this run had the focus, and is gone now.

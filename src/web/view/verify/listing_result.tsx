@@ -11,7 +11,7 @@ import {
 import { runnableIn } from "../../../report/diagnosis/dump_causes.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import type { HeldListing, LabSummary, RightStep, ToldListing } from "../../engine/protocol.ts";
-import { ReadRule, ReadSteps } from "../parts/read_rule.tsx";
+import { ReadRule, RuleQuote } from "../parts/read_rule.tsx";
 import { SectionLink } from "../parts/rule_text.tsx";
 import { Causes } from "./causes.tsx";
 import { Explain, Next, RunOfCause } from "./next_step.tsx";
@@ -145,8 +145,11 @@ export function ListingResult({
               <Explain lab={lab} />
             </div>
             <div class="rules-of-act">
-              {act.rules.map((sought) => (
-                <ReadSteps key={JSON.stringify(sought)} sought={sought} />
+              {act.rules.map(({ title, rule }) => (
+                <details key={rule.id} class="read-rule" open>
+                  <summary>{title}</summary>
+                  <RuleQuote rule={rule} />
+                </details>
               ))}
             </div>
           </div>

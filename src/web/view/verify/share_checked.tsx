@@ -27,7 +27,7 @@ import { ask } from "../../engine/client.ts";
 import type { Explained, HeldListing, ToldListing, Verified } from "../../engine/protocol.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
 import type { HeldDump } from "../parts/props.ts";
-import { ruleOf } from "../parts/read_rule.tsx";
+import { ruleOfCause } from "../parts/read_rule.tsx";
 import { Share, withLink } from "../parts/share.tsx";
 import { askedRun, type Diagnosed, nextOf } from "./next_step.tsx";
 
@@ -142,7 +142,7 @@ async function wholeAnswer(all: Diagnosed, beside: BesideReport): Promise<WholeA
   const answer = answerOf(all.report, { effects: all.lab.effects, ...beside });
   const finding = answer.causes[0]?.finding ?? null;
   const asked = askedRun(all);
-  const rule = finding && (await ruleOf(all.lab.id, finding));
+  const rule = finding && (await ruleOfCause(all.lab.id, finding));
   const isUnreadable = beside.isImpossible && !whyOf(all.report).isExplained;
   return {
     ...answer,
@@ -150,7 +150,7 @@ async function wholeAnswer(all: Diagnosed, beside: BesideReport): Promise<WholeA
       ? null
       : wayOf(all.report, all.elsewhere.length > 0, asked && (await ask("departure", asked))),
     rule: rule && {
-      title: rule.title,
+      title: rule.section,
       paragraphs: [rule.lead ?? [], rule.paragraphs.map(({ text }) => text)].flat(),
     },
     next: isUnreadable ? null : nextOf(all),

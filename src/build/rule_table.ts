@@ -1,0 +1,104 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { Marked } from "marked";
+import type { Rule, RuleSteps, Step } from "../labs/parts/rule_steps.ts";
+import { type WrittenRule, type WrittenStep, writtenRules } from "./specification_steps.ts";
+
+const FOLDER = join(import.meta.dirname, "../../docs/specification");
+
+/** The sections whose steps run in order. */
+const SEQUENCES = ["on_tick", "Cluster loop", "Workload"];
+
+/** The links behind a step that say which suite fails a program that breaks it. */
+const BUG_LINK = /\s*\[(?:\w+: )?(?:published|catalogue|thorough|no suite|\?)\]\([^#)]*#([^)]*)\)/g;
+
+/** The module with the specification as a table, and with what the labs say about its steps. */
+export async function rulesModule(labs: readonly string[]): Promise<string> {
+  const rules = ["kernel", ...labs].flatMap((page) =>
+    rulesOfPage(page, readFileSync(join(FOLDER, `${page}.md`), "utf8")),
+  );
+  const byLab: Record<string, RuleSteps> = {};
+  for (const lab of labs) {
+    const { ruleSteps } = await import(`../labs/${lab}/rule_steps.ts`);
+    checkIds(lab, ruleSteps, rules);
+    byLab[lab] = ruleSteps;
+  }
+  return `export const RULES = ${JSON.stringify(rules)};\nexport const RULE_STEPS = ${JSON.stringify(byLab)};\n`;
+}
+
+/** Throws an Error that names each step which a lab refers to and the specification lacks. */
+export function checkIds(lab: string, declared: RuleSteps, rules: readonly Rule[]): void {
+  const known = new Set<string>(rules.flatMap(({ steps }) => steps.map(({ id }) => id)));
+  const idsIn = (value: unknown): string[] => {
+    if (typeof value === "string") return value.includes("#") ? [value] : [];
+    return Object.values(value as object).flatMap(idsIn);
+  };
+  const missing = new Set(idsIn(declared).filter((id) => !known.has(id)));
+  if (missing.size === 0) return;
+  const names = [...missing].join(", ");
+  throw new Error(`src/labs/${lab}/rule_steps.ts: the specification has no step ${names}`);
+}
+
+/** The rules of a page such as `kernel`, from its Markdown. */
+export function rulesOfPage(page: string, markdown: string): Rule[] {
+  const written = writtenRules(page, new Marked().lexer(markdown));
+  const procedures = written.filter(({ isProcedure }) => isProcedure);
+  const stepsUnder = (heading: string) =>
+    written.find((one) => one.heading === heading)?.steps ?? [];
+  // The rows of the state's tables are named after their fields.
+  const fields = stepsUnder("Node state").flatMap(({ id }) => /\.(\w\w+)$/.exec(id)?.[1] ?? []);
+  return written
+    .filter(({ heading }) => heading !== "Names")
+    .map((rule) => {
+      const others = procedures.filter((one) => one !== rule);
+      const kind = kindOf(rule);
+      const name = `\`${rule.id.split("#")[1]}\``;
+      const meaning = stepsUnder("Names").find(({ text }) => text.startsWith(name))?.text;
+      return {
+        id: rule.id,
+        section: `${page}.md, "${rule.heading}"`,
+        kind,
+        ...(kind === "handler" && meaning !== undefined ? { lead: leadOf(meaning) } : {}),
+        steps: rule.steps.map((step) => stepOf(step, others, fields)),
+      };
+    });
+}
+
+function kindOf({ heading, isProcedure }: WrittenRule): Rule["kind"] {
+  if (isProcedure) return "procedure";
+  if (heading.endsWith("}")) return "handler";
+  return SEQUENCES.includes(heading) ? "sequence" : "section";
+}
+
+/** A row of the table of names, as sentences. */
+function leadOf(row: string): string {
+  const [name = "", meaning, contents = ""] = row.split("  ");
+  return `${name.replaceAll("`", "")}: ${meaning}. ${contents}`.trimEnd();
+}
+
+function stepOf(
+  { id, text: markdown, parent, isCode }: WrittenStep,
+  procedures: readonly WrittenRule[],
+  fields: readonly string[],
+): Step {
+  const text = markdown
+    .replace(BUG_LINK, "")
+    .replace(/\[([^\]]+)\]\([^)]*\)/g, "$1")
+    .trimEnd();
+  const words = new Set(text.match(/\w+/g));
+  const code = new Set([...text.matchAll(/`(\w+)/g)].map(([, word]) => word));
+  const lists = {
+    calls: procedures.map((one) => one.id).filter((one) => code.has(one.split("#")[1])),
+    names: fields.filter((name) => words.has(name)),
+    bugs: [...markdown.matchAll(BUG_LINK)].map(([, bug]) => bug),
+  };
+  const condition = /\band stop\b|^Ignored unless/.test(text) ? "stop" : "if";
+  return {
+    id,
+    text,
+    ...(isCode && { isCode }),
+    ...(parent === undefined ? {} : { parent }),
+    ...Object.fromEntries(Object.entries(lists).filter(([, list]) => list.length > 0)),
+    ...(/\b(if|when|unless)\b/i.test(text) ? { condition } : {}),
+  };
+}

@@ -1,0 +1,115 @@
+import type { Token, Tokens } from "marked";
+import { type RuleId, ruleOfSection } from "../labs/parts/rule_id.ts";
+import { escaped } from "./markup.ts";
+
+/** A step as the page has it. */
+export interface WrittenStep {
+  readonly id: RuleId;
+  /** Its Markdown, with its number and indentation. */
+  readonly text: string;
+  readonly parent: RuleId | undefined;
+  isCode?: true;
+  /** Puts markup before the step's text, in the page's tokens. */
+  readonly prepend: (markup: string) => void;
+}
+
+export interface WrittenRule {
+  readonly id: RuleId;
+  readonly heading: string;
+  readonly isProcedure: boolean;
+  readonly steps: WrittenStep[];
+}
+
+/** Sections that explain, and add no rule. Neither do those from "Invariants" on. */
+const NOTES = /^(In words|Example|Published scenarios)/;
+const END = "Invariants";
+/** The end of a paragraph that the next list, table or code belongs to. Links may follow it. */
+const LEADS_ON = /(:|with)(\s*\[[^\]]*\]\([^)]*\))*$/;
+
+/** The rules of a page such as `kernel`, in their order. Gives each rule and step its {@link RuleId}. */
+export function writtenRules(page: string, tokens: readonly Token[]): WrittenRule[] {
+  const rules: WrittenRule[] = [];
+  let blocks: Token[] = [];
+  const bodies: Token[][] = [];
+  const begin = (id: RuleId, heading: string, isProcedure: boolean): void => {
+    rules.push({ id, heading, isProcedure, steps: [] });
+    bodies.push(blocks);
+  };
+  for (const token of tokens) {
+    if (token.type === "heading") {
+      if (token.text === END) break;
+      blocks = [];
+      if (token.depth === 1 || NOTES.test(token.text)) continue;
+      begin(ruleOfSection(`${page}.md, "${token.text}"`) as RuleId, token.text, false);
+      continue;
+    }
+    const procedure = /^\*\*`(\w+)[^`]*`\*\*/.exec(token.raw)?.[1];
+    if (procedure !== undefined) {
+      blocks = [];
+      begin(`${page}#${procedure}`, rules.at(-1)?.heading ?? "", true);
+    }
+    blocks.push(token);
+  }
+  for (const [i, { id, steps }] of rules.entries()) addSteps(steps, id, bodies[i] ?? [], "");
+  return rules;
+}
+
+/** Adds the steps in the blocks of a rule, or in the rest of an item. `owner` is the id of that rule or item. */
+function addSteps(steps: WrittenStep[], owner: RuleId, blocks: Token[], indent: string): void {
+  const names = new Set<string>();
+  let letters = 0;
+  const item = indent === "" ? undefined : owner;
+  let parent = item;
+  let previous = item;
+  const add = (name: string | undefined, text: string, prepend: WrittenStep["prepend"]): RuleId => {
+    const own = name === undefined || names.has(name) ? String.fromCharCode(97 + letters++) : name;
+    names.add(own);
+    const id: RuleId = `${owner}.${own}`;
+    // An `else` says nothing without its `if`.
+    const above = /^(\d+\. |- )?else\b/i.test(text) ? previous : parent;
+    steps.push({ id, text: text.replace(/^/gm, indent), parent: above, prepend });
+    previous = id;
+    return id;
+  };
+  for (const block of blocks) {
+    if (block.type === "paragraph" || block.type === "text") {
+      parent = item;
+      const id = add(labelOf(block.text), block.text, before(block.tokens));
+      if (LEADS_ON.test(block.text.trimEnd())) parent = id;
+    } else if (block.type === "code") {
+      let markup = `<pre><code>${escaped(block.text)}\n</code></pre>\n`;
+      add(undefined, block.text.replace(/^(?=.)/gm, "    "), (text) => {
+        markup = text + markup;
+        Object.assign(block, { type: "html", text: markup });
+      });
+      (steps.at(-1) as WrittenStep).isCode = true;
+    } else if (block.type === "table") {
+      const { header, rows } = block as Tokens.Table;
+      const named = header.findIndex(({ text }) => text === "field" || text === "name");
+      for (const cells of rows) {
+        const text = cells.map((cell) => cell.text).join("  ");
+        add(/^\w+\b(?! [a-z])/.exec(cells[named]?.text ?? "")?.[0], text, before(cells[0]?.tokens));
+      }
+    } else if (block.type === "list") {
+      const { items, ordered, start } = block as Tokens.List;
+      for (const [i, { tokens }] of items.entries()) {
+        const [first, ...rest] = tokens as [Tokens.Text, ...Token[]];
+        const number = ordered ? String(Number(start) + i) : undefined;
+        const marker = number === undefined ? "- " : `${number}. `;
+        const inner = " ".repeat(marker.length);
+        const text = marker + first.text.trimEnd().replaceAll("\n", `\n${inner}`);
+        const id = add(labelOf(first.text) ?? number, text, before(first.tokens));
+        addSteps(steps, id, rest, indent + inner);
+      }
+    }
+  }
+}
+
+/** The first word of the short bold label that begins a text. */
+function labelOf(text: string): string | undefined {
+  return /^\*\*([A-Z]\w+)(,? \w+){0,2}\.?\*\*/.exec(text)?.[1];
+}
+
+function before(inline: Token[] | undefined): WrittenStep["prepend"] {
+  return (text) => inline?.unshift({ type: "html", raw: "", text, block: false, pre: false });
+}

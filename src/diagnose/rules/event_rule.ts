@@ -1,0 +1,219 @@
+import type { Lab } from "../../labs/lab.ts";
+import type { FoundationFault } from "../../labs/parts/events.ts";
+import { type RuleId, ruleOfStep } from "../../labs/parts/rule_id.ts";
+import type { ContentRule } from "../../labs/parts/rule_steps.ts";
+import type { EventDifference } from "../events/event_comparator.ts";
+import type { EventRecord } from "../events/event_lines.ts";
+import { type Action, type Interval, isChanging } from "../events/node_actions.ts";
+import type { TimerCause } from "../events/timer_cause.ts";
+import { isTooEarly, wrongEvent } from "../events/wrong_event.ts";
+import { lastOf, pathOf, type RulePath, upToCall, upToCondition, withSteps } from "./rule_paths.ts";
+import { ruleOf, ruleStepsOf } from "./rule_table.ts";
+import { anyOf, type Effect, pathsToEffect, type Suspect, withInputs } from "./suspect.ts";
+
+type WrongTimer = Pick<TimerCause, "kind" | "cause">;
+
+/** The first wrong event of a program. */
+export interface WrongEvent
+  extends Pick<EventDifference, "kind" | "expected" | "actual" | "members" | "cause"> {
+  readonly timer: WrongTimer | null;
+  readonly foundation?: Pick<FoundationFault, "kind"> | null;
+  /** All nodes before its step. */
+  readonly state?: readonly EventRecord[];
+}
+
+const FOUNDATIONS: Readonly<Record<FoundationFault["kind"], RuleId>> = {
+  generator: "kernel#splitmix64.b",
+  order: "kernel#Ticks-and-messages.Order",
+};
+
+/**
+ * The rule of the first wrong event. `areStatesRight` says that the program's states are right up to the end of its step. `interval` is
+ * what the node did before, if the event shows a hidden value.
+ */
+export function ruleOfEvent(
+  lab: Lab,
+  first: WrongEvent,
+  areStatesRight = false,
+  interval: Interval | null = null,
+): Suspect {
+  const { kind, expected, actual, timer, foundation } = first;
+  if (foundation) return { paths: pathOf([FOUNDATIONS[foundation.kind]]) };
+  // The program does something of its own before a message that is due: the rule for the message isn't the broken one.
+  const isOwnAct = lab.events.some((one) => one.kind === actual?.["kind"]);
+  const isInserted = kind === "different" && expected?.["kind"] === "sent" && isOwnAct;
+  const event = isInserted ? (actual as EventRecord) : wrongEvent(first);
+  const member = isInserted ? undefined : first.members[0]?.member;
+  const own = timer && ruleOfTimer(lab, timer, String(event["timer"]));
+  if (event["kind"] === "timer" && interval !== null) {
+    const sections = sinceLastChange(interval.actions).map(({ cause }) => cause.section);
+    const earlier = timerSetIn(lab, sections, String(event["timer"]), "set");
+    return own === null || timer?.kind === "reckoned" ? earlier : { ...own, rivals: earlier.paths };
+  }
+  if (own !== null) return own;
+  const order = stepsOfOrder(lab, first);
+  if (order.length > 0) return { paths: pathOf(order) };
+  if (event["kind"] !== "sent") return { paths: pathsOfLabEvent(lab, first, event, member) };
+  if (!member?.startsWith("contents.")) return { paths: pathsOfSending(lab, first, event) };
+  return ruleOfContents(lab, first, member.split(".")[1] as string, areStatesRight, interval);
+}
+
+/** The steps that fix the order of two events, unless that is the rule which causes them. */
+function stepsOfOrder(lab: Lab, first: WrongEvent): readonly RuleId[] {
+  const { kind, expected, actual, cause } = first;
+  if (kind !== "reordered") return [];
+  const isAlike = (name: string): boolean => expected?.[name] === actual?.[name];
+  if (expected?.["kind"] === "sent" && ["kind", "from", "type"].every(isAlike) && !isAlike("to")) {
+    return ruleStepsOf(lab).broadcast ?? [];
+  }
+  const { deliver = [], tick = [] } = ruleStepsOf(lab).loop ?? {};
+  if (cause.by !== "tick" && cause.by !== "timer") return [];
+  if (isTooEarly(first)) return [...deliver, ...tick];
+  const nodeOf = (one: EventRecord | null): unknown => one?.["from"] ?? one?.["node"];
+  return nodeOf(expected) === nodeOf(actual) ? [] : tick;
+}
+
+/** For an event of the lab's own that is missing or not due, or that has a wrong `member`. */
+function pathsOfLabEvent(
+  lab: Lab,
+  { cause }: WrongEvent,
+  { kind }: EventRecord,
+  member: string | undefined,
+): RulePath[] {
+  const { events = {} } = ruleStepsOf(lab);
+  const steps = events[`${kind} ${member}`] ?? events[String(kind)] ?? [];
+  const paths = pathsToEffect(lab, [cause.section], [anyOf(steps)]);
+  if (member !== undefined) {
+    const isReached = paths.some((path) => path.steps.length > 0) || steps.length === 0;
+    return isReached ? paths : pathOf(steps);
+  }
+  const isOfEveryCall = lab.events.some((one) => one.kind === kind && one.isOfEveryCall);
+  return paths.map((path) => withInputs(lab, isOfEveryCall ? upToCall(path) : path));
+}
+
+/** For a message that is missing, isn't due, or has a wrong type or receiver. */
+function pathsOfSending(lab: Lab, first: WrongEvent, message: EventRecord): RulePath[] {
+  const { kind, actual, members, cause } = first;
+  const { sends = {} } = ruleStepsOf(lab);
+  const sending = anyOf(sends[String(message["type"])]);
+  const instead = members[0]?.member === "type" ? (sends[String(actual?.["type"])] ?? []) : [];
+  const paths = pathsToEffect(lab, [cause.section], [sending], roleInTick(lab, first, message));
+  return paths.map((path) => {
+    if (kind === "additional") return withInputs(lab, upToCondition(path));
+    const own = instead.filter((id) => ruleOfStep(id) === lastOf(path));
+    return withInputs(lab, withSteps(path, [...own, ...stepsForNewer(lab, first)]));
+  });
+}
+
+/** The rule of a message that is due, but has a wrong value of this name. */
+function ruleOfContents(
+  lab: Lab,
+  first: WrongEvent,
+  name: string,
+  areStatesRight: boolean,
+  interval: Interval | null,
+): Suspect {
+  const { expected, actual, cause } = first;
+  const { sends = {}, sets = {} } = ruleStepsOf(lab);
+  const [right = {}, wrong = {}] = [expected, actual].map(
+    (one) => one?.["contents"] as EventRecord,
+  );
+  // A flag that both messages have rules out the steps that send the other one.
+  const flag = Object.keys(right).find(
+    (key) => typeof right[key] === "boolean" && right[key] === wrong[key],
+  );
+  const steps =
+    sends[`${expected?.["type"]} ${right[flag ?? ""]}`] ?? sends[String(expected?.["type"])];
+  const sending = pathsToEffect(lab, [cause.section], [anyOf(steps)]);
+  const own = contentRuleOf(lab, first);
+  // A program with right states keeps the rules that set them.
+  if (own === undefined || (own.isDumped && areStatesRight)) {
+    // A flag is the result of the rule's conditions.
+    if (typeof right[name] === "boolean")
+      return { paths: sending.map((one) => withInputs(lab, one)) };
+    const newer = name === lab.scope.reign?.word ? stepsForNewer(lab, first) : [];
+    const inputs = lab.scope.hidden?.some((one) => one.name === name) ? [name] : [];
+    return { paths: sending.map((path) => ({ ...withSteps(path, newer), inputs })) };
+  }
+  const { column, passed = [] } = own;
+  if (column === undefined || interval === null) {
+    const others = column === undefined ? [] : (sets[column] ?? []);
+    const paths = pathOf([...own.steps, ...passed, ...others]);
+    return { paths: paths.map((path) => withInputs(lab, path)) };
+  }
+  const rivals = sending.map((path) => withSteps(path, passed));
+  const setters = settersIn(interval, own);
+  if (setters.length === 0) return { paths: rivals };
+  const role = roleInTick(lab, first, expected ?? {});
+  const paths = pathsToEffect(lab, setters, [anyOf(sets[column])], role);
+  return { paths: paths.map((path) => ({ ...path, inputs: [column] })), rivals };
+}
+
+/** The rule that sets the first wrong value of a message, if that isn't the rule that sends it. */
+export function contentRuleOf(
+  lab: Lab,
+  { expected, cause, members: [first] }: WrongEvent,
+): ContentRule | undefined {
+  const [, ...parts] = first?.member.split(".") ?? [];
+  const key = `${expected?.["type"]} ${parts.join(".")}`;
+  const keys = [`${key} on ${cause.event?.["type"]}`, key, `${expected?.["type"]} ${parts[0]}`];
+  return keys.map((one) => ruleStepsOf(lab).contents?.[one]).find((one) => one !== undefined);
+}
+
+/** The sections that may have set a hidden value since a message last showed it. */
+export function settersIn({ actions }: Interval, { steps }: ContentRule): string[] {
+  const sections = steps.map((id) => ruleOf(id)?.section);
+  const setters = actions.filter((one) => sections.includes(one.cause.section) || isChanging(one));
+  return sinceLastChange(setters).map(({ cause }) => cause.section);
+}
+
+/** The last action that changes a value and all after it; all of them if none does. */
+function sinceLastChange(actions: readonly Action[]): readonly Action[] {
+  return actions.slice(Math.max(0, actions.findLastIndex(isChanging)));
+}
+
+/** The role of a message's sender, if a timer makes it send. */
+function roleInTick(
+  { scope }: Lab,
+  { cause, state = [] }: WrongEvent,
+  { from }: EventRecord,
+): string | undefined {
+  const role = state[Number(from)]?.[scope.state ?? ""] as string | undefined;
+  return cause.by === "timer" ? role : undefined;
+}
+
+/** The step before the handler, if the handled message has a newer term than the node. */
+function stepsForNewer(lab: Lab, { expected, cause, state = [] }: WrongEvent): readonly RuleId[] {
+  const { column = "", word = "" } = lab.scope.reign ?? {};
+  const term = (cause.event?.["contents"] as EventRecord | undefined)?.[word];
+  const isNewer = Number(term) > Number(state[Number(expected?.["from"])]?.[column]);
+  return isNewer ? (ruleStepsOf(lab).newer ?? []) : [];
+}
+
+/** The rule by which a timer is set, or compared. */
+export function ruleOfTimer(lab: Lab, { kind, cause }: WrongTimer, name: string): Suspect {
+  return timerSetIn(lab, [cause?.section ?? lab.event_rules.tick], name, kind);
+}
+
+function timerSetIn(
+  lab: Lab,
+  sections: readonly string[],
+  name: string,
+  kind: WrongTimer["kind"],
+): Suspect {
+  const column = lab.timers?.find((one) => one.name === name)?.deadline ?? name;
+  if (kind === "compared") return { paths: pathsToEffect(lab, sections, [comparing(column)]) };
+  const { sets = {}, loop } = ruleStepsOf(lab);
+  const setting = sets[column] ?? [];
+  // The first timer has a procedure of its own. Unless its formula is wrong, a call is missing or not due.
+  const isReset = kind !== "reckoned" && name === lab.timers?.[0]?.name;
+  const resetting: Effect = ({ calls = [] }) =>
+    setting.some((id) => calls.includes(ruleOfStep(id)));
+  const effects = [...(isReset ? [resetting] : []), anyOf(setting), anyOf(loop?.command)];
+  return { paths: pathsToEffect(lab, sections, effects), ...(isReset ? {} : { changed: column }) };
+}
+
+/** The steps that compare a deadline with the time. */
+export function comparing(deadline: string): Effect {
+  return ({ names, condition }) => condition !== undefined && names?.includes(deadline) === true;
+}

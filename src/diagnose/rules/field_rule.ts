@@ -1,0 +1,78 @@
+import type { Lab } from "../../labs/lab.ts";
+import type { EventRecord } from "../events/event_lines.ts";
+import type { StateCause } from "../events/state_cause.ts";
+import { comparing } from "./event_rule.ts";
+import { lastOf, pathOf, upToCondition } from "./rule_paths.ts";
+import { ruleOf, ruleStepsOf, stepsOfChange } from "./rule_table.ts";
+import { anyOf, type Effect, pathsToEffect, type Suspect, withInputs } from "./suspect.ts";
+
+/** A node's role after a step, in a right run and in the program. */
+export interface Roles {
+  readonly due?: string | undefined;
+  readonly taken?: string | undefined;
+}
+
+/**
+ * The rule of a field that is wrong after a step. `causes` is what the node did in that step, and `isFirst` whether it is the first
+ * step. `before` is the node's state before it, if that is known.
+ */
+export function ruleOfField(
+  lab: Lab,
+  field: string,
+  causes: readonly StateCause[],
+  isFirst: boolean,
+  before: EventRecord = {},
+  roles: Roles = {},
+): Suspect {
+  // `nodes[2].log[3].term` is of its node's `log`.
+  const name = field.replace(/^(nodes|replicas)\[\d+\]\./, "").replace(/[[.].*$/, "");
+  const role = before[lab.scope.state ?? ""] as string | undefined;
+  if (causes.length === 0) return ruleOfIdleNode(lab, name, isFirst, role);
+  const { fields = {}, sets = {}, sends = {} } = ruleStepsOf(lab);
+  const fixed = fields[field.replace(/\[[^\]]*\]/g, "[]")] ?? fields[name];
+  if (fixed !== undefined) return { paths: pathOf(fixed) };
+
+  const changing = causes.filter(({ isChanging }) => isChanging);
+  const sections = (changing.length > 0 ? changing : causes).map(({ cause }) => cause.section);
+  const ticking = causes.every(({ cause }) => cause.by === "timer") ? role : undefined;
+  const pathsTo = (...effects: Effect[]) => pathsToEffect(lab, sections, effects, ticking);
+  const [due, taken] = [roles.due, roles.taken].map((one) =>
+    one === role ? undefined : sets[`${lab.scope.state} ${one}`],
+  );
+  const changed = name.replace(/_len$/, "");
+  const isSending = anyOf(Object.values(sends).flat());
+  const naming: Effect = (step) => step.names?.includes(changed) === true && !isSending(step);
+  const entering = name === lab.scope.state ? (taken ?? due) : undefined;
+  const paths = pathsTo(anyOf(entering), anyOf(sets[changed]), naming)
+    .map((path) => (entering !== undefined && entering === taken ? upToCondition(path) : path))
+    .map((path) => withInputs(lab, path));
+  if (changing.length > 0 || entering !== undefined) return { paths };
+
+  // A right run leaves the field alone, so a procedure that sets it needn't have run. The handler has, and so has one that changes the role.
+  const likelier = paths.map((path) => {
+    if (path.rules.length === 1 && path.steps.length > 0) return path;
+    const [named, entered] = [naming, anyOf(due)].map((effect) =>
+      pathsTo(effect).find(({ rules, steps }) => rules[0] === path.rules[0] && steps.length > 0),
+    );
+    if (named?.rules.length === 1 && ruleOf(lastOf(named))?.kind === "handler") return named;
+    return entered !== undefined && entered.rules.length > 1 ? entered : path;
+  });
+  return { paths: likelier, changed, rivals: due === undefined ? [] : paths };
+}
+
+/** A field that no event has changed is written wrongly, unless it was right before. Then the node did something by itself. */
+function ruleOfIdleNode(lab: Lab, name: string, isFirst: boolean, role?: string): Suspect {
+  const deadline = lab.timers?.[0]?.deadline;
+  if (isFirst || deadline === undefined) {
+    return { paths: pathOf(stepsOfChange(lab.id, lab.layout_section ?? "", name)) };
+  }
+  const { resigning } = ruleStepsOf(lab);
+  const isLeader = role !== undefined && lab.timers?.some((timer) => timer.role === role);
+  if (name === lab.scope.state && isLeader && resigning) return { paths: pathOf(resigning) };
+  return { paths: pathsToEffect(lab, [lab.event_rules.tick], [comparing(deadline)]) };
+}
+
+/** The rule of a procedure that changes a node without an event. It hides the rule that the events point to. */
+export function ruleOfUntold(lab: Lab, name: string, { paths }: Suspect): Suspect {
+  return { paths: pathOf(ruleStepsOf(lab).events?.[name] ?? []), rivals: paths };
+}

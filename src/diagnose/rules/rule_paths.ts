@@ -1,0 +1,96 @@
+import type { Lab } from "../../labs/lab.ts";
+import { type RuleId, ruleOfStep } from "../../labs/parts/rule_id.ts";
+import type { Step } from "../../labs/parts/rule_steps.ts";
+import { ruleOf, ruleStepsOf, stepOf, withParents } from "./rule_table.ts";
+
+/** From a running rule, over the procedures that it calls, to the rule with an effect. */
+export interface RulePath {
+  readonly rules: readonly RuleId[];
+  /** The steps to read: the calls on the way, those with the effect, and perhaps some of other rules. None means the whole rule. */
+  readonly steps: readonly RuleId[];
+  /** The steps that other roles take in their ticks. */
+  readonly skipped?: readonly RuleId[];
+  /** The hidden values that the rule reads. One of them may have gone wrong earlier. */
+  readonly inputs?: readonly string[];
+}
+
+/** Procedures call each other: so many calls away from where it began, a rule explains nothing. */
+const MOST_CALLS = 4;
+
+/** The path that consists of some steps, if there are any. It begins in the first one's rule, and follows a call to the second one's. */
+export function pathOf(steps: readonly RuleId[]): RulePath[] {
+  const [first, second] = steps.map(ruleOfStep);
+  if (first === undefined) return [];
+  const isCalled = second !== undefined && stepOf(steps[0] as RuleId)?.calls?.includes(second);
+  const rules = isCalled ? [first, second] : [first];
+  return [{ rules, steps: steps.filter((id) => id !== ruleOfStep(id)) }];
+}
+
+/** The shortest path from a running rule to each rule that it may run, the nearest first. `role` is the node's, if it is known. */
+export function pathsFrom(lab: Lab, running: RuleId, role?: string): RulePath[] {
+  const { newer = [] } = ruleStepsOf(lab);
+  const skipped = skippedBy(lab, role);
+  const paths: RulePath[] = [{ rules: [running], steps: [], skipped }];
+  const add = ({ rules, steps }: RulePath, next: RuleId, calling: readonly RuleId[]): void => {
+    if (rules.length > MOST_CALLS || paths.some((one) => lastOf(one) === next)) return;
+    paths.push({ rules: [...rules, next], steps: [...steps, ...calling], skipped });
+  };
+  for (const path of paths) {
+    for (const { id, calls = [] } of stepsAtEnd(path)) for (const to of calls) add(path, to, [id]);
+    if (ruleOf(lastOf(path))?.kind !== "handler") continue;
+    for (const step of newer) add(path, ruleOfStep(step), []);
+  }
+  return paths;
+}
+
+/** Those of the paths that end in a rule with some of the steps, with these steps. */
+export function pathsTo(paths: readonly RulePath[], wanted: (step: Step) => boolean): RulePath[] {
+  return paths.flatMap((path) => {
+    const found = stepsAtEnd(path).filter(wanted);
+    return found.length === 0 ? [] : [withSteps(path, idsOf(found))];
+  });
+}
+
+export function withSteps(path: RulePath, steps: readonly RuleId[]): RulePath {
+  return { ...path, steps: [...new Set([...path.steps, ...steps])] };
+}
+
+export function lastOf({ rules }: RulePath): RuleId {
+  return rules.at(-1) as RuleId;
+}
+
+/** The steps of a path's last rule that the node may take. */
+export function stepsAtEnd(path: RulePath): Step[] {
+  const steps = ruleOf(lastOf(path))?.steps ?? [];
+  return steps.filter(({ id }) => !withParents(id).some((one) => path.skipped?.includes(one)));
+}
+
+/** If a procedure has its effect whenever it is called, its caller decides whether that is due: the path to that call. */
+export function upToCondition(path: RulePath): RulePath {
+  const steps = stepsAtEnd(path);
+  const hit = steps.findLastIndex(({ id }) => path.steps.includes(id));
+  const isDecided = steps.slice(0, hit + 1).some(({ condition }) => condition !== undefined);
+  const caller = path.rules.at(-2);
+  // The step before all handlers is a section, and no program has a function for it.
+  if (isDecided || caller === undefined || ruleOf(caller)?.kind === "section") return path;
+  return upToCall(path);
+}
+
+/** The path to the step that calls the last rule. */
+export function upToCall(path: RulePath): RulePath {
+  if (path.rules.length === 1) return path;
+  const steps = path.steps.filter((id) => ruleOfStep(id) !== lastOf(path));
+  return { ...path, rules: path.rules.slice(0, -1), steps };
+}
+
+function skippedBy(lab: Lab, role: string | undefined): RuleId[] {
+  const { ticks = {} } = ruleStepsOf(lab);
+  const own = ticks[role ?? ""];
+  return own === undefined
+    ? []
+    : Object.values(ticks).flatMap((all) => all.filter((id) => !own.includes(id)));
+}
+
+function idsOf(steps: readonly Step[]): RuleId[] {
+  return steps.map(({ id }) => id);
+}

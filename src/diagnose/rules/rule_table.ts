@@ -1,0 +1,59 @@
+import type { Lab } from "../../labs/lab.ts";
+import { RULE_STEPS, RULES } from "../../labs/mutations/generated/rules.js";
+import { type RuleId, ruleOfSection, ruleOfStep } from "../../labs/parts/rule_id.ts";
+import type { Rule, RuleSteps, Step } from "../../labs/parts/rule_steps.ts";
+
+/** The specification by id. It is too large for the Worker, so only the command line and the web UI import this module. */
+
+const RULES_BY_ID = new Map(RULES.map((rule) => [rule.id, rule]));
+const STEPS = RULES.flatMap(({ steps }) => steps);
+const STEPS_BY_ID = new Map(STEPS.map((step) => [step.id, step]));
+
+/** A rule, or the rule of a step; undefined if the specification has none. */
+export function ruleOf(id: RuleId): Rule | undefined {
+  return RULES_BY_ID.get(ruleOfStep(id));
+}
+
+export function stepOf(id: RuleId): Step | undefined {
+  return STEPS_BY_ID.get(id);
+}
+
+/** The rules in a section as reports name it: its own, then its procedures. */
+export function rulesInSection(section: string): Rule[] {
+  return RULES.filter((rule) => rule.section === section);
+}
+
+/** What a lab says about the steps of its specification. */
+export function ruleStepsOf({ id }: Pick<Lab, "id">): RuleSteps {
+  return RULE_STEPS[id] ?? {};
+}
+
+/** The steps that a known bug breaks. */
+export function stepsOfBug(lab: string, bug: string): RuleId[] {
+  return STEPS.filter(({ bugs }) => bugs?.includes(`${lab}-${bug}`)).map(({ id }) => id);
+}
+
+/** The steps that a mutation breaks, by the section and the word that reports give for it. A rule's id if no step is known. */
+export function stepsOfChange(lab: string, section: string, word: string): RuleId[] {
+  const rule = ruleOfSection(section);
+  if (rule === null) return [];
+  // The word for a parameter is its flag, and that for a label has its full stop.
+  const name = word.replace(/^`--|\.$/g, "").replaceAll("-", "_");
+  const own = rulesInSection(section);
+  const steps = own.flatMap((one) => one.steps);
+  const placed = ruleStepsOf({ id: lab }).places?.[word] ?? [];
+  const found = [
+    steps.filter(({ id }) => placed.includes(id)),
+    own.filter(({ id }) => id.endsWith(`#${name}`)),
+    steps.filter(({ id }) => id === `${rule}.${name}`),
+    steps.filter(({ names }) => names?.includes(name)),
+    own.filter(({ steps }) => steps.length > 0).slice(0, 1),
+  ].find((some) => some.length > 0);
+  return found?.map(({ id }) => id) ?? [];
+}
+
+/** A step and those that it is listed under, from the inside out. */
+export function withParents(id: RuleId): RuleId[] {
+  const parent = stepOf(id)?.parent;
+  return parent === undefined ? [id] : [id, ...withParents(parent)];
+}

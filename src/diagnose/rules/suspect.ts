@@ -1,0 +1,96 @@
+import type { Lab } from "../../labs/lab.ts";
+import { type RuleId, ruleOfSection, ruleOfStep } from "../../labs/parts/rule_id.ts";
+import type { Step } from "../../labs/parts/rule_steps.ts";
+import { lastOf, pathsFrom, pathsTo, type RulePath, stepsAtEnd, withSteps } from "./rule_paths.ts";
+import { ruleOf, ruleStepsOf, stepOf } from "./rule_table.ts";
+
+/** The rules that may have caused a wrong event or field. */
+export interface Suspect {
+  /** One for each rule that was running, the likeliest first. */
+  readonly paths: readonly RulePath[];
+  /** Other rules that may have had the same effect. Other scenarios may show that one of them is the broken one. */
+  readonly rivals?: readonly RulePath[];
+  /** The field that a running rule has set wrongly, or should have left alone. */
+  readonly changed?: string;
+}
+
+/** Tells the steps that have an effect. */
+export type Effect = (step: Step) => boolean;
+
+/** How many steps of other procedures with the same effect are worth reading. */
+const MOST_OTHERS = 2;
+
+export function anyOf(steps: readonly RuleId[] = []): Effect {
+  return ({ id }) => steps.includes(id);
+}
+
+/**
+ * The path from each running section to the nearest step with an effect, the shortest first. An effect only counts if the earlier ones
+ * are out of reach. A section that reaches none is a suspect as a whole.
+ */
+export function pathsToEffect(
+  lab: Lab,
+  sections: readonly string[],
+  effects: readonly Effect[],
+  role?: string,
+): RulePath[] {
+  const running = [...new Set(sections)].flatMap((section) => ruleOfSection(section) ?? []);
+  const found = running.map((rule) => {
+    const all = pathsFrom(lab, rule, role);
+    const reached = [...effects.map((effect) => pathsTo(all, effect)), all.slice(0, 1)];
+    const rank = reached.findIndex((paths) => paths.length > 0);
+    const [nearest, ...others] = reached[rank] as [RulePath, ...RulePath[]];
+    const isOfHandler = ruleOf(rule)?.kind === "handler";
+    const same = others
+      .slice(0, isOfHandler ? MOST_OTHERS : 0)
+      .flatMap(({ steps }) => steps.slice(-1));
+    return { rank, path: withSteps(nearest, same) };
+  });
+  return found
+    .toSorted((a, b) => a.rank - b.rank || a.path.rules.length - b.path.rules.length)
+    .map(({ path }) => path);
+}
+
+/**
+ * A rule may be kept and still give a wrong result, because a value that it reads is wrong. If no dump has that value, the mistake shows
+ * only here. Adds the hidden values that the steps up to the effect read.
+ */
+export function withInputs(lab: Lab, path: RulePath): RulePath {
+  const { hidden = [], sets = {} } = ruleStepsOf(lab);
+  const own = stepsAtEnd(path);
+  const leading = own.slice(0, own.findLastIndex(anyOf(path.steps)) + 1);
+  const calling = path.steps.filter((id) => ruleOfStep(id) === path.rules.at(-2));
+  const steps = [...leading, ...calling.flatMap((id) => stepOf(id) ?? [])];
+  const isReadBy = (name: string, { id, names, condition }: Step): boolean =>
+    names?.includes(name) === true && (condition !== undefined || !sets[name]?.includes(id));
+  return { ...path, inputs: hidden.filter((name) => steps.some((step) => isReadBy(name, step))) };
+}
+
+/** The path to quote for a fault, chosen among the rules that may have caused it. */
+export interface LikeliestRule {
+  readonly path: RulePath | null;
+  /** In how many scenarios that rule may have caused the first fault. */
+  readonly support: number;
+  /** How many rules may have caused this fault. */
+  readonly suspects: number;
+}
+
+/**
+ * Several rules may have caused a fault, as when several messages arrive in its tick. Assumes that one mistake causes the first
+ * fault of every scenario, and picks the rule that is a suspect most often.
+ */
+export function likeliestRules(
+  faults: readonly { readonly rule: Suspect; readonly scenarios: ReadonlySet<string> }[],
+): LikeliestRule[] {
+  const supportOf = (path: RulePath): number => {
+    const sharing = faults.filter(({ rule: { paths, rivals = [] } }) =>
+      [...paths, ...rivals].some((one) => lastOf(one) === lastOf(path)),
+    );
+    return new Set(sharing.flatMap(({ scenarios }) => [...scenarios])).size;
+  };
+  return faults.map(({ rule: { paths } }) => {
+    const support = Math.max(0, ...paths.map(supportOf));
+    const path = paths.find((one) => supportOf(one) === support) ?? null;
+    return { path, support, suspects: new Set(paths.map(lastOf)).size };
+  });
+}

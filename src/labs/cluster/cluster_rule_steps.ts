@@ -1,0 +1,28 @@
+import type { RuleId } from "../parts/rule_id.ts";
+import { stepsIn } from "../parts/rule_steps.ts";
+
+const kernel = stepsIn("kernel");
+
+/** The steps that decide whether a command is injected. */
+export function injection(lab: string): RuleId[] {
+  return stepsIn(lab)("Cluster-loop.Inject", "Cluster-loop.Schedule");
+}
+
+export function clusterLoop(lab: string) {
+  const steps = stepsIn(lab);
+  const [deliver, tick] = [steps("Cluster-loop.Deliver"), steps("Cluster-loop.Tick")];
+  return { deliver, tick, command: steps("propose.a") };
+}
+
+/** The steps for the words of `clusterPlaces`. `set` is a field that is a set, and `arrival` the lab's own step for the delay of a message. */
+export function clusterPlaceSteps(lab: string, set: string, arrival: readonly RuleId[] = []) {
+  const steps = stepsIn(lab);
+  return {
+    splitmix64: [...arrival, ...kernel("splitmix64.b", "Ticks-and-messages.b")],
+    seq: kernel("Ticks-and-messages.Sequence"),
+    quorum: steps("Parameters.nodes"),
+    Discard: steps("Cluster-loop.Deliver"),
+    "set of": steps(`Node-state.${set}`),
+    carries: steps("Handlers.b"),
+  };
+}

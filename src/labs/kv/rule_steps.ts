@@ -1,0 +1,34 @@
+import { type RuleSteps, stepsIn } from "../parts/rule_steps.ts";
+
+const steps = stepsIn("kv");
+
+const machine = steps("State.c", "commit_to.a");
+
+export const ruleSteps: RuleSteps = {
+  fields: {
+    // The number of keys is right, but their order is wrong.
+    "entries[].key_len": steps("Snapshot.c"),
+    "entries[].key": steps("Snapshot.c"),
+    commit_index: steps("propose.6"),
+    live_keys: machine,
+    entries: machine,
+  },
+  events: {
+    "proposed operation": steps("Workload.3", "Workload.5"),
+    "proposed key": steps("Workload.4"),
+    "proposed value": steps("Workload.5"),
+    "proposed committed": steps("propose.5"),
+    "heal()": steps("heal.3", "truncate_and_replay.1", "truncate_and_replay.2"),
+  },
+  places: {
+    splitmix64: stepsIn("kernel")("splitmix64.b"),
+    "ops/4": steps("Parameters.c"),
+    "state machine": steps("State.c"),
+    Quorum: steps("State.d"),
+    "5 replicas": steps("State.d"),
+    Draw: steps("Workload.2"),
+    "% keys": steps("Workload.4"),
+    r3: steps("Workload.5"),
+    "Kind 3": steps("Workload.5"),
+  },
+};

@@ -1,0 +1,28 @@
+/**
+ * A rule of the specification or one of its steps, as `page#anchor`.
+ *
+ * - A rule is a section (`kernel#Ticks-and-messages`), the handler of a message (`LAB#Commit`) or a procedure (`LAB#try_commit`).
+ * - A step follows its rule after a dot. It has its bold label or the name in its row (`LAB#on_tick.Leader`), else its number
+ *   (`LAB#propose.2`), else the next letter (`LAB#try_commit.b`).
+ */
+export type RuleId = `${string}#${string}`;
+
+/** Splits `LAB.md, "Node state"` into its page and title; null for anything else. */
+export function readReference(
+  reference: string,
+): { readonly page: string; readonly section: string } | null {
+  const [, page, section] = /^(\w+)\.md, "(.+)"$/.exec(reference) ?? [];
+  return page === undefined || section === undefined ? null : { page, section };
+}
+
+/** The rule of a section as reports name it, `LAB.md, "Commit{e, z}"`; null for anything else. */
+export function ruleOfSection(reference: string): RuleId | null {
+  const named = readReference(reference);
+  const title = named?.section.replace(/\{.*/, "").replace(/\W+/g, "-");
+  return named && `${named.page}#${title}`;
+}
+
+/** The rule that has a step; a rule's own id stays as it is. */
+export function ruleOfStep(step: RuleId): RuleId {
+  return step.split(".")[0] as RuleId;
+}

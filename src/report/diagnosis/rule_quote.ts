@@ -1,0 +1,165 @@
+import { lastOf, pathOf, type RulePath, stepsAtEnd } from "../../diagnose/rules/rule_paths.ts";
+import {
+  ruleOf,
+  ruleStepsOf,
+  rulesInSection,
+  stepOf,
+  stepsOfBug,
+  stepsOfChange,
+  withParents,
+} from "../../diagnose/rules/rule_table.ts";
+import { type RuleId, readReference, ruleOfStep } from "../../labs/parts/rule_id.ts";
+import type { Rule, Step } from "../../labs/parts/rule_steps.ts";
+import type { QuotedRule } from "../explain/explain_schema.ts";
+import { wrapped } from "../words/labelled.ts";
+
+/** Lines that the rule of a known cause may take of a terminal's screen. */
+const CAUSE_LINES = 6;
+/** Further lines for the steps that lead to a wrong event or state: any of them may be the broken one. */
+const SPARE_LINES = 3;
+/** Lines for a step of another rule. */
+const OTHER_LINES = 3;
+/** Lines for the steps that set hidden values. */
+const INPUT_LINES = 5;
+/** Longer sections aren't quoted as a whole: nobody would read them. */
+const SECTION_LINES = 16;
+const WIDTH = 84;
+
+/** A known bug, or else the single changes that it consists of. */
+export interface RuledCause {
+  readonly bug: string | null;
+  readonly changes: readonly { readonly section: string | null; readonly word: string }[];
+}
+
+/** The rule that a cause breaks: the one linked to the known bug, else the one that its change names. */
+export function pathOfCause(lab: string, { bug, changes: [change] }: RuledCause): RulePath | null {
+  const marked = bug === null ? [] : stepsOfBug(lab, bug);
+  const steps =
+    marked.length > 0 ? marked : stepsOfChange(lab, change?.section ?? "", change?.word ?? "");
+  const own = steps.filter((id) => ruleOfStep(id) === ruleOfStep(steps[0] as RuleId));
+  return pathOf(own)[0] ?? null;
+}
+
+export function quoteOfCause(lab: string, cause: RuledCause): QuotedRule | null {
+  return quoteOf(pathOfCause(lab, cause), CAUSE_LINES);
+}
+
+/** Quotes the rule at the end of a path, after the step that calls it: the program may break either. */
+export function quoteOf(
+  path: RulePath | null | undefined,
+  most = CAUSE_LINES + SPARE_LINES,
+): QuotedRule | null {
+  const rules = path?.rules.flatMap((id) => ruleOf(id) ?? []) ?? [];
+  const [first, last] = [rules[0], rules.at(-1)];
+  if (!path || first === undefined || last === undefined) return null;
+  const names = rules.filter((rule, i) => i > 0 || rule.kind === "procedure").map(nameOf);
+  const calling = callingSteps(path);
+  const before = calling.flatMap((id) => shortened(linesOf(stepOf(id) as Step)));
+  const own = shownSteps(path, Math.max(most - before.length, CAUSE_LINES));
+  const others = path.steps.filter((id) => !path.rules.includes(ruleOfStep(id)));
+  const unseen = inputsOf(path, [...calling, ...own.map(({ id }) => id), ...others]);
+  return {
+    section: last.section,
+    place: names.length === 0 ? first.section : `${first.section}: ${names.join(" -> ")}`,
+    path: [first.section, ...names],
+    lines: [...before, ...own.flatMap(linesOf), ...namedLines(others)],
+    ...(unseen.names.length === 0 ? {} : { unseen }),
+  };
+}
+
+/** A short section such as `kernel.md, "Delay"`, line by line. Empty if it is long or doesn't exist. */
+export function quoteOfSection(section: string): string[] {
+  const steps = rulesInSection(section).flatMap((rule) => rule.steps);
+  const lines = steps.flatMap(({ text }) => text.split("\n")).filter((line) => line !== "");
+  return lines.length > SECTION_LINES ? [] : lines;
+}
+
+/** The steps of a path's last rule that matter, with their cases and parts; then, as far as there is room, the steps around them. */
+export function shownSteps(path: RulePath, most: number): Step[] {
+  const all = stepsAtEnd(path);
+  const { kind } = ruleOf(lastOf(path)) as Rule;
+  const marked = all.filter(({ id }) => path.steps.includes(id));
+  const [hit] = marked.length > 0 ? marked : all;
+  if (hit === undefined) return [];
+  const [earlier, later] = [
+    all.slice(0, all.indexOf(hit)).toReversed(),
+    all.slice(all.indexOf(hit)),
+  ];
+  const cases = all.filter(({ id }) => withParents(hit.id).includes(id));
+  const withParts = ({ id }: Step): Step[] => all.filter((one) => withParents(one.id).includes(id));
+  const kept = new Set([hit]);
+  const take = (groups: readonly Step[][], room: number): void => {
+    for (const group of groups) {
+      if ([...new Set([...kept, ...group])].flatMap(linesOf).length > room) return;
+      for (const step of group) kept.add(step);
+    }
+  };
+  const each = (steps: readonly Step[]): Step[][] => steps.map((step) => [step]);
+  const isAlone = kind === "section" && marked.length > 0;
+  take(each(marked), most);
+  if (!isAlone) take(each([...(kind === "procedure" ? all.slice(0, 1) : []), ...cases]), most);
+  take(each((marked.length > 0 ? marked : [hit]).flatMap(withParts)), most);
+  if (!isAlone) {
+    // The steps before it say in which case it applies.
+    take(each(earlier.filter(({ condition }) => condition === "stop")), most);
+    take(earlier.filter((step) => !cases.includes(step)).map(withParts), most);
+    take(later.map(withParts), Math.max(CAUSE_LINES, most - SPARE_LINES));
+  }
+  return all.filter((step) => kept.has(step));
+}
+
+/** The step that calls a path's last rule, with the conditions on which it runs. */
+function callingSteps({ rules, steps }: RulePath): RuleId[] {
+  const caller = ruleOf(rules.at(-2) ?? "#");
+  const call = steps.find((id) => ruleOfStep(id) === caller?.id);
+  if (caller === undefined || call === undefined) return [];
+  const matters = ({ id, condition }: Step, i: number): boolean =>
+    id === call ||
+    (withParents(call).includes(id) ? condition !== undefined : condition === "stop" && i === 0);
+  return caller.steps.filter(matters).map(({ id }) => id);
+}
+
+/** The hidden values that a path reads, and those of their steps that aren't quoted yet. Values that don't fit are left out. */
+function inputsOf({ rules, inputs = [] }: RulePath, quoted: readonly RuleId[]) {
+  const { sets = {} } = ruleStepsOf({ id: rules[0]?.split("#")[0] ?? "" });
+  const found = inputs
+    .map((name) => ({ name, steps: sets[name]?.filter((id) => !quoted.includes(id)) ?? [] }))
+    .filter(({ steps }) => steps.length > 0)
+    .toSorted((a, b) => a.steps.length - b.steps.length);
+  const [names, steps] = [[] as string[], new Set<RuleId>()];
+  for (const one of found) {
+    if (names.length > 0 && namedLines([...steps, ...one.steps]).length > INPUT_LINES) continue;
+    names.push(one.name);
+    for (const id of one.steps) steps.add(id);
+  }
+  return { names, lines: namedLines([...steps]) };
+}
+
+/** `Ack, HeartbeatAck: Add f to heard.`: steps out of their context, each after the rules that have it. */
+function namedLines(steps: readonly RuleId[]): string[] {
+  const textOf = (id: RuleId): string =>
+    oneLine(stepOf(id)?.text ?? "").replace(/^\s*(\d+\.|-) |^\*\*`[^`]*`\*\*:? /, "");
+  return [...Map.groupBy(new Set(steps), textOf)].flatMap(([text, ids]) => {
+    const names = ids.map((id) => nameOf(ruleOf(id) as Rule));
+    return shortened(wrapped(`${names.join(", ")}: ${text}`, WIDTH));
+  });
+}
+
+/** A procedure's or message's name, else the section's title. */
+function nameOf({ id, kind, section }: Rule): string {
+  const isNamed = kind === "procedure" || kind === "handler";
+  return (isNamed ? id.split("#")[1] : readReference(section)?.section) ?? "";
+}
+
+function linesOf({ text, isCode }: Step): string[] {
+  return isCode ? text.split("\n").filter((line) => line !== "") : wrapped(oneLine(text), WIDTH);
+}
+
+export function oneLine(text: string): string {
+  return text.replace(/\n\s*/g, " ");
+}
+
+function shortened(lines: string[]): string[] {
+  if (lines.length <= OTHER_LINES) return lines;
+  return [...lines.slice(0, OTHER_LINES - 1), `${lines[OTHER_LINES - 1]} …`];
+}

@@ -1,0 +1,42 @@
+import { lastOf, type RulePath } from "../../diagnose/rules/rule_paths.ts";
+import { ruleOf } from "../../diagnose/rules/rule_table.ts";
+import type { RuleId } from "../../labs/parts/rule_id.ts";
+import {
+  oneLine,
+  pathOfCause,
+  type RuledCause,
+  shownSteps,
+} from "../../report/diagnosis/rule_quote.ts";
+
+/** A rule for somebody who hasn't read the specification. Code stands between backticks. */
+export interface ShownRule {
+  /** The first broken step, else the rule. */
+  readonly id: RuleId;
+  readonly section: string;
+  /** What the message says that the rule handles. */
+  readonly lead: string | undefined;
+  readonly paragraphs: readonly { readonly text: string; readonly isBroken: boolean }[];
+}
+
+/** A page has room for more than a terminal. */
+const LINES = 12;
+
+/** The last rule of a path, with the path's steps marked. */
+export function shownRule(path: RulePath): ShownRule | null {
+  const rule = ruleOf(lastOf(path));
+  if (rule === undefined) return null;
+  const steps = shownSteps(path, LINES);
+  const paragraphs = steps.map(({ id, text }) => ({
+    text: oneLine(text)
+      .replaceAll("**", "")
+      .replace(/^( *)- /, "$1• "),
+    isBroken: path.steps.includes(id),
+  }));
+  const { id } = steps.find((step) => path.steps.includes(step.id)) ?? rule;
+  return { id, section: rule.section, lead: rule.lead, paragraphs };
+}
+
+export function shownRuleOfCause(lab: string, cause: RuledCause): ShownRule | null {
+  const path = pathOfCause(lab, cause);
+  return path && shownRule(path);
+}

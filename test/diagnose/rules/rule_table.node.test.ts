@@ -1,0 +1,116 @@
+import { describe, expect, test } from "vitest";
+import { checkIds, rulesOfPage } from "../../../src/build/rule_table.ts";
+import { specificationPages } from "../../../src/build/specification_pages.ts";
+import { pathsFrom, pathsTo } from "../../../src/diagnose/rules/rule_paths.ts";
+import { ruleOf, ruleStepsOf, stepOf, stepsOfBug } from "../../../src/diagnose/rules/rule_table.ts";
+import { anyOf } from "../../../src/diagnose/rules/suspect.ts";
+import { findLab, LABS } from "../../../src/labs/index.ts";
+import { RULES } from "../../../src/labs/mutations/generated/rules.js";
+import { type RuleId, ruleOfSection } from "../../../src/labs/parts/rule_id.ts";
+
+const PAGE = `# Lab
+
+## Node state
+
+| field | meaning |
+| --- | --- |
+| count | how many |
+
+**\`add(n)\`**:
+
+1. count += n. [published](#toy-adds-one)
+2. If count > 9:
+   - send \`Full{}\`.
+
+## Handlers
+
+### Put{n}
+
+Ignored unless n > 0.
+
+- **Leader**: \`add(n)\`.
+`;
+
+test("a page becomes rules and steps with ids", () => {
+  const rules = rulesOfPage("toy", PAGE);
+  expect(rules.map(({ id, kind }) => [id, kind])).toEqual([
+    ["toy#Node-state", "section"],
+    ["toy#add", "procedure"],
+    ["toy#Handlers", "section"],
+    ["toy#Put", "handler"],
+  ]);
+  expect(rules.flatMap(({ steps }) => steps)).toMatchObject([
+    { id: "toy#Node-state.count" },
+    { id: "toy#add.a" },
+    { id: "toy#add.1", text: "1. count += n.", names: ["count"], bugs: ["toy-adds-one"] },
+    { id: "toy#add.2", parent: "toy#add.a", condition: "if" },
+    { id: "toy#add.2.a", parent: "toy#add.2" },
+    { id: "toy#Put.a", condition: "stop" },
+    { id: "toy#Put.Leader", calls: ["toy#add"] },
+  ]);
+});
+
+test("the build refuses an id that the specification lacks", () => {
+  const check = (id: RuleId) => () =>
+    checkIds("toy", { sets: { count: [id] } }, rulesOfPage("toy", PAGE));
+  expect(check("toy#add.1")).not.toThrow();
+  expect(check("toy#add.3")).toThrow(
+    /toy\/rule_steps\.ts: the specification has no step toy#add\.3/,
+  );
+});
+
+test("each rule and step has one anchor in its page, beside those of the headings", () => {
+  const pages = specificationPages(LABS, "");
+  const ids = RULES.flatMap(({ id, steps }) =>
+    steps.length > 0 ? [id, ...steps.map((one) => one.id)] : [],
+  );
+  for (const id of [...ids, "raft#node-state", "zab#commite-z"]) {
+    const [page, anchor] = id.split("#");
+    const markup = pages.get(`/specification/${page}.html`) ?? "";
+    expect(markup.split(` id="${anchor}"`).length - 1, id).toBe(1);
+  }
+});
+
+// A step's id has its position, so these tests notice a step that was inserted or moved.
+describe.each(LABS)("$id", (lab) => {
+  const { sends = {}, sets = {}, hidden = [] } = ruleStepsOf(lab);
+  const steps = RULES.filter(
+    ({ id, kind }) => id.startsWith(`${lab.id}#`) && kind !== "section",
+  ).flatMap((rule) => rule.steps);
+
+  test("names the handler of each message, and exactly the steps that send it", () => {
+    for (const { name, section } of lab.messages ?? []) {
+      expect(ruleOf(ruleOfSection(`${lab.id}.md, "${section}"`) ?? "#")?.kind).toBe("handler");
+      const sending = steps.filter(({ text }) => text.includes(`\`${name}{`)).map(({ id }) => id);
+      expect(sends[name]?.toSorted()).toEqual(sending.toSorted());
+    }
+  });
+
+  test("names steps that have the fields which they set, and each step with an assignment", () => {
+    for (const [key, ids] of Object.entries(sets)) {
+      const name = key.replace("last_zxid", "history").replace(" ", " = ");
+      for (const id of ids) expect(stepOf(id)?.text, id).toMatch(name === "log" ? /entry/ : name);
+      const assigning = new RegExp(`\\b${name}(\\[\\w+\\])? \\+?= `);
+      const others = steps.filter(({ id, text }) => assigning.test(text) && !ids.includes(id));
+      expect(others, key).toEqual([]);
+    }
+    expect(hidden.filter((name) => sets[name] === undefined)).toEqual([]);
+  });
+
+  test("marks a step for each known bug", () => {
+    expect(lab.bugs.filter(({ id }) => stepsOfBug(lab.id, id).length === 0)).toEqual([]);
+  });
+});
+
+test.each<[RuleId, string, string[]]>([
+  ["raft#on_tick", "RequestVote", ["on_tick.Follower", "start_election.3"]],
+  ["paxos#Promise", "Accept", ["Promise.3", "win.3", "propose_at.3"]],
+  ["paxos#Accept", "Accepted", ["Accept.a"]],
+  ["zab#Vote", "NewEpoch", ["Vote.2", "try_elect.a", "become_leader.6"]],
+  ["zab#Cluster-loop", "Propose", ["Cluster-loop.Inject", "propose.3"]],
+  ["raft#AppendReply", "AppendEntries", ["AppendReply.b", "replicate.a"]],
+])("%s leads to %s by one step in each rule", (running, type, steps) => {
+  const lab = findLab(running.split("#")[0] ?? "");
+  const [path] = pathsTo(pathsFrom(lab, running), anyOf(ruleStepsOf(lab).sends?.[type]));
+  expect(path?.steps).toEqual(steps.map((step) => `${lab.id}#${step}`));
+});
