@@ -87,7 +87,7 @@ class Differ {
     if (!this.haveSameBytes(root.one, root.other)) yield* this.compare(root);
     const unread = ({ bytes, fault }: Tree) => bytes.subarray(fault?.offset ?? bytes.length);
     const isRestSame = !ours.fault === !theirs.fault && areEqual(unread(ours), unread(theirs));
-    return this.findings.result(isRestSame);
+    return this.findings.result(isRestSame, this.selection.ignored);
   }
 
   /** Compares two nodes whose bytes differ. */
@@ -115,23 +115,25 @@ class Differ {
   private compareValues(pair: Pair): void {
     const { ours, theirs, values, findings } = this;
     const { one, other, place } = pair;
-    if (values.areSame(one, other)) {
-      if (!this.areWholeBytes(pair)) return;
-      this.compareSpelling("value", pair, spanOf(ours, one), spanOf(theirs, other));
-      return;
-    }
     const marked = ours.about?.(one).tolerance;
     const tolerance = marked ?? this.selection.tolerance;
-    const distances = values.distances(one, other);
+    const isSame = values.areSame(one, other);
+    const distances = isSame && tolerance === null ? null : values.distances(one, other);
     let isTolerated = tolerance !== null && distances !== null;
     for (const distance of distances ?? []) {
       const isNear = tolerance !== null && isWithinTolerance(distance, tolerance);
       findings.measure(distance, place, isNear ? "tolerated" : "floats");
       isTolerated &&= isNear;
     }
-    const finding = { what: "changed", one, other, place } as const;
-    if (isTolerated) findings.ignore(finding, marked ? "tolerance" : "--tolerance", null);
-    else findings.add(finding);
+    if (!isSame) {
+      const finding = { what: "changed", one, other, place } as const;
+      if (isTolerated) findings.ignore(finding, marked ? "tolerance" : "--tolerance", null);
+      else findings.add(finding);
+    }
+    if (!(isSame || isTolerated) || !this.areWholeBytes(pair)) return;
+    // If 1.0000001 may stand for 1, so may 1.0.
+    const excused = isTolerated ? VALUE_SPELLING : null;
+    this.compareSpelling("value", pair, spanOf(ours, one), spanOf(theirs, other), excused);
   }
 
   private *compareRecords(pair: Pair): Work<void> {
@@ -159,10 +161,12 @@ class Differ {
     const isCompared = (i: number) =>
       reasonToDiffer(this.ours, ours.parts[i] as number, ours.scope(i, scope)) === null;
     const counted = paired.isMoved && partners.map((j, i) => (isCompared(i) ? j : -1));
-    const order =
-      counted && !scope.isOnly && !isRising(counted)
-        ? this.addOrder(pair, { ...paired, partners: counted }, "members", null)
-        : null;
+    const isTold = counted && !scope.isOnly && !isRising(counted);
+    const order = isTold
+      ? this.addOrder(pair, { ...paired, partners: counted }, "members", null)
+      : null;
+    if (paired.isMoved && scope.isOnly)
+      this.findings.ignore({ ...pair, what: "moved" }, "--only", THE_REST);
     yield* this.compareParts(pair, paired, order);
   }
 
@@ -278,6 +282,7 @@ class Differ {
       one: isMissing ? node : NONE,
       other: isMissing ? NONE : node,
       place,
+      holder: isMissing && !place.isElement ? Math.floor(lacking.start(around)) : null,
       at: after === undefined ? end : leadOf(lacking, after),
     };
     const reason = reasonToDiffer(tree, node, scope);
@@ -341,6 +346,7 @@ class Differ {
     { one, other, place }: Pair,
     mine: Span,
     their: Span,
+    excused: string | null = null,
   ): void {
     const { ours, theirs } = this;
     const forms = ours.spelling?.(
@@ -349,6 +355,7 @@ class Differ {
       { tree: theirs, node: other, start: their.start, end: their.end },
     ) ?? [VALUE_SPELLING];
     for (const form of forms) {
+      if (form === excused) continue;
       const finding = { what: "respelled", one, other, place, form } as const;
       this.addForm(piece === "value" ? finding : { ...finding, piece, spans: [mine, their] });
     }
@@ -410,7 +417,8 @@ function gapBefore(tree: Tree, whole: number, parts: ArrayLike<number>, i: numbe
 }
 
 function stepTo({ tree, list, parts, from }: Elements, i: number, key: string | null): Step {
-  if (key === null) return { index: tree.index?.(list, from + i) ?? from + i };
+  if (key === null || tree.about?.(list).isNumbered)
+    return { index: tree.index?.(list, from + i) ?? from + i };
   return { key, value: tree.show(memberOf(tree, parts[from + i] as number, key)) };
 }
 

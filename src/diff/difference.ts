@@ -22,6 +22,8 @@ export interface Difference {
   readonly actual: Side | null;
   /** Where it begins in each file, or would stand. */
   readonly offsets: readonly [expected: number, actual: number];
+  /** Of a missing member: where the actual record begins that lacks it. Otherwise null. */
+  readonly holder: number | null;
   /** The name under which `--ignore` hides it, if no value differs: "member order", "line ends". Otherwise null. */
   readonly form: string | null;
   /** Whether it is a size, count, offset or checksum. */

@@ -1,4 +1,4 @@
-import type { NumberType } from "./tree.ts";
+export type NumberType = "f4" | "f8" | "integer";
 
 /** How far two floats may be apart. They agree if they are within any one of the bounds. */
 export interface Tolerance {

@@ -1,5 +1,5 @@
 import type { Work } from "../base/work.ts";
-import type { Tolerance } from "./tolerance.ts";
+import type { NumberType, Tolerance } from "./tolerance.ts";
 
 /** Turns bytes into a tree. A format knows nothing about pairing, `--ignore` or sentences. */
 export interface Format {
@@ -48,7 +48,7 @@ export interface Tree {
   name(part: number): string;
   /** Writes what a value means. Two values are the same exactly if they write the same, however they are spelled. */
   value(node: number, into: ValueSink): void;
-  /** Any node on one line, for a report. A long one is cut; byte `from` of the node stays in view. */
+  /** Any node on one line, for a report. A long one is cut and ends in `…`; the differ then asks for it from its byte `from` on. */
   show(node: number, from?: number): string;
   /** Return one object for all nodes of a kind: this is asked for every node that is hashed. */
   about?(node: number): About;
@@ -84,7 +84,7 @@ export interface ValueSink {
   number(value: number, type: NumberType): void;
 }
 
-export type NumberType = "f4" | "f8" | "integer";
+export type { NumberType };
 
 /** What a format or layout knows about a node. */
 export interface About {
@@ -95,6 +95,8 @@ export interface About {
   readonly variant?: string;
   /** Of a list: the member that names its elements, even if that is ignored. Without it, the differ looks for one. */
   readonly key?: string;
+  /** Of a list: paths name its elements by their index, even if a key pairs them. */
+  readonly isNumbered?: true;
   /** The reason why this node may differ, or be absent. */
   readonly mayDiffer?: string;
   /** A size, count, offset or checksum. Its difference is told after the others. */

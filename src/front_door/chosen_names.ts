@@ -1,10 +1,13 @@
 import { type Pace, paced } from "../base/pace.ts";
+import { Pieces } from "../base/work.ts";
 import { isText } from "../diff/files/compare_raw.ts";
 import type { ByteSpan, Ignoring } from "../diff/files/files_findings.ts";
-import { jsonDifferences } from "../diff/files/json_differences.ts";
-import { jsonPaths, readJsonPath } from "../formats/json/json_choice.ts";
+import { selectionOf } from "../diff/files/text_differences.ts";
+import { openingJson } from "../formats/json/open_json.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
-import { isWithin, unfitForOnly, unknownField } from "../formats/kaitai/naming/named_field.ts";
+import { unfitForOnly, unknownField } from "../formats/kaitai/naming/named_field.ts";
+import { readPath } from "../formats/path.ts";
+import { readTolerance, TOLERANCE_FORMS, type Tolerance } from "../formats/tolerance.ts";
 import type { Lab } from "../labs/lab.ts";
 import type { CompareOptions } from "./compare_options.ts";
 import { OptionError } from "./option_error.ts";
@@ -20,7 +23,7 @@ function refuse(option: Choice, text: string, fault: string): never {
  * JSON in the `dumps`. A lab's dumps only take ranges. Throws an OptionError.
  */
 export function ignoringOf(
-  { ignore = [], only = [] }: Pick<CompareOptions, Choice>,
+  { ignore = [], only = [], tolerance = [] }: Pick<CompareOptions, Choice | "tolerance">,
   namedBy: LayoutFile | Lab | null,
   dumps: readonly Uint8Array[] = [],
 ): Ignoring {
@@ -39,10 +42,31 @@ export function ignoringOf(
   for (const text of fields) check("ignore", text);
   for (const text of only) check("only", text);
   const [first] = only;
-  if (first !== undefined && only.every((name) => fields.some((one) => isWithin(name, one)))) {
+  const hidden = selectionOf({ fields, only }).hidden;
+  if (first !== undefined && hidden.length === only.length) {
     refuse("only", first, "is also ignored, so nothing would be compared; expected another name");
   }
-  return { fields, only, spans };
+  const bounds = tolerance.length > 0 && { tolerance: toleranceOf(tolerance, namedBy, dumps) };
+  return { fields, only, spans, ...bounds };
+}
+
+function toleranceOf(
+  bounds: readonly string[],
+  namedBy: LayoutFile | Lab | null,
+  dumps: readonly Uint8Array[],
+): Tolerance {
+  const text = bounds.join(",");
+  const tolerance = readTolerance(bounds);
+  if (tolerance === null) {
+    throw new OptionError(
+      "tolerance",
+      text,
+      `is no tolerance; expected ${TOLERANCE_FORMS}, each at most once`,
+    );
+  }
+  if (namedBy === null ? dumps.every((dump) => isText(dump)) : !("field_map" in namedBy))
+    return tolerance;
+  throw new OptionError("tolerance", text, "needs a layout: nothing says which bytes are floats");
 }
 
 /** Says why a text names nothing in the files; null if it may. */
@@ -60,9 +84,7 @@ function nameFault(
     const fault = (option === "only" ? unfitForOnly : unknownField)(namedBy, text);
     return fault && (keyFault(text) ?? fault);
   }
-  if (readJsonPath(text) === null) {
-    return keyFault(text) ?? "is no name of a member; expected one such as line[].gas";
-  }
+  if (readPath(text) === null) return "is no name of a member; expected one such as line[].gas";
   if (dumps.every((dump) => isText(dump))) return null;
   return `needs a layout: a file is binary or not UTF-8, so its parts have no names; expected a layout${bytes}`;
 }
@@ -98,20 +120,18 @@ export async function absentMembers(
   parts: Iterable<FilePart>,
   pace?: Pace,
 ): Promise<string[]> {
-  const paths = names.map(readJsonPath);
-  let sought = paths.filter((path) => path !== null);
-  for (const { bytes, linesBefore } of parts) {
-    // The path `a` hides `a.b`, so read again without the paths already found.
-    for (let before = -1; sought.length > 0 && sought.length !== before; ) {
-      before = sought.length;
-      // Reading marks the paths that it meets. Against an empty file, nothing is compared after that.
-      const [nothing, only] = [new Uint8Array(0), jsonPaths([], sought)];
-      await paced(jsonDifferences(bytes, nothing, only, pace?.pieces, linesBefore), pace);
-      sought = sought.filter(({ isFound }) => !isFound);
-    }
-    if (sought.length === 0) break;
+  const pieces = pace?.pieces ?? new Pieces();
+  let absent = [...names];
+  for (const { bytes, linesBefore = 0 } of parts) {
+    const sought = selectionOf({ fields: [], only: absent });
+    const { trees, selection } = await paced(
+      openingJson([bytes], sought, linesBefore, pieces),
+      pace,
+    );
+    absent = (await paced(selection.uncompared(trees ?? [], pieces), pace)).map(({ text }) => text);
+    if (absent.length === 0) break;
   }
-  return names.filter((_, i) => !paths[i]?.isFound);
+  return absent;
 }
 
 type Hashes = Readonly<Record<"expected" | "actual", { readonly sha256: string }>>;

@@ -1,4 +1,5 @@
 import { LIMITS } from "../base/limits.ts";
+import { TOLERANCE_FORMS } from "../formats/tolerance.ts";
 
 /**
  * The options of a comparison. The flag and its help, the form part and its OpenAPI, the MCP argument, the library's option, the
@@ -71,6 +72,16 @@ const OPTIONS = {
         "FIELD",
         "compares only this field of a layout, or member of JSON, such as units[].hp. Bytes that the layout doesn't name or can't read are still compared",
       ],
+    ],
+  },
+  tolerance: {
+    kind: "list",
+    label: "Tolerance",
+    expected: TOLERANCE_FORMS,
+    forms: [
+      ["rel=NUMBER", "floats may differ by this part of the larger one, such as rel=1e-9"],
+      ["abs=NUMBER", "floats may differ by this much"],
+      ["ulp=NUMBER", "floats may be so many floats apart. Of several bounds, one is enough"],
     ],
   },
   lab: {

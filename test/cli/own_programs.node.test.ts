@@ -186,11 +186,8 @@ test.each([
     ["--only", "units[id=archer (1)]", "--layout", layout],
     "chooses an element by its key, and keys can't be given; expected units[] for",
   ],
-  [
-    "[1]",
-    ["--ignore", 'units[name="a]b"].hp'],
-    "chooses an element by its key, and keys can't be given; expected units[].hp for",
-  ],
+  ["[1]", ["--tolerance", "1e-9"], "is no tolerance; expected rel=1e-9, abs=0.001 or ulp=4"],
+  [GAME, ["--tolerance", "ulp=1"], "needs a layout: nothing says which bytes are floats"],
 ])("a refused name is told with its cause and what to write: %#", async (file, options, fault) => {
   const { code, stderr } = await diff(file, file, ...options);
   expect(code).toBe(2);
@@ -239,7 +236,7 @@ describe("what follows the expected end is named, without a lab's advice", () =>
       ["--only", "line[].a"],
       'byte 8: line[2] is there, but not expected: {"a":2}',
     ],
-    ['{"a":1}\n', '{"a":1}\nend', [], 'byte 8: 3 bytes too many ("end")'],
+    ['{"a":1}\n', '{"a":1}\nend', [], "byte 8: line[2] is there, but not expected: end"],
   ])("%j and %j", async (expected, actual, options, line) => {
     const { first, all } = await diff(expected, actual, ...options);
     expect(first?.replace(/^\S+ +b\.bin, /, "")).toBe(line);

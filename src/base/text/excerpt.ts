@@ -4,7 +4,7 @@ import { losslessText } from "./lossless_text.ts";
 /** Longer texts are cut. */
 export const SHOWN_BYTES = 4096;
 /** How many equal bytes are kept before the first difference. */
-const BEFORE = 64;
+export const EQUAL_BYTES_SHOWN = 64;
 
 /** Where the character with this byte begins. In UTF-8, that is at most three bytes earlier. */
 export function characterStart(bytes: Uint8Array, offset: number): number {
@@ -35,6 +35,6 @@ export function excerpts(
   other: Uint8Array,
 ): { readonly texts: readonly [string, string]; readonly equal: number } {
   const equal = firstDifference(one, other);
-  const from = isLong(one) || isLong(other) ? Math.max(0, equal - BEFORE) : 0;
+  const from = isLong(one) || isLong(other) ? Math.max(0, equal - EQUAL_BYTES_SHOWN) : 0;
   return { texts: [excerpt(one, from), excerpt(other, from)], equal };
 }

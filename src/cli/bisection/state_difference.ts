@@ -1,6 +1,7 @@
 import { areEqual } from "../../base/bytes.ts";
 import { judgeFiles } from "../../diff/files/judge_files.ts";
 import type { TextDifferences } from "../../diff/files/text_differences.ts";
+import { pathText } from "../../formats/path.ts";
 import { absentMembers } from "../../front_door/chosen_names.ts";
 import type { FolderLine } from "../lab_folder/folder_line.ts";
 
@@ -25,17 +26,18 @@ export async function stateDifference(
   if (comparison.verdict === "match") return null;
   if (text === null) return { kind: "values", only: [], line: null };
   const found = ofTexts(text);
-  // Elements by their key, `units[id=7]`, and repeated names, `hp (2nd)`, can't be chosen.
+  // The whole file has no path.
   const absent = await absentMembers(found.only, [{ bytes: expected }, { bytes: actual }]);
   return absent.length === 0 ? found : { ...found, only: [] };
 }
 
 function ofTexts({ json, lines }: TextDifferences): StateDifference {
   if (json !== null) {
-    const values = json.differences.filter(({ what }) => what === "value" || what === "elements");
+    const values = json.differences.filter(({ form }) => form === null);
     const isAll = json.differences.length === json.total;
     const isForm = isAll && values.length === 0;
-    const only = values.length < json.differences.length ? values.map(({ path }) => path) : [];
+    const only =
+      values.length < json.differences.length ? values.map(({ path }) => pathText(path)) : [];
     return { kind: isForm ? "form" : "values", only, line: null };
   }
   const { differences = [], total = 0, moved = null } = lines ?? {};

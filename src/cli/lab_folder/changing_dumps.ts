@@ -6,6 +6,7 @@ import { judgeFiles } from "../../diff/files/judge_files.ts";
 import { haveSameValues } from "../../diff/stream/same_values.ts";
 import { LEFTOVER_MARK } from "../../formats/kaitai/layout/field_type.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
+import { pathText } from "../../formats/path.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isListingFailure } from "../../report/exam/summary.ts";
 import { orderDocument } from "../../report/files/order_words.ts";
@@ -49,7 +50,7 @@ export async function changedBetween(
   }
   const order = orderDocument(findings);
   if (order !== null) return { what: `the order of ${order.of}`, kind: "order" };
-  const values = findings.text?.json?.differences.map(({ path }) => path) ?? [];
+  const values = findings.text?.json?.differences.map(({ path }) => pathText(path)) ?? [];
   const fieldsOrKinds = findings.comparison.groups.flatMap(({ kind, count, fields }) =>
     layout === null || count === 1 ? fields.map(({ path }) => path) : [kind],
   );

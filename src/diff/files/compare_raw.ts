@@ -145,7 +145,8 @@ async function recodedDifferences(
 ): Promise<TextDifferences> {
   const found = await textDifferences(texts, ignoring, utf16, pace);
   if (utf16 !== null) return found;
-  const inFile = (offset: number) => 2 + 2 * charactersOf(texts[1].subarray(0, offset));
+  const inFile = (offset: number, text = texts[1]) =>
+    2 + 2 * charactersOf(text.subarray(0, offset));
   const { json, lines, broken } = found;
   const placed = <T extends { readonly start: number; readonly offset: number }>(one: T): T => ({
     ...one,
@@ -157,7 +158,11 @@ async function recodedDifferences(
     broken: broken && placed(broken),
     json: json && {
       ...json,
-      differences: json.differences.map((one) => ({ ...one, offset: inFile(one.offset) })),
+      differences: json.differences.map((one) => ({
+        ...one,
+        offsets: [inFile(one.offsets[0], texts[0]), inFile(one.offsets[1])],
+        holder: one.holder === null ? null : inFile(one.holder),
+      })),
     },
     lines: lines && {
       ...lines,

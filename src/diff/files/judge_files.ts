@@ -2,7 +2,6 @@ import { areEqual } from "../../base/bytes.ts";
 import { hex } from "../../base/hex.ts";
 import { type Pace, paced } from "../../base/pace.ts";
 import { sha256Hex } from "../../base/sha256.ts";
-import { THE_REST } from "../../formats/json/json_choice.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
 import { alignmentLimits } from "../align/align.ts";
 import type { IgnoredField } from "../align/layout_differences.ts";
@@ -38,10 +37,7 @@ export async function judgeFiles(
       found = { ...found, text: found.text && { ...found.text, broken: text?.broken ?? null } };
     }
     const comparison = inGivenBytes(found.comparison, found.base - before, actual);
-    const named = (found.text?.ignored ?? []).map((path) => ({
-      path,
-      reason: path === THE_REST ? "--only" : "--ignore",
-    }));
+    const named = (found.text?.ignored ?? []).map(({ name, reason }) => ({ path: name, reason }));
     const ignored = [...spans.differing, ...named];
     const isMixed = spans.differing.length > 0 && comparison.verdict !== "match";
     const notes = [...(found.text?.notes ?? []), ...(isMixed ? [{ why: "spans" } as const] : [])];

@@ -2,12 +2,13 @@ import { LIMITS } from "../../base/limits.ts";
 import { type Pace, paced } from "../../base/pace.ts";
 import { countLines, hasUtf8Mark } from "../../base/text/given_text.ts";
 import { Pieces } from "../../base/work.ts";
-import { type JsonPath, jsonPaths, readJsonPath } from "../../formats/json/json_choice.ts";
 import { isMaskName } from "../../formats/lines/line_mask.ts";
 import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
+import { ruleOf, Selection } from "../../formats/selection.ts";
+import type { Tolerance } from "../../formats/tolerance.ts";
 import { equalEnds } from "../align/edit_script.ts";
-import { type JsonDifferences, jsonDifferences } from "./json_differences.ts";
-import { findingJsonFault, type JsonFault } from "./json_fault.ts";
+import type { Ignored } from "../difference.ts";
+import { type BrokenJson, diffingJson, type JsonDiff } from "./json_diff.ts";
 import { type LineDifferences, lineDifferences } from "./line_differences.ts";
 import { noticingVarying } from "./varying_parts.ts";
 
@@ -22,20 +23,15 @@ export type TextNote =
   /** The ignored bytes were compared, because the actual text is no JSON with the expected ones in their place. */
   | { readonly why: "spans-break-json" }
   /** Neither file has a value of this name. */
-  | { readonly why: "not-found"; readonly name: string }
+  | { readonly why: "not-found"; readonly name: string; readonly near: string | null }
   /** The JSON is nested too deep, so that it was compared line by line. */
   | { readonly why: "too-deep" }
   /** Not all inserted and missing lines or elements were searched for. */
   | { readonly why: "given-up" };
 
-/** The file that is no JSON, though the other is. They are compared line by line. */
-export interface BrokenJson extends JsonFault {
-  readonly file: "expected" | "actual";
-}
-
 /** How two texts differ: by the values of their JSON, or by their lines. */
 export interface TextDifferences {
-  readonly json: JsonDifferences | null;
+  readonly json: JsonDiff | null;
   /** null for large JSON: its values say all. */
   readonly lines: LineDifferences | null;
   readonly broken: BrokenJson | null;
@@ -46,7 +42,7 @@ export interface TextDifferences {
   /** The file that alone begins with a byte order mark, if both are UTF-8. Otherwise null. */
   readonly marked: "expected" | "actual" | null;
   /** Names whose values differ, but may. */
-  readonly ignored: readonly string[];
+  readonly ignored: readonly Pick<Ignored, "name" | "reason">[];
   readonly notes: readonly TextNote[];
   /** The bytes before the compared parts. All offsets count from there. */
   readonly offset: number;
@@ -60,10 +56,16 @@ export interface NamedParts {
   readonly fields: readonly string[];
   /** If there are any, only these are compared. */
   readonly only?: readonly string[];
+  /** How far floats may be apart. */
+  readonly tolerance?: Tolerance;
   /** The most differences of texts to list; LIMITS.listed_elements by default. */
   readonly listed?: number;
   /** What comes before the given parts in their files, and is equal; nothing by default. */
   readonly start?: { readonly line: number; readonly offset: number };
+}
+
+export function selectionOf({ fields, only = [], tolerance }: NamedParts): Selection {
+  return new Selection(fields.map(ruleOf), only.map(ruleOf), tolerance);
 }
 
 /** Compares two different texts. */
@@ -74,30 +76,19 @@ export async function textDifferences(
   pace: Pace | undefined,
 ): Promise<TextDifferences> {
   const { fields, only = [], listed, start = { line: 0, offset: 0 } } = parts;
-  const [left, chosen] = [fields, only].map((names) => names.map(readJsonPath)) as [
-    (JsonPath | null)[],
-    (JsonPath | null)[],
-  ];
-  const isPath = (path: JsonPath | null) => path !== null;
-  const paths = jsonPaths(left.filter(isPath), chosen.filter(isPath));
+  const options = { linesBefore: start.line, listed };
+  const pieces = pace?.pieces ?? new Pieces();
   const found = await paced(
-    jsonDifferences(expected, actual, paths, pace?.pieces, start.line, listed),
+    diffingJson([expected, actual], selectionOf(parts), options, pieces),
     pace,
   );
-  const json = typeof found === "string" ? null : found;
-  let broken: BrokenJson | null = null;
+  const { json } = found;
   // Some lines of a valid file need not be JSON by themselves.
-  if ((found === "expected" || found === "actual") && parts.start === undefined) {
-    const bytes = found === "expected" ? expected : actual;
-    const finding = findingJsonFault(bytes, pace?.pieces ?? new Pieces());
-    broken = { file: found, ...(await paced(finding, pace)) };
-  }
+  const broken = parts.start === undefined ? found.broken : null;
   const names = [...fields, ...only];
   const lineNumbers = json === null ? fields.map(lineNumber) : [];
   const ignoredLines = new Set(lineNumbers.filter((number) => number !== null));
-  if (json !== null && chosen.length > 0 && !chosen.some((path) => path?.isFound)) {
-    throw new NothingCompared(only);
-  }
+  if (json?.isNothingCompared) throw new NothingCompared(only);
   const ends = equalEnds(expected, actual);
   const isLarge = Math.max(expected.length, actual.length) > LIMITS.ordered_bytes;
   const masked = json === null ? fields.filter(isMaskName) : [];
@@ -109,31 +100,35 @@ export async function textDifferences(
   const comparing = json === null ? noticingVarying(compare, masked, lineCount) : compare([]);
   const lines = json !== null && isLarge ? null : await paced(comparing, pace);
   const notes: TextNote[] = [
-    ...names.flatMap((name, i): TextNote[] => {
-      if (json === null && i >= fields.length) return [{ why: "only-json", name }];
-      if (masked.includes(name)) return [];
-      if (json === null) return lineNumbers[i] === null ? [{ why: "no-json", name }] : [];
-      const path = [...left, ...chosen][i];
-      return path?.isFound ? [] : [{ why: "not-found", name }];
-    }),
-    ...(found === "too-deep" ? [{ why: found } as const] : []),
+    ...(json?.absent.map((one) => ({ why: "not-found", ...one }) as const) ??
+      names.flatMap((name, i): TextNote[] => {
+        if (i >= fields.length) return [{ why: "only-json", name }];
+        return masked.includes(name) || lineNumbers[i] !== null ? [] : [{ why: "no-json", name }];
+      })),
+    ...(found.isTooDeep ? [{ why: "too-deep" } as const] : []),
     ...((json ?? lines)?.isGivenUp ? [{ why: "given-up" } as const] : []),
   ];
-  const isSame = json === null ? lines?.total === 0 && lines.moved === null : json.total === 0;
+  const isSame = json === null ? lines?.total === 0 && lines.moved === null : json.isSame;
   const [isOurs, isTheirs] = [hasUtf8Mark(expected), hasUtf8Mark(actual)];
   const marked = isOurs === isTheirs || utf16 !== null ? null : isOurs ? "expected" : "actual";
   return {
     json,
     lines,
     broken,
-    // Without names, white space counts too.
-    isSame: isSame && names.length > 0 && utf16 === null && marked === null,
+    // Without options, white space counts too.
+    isSame:
+      isSame &&
+      (names.length > 0 || parts.tolerance !== undefined) &&
+      utf16 === null &&
+      marked === null,
     utf16,
     marked,
-    ignored: json?.ignored ?? [
-      ...(lines?.ignored ?? []).map((number) => `line[${number}]`),
-      ...[...new Set(masked)].filter((name) => lines?.varying?.counts.has(name)).map(maskedField),
-    ],
+    ignored:
+      json?.ignored ??
+      [
+        ...(lines?.ignored ?? []).map((number) => `line[${number}]`),
+        ...[...new Set(masked)].filter((name) => lines?.varying?.counts.has(name)).map(maskedField),
+      ].map((name) => ({ name, reason: "--ignore" })),
     notes,
     offset: start.offset,
     isPart: parts.start !== undefined,

@@ -1,3 +1,7 @@
+import { kindOf, pathText } from "../../formats/path.ts";
+import { NONE, type Tree } from "../../formats/tree.ts";
+import type { Found } from "../difference.ts";
+
 /** A value in both files, as it is written. Its text is empty if a file lacks it, or if it can't be a number. */
 export interface WrongValue {
   /** What all values of its kind are called, such as `units[].hp` or `hp=`; empty if nothing names them. */
@@ -24,6 +28,22 @@ export class WrongValues {
     const values = room === 0 ? [NO_VALUE] : read();
     this.list.push(...values.slice(0, room));
     this.isAll &&= values.length <= room;
+  }
+
+  /** Takes the wrong values from the differ. */
+  collector(ours: Tree, theirs: Tree): (found: Found) => void {
+    const textOf = (tree: Tree, node: number) =>
+      node !== NONE && tree.shape(node) === "value" ? tree.show(node) : "";
+    return ({ what, expected, actual, ignoredBy, path }) => {
+      if (ignoredBy !== null || what === "moved" || what === "respelled") return;
+      this.add(() => [
+        {
+          name: pathText(kindOf(path())),
+          expected: textOf(ours, expected),
+          actual: textOf(theirs, actual),
+        },
+      ]);
+    };
   }
 }
 

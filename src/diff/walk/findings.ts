@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { excerpts } from "../../base/text/excerpt.ts";
+import { EQUAL_BYTES_SHOWN, excerpts } from "../../base/text/excerpt.ts";
 import { type Path, pathText } from "../../formats/path.ts";
 import type { Rule } from "../../formats/selection.ts";
 import type { Distance } from "../../formats/tolerance.ts";
@@ -26,6 +26,7 @@ export interface Finding {
   readonly other: number;
   /** Where a node that a file lacks would stand there. */
   readonly at?: number;
+  readonly holder?: number | null;
   readonly form?: string;
   /** The bytes that differ, if they aren't the whole nodes. */
   readonly spans?: readonly [expected: Span, actual: Span];
@@ -113,7 +114,7 @@ export class Findings {
     };
   }
 
-  result(isRestSame: boolean): Diff {
+  result(isRestSame: boolean, rules: readonly Rule[]): Diff {
     const { total, wrong, isGivenUp } = this;
     const differences = this.ranked.flat().slice(0, this.listed);
     const [first, second] = differences;
@@ -121,7 +122,9 @@ export class Findings {
     if (first?.what === "moved" && second?.what === "changed" && isInside(second, first)) {
       differences.splice(0, 2, second, first);
     }
-    const ignored = [...this.ignored.values()];
+    // Given names stay in the user's order.
+    const keys = new Set([...rules.flatMap((rule) => [rule, rule.text]), ...this.ignored.keys()]);
+    const ignored = [...keys].flatMap((key) => this.ignored.get(key) ?? []);
     const isSame = total === 0 && isRestSame;
     return { isSame, differences, total, wrong, ignored, ...this.floats, isGivenUp };
   }
@@ -159,6 +162,7 @@ export class Findings {
       expected,
       actual,
       offsets: this.offsetsOf(finding),
+      holder: finding.holder ?? null,
       form,
       follows,
       count: 1,
@@ -187,9 +191,12 @@ export class Findings {
         { node: other, start: their.start, end: their.end, text: texts[1] },
       ];
     }
+    const whole = [this.sideOf(ours, one), this.sideOf(theirs, other)] as const;
+    if (!whole.some(({ text }) => text.endsWith("…"))) return whole;
+    // Long values are shown from where they differ.
     const [start, otherStart] = [Math.floor(ours.start(one)), Math.floor(theirs.start(other))];
     const most = Math.floor(Math.min(ours.end(one) - start, theirs.end(other) - otherStart));
-    const from = this.bytes.after(start, otherStart, most);
+    const from = Math.max(0, this.bytes.after(start, otherStart, most) - EQUAL_BYTES_SHOWN);
     return [this.sideOf(ours, one, from), this.sideOf(theirs, other, from)];
   }
 

@@ -1,11 +1,7 @@
 import { SHOWN_BYTES } from "../../base/text/excerpt.ts";
-import { CLOSE_ARRAY, CLOSE_OBJECT, OPEN_ARRAY, OPEN_OBJECT, QUOTE } from "./json_scalars.ts";
-import { BACKSLASH } from "./json_spelling.ts";
+import { BACKSLASH, CLOSE_ARRAY, CLOSE_OBJECT, isOpening, isSpace, QUOTE } from "./json_scalars.ts";
 
 const SPACE = 0x20;
-const isSpace = (byte = 0): boolean =>
-  byte === SPACE || byte === 0x09 || byte === 0x0a || byte === 0x0d;
-const isOpening = (byte = 0): boolean => byte === OPEN_ARRAY || byte === OPEN_OBJECT;
 const isClosing = (byte = 0): boolean => byte === CLOSE_ARRAY || byte === CLOSE_OBJECT;
 
 /** A value of JSON without its indentation; its strings stay as they are. A long one ends after what an excerpt at `from` needs. */
@@ -22,7 +18,7 @@ export function onOneLine(value: Uint8Array, from = 0): Uint8Array {
       isEscaped = byte === BACKSLASH && !isEscaped;
       continue;
     }
-    while (isSpace(value[at])) at++;
+    while (isSpace(value[at] ?? 0)) at++;
     let kept = at - start;
     if (value.subarray(start, at).some((one) => one !== SPACE)) {
       kept = isOpening(value[start - 1]) || isClosing(value[at]) ? 0 : 1;

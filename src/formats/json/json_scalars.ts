@@ -1,132 +1,118 @@
-import { losslessText } from "../../base/text/lossless_text.ts";
-import { BACKSLASH, MeaningHash } from "./json_spelling.ts";
+import type { ValueSink } from "../tree.ts";
 
 export const COMMA = 0x2c;
 export const COLON = 0x3a;
 export const QUOTE = 0x22;
-export const [OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] = [
-  0x5b, 0x5d, 0x7b, 0x7d,
-] as const;
-const WORDS = ["true", "false", "null", "NaN", "Infinity", "-Infinity"];
-const DECODER = new TextDecoder();
+export const BACKSLASH = 0x5c;
+export const OPEN_ARRAY = 0x5b;
+export const CLOSE_ARRAY = 0x5d;
+export const OPEN_OBJECT = 0x7b;
+export const CLOSE_OBJECT = 0x7d;
+const U = 0x75;
 const ENCODER = new TextEncoder();
-/** No number is longer, and no word. */
-const WORD_BYTES = 4096;
+const WORDS = ["true", "false", "null", "NaN", "Infinity", "-Infinity"].map((word) =>
+  ENCODER.encode(word),
+);
+/** No number is longer. */
+const NUMBER_BYTES = 4096;
+/** The letters that may follow a backslash, and what they stand for. */
+const [LETTERS, MEANT] = ['"\\/bfnrt', '"\\/\b\f\n\r\t'] as const;
 
-/** What a byte is outside of texts. */
-const [SPACE, MARK, NUMERIC] = [1, 2, 4] as const;
-const KINDS = new Uint8Array(256);
-for (const byte of [0x09, 0x0a, 0x0b, 0x0c, 0x0d, 0x20]) KINDS[byte] = SPACE;
-for (const byte of [COMMA, COLON, QUOTE, OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT]) {
-  KINDS[byte] = MARK;
-}
+/** What a byte is outside of strings. */
+const [OTHER, NUMERIC, SPACE, MARK] = [0, 1, 2, 3] as const;
+const KINDS = new Uint8Array(256).fill(OTHER);
+for (const byte of ENCODER.encode("\t\n\v\f\r ")) KINDS[byte] = SPACE;
+for (const byte of ENCODER.encode(',:"[]{}')) KINDS[byte] = MARK;
 for (const byte of ENCODER.encode("0123456789+-.eE")) KINDS[byte] = NUMERIC;
 
-/** Reads the texts, numbers and words of JSON in place, and leaves their hashes. */
-export class JsonScalars {
-  readonly bytes: Uint8Array;
-  /** The hash of the value that was read last, however it is spelled; in `exact` as it is written. */
-  high = 0;
-  low = 0;
-  exact = 0;
-  private readonly meaning: MeaningHash;
+export function isSpace(byte: number): boolean {
+  return byte <= 0x20 && KINDS[byte] === SPACE;
+}
 
-  constructor(bytes: Uint8Array) {
-    this.bytes = bytes;
-    this.meaning = new MeaningHash(bytes);
+export function isOpening(byte: number | undefined): boolean {
+  return byte === OPEN_ARRAY || byte === OPEN_OBJECT;
+}
+
+export function afterSpace(bytes: Uint8Array, from: number): number {
+  let at = from;
+  while (at < bytes.length && isSpace(bytes[at] as number)) at++;
+  return at;
+}
+
+/** The end of the string whose quote is at `start`; -1 if it has none. */
+export function afterString(bytes: Uint8Array, start: number): number {
+  for (let at = start + 1; at < bytes.length; at++) {
+    const byte = bytes[at];
+    if (byte === QUOTE) return at + 1;
+    if (byte === BACKSLASH) at++;
   }
+  return -1;
+}
 
-  /** A name without its escapes, and as it is written between the quotes. */
-  nameAt(start: number): { readonly name: string; readonly written: string } {
-    const written = losslessText(this.bytes.subarray(start + 1, this.readText(start) - 1));
-    return { name: unescaped(written), written };
+/** The end of a number, `true`, `false` or `null`, or of what some programs write instead of a number; -1 if there is none. */
+export function afterWord(bytes: Uint8Array, start: number): number {
+  let at = start;
+  while (at < bytes.length && KINDS[bytes[at] as number] === NUMERIC) at++;
+  if (endsWord(bytes, at)) return at === start || at - start > NUMBER_BYTES ? -1 : at;
+  for (const word of WORDS) {
+    let size = 0;
+    while (size < word.length && bytes[start + size] === word[size]) size++;
+    if (size === word.length) return endsWord(bytes, start + size) ? start + size : -1;
   }
+  return -1;
+}
 
-  protected skipSpace(from: number): number {
-    const { bytes } = this;
-    let at = from;
-    while (KINDS[bytes[at] as number] === SPACE) at++;
-    return at;
-  }
+function endsWord(bytes: Uint8Array, at: number): boolean {
+  return at >= bytes.length || (KINDS[bytes[at] as number] as number) >= SPACE;
+}
 
-  protected readText(start: number): number {
-    const { bytes } = this;
-    let high = 0x811c9dc5;
-    let low = 0x2545f491;
-    let isEscaped = false;
-    for (let at = start + 1; at < bytes.length; at++) {
-      let byte = bytes[at] as number;
-      if (byte === QUOTE) {
-        if (isEscaped) this.meaning.ofText(start + 1, at);
-        this.leaveScalar(high, low, isEscaped);
-        return at + 1;
-      }
-      if (byte === BACKSLASH) {
-        isEscaped = true;
-        high = Math.imul(high ^ BACKSLASH, 0x01000193);
-        low = Math.imul(turned(low) ^ BACKSLASH, 0xc2b2ae35);
-        byte = bytes[++at] ?? 0;
-      }
-      high = Math.imul(high ^ byte, 0x01000193);
-      low = Math.imul(turned(low) ^ byte, 0xc2b2ae35);
+/** Writes the UTF-8 of a string without its escapes. `from` and `until` are inside its quotes. */
+export function writeString(bytes: Uint8Array, from: number, until: number, into: ValueSink): void {
+  let plain = from;
+  for (let at = from; at < until; ) {
+    if (bytes[at] !== BACKSLASH) {
+      at++;
+      continue;
     }
-    return -1;
+    into.addBytes(bytes, plain, at);
+    at = plain = writeEscape(bytes, at, into);
   }
-
-  /** Reads a number, `true`, `false` or `null`, and what some programs write instead of a number. */
-  protected readWord(start: number): number {
-    const { bytes } = this;
-    let high = 0x9747b28c;
-    let low = 0x5bd1e995;
-    let at = start;
-    let isNumber = true;
-    for (; at < bytes.length; at++) {
-      const byte = bytes[at] as number;
-      const kind = KINDS[byte] as number;
-      if (kind === SPACE || kind === MARK) break;
-      if (kind !== NUMERIC) isNumber = false;
-      high = Math.imul(high ^ byte, 0x01000193);
-      low = Math.imul(turned(low) ^ byte, 0xc2b2ae35);
-    }
-    if (at === start || at - start > WORD_BYTES) return -1;
-    if (!isNumber && !WORDS.includes(DECODER.decode(bytes.subarray(start, at)))) return -1;
-    this.leaveScalar(high, low, isNumber && this.meaning.ofNumber(start, at));
-    return at;
-  }
-
-  /** `high` and `low` are the hash of the written bytes. */
-  private leaveScalar(high: number, low: number, hasMeaning: boolean): void {
-    const { meaning } = this;
-    const exact = spread(high ^ turned(low));
-    if (hasMeaning) this.leave(spread(meaning.high), spread(meaning.low), exact);
-    else this.leave(spread(high), spread(low), exact);
-  }
-
-  protected leave(high: number, low: number, exact: number): void {
-    this.high = high;
-    this.low = low;
-    this.exact = exact;
-  }
+  into.addBytes(bytes, plain, until);
 }
 
-/** A text between quotes without its escapes. It stays as it is if it has others than those of letters, or is no JSON. */
-function unescaped(text: string): string {
-  if (!text.includes("\\")) return text;
-  try {
-    const read: string = JSON.parse(`"${text}"`);
-    return /["\\\p{C}]/u.test(read) ? text : read;
-  } catch {
-    return text;
+/** Returns the end of the escape. */
+function writeEscape(bytes: Uint8Array, start: number, into: ValueSink): number {
+  const unit = unitAt(bytes, start);
+  if (unit < 0) {
+    const letter = bytes[start + 1] as number;
+    const known = LETTERS.indexOf(String.fromCharCode(letter));
+    if (known < 0) into.add(0x10000 + letter);
+    else writeCharacter(MEANT.charCodeAt(known), into);
+    return start + 2;
   }
+  const second = unit >> 10 === 0x36 ? unitAt(bytes, start + 6) : -1;
+  const isPair = second >> 10 === 0x37;
+  writeCharacter(isPair ? 0x10000 + ((unit & 0x3ff) << 10) + (second & 0x3ff) : unit, into);
+  return start + (isPair ? 12 : 6);
 }
 
-export function turned(value: number): number {
-  return (value << 5) | (value >>> 27);
+/** The unit of UTF-16 that an escape such as `\u00e9` stands for; -1 if there is none. */
+function unitAt(bytes: Uint8Array, start: number): number {
+  if (bytes[start] !== BACKSLASH || bytes[start + 1] !== U) return -1;
+  let unit = 0;
+  for (let at = start + 2; at < start + 6; at++) {
+    unit = 16 * unit + Number.parseInt(String.fromCharCode(bytes[at] ?? 0), 16);
+  }
+  return Number.isNaN(unit) ? -1 : unit;
 }
 
-/** Makes each bit depend on all others, so that added hashes don't cancel out. */
-export function spread(value: number): number {
-  let mixed = Math.imul(value ^ (value >>> 16), 0x85ebca6b);
-  mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35);
-  return mixed ^ (mixed >>> 16);
+function writeCharacter(code: number, into: ValueSink): void {
+  // JSON has control characters and lone surrogates only as escapes, so they equal no bytes.
+  if (code < 0x20 || code >> 11 === 0x1b) into.add(0x100 + code);
+  else if (code < 0x80) into.add(code);
+  else {
+    const more = code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
+    into.add(((0xff80 >> more) & 0xff) | (code >> (6 * more)));
+    for (let i = more - 1; i >= 0; i--) into.add(0x80 | ((code >> (6 * i)) & 0x3f));
+  }
 }

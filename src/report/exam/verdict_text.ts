@@ -70,7 +70,12 @@ function subjectOfFiles({ lab, scenario, after, files }: Located): string {
 function filesVerdict(report: Located): string {
   const { files, first_divergence: first } = report;
   const subject = subjectOfFiles(report);
-  if (first !== null) return `${subject}, byte ${first.offset}: ${wrongInFiles(report, first)}`;
+  if (first !== null) {
+    // Mere white space may differ before the value that the sentence is about.
+    const offset =
+      first.type === "json" ? Math.max(first.offset, first.field_offset) : first.offset;
+    return `${subject}, byte ${offset}: ${wrongInFiles(report, first)}`;
+  }
   if (files?.finding !== undefined) return `${subject}: ${files.finding}`;
   if (files?.ignored.length !== 0) return `${subject}: all bytes agree, except in ignored fields`;
   const isPartly = report.verdict === "match" && report.expected.sha256 !== report.actual.sha256;

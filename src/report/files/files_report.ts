@@ -12,7 +12,6 @@ import {
   differenceInWords,
   widthsDocument,
 } from "./files_cause_words.ts";
-import { jsonInWords } from "./json_words.ts";
 import { offByOneInWords } from "./numbers_apart.ts";
 import { orderDocument } from "./order_words.ts";
 import { textDocument, textNotes, textPlace } from "./text_words.ts";
@@ -133,10 +132,8 @@ function isMisread(unread: string | null, first: Report["first_divergence"]): bo
 }
 
 /** Names the records that follow the expected end, unless their keys do. */
-function extraDocument({ comparison, text, extra, keyed }: FilesFindings): { finding?: string } {
+function extraDocument({ comparison, extra, keyed }: FilesFindings): { finding?: string } {
   if (comparison.verdict !== "trailing-bytes") return {};
-  const [ofJson] = text?.json ? jsonInWords(text.json) : [];
-  if (ofJson !== undefined) return { finding: ofJson };
   if (extra == null || keyed?.total) return {};
   const { path, count } = extra;
   return {
@@ -211,7 +208,8 @@ function firstOf({ comparison, base, wrong, text }: FilesFindings): Report["firs
     context: first.context.map((one) => ({ ...one, offset: one.offset + base })),
   };
   if (wrong !== null) return { ...moved, type: wrong.type };
-  const place = comparison.verdict === "mismatch" && text !== null ? textPlace(text) : null;
+  const isPlaced = comparison.verdict === "mismatch" || text?.json?.total;
+  const place = isPlaced && text !== null ? textPlace(text, offset) : null;
   if (place !== null) return { ...moved, ...place };
   const isSame = first.type !== null && first.expected_value === first.actual_value;
   // Only bytes that are no part of the value differ, such as those after a terminator.

@@ -131,9 +131,9 @@ function evidenceOf(
 ): { readonly list: readonly WrongValue[]; readonly isAll: boolean } | null {
   if (first === null || differences === null || files?.is_misfit || files?.order) return null;
   if (text !== null) {
-    const found = text.json ?? text.lines;
-    if (found === null || found.isGivenUp) return null;
-    return { list: found.wrong.list, isAll: found.wrong.isAll && !text.isPart };
+    const values = text.json?.values ?? text.lines?.wrong;
+    if (values === undefined || (text.json ?? text.lines)?.isGivenUp) return null;
+    return { list: values.list, isAll: values.isAll && !text.isPart };
   }
   // After inserted or lost bytes, values mean nothing.
   if (alignment !== null || !/^[usi]\d/.test(first.type ?? "")) return null;

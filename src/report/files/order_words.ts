@@ -1,8 +1,8 @@
 import { plural } from "../../base/text/plural.ts";
 import type { FilesFindings } from "../../diff/files/files_findings.ts";
 import type { Report } from "../schema.ts";
+import { FROM_A_MAP } from "./difference_words.ts";
 import { differenceInWords } from "./files_cause_words.ts";
-import { FROM_A_MAP } from "./json_words.ts";
 import { textOrder } from "./text_words.ts";
 
 type OrderDocument = NonNullable<NonNullable<Report["files"]>["order"]>;

@@ -4,6 +4,7 @@ import { equalWords } from "../../diff/files/changed_words.ts";
 import type { FilesFindings } from "../../diff/files/files_findings.ts";
 import type { LineDifference } from "../../diff/files/line_differences.ts";
 import { TIMESTAMP } from "../../formats/lines/timestamps.ts";
+import { pathText } from "../../formats/path.ts";
 import type { Report } from "../schema.ts";
 import { shorten, visible } from "../words/visible.ts";
 import { linesApartInWords } from "./numbers_apart.ts";
@@ -21,10 +22,10 @@ export function textHeadline(findings: FilesFindings, report: Report): string | 
   const said = (finding: string, place = "") => visible(`${files.actual}${place}: ${finding}`);
   if (text.json !== null) {
     const [one] = text.json.differences;
-    const isLost = one?.what === "value" && one.actual === null && one.places === 1;
-    const finding = isLost ? `${one.path} is missing` : files.finding;
+    const isLost = one?.what === "missing" && one.count === 1;
+    const finding = isLost ? `${pathText(one.path)} is missing` : files.finding;
     if (first.field.startsWith("line[")) return said(finding);
-    const line = countLines(actual.bytes, 0, first.offset) + 1;
+    const line = countLines(actual.bytes, 0, first.field_offset) + 1;
     // In JSON on one line, only the offset is a place.
     return line === 1 ? null : said(finding, `, line ${line}`);
   }

@@ -1,17 +1,28 @@
+import { firstDifference } from "../../base/bytes.ts";
 import { hex, hexOffset } from "../../base/hex.ts";
 import { losslessBytes } from "../../base/text/lossless_text.ts";
 import { plural } from "../../base/text/plural.ts";
+import type { BrokenJson, JsonDiff } from "../../diff/files/json_diff.ts";
 import type {
   LineDifference,
   LineDifferences,
   LineEnd,
   MovedLines,
 } from "../../diff/files/line_differences.ts";
-import type { BrokenJson, TextDifferences, TextNote } from "../../diff/files/text_differences.ts";
+import type { TextDifferences, TextNote } from "../../diff/files/text_differences.ts";
 import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
+import { pathText } from "../../formats/path.ts";
 import type { Report } from "../schema.ts";
 import { shorten } from "../words/visible.ts";
-import { FROM_A_MAP, jsonInWords, jsonNotes } from "./json_words.ts";
+import { diffDocument, orderOfDiff } from "./diff_document.ts";
+import {
+  diffInWords,
+  FROM_A_MAP,
+  floatNotes,
+  formNotes,
+  isAllLines,
+  textsOf,
+} from "./difference_words.ts";
 import { linesApartInWords } from "./numbers_apart.ts";
 import { toldApart } from "./told_apart.ts";
 
@@ -21,25 +32,29 @@ type Files = NonNullable<Report["files"]>;
 export function textDocument(
   text: TextDifferences | null,
   verdict: Report["verdict"],
-): Pick<Files, "finding" | "besides" | "besides_total" | "only_space" | "varying"> {
+): Pick<
+  Files,
+  "finding" | "besides" | "besides_total" | "only_space" | "varying" | "differences" | "floats"
+> {
   if (text === null) return {};
   // The first line says it all.
-  if (verdict === "truncated" || verdict === "trailing-bytes") return { besides: [] };
+  const isResized = verdict === "truncated" || verdict === "trailing-bytes";
+  if (isResized && !text.json?.total) return { besides: [] };
   const { json, lines, isSame, utf16, marked } = text;
   if (isSame) return { finding: "everything that is compared agrees" };
   if (json !== null && json.total === 0 && utf16 === null && marked === null) {
     const finding = "only white space between the values of the JSON differs";
     return { finding, besides: [], besides_total: 0, only_space: true };
   }
-  const told = json === null ? linesInWords(lines, text.isPart) : jsonInWords(json);
+  const told = json === null ? linesInWords(lines, text.isPart) : diffInWords(json);
   const broken = leadingFault(text);
   if (broken !== null) told.unshift(brokenInWords(broken));
   if (utf16 !== null) told.unshift(UTF_16[utf16]);
   // JSON is read behind the mark. In other texts it is a part of line 1, which the note explains.
   if (marked !== null && json !== null) told.push(MARK[marked]);
+  if (json !== null) return diffDocument(json, text.offset, told);
   const [finding = "", ...besides] = told;
-  const listed = (json ?? lines)?.differences.length ?? 0;
-  const total = told.length + ((json ?? lines)?.total ?? 0) - listed;
+  const total = told.length + (lines?.total ?? 0) - (lines?.differences.length ?? 0);
   return { finding, besides, besides_total: total - 1, ...varyingDocument(text) };
 }
 
@@ -81,7 +96,14 @@ export function shownBesides({ besides = [], besides_total = 0 }: Files, most: n
 }
 
 /** Invalid JSON is the finding, unless a line says more: one that was inserted or lost, or an earlier step of a trace. */
-export function leadingFault({ broken, lines }: TextDifferences): BrokenJson | null {
+export function leadingFault({ broken, json, lines }: TextDifferences): BrokenJson | null {
+  if (json !== null) {
+    const [value] = json.differences;
+    const side = broken && value?.what === "changed" ? value[broken.file] : null;
+    return broken && side && side.start <= broken.offset && broken.offset <= side.end
+      ? broken
+      : null;
+  }
   const [first] = lines?.differences ?? [];
   if (!broken?.isBegun || first?.what !== "changed" || lines?.moved !== null) return null;
   return broken.isLines && (first[broken.file]?.number ?? 0) < broken.line ? null : broken;
@@ -115,13 +137,8 @@ function linesInWords(lines: LineDifferences | null, isPart: boolean): string[] 
 
 /** What stands in another order at the first difference; null if something else differs there. */
 export function textOrder({ json, lines }: TextDifferences): NonNullable<Files["order"]> | null {
-  const [first] = json?.differences ?? [];
-  if (json !== null && (first?.what === "members" || first?.what === "elements")) {
-    const { path, count } = first;
-    const of = path === "line" ? "lines" : path || "the file";
-    return { of, count, description: jsonInWords(json)[0] ?? "" };
-  }
-  if (json !== null || lines === null || lines.moved === null) return null;
+  if (json !== null) return orderOfDiff(json);
+  if (lines === null || lines.moved === null) return null;
   const { moved, total } = lines;
   return { of: "lines", count: moved.count, description: movedInWords(moved, total === 0) };
 }
@@ -208,12 +225,15 @@ const END: Readonly<Record<LineEnd, string>> = {
 export function textNotes(text: TextDifferences | null, verdict: Report["verdict"]): string[] {
   if (text === null) return [];
   const { notes, marked, json, broken } = text;
-  const isNoted = broken !== null && (leadingFault(text) === null || verdict !== "mismatch");
+  const isNoted =
+    broken !== null && (leadingFault(text) === null || (json === null && verdict !== "mismatch"));
   return [
     ...(marked !== null && json === null ? [MARK[marked]] : []),
-    ...(json === null ? [] : jsonNotes(json)),
+    ...(json === null ? [] : [...formNotes(json), ...floatNotes(json)]),
     ...notes.map(noteInWords),
-    ...(isNoted ? [`compared as text, because ${brokenInWords(broken)}`] : []),
+    ...(isNoted
+      ? [`${json === null ? "compared as text, because " : ""}${brokenInWords(broken)}`]
+      : []),
   ];
 }
 
@@ -228,6 +248,7 @@ function noteInWords(note: TextNote): string {
     case "spans-break-json":
       return "the ranges of bytes were not ignored, because they cover different parts of the JSON in the two files; ignore members by name instead";
     case "not-found":
+      if (note.near !== null) return `neither file has ${note.name}; did you mean ${note.near}?`;
       return note.name === TIMESTAMPS
         ? `neither file has a member ${TIMESTAMPS}; in JSON, name the member with the time, such as line[].time`
         : `neither file has ${note.name}`;
@@ -252,34 +273,26 @@ type Place = Pick<
   | "context"
 >;
 
-/** The first difference of two texts: the value or line that is wrong, and where it stands in the actual file. */
-export function textPlace(text: TextDifferences): Place | null {
-  const place = placeIn(text);
+/**
+ * The first difference of two texts: the value or line that is wrong, and where it stands in the actual file. `first` is the first byte
+ * that differs.
+ */
+export function textPlace(text: TextDifferences, first: number): Place | null {
+  const place = placeIn(text, first - text.offset);
   if (place === null || text.offset === 0) return place;
   const offset = text.offset + place.offset;
   const field_offset = text.offset + place.field_offset;
   return { ...place, offset, offset_hex: hexOffset(offset), field_offset };
 }
 
-function placeIn(text: TextDifferences): Place | null {
+function placeIn(text: TextDifferences, first: number): Place | null {
   const { json, lines, utf16 } = text;
   if (utf16 !== null) {
     const [expected, actual] = utf16 === "actual" ? ["UTF-8", "UTF-16"] : ["UTF-16", "UTF-8"];
     return placeOf("encoding", "utf8", { start: 0, offset: 0 }, expected ?? "", actual ?? "");
   }
-  const [value] = json?.differences ?? [];
-  if (value !== undefined) {
-    const { path, expected, actual } = value;
-    return placeOf(
-      path === "line" ? "lines" : path,
-      "json",
-      { start: value.offset, offset: value.offset },
-      expected,
-      actual,
-    );
-  }
-  // Only white space differs.
-  if (json !== null || lines === null) return null;
+  if (json !== null) return placeInJson(json, first);
+  if (lines === null) return null;
   if (lines.moved !== null) return placeOf("lines", "utf8", lines.moved, null, null);
   const broken = leadingFault(text);
   if (broken?.file === "actual") {
@@ -292,6 +305,34 @@ function placeIn(text: TextDifferences): Place | null {
   const { expected, actual } = line;
   const number = (actual ?? expected)?.number;
   return placeOf(`line ${number}`, "utf8", line, expected?.text ?? null, actual?.text ?? null);
+}
+
+/** null if only white space differs. */
+function placeInJson(
+  { differences: [value], ignored, hasText }: JsonDiff,
+  first: number,
+): Place | null {
+  if (value === undefined) return null;
+  const { path, offsets, holder, order } = value;
+  const [ours, theirs] = textsOf(value);
+  const start = offsets[1];
+  // An ignored byte is no wrong one.
+  const offset =
+    ignored.length === 0
+      ? first
+      : start + firstDifference(losslessBytes(ours), losslessBytes(theirs));
+  const [expected, actual] = order
+    ? [null, null]
+    : [value.expected && ours, value.actual && theirs];
+  // Lists of known failures have this name for a line of a file that isn't all JSON.
+  const line = hasText && pathText(path.slice(0, 2)).replace(/\[(\d+)\]$/, " $1");
+  return placeOf(
+    isAllLines(path) ? "lines" : line || pathText(path),
+    "json",
+    { start: holder ?? start, offset },
+    expected,
+    actual,
+  );
 }
 
 function placeOf(

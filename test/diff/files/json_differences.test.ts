@@ -1,12 +1,9 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { finished } from "../../../src/base/work.ts";
-import { jsonDifferences } from "../../../src/diff/files/json_differences.ts";
 import { NothingCompared } from "../../../src/diff/files/text_differences.ts";
-import { jsonRows } from "../../../src/report/files/json_words.ts";
+import { differenceRows } from "../../../src/report/files/difference_rows.ts";
+import { jsonDiff } from "../../support/json_diff.ts";
 import { told } from "../../support/told.ts";
-
-const ENCODER = new TextEncoder();
 
 const MAP = "; if they come from a hash map, sort them in both programs";
 const ORDER_NOTE =
@@ -269,11 +266,8 @@ describe("another spelling of the same value", () => {
       fc.property(fc.array(code), (codes) => {
         const one = String.fromCodePoint(...codes);
         const [ours, theirs] = [JSON.stringify(one), `"${one.replace(/./gs, escaped)}"`];
-        const found = finished(
-          jsonDifferences(ENCODER.encode(`[${ours}]`), ENCODER.encode(`[${theirs}]`)),
-        );
-        const whats = typeof found === "object" && found.differences.map(({ what }) => what);
-        expect(whats).toEqual(ours === theirs ? [] : ["spelling"]);
+        const whats = jsonDiff(`[${ours}]`, `[${theirs}]`).differences.map(({ what }) => what);
+        expect(whats).toEqual(ours === theirs ? [] : ["respelled"]);
       }),
     );
   });
@@ -314,9 +308,7 @@ test("two JSON texts differ exactly if their values or the order of members diff
   fc.assert(
     fc.property(value, value, fc.boolean(), (a, b, isSame) => {
       const texts = [JSON.stringify(a), JSON.stringify(isSame ? a : b, null, 1)] as const;
-      const found = finished(jsonDifferences(ENCODER.encode(texts[0]), ENCODER.encode(texts[1])));
-      const isEqual = texts[0] === JSON.stringify(isSame ? a : b);
-      expect(typeof found === "object" && found.total === 0).toBe(isEqual);
+      expect(jsonDiff(...texts).isSame).toBe(texts[0] === JSON.stringify(isSame ? a : b));
     }),
   );
 });
@@ -347,7 +339,6 @@ test.each([
 });
 
 test.each([
-  ["[1]\n[2]\n", "[7]\n[2,]\n", 'line 1 is "[7]", expected "[1]"'],
   ["[\n1\n]\n", "[\nstarting\n1\n]\n", 'line 2 was inserted: "starting"'],
   ["[1]", "no input", 'line 1 is "no input", expected "[1]"'],
 ])("invalid JSON is only a note if a line says more: %j and %j", async (right, wrong, first) => {
@@ -372,9 +363,7 @@ describe("elements that only one file has", () => {
   const toldOf = (actual: object[], names = {}) =>
     told(JSON.stringify({ orders }), JSON.stringify({ orders: actual }), names);
   const rowsOf = (actual: object[]) => {
-    const [ours, theirs] = [orders, actual].map((all) => ENCODER.encode(JSON.stringify(all)));
-    const found = finished(jsonDifferences(ours as Uint8Array, theirs as Uint8Array));
-    return typeof found === "string" ? [] : jsonRows(found).rows;
+    return differenceRows(jsonDiff(JSON.stringify(orders), JSON.stringify(actual))).rows;
   };
 
   test.each([

@@ -1,5 +1,5 @@
-import type { JsonDifferences } from "../../../src/diff/files/json_differences.ts";
-import type { JsonDifference } from "../../../src/diff/files/json_places.ts";
+import type { Diff } from "../../../src/diff/difference.ts";
+import { pathText } from "../../../src/formats/path.ts";
 import { Doubts, examined, type Falsehood } from "./examined.ts";
 import { readFirstLine, type Said } from "./first_line.ts";
 import { type Json, type JsonFile, type Member, spelled } from "./json_model.ts";
@@ -10,6 +10,21 @@ export interface JsonPair {
   readonly areLines: boolean;
   readonly values: Two;
   readonly files: readonly [expected: JsonFile, actual: JsonFile];
+}
+
+/** A difference in the terms of the model. */
+interface JsonDifference {
+  readonly what: "value" | "spelling" | "members" | "elements";
+  readonly path: string;
+  readonly expected: string | null;
+  readonly actual: string | null;
+  readonly offset: number;
+  readonly places: number;
+}
+
+interface JsonDifferences {
+  readonly differences: readonly JsonDifference[];
+  readonly total: number;
 }
 
 type Two = readonly [expected: Json, actual: Json];
@@ -26,7 +41,7 @@ export async function checkJson({ areLines, values, files }: JsonPair): Promise<
   const doubts = new Doubts(line, `the first value that differs: ${firsts.join(" or ")}`);
   doubts.check("verdict", (files[0].text === files[1].text) === (report.verdict === "match"));
   const json = findings.text?.json;
-  const found = json && areLines ? withIndexes(json) : json;
+  const found = json && inModel(json, areLines);
   if (report.verdict === "match") return doubts.wrong;
   doubts.check("read as JSON", found != null);
   if (found == null) return doubts.wrong;
@@ -65,9 +80,18 @@ function inList(path: string): string {
     : path.replace(/^line(?:\[(\d+)\])?/, (_, line) => (line === undefined ? "" : `[${line - 1}]`));
 }
 
-function withIndexes(found: JsonDifferences): JsonDifferences {
-  const differences = found.differences.map((one) => ({ ...one, path: inList(one.path) }));
-  return { ...found, differences };
+function inModel({ differences, total }: Diff, areLines: boolean): JsonDifferences {
+  return {
+    total,
+    differences: differences.map(({ what, path, expected, actual, offsets, count, order }) => ({
+      what: order?.of ?? (what === "respelled" ? "spelling" : "value"),
+      path: areLines ? inList(pathText(path)) : pathText(path),
+      expected: expected?.text ?? null,
+      actual: actual?.text ?? null,
+      offset: offsets[1],
+      places: count,
+    })),
+  };
 }
 
 function isSingle({ places }: JsonDifference): boolean {

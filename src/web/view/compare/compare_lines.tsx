@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { plural } from "../../../base/text/plural.ts";
-import type { JsonRows } from "../../../report/files/json_words.ts";
+import type { DifferenceRows } from "../../../report/files/difference_rows.ts";
 import { visible } from "../../../report/words/visible.ts";
 import type { LineDiff, LineRow } from "../../model/line_diff.ts";
 import { Steps } from "../bytes/browsing.tsx";
@@ -73,7 +73,7 @@ function More({ count }: { count: number }) {
   return count > 0 ? <p class="hint">{text}</p> : null;
 }
 
-type Table = JsonRows & { names: readonly string[]; offers: readonly ComponentChildren[] };
+type Table = DifferenceRows & { names: readonly string[]; offers: readonly ComponentChildren[] };
 
 /** The values that differ in two files of JSON. `offers` has the buttons that ignore them. */
 export function JsonTable({ rows, more, names, offers }: Table) {

@@ -1,0 +1,46 @@
+import { charactersOf, countLines } from "../../base/text/given_text.ts";
+import { afterString, isOpening, QUOTE } from "./json_scalars.ts";
+import { firstToken, type JsonScan } from "./json_scan.ts";
+
+/** The place at which a text stops being JSON. */
+export interface JsonFault {
+  readonly offset: number;
+  /** Where its line begins. */
+  readonly start: number;
+  /** Both from 1. */
+  readonly line: number;
+  readonly column: number;
+  /** The unexpected mark, word or string; null if the text ends too early. */
+  readonly found: string | null;
+  /** The one before it; null if there is none nearby. */
+  readonly before: string | null;
+  /** Whether the file begins as JSON, and whether a whole text of JSON comes before the fault. */
+  readonly isBegun: boolean;
+  readonly isLines: boolean;
+}
+
+/** How many bytes to keep on each side of the fault. */
+const NEAR = 40;
+const TOKEN = String.raw`("[^"\n]*"|[^\s,:"[\]{}]+|\S)`;
+const [FIRST, LAST] = [new RegExp(`^${TOKEN}`, "u"), new RegExp(`${TOKEN}\\s*$`, "u")];
+
+/** Describes the first fault of a file that isn't all JSON. */
+export function jsonFault({ bytes, unfit }: JsonScan): JsonFault {
+  const first = firstToken(bytes);
+  const { token: offset, text } = unfit ?? { token: first, text: first };
+  const start = bytes.subarray(0, offset).lastIndexOf(0x0a) + 1;
+  const textOf = (from: number, until: number) =>
+    new TextDecoder().decode(bytes.subarray(from, until)).replace(/^\ufffd+|\ufffd$/g, "");
+  const isCut =
+    offset >= bytes.length || (bytes[offset] === QUOTE && afterString(bytes, offset) < 0);
+  return {
+    offset,
+    start,
+    line: 1 + countLines(bytes, 0, offset),
+    column: 1 + charactersOf(bytes.subarray(start, offset)),
+    found: isCut ? null : (FIRST.exec(textOf(offset, offset + NEAR))?.[0] ?? "\ufffd"),
+    before: LAST.exec(textOf(Math.max(0, offset - NEAR), offset))?.[1] ?? null,
+    isBegun: isOpening(bytes[first]),
+    isLines: text > first,
+  };
+}

@@ -1,0 +1,197 @@
+import { enlarged, releaseLarge } from "../../base/memory.ts";
+import { hasUtf8Mark } from "../../base/text/given_text.ts";
+import type { Pieces, Work } from "../../base/work.ts";
+import {
+  afterSpace,
+  afterString,
+  afterWord,
+  COLON,
+  COMMA,
+  isOpening,
+  isSpace,
+  OPEN_OBJECT,
+  QUOTE,
+} from "./json_scalars.ts";
+
+/** Values are nested at most this deep. */
+const MOST_LEVELS = 10_000;
+/** What lies deeper is one value. */
+const TREE_LEVELS = 200;
+/** An object or array is kept if finding its parts again would take so many bytes. */
+export const KEPT_BYTES = 2048;
+/** How many bytes are read between two looks at whether others wait. */
+const PIECE_BYTES = 16 * 1024;
+/** A file is given up once so many more of its lines are text than JSON. */
+const SPARE_LINES = 16;
+const LINE_FEED = 0x0a;
+const [NO_JSON, PAUSED] = [-1, -2] as const;
+
+/** A long object or array. */
+export interface KeptValue {
+  readonly end: number;
+  /** Where its values begin. */
+  readonly parts: Int32Array;
+}
+
+/**
+ * One pass over a file of JSON, which builds no values: a file may have millions. It checks the structure: one or more objects or
+ * lists, without comments or trailing commas. Malformed scalars are compared as they are written. Beyond the standard, it accepts:
+ * - a byte order mark, and a form feed or vertical tab as white space;
+ * - a name that occurs twice;
+ * - in strings, any escape, raw control characters, and bytes that aren't UTF-8;
+ * - as a number, up to 4096 digits and `+ - . e E` in any order; `NaN`, `Infinity` and `-Infinity`;
+ * - lines of text among lines of JSON, such as a banner or a last line that was cut off, if they aren't the majority.
+ */
+export class JsonScan {
+  readonly bytes: Uint8Array;
+  /** Where each text of JSON, and each other line, begins. Empty if the file is no JSON. */
+  texts: Int32Array = new Int32Array(0);
+  /** The ends of the lines that are no JSON, by their starts. */
+  readonly others = new Map<number, number>();
+  readonly kept = new Map<number, KeptValue>();
+  /** The objects and arrays that count as one value. */
+  readonly deep = new Set<number>();
+  /** The first token that doesn't fit, and the start of the text that has it; null if all is JSON. */
+  unfit: { readonly token: number; readonly text: number } | null = null;
+  isTooDeep = false;
+  /** The starts of the texts so far, then of the parts of each open value. */
+  private starts = new Int32Array(64);
+  private count = 0;
+  /** For each open value: its start, the index of its first part in `starts`, and the bytes in it that are kept. */
+  private open = new Int32Array(3 * 16);
+  private depth = 0;
+  /** Where to go on, or the token that doesn't fit. */
+  private at = 0;
+
+  private constructor(bytes: Uint8Array) {
+    this.bytes = bytes;
+  }
+
+  /** A lone number or string is more often text than JSON, so it only counts if `takesScalar`. */
+  static *of(bytes: Uint8Array, takesScalar: boolean, pieces: Pieces): Work<JsonScan> {
+    const scan = new JsonScan(bytes);
+    if (yield* scan.readTexts(takesScalar, pieces)) scan.texts = scan.starts.slice(0, scan.count);
+    releaseLarge(scan.starts);
+    return scan;
+  }
+
+  private *readTexts(takesScalar: boolean, pieces: Pieces): Work<boolean> {
+    const { bytes, others } = this;
+    for (let start = firstToken(bytes); start < bytes.length; ) {
+      const texts = this.count;
+      // Once a text was no JSON, none may be longer than its line: else the same bytes would be read again and again.
+      const read = this.unfit === null ? bytes : bytes.subarray(0, lineEnd(bytes, start));
+      this.at = start;
+      const isScalar = !isOpening(bytes[start]);
+      let end: number = isScalar && !(takesScalar && texts === 0) ? NO_JSON : PAUSED;
+      while (end === PAUSED) {
+        const from = this.at;
+        end = this.run(read, from + PIECE_BYTES);
+        if (pieces.isFull(1 + ((Math.max(end, this.at) - from) >>> 4))) yield;
+      }
+      if (end === NO_JSON || (isScalar && afterSpace(bytes, end) < bytes.length)) {
+        this.unfit ??= { token: this.at, text: start };
+        [this.count, this.depth] = [texts, 0];
+        this.addStart(start);
+        end = lineEnd(bytes, start);
+        others.set(start, end);
+        if (this.isTooDeep || 2 * others.size > this.count + SPARE_LINES) return false;
+      }
+      start = afterSpace(bytes, end);
+    }
+    return 2 * others.size <= this.count;
+  }
+
+  /** Reads on until the text ends, or until byte `until`. A loop, not a recursion: a text may be nested deep. */
+  private run(bytes: Uint8Array, until: number): number {
+    for (let { at } = this; ; ) {
+      this.at = at;
+      if (at >= bytes.length) return NO_JSON;
+      if (at >= until) return PAUSED;
+      this.addStart(at);
+      const first = bytes[at] as number;
+      if (isOpening(first)) {
+        if (!this.enter(at)) return NO_JSON;
+        at = afterSpace(bytes, at + 1);
+        if (bytes[at] !== closing(first)) {
+          if (first === OPEN_OBJECT) at = this.afterName(bytes, at);
+          if (at < 0) return NO_JSON;
+          continue;
+        }
+      } else at = first === QUOTE ? afterString(bytes, at) : afterWord(bytes, at);
+      for (;;) {
+        if (at < 0 || this.depth === 0) return at;
+        at = afterSpace(bytes, at);
+        const opening = bytes[this.open[3 * this.depth - 3] as number] as number;
+        if (bytes[at] === COMMA) {
+          at = afterSpace(bytes, at + 1);
+          if (opening === OPEN_OBJECT) at = this.afterName(bytes, at);
+          if (at < 0) return NO_JSON;
+          break;
+        }
+        this.at = at;
+        if (bytes[at] !== closing(opening)) return NO_JSON;
+        this.leave(++at);
+      }
+    }
+  }
+
+  /** Returns where the member's value begins. */
+  private afterName(bytes: Uint8Array, start: number): number {
+    this.at = start;
+    const end = bytes[start] === QUOTE ? afterString(bytes, start) : NO_JSON;
+    if (end < 0) return NO_JSON;
+    this.at = afterSpace(bytes, end);
+    return bytes[this.at] === COLON ? afterSpace(bytes, this.at + 1) : NO_JSON;
+  }
+
+  private addStart(start: number): void {
+    if (this.count === this.starts.length) this.starts = enlarged(this.starts, 2 * this.count);
+    this.starts[this.count++] = start;
+  }
+
+  private enter(start: number): boolean {
+    if (this.depth >= TREE_LEVELS) {
+      if (this.depth === TREE_LEVELS) this.deep.add(start);
+      this.isTooDeep = this.depth === MOST_LEVELS;
+      if (this.isTooDeep) return false;
+    }
+    const row = 3 * this.depth++;
+    if (row === this.open.length) this.open = enlarged(this.open, 2 * row);
+    this.open[row] = start;
+    this.open[row + 1] = this.count;
+    this.open[row + 2] = 0;
+    return true;
+  }
+
+  private leave(end: number): void {
+    const { open } = this;
+    const row = 3 * --this.depth;
+    const start = open[row] as number;
+    const firstPart = open[row + 1] as number;
+    let skipped = open[row + 2] as number;
+    if (end - start - skipped >= KEPT_BYTES) {
+      this.kept.set(start, { end, parts: this.starts.slice(firstPart, this.count) });
+      skipped = end - start;
+    }
+    if (row > 0) (open[row - 1] as number) += skipped;
+    this.count = firstPart;
+  }
+}
+
+export function firstToken(bytes: Uint8Array): number {
+  return afterSpace(bytes, hasUtf8Mark(bytes) ? 3 : 0);
+}
+
+/** The end of a line's last token. */
+function lineEnd(bytes: Uint8Array, from: number): number {
+  const feed = bytes.indexOf(LINE_FEED, from);
+  let end = feed < 0 ? bytes.length : feed;
+  while (isSpace(bytes[end - 1] as number)) end--;
+  return end;
+}
+
+/** In ASCII, `]` and `}` come two after `[` and `{`. */
+function closing(opening: number): number {
+  return opening + 2;
+}

@@ -1,0 +1,250 @@
+import { areEqual } from "../../base/bytes.ts";
+import { excerpt } from "../../base/text/excerpt.ts";
+import { countLines } from "../../base/text/given_text.ts";
+import { losslessText } from "../../base/text/lossless_text.ts";
+import { writeDecimal } from "../decimal.ts";
+import { VALUE_SPELLING } from "../selection.ts";
+import type { About, Piece, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
+import { onOneLine } from "./json_line.ts";
+import {
+  afterSpace,
+  afterString,
+  afterWord,
+  BACKSLASH,
+  CLOSE_ARRAY,
+  CLOSE_OBJECT,
+  COLON,
+  COMMA,
+  isOpening,
+  isSpace,
+  OPEN_ARRAY,
+  OPEN_OBJECT,
+  QUOTE,
+  writeString,
+} from "./json_scalars.ts";
+import { type JsonScan, KEPT_BYTES } from "./json_scan.ts";
+
+/** JSON lines are a record with one list of this name. */
+export const LINE = "line";
+const [FILE, LINES] = [-2, -3];
+/** Keeps a line of text apart from a word of JSON. */
+const TEXT = -3;
+/** The last names of all trees, by a hash of their bytes. A long file of JSON lines has a tree for each line. */
+const NAMES: (Name | undefined)[] = new Array(256).fill(undefined);
+const CACHED_NAME_BYTES = 256;
+const ABOUT_LINES: About = { isNumbered: true };
+const ABOUT_VALUES: About = {};
+const NO_FORMS: readonly string[] = [];
+
+/** A file of JSON, read in place. A node is the offset of a value. */
+export class JsonTree implements Tree {
+  readonly bytes: Uint8Array;
+  readonly root: number;
+  readonly fault = null;
+  private readonly scan: JsonScan;
+  private readonly linesBefore: number;
+  private lineNumbers: Int32Array | null = null;
+  /** A line of text may end in a colon, though no member follows. */
+  private readonly textEnds: ReadonlySet<number> | null;
+  /**
+   * The start and end of the last objects and arrays that were passed, so that each level doesn't read all levels below it again. It has
+   * room for all in a value that isn't kept.
+   */
+  private readonly passed: Int32Array;
+  private readonly opened: number[] = [];
+
+  /** If it `isLines`, each text of the file is an element of `line`. */
+  constructor(scan: JsonScan, isLines: boolean, linesBefore = 0) {
+    this.bytes = scan.bytes;
+    this.scan = scan;
+    this.root = isLines ? FILE : (scan.texts[0] as number);
+    this.linesBefore = linesBefore;
+    this.textEnds = scan.others.size === 0 ? null : new Set(scan.others.values());
+    this.passed = new Int32Array(scan.bytes.length < KEPT_BYTES ? 16 : 4 * KEPT_BYTES).fill(-1);
+  }
+
+  shape(node: number): Shape {
+    if (node < 0) return node === FILE ? "record" : "list";
+    const first = this.bytes[node];
+    if (!isOpening(first) || this.isText(node) || this.isDeep(node)) return "value";
+    return first === OPEN_OBJECT ? "record" : "list";
+  }
+
+  start(node: number): number {
+    return Math.max(0, node);
+  }
+
+  end(node: number): number {
+    const { bytes } = this;
+    if (node < 0) return bytes.length;
+    if (this.isText(node)) return this.scan.others.get(node) as number;
+    const first = bytes[node];
+    if (isOpening(first)) return this.knownEnd(node) || this.pass(node);
+    return first === QUOTE ? afterString(bytes, node) : afterWord(bytes, node);
+  }
+
+  parts(node: number): ArrayLike<number> {
+    const { bytes, scan } = this;
+    if (node < 0) return node === FILE ? [LINES] : scan.texts;
+    const kept = scan.kept.get(node);
+    if (kept !== undefined) return kept.parts;
+    const isObject = bytes[node] === OPEN_OBJECT;
+    const parts: number[] = [];
+    let at = afterSpace(bytes, node + 1);
+    while (bytes[at] !== CLOSE_ARRAY && bytes[at] !== CLOSE_OBJECT) {
+      if (isObject) at = afterSpace(bytes, afterSpace(bytes, afterString(bytes, at)) + 1);
+      parts.push(at);
+      at = afterSpace(bytes, this.end(at));
+      if (bytes[at] === COMMA) at = afterSpace(bytes, at + 1);
+    }
+    return parts;
+  }
+
+  lead(part: number): number {
+    const end = this.nameEnd(part);
+    return end < 0 ? this.start(part) : this.nameStart(end);
+  }
+
+  name(part: number): string {
+    if (part === LINES) return LINE;
+    const { bytes } = this;
+    const end = this.nameEnd(part);
+    const start = this.nameStart(end);
+    let hash = 0;
+    for (let at = start + 1; at < end - 1; at++) hash = (31 * hash + (bytes[at] as number)) | 0;
+    const slot = hash & (NAMES.length - 1);
+    const known = NAMES[slot];
+    if (known !== undefined && isAt(bytes, known.bytes, start + 1, end - 1)) return known.text;
+    const written = bytes.subarray(start + 1, end - 1);
+    const text = unescaped(written);
+    if (written.length <= CACHED_NAME_BYTES) NAMES[slot] = { bytes: new Uint8Array(written), text };
+    return text;
+  }
+
+  about(node: number): About {
+    return node === LINES ? ABOUT_LINES : ABOUT_VALUES;
+  }
+
+  index(list: number, i: number): number {
+    if (list !== LINES) return i;
+    let [line, counted] = [this.linesBefore + 1, 0];
+    this.lineNumbers ??= this.scan.texts.map((start) => {
+      line += countLines(this.bytes, counted, start);
+      counted = start;
+      return line;
+    });
+    return this.lineNumbers[i] as number;
+  }
+
+  value(node: number, into: ValueSink): void {
+    const { bytes } = this;
+    const end = this.end(node);
+    if (this.isText(node)) {
+      into.add(TEXT);
+      into.addBytes(bytes, node, end);
+    } else if (bytes[node] === QUOTE) {
+      into.add(QUOTE);
+      writeString(bytes, node + 1, end - 1, into);
+    } else if (!writeDecimal(bytes, node, end, into)) {
+      // A word, or what is nested too deep: all but its white space.
+      for (let at = node; at < end; ) {
+        const until = bytes[at] === QUOTE ? afterString(bytes, at) : at + 1;
+        into.addBytes(bytes, at, until);
+        at = afterSpace(bytes, until);
+      }
+    }
+  }
+
+  show(node: number, from = 0): string {
+    const bytes = this.bytes.subarray(this.start(node), this.end(node));
+    return excerpt(this.isText(node) ? bytes : onOneLine(bytes, from), from);
+  }
+
+  /** White space means nothing. */
+  spelling(piece: Piece, ours: Spelled, theirs: Spelled): readonly string[] {
+    if (piece === "gap" || isOpening(this.bytes[ours.start])) return NO_FORMS;
+    const nameOf = ({ tree: { bytes }, start }: Spelled) =>
+      bytes.subarray(start, afterString(bytes, start));
+    return piece === "lead" && areEqual(nameOf(ours), nameOf(theirs)) ? NO_FORMS : [VALUE_SPELLING];
+  }
+
+  private isText(node: number): boolean {
+    return this.scan.others.size > 0 && this.scan.others.has(node);
+  }
+
+  private isDeep(node: number): boolean {
+    return this.scan.deep.size > 0 && this.scan.deep.has(node);
+  }
+
+  /** 0 if the object or array must be read for it. */
+  private knownEnd(node: number): number {
+    const slot = (2 * node) & (this.passed.length - 1);
+    if (this.passed[slot] === node) return this.passed[slot + 1] as number;
+    return this.scan.kept.get(node)?.end ?? 0;
+  }
+
+  /** Finds the end of an object or array. */
+  private pass(node: number): number {
+    const { bytes, opened } = this;
+    opened.push(node);
+    let at = node + 1;
+    while (opened.length > 0) {
+      const byte = bytes[at] as number;
+      if (byte === QUOTE) at = afterString(bytes, at);
+      else if (byte === OPEN_ARRAY || byte === OPEN_OBJECT) {
+        const end = this.knownEnd(at);
+        if (end === 0) opened.push(at);
+        at = end || at + 1;
+      } else {
+        at++;
+        if (byte !== CLOSE_ARRAY && byte !== CLOSE_OBJECT) continue;
+        const start = opened.pop() as number;
+        const slot = (2 * start) & (this.passed.length - 1);
+        this.passed[slot] = start;
+        this.passed[slot + 1] = at;
+      }
+    }
+    return at;
+  }
+
+  /** The end of the name before a value; -1 if it is no member. */
+  private nameEnd(part: number): number {
+    const { bytes } = this;
+    let at = part - 1;
+    while (at >= 0 && isSpace(bytes[at] as number)) at--;
+    if (at < 0 || bytes[at] !== COLON || this.textEnds?.has(at + 1)) return -1;
+    while (bytes[at] !== QUOTE) at--;
+    return at + 1;
+  }
+
+  /** Each quote inside a string follows a backslash, and the opening one doesn't. */
+  private nameStart(end: number): number {
+    const { bytes } = this;
+    let at = end - 2;
+    while (bytes[at] !== QUOTE || bytes[at - 1] === BACKSLASH) at--;
+    return at;
+  }
+}
+
+interface Name {
+  readonly bytes: Uint8Array;
+  readonly text: string;
+}
+
+/** Whether the bytes from `start` to `end` are those of the name. */
+function isAt(bytes: Uint8Array, name: Uint8Array, start: number, end: number): boolean {
+  if (name.length !== end - start) return false;
+  for (let i = 0; i < name.length; i++) if (name[i] !== bytes[start + i]) return false;
+  return true;
+}
+
+/** A string with an escape that JSON doesn't know stays as it is written. */
+function unescaped(bytes: Uint8Array): string {
+  const text = losslessText(bytes);
+  if (!text.includes("\\")) return text;
+  try {
+    return JSON.parse(`"${text}"`);
+  } catch {
+    return text;
+  }
+}

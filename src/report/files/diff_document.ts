@@ -1,0 +1,49 @@
+import type { Diff, Difference, FloatSummary } from "../../diff/difference.ts";
+import { pathText } from "../../formats/path.ts";
+import type { Report } from "../schema.ts";
+import { diffInWords, isAllLines, placeInWords, textsOf } from "./difference_words.ts";
+
+type Files = NonNullable<Report["files"]>;
+
+/** The members of a report that tell a diff, in words and as data. `before` bytes of the files come before the compared ones. */
+export function diffDocument(
+  diff: Diff,
+  before = 0,
+  told = diffInWords(diff),
+): Pick<Files, "finding" | "besides" | "besides_total" | "differences" | "floats"> {
+  const [finding, ...besides] = told;
+  const unlisted = diff.total - diff.differences.length;
+  return {
+    ...(finding !== undefined && { finding, besides, besides_total: besides.length + unlisted }),
+    differences: diff.differences.map((one) => differenceDocument(one, before)),
+    ...(diff.floats !== null && { floats: floatsDocument(diff.floats) }),
+  };
+}
+
+function differenceDocument(difference: Difference, before: number) {
+  const { what, path, offsets, form, count, order } = difference;
+  const [expected, actual] = order?.parting.map(({ text }) => text) ?? textsOf(difference);
+  return {
+    what,
+    path: pathText(path),
+    expected: difference.expected && (expected ?? null),
+    actual: difference.actual && (actual ?? null),
+    expected_offset: before + offsets[0],
+    actual_offset: before + offsets[1],
+    form,
+    count,
+    others: difference.others.map(pathText),
+  };
+}
+
+function floatsDocument({ count, most, path }: FloatSummary) {
+  return { count, ...most, path: pathText(path) };
+}
+
+/** What stands in another order, if that is the first difference. */
+export function orderOfDiff(diff: Diff): NonNullable<Files["order"]> | null {
+  const [first] = diff.differences;
+  if (first?.order == null) return null;
+  const of = isAllLines(first.path) ? "lines" : placeInWords(first.path);
+  return { of, count: first.order.count, description: diffInWords(diff)[0] ?? "" };
+}

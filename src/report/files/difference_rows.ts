@@ -1,0 +1,82 @@
+import type { Diff, Difference } from "../../diff/difference.ts";
+import { isSameStep, kindOf, pathText } from "../../formats/path.ts";
+import { partsThatDiffer } from "../words/shown_value.ts";
+import {
+  diffInWords,
+  isAllLines,
+  othersInWords,
+  placeInWords,
+  spelled,
+  textsOf,
+  whereInWords,
+} from "./difference_words.ts";
+import { numbersApartInWords } from "./numbers_apart.ts";
+import { toldApart } from "./told_apart.ts";
+
+/** A difference as a row of a table. A value is null if the file lacks it. */
+interface DifferenceRow {
+  readonly path: string;
+  readonly expected: string | null;
+  readonly actual: string | null;
+  /** What the two values don't show. */
+  readonly remark: string;
+}
+
+/** The listed differences, and how many more there are. */
+export interface DifferenceRows {
+  readonly rows: readonly DifferenceRow[];
+  readonly more: number;
+  /** How many of the report's sentences say the same as the rows. */
+  readonly sentences: number;
+}
+
+export function differenceRows(diff: Diff): DifferenceRows {
+  const rows = diff.differences.map(rowOf);
+  return { rows, more: diff.total - rows.length, sentences: diffInWords(diff).length };
+}
+
+/** For each difference, the name for --ignore that hides it; null if that would hide more. */
+export function ignorableNames({ differences, total }: Diff): (string | null)[] {
+  return differences.map((one) => {
+    if (one.form !== null) return one.form;
+    const kind = kindOf(one.path);
+    const member = kind.slice(0, kind.findLastIndex((step) => "name" in step) + 1);
+    // No name stands for the order of a list, or for all elements that one file lacks.
+    const isElement = member.length < kind.length;
+    if (kind.length === 0 || one.what === "moved" || (isElement && one.what !== "changed"))
+      return null;
+    // In a list, a name covers many places, and these may have differences that are only counted.
+    if (kind.some((step) => "any" in step) && total > differences.length) return null;
+    const isHidden = ({ path }: Difference) =>
+      path.length >= member.length &&
+      kindOf(path).every((step, i) => isSameStep(step, member[i] ?? step));
+    return differences.some((other) => other !== one && isHidden(other)) ? null : pathText(kind);
+  });
+}
+
+/** Characters of a value that stand in a table. */
+const CELL_CHARACTERS = 200;
+
+/** Of parts in another order, a row has the first two that don't belong together. */
+function rowOf(difference: Difference): DifferenceRow {
+  const { what, path, count, order, isUniform } = difference;
+  const [expected = "", actual = ""] =
+    order?.parting.map(({ text }) => text) ?? textsOf(difference);
+  const [right, wrong] = toldApart(partsThatDiffer(expected, actual, CELL_CHARACTERS));
+  const [, among] = whereInWords(difference);
+  const first = order === null ? "" : " comes first";
+  const remarks = [
+    order === null ? "" : `${order.of} in another order`,
+    what === "respelled" ? `same ${spelled(difference)}, other spelling` : "",
+    ...(othersInWords(difference) ?? [
+      count === 1 ? "" : what === "changed" && !isUniform ? `differs in ${among}` : `in ${among}`,
+    ]),
+  ];
+  const remark = remarks.filter((one) => one !== "").join(", ");
+  return {
+    path: isAllLines(path) ? "the lines" : placeInWords(path),
+    expected: difference.expected && right + first,
+    actual: difference.actual && wrong + first,
+    remark: `${what === "changed" ? numbersApartInWords(expected, actual) : ""} ${remark}`.trim(),
+  };
+}

@@ -1,0 +1,195 @@
+import { plural } from "../../base/text/plural.ts";
+import type { Diff, Difference, FloatSummary } from "../../diff/difference.ts";
+import { kindOf, type Path, pathText } from "../../formats/path.ts";
+import { MEMBER_ORDER, VALUE_SPELLING } from "../../formats/selection.ts";
+import { partsThatDiffer } from "../words/shown_value.ts";
+import { shorten } from "../words/visible.ts";
+import { numbersApartInWords } from "./numbers_apart.ts";
+import { toldApart } from "./told_apart.ts";
+
+/** The sentences for the differences of every format. */
+
+const SHOWN_CHARACTERS = 60;
+
+/** What to do if parts come in another order. Either file may be the unsorted one. */
+export const FROM_A_MAP = "; if they come from a hash map, sort them in both programs";
+
+/** A sentence for each difference. Only the first one about an order says what to do. */
+export function diffInWords({ differences }: Pick<Diff, "differences">): string[] {
+  const [first, ...rest] = differences;
+  // Forms are listed last, so nothing else differs.
+  if (first?.form != null) {
+    const subject = `the spelling of ${first.piece === "lead" ? "the name " : ""}${placeInWords(first.path)}`;
+    const form = first.order ? orderInWords(first, false) : spellingInWords(first, subject);
+    return [`the values are the same, but ${form}`, ...rest.map(differenceInWords)];
+  }
+  const advised = differences.find(({ what }) => what === "moved");
+  return differences.flatMap((one) => [
+    differenceInWords(one) + (one === advised ? FROM_A_MAP : ""),
+    ...(othersInWords(one) ?? []),
+  ]);
+}
+
+/** What recurs is told once: `hp is missing in all 62 lines`. */
+export function differenceInWords(difference: Difference): string {
+  const place = placeInWords(difference.path);
+  switch (difference.what) {
+    case "moved":
+      return orderInWords(difference, difference.order?.isWhole === true);
+    case "respelled":
+      return spellingInWords(
+        difference,
+        `${place} has the same ${spelled(difference)}, but its spelling`,
+      );
+    case "changed":
+      return changeInWords(difference);
+    default:
+      return presenceInWords(difference);
+  }
+}
+
+/** What to do if only forms differ. */
+export function formNotes({ differences }: Pick<Diff, "differences">): string[] {
+  const forms = differences[0]?.form == null ? [] : differences.map(({ form }) => form);
+  return [...new Set(forms)].map(
+    (form) => `${ADVICE[form ?? ""] ?? "to ignore that"}: --ignore '${form}'`,
+  );
+}
+
+const ADVICE: Readonly<Record<string, string>> = {
+  [MEMBER_ORDER]: "sort the members in both programs, or ignore their order",
+  [VALUE_SPELLING]: "write values the same way in both programs, or ignore their spelling",
+};
+
+/** How many floats differ, and by how much at most. One float that counts as wrong is told by its own sentence. */
+export function floatNotes({ floats, tolerated }: Pick<Diff, "floats" | "tolerated">): string[] {
+  const notes: string[] = [];
+  if (floats !== null && floats.count > 1) {
+    const beyond = tolerated === null ? "" : " beyond the tolerance";
+    notes.push(`${floats.count} floats differ${beyond}, ${distanceInWords(floats)}`);
+  }
+  if (tolerated !== null) {
+    const differ = tolerated.count === 1 ? "1 float differs" : `${tolerated.count} floats differ`;
+    notes.push(`${differ} within the tolerance, ${distanceInWords(tolerated)}`);
+  }
+  return notes;
+}
+
+/** More steps between floats than this say less than the relative distance. */
+const MANY_STEPS = 1e6;
+
+/** In the form that `--tolerance` takes. */
+function distanceInWords({ most, path }: FloatSummary): string {
+  const steps = most.ulp > MANY_STEPS ? "" : `, ulp=${most.ulp}`;
+  return `by at most abs=${roundedUp(most.absolute)}, rel=${roundedUp(most.relative)}${steps}; furthest at ${placeInWords(path)}`;
+}
+
+/** Two digits, and never less than the value: it is an upper bound. */
+function roundedUp(value: number): string {
+  const [digits, power] = value.toExponential(1).split("e");
+  const near = Number(`${digits}e${power}`);
+  const bound = near >= value ? near : Number(`${(Number(digits) + 0.1).toFixed(1)}e${power}`);
+  return bound < 0.001 ? bound.toExponential() : String(bound);
+}
+
+/** The root has no path. */
+export function placeInWords(path: Path): string {
+  return pathText(path) || "the file";
+}
+
+/** Whether a path is that of all lines of a file. */
+export function isAllLines(path: Path): boolean {
+  return pathText(path) === "line";
+}
+
+export function spelled({ piece }: Difference): string {
+  return piece === "lead" ? "name" : "value";
+}
+
+/** The texts of both sides; empty for one that is absent. A name goes without the colon after it. */
+export function textsOf({
+  expected,
+  actual,
+  piece,
+}: Difference): [expected: string, actual: string] {
+  const textOf = (text = "") =>
+    piece === "lead" ? text.trimEnd().replace(/:$/, "").trimEnd() : text;
+  return [textOf(expected?.text), textOf(actual?.text)];
+}
+
+/** `is 0, expected 1`. Of long values the part that differs is shown. */
+function pairInWords(difference: Difference): string {
+  const [expected, actual] = textsOf(difference);
+  const [theirs, ours] = toldApart(partsThatDiffer(actual, expected, SHOWN_CHARACTERS));
+  return `is ${theirs}, expected ${ours}`;
+}
+
+function changeInWords(difference: Difference): string {
+  const { path, count, isUniform } = difference;
+  const pair = pairInWords(difference) + numbersApartInWords(...textsOf(difference));
+  const first = `${placeInWords(path)} ${pair}`;
+  if (count === 1) return first;
+  const [member, among] = whereInWords(difference);
+  if (member === "") return `${first}; ${among} differ`;
+  return isUniform ? `${member} ${pair}, in ${among}` : `${first}; ${member} differs in ${among}`;
+}
+
+function presenceInWords(difference: Difference): string {
+  const { what, path, count } = difference;
+  const isMissing = what === "missing";
+  const presence = isMissing ? "missing" : "there, but not expected";
+  const last = path.at(-1);
+  if (last === undefined || "name" in last) {
+    if (count === 1) return `${placeInWords(path)} is ${presence}`;
+    const [member, among] = whereInWords(difference);
+    return `${member} is ${presence}${isMissing ? "" : ","} in ${among}`;
+  }
+  // If a key names the element, that says enough.
+  const value = "key" in last ? "" : `: ${shorten(textsOf(difference).join(""), SHOWN_CHARACTERS)}`;
+  if (count === 1) return `${pathText(path)} is ${presence}${value}`;
+  const elements = elementsOf(path.slice(0, -1), count);
+  return `${elements} are ${presence}; the first is ${pathText(path)}${value}`;
+}
+
+/** Names the elements after the first that only one file has; null if there are none. */
+export function othersInWords({ what, others, count }: Difference): [string] | null {
+  if (others.length === 0) return null;
+  const more = count - 1 - others.length;
+  const paths = `${others.map(pathText).join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
+  return [`also ${what === "missing" ? "missing" : "not expected"}: ${paths}`];
+}
+
+function spellingInWords(difference: Difference, subject: string): string {
+  const [, among] = whereInWords(difference);
+  const more = difference.count === 1 ? "" : `; the spelling differs in ${among}`;
+  return `${subject} ${pairInWords(difference)}${more}`;
+}
+
+function orderInWords(difference: Difference, isWhole: boolean): string {
+  const { path, order } = difference;
+  const { of = "elements", count = 0 } = order ?? {};
+  if (difference.count > 1) return `${of} are in another order in ${whereInWords(difference)[1]}`;
+  if (isAllLines(path)) {
+    const lines = isWhole ? `the file has the same ${plural(count, "line")}` : "the lines are";
+    return `${lines} in another order`;
+  }
+  const place = placeInWords(path);
+  const same = `${place} has the same ${plural(count, of.slice(0, -1))}`;
+  return `${isWhole ? same : `the ${of} of ${place} are`} in another order`;
+}
+
+/** The member within its element, and in how many elements it is: `hp`, `all 62 lines`. The member is empty for the element itself. */
+export function whereInWords({ path, count, among }: Difference): [member: string, among: string] {
+  const list = path.findLastIndex((step) => !("name" in step));
+  const member = pathText(path.slice(list + 1));
+  if (among === null) return [member && pathText(kindOf(path)), plural(count, "place")];
+  const shared = among.hasAdded ? " that both files have" : "";
+  const all = elementsOf(path.slice(0, list), among.elements) + shared;
+  return [member, count === among.elements ? `all ${all}` : `${count} of ${all}`];
+}
+
+/** `62 lines`, or `3 elements of units`. */
+function elementsOf(list: Path, count: number): string {
+  if (isAllLines(list)) return plural(count, "line");
+  return `${plural(count, "element")}${list.length === 0 ? "" : ` of ${pathText(kindOf(list))}`}`;
+}
