@@ -1,7 +1,18 @@
+/** From this length on, comparing four bytes at a time pays for the views. */
+const LONG = 1024;
+
+function viewOf({ buffer, byteOffset, length }: Uint8Array): DataView {
+  return new DataView(buffer, byteOffset, length);
+}
+
 /** The first index at which two byte sequences differ. If one is a prefix of the other, the length of the shorter. */
 export function firstDifference(a: Uint8Array, b: Uint8Array): number {
   const common = Math.min(a.length, b.length);
   let i = 0;
+  if (common >= LONG) {
+    const [one, other] = [viewOf(a), viewOf(b)];
+    while (i + 4 <= common && one.getInt32(i, true) === other.getInt32(i, true)) i += 4;
+  }
   while (i < common && a[i] === b[i]) i++;
   return i;
 }
@@ -14,7 +25,8 @@ export function areEqual(a: Uint8Array, b: Uint8Array): boolean {
 export function countDifferences(a: Uint8Array, b: Uint8Array): number {
   const common = Math.min(a.length, b.length);
   let count = Math.max(a.length, b.length) - common;
-  for (let i = 0; i < common; i++) if (a[i] !== b[i]) count++;
+  const from = firstDifference(a, b);
+  for (let i = from; i < common; i++) if (a[i] !== b[i]) count++;
   return count;
 }
 

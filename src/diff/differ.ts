@@ -15,12 +15,12 @@ import { isWithinTolerance } from "../formats/tolerance.ts";
 import { NONE, type Piece, type Span, type Tree } from "../formats/tree.ts";
 import type { Diff, DiffOptions, Order } from "./difference.ts";
 import { isRising } from "./stream/pairing.ts";
-import { type Elements, type TwoLists, withoutEqualEnds } from "./walk/elements.ts";
+import { type Elements, elementAt, withoutEqualEnds } from "./walk/elements.ts";
 import { EqualBytes } from "./walk/equal_bytes.ts";
 import { type Finding, Findings } from "./walk/findings.ts";
 import { Members } from "./walk/members.ts";
 import { NodeHashes, reasonToDiffer } from "./walk/node_hashes.ts";
-import { ListPairer, type ListPairing, pairedByIndex } from "./walk/pair_lists.ts";
+import { ListPairer, pairedByIndex } from "./walk/pair_lists.ts";
 import { Kind, type Place } from "./walk/place.ts";
 import { Values } from "./walk/values.ts";
 
@@ -60,6 +60,8 @@ class Differ {
   private readonly theirs: Tree;
   private readonly selection: Selection;
   private readonly mostPaired: number;
+  private readonly mostDepth: number;
+  private readonly isByIndex: boolean;
   private readonly pieces: Pieces;
   private readonly bytes: EqualBytes;
   private readonly values: Values;
@@ -71,6 +73,8 @@ class Differ {
     this.theirs = theirs;
     this.selection = selection;
     this.mostPaired = options.mostPaired ?? Infinity;
+    this.mostDepth = options.mostDepth ?? MOST_DEPTH;
+    this.isByIndex = options.isByIndex ?? false;
     this.pieces = options.pieces ?? new Pieces();
     this.bytes = new EqualBytes(ours.bytes, theirs.bytes);
     this.values = new Values(ours, theirs);
@@ -82,7 +86,17 @@ class Differ {
 
   *run(): Work<Diff> {
     const { ours, theirs } = this;
-    const place = { kind: new Kind(), above: null, depth: 0, isElement: false, step: () => ANY };
+    const place = {
+      kind: new Kind(),
+      above: null,
+      depth: 0,
+      isElement: false,
+      one: ours.root,
+      other: theirs.root,
+      key: null,
+      isTooLong: false,
+      step: () => ANY,
+    };
     const root = { one: ours.root, other: theirs.root, place, scope: this.selection.root };
     if (!this.haveSameBytes(root.one, root.other)) yield* this.compare(root);
     const unread = ({ bytes, fault }: Tree) => bytes.subarray(fault?.offset ?? bytes.length);
@@ -106,7 +120,7 @@ class Differ {
     const isAlike =
       shape === theirs.shape(other) && ours.about?.(one).variant === theirs.about?.(other).variant;
     if (isAlike && shape === "value") this.compareValues(pair);
-    else if (!isAlike || place.depth === MOST_DEPTH) {
+    else if (!isAlike || place.depth === this.mostDepth) {
       this.findings.add({ what: "changed", one, other, place });
     } else if (shape === "record") yield* this.compareRecords(pair);
     else yield* this.compareLists(pair);
@@ -153,7 +167,18 @@ class Differ {
           return repeat === 0 ? { name } : { name, repeat };
         };
         const kind = above.kind.member(name, () => members.repeat(at));
-        const place = { kind, above, depth: above.depth + 1, isElement: false, step };
+        const [one, other] = [ours.parts[i] ?? NONE, theirs.parts[j] ?? NONE];
+        const place = {
+          kind,
+          above,
+          depth: above.depth + 1,
+          isElement: false,
+          one,
+          other,
+          key: null,
+          isTooLong: false,
+          step,
+        };
         return { place, scope: members.scope(at, scope) };
       },
     };
@@ -176,21 +201,38 @@ class Differ {
       const parts = tree.parts(list);
       return { tree, hashes, list, parts, from: 0, size: parts.length };
     };
+    const isByIndex = this.isByIndex || scope.choosesIndexes;
     const lists = withoutEqualEnds(
       [whole(this.ours, pair.one, this.hashes[0]), whole(this.theirs, pair.other, this.hashes[1])],
       this.bytes,
-      scope.choosesIndexes,
+      isByIndex,
     );
     const [ours, theirs] = lists;
-    const { partners, isMoved, isGivenUp, key } = yield* this.pairElements(lists, scope);
-    this.findings.isGivenUp ||= isGivenUp;
+    const isTooLong = !isByIndex && lists.some(({ size }) => size > this.mostPaired);
+    const hasTolerance = this.selection.tolerance !== null;
+    const { partners, isMoved, isGivenUp, key } =
+      isByIndex || isTooLong
+        ? pairedByIndex(lists)
+        : yield* new ListPairer(lists, scope, hasTolerance, this.pieces).pair();
+    this.findings.isGivenUp ||= isGivenUp || isTooLong;
     const elements = partners.reduce((sum, j) => sum - (j < 0 ? 1 : 0), ours.parts.length);
     const kind = above.kind.element({ elements, hasAdded: elements < theirs.parts.length });
     const scopeOf = ({ tree, list, parts, from }: Elements, i: number) =>
       scope.element(tree, list, from + i, parts[from + i] as number);
     const locate = (i: number, j: number) => {
       const step = () => (j < 0 ? stepTo(ours, i, key) : stepTo(theirs, j, key));
-      const place = { kind, above, depth: above.depth + 1, isElement: true, step };
+      const [one, other] = [i < 0 ? NONE : elementAt(ours, i), j < 0 ? NONE : elementAt(theirs, j)];
+      const place = {
+        kind,
+        above,
+        depth: above.depth + 1,
+        isElement: true,
+        one,
+        other,
+        key,
+        isTooLong,
+        step,
+      };
       // A path names the actual element, so that one decides; but what --only chooses in either file is compared.
       const inner = j < 0 ? null : scopeOf(theirs, j);
       const isOurs = inner === null || (inner.leftOutBy === THE_REST && i >= 0);
@@ -200,15 +242,6 @@ class Differ {
     const order = isMoved ? this.addOrder(pair, paired, "elements", key) : null;
     yield* this.compareParts(pair, paired, order);
     releaseLarge(partners);
-  }
-
-  private *pairElements(lists: TwoLists, scope: Scope): Work<ListPairing> {
-    if (scope.choosesIndexes) return pairedByIndex(lists);
-    if (lists.some(({ size }) => size > this.mostPaired)) {
-      return { ...pairedByIndex(lists), isGivenUp: true };
-    }
-    const hasTolerance = this.selection.tolerance !== null;
-    return yield* new ListPairer(lists, scope, hasTolerance, this.pieces).pair();
   }
 
   /** Visits the parts in the order of the files. `order` learns whether anything else differs. */
@@ -284,6 +317,7 @@ class Differ {
       place,
       holder: isMissing && !place.isElement ? Math.floor(lacking.start(around)) : null,
       at: after === undefined ? end : leadOf(lacking, after),
+      beside: [lacks.parts[lacks.from + next - 1] ?? NONE, after ?? NONE],
     };
     const reason = reasonToDiffer(tree, node, scope);
     // `units[]` lets each element differ, but not their number.
@@ -313,7 +347,16 @@ class Differ {
       listed = { of, count: theirs.parts.length, isWhole: false, key, parting };
       return listed;
     };
-    const finding = { what: "moved", one, other, place, order, partners, from: ours.from } as const;
+    const finding = {
+      what: "moved",
+      one,
+      other,
+      place,
+      order,
+      partners,
+      from: ours.from,
+      key,
+    } as const;
     if (of === "members") this.addForm({ ...finding, form: MEMBER_ORDER });
     else this.findings.add(finding);
     return listed;
@@ -372,11 +415,9 @@ class Differ {
 
   private haveSameBytes(one: number, other: number): boolean {
     const { ours, theirs } = this;
-    return this.bytes.areEqual(
-      ours.start(one),
-      ours.end(one),
-      theirs.start(other),
-      theirs.end(other),
+    return (
+      this.bytes.areEqual(ours.start(one), ours.end(one), theirs.start(other), theirs.end(other)) &&
+      (ours.isReadAlike?.(one, theirs, other) ?? true)
     );
   }
 

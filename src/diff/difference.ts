@@ -2,6 +2,7 @@ import type { Pieces } from "../base/work.ts";
 import type { Path } from "../formats/path.ts";
 import type { Distance } from "../formats/tolerance.ts";
 import type { Span } from "../formats/tree.ts";
+import type { Among, Place } from "./walk/place.ts";
 
 /** "moved" is said of a list or record whose parts are in another order; "respelled" of other bytes that mean the same. */
 export type What = "changed" | "missing" | "added" | "moved" | "respelled";
@@ -34,8 +35,8 @@ export interface Difference {
   readonly isUniform: boolean;
   /** Of missing or added elements: the paths of the next ones, as many as are listed. */
   readonly others: readonly Path[];
-  /** If the path leads through exactly one list: how many elements both files have, and whether the actual one has more. */
-  readonly among: { readonly elements: number; readonly hasAdded: boolean } | null;
+  /** If the path leads through exactly one list, its size; otherwise null. */
+  readonly among: Among | null;
   /** null unless "moved". */
   readonly order: Order | null;
   /** Of "respelled": the piece that differs, unless it is the value. Otherwise null. */
@@ -105,6 +106,12 @@ export interface Found {
   /** Of "moved": for each expected part, the index of its actual partner, or -1. Both count from part `from`; those before and after are equal. */
   readonly partners: Int32Array | null;
   readonly from: number;
+  /** Of "moved" elements: the member by which they were paired; otherwise null. */
+  readonly key: string | null;
+  /** Of a node that one file lacks: the parts between which it would stand there. Each may be NONE. */
+  readonly beside: readonly [before: number, after: number];
+  /** It stays valid, and leads to the nodes around it. */
+  readonly place: Place;
   path(): Path;
 }
 
@@ -120,5 +127,9 @@ export interface DiffOptions {
   readonly each?: (found: Found) => void;
   /** Lists with more elements between their equal ends are paired by index, to save memory. Then the diff `isGivenUp`. */
   readonly mostPaired?: number;
+  /** Pairs all elements by their indexes, so that the first difference is the first in the files. */
+  readonly isByIndex?: boolean;
+  /** For trees whose depth has its own bound. The default is MOST_DEPTH. */
+  readonly mostDepth?: number;
   readonly pieces?: Pieces | undefined;
 }

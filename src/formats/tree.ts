@@ -54,6 +54,8 @@ export interface Tree {
   about?(node: number): About;
   /** What paths call the element at index `i` of `list`, such as its line number. It must rise with `i`. The default is `i`. */
   index?(list: number, i: number): number;
+  /** Whether two nodes with equal bytes also have the same parts and types. The default is true; in a layout, earlier fields decide. */
+  isReadAlike?(node: number, other: this, otherNode: number): boolean;
   /** Where the name or tag that introduces a part begins, if it stands before {@link start}. */
   lead?(part: number): number;
   /**

@@ -3,7 +3,7 @@ import { compareDigests } from "../../diagnose/recorded/digest_list.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { Ignoring } from "../../diff/files/files_findings.ts";
 import { judgeFiles } from "../../diff/files/judge_files.ts";
-import { haveSameValues } from "../../diff/stream/same_values.ts";
+import { haveSameValues } from "../../diff/files/read_both.ts";
 import { LEFTOVER_MARK } from "../../formats/kaitai/layout/field_type.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
 import { pathText } from "../../formats/path.ts";

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
-import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import {
   areBlocks,
   differingRuns,
@@ -9,7 +9,7 @@ import {
   shownRun,
 } from "../stream/block_parts.ts";
 import type { DifferenceGroup, Difference as ListedValue } from "../stream/comparator.ts";
-import { type FieldRange, pathOf } from "./field_paths.ts";
+import { pathOf } from "./field_paths.ts";
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
 
 /**

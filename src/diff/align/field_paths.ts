@@ -1,8 +1,4 @@
-import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
-import { partOf } from "./pair_elements.ts";
-
-/** Fields by their numbers; the last one is excluded. */
-export type FieldRange = readonly [from: number, until: number];
+import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 
 /** A structure on the way to a field, by its number in each dump. `key` is the field that names it in a keyed list. */
 export interface Step {
@@ -44,13 +40,7 @@ function nameByKey(fields: ReadFields, at: number, key: string | null): string {
 export function keyInPath(fields: ReadFields, at: number, key: string | null): string | null {
   const part = key === null ? -1 : partOf(fields, at, key);
   if (part < 0) return null;
-  // A key that is a structure has several values: `id=7,1`.
-  const values: string[] = [];
-  for (let one = part; one < fields.next(part) && values.length < KEY_CHARACTERS; one++) {
-    const { leaf, isUnused } = fields.kind(one);
-    if (leaf !== null && !isUnused) values.push(fields.shown(one));
-  }
-  return `${key}=${values.join(",").slice(0, KEY_CHARACTERS)}`;
+  return `${key}=${fields.shownValues([part, fields.next(part)]).slice(0, KEY_CHARACTERS)}`;
 }
 
 /** The elements of keyed lists inside some structures, each with the structures around it and its key. */
@@ -70,12 +60,10 @@ export function* keyedElementsIn(
   }
 }
 
-/** The numbers of some neighbours, such as the elements of a list. */
-export function elementsIn(fields: ReadFields, [from, until]: FieldRange): Uint32Array {
-  let count = 0;
-  for (let at = from; at < until; at = fields.next(at)) count++;
-  const elements = new Uint32Array(count);
-  let i = 0;
-  for (let at = from; at < until; at = fields.next(at)) elements[i++] = at;
-  return elements;
+/** The number of a field directly inside an element; -1 if it has none. */
+export function partOf(fields: ReadFields, element: number, id: string): number {
+  for (let part = element + 1; part < fields.next(element); part = fields.next(part)) {
+    if (fields.kind(part).field?.id === id) return part;
+  }
+  return -1;
 }

@@ -33,7 +33,7 @@ export function keyedDifferences(differences: LayoutDifferences): KeyedDifferenc
   const reordered = new Set(
     moved.flatMap((list) => (list.isKeyed ? [ours.kind(list.ours[0]).field?.id ?? ""] : [])),
   );
-  if (keyedTotal + reordered.size === 0) return null;
+  if (!differences.areKeysTelling && reordered.size === 0) return null;
   const found: KeyedDifference[] = [];
   const elements = new Set<unknown>();
   for (const difference of kept) {

@@ -1,12 +1,13 @@
 import { concatenated, countDifferences } from "../../base/bytes.ts";
 import { Pieces, type Work } from "../../base/work.ts";
+import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
 import { LayoutFields } from "../../formats/kaitai/layout/layout_fields.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
-import { haveSameBytes, isComparedLeaf } from "../stream/same_values.ts";
+import { haveSameBytes } from "../../formats/kaitai/walk/same_fields.ts";
 import { type Alignment, aligningFields, type NoAlignment } from "./align.ts";
 import { type AlignmentLimits, type Change, endOf } from "./edit_script.ts";
 import { type Edit, patternsOf, recurring, type Site } from "./edits.ts";
-import { elementsIn, pathOf, type Step } from "./field_paths.ts";
+import { pathOf, type Step } from "./field_paths.ts";
 import { byteChanges, countedBytes, rangeOf } from "./layout_changes.ts";
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
 import { reorderingsIn } from "./layout_orders.ts";
@@ -59,6 +60,7 @@ function countFields(
   changes: readonly Change[],
 ): Pick<Alignment, "root_fields" | "knock_on_fields"> {
   let [root_fields, knock_on_fields, next, shift] = [0, 0, 0, 0];
+  const skipped = new Map(ours.skipped.map(({ row, leaves }) => [row, leaves]));
   for (let at = 0; at < ours.size; at++) {
     if (!isComparedLeaf(ours.kind(at))) continue;
     const [start, end] = [ours.start(at) >>> 3, (ours.start(at + 1) + 7) >>> 3];
@@ -66,7 +68,7 @@ function countFields(
       shift += change.actual_size - change.expected_size;
     }
     if ((changes[next]?.expected_offset ?? end) < end) root_fields++;
-    else if (shift !== 0) knock_on_fields++;
+    else if (shift !== 0) knock_on_fields += skipped.get(at) ?? 1;
   }
   return { root_fields, knock_on_fields };
 }
@@ -142,7 +144,7 @@ function described(
   const site = siteOf(ours, way, from);
   if (what === "different")
     return { site, detail: { what: "value-replaced", leaf: ours.leaf(from) } };
-  const last = elementsIn(ours, difference.ours).at(-1) ?? from;
+  const last = ours.neighbours(difference.ours).at(-1) ?? from;
   if (last === from) return { site, detail: { what: "missing" } };
   return { site, detail: { what: "elements-missing", last: pathOf(ours, way, last) } };
 }

@@ -1,8 +1,7 @@
 import { areEqual } from "../../base/bytes.ts";
-import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { type Change, ChangeList } from "./edit_script.ts";
 import type { Edit } from "./edits.ts";
-import type { FieldRange } from "./field_paths.ts";
 import type { LayoutDifferences } from "./layout_differences.ts";
 
 /** Bytes by their offsets; the last one is excluded. */

@@ -1,10 +1,11 @@
 import { countDifferences } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
-import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
+import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { FloatSummary } from "../difference.ts";
 import { areBlocks, differingRuns } from "../stream/block_parts.ts";
-import { isComparedLeaf } from "../stream/same_values.ts";
-import { type FieldRange, keyedElementsIn, type Step } from "./field_paths.ts";
+import { keyedElementsIn, type Step } from "./field_paths.ts";
 
 /** Where two dumps of one layout differ. What only one dump has is an empty span of the other, at its place there. */
 export interface LayoutDifference {
@@ -31,9 +32,9 @@ export interface MovedList {
   /** How many differences came before. If there were none, and no other order, this one is the first. */
   readonly before: number;
   /** Whether the elements themselves are the same. */
-  readonly isSame: boolean;
+  isSame: boolean;
   /** Whether a field names the elements: the layout says so, or some of them differ. */
-  readonly isKeyed: boolean;
+  isKeyed: boolean;
 }
 
 /** A field that may differ, and does. */
@@ -59,6 +60,10 @@ export class LayoutDifferences {
   readonly theirs: ReadFields;
   readonly kept: LayoutDifference[] = [];
   total = 0;
+  /** The first difference, even if it follows a place that can't be read. */
+  first: LayoutDifference | null = null;
+  /** The floats that differ; null if there are none. */
+  floats: FloatSummary | null = null;
   /** Differing fields and bytes. A field that only one dump has differs. */
   fields = 0;
   bytes = 0;
@@ -76,6 +81,10 @@ export class LayoutDifferences {
   readonly byIndex = new Set<string>();
   /** Differing elements of keyed lists. */
   keyedTotal = 0;
+  /** Whether keys say more than edits of bytes: the layout names one, or an element with a guessed one has changed. */
+  areKeysTelling = false;
+  /** Whether a difference has elements that weren't read. */
+  hasSkipped = false;
   private lastKeyed = -1;
 
   constructor(ours: ReadFields, theirs: ReadFields) {
@@ -97,13 +106,17 @@ export class LayoutDifferences {
     const element = way.find((step) => step.key !== null)?.ours ?? -1;
     if (element >= 0 && element !== this.lastKeyed) this.keyedTotal++;
     this.lastKeyed = element;
+    this.areKeysTelling ||= element >= 0;
     if (element >= 0 || what === "different") return;
     const [fields, span] = what === "added" ? [this.theirs, theirs] : [this.ours, ours];
+    const before = this.keyedTotal;
     if (key === null) for (const _ of keyedElementsIn(fields, span)) this.keyedTotal++;
     else for (let at = span[0]; at < span[1]; at = fields.next(at)) this.keyedTotal++;
+    const isGuessed = key !== null && key !== fields.kind(span[0]).field?.key;
+    this.areKeysTelling ||= this.keyedTotal > before && !isGuessed;
   }
 
-  ignore(way: readonly Step[], ours: FieldRange, theirs: FieldRange): void {
+  ignore(way: readonly Step[], ours: FieldRange, theirs: FieldRange, reason?: string): void {
     // Nobody knows what differs in a part that can't be read.
     if (this.ours.isUnread(ours[1] - 1) || this.theirs.isUnread(theirs[1] - 1)) return;
     const [size, other] = [sizeOf(this.ours, ours), sizeOf(this.theirs, theirs)];
@@ -119,12 +132,13 @@ export class LayoutDifferences {
     const around = way.map((step) => step[side]);
     this.ignored.push({
       path: fields.path(at, around),
-      reason: fields.kind(inside).ignored ?? "",
+      reason: reason ?? fields.kind(inside).ignored ?? "",
     });
   }
 
   private countAll(fields: ReadFields, [from, until]: FieldRange): void {
     for (let at = from; at < until; at++) {
+      this.hasSkipped ||= fields.kind(at).isSkipped;
       if (isComparedLeaf(fields.kind(at))) this.count(fields, at, fields.bytes(at).length);
     }
   }

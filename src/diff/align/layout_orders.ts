@@ -3,14 +3,14 @@ import { LIMITS } from "../../base/limits.ts";
 import type { Work } from "../../base/work.ts";
 import { Pieces } from "../../base/work.ts";
 import { UNITS_OF_A_FIELD } from "../../formats/dump/field_source.ts";
+import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { LayoutField } from "../../formats/kaitai/layout/field_type.ts";
-import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import type { FilesCause } from "../causes/files_cause.ts";
 import { type ElementKey, keyOf, type OrderName, OrderTest } from "../causes/named_orders.ts";
-import { elementsIn, type FieldRange, pathOf } from "./field_paths.ts";
+import { partOf, pathOf } from "./field_paths.ts";
 import type { LayoutDifferences, MovedList } from "./layout_differences.ts";
 import type { ElementNames, Reordering } from "./order_findings.ts";
-import { keysOf, partOf } from "./pair_elements.ts";
 
 /** The list at the first difference, if its elements are in another order. */
 export interface ReorderedList {
@@ -37,7 +37,7 @@ export function* findingReordered(differences: LayoutDifferences): Work<Reordere
   const [first] = moved.toSorted((a, b) => a.ours[0] - b.ours[0]);
   if (first === undefined || first.before > 0) return null;
   const field = fieldOf(ours, first);
-  const count = elementsIn(ours, first.ours).length;
+  const count = ours.neighbours(first.ours).length;
   const { key, orders } = yield* sortingKey(ours, field, first.ours, first.key);
   const isTelling = field.key !== null || count >= TELLING_ELEMENTS;
   const isSorted = isTelling && /^(numbers|UTF-8)$/.test(orders[0] ?? "");
@@ -126,6 +126,18 @@ function* sortingKey(
   return other ?? { key: null, orders: [], longest: 0 };
 }
 
+/** How many fields of an element are tried as its key. */
+const MOST_KEYS = 4;
+
+/** Fields that may identify an element. */
+function keysOf(type: FieldKind["type"]): string[] {
+  if (!("fields" in type)) return [];
+  return type.fields
+    .filter(({ type: one, repeat }) => repeat === null && /^(integer|float|text)$/.test(one.kind))
+    .map(({ id }) => id)
+    .slice(0, MOST_KEYS);
+}
+
 function firstElement(fields: ReadFields, list: LayoutField, [from]: FieldRange) {
   let at = from;
   while (fields.kind(at).field !== list) at++;
@@ -168,7 +180,7 @@ export function reorderingsIn({ ours, moved }: LayoutDifferences): Reordering[] 
   const kinds = Map.groupBy(same, ({ ours: [from] }) => ours.kind(from).path);
   return [...kinds.values()].map((all) => {
     const first = all[0] as MovedList;
-    const elements = [...elementsIn(ours, first.ours)];
+    const elements = [...ours.neighbours(first.ours)];
     const middle = first.order.map((element) => ours.index(element));
     const start = middle.reduce((least, place) => Math.min(least, place), elements.length);
     const order = [...elements.keys()];

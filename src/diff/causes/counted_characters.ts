@@ -7,11 +7,11 @@ import {
   type CountedUnit,
   unitsIn,
 } from "../../formats/kaitai/expressions/text_units.ts";
-import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { LayoutField } from "../../formats/kaitai/layout/field_type.ts";
 import type { FoundField } from "../../formats/kaitai/walk/found_field.ts";
 import { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
+import type { LayoutDifferences } from "../align/layout_differences.ts";
 import { countedTypes } from "./counted_types.ts";
 import type { FilesCause } from "./files_cause.ts";
 
@@ -31,15 +31,19 @@ export function* findingCharacters(
   return null;
 }
 
-/** Whether a field is a text with a length, or that length. Only if one of them differs may lengths count characters. */
-export function mayBeMiscounted({ field, outer }: FieldKind): boolean {
-  const fields = outer !== null && "fields" in outer.type ? outer.type.fields : [];
-  return fields.some((one) => {
-    const size = "extent" in one.type ? one.type.extent?.size : null;
-    // A switch may choose a text.
-    if (one.type.kind === "switch") return one === field;
-    return size?.kind === "name" && (one === field || size.name === field?.id);
-  });
+/** Whether a text differs that has fewer characters than bytes. A length that counts characters cuts such a text short. */
+export function mayBeMiscounted({ ours, kept, total }: LayoutDifferences): boolean {
+  const isLonger = (at: number) => {
+    const { type } = ours.kind(at);
+    if (!("encoding" in type && "extent" in type) || type.extent.size?.kind !== "name")
+      return false;
+    const [text, { length }] = [String(ours.value(at)), ours.bytes(at)];
+    return COUNTED_UNITS.some((unit) => unitsIn(text, unit) !== length);
+  };
+  for (const difference of kept) {
+    for (let [at, until] = difference.ours; at < until; at++) if (isLonger(at)) return true;
+  }
+  return total > kept.length;
 }
 
 /** Whether a field gives the size of a text. */

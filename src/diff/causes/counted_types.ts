@@ -17,7 +17,8 @@ export function countedTypes(fields: ReadFields): CountedType[] {
   for (const kind of fields.kinds.all) {
     const { field, type, outer, path } = kind;
     const count = fields.count(kind);
-    if (field === null || outer === null || "fields" in type || count === 0) continue;
+    if (field === null || outer === null || "fields" in type || count === 0 || kind.isSkipped)
+      continue;
     const within = outer.type as LayoutType;
     const known = types.get(type) ?? { field, type, within, count: 0, kinds: [] };
     known.count += count;

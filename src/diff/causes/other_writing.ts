@@ -27,7 +27,8 @@ export function* findingWriting(
   const guesses = [
     ...guessWidths(types, more),
     ...guessTextEnds(types, more),
-    ...(more > 0 ? guessPadding(holders, kinds.layout.names) : []),
+    // Padding would have shifted the elements that were skipped as equal.
+    ...(more > 0 && fields.skipped.length === 0 ? guessPadding(holders, kinds.layout.names) : []),
   ].map((guess) => new GuessedDump(guess, expected, actual));
   const keep = (fits: (guess: GuessedDump) => boolean): void => {
     let kept = 0;
@@ -67,7 +68,7 @@ export function* findingByteOrder(ours: ReadFields, actual: Uint8Array): Work<st
     for (let at = 0; at < ours.size; at++) {
       if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
       const kind = ours.kind(at);
-      if (kind.leaf === null || kind.ignored !== null) continue;
+      if (kind.leaf === null || kind.ignored !== null || kind.isSkipped) continue;
       const [start, end] = [ours.start(at) >>> 3, (ours.start(at + 1) + 7) >>> 3];
       let same = start;
       while (same < end && ours.dump[same] === actual[same]) same++;

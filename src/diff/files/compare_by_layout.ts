@@ -4,21 +4,22 @@ import type { Work } from "../../base/work.ts";
 import { ANYWHERE, FieldKinds } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
 import { fieldsBeside, isWithin } from "../../formats/kaitai/naming/named_field.ts";
-import { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import { haveSameUnread } from "../../formats/kaitai/walk/same_fields.ts";
 import type { Alignment, NoAlignment } from "../align/align.ts";
 import { groupsOf } from "../align/differing_values.ts";
 import type { AlignmentLimits } from "../align/edit_script.ts";
-import { elementsIn } from "../align/field_paths.ts";
 import { aligningByLayout, aligningMisread } from "../align/layout_alignment.ts";
 import { byteChanges, rangeOf } from "../align/layout_changes.ts";
 import type { IgnoredField, LayoutDifferences } from "../align/layout_differences.ts";
-import { comparingFields } from "../align/layout_pairs.ts";
 import type { FilesCause } from "../causes/files_cause.ts";
 import type { Comparison } from "../stream/comparator.ts";
-import { type FirstDifference, findingDifference, firstWrong } from "../stream/first_difference.ts";
-import { haveSameUnread, SameValues } from "../stream/same_values.ts";
 import { isText } from "./compare_raw.ts";
+import { BLOCK_BYTES } from "./equal_stretches.ts";
 import type { FilesFindings, Ignoring, LayoutReading, TwoFiles } from "./files_findings.ts";
+import type { FirstDifference } from "./first_wrong_field.ts";
+import { comparingFields } from "./layout_diff.ts";
+import { readingBoth } from "./read_both.ts";
 import { NothingCompared } from "./text_differences.ts";
 import { type DifferentWidths, explainingFiles } from "./written_otherwise.ts";
 import { wrongField } from "./wrong_field.ts";
@@ -27,21 +28,24 @@ import { wrongInstance } from "./wrong_instance.ts";
 /** What the comparison finds, beside the files themselves. */
 type Found = Omit<FilesFindings, "expected" | "actual">;
 
-/** Compares two dumps field by field, as their layout reads them. `given` is the actual dump as the user gave it. */
+/**
+ * Compares two dumps field by field, as their layout reads them. `given` is the actual dump as the user gave it.
+ * Equal blocks of `blockBytes` aren't read, if that changes no finding.
+ */
 export function* comparingByLayout(
   [expected, actual]: TwoFiles,
   given: Uint8Array,
   layout: LayoutFile,
   ignoring: Ignoring,
   limits: AlignmentLimits,
+  blockBytes = BLOCK_BYTES,
 ): Work<Found> {
   const beside = fieldsBeside(layout, ignoring.only ?? []);
   const free = [...ignoring.fields, ...beside];
   const kinds = new FieldKinds(layout, free);
-  const ours = (yield* ReadFields.of(kinds, expected)).withoutLeftovers();
-  const theirs = (yield* ReadFields.of(kinds, actual)).withoutLeftovers();
-  const values = new SameValues(ours, theirs);
-  const difference = yield* findingDifference(values);
+  const read = yield* readingBoth(kinds, [expected, actual], null, blockBytes);
+  const { difference, differences, isFit } = read;
+  const { ours, theirs } = differences;
   if (difference === null && kinds.hasIgnored && !haveSameUnread(ours, theirs)) {
     for (const one of [ours, theirs]) one.release();
     const [whole, nothing] = [
@@ -53,9 +57,7 @@ export function* comparingByLayout(
   }
   const uncompared = (ignoring.only ?? []).filter((name) => !isCompared(name, kinds));
   if (difference === null) confirmChosen([ours, theirs], ignoring, uncompared);
-  const differences = yield* comparingFields(ours, theirs, difference);
-  const first = difference && withWholeEnd(firstWrong(values, difference), differences);
-  const isFit = fitsAlike(ours, theirs);
+  const first = difference && withWholeEnd(difference, differences);
   const left = differingLeftovers([ours, expected], [theirs, actual]);
   const shown = { ours: ours.in(expected), theirs: theirs.in(given) };
   const described = first && wrongField(shown, first);
@@ -150,7 +152,7 @@ function extraFields({
   // A list without a count also reads a printed line as elements.
   const isPrinted = field?.repeat?.kind === "to-end" && bytes.at(-1) === 0x0a && isText(bytes);
   if (field === null || isPrinted) return null;
-  return { path: theirs.path(end.theirs[0]), count: elementsIn(theirs, end.theirs).length };
+  return { path: theirs.path(end.theirs[0]), count: theirs.neighbours(end.theirs).length };
 }
 
 /**
@@ -180,19 +182,6 @@ function withReason(field: IgnoredField, beside: readonly string[]): IgnoredFiel
   return field.reason === "--ignore" && beside.includes(kind)
     ? { ...field, reason: "--only" }
     : field;
-}
-
-/** Whether the layout names the fields of both dumps. Otherwise, bytes may have been inserted or lost. */
-function fitsAlike(ours: ReadFields, theirs: ReadFields): boolean {
-  // Two unreadable parts of the same size hide no inserted or lost bytes.
-  const areCut = ours.fault !== null && theirs.fault !== null;
-  if (areCut) return ours.dump.length === theirs.dump.length && ours.unread === theirs.unread;
-  if (ours.fault !== null || theirs.fault !== null) return false;
-  if (theirs.breaches.length > ours.breaches.length) return false;
-  const [end, other] = [ours, theirs].map(({ dump, unnamed_end }) =>
-    dump.subarray(dump.length - unnamed_end),
-  ) as [Uint8Array, Uint8Array];
-  return areEqual(end, other);
 }
 
 /** With other `widths`, the `differences` are those of a corrected dump. `first` is a place in the real one, of `actualSize` bytes. */

@@ -4,16 +4,18 @@ import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { type KeyedDifferences, keyedDifferences } from "../align/keyed_differences.ts";
 import type { LayoutDifferences } from "../align/layout_differences.ts";
 import { findingOrder, findingReordered, type ReorderedList } from "../align/layout_orders.ts";
-import { comparingFields } from "../align/layout_pairs.ts";
 import {
   type CountedLengths,
   findingCharacters,
   mayBeMiscounted,
   readingByCharacters,
 } from "../causes/counted_characters.ts";
+import { countedTypes } from "../causes/counted_types.ts";
 import type { FilesCause } from "../causes/files_cause.ts";
+import { otherWidths } from "../causes/guess_numbers.ts";
 import { type OtherWidths, readingByWidths } from "../causes/other_widths.ts";
 import { findingByteOrder, findingWriting } from "../causes/other_writing.ts";
+import { comparingFields } from "./layout_diff.ts";
 
 export interface WrittenOtherwise {
   /** A single mistake that explains all compared bytes of the actual file. */
@@ -79,6 +81,19 @@ function isPaddingInPart({ kind, fields }: FilesCause, { kinds }: ReadFields): b
   );
 }
 
+/** Whether the differences have the shape of a mistake that only all fields of both dumps can confirm. */
+export function* needingAllFields(differences: LayoutDifferences): Work<boolean> {
+  const { ours, theirs, moved } = differences;
+  const more = theirs.dump.length - ours.dump.length;
+  return (
+    moved.length > 0 ||
+    mayBeMiscounted(differences) ||
+    (more === 0
+      ? (yield* findingByteOrder(ours, theirs.dump)) !== null
+      : otherWidths(countedTypes(ours), more).length > 0)
+  );
+}
+
 /** Finds out how a program wrote a differing file. `ignored` has additional fields that may differ. */
 export function* explainingFiles(
   differences: LayoutDifferences,
@@ -90,8 +105,7 @@ export function* explainingFiles(
   const actual = isFit ? theirs.dump : theirs.written;
   const reversed = yield* findingByteOrder(ours, actual);
   if (reversed !== null) return { ...NOTHING, cause: { kind: "byte-order", fields: reversed } };
-  // A wrong length cuts its text short.
-  const mayBeCounted = !isFit || [...differences.kinds.keys()].some(mayBeMiscounted);
+  const mayBeCounted = !isFit || mayBeMiscounted(differences);
   const cause =
     ours.dump.length === theirs.dump.length
       ? mayBeCounted

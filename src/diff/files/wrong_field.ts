@@ -1,7 +1,9 @@
 import { hex } from "../../base/hex.ts";
 import { unnamedPath } from "../../formats/dump/unnamed_bytes.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
+import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { LayoutDifferences } from "../align/layout_differences.ts";
 import { leftoverHint } from "../causes/leftover_hint.ts";
 import {
   areBlocks,
@@ -12,8 +14,7 @@ import {
   shownRun,
 } from "../stream/block_parts.ts";
 import { contextRows, type Divergence, END_OF_DUMP } from "../stream/comparator.ts";
-import type { FirstDifference } from "../stream/first_difference.ts";
-import { isComparedLeaf, type SameValues } from "../stream/same_values.ts";
+import type { FirstDifference } from "./first_wrong_field.ts";
 
 /** The first field that differs, as the layout reads both dumps. */
 export interface WrongField {
@@ -35,7 +36,7 @@ type Described = { readonly first: Divergence; readonly wrong: WrongField | null
 
 /** Describes the first difference of two dumps. The field is null where none has a name. */
 export function wrongField(
-  { ours, theirs }: Pick<SameValues, "ours" | "theirs">,
+  { ours, theirs }: Pick<LayoutDifferences, "ours" | "theirs">,
   found: FirstDifference,
 ): Described {
   const { expected_offset, actual_offset } = found;

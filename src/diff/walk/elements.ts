@@ -44,6 +44,12 @@ export function withoutEqualEnds(lists: TwoLists, bytes: EqualBytes, isByIndex: 
     const size = end - startOf(ours, ours.size - 1 - i);
     return size > suffix || size !== otherEnd - startOf(theirs, theirs.size - 1 - i);
   });
+  if (ours.tree.isReadAlike !== undefined) {
+    const isAlike = (i: number, j: number) =>
+      ours.tree.isReadAlike?.(elementAt(ours, i), theirs.tree, elementAt(theirs, j));
+    for (let i = 0; i < first; i++) if (!isAlike(i, i)) first = i;
+    for (let i = 0; i < last; i++) if (!isAlike(ours.size - 1 - i, theirs.size - 1 - i)) last = i;
+  }
   // The bytes between two elements are compared with them, so at least one equal element stays.
   const margin = ours.tree.shape(elementAt(ours, 0)) === "record" ? MARGIN : 1;
   first = Math.max(0, first - margin);

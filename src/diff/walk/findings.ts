@@ -9,6 +9,7 @@ import type {
   Difference,
   DiffOptions,
   FloatSummary,
+  Found,
   Ignored,
   Order,
   Side,
@@ -27,6 +28,7 @@ export interface Finding {
   /** Where a node that a file lacks would stand there. */
   readonly at?: number;
   readonly holder?: number | null;
+  readonly beside?: Found["beside"];
   readonly form?: string;
   /** The bytes that differ, if they aren't the whole nodes. */
   readonly spans?: readonly [expected: Span, actual: Span];
@@ -34,6 +36,7 @@ export interface Finding {
   /** Of "moved": the partners of the parts from index `from` on. */
   readonly partners?: Int32Array;
   readonly from?: number;
+  readonly key?: string | null;
   readonly order?: () => Order;
 }
 
@@ -234,6 +237,9 @@ export class Findings {
       ignoredBy,
       partners,
       from,
+      key: finding.key ?? null,
+      beside: finding.beside ?? [NONE, NONE],
+      place,
       path: () => pathOf(place),
     });
   }

@@ -56,11 +56,16 @@ export class ListPairer {
     const { lists, pieces } = this;
     const [ours, theirs] = lists;
     const declared = ours.tree.about?.(ours.list).key;
-    const given = declared === undefined ? null : yield* this.keysOf(declared);
-    if (declared !== undefined && given !== null) return yield* this.pairedByKey(declared, given);
+    const given = declared === undefined ? null : yield* this.keysOf(declared, true);
+    if (declared !== undefined && given !== null) {
+      // With another key, it is another element.
+      const partners = partnersOf(given);
+      releaseLarge(...given.numbers);
+      return { partners, isMoved: !isRising(partners), isGivenUp: false, key: declared };
+    }
     if (ours.size * theirs.size <= 1) return pairedByIndex(lists);
     const areRecords = lists.every((list) => list.tree.shape(elementAt(list, 0)) === "record");
-    for (const name of areRecords ? this.candidates() : []) {
+    for (const name of areRecords && declared === undefined ? this.candidates() : []) {
       const keys = yield* this.keysOf(name);
       if (keys === null) continue;
       const [mine, their] = keys.numbers;
@@ -85,7 +90,7 @@ export class ListPairer {
   }
 
   /** Numbers the values of a member; null if an element lacks it, if two have the same, or if it has a tolerance. */
-  private *keysOf(name: string): Work<Numbered | null> {
+  private *keysOf(name: string, mayHaveParts = false): Work<Numbered | null> {
     const [numbering, hash] = [new Numbering(), new Hash(true)];
     const numbers = this.rows();
     const seenIn = new Uint8Array(numbers[0].length + numbers[1].length);
@@ -94,9 +99,13 @@ export class ListPairer {
       for (let i = 0; i < size; i++) {
         if (this.pieces.isFull(4)) yield;
         const part = memberOf(tree, elementAt(list, i), name);
-        if (part === NONE || tree.shape(part) !== "value") return null;
-        hash.ofValue(tree, part, this.hasTolerance || tree.about?.(part).tolerance !== undefined);
-        const number = numbering.numberOf(hash.high, hash.low);
+        const isValue = part !== NONE && tree.shape(part) === "value";
+        if (part === NONE || !(isValue || mayHaveParts)) return null;
+        const hasTolerance = this.hasTolerance || tree.about?.(part).tolerance !== undefined;
+        if (isValue) hash.ofValue(tree, part, hasTolerance);
+        else if (list.hashes.begin(part, WHOLE)) yield* list.hashes.rest();
+        const { high, low } = isValue ? hash : list.hashes;
+        const number = numbering.numberOf(high, low);
         if (hash.hasFloat || seenIn[number] === side + 1) return null;
         seenIn[number] = side + 1;
         (numbers[side] as Int32Array)[i] = number;

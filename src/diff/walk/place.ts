@@ -1,9 +1,14 @@
 import type { Path, Step } from "../../formats/path.ts";
-import type { Difference } from "../difference.ts";
+
+/** How many elements both files have in a list, and whether the actual one has more. */
+export interface Among {
+  readonly elements: number;
+  readonly hasAdded: boolean;
+}
 
 /** The places whose paths differ only in their indexes, such as `units[].hp`. */
 export class Kind {
-  readonly among: Difference["among"];
+  readonly among: Among | null;
   private readonly isInList: boolean;
   /** Most kinds have no parts. */
   private parts: Map<string, Kind> | null = null;
@@ -11,7 +16,7 @@ export class Kind {
   /** The groups of differences in such places, for whoever collects them. */
   groups: Map<string, unknown> | null = null;
 
-  constructor(among: Difference["among"] = null, isInList = false) {
+  constructor(among: Among | null = null, isInList = false) {
     this.among = among;
     this.isInList = isInList;
   }
@@ -30,7 +35,7 @@ export class Kind {
     return kind;
   }
 
-  element(among: NonNullable<Difference["among"]>): Kind {
+  element(among: Among): Kind {
     this.elements ??= new Kind(this.isInList ? null : among, true);
     return this.elements;
   }
@@ -42,6 +47,13 @@ export interface Place {
   readonly above: Place | null;
   readonly depth: number;
   readonly isElement: boolean;
+  /** The expected and the actual node; NONE if that file lacks it. */
+  readonly one: number;
+  readonly other: number;
+  /** Of an element: the member that names it, if one does. */
+  readonly key: string | null;
+  /** Whether it is an element of a list that is longer than `mostPaired`. */
+  readonly isTooLong: boolean;
   step(): Step;
 }
 

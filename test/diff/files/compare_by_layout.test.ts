@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
-import { haveSameValues } from "../../../src/diff/stream/same_values.ts";
+import { haveSameValues } from "../../../src/diff/files/read_both.ts";
 import { readingLayout, readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
 import { filesSentence } from "../../../src/report/exam/verdict_text.ts";
 import { reportOfFiles } from "../../../src/report/files/files_report.ts";

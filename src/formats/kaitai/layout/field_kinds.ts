@@ -87,10 +87,20 @@ export class FieldKind {
     this.culprit = field?.culprit ?? outer?.culprit ?? null;
   }
 
+  /** Whether it stands for many elements that weren't read. */
+  get isSkipped(): boolean {
+    return this.type === SKIPPED;
+  }
+
   /** Whether it is the elements of a list. */
   get isList(): boolean {
     return this.field !== null && this.field.repeat !== null;
   }
+}
+
+/** Whether it is a field that must be equal. Unused bits don't count. */
+export function isComparedLeaf({ leaf, ignored, isUnused }: FieldKind): boolean {
+  return leaf !== null && ignored === null && !isUnused;
 }
 
 /**
@@ -104,6 +114,7 @@ export const ANYWHERE = "…";
 export const IS_NOTHING = "it has no type";
 
 const UNREAD: PlainType = { kind: "contents", label: "hex", expected: new Uint8Array(0) };
+const SKIPPED: PlainType = { ...UNREAD };
 
 /** The kinds of fields in some dumps of one layout. */
 export class FieldKinds {
@@ -121,6 +132,7 @@ export class FieldKinds {
     { ...unnamedLeaf(0), doc: null, culprit: null, read: () => null },
   ];
   private readonly anywhere = new Map<LayoutField, FieldKind[]>();
+  private readonly skippedKinds = new Map<FieldKind, FieldKind>();
   private readonly ignoredNames: ReadonlySet<string>;
   /** The last parts of names that have indexes: only for these fields it matters which element they are in. */
   private readonly indexedIds: ReadonlySet<string>;
@@ -213,6 +225,16 @@ export class FieldKinds {
     const kind = this.add(outer, field, UNREAD, null, false);
     const { path, repeats, culprit } = kind;
     kind.leaf = { ...this.leaves[0], kind: path, repeats, doc: field.doc, culprit };
+    return kind;
+  }
+
+  /** The kind of a row that stands for skipped elements of this kind. */
+  skipped(element: FieldKind): FieldKind {
+    const known = this.skippedKinds.get(element);
+    if (known !== undefined) return known;
+    const kind = this.add(element.outer, element.field, SKIPPED, element.ignored, false);
+    kind.leaf = this.leaves[0];
+    this.skippedKinds.set(element, kind);
     return kind;
   }
 

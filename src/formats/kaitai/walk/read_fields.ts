@@ -2,14 +2,26 @@ import { enlarged, releaseLarge } from "../../../base/memory.ts";
 import { finished, type Work } from "../../../base/work.ts";
 import { unnamedPath } from "../../dump/unnamed_bytes.ts";
 import { decodeValue } from "../../dump/value.ts";
+import type { Span } from "../../tree.ts";
 import { DumpFault } from "../expressions/dump_expressions.ts";
 import type { LayoutValue, ReadStruct } from "../expressions/layout_value.ts";
-import { type FieldKind, FieldKinds, type LayoutLeaf, leafFrom } from "../layout/field_kinds.ts";
+import {
+  type FieldKind,
+  FieldKinds,
+  isComparedLeaf,
+  type LayoutLeaf,
+  leafFrom,
+} from "../layout/field_kinds.ts";
 import { type FieldExtent, type LayoutField, mayHaveLeftover } from "../layout/field_type.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
 import { unusedAfter, unusedType } from "../layout/unused_bits.ts";
 import type { FoundField } from "./found_field.ts";
+import { SkippedElements, type SkippedRun } from "./skipped_elements.ts";
 import { DumpWalk, type LayoutBreach } from "./walk_dump.ts";
+import type { WalkFrame } from "./walk_frame.ts";
+
+/** Fields by their numbers; the last one is excluded. */
+export type FieldRange = readonly [from: number, until: number];
 
 /** A structure that is being read, with its number. */
 interface OpenStruct {
@@ -29,6 +41,7 @@ export interface Leftover {
 /** Of more leftovers nothing is told. */
 const MOST_LEFTOVERS = 1000;
 
+const SHOWN_VALUES = 40;
 const FIRST_SIZE = 1024;
 /** Marks the ids of structures. */
 const STRUCT = 1 << 30;
@@ -55,6 +68,8 @@ export class ReadFields {
   unread = -1;
   /** The first leftovers that aren't padding. */
   readonly leftovers: Leftover[] = [];
+  /** The elements that weren't read; none if the dump was read in full. */
+  skipped: readonly SkippedRun[] = [];
   /** The dump with padding in their places; null if there are none. */
   private padded: Uint8Array | null = null;
 
@@ -66,6 +81,7 @@ export class ReadFields {
   /** The structure that has the last field. */
   private holder: ReadStruct | null = null;
   private readonly counts: number[] = [];
+  private kindsSeen = 0;
   private readonly open: OpenStruct[] = [];
 
   private constructor(kinds: FieldKinds, dump: Uint8Array) {
@@ -76,11 +92,19 @@ export class ReadFields {
     this.open.push({ struct: null, kind: main, at: this.add(main, -1, 0) });
   }
 
-  /** Reads a dump, with pauses. Two dumps can only be compared if they have the same `kinds`. */
-  static *of(kinds: FieldKinds, dump: Uint8Array): Work<ReadFields> {
+  /**
+   * Reads a dump, with pauses. Two dumps can only be compared if they have the same `kinds`. Elements of lists may be skipped in the
+   * `equal` stretches.
+   */
+  static *of(kinds: FieldKinds, dump: Uint8Array, equal: readonly Span[] = []): Work<ReadFields> {
     const fields = new ReadFields(kinds, dump);
     const walk = new DumpWalk(kinds.layout, dump);
     if (kinds.hasValues) walk.withValues();
+    if (equal.length > 0) {
+      const skipper = new SkippedElements(dump, equal);
+      fields.skipped = skipper.runs;
+      walk.withSkipping((frame, list) => fields.skip(skipper, frame, list));
+    }
     try {
       for (let reached = walk.step(); reached !== "end"; reached = walk.step()) {
         if (reached === "pause") yield;
@@ -148,6 +172,15 @@ export class ReadFields {
     return this.isStruct(at) ? (this.places[at] as number) : at + 1;
   }
 
+  /** The first field from `from` on that must be equal; `until` if there is none before that. */
+  firstCompared(from: number, until = this.size): number {
+    let at = from;
+    while (at < until && !isComparedLeaf(this.kind(at))) {
+      at = this.kind(at).ignored === null ? at + 1 : this.next(at);
+    }
+    return at;
+  }
+
   /** Its first bit. At `size`, where the last field ends. */
   start(at: number): number {
     let first = at;
@@ -182,6 +215,25 @@ export class ReadFields {
   shown(at: number): string {
     const bytes = this.bytes(at);
     return String(decodeValue(this.leaf(at), bytes, bytes.length));
+  }
+
+  /** The first values in some fields or structures: `7,1`. */
+  shownValues([from, until]: FieldRange): string {
+    const values: string[] = [];
+    for (let at = from; at < until && values.length < SHOWN_VALUES; at++) {
+      const { leaf, isUnused } = this.kind(at);
+      if (leaf !== null && (!isUnused || at === from)) values.push(this.shown(at));
+    }
+    return values.join(",");
+  }
+
+  /** The numbers of some neighbours, such as the elements of a list. */
+  neighbours([from, until]: FieldRange): Uint32Array {
+    let count = 0;
+    for (let at = from; at < until; at = this.next(at)) count++;
+    const all = new Uint32Array(count);
+    for (let [at, i] = [from, 0]; at < until; at = this.next(at)) all[i++] = at;
+    return all;
   }
 
   /** `units[3]`, the name of a field or structure in the structure around it. */
@@ -247,6 +299,22 @@ export class ReadFields {
     this.endBit = type.kind === "bits" ? start + type.bits : 8 * found.end;
   }
 
+  /** Adds the next elements of a list as one row, if they can be skipped. */
+  private skip(skipper: SkippedElements, frame: WalkFrame, list: LayoutField): boolean {
+    const { struct, io, element: index } = frame;
+    if (!skipper.isInStretch(frame) || this.endBit !== 8 * io.at) return false;
+    const holder = this.open[struct.depth];
+    if (holder === undefined || (struct.depth > 0 && holder.struct !== struct)) return false;
+    const [element, other] = holder.kind.inner.get(list) ?? [];
+    if (element === undefined || other !== undefined) return false;
+    if (!skipper.skip(frame, element, this.size, this.kindsSeen, this.counts)) return false;
+    this.enter(struct);
+    this.add(this.kinds.skipped(element), index, this.endBit);
+    this.end = io.at;
+    this.endBit = 8 * io.at;
+    return true;
+  }
+
   private addLeftover(
     at: number,
     { valueEnd, end }: FoundField,
@@ -288,6 +356,7 @@ export class ReadFields {
   private add(kind: FieldKind, index: number, place: number): number {
     const at = this.size++;
     if (this.size === this.places.length) this.grow();
+    if (this.count(kind) === 0) this.kindsSeen++;
     this.counts[kind.id] = this.count(kind) + 1;
     this.kindIds[at] = kind.leaf === null ? kind.id | STRUCT : kind.id;
     this.indexes[at] = index;

@@ -24,6 +24,9 @@ export interface LayoutBreach {
   readonly rule: string;
 }
 
+/** May move a frame past the next elements of its list; returns whether it did. */
+type Skip = (frame: WalkFrame, list: LayoutField) => boolean;
+
 /** How many breaches are kept. */
 const LISTED_BREACHES = 10;
 /** Units for each field of a structure, though its condition may be false or its list empty. */
@@ -53,6 +56,7 @@ export class DumpWalk {
   /** The instances that are read after all other fields; null if only those that expressions need are read. */
   private placed: PlacedInstances | null = null;
   private values: ValueFields | null = null;
+  private skip: Skip | null = null;
 
   /**
    * `unit` is what the lengths of texts count; null for bytes, as layouts mean it. `written` has the types in which the program
@@ -78,6 +82,12 @@ export class DumpWalk {
   /** Reads a structure that stands for one value, such as a varint, as one field. Call this before the first step. */
   withValues(): this {
     this.values = new ValueFields((dump) => new DumpWalk(this.layout, dump));
+    return this;
+  }
+
+  /** Asks `skip` between the elements of each list that no expression needs. */
+  withSkipping(skip: Skip): this {
+    this.skip = skip;
     return this;
   }
 
@@ -184,10 +194,15 @@ export class DumpWalk {
     if (field === undefined) this.endStruct(frame);
     else if (frame.isRead) this.endElement(frame, field);
     else if (frame.isEntered || this.enterField(frame, field)) {
-      if (!isOver(frame, field)) return this.readElement(frame, field);
-      frame.leaveField();
+      if (isOver(frame, field)) frame.leaveField();
+      else if (!this.isSkipping(frame, field)) return this.readElement(frame, field);
     }
     return false;
+  }
+
+  private isSkipping(frame: WalkFrame, field: LayoutField): boolean {
+    if (this.skip === null || frame.element === 0 || frame.isKept || this.asides > 0) return false;
+    return field.repeat?.kind !== "until" && this.skip(frame, field);
   }
 
   /** Begins a field; false if its condition doesn't hold. */

@@ -1,8 +1,16 @@
 import { areEqual, firstDifference } from "../../base/bytes.ts";
-import type { Work } from "../../base/work.ts";
+import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
-import type { Verdict } from "./comparator.ts";
-import { type FieldPair, isComparedLeaf, type SameValues } from "./same_values.ts";
+import type { LayoutDifference, LayoutDifferences } from "../align/layout_differences.ts";
+import type { Verdict } from "../stream/comparator.ts";
+
+/** Numbers of fields in both dumps. */
+interface FieldPair {
+  readonly ours: number;
+  readonly theirs: number;
+}
+
+type BothDumps = Pick<LayoutDifferences, "ours" | "theirs">;
 
 /** The first place where two dumps differ, in the order of their layout. */
 export interface FirstDifference {
@@ -16,16 +24,32 @@ export interface FirstDifference {
   readonly actual_offset: number;
 }
 
-/** Finds the first difference of two dumps. One that can be read to its end differs from one that can't. */
-export function* findingDifference(values: SameValues): Work<FieldPair | null> {
-  const { ours, theirs } = values;
-  const found = yield* values.searching({ ours: 0, theirs: 0 });
+/**
+ * The first difference of two dumps whose elements were compared by index; null if there is none. One that can be read to its end
+ * differs from one that can't.
+ */
+export function firstWrong({ ours, theirs, first }: LayoutDifferences): FirstDifference | null {
+  const both = { ours, theirs };
+  if (first !== null) return named(both, comparedAt(both, first));
   const isAlike = (ours.fault === null) === (theirs.fault === null);
-  return found !== null || isAlike ? found : { ours: ours.size, theirs: theirs.size };
+  return isAlike ? null : named(both, { ours: ours.size, theirs: theirs.size });
 }
 
-/** Names the first difference of all fields. */
-export function firstWrong(values: SameValues, found: FieldPair): FirstDifference {
+/** The fields that the dumps have at a difference. One that lacks a field has a later one there. */
+function comparedAt(both: BothDumps, { what, ours, theirs }: LayoutDifference): FieldPair {
+  if (what === "different") return { ours: ours[0], theirs: theirs[0] };
+  return { ours: nextCompared(both.ours, ours[0]), theirs: nextCompared(both.theirs, theirs[0]) };
+}
+
+/** The first field from `from` on that is compared, or the outermost structure that begins on the way and has it. */
+function nextCompared(fields: ReadFields, from: number): number {
+  const leaf = fields.firstCompared(from);
+  let at = from;
+  while (at < leaf && fields.next(at) <= leaf) at = fields.next(at);
+  return at;
+}
+
+function named(values: BothDumps, found: FieldPair): FirstDifference {
   const { ours, theirs } = values;
   const isUnread = (fields: ReadFields, at: number) =>
     fields.isUnread(at < fields.size ? firstLeaf(fields, at) : at);
@@ -107,7 +131,7 @@ function verdictOf(
 }
 
 /** Where a dump can't be read, only bytes are compared. */
-function unreadDifference({ ours, theirs }: SameValues, at: FieldPair): FirstDifference {
+function unreadDifference({ ours, theirs }: BothDumps, at: FieldPair): FirstDifference {
   const isOurs = ours.isUnread(at.ours);
   const i = isOurs ? ours.unread : ours.like(theirs, theirs.unread);
   const j = isOurs ? theirs.like(ours, ours.unread) : theirs.unread;
@@ -160,11 +184,7 @@ function orderInStructure(ours: ReadFields, i: number, theirs: ReadFields, j: nu
 
 /** The first field in a structure that is compared, or the field itself. */
 function firstLeaf(fields: ReadFields, from: number): number {
-  let at = from;
-  while (!fields.kind(from).isUnused && !isComparedLeaf(fields.kind(at))) {
-    at = fields.kind(at).ignored === null ? at + 1 : fields.next(at);
-  }
-  return at;
+  return fields.kind(from).isUnused ? from : fields.firstCompared(from);
 }
 
 /** How many bytes at the beginning of two fields are equal. */

@@ -1,0 +1,99 @@
+import { areEqual } from "../../base/bytes.ts";
+import { finished, type Work } from "../../base/work.ts";
+import { FieldKinds } from "../../formats/kaitai/layout/field_kinds.ts";
+import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
+import { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import { haveSameUnread } from "../../formats/kaitai/walk/same_fields.ts";
+import type { Tolerance } from "../../formats/tolerance.ts";
+import type { LayoutDifferences } from "../align/layout_differences.ts";
+import { equalStretches } from "./equal_stretches.ts";
+import type { TwoFiles } from "./files_findings.ts";
+import { type FirstDifference, firstWrong } from "./first_wrong_field.ts";
+import { comparingFields, comparingInOrder } from "./layout_diff.ts";
+import { needingAllFields } from "./written_otherwise.ts";
+
+interface ReadBoth {
+  /** null if the dumps agree. */
+  readonly difference: FirstDifference | null;
+  readonly differences: LayoutDifferences;
+  /** Whether the layout names the fields of both dumps. */
+  readonly isFit: boolean;
+}
+
+/**
+ * Reads and compares two dumps. First it skips the elements in equal blocks of `blockBytes`. If the findings may depend on those, it
+ * reads everything.
+ */
+export function* readingBoth(
+  kinds: FieldKinds,
+  files: TwoFiles,
+  tolerance: Tolerance | null,
+  blockBytes: number,
+): Work<ReadBoth> {
+  // A server bounds its time by the steps of one reading.
+  const isServed = kinds.layout.most_steps !== undefined;
+  for (let equal = isServed ? [] : equalStretches(files, blockBytes); ; equal = []) {
+    const ours = (yield* ReadFields.of(kinds, files[0], equal[0])).withoutLeftovers();
+    const theirs = (yield* ReadFields.of(kinds, files[1], equal[1])).withoutLeftovers();
+    const isWhole = ours.skipped.length + theirs.skipped.length === 0;
+    const isFit = fitsAlike(ours, theirs);
+    if (isWhole || (isFit && haveSameRuns(ours, theirs))) {
+      const inOrder = yield* comparingInOrder(ours, theirs, tolerance);
+      const difference = firstWrong(inOrder);
+      const differences = difference ? yield* comparingFields(ours, theirs, tolerance) : inOrder;
+      const isEnough =
+        isWhole ||
+        (isInStep(inOrder, difference) &&
+          !differences.hasSkipped &&
+          !(yield* needingAllFields(differences)));
+      if (isEnough) return { difference, differences, isFit };
+    }
+    for (const fields of [ours, theirs]) fields.release();
+  }
+}
+
+/** Whether both dumps have skipped the same bytes, as the same kinds of elements. */
+function haveSameRuns(ours: ReadFields, theirs: ReadFields): boolean {
+  return (
+    ours.skipped.length === theirs.skipped.length &&
+    ours.skipped.every(({ row, stretch, start, end }, i) => {
+      const other = theirs.skipped[i];
+      const isAlike = other?.stretch === stretch && other.start === start && other.end === end;
+      return isAlike && ours.kind(row) === theirs.kind(other.row);
+    })
+  );
+}
+
+/** Whether the elements that were skipped before the first difference have the same places in both dumps, and don't include it. */
+function isInStep(
+  { ours, theirs, first }: LayoutDifferences,
+  named: FirstDifference | null,
+): boolean {
+  return ours.skipped.every(({ row }, i) => {
+    const other = theirs.skipped[i]?.row as number;
+    if (row === named?.ours || other === named?.theirs) return false;
+    const isAfter = first !== null && row > first.ours[0] && other > first.theirs[0];
+    return isAfter || (row === other && ours.index(row) === theirs.index(other));
+  });
+}
+
+/** Whether the layout names the fields of both dumps. Otherwise, bytes may have been inserted or lost. */
+function fitsAlike(ours: ReadFields, theirs: ReadFields): boolean {
+  // Two unreadable parts of the same size hide no inserted or lost bytes.
+  const areCut = ours.fault !== null && theirs.fault !== null;
+  if (areCut) return ours.dump.length === theirs.dump.length && ours.unread === theirs.unread;
+  if (ours.fault !== null || theirs.fault !== null) return false;
+  if (theirs.breaches.length > ours.breaches.length) return false;
+  const [end, other] = [ours, theirs].map(({ dump, unnamed_end }) =>
+    dump.subarray(dump.length - unnamed_end),
+  ) as [Uint8Array, Uint8Array];
+  return areEqual(end, other);
+}
+
+/** Whether two dumps are equal, apart from what the layout lets differ. */
+export function haveSameValues(layout: LayoutFile, one: Uint8Array, other: Uint8Array): boolean {
+  const kinds = new FieldKinds(layout);
+  const read = (dump: Uint8Array) => finished(ReadFields.of(kinds, dump)).withoutLeftovers();
+  const [ours, theirs] = [read(one), read(other)];
+  return finished(comparingInOrder(ours, theirs)).first === null && haveSameUnread(ours, theirs);
+}
