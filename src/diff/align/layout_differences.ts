@@ -3,7 +3,7 @@ import { LIMITS } from "../../base/limits.ts";
 import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
-import type { FloatSummary } from "../difference.ts";
+import type { Diff } from "../difference.ts";
 import { areBlocks, differingRuns } from "../stream/block_parts.ts";
 import { keyedElementsIn, type Step } from "./field_paths.ts";
 
@@ -62,8 +62,7 @@ export class LayoutDifferences {
   total = 0;
   /** The first difference, even if it follows a place that can't be read. */
   first: LayoutDifference | null = null;
-  /** The floats that differ; null if there are none. */
-  floats: FloatSummary | null = null;
+  distances: Pick<Diff, "floats" | "tolerated"> = { floats: null, tolerated: null };
   /** Differing fields and bytes. A field that only one dump has differs. */
   fields = 0;
   bytes = 0;

@@ -43,7 +43,8 @@ export function* comparingByLayout(
   const beside = fieldsBeside(layout, ignoring.only ?? []);
   const free = [...ignoring.fields, ...beside];
   const kinds = new FieldKinds(layout, free);
-  const read = yield* readingBoth(kinds, [expected, actual], null, blockBytes);
+  const tolerance = ignoring.tolerance ?? null;
+  const read = yield* readingBoth(kinds, [expected, actual], tolerance, blockBytes);
   const { difference, differences, isFit } = read;
   const { ours, theirs } = differences;
   if (difference === null && kinds.hasIgnored && !haveSameUnread(ours, theirs)) {
@@ -93,6 +94,8 @@ export function* comparingByLayout(
     extra: first?.verdict === "trailing-bytes" && isFit ? extraFields(differences) : null,
     has_ignored: kinds.hasIgnored,
     uncompared,
+    // Floats that were misread have no distance.
+    ...(isFit && !explained.cause && !explained.widths && { distances: differences.distances }),
     by_index: [...differences.byIndex],
     text: null,
     readings: [readingOf(ours), readingOf(theirs)],

@@ -2,6 +2,7 @@ import type { Alignment, NoAlignment } from "../align/align.ts";
 import type { Change } from "../align/edit_script.ts";
 import type { IgnoredField } from "../align/layout_differences.ts";
 import type { ReorderedList } from "../align/layout_orders.ts";
+import type { Diff } from "../difference.ts";
 import type { Comparison } from "../stream/comparator.ts";
 import type { MovedBytes } from "./moved_bytes.ts";
 import type { RecurringBytes } from "./recurring_bytes.ts";
@@ -69,6 +70,8 @@ export interface FilesFindings extends Omit<WrittenOtherwise, "moved"> {
   readonly ignores_nothing?: boolean;
   /** Whether anything may differ. Then a cause says nothing about those bytes. */
   readonly has_ignored?: boolean;
+  /** How far the floats of a layout differ. */
+  readonly distances?: Pick<Diff, "floats" | "tolerated">;
   /** Chosen fields that neither file has, or that are ignored. */
   readonly uncompared?: readonly string[];
   /** Lists whose elements were only compared by index, because they are too long for a server. */

@@ -74,7 +74,7 @@ class LayoutDiff {
     let step = work.next();
     for (; !step.done && !(isByIndex && found.first !== null); step = work.next()) yield;
     this.flush();
-    if (step.done) found.floats = step.value.floats;
+    if (step.done) found.distances = { floats: step.value.floats, tolerated: step.value.tolerated };
     for (const tree of [ours, theirs]) tree.release();
     return found;
   }

@@ -137,6 +137,7 @@ function aboutKind({ leaf, field, ignored, isUnused }: FieldKind): About {
     ...(leaf?.label !== undefined && { type: leaf.label }),
     ...(field?.doc != null && { doc: field.doc }),
     ...(ignored !== null && { mayDiffer: ignored }),
+    ...(field?.tolerance && { tolerance: field.tolerance }),
     ...(isUnused && { variant: leaf?.label ?? "" }),
   };
 }

@@ -36,7 +36,7 @@ function differenceDocument(difference: Difference, before: number) {
   };
 }
 
-function floatsDocument({ count, most, path }: FloatSummary) {
+export function floatsDocument({ count, most, path }: FloatSummary) {
   return { count, ...most, path: pathText(path) };
 }
 

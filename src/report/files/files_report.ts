@@ -6,6 +6,8 @@ import { ENGINE_VERSION, SCHEMA_VERSION } from "../../labs/version.ts";
 import { differences, divergence } from "../build.ts";
 import type { Report } from "../schema.ts";
 import { alignmentDocument, skippedDocument } from "./alignment_words.ts";
+import { floatsDocument } from "./diff_document.ts";
+import { floatNotes } from "./difference_words.ts";
 import {
   causeInWords,
   countedInWords,
@@ -34,6 +36,7 @@ export function reportOfFiles(
 ): Report {
   const { comparison, alignment, base, left_out, ignored, readings, cause, counted, text } =
     findings;
+  const { distances } = findings;
   const { name, sha256 } = layout ?? NO_LAYOUT;
   const aligned = alignmentDocument(alignment);
   const first = firstOf(findings);
@@ -81,12 +84,14 @@ export function reportOfFiles(
       ...textDocument(text, comparison.verdict),
       ...widthsDocument(findings),
       ...extraDocument(findings),
+      ...(distances?.floats && { floats: floatsDocument(distances.floats) }),
       ignored: ignored.map(({ path, reason }) => ({ field: path, reason })),
       ignored_total: findings.ignored_total,
       is_misfit: isMisread(readings?.[0].unread ?? null, first),
       notes: [
         ...textNotes(text, comparison.verdict),
         ...recurringNotes(findings),
+        ...(distances ? floatNotes(distances) : []),
         ...(findings.ignores_nothing
           ? [
               "ignored fields were compared too: the layout doesn't fit, so they may cover bytes of other fields",

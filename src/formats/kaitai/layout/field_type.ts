@@ -1,3 +1,4 @@
+import type { Tolerance } from "../../tolerance.ts";
 import type { Expression } from "../expressions/parse_expression.ts";
 import type { SourcePlace } from "./layout_error.ts";
 
@@ -94,6 +95,8 @@ export interface LayoutField extends SourcePlace {
   readonly isSigned?: boolean;
   /** Why the bytes after its terminator may differ (-assay-ignore-after-terminator); null if they may not. */
   readonly ignoredLeftover: string | null;
+  /** How far its floats may differ (-assay-tolerance); absent if `--tolerance` decides. */
+  readonly tolerance?: Tolerance;
   /** The field that identifies the list's elements (-assay-key); null if the layout names none. */
   readonly key: string | null;
   /** The layout's hint at the cause of a first mismatch here (-assay-culprit). */

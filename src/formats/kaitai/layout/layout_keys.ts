@@ -30,6 +30,7 @@ const OWN_KEYS = [
   "-assay-culprit",
   "-assay-key",
   "-assay-signed",
+  "-assay-tolerance",
   "-assay-value",
 ];
 

@@ -15,7 +15,8 @@ export function shownPartsOf(
   if (node?.kind !== "text" || !node.text.includes("{")) return null;
   const parts = partsOf(node.text, node);
   // If a field is ignored, only a part of the value is compared.
-  if (parts === null || fields.some(({ ignored }) => ignored !== null)) return null;
+  if (parts === null || fields.some(({ ignored, tolerance }) => ignored !== null || tolerance))
+    return null;
   const names = parts
     .filter(({ value }) => value !== null)
     .map(({ text }) => text.replace(/\W.*$/, ""));

@@ -3,11 +3,11 @@ import type { LayoutType } from "../layout/field_type.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
 import type { FoundField } from "../walk/found_field.ts";
 
-/** The fields that the layout ignores, wholly or after their terminators: `saved_at`, or `unit.x` for a field of the type `unit`. */
+/** The fields that the layout lets differ, wholly or in part: `saved_at`, or `unit.x` for a field of the type `unit`. */
 export function ignoredNames({ main }: LayoutFile): string[] {
   const namesIn = ({ fields, types }: LayoutType, prefix: string): string[] => [
     ...fields
-      .filter((field) => (field.ignored ?? field.ignoredLeftover) !== null)
+      .filter((field) => (field.ignored ?? field.tolerance ?? field.ignoredLeftover) !== null)
       .map(({ id }) => prefix + id),
     ...[...types.values()].flatMap((type) => namesIn(type, `${type.name}.`)),
   ];

@@ -1,3 +1,4 @@
+import { readTolerance, TOLERANCE_FORMS, type Tolerance } from "../../tolerance.ts";
 import type { Expression } from "../expressions/parse_expression.ts";
 import { parseExpression } from "../expressions/parse_expression.ts";
 import {
@@ -102,7 +103,29 @@ export function readField(
     isSigned: signed !== null,
     culprit: text("-assay-culprit"),
     key: text("-assay-key"),
+    ...toleranceOf(members.get("-assay-tolerance"), id, type),
   };
+}
+
+function toleranceOf(
+  node: YamlNode | undefined,
+  id: string,
+  type: FieldType,
+): { tolerance?: Tolerance } {
+  if (node === undefined) return {};
+  if (!mayBeFloat(type)) refuse(node, `${id} has -assay-tolerance; expected that only on f4 or f8`);
+  const text = textOf(node, "-assay-tolerance");
+  const tolerance = readTolerance(text.split(","));
+  if (tolerance !== null) return { tolerance };
+  return refuse(
+    node,
+    `-assay-tolerance is ${text}; expected ${TOLERANCE_FORMS}, each at most once`,
+  );
+}
+
+function mayBeFloat(type: FieldType | null): boolean {
+  if (type?.kind !== "switch") return type?.kind === "float";
+  return mayBeFloat(type.other) || type.cases.some(([, one]) => mayBeFloat(one));
 }
 
 function repeatOf(members: Members, place: SourcePlace): FieldRepeat | null {
