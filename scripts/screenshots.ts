@@ -128,7 +128,7 @@ const STATES: Readonly<Record<string, State>> = {
       await page.getByRole("button", { name: "Unplug it" }).click();
       await shown(".stage .off")(page);
       await page.getByRole("button", { name: /Term 2:/ }).click();
-      await page.locator(".caption", { hasText: "stands for election" }).waitFor();
+      await page.locator(".caption", { hasText: "election timer runs out" }).waitFor();
     },
   },
   "compare-empty": { address: "#compare", reach: shown(".slot") },

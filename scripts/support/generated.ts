@@ -1,5 +1,4 @@
 import { LABS } from "../../src/labs/index.ts";
-import type { Lab } from "../../src/labs/lab.ts";
 import { eventTables } from "./event_reference.ts";
 import { limitTables } from "./limit_tables.ts";
 import { pinList, withPins } from "./pins.ts";
@@ -18,14 +17,7 @@ function partsOf(): ReadonlyMap<string, string> {
     ["limits", limitTables()],
     ...LABS.map((lab) => [`events ${lab.id}`, eventTables(lab)] as const),
     ...LABS.map((lab) => [`pins ${lab.id}`, pinList(lab)] as const),
-    ...LABS.map((lab) => [`words ${lab.id}`, rulesInWords(lab)] as const),
   ]);
-}
-
-/** The rules of a lab for people who don't know the protocol. The page quotes them. */
-function rulesInWords({ reasons = {} }: Lab): string {
-  const rules = new Set(Object.values(reasons).map(([, rule]) => rule));
-  return [...rules].map((rule) => `- ${rule}`).join("\n");
 }
 
 const PART = /<!-- generated: ([\w -]+?) -->\n[\s\S]*?<!-- end -->/g;

@@ -220,8 +220,8 @@ export const LIMITS = {
   listed_changes: 200,
   /** Events that the page plays at once; it asks for more when it gets there. */
   told_events: 2_000,
-  /** Messages that are examined to find these events. Most repeat earlier ones. */
-  told_messages: 200_000,
+  /** Messages and ticks that are examined to find these events. Most repeat earlier ones. */
+  told_work: 100_000,
   /** Episodes of a run. */
   listed_episodes: 500,
   /** Events before the first difference. */

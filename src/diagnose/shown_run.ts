@@ -63,7 +63,6 @@ export function shownRun(run: Run): Run {
         throw unreadable(error);
       }
     },
-    holders: (node, last) => run.holders?.(node, last) ?? 0,
     violations: () => run.violations(),
     release: () => run.release?.(),
   };

@@ -104,7 +104,7 @@ test("a dump that fits two scenarios offers both, and no candidate cause is a fa
     expect.stringMatching(/^T17/),
   ]);
   await confirm(page, "T17");
-  await page.getByText("With the first cause, the run has the right events").waitFor();
+  await page.getByText("The first cause only changes how the state is written").waitFor();
   for (const text of await sharedBy(page)) expect(text).not.toContain("guess");
 });
 
@@ -114,7 +114,7 @@ test("the page, its text and its report agree", {
   const page = await open("#verify?lab=raft&scenario=K02");
   await dropFile(page, "dump.bin", dumpOf("K02", "commit-any-term"));
   await page.locator("a.way").waitFor();
-  const parts = ".finding h3 b, #replay, .does p, .chain dd, .next-step p";
+  const parts = ".finding h3 b, #replay, .next-step p";
   const said = await page.locator(".result").locator(parts).allTextContents();
   expect(said).toContain("How the first cause would give your dump");
   // Without unfolding anything: one cause, its way to the wrong value, one step, and the bytes.
@@ -123,15 +123,13 @@ test("the page, its text and its report agree", {
   ]);
   expect(await page.locator(".other-causes .finding").count()).toBe(4);
   expect(await page.locator(".replay .moment").textContent()).toMatch(/^Tick 1462, in both runs/);
-  expect(await page.locator(".chain dt:visible").last().textContent()).toBe("The harm");
+  expect(await page.locator(".replay .harm").textContent()).toContain("leader-complete");
   await page.locator(".panes .actual .differs").first().waitFor();
   await page.locator(".next-step").getByText("sh dumps.sh ./raftctl").waitFor();
-  expect(said.join(" ")).toMatch(
-    /Only in the right run: Node 2 appends a no-op.*stays 1 to the end/,
-  );
   const shared = await sharedBy(page);
   for (const text of shared) {
     expect(said.filter((one) => !text.includes(one.replace(/^Next: ?/, "")))).toEqual([]);
+    expect(text).toContain("differs from tick 1462 on");
     expect(text).not.toContain("changes");
   }
   // The last of its 20 differences.

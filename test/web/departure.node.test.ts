@@ -74,7 +74,7 @@ describe("from the verdict to the run", () => {
     expect(new Set(lines)).toEqual(new Set([1]));
   });
 
-  test("one screen shows the event, two pictures that differ in it, the reason and the harm", async () => {
+  test("one screen shows the event, two pictures that differ in it, the rule and the harm", async () => {
     // Links from before the pictures have a window.
     const page = await open(
       "#explore?lab=raft&scenario=K03&tick=715&from=707&until=723&bug=commit-any-term",
@@ -82,13 +82,13 @@ describe("from the verdict to the run", () => {
     const [right, wrong] = [side(page, "The right run"), side(page, "With the bug")];
     await page
       .getByRole("heading", {
-        name: "Tick 715, in both runs: Node 0 tells node 1 that it has cmd-24.",
+        name: "Tick 715, in both runs: Node 1 gets AppendReply from node 0",
       })
       .waitFor();
-    await right.locator(".does", { hasText: "can't commit it yet" }).waitFor();
-    await wrong.locator(".does", { hasText: "cmd-24 is committed" }).waitFor();
+    await right.locator(".does", { hasText: "commit_index of node 1 is 24" }).waitFor();
+    await wrong.locator(".does", { hasText: "commit_index of node 1 is 25" }).waitFor();
     expect(await page.locator(".differing").allTextContents()).toEqual(
-      [24, 25].map((count) => `Node 1 has committed ${count} entries (commit_index).`),
+      [24, 25].map((count) => `Node 1: commit_index ${count}`),
     );
     await page.getByText("Why it is unsafe: A committed entry can be overwritten").waitFor();
     const entry = ".entry[data-change=differs]";
@@ -103,19 +103,12 @@ describe("from the verdict to the run", () => {
     expect(await colourOf(right)).not.toBe(await colourOf(wrong));
     const cut = (all: Element[]) => all.filter((one) => one.scrollWidth > one.clientWidth).length;
     expect(await page.locator(".logs .entry").evaluateAll(cut)).toBe(0);
-    await page.getByText("(commit_index is 25 instead of 24).").waitFor();
-    for (const part of [
-      wrong,
-      page.locator(".because blockquote"),
-      page.locator(".harm li").first(),
-    ]) {
+    for (const part of [wrong, page.locator(".rule-line a"), page.locator(".harm li").first()]) {
       expect(await isInView(part)).toBe(true);
     }
-    await page.getByRole("button", { name: "Tick 717" }).click();
-    await wrong.getByText("and word that it has committed cmd-24.").waitFor();
-    await page.getByRole("button", { name: "The end" }).click();
+    await page.getByRole("button", { name: "Tick 722" }).click();
     await expect.poll(() => tickIn(page)).toBe("722");
-    await wrong.getByText("Node 3 has committed 25 entries (commit_index).").waitFor();
+    await wrong.getByText("Node 3: commit_index 25").waitFor();
     // On a phone the runs stay side by side, and no word of a log is cut off.
     await page.setViewportSize({ width: 390, height: 844 });
     const top = async (run: Locator) => (await run.locator(".stage").boundingBox())?.y;
@@ -123,9 +116,8 @@ describe("from the verdict to the run", () => {
     expect(await page.locator(".logs .entry").evaluateAll(cut)).toBe(0);
     await page.getByText("cut link: messages toward the dashed end are lost").waitFor();
     await page.getByRole("link", { name: "See it happen" }).click();
-    await page.getByRole("heading", { name: "Node 2 leads without cmd-0 of term 1" }).waitFor();
-    expect(await wrong.locator(".entry.harmed").textContent()).toBe("cmd-1term 2");
-    await page.getByText("In both runs: Node 2 gets cmd-1 of term 2 at index 1.").waitFor();
+    await expect.poll(() => tickIn(page)).toBe("1102");
+    await page.locator(".harm li", { hasText: "node 2 leads term 5 without entry 1" }).waitFor();
     const values = wrong.locator(".differing li:visible");
     expect(await values.count()).toBe(3);
     await wrong.getByText("and 15 more differences").click();
@@ -175,14 +167,16 @@ describe("from the verdict to the run", () => {
     const page = await open("#explore?lab=raft&scenario=E&bug=append-no-reset:0");
     const name = "The bug acts in tick 244, and first shows in tick 491";
     await page.getByRole("heading", { name }).waitFor();
-    await side(page, "With the bug").getByText("it still runs until tick 491").waitFor();
+    await side(page, "With the bug")
+      .getByText(/election_deadline of node \d is 491/)
+      .waitFor();
   });
 
   test("a broken invariant leads to its tick", { tags: "deep" }, async () => {
     const page = await open("#explore?lab=paxos&scenario=K05&bug=recovery-first-promise");
-    await page.getByText("The harm: Node 2 has committed val-1 at slot 1").waitFor();
+    await page.getByText("breaks the invariant agreement").waitFor();
     await page.getByRole("button", { name: "Tick 651" }).click();
-    await side(page, "With the bug").getByText("Node 2 decides val-1 for slot 1").waitFor();
+    await expect.poll(() => tickIn(page)).toBe("651");
     await page.getByRole("button", { name: "Tick 647" }).click();
     await expect.poll(() => tickIn(page)).toBe("647");
     await page.getByRole("button", { name: "Previous event" }).click();

@@ -2,8 +2,7 @@ import { expect, test } from "vitest";
 import { scenarioById } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
-import { toldEvents } from "../../src/labs/trace/told_events.ts";
-import { explainedStory } from "../../src/web/engine/explained_story.ts";
+import { storyOf } from "../../src/web/engine/story.ts";
 import {
   coloursOf,
   drawnLogs,
@@ -17,7 +16,7 @@ const OUTAGE = [0, 2].flatMap((id) => [`243,700,1,${id}`, `243,700,${id},1`]).jo
 const QUERY = `seed=42&nodes=3&rounds=1000&proposals=5&outage=${OUTAGE}`;
 
 test("the logs show which entries an event appends, commits and drops", () => {
-  const story = toldEvents(findLab("raft").scenario(new Map(new URLSearchParams(QUERY))), 0);
+  const story = storyOf(findLab("raft").scenario(new Map(new URLSearchParams(QUERY))), 0);
   const wordsAt = (step: number, part: string) => {
     const at = story.events.findIndex((one) => one.step === step && one.sentence.includes(part));
     const logs = drawnLogs(story, step, at, true);
@@ -29,7 +28,7 @@ test("the logs show which entries an event appends, commits and drops", () => {
       ),
     ];
   };
-  expect(wordsAt(504, "cmd-2 is committed")).toEqual([
+  expect(wordsAt(504, "up to entry 2")).toEqual([
     [
       "cmd-0 and cmd-2, not committed",
       "cmd-0 and cmd-1, not committed",
@@ -37,7 +36,7 @@ test("the logs show which entries an event appends, commits and drops", () => {
     ],
     [[], [], ["cmd-0 committed", "cmd-2 committed"]],
   ]);
-  expect(wordsAt(724, "sends node 1")).toEqual([
+  expect(wordsAt(724, "Node 1 gets AppendEntries")).toEqual([
     [
       "cmd-0, cmd-2 and cmd-3, committed",
       "cmd-0, cmd-2 and cmd-3, committed; drops cmd-1",
@@ -48,7 +47,7 @@ test("the logs show which entries an event appends, commits and drops", () => {
 });
 
 test("an event does not frame what another node has committed since the event before", () => {
-  const story = toldEvents(scenarioById(findLab("raft"), "A"), 0);
+  const story = storyOf(scenarioById(findLab("raft"), "A"), 0);
   const at = story.events.findIndex(({ sentence }) => sentence.includes("proposes cmd-1"));
   const step = story.events[at]?.step ?? 0;
   const logs = drawnLogs(story, step, at, true);
@@ -58,68 +57,14 @@ test("an event does not frame what another node has committed since the event be
 
 const K03 = scenarioById(findLab("raft"), "K03");
 
-test.each([
-  [715, "that it has cmd-24", [25], [23, 24, 25, 26]],
-  [527, "Node 5 refuses node 3", [24, 25], [23, 24, 25, 26]],
-  [526, "Node 0 refuses node 3", [24, 37], [23, 24, 36, 37]],
-])("long logs show the entries that the words are about: %i, %s", (step, words, focus, places) => {
-  const story = explainedStory(K03, step - 3);
-  const at = story.events.findIndex(({ sentence }) => sentence.includes(words));
-  const logs = drawnLogs(story, story.events[at]?.step ?? 0, at, true);
-  expect(logs).toMatchObject(logs.map(() => ({ focus, places })));
-});
-
-/** How the reasons of a lab name an entry. */
-const NAMED = {
-  raft: /entry (\d+)/g,
-  paxos: /(?<!before )slot (\d+)/g,
-  zab: /up to (\d+\.\d+)/g,
-};
-
-test.each(Object.entries(NAMED))(
-  "in random runs of %s, a phone shows every entry that a reason names",
-  { tags: "deep" },
-  (id, named) => {
-    const [lab, draws] = [findLab(id), new Draws({ hi: 0, lo: 5 })];
-    const missing: string[] = [];
-    let count = 0;
-    for (let i = 0; i < 25; i++) {
-      const scenario = lab.scenario(lab.random(draws));
-      const story = explainedStory(scenario, 0);
-      const run = scenario.start();
-      for (const [at, { step }] of story.events.entries()) {
-        const why = story.reasons[at]?.why ?? "";
-        const ids = [...why.matchAll(named)].map(([, one]) => one);
-        if (ids.length === 0 || story.events[at + 1]?.step === step) continue;
-        while (run.step_index <= step) run.step();
-        for (const { node, entries } of drawnLogs(story, step, at, true, 3)) {
-          for (const own of run.log?.(node, null) ?? []) {
-            if (!ids.includes(own.id)) continue;
-            count++;
-            if (!entries.some(({ id }) => id === own.id))
-              missing.push(`${i} ${step} ${node} ${why}`);
-          }
-        }
-      }
-    }
-    expect(missing).toEqual([]);
-    expect(count).toBeGreaterThan(100);
-  },
-);
-
-test("an entry far before the end of a log is drawn if the words are about it", () => {
-  const query =
-    "seed=42&nodes=3&rounds=900&proposals=120&outage=300,800,1,0,300,800,0,1,300,800,0,2,300,800,2,0";
-  const story = explainedStory(findLab("raft").scenario(new Map(new URLSearchParams(query))), 800);
-  const at = story.reasons.findIndex((one) => one?.why?.includes("could erase"));
-  const logs = drawnLogs(story, story.events[at]?.step ?? 0, at, true);
-  const [short = 0, long = 0] = logs[1]?.focus ?? [];
-  expect(long - short).toBeGreaterThan(32);
-  expect(logs[1]?.entries.map(({ place }) => place)).toEqual(logs[1]?.places);
+test("long logs show the entry that a message is about", () => {
+  const story = storyOf(K03, 715);
+  const logs = drawnLogs(story, 715, 0, true);
+  expect(logs).toMatchObject(logs.map(() => ({ focus: [25], places: [23, 24, 25, 26] })));
 });
 
 test("a log that ends before the drawn entries says where", () => {
-  const logs = drawnLogs(toldEvents(K03, 524), 524, null, true);
+  const logs = drawnLogs(storyOf(K03, 524), 524, null, true);
   expect(logs[3]?.entries).toEqual([]);
   expect(logs.slice(0, 4).map((log) => endInWords(log, "term").join("; "))).toEqual([
     "37, term 1; 25 committed",
@@ -138,7 +83,7 @@ testRows(IDS.length - 1, IDS)("the drawn logs of %s equal the logs of the nodes"
   let dropped = 0;
   for (let i = 0; i < 8; i++) {
     const scenario = lab.scenario(lab.random(draws));
-    const story = toldEvents(scenario, 0);
+    const story = storyOf(scenario, 0);
     const run = scenario.start();
     for (const [at, { step }] of story.events.entries()) {
       if (story.events[at + 1]?.step === step) continue;

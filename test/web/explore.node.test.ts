@@ -28,6 +28,12 @@ const CUT_OFF = [0, 1, 2, 3].flatMap((id) => [`700,1500,4,${id}`, `700,1500,${id
 /** Five nodes whose leader, node 4, is cut off from tick 700 to 1500. */
 const ELECTION = `#explore?lab=zab&seed=1&nodes=5&rounds=3000&proposals=12&outage=${CUT_OFF}`;
 
+/** Events of Raft's scenario A. */
+const TIMEOUT = "Node 1's election timer runs out.";
+const ASKED = "Node 0 gets RequestVote from node 1, which asks for a vote in term 1.";
+const HEARTBEAT =
+  "Node 0 gets AppendEntries from node 1, which leads term 1 and has no new entries.";
+
 describe("the space-time diagram", () => {
   async function svgOf(page: Page): Promise<string> {
     await settled(page);
@@ -171,18 +177,10 @@ describe("a run", () => {
     expect(await textOf(list)).toContain("Node 4 is cut off from all others");
     await list.getByRole("button", { name: /Epoch 2:/ }).click();
     const told = await textOf(list);
-    expect(told).toContain(
-      "Node 2 has heard from no leader since tick 697: 4 messages from node 4 were lost, because the link is cut in ticks 700 to 1499.",
-    );
-    expect(told).toContain(
-      "Node 3 now has 3 of 5 votes, including its own, so it leads epoch 2 from tick 931 on.",
-    );
+    expect(told).toContain("Node 3 has a majority of the votes in tick 931.");
     await page.waitForFunction(() => /tick=859/.test(location.hash));
     const current = list.locator("[aria-current=step]");
     await expect.poll(() => textOf(current)).toContain("ticks 859 to 931");
-    expect(told).toMatch(/Later:\s+In tick 1181 node 4 has heard from too few/);
-    await list.getByRole("button", { name: "Go to tick 910" }).click();
-    await page.waitForFunction(() => /tick=910/.test(location.hash));
   });
 
   test("opens a long leadership at its beginning, and draws no box around a clicked node", {
@@ -207,7 +205,7 @@ describe("a run", () => {
   }, async () => {
     const page = await open("#explore?lab=raft&scenario=A");
     const says = (sentence: string) => expect.poll(() => textOf(caption(page))).toBe(sentence);
-    await says("Node 1 hears from no leader and stands for election.");
+    await says(TIMEOUT);
     expect(await caption(page).getAttribute("aria-live")).toBe("polite");
     // The picture, its caption and the player are in view without scrolling, on a phone too.
     const play = page.getByRole("button", { name: "Play" });
@@ -231,26 +229,22 @@ describe("a run", () => {
     });
     // The keys of the player work without a click.
     await page.keyboard.press("ArrowRight");
-    await says("Node 1 asks all others for a vote in term 1.");
-    await expect.poll(() => page.locator(".stage .flight").count()).toBe(2);
-    await expect.poll(() => flights.evaluate((all) => all.size)).toBe(2);
+    await says(ASKED);
+    await expect.poll(() => page.locator(".stage .flight").count()).toBe(1);
+    await expect.poll(() => flights.evaluate((all) => all.size)).toBe(1);
     await next(page).press("Enter");
-    await says("Node 0's vote from tick 237 reaches node 1.");
+    await says(ASKED.replace("Node 0", "Node 2"));
     await next(page).press("ArrowLeft");
-    await says("Node 1 asks all others for a vote in term 1.");
+    await says(ASKED);
     await page.waitForFunction(() => location.hash.includes("tick=237"));
     // If a tick has two events, the link names the selected one.
-    await next(page).click();
-    await next(page).click();
-    await says("Node 1 is elected in term 1 with 2 of 3 votes.");
-    await page.waitForFunction(() => /tick=239\.1$/.test(location.hash));
+    for (const _ of [1, 2, 3, 4]) await next(page).click();
+    await says(HEARTBEAT);
+    await page.waitForFunction(() => /tick=240\.1$/.test(location.hash));
     const other = await open(new URL(page.url()).hash);
-    await expect
-      .poll(() => textOf(caption(other)))
-      .toBe("Node 1 is elected in term 1 with 2 of 3 votes.");
-    await next(page).press("ArrowLeft");
-    await next(page).press("ArrowLeft");
-    await says("Node 1 asks all others for a vote in term 1.");
+    await expect.poll(() => textOf(caption(other))).toBe(HEARTBEAT);
+    for (const _ of [1, 2, 3, 4]) await next(page).press("ArrowLeft");
+    await says(ASKED);
     await next(page).blur();
     const pause = page.getByRole("button", { name: "Pause" });
     await page.keyboard.press("Space");
@@ -258,9 +252,9 @@ describe("a run", () => {
     await page.keyboard.press("Space");
     await play.click();
     await playOn(page);
-    await says("Node 0's vote from tick 237 reaches node 1.");
+    await says(ASKED.replace("Node 0", "Node 2"));
     await playOn(page);
-    await says("Node 1 is elected in term 1 with 2 of 3 votes.");
+    await caption(page).getByText("Node 1 is elected in term 1").waitFor();
     const number = page.getByRole("textbox", { name: "Number of the tick" });
     await number.fill("300");
     await number.press("Enter");
@@ -299,12 +293,11 @@ describe("a run", () => {
 
   test("never moves its picture or its player while somebody steps through it", async () => {
     const page = await open("#explore?lab=raft&scenario=A");
-    await page.getByText("Node 1 hears from no leader and stands for election.").waitFor();
-    await page.getByText("No leader restarted node 1's timer in time;").waitFor();
+    await caption(page).getByText(TIMEOUT).waitFor();
+    await page.getByText("Node 1: role Follower → Candidate").waitFor();
     await page.getByRole("button", { name: "node 1, Candidate, term 1" }).waitFor();
-    const rule = page.locator(".because blockquote");
-    expect(await textOf(rule)).toMatch(/^Rule: A node that hears from no leader until [^`]*\./);
-    expect(await rule.getByRole("link").getAttribute("href")).toBe("/specification/raft#in-words");
+    const rule = page.locator(".rule-line a");
+    expect(await rule.getAttribute("href")).toBe("/specification/raft#on_tick");
     const places = () =>
       page.evaluate(() =>
         [".stage", ".play", ".caption", ".overview"].map((part) => {
@@ -382,7 +375,7 @@ describe("a run", () => {
     expect(await value.evaluate((one) => one.getClientRects().length)).toBe(1);
   });
 
-  test("keeps the current episode in view, and says what a quiet tick holds", {
+  test("keeps the current episode in view", {
     tags: "deep",
   }, async () => {
     const page = await open("#explore?lab=raft&scenario=T14&tick=1057");
@@ -401,9 +394,6 @@ describe("a run", () => {
         0,
       ]);
     }
-    await page.goto(`${page.url().split("#")[0]}#explore?lab=raft&scenario=T09&tick=1106`);
-    await settled(page);
-    await caption(page).getByText("Nothing new in tick 1106: node 4 sends 3 heartbeats").waitFor();
   });
 
   test("waits while the menu of a node is open", async () => {
@@ -414,7 +404,7 @@ describe("a run", () => {
     await expect.poll(() => timersOf(page)).toBe(0);
     await page.keyboard.press("Escape");
     await playOn(page);
-    await caption(page).getByText("Node 1 asks all others for a vote").waitFor();
+    await caption(page).getByText(ASKED).waitFor();
   });
 
   test.each([6, 7])(
@@ -447,13 +437,12 @@ describe("a run", () => {
     await next(page).click();
     await expect
       .poll(() => textOf(caption(page)))
-      .toBe("Node 1 sends all others cmd-1, but the messages are lost.");
-    await page.getByText("Node 1 is unplugged, so all its links are cut.").waitFor();
+      .toBe("Node 1's AppendEntries to node 2 is lost.");
     expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
     await page.waitForFunction(() => location.hash.includes("tick=334"));
     // The link shows the changed run. A cut begins after the shown event, so that it still happens.
     const other = await open(new URL(page.url()).hash);
-    await expect.poll(() => textOf(caption(other))).toContain("but the messages are lost");
+    await expect.poll(() => textOf(caption(other))).toContain("is lost");
     await act(other, 1, "Plug it in");
     await other.waitForFunction(() => location.hash.includes("outage=300,334,1,0,"));
     await other.getByRole("button", { name: "Link 0–2" }).press("Enter");
@@ -464,20 +453,18 @@ describe("a run", () => {
     await page.goto(`${ORACLE}/#explore?lab=raft&scenario=B&tick=180`);
     await expect.poll(() => page.locator(".stage .node").count()).toBe(5);
     await page.getByRole("combobox", { name: "Scenario" }).selectOption("A");
-    await page.getByText("Node 1 hears from no leader and stands for election.").waitFor();
+    await caption(page).getByText(TIMEOUT).waitFor();
     // A run that plays goes on after a change.
     await page.getByRole("button", { name: "Play" }).click();
     await page.getByRole("button", { name: "Pause" }).waitFor();
     await act(page, 1, "Unplug it");
     await page.waitForFunction(() => location.hash.includes("outage="));
     await playOn(page);
-    await expect.poll(() => textOf(caption(page))).toContain("the messages are lost");
+    await expect.poll(() => textOf(caption(page))).toContain("is lost");
     await page.getByRole("button", { name: "Pause" }).waitFor();
     await page.goto(`${ORACLE}/#explore?lab=raft&scenario=A&tick=300`);
     await act(page, 2, "Let its timer run out");
-    await expect
-      .poll(() => textOf(caption(page)))
-      .toMatch(/^Node 2 has heard from no leader since tick \d+ and stands for election\.$/);
+    await expect.poll(() => textOf(caption(page))).toBe("Node 2's election timer runs out.");
     expect(await violations(page)).toEqual([]);
   });
 
@@ -520,15 +507,14 @@ test("the picture changes with its sentence, and an old leader is explained, all
 }, async () => {
   const outage = ["1,0", "1,2", "0,1", "2,1"].map((link) => `393,800,${link}`).join();
   const run = `#explore?lab=raft&seed=42&nodes=3&rounds=1000&proposals=5&outage=${outage}`;
-  const page = await open(`${run}&tick=579`);
+  const page = await open(`${run}&tick=578`);
   await page.setViewportSize({ width: 390, height: 844 });
   const next = page.getByRole("button", { name: "Next event" });
-  await page.locator(".caption", { hasText: /Node 0's vote .* reaches node 2/ }).waitFor();
   await page.getByRole("button", { name: "node 2, Candidate" }).waitFor();
   await next.click();
   await page.getByRole("button", { name: "node 2, Leader" }).waitFor();
   await page.getByText("Node 1 doesn't know that node 2 replaced it. That is safe").waitFor();
-  for (const part of [".logs", ".because details p"]) {
+  for (const part of [".logs", ".changed-fields"]) {
     const bottom = await page
       .locator(part)
       .evaluate((one) => one.getBoundingClientRect().bottom + scrollY);
@@ -536,50 +522,30 @@ test("the picture changes with its sentence, and an old leader is explained, all
   }
   await page.getByRole("textbox", { name: "Number of the tick" }).fill("832");
   await page.keyboard.press("Enter");
-  await page.locator(".caption", { hasText: "Node 2 sends cmd-3 to node 1" }).waitFor();
-  expect(await page.locator(".logs .dropped").count()).toBe(0);
-  await next.click();
-  await page.locator(".caption", { hasText: "Node 1 steps down" }).waitFor();
-  expect(await page.locator(".logs .dropped").count()).toBe(0);
+  await page.locator(".caption", { hasText: "Node 1 gets AppendEntries from node 2" }).waitFor();
+  await page.locator(".changed-fields", { hasText: "role Leader → Follower" }).waitFor();
   expect(await page.locator(".stage .flight").count()).toBe(1);
-  await next.click();
-  await page.locator(".caption", { hasText: /^Node 1 drops cmd-2/ }).waitFor();
   await page.locator(".logs .dropped").waitFor();
-});
-
-test("the player stops in a long wait for a timer, and explains it", { tags: "deep" }, async () => {
-  const outage = ["1,0", "1,2", "0,1", "2,1"].map((link) => `300,1000,${link}`).join();
-  const page = await open(
-    `#explore?lab=raft&seed=42&nodes=3&rounds=1000&proposals=5&outage=${outage}&tick=502`,
-  );
-  await page.locator(".caption", { hasText: "the messages are lost" }).waitFor();
-  await page.getByRole("button", { name: "Next event" }).click();
-  await page
-    .getByText("node 0 waits until its timer, the ring around it, runs out in tick 550.")
-    .waitFor();
-  await page.getByText("so it waits a random time: 260 ticks from tick 290 on.").waitFor();
-  await page.getByRole("button", { name: "Next event" }).click();
-  await page.locator(".caption", { hasText: "stands for election" }).waitFor();
 });
 
 test("a link opens on its own event, whatever was selected before", { tags: "deep" }, async () => {
   const run = "#explore?lab=raft&scenario=A";
-  const page = await open(`${run}&tick=237`);
+  const page = await open(`${run}&tick=239`);
   const says = (words: string) => page.locator(".caption", { hasText: words }).waitFor();
-  await says("asks all others for a vote");
-  for (const _ of [1, 2]) await page.getByRole("button", { name: "Next event" }).click();
-  await says("Node 1 is elected");
-  await page.waitForFunction(() => location.hash.endsWith("tick=239.1"));
-  await page.goto(`${ORACLE}/${run}&tick=239`);
-  await says("Node 0's vote from tick 237");
-  await page.getByRole("button", { name: "node 1, Candidate, term 1, 2 votes, enough" }).waitFor();
-  await page.goto(`${ORACLE}/${run}&tick=239.1`);
   await says("Node 1 is elected");
   await page.getByText("Node 1: role Candidate → Leader, votes 1 → 2").waitFor();
-  // The place of the event doesn't go along to another tick.
-  await page.getByRole("slider").fill("240");
-  await page.waitForFunction(() => location.hash.endsWith("tick=240"));
+  await page.getByRole("button", { name: "node 1, Leader, term 1, 2 votes, enough" }).waitFor();
+  for (const _ of [1, 2]) await page.getByRole("button", { name: "Next event" }).click();
+  await says(HEARTBEAT);
+  await page.waitForFunction(() => location.hash.endsWith("tick=240.1"));
+  await page.goto(`${ORACLE}/${run}&tick=240`);
   await says("Node 1 proposes cmd-0");
+  await page.goto(`${ORACLE}/${run}&tick=240.1`);
+  await says(HEARTBEAT);
+  // The place of the event doesn't go along to another tick.
+  await page.getByRole("slider").fill("241");
+  await page.waitForFunction(() => location.hash.endsWith("tick=241"));
+  await says("Node 2 gets AppendEntries");
 });
 
 test("the slow speed leaves time to read, and the speed can be changed while it plays", {
@@ -588,7 +554,7 @@ test("the slow speed leaves time to read, and the speed can be changed while it 
   const page = await open("#explore?lab=raft&scenario=A");
   await page.getByRole("combobox", { name: "Speed" }).selectOption("slow");
   await page.getByRole("button", { name: "Play" }).click();
-  expect(await playOn(page)).toBeGreaterThan(5000);
+  expect(await playOn(page)).toBeGreaterThan(4000);
   await page.getByRole("combobox", { name: "Speed" }).selectOption("normal");
   await settled(page);
   expect(await playOn(page)).toBeLessThanOrEqual(2000);
@@ -598,7 +564,7 @@ test("a message has its name and values", {
   tags: "deep",
 }, async () => {
   const page = await open("#explore?lab=raft&scenario=K03&tick=715");
-  await heading(page, "Tick 715, after event 1 of 5").waitFor();
+  await heading(page, /^Tick 715, after event 1 of \d/).waitFor();
   await page.locator(".stage").getByText("AppendReply yes").waitFor();
   await page.getByText("AppendReply 0 → 1: term 3, ok true, match 25").waitFor();
 });

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { scenarioById } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { episodesOf } from "../../src/labs/trace/episodes.ts";
-import { toldEvents } from "../../src/labs/trace/told_events.ts";
+import { storyOf } from "../../src/web/engine/story.ts";
 import {
   firstStepOf,
   markedIn,
@@ -26,7 +26,7 @@ test.each(LABS)("a click on an episode of $id opens an event in it, and marks it
     const scenario = scenarioById(lab, id);
     const first = firstStepOf(timelineOf(scenario));
     const { listed } = episodesOf(scenario);
-    const { events, until: told } = toldEvents(scenario, 0);
+    const { events, until: told } = storyOf(scenario, 0);
     expect(listed.length).toBeGreaterThan(0);
     for (const episode of listed) {
       const tick = openedAt(episode, first);

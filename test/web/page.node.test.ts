@@ -45,11 +45,11 @@ describe("a dropped listing of events", () => {
     await sentence(page).waitFor();
     await expect
       .poll(() => textOf(sentence(page)))
-      .toBe(
-        `MISMATCH Your listing, line ${at + 1}: in tick 4 node 2 sends NewEpoch to node 0, and its epoch is 2, expected 1.`,
-      );
-    await page.getByRole("heading", { name: "Look at how a node handles Vote." }).waitFor();
-    await expect.poll(() => textOf(page.locator(".act .wrong mark"))).toBe("epoch 2");
+      .toBe(`MISMATCH Your listing, line ${at + 1}, tick 4: wrong event.`);
+    await page
+      .getByText("node 2 sends NewEpoch to node 0, but with epoch 2 instead of 1")
+      .waitFor();
+    await page.locator(".why[aria-busy=false]").waitFor();
     await page.getByText("The raw lines, and the state before").click();
     await expect.poll(() => textOf(row(page, "expected"))).toContain('NewEpoch {"epoch":1,');
     await expect.poll(() => textOf(row(page, "actual"))).toContain('NewEpoch {"epoch":2,');
@@ -61,7 +61,7 @@ describe("a dropped listing of events", () => {
     expect(requests.filter((url) => !url.includes("/assets/"))).toEqual([]);
     expect(await violations(page)).toEqual([]);
     await page.getByText("See the right run in tick 4").click();
-    await page.getByRole("heading", { name: "Tick 4", exact: true }).waitFor();
+    await page.getByRole("heading", { name: /^Tick 4\b/ }).waitFor();
     expect(page.url()).toContain("tick=4");
 
     await drop(page, '{"kind":"sent","type":"Nonsense"}\n');

@@ -24,26 +24,15 @@ describe("a listing of digests", () => {
     return toldDigests({ subject: of, listing: utf8Bytes(text), diagnoses: of === subject });
   }
 
-  test("has a known bug as a partial cause only if that gives the first wrong line", async () => {
-    expect((await told(await withBug("quorum-minus-one"), 250)).partial).toMatchObject({
-      bug: "quorum-minus-one",
-      evidence: expect.stringContaining("before tick 250"),
-    });
-    expect((await told(right, 250)).partial).toBeNull();
+  test("names the known bug that gives all of its lines", async () => {
+    const { causes } = await told(await withBug("quorum-minus-one"), 300);
+    expect(causes.map(({ finding }) => finding.bug)).toContain("quorum-minus-one");
   });
 
   test("tells the events of its first wrong step", async () => {
     const { right: step } = await told(right, 239, { ...subject });
     expect(step?.events.map(({ sentence }) => sentence).join()).toContain("Node 1 is elected");
-  });
-
-  test("says if the state stands still, and has only the act that changes it", async () => {
-    const { reason, right: step } = await told(await withBug("heartbeat-no-commit"), 300);
-    expect(reason).toBe("your state doesn't change in tick 290, but it should");
-    expect(step?.section).toMatch(/^raft.md, "AppendEntries/);
-    expect(step?.events.every(({ sentence }) => sentence.includes("gets AppendEntries"))).toBe(
-      true,
-    );
+    expect(step?.events[0]?.section).toContain("RequestVoteReply");
   });
 });
 
@@ -94,24 +83,11 @@ test("a timer that isn't reset leads to the message that should have reset it", 
   const long = { ...subject, parameters: { ...parameters, rounds: "600" } };
   const [{ scenario }] = await changedScenarios(await scenarioOfSubject(long), "append-no-reset");
   const listing = utf8Bytes([...listedEvents(scenario, wholeRun(scenario))].join(""));
-  const { act, tick } = await toldEventListing({
+  const { fault } = await toldEventListing({
     subject: long,
     listing,
     diagnoses: false,
   });
-  expect(act?.tick).toBeLessThan(tick - 100);
-  expect(act?.heading).toBe("Look at how a follower handles AppendEntries.");
-  expect(act?.right?.sentence).toMatch(/^Restarts its election timer/);
-  expect(act?.own.sentence).toContain(`did not reset it in tick ${act?.tick}`);
-});
-
-test("a missing message that reads like the next one is named with its values", async () => {
-  const paxos = { lab: "paxos", scenario: "K05", parameters: {}, after: null };
-  const run = await scenarioOfSubject(paxos);
-  const lines = [...listedEvents(run, wholeRun(run))].join("").split(/(?<=\n)/);
-  const kept = lines.filter((line) => !/"sent","tick":647,.*"slot":0/.test(line));
-  const listing = utf8Bytes(kept.join(""));
-  const { sentence, act } = await toldEventListing({ subject: paxos, listing, diagnoses: false });
-  expect(sentence).toContain('sends Accept to node 0, with slot 0 and value "val-0"');
-  expect(act).toMatchObject({ tick: 647, event: 1 });
+  expect(fault?.sentence).toMatch(/did not reset it in tick \d+, when it handled AppendEntries/);
+  expect(fault?.rules[0]?.section).toContain("AppendEntries");
 });

@@ -79,6 +79,12 @@ export class CauseFollower {
     return { by: "command", section: this.sectionOfKind(beginning["kind"]), event: beginning };
   }
 
+  /** The rule that a node follows at the event that was taken last: the one that the event starts, or else the one behind it. */
+  ruleAt(event: EventRecord): EventCause {
+    if (!this.isAction(event)) return this.causeOf(event);
+    return this.causeOf({ kind: "sent", tick: event["tick"], from: this.node });
+  }
+
   /** The cause of an event with a wrong member. The member may have a rule of its own. */
   causeOfMember(event: EventRecord, member: string): EventCause {
     const cause = this.causeOf(event);

@@ -1,4 +1,5 @@
-import type { Lab, Run, ScopeValue } from "../../labs/lab.ts";
+import { NEVER } from "../../labs/cluster/election_deadline.ts";
+import type { Lab, NodeValues, Run, ScopeValue } from "../../labs/lab.ts";
 import { isMessage, isTimer, kindOf, type RunEvent } from "../../labs/parts/events.ts";
 import { CauseFollower, type EventCause } from "./event_cause.ts";
 import { eventRecord, isSending, type ListedEvent } from "./event_lines.ts";
@@ -6,9 +7,6 @@ import { observeAll } from "./events_of_run.ts";
 
 /** In a larger cluster, reading all nodes before each message takes too long. */
 export const WATCHED_NODES = 16;
-
-/** A node's columns of the lab's scope, by name. */
-export type NodeValues = Readonly<Record<string, ScopeValue>>;
 
 /** What a node does about one message, timer or command, or by itself in its tick. */
 export interface Reaction {
@@ -36,11 +34,12 @@ export interface DifferingValue {
 export function valuesIn(run: Run, { scope }: Lab, withHidden = true): NodeValues[] {
   const names = [...scope.columns, ...(scope.hidden ?? [])].map(({ name }) => name);
   const hidden = (withHidden && run.hidden?.()) || [];
-  return run
-    .scope()
-    .map((row, node) =>
-      Object.fromEntries([...row, ...(hidden[node] ?? [])].map((value, i) => [names[i], value])),
-    );
+  return run.scope().map((row, node) => {
+    const values: Record<string, ScopeValue> = {};
+    for (const [i, value] of row.concat(hidden[node] ?? []).entries())
+      values[names[i] as string] = value;
+    return values;
+  });
 }
 
 /** Compares the values that both sides have. */
@@ -51,10 +50,12 @@ export function differingValues(
   return ones.flatMap((values, node) =>
     Object.entries(values).flatMap(([name, one]) => {
       const other = others[node]?.[name] ?? one;
-      return one === other ? [] : [{ node, name, one, other }];
+      return one === other ? [] : [{ node, name, one: shown(one), other: shown(other) }];
     }),
   );
 }
+
+const shown = (value: ScopeValue) => (value === NEVER ? "never" : value);
 
 interface ReactionOptions {
   /** Whether to read the hidden columns too, which takes longer. */
@@ -105,10 +106,10 @@ export function reactionsOfStep(
 }
 
 /** The rule that a reaction follows, and the event that triggers it. */
-export function causeOfReaction(lab: Lab, { step, node, trigger, events }: Reaction): EventCause {
+export function causeOfReaction(lab: Lab, { step, trigger, events }: Reaction): EventCause {
   const follower = new CauseFollower(lab);
-  const first = trigger?.kind === "lost" ? trigger : node === null ? events[0] : undefined;
-  if (first !== undefined) return follower.causeOf(eventRecord(lab, first));
-  if (trigger !== null) follower.follow(eventRecord(lab, trigger));
-  return follower.causeOf({ kind: "sent", tick: step, from: node });
+  const first = trigger ?? events[0];
+  const record = first ? eventRecord(lab, first) : { kind: "sent", tick: step };
+  follower.follow(record);
+  return follower.ruleAt(record);
 }

@@ -1,3 +1,4 @@
+import { areEqual } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Work } from "../../base/work.ts";
 import { LayoutMismatch } from "../../formats/dump/field_map.ts";
@@ -6,7 +7,13 @@ import type { DigestPart, Lab, Scenario, ScopeValue } from "../../labs/lab.ts";
 import { changesBetween } from "../../labs/trace/changes.ts";
 import type { EventCause } from "./event_cause.ts";
 import { type EventRecord, eventRecord, type ListedEvent, withoutNumber } from "./event_lines.ts";
-import { causeOfReaction, differingValues, type Reaction, reactionsOfStep } from "./reactions.ts";
+import {
+  causeOfReaction,
+  type DifferingValue,
+  differingValues,
+  type Reaction,
+  reactionsOfStep,
+} from "./reactions.ts";
 
 /** A value that is different in a changed run. */
 export interface DifferingField {
@@ -45,19 +52,27 @@ export function* differenceInStep(
     differingReaction(lab, own.reactions, other.reactions, withoutNumber) ??
     differingReaction(lab, own.reactions, other.reactions, JSON.stringify);
   if (found !== null) return found;
-  const fields = fieldsOfDumps(lab, own.parts, other.parts);
   const [start] = own.reactions;
+  // Whatever differs from the beginning counts as new in the first step.
+  const isNew =
+    step === 0 || own.before.every(({ dump }, i) => areEqual(dump, other.before[i]?.dump ?? dump));
+  const inherited =
+    step === 0 ? differingValues(start?.before ?? [], other.reactions[0]?.before ?? []) : [];
+  const ofDumps = isNew ? fieldsOfDumps(lab, own.parts, other.parts) : [];
+  const fields = ofDumps.length > 0 ? ofDumps : fieldsOf(inherited);
   if (start === undefined || fields.length === 0) return null;
   const reactions = { right: own.reactions.length, wrong: other.reactions.length };
-  return { step, cause: causeOfReaction(lab, start), right: null, wrong: null, fields, reactions };
+  const cause = { ...causeOfReaction(lab, start), event: null };
+  return { step, cause, right: null, wrong: null, fields, reactions };
 }
 
 function* madeStep(scenario: Scenario, step: number) {
   const run = scenario.start();
   try {
     yield* advance(run, Math.min(step, run.steps));
+    const before = run.digestParts();
     const reactions = step < run.steps ? reactionsOfStep(run, scenario.lab) : [];
-    return { reactions, parts: run.digestParts() };
+    return { before, reactions, parts: run.digestParts() };
   } finally {
     run.release?.();
   }
@@ -74,10 +89,11 @@ function differingReaction(
   const startOf = (one?: Reaction) => one && `${one.node} ${textOf(one.trigger)}`;
   const old = differingValues(ours[0]?.before ?? [], theirs[0]?.before ?? []);
   const fieldsAfter = (own?: Reaction, other?: Reaction): DifferingField[] =>
-    differingValues(own?.after ?? [], other?.after ?? [])
-      .filter(({ node, name }) => !old.some((one) => one.node === node && one.name === name))
-      .slice(0, LIMITS.shown_members)
-      .map(({ node, name, one, other }) => ({ node, name, expected: one, actual: other }));
+    fieldsOf(
+      differingValues(own?.after ?? [], other?.after ?? []).filter(
+        ({ node, name }) => !old.some((one) => one.node === node && one.name === name),
+      ),
+    );
   for (let at = 0; at < Math.max(ours.length, theirs.length); at++) {
     const [own, other] = [ours[at], theirs[at]];
     if (own && other && startOf(own) === startOf(other)) {
@@ -89,7 +105,8 @@ function differingReaction(
       if (i < 0 && fields.length === 0) continue;
       const [right, wrong] = [recordOf(own.events[i]), recordOf(other.events[i])];
       const reactions = { right: at + 1, wrong: at + 1 };
-      return { step: own.step, cause: causeOfReaction(lab, own), right, wrong, fields, reactions };
+      const cause = { ...causeOfReaction(lab, own), event: recordOf(own.trigger) };
+      return { step: own.step, cause, right, wrong, fields, reactions };
     }
     // A run whose reaction comes later in the other run only lacks one. It stops before its own.
     const isLater = (one: Reaction | undefined, all: readonly Reaction[]) =>
@@ -109,6 +126,12 @@ function differingReaction(
     };
   }
   return null;
+}
+
+function fieldsOf(values: readonly DifferingValue[]): DifferingField[] {
+  return values
+    .slice(0, LIMITS.shown_members)
+    .map(({ node, name, one, other }) => ({ node, name, expected: one, actual: other }));
 }
 
 /** Finds differences that no column shows, such as the contents of a log. */

@@ -41,7 +41,7 @@ export interface EventsFindings {
   readonly diagnosis: Diagnosis | null;
 }
 
-export interface EventsOptions extends ComparatorOptions {
+export interface EventsOptions extends Omit<ComparatorOptions, "onEvent"> {
   /** Whether to search for the bug behind a wrong listing, which takes seconds. */
   readonly diagnoses?: boolean;
 }
@@ -61,7 +61,6 @@ export async function judgeEvents(
   const lines: [line: string, step: number][] = [];
   const onEvent = (event: EventRecord): void => {
     watch?.take(event);
-    options.onEvent?.(event);
     if (options.diagnoses && lines.length < LIMITS.verified_events) {
       lines.push([JSON.stringify(event), Number(event["tick"])]);
     }

@@ -2,20 +2,13 @@ import { isMessage, type MessageArrival, type RunEvent } from "../parts/events.t
 import type { Episode, Rows } from "../parts/narration.ts";
 import { compareNumbers } from "../parts/narration.ts";
 import type { ElectionContext, ElectionListener } from "./cluster_narration.ts";
-import {
-  type Candidacy,
-  type CandidacyTexts,
-  electionsInWords,
-  type Words,
-} from "./elections_in_words.ts";
+import { type Candidacy, type CandidacyTexts, electionsInWords } from "./elections_in_words.ts";
 
 type Row = Rows[number];
 
 interface Answer {
   readonly number: string;
   readonly isYes: boolean;
-  /** Why support is refused, if the message says so. */
-  readonly why?: Words;
 }
 
 /** How a lab describes candidates. Each stands in an election with a number, its term or ballot. */
@@ -30,10 +23,8 @@ export interface CandidacyWords extends CandidacyTexts {
   answerIn(message: MessageArrival): Answer | null;
   /** The sender's number in a message. A higher one ends the receiver's candidacy. */
   toldIn(message: MessageArrival): string | null;
-  /** Why a node with this row must refuse a request; null if its row before does not say. */
-  mustRefuse?(request: MessageArrival, row: Row): Words | null;
-  /** Why a node with this row refuses support under a number; null if its row does not say. */
-  hasRefused?(node: number, row: Row, number: string): Words | null;
+  /** Whether only a leader sends a message. Absent if no two nodes stand with the same number. */
+  isOfLeader?(message: MessageArrival): boolean;
 }
 
 /** Collects candidacies in labs whose elections have numbers: the terms of Raft, the ballots of Paxos. */
@@ -41,14 +32,10 @@ export class Candidacies implements ElectionListener {
   private readonly words: CandidacyWords;
   private readonly context: ElectionContext;
   private readonly all: Candidacy[] = [];
-  /** By node: its latest candidacy, finished or not. */
-  private readonly latest = new Map<number, Candidacy>();
   /** By node: its current candidacy. */
   private readonly open = new Map<number, Candidacy>();
-  /** By open candidacy and receiver of its request: why the receiver must refuse. */
-  private readonly refusing = new Map<Candidacy, Map<number, Words>>();
-  /** By node, in the current step: the first sender of a higher number, or the leader with the node's own number. */
-  private readonly told = new Map<number, { from: number; number: string }>();
+  /** By node, in the current step: the first higher number that it is told, or its own one from a leader. */
+  private readonly told = new Map<number, string>();
 
   constructor(words: CandidacyWords, context: ElectionContext) {
     this.words = words;
@@ -59,8 +46,8 @@ export class Candidacies implements ElectionListener {
     if (!isMessage(event)) return;
     const receiver = rows[event.to] ?? [];
     if (this.open.size > 0) {
-      this.request(event, receiver);
-      this.answer(event, rows[event.from] ?? []);
+      this.request(event);
+      this.answer(event);
     }
     if (event.kind === "delivered") this.hear(event, receiver);
   }
@@ -68,55 +55,32 @@ export class Candidacies implements ElectionListener {
   /** Whether a message ends the receiver's candidacy or leadership. */
   private hear(message: MessageArrival, receiver: Row): void {
     const { words, told } = this;
-    const { from, to } = message;
+    const { to } = message;
     const role = receiver[0];
     if ((role !== words.leading && role !== words.seeking) || told.has(to)) return;
     const number = words.toldIn(message);
     if (number === null) return;
     const difference = compareNumbers(number, words.numberOf(receiver));
-    const isRival = difference === 0 && this.context.contact.isLeader(message, receiver);
-    if (difference > 0 || isRival) told.set(to, { from, number });
+    const isRival = difference === 0 && words.isOfLeader?.(message) === true;
+    if (difference > 0 || isRival) told.set(to, number);
   }
 
-  private request(message: MessageArrival, receiver: Row): void {
+  private request(message: MessageArrival): void {
     const own = this.open.get(message.from);
-    if (own === undefined || this.words.requestIn(message) !== own.number) return;
-    if (message.kind === "lost") {
-      own.lostRequests++;
-      return;
-    }
-    const why = this.words.mustRefuse?.(message, receiver) ?? null;
-    if (why === null) return;
-    const refusing = this.refusing.get(own) ?? new Map();
-    this.refusing.set(own, refusing.set(message.to, why));
+    if (message.kind !== "lost" || own === undefined) return;
+    if (this.words.requestIn(message) === own.number) own.lostRequests++;
   }
 
-  private answer(message: MessageArrival, sender: Row): void {
-    const { kind, from, to } = message;
-    const own = this.open.get(to);
-    if (own === undefined) return;
-    const answer = this.words.answerIn(message);
-    if (answer === null || answer.number !== own.number) return;
-    const isLost = kind === "lost";
-    if (!answer.isYes) {
-      const known = answer.why ?? this.refusing.get(own)?.get(from);
-      const why = known ?? this.words.hasRefused?.(from, sender, own.number) ?? null;
-      own.refusals.push({ node: from, tick: message.tick, why, isLost });
-      return;
-    }
-    if (isLost) {
-      own.unheard.push(from);
-      return;
-    }
+  private answer(message: MessageArrival): void {
+    const own = this.open.get(message.to);
+    const answer = own && this.words.answerIn(message);
+    if (!own || answer?.number !== own.number) return;
+    if (!answer.isYes) own.refusals++;
+    else if (message.kind === "lost") own.lostSupport++;
     // Support after the majority changes nothing.
-    const isMajority = 1 + own.supporters.length > Math.floor(this.context.nodes / 2);
-    if (!isMajority && !own.supporters.includes(from)) own.supporters.push(from);
-  }
-
-  whyLeadsNoMore(node: number): string | null {
-    const told = this.told.get(node);
-    if (told === undefined) return null;
-    return `learns of ${this.words.noun} ${told.number} from node ${told.from}, and follows`;
+    else if (1 + own.supporters.size <= Math.floor(this.context.nodes / 2)) {
+      own.supporters.add(message.from);
+    }
   }
 
   step(step: number, before: Rows, rows: Rows): void {
@@ -132,12 +96,7 @@ export class Candidacies implements ElectionListener {
         this.close(own, step, "timer");
         own = undefined;
       }
-      if (own === undefined) {
-        const isFirst = this.all.length === 0 && rows.length > 1;
-        const isOnly = rows.filter(([other]) => other === seeking).length === 1;
-        own = this.begin(node, number, step);
-        if (isFirst && isOnly) own.why.push(`Timers differ: node ${node}'s ends first.`);
-      }
+      own ??= this.begin(node, number, step);
       if (comesToLead) this.close(own, step, "won");
       else if (!isSeeking) {
         own.told = this.told.get(node) ?? null;
@@ -153,41 +112,22 @@ export class Candidacies implements ElectionListener {
       number,
       from,
       until: from,
-      why: this.whyStands(node, number, from),
-      supporters: [],
-      unheard: [],
-      refusals: [],
+      supporters: new Set(),
+      lostSupport: 0,
+      refusals: 0,
       lostRequests: 0,
       end: "run over",
       told: null,
     };
     this.all.push(made);
-    this.latest.set(node, made);
     this.open.set(node, made);
     return made;
-  }
-
-  private whyStands(node: number, number: string, tick: number): string[] {
-    const { noun, under } = this.words;
-    const stands = `stands for election ${under} ${noun} ${number}`;
-    const last = this.latest.get(node);
-    if (last !== undefined && last.until === tick && last.end === "timer") {
-      return [
-        `Node ${node} has not won ${noun} ${last.number}.`,
-        `In tick ${tick} its election timer runs out again, and it ${stands}.`,
-      ];
-    }
-    return [
-      ...this.context.contact.whyRunsOut(node, tick),
-      `In tick ${tick} its election timer runs out, and it ${stands}.`,
-    ];
   }
 
   private close(candidacy: Candidacy, until: number, end: Candidacy["end"]): void {
     candidacy.until = until;
     candidacy.end = end;
     this.open.delete(candidacy.node);
-    this.refusing.delete(candidacy);
   }
 
   end(steps: number): readonly Episode[] {

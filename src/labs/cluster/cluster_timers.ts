@@ -19,7 +19,7 @@ export function clusterTimers(deadline: string, election: string, heartbeat: str
 }
 
 /** The deadline that `reset_timer(tick)` sets. All clusters with elections have the same rule. */
-export function electionDue(values: object, node: number, tick: number): number {
+function electionDue(values: object, node: number, tick: number): number {
   const { seed } = values as { readonly seed: U64 };
   const halves = new Int32Array(2);
   splitmix64(seed.hi, seed.lo ^ node ^ tick, halves);

@@ -193,12 +193,6 @@ export class LinkCuts {
     }
   }
 
-  /** The cut that affects a link in a tick; null if there is none. */
-  at(src: number, dst: number, tick: number): Cut | null {
-    const own = this.times.get(`${src},${dst}`) ?? [];
-    return own.find(({ from, until }) => from <= tick && tick < until) ?? null;
-  }
-
   /** Whether a node is cut off from all others, both ways, in all ticks from <= tick < until. */
   isAlone(node: number, nodes: number, from: number, until: number): boolean {
     for (let other = 0; other < nodes; other++) {
@@ -208,18 +202,6 @@ export class LinkCuts {
       }
     }
     return nodes > 1;
-  }
-
-  /**
-   * The tick in which all links of a node work again after a cut in the tick `from`. Returns null if no link was cut then, or if one is
-   * still cut in the last tick before `until`.
-   */
-  backAt(node: number, from: number, until: number): number | null {
-    const own = [...this.times]
-      .filter(([key]) => key.split(",").includes(String(node)))
-      .flatMap(([, cuts]) => cuts.filter((cut) => cut.from < until && cut.until > from));
-    const back = Math.max(...own.map((cut) => cut.until));
-    return own.some((cut) => cut.from <= from) && back < until ? back : null;
   }
 
   private isCut(src: number, dst: number, from: number, until: number): boolean {

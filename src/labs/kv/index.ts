@@ -11,12 +11,11 @@ import { invariants } from "./invariants.ts";
 import { layout } from "./layout.ts";
 import { layoutChanges } from "./map_orders.ts";
 import { misreadings } from "./misreadings.ts";
-import { narration, telling, tracking } from "./narration.ts";
+import { narration, tracking } from "./narration.ts";
 import { declaration, type KvParameters, REPLICAS, resolve } from "./parameters.ts";
 import { brokenRules, places } from "./places.ts";
 import { protocolBugs } from "./protocol_bugs.ts";
 import { directedScenario, randomScenario } from "./random.ts";
-import { reasons } from "./reasons.ts";
 import { start } from "./run.ts";
 import { runbook } from "./runbook.ts";
 import { scope } from "./scope.ts";
@@ -77,8 +76,6 @@ export const kv = defineLab({
   layout_changes: layoutChanges,
   layout_section: 'kv.md, "Snapshot"',
   narration,
-  telling,
-  reasons,
   tracking,
   cuts,
   runbook,

@@ -8,7 +8,6 @@ import {
   named,
   type Rows,
 } from "../parts/narration.ts";
-import { counted, type Telling } from "../parts/telling.ts";
 
 const [NETWORK, LOG_LENGTH, COMMIT_INDEX] = [0, 1, 2] as const;
 
@@ -46,7 +45,8 @@ class KvNarrator implements Narrator {
     this.stepsMade = step + 1;
     const [cut, formerly] = [cutOff(rows), cutOff(before)];
     if (cut.length > 0 && formerly.length === 0) this.cutFrom = step;
-    if (cut.length === 0 && formerly.length > 0) this.healed(step, formerly, before);
+    if (cut.length === 0 && formerly.length > 0)
+      this.tellCut(formerly, step, `The cut ends in operation ${step}.`);
     const { stretch, committed } = this;
     const isSame =
       stretch !== null && stretch.committed === committed && stretch.cut.join() === cut.join();
@@ -60,24 +60,10 @@ class KvNarrator implements Narrator {
     this.endStretch(this.rows);
     const cut = cutOff(this.rows);
     if (cut.length === 0) return;
-    const stay = cut.length === 1 ? "It stays" : "They stay";
-    this.tellCut(cut, this.stepsMade, [`${stay} cut off until the run ends.`]);
+    this.tellCut(cut, this.stepsMade, "The cut lasts until the run ends.");
   }
 
-  /** The replicas that were cut off are not any more, and have been brought up to date. */
-  private healed(step: number, formerly: readonly number[], before: Rows): void {
-    const are = formerly.length === 1 ? "it is" : "they are";
-    const gains = Map.groupBy(formerly, (id) => {
-      const [was, is] = [before[id]?.[COMMIT_INDEX], this.rows[id]?.[COMMIT_INDEX]];
-      return `goes from ${was} to ${is}`;
-    });
-    this.tellCut(formerly, step, [
-      `In operation ${step} ${are} connected again.`,
-      ...[...gains].map(([goes, ids]) => `The commit_index of ${named("replica", ids)} ${goes}.`),
-    ]);
-  }
-
-  private tellCut(cut: readonly number[], until: number, more: readonly string[]): void {
+  private tellCut(cut: readonly number[], until: number, end: string): void {
     this.tell({
       kind: "cut",
       from: this.cutFrom,
@@ -86,7 +72,7 @@ class KvNarrator implements Narrator {
       title: `${capital(named("replica", cut))} ${cut.length === 1 ? "is" : "are"} cut off`,
       sentences: [
         `${this.rows.length - cut.length} of ${this.rows.length} replicas stay connected.`,
-        ...more,
+        end,
       ],
     });
   }
@@ -112,7 +98,7 @@ class KvNarrator implements Narrator {
         ? `All ${all} replicas are connected and get each operation.`
         : `${connected} of ${all} replicas are connected, a majority, and get each operation.`
       : cut.includes(0)
-        ? "The leader, replica 0, is cut off: no other replica gets its operations. This store has no election: replica 0 stays the leader."
+        ? "The leader, replica 0, is cut off: no other replica gets its operations."
         : `Only ${connected} of ${all} replicas are connected, and a majority is ${majority}.`;
     this.tell({
       kind: "operations",
@@ -136,27 +122,6 @@ function cutOff(rows: Rows): number[] {
 /** Each operation becomes the next entry of the leader's log, and stays there. */
 export const tracking: ProposalTracking = {
   name: "entry",
-  ofMessage: () => [],
-};
-
-/** docs/specification/kv.md, "Workload". */
-export const telling: Telling = {
   committed: "commit_index",
-  values: {
-    network: (state) => `is ${state}`,
-    log_length: (count) => `has ${counted(count)} in its log`,
-    commit_index: (count) => `has committed ${counted(count)}`,
-    live_keys: (count) => `stores ${counted(count, "key", "keys")}`,
-  },
-  message: () => null,
-  timer: () => null,
-  states: {
-    connected: ["is connected again", "are connected again"],
-    "cut off": ["is cut off from the others", "are cut off from the others"],
-  },
-  event({ node, operation, key, value, committed, tick }, { holders }) {
-    const what = `${operation} ${key}${value === null ? "" : ` = ${value}`}`;
-    const have = `${holders(node, String(Number(tick) + 1))} it`;
-    return `replica ${node}, the leader, proposes ${what}. It is ${committed === true ? `committed: ${have}` : `not committed: only ${have}`}`;
-  },
+  ofMessage: () => [],
 };

@@ -117,11 +117,6 @@ class KvRun implements Run {
     }
   }
 
-  /** An entry's id is its number, from 1. */
-  holders(_leader: number, entry: string): number {
-    return this.cluster.replicas.filter(({ log_length }) => log_length >= Number(entry)).length;
-  }
-
   violations(): readonly BrokenInvariant[] {
     this.checker ??= new InvariantChecker(this.cluster);
     return this.checker.check();

@@ -132,10 +132,6 @@ export class MutantRun implements Run {
     throw new MutantEnded(new OutOfFuel());
   }
 
-  holders(node: number, last: string): number {
-    return this.within(this.total, () => this.run.holders?.(node, last) ?? 0);
-  }
-
   /** Always empty: checking invariants has no fuel limit and relies on a right history. */
   violations(): readonly BrokenInvariant[] {
     return [];

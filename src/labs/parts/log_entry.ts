@@ -16,19 +16,12 @@ export interface LogEntry {
   readonly accepted?: { readonly command: string; readonly reign: string };
 }
 
-/** A range of entries in a node's log. */
-export interface EntryRange {
-  readonly last: string;
-  /** The entry before the range. Absent if the range has only one entry. */
-  readonly after?: string;
-  /** Whether to say "2 more entries", so that the count isn't mistaken for a total. */
-  readonly isMore?: boolean;
-}
-
 /** How a lab identifies the entries of its logs. */
 export interface ProposalTracking {
   /** The name of an entry's id: `zxid`, `index` or `slot`. */
   readonly name: string;
+  /** The column of the lab's scope that says how far a node has committed. */
+  readonly committed: string;
   /** The ids of the proposals in a message, each once. */
   ofMessage(message: Pick<MessageArrival, "type" | "contents">): readonly string[];
 }

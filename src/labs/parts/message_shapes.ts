@@ -22,6 +22,11 @@ export const NUMBER: ArgumentKind<unknown> = {
 /** A type of message as events describe it. */
 export interface MessageForm {
   readonly name: string;
+  /**
+   * What the sender says by it, as the end of the event's sentence: `asks for a vote in term {term}`. `{prev.index}` is a part of a value,
+   * and `{zxid}` all its parts with dots between. `{ok?yes|no}` takes the second text if the value is false, 0 or empty.
+   */
+  readonly says: string;
   /** The heading of the section with the receiver's rule. */
   readonly section: string;
   /** Whether nodes send it in a tick, without a message or an expired timer as the cause. */
@@ -31,10 +36,7 @@ export interface MessageForm {
 }
 
 /** A type of message with its arguments in the order of the message's words. */
-export interface MessageShape<State> {
-  readonly name: string;
-  readonly section: string;
-  readonly isOfTick?: true;
+export interface MessageShape<State> extends Omit<MessageForm, "contents"> {
   readonly contents: readonly (readonly [name: string, kind: ArgumentKind<State>])[];
 }
 

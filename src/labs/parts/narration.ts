@@ -1,5 +1,4 @@
 import type { RunEvent } from "./events.ts";
-import type { LogEntry } from "./log_entry.ts";
 
 /** A part of a run that can be told as one thing, in a lab's own words. */
 export interface Episode {
@@ -12,22 +11,8 @@ export interface Episode {
   readonly nodes: readonly number[];
   /** A few words: `Term 2: node 3 is elected`. */
   readonly title: string;
-  /** What happens in it and why, each a whole sentence that is true of the run. */
+  /** What happens in it, in a sentence or two. */
   readonly sentences: readonly string[];
-  /** By sentence: the step that it is about, in ascending order. It may be outside the episode. */
-  readonly steps?: readonly number[];
-}
-
-/** A step, and sentences about it that must stay together. */
-export type Passage = readonly [step: number, ...sentences: string[]];
-
-/** The sentences of an episode in the order of time. */
-export function inOrder(passages: readonly Passage[]): Pick<Episode, "sentences" | "steps"> {
-  const sorted = passages.toSorted(([a], [b]) => a - b);
-  return {
-    sentences: sorted.flatMap(([, ...sentences]) => sentences),
-    steps: sorted.flatMap(([step, ...sentences]) => sentences.map(() => step)),
-  };
 }
 
 /** By row of the lab's scope: the values of its columns. */
@@ -48,15 +33,11 @@ export interface Narrator {
   end(): void;
 }
 
-/** A node's log after the latest step, from an entry back to the first; null is its last one. */
-export type LogReader = (node: number, last: string | null) => Iterable<LogEntry>;
-
 /** Begins to listen to a run of `scenario` whose first state is `first`. */
 export type Narration = (
   scenario: Narrated,
   first: Rows,
   tell: (episode: Episode) => void,
-  log: LogReader,
 ) => Narrator;
 
 /** `0`, `0 and 2`, `0, 1 and 2`. */

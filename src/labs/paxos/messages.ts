@@ -72,29 +72,57 @@ const ACCEPTS = byNumber(
 
 /** By message type. */
 export const MESSAGES: readonly MessageShape<MessageContext>[] = [
-  { name: "Prepare", section: "Prepare{b}", contents: [["ballot", BALLOT]] },
+  {
+    name: "Prepare",
+    says: "asks for a promise for ballot {ballot}",
+    section: "Prepare{b}",
+    contents: [["ballot", BALLOT]],
+  },
   {
     name: "Promise",
+    says: "promises ballot {ballot}",
     section: "Promise{b, a}",
     contents: [
       ["ballot", BALLOT],
       ["accepts", ACCEPTS],
     ],
   },
-  { name: "Accept", section: "Accept{b, slot, v}", contents: [["proposal", PROPOSAL]] },
-  { name: "Accepted", section: "Accepted{b, slot}", contents: [["proposal", ACCEPTED_SLOT]] },
-  { name: "Decided", section: "Decided{slot, v}", contents: [["decision", DECISION]] },
+  {
+    name: "Accept",
+    says: "proposes {proposal.value?{proposal.value}|a no-op} for slot {proposal.slot} under ballot {proposal.ballot}",
+    section: "Accept{b, slot, v}",
+    contents: [["proposal", PROPOSAL]],
+  },
+  {
+    name: "Accepted",
+    says: "accepts the value for slot {proposal.slot}",
+    section: "Accepted{b, slot}",
+    contents: [["proposal", ACCEPTED_SLOT]],
+  },
+  {
+    name: "Decided",
+    says: "reports {decision.value?{decision.value}|a no-op} as decided for slot {decision.slot}",
+    section: "Decided{slot, v}",
+    contents: [["decision", DECISION]],
+  },
   {
     name: "Heartbeat",
+    says: "leads under ballot {ballot}",
     section: "Heartbeat{b, d}",
     contents: [
       ["ballot", BALLOT],
       ["first_unlearned", NUMBER],
     ],
   },
-  { name: "CatchUp", section: "CatchUp{s}", contents: [["first_unlearned", NUMBER]] },
+  {
+    name: "CatchUp",
+    says: "asks for the decisions from slot {first_unlearned} on",
+    section: "CatchUp{s}",
+    contents: [["first_unlearned", NUMBER]],
+  },
   {
     name: "Nack",
+    says: "has promised ballot {promised}, so it refuses ballot {ballot}",
     section: "Nack{b, p}",
     contents: [
       ["ballot", BALLOT],

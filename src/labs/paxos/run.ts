@@ -33,7 +33,6 @@ const LAB: ClusterLab<Rules, Cluster> = {
   hidden: (cluster, waiting) => cluster.nodes.map((node) => hiddenRowOf(node, cluster, waiting)),
   recipientOf: (cluster) => cluster.leader(),
   entriesOf,
-  holdersOf,
 };
 
 export function start(parameters: PaxosParameters, options: RunOptions): Run {
@@ -71,9 +70,4 @@ function* entriesOf(
       ? entry
       : { ...entry, accepted: { command: valueText(pvalues.value(pvalue)), reign } };
   }
-}
-
-/** How many nodes have accepted a leader's proposal for a slot, according to the leader. */
-function holdersOf({ nodes }: Cluster, node: number, last: string): number {
-  return (nodes[node] as Node).hidden().proposals.accepted(Number(last));
 }

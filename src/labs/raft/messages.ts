@@ -51,6 +51,7 @@ const ENTRIES: ArgumentKind<LogTree> = {
 export const MESSAGES: readonly MessageShape<LogTree>[] = [
   {
     name: "RequestVote",
+    says: "asks for a vote in term {term}",
     section: "RequestVote{term, last_index, l}",
     contents: [
       ["term", NUMBER],
@@ -60,6 +61,7 @@ export const MESSAGES: readonly MessageShape<LogTree>[] = [
   },
   {
     name: "RequestVoteReply",
+    says: "{granted?grants|refuses} its vote in term {term}",
     section: "RequestVoteReply{term, granted}",
     contents: [
       ["term", NUMBER],
@@ -68,6 +70,7 @@ export const MESSAGES: readonly MessageShape<LogTree>[] = [
   },
   {
     name: "AppendEntries",
+    says: "leads term {term} and {entries?passes on its log after index {prev.index}|has no new entries}",
     section: "AppendEntries{term, prev_index, prev_term, entries, commit}",
     contents: [
       ["term", NUMBER],
@@ -78,6 +81,7 @@ export const MESSAGES: readonly MessageShape<LogTree>[] = [
   },
   {
     name: "AppendReply",
+    says: "{ok?confirms the log up to entry {match}|refuses the entries}",
     section: "AppendReply{term, ok, match, n}",
     contents: [
       ["term", NUMBER],

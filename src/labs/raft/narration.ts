@@ -1,8 +1,7 @@
 import { Candidacies } from "../cluster/candidacies.ts";
 import { clusterNarration } from "../cluster/cluster_narration.ts";
-import { watchLogs } from "../cluster/log_watcher.ts";
+import type { Votes } from "../lab.ts";
 import type { ProposalTracking } from "../parts/log_entry.ts";
-import { isLeader, refusalOf } from "./telling.ts";
 
 const leading = "Leader";
 
@@ -12,8 +11,6 @@ export const narration = clusterNarration(
     leading,
     reignOf: ([, current_term]) => `term ${current_term}`,
     commandIn: ({ kind, payload }) => (kind === "injected" ? String(payload) : null),
-    isLeader,
-    watchLogs: watchLogs(6),
   },
   (context) =>
     new Candidacies(
@@ -21,9 +18,7 @@ export const narration = clusterNarration(
         leading,
         seeking: "Candidate",
         noun: "term",
-        under: "in",
         support: "vote",
-        supports: ["votes for it", "vote for it"],
         numberOf: ([, current_term]) => String(current_term),
         requestIn: ({ type, contents }) =>
           type === "RequestVote" ? String(contents["term"]) : null,
@@ -32,13 +27,7 @@ export const narration = clusterNarration(
             ? { number: String(contents["term"]), isYes: contents["granted"] === true }
             : null,
         toldIn: ({ contents }) => String(contents["term"]),
-        mustRefuse({ contents }, [, , , , length, last_term]) {
-          const newer =
-            Number(last_term) - Number(contents["last_term"]) ||
-            Number(length) - Number(contents["last_index"]);
-          return newer > 0 ? ["its log is newer", "their logs are newer"] : null;
-        },
-        hasRefused: (node, row, term) => refusalOf(node, row, Number(term)),
+        isOfLeader: ({ type }) => type === "AppendEntries",
       },
       context,
     ),
@@ -47,6 +36,7 @@ export const narration = clusterNarration(
 /** An entry's id is its index. If the entry is overwritten, a later one has the same id. */
 export const tracking: ProposalTracking = {
   name: "index",
+  committed: "commit_index",
   ofMessage({ type, contents }) {
     if (type === "AppendEntries") {
       const { index } = contents["prev"] as { index: number };
@@ -56,4 +46,9 @@ export const tracking: ProposalTracking = {
     const isMatch = type === "AppendReply" && contents["ok"] === true && contents["match"] !== 0;
     return isMatch ? [String(contents["match"])] : [];
   },
+};
+
+export const votes: Votes = {
+  word: "vote",
+  of: (_, { role, voters }) => (role === "Follower" ? "" : String(voters)),
 };

@@ -41,7 +41,6 @@ const LAB: ClusterLab<Rules, Cluster> = {
   hidden: ({ nodes }, waiting) => nodes.map((node) => hiddenRowOf(node, waiting)),
   recipientOf: (cluster) => cluster.leader(),
   entriesOf,
-  holdersOf,
 };
 
 export function start(parameters: RaftParameters, options: RunOptions): Run {
@@ -60,10 +59,4 @@ function* entriesOf(cluster: Cluster, node: number, last: string | null): Iterab
     const reign = String(logs.term(id));
     yield { id: String(index), place: index, command, reign, isCommitted: index <= commit_index };
   }
-}
-
-/** How many nodes have an entry, according to a leader. */
-function holdersOf({ nodes }: Cluster, node: number, last: string): number {
-  const { match_index } = (nodes[node] as Node).hidden();
-  return 1 + match_index.filter((match, id) => id !== node && match >= Number(last)).length;
 }

@@ -33,7 +33,7 @@ function* listening(run: Run, scenario: Scenario, narration: Narration): Work<Ep
     total++;
     if (listed.length < LIMITS.listed_episodes) listed.push(episode);
   };
-  const narrator = narration(scenario, first, tell, (node, last) => run.log?.(node, last) ?? []);
+  const narrator = narration(scenario, first, tell);
   run.observe((event) => narrator.event(event));
   const pieces = new Pieces();
   while (run.step_index < run.steps) {

@@ -66,6 +66,7 @@ const HISTORY = byTransaction(
 export const MESSAGES: readonly MessageShape<HistoryTree>[] = [
   {
     name: "LookForLeader",
+    says: "votes for node {candidate}",
     section: "LookForLeader{epoch, zxid, candidate}",
     isOfTick: true,
     contents: [
@@ -74,9 +75,15 @@ export const MESSAGES: readonly MessageShape<HistoryTree>[] = [
       ["candidate", NUMBER],
     ],
   },
-  { name: "Vote", section: "Vote{l}", contents: [["leader", NUMBER]] },
+  {
+    name: "Vote",
+    says: "names node {leader} as its leader",
+    section: "Vote{l}",
+    contents: [["leader", NUMBER]],
+  },
   {
     name: "NewEpoch",
+    says: "proposes epoch {epoch}",
     section: "NewEpoch{e, ce, z}",
     contents: [
       ["epoch", NUMBER],
@@ -86,6 +93,7 @@ export const MESSAGES: readonly MessageShape<HistoryTree>[] = [
   },
   {
     name: "AckEpoch",
+    says: "accepts epoch {epoch}",
     section: "AckEpoch{e, ce, z}",
     contents: [
       ["epoch", NUMBER],
@@ -93,9 +101,15 @@ export const MESSAGES: readonly MessageShape<HistoryTree>[] = [
       ["last_zxid", ZXID],
     ],
   },
-  { name: "RejectEpoch", section: "RejectEpoch{a}", contents: [["accepted_epoch", NUMBER]] },
+  {
+    name: "RejectEpoch",
+    says: "has accepted epoch {accepted_epoch} instead",
+    section: "RejectEpoch{a}",
+    contents: [["accepted_epoch", NUMBER]],
+  },
   {
     name: "NewLeader",
+    says: "starts epoch {epoch} with its history up to zxid {history.last_zxid}",
     section: "NewLeader{e, h}",
     contents: [
       ["epoch", NUMBER],
@@ -104,16 +118,23 @@ export const MESSAGES: readonly MessageShape<HistoryTree>[] = [
   },
   {
     name: "AckLeader",
+    says: "confirms the history and follows in epoch {epoch}",
     section: "AckLeader{e, z}",
     contents: [
       ["epoch", NUMBER],
       ["last_zxid", ZXID],
     ],
   },
-  { name: "Propose", section: "Propose{x}", contents: [["transaction", TRANSACTION]] },
-  { name: "Ack", section: "Ack{z}", contents: [["zxid", ZXID]] },
+  {
+    name: "Propose",
+    says: "proposes {transaction.payload} as zxid {transaction.zxid}",
+    section: "Propose{x}",
+    contents: [["transaction", TRANSACTION]],
+  },
+  { name: "Ack", says: "confirms zxid {zxid}", section: "Ack{z}", contents: [["zxid", ZXID]] },
   {
     name: "Commit",
+    says: "has committed up to zxid {zxid}",
     section: "Commit{e, z}",
     contents: [
       ["epoch", NUMBER],
@@ -122,6 +143,7 @@ export const MESSAGES: readonly MessageShape<HistoryTree>[] = [
   },
   {
     name: "Heartbeat",
+    says: "leads epoch {epoch}",
     section: "Heartbeat{e, z, done}",
     contents: [
       ["epoch", NUMBER],
@@ -131,6 +153,7 @@ export const MESSAGES: readonly MessageShape<HistoryTree>[] = [
   },
   {
     name: "HeartbeatAck",
+    says: "follows in epoch {epoch}",
     section: "HeartbeatAck{e, z}",
     contents: [
       ["epoch", NUMBER],

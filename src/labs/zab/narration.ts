@@ -1,8 +1,7 @@
 import { clusterNarration } from "../cluster/cluster_narration.ts";
-import { watchLogs } from "../cluster/log_watcher.ts";
+import type { Votes } from "../lab.ts";
 import type { ProposalTracking } from "../parts/log_entry.ts";
 import { LeaderSearches } from "./leader_searches.ts";
-import { isLeader } from "./telling.ts";
 
 /** Elections of the fast leader election: docs/specification/zab.md, "Handlers". */
 export const narration = clusterNarration(
@@ -12,10 +11,8 @@ export const narration = clusterNarration(
     reignOf: ([, , accepted_epoch]) => `epoch ${accepted_epoch}`,
     isAccepted: ([, current_epoch, accepted_epoch]) => current_epoch === accepted_epoch,
     commandIn: ({ kind, payload }) => (kind === "injected" ? String(payload) : null),
-    isLeader,
-    watchLogs: watchLogs(4),
   },
-  (context, first) => new LeaderSearches(context, first),
+  (_, first) => new LeaderSearches(first),
 );
 
 interface Zxid {
@@ -26,6 +23,7 @@ interface Zxid {
 /** A transaction's id is its zxid, from its Propose to its Commit. Heartbeats repeat older zxids, so they don't count. */
 export const tracking: ProposalTracking = {
   name: "zxid",
+  committed: "last_committed",
   ofMessage({ type, contents }) {
     if (type === "Propose") return [text((contents["transaction"] as { zxid: Zxid }).zxid)];
     if (type === "Ack" || type === "Commit") return [text(contents["zxid"] as Zxid)];
@@ -36,3 +34,15 @@ export const tracking: ProposalTracking = {
 function text({ epoch, counter }: Zxid): string {
   return `${epoch}.${counter}`;
 }
+
+export const votes: Votes = {
+  word: "vote",
+  of(node, { role, vote_view }) {
+    const all = role === "Following" ? [] : String(vote_view).split(" ");
+    const voters = all
+      .map((vote) => vote.split(":").map(Number))
+      .flatMap(([voter, candidate]) => (candidate === node ? [voter] : []));
+    // A node that votes for another one is no candidate.
+    return voters.includes(node) ? voters.join(" ") : "";
+  },
+};

@@ -36,7 +36,6 @@ const LAB: ClusterLab<Rules, Cluster> = {
     nodes.map((node) => hiddenRowOf(node, histories, waiting)),
   recipientOf: (cluster) => cluster.establishedLeader(),
   entriesOf,
-  holdersOf,
 };
 
 export function start(parameters: ZabParameters, options: RunOptions): Run {
@@ -67,11 +66,4 @@ function* entriesOf(
 function isBelow(histories: HistoryTree, id: TransactionId, zxid: string): boolean {
   const [epoch, counter] = zxid.split(".").map(Number) as [number, number];
   return (histories.epoch(id) - epoch || histories.counter(id) - counter) < 0;
-}
-
-/** How many nodes have a transaction, according to a leader. */
-function holdersOf({ nodes, histories }: Cluster, node: number, last: string): number {
-  const { acked } = nodes[node] as Node;
-  const others = [...acked].filter((id, peer) => peer !== node && !isBelow(histories, id, last));
-  return 1 + others.length;
 }

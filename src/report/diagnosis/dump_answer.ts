@@ -117,15 +117,8 @@ export function listingAnswer(
   };
 }
 
-/** Answers for a listing of digests that no cause gives. `reason` says what is wrong in it. */
-export function unknownAnswer(reason: string | null): Answer {
-  if (reason === null) return { heading: "No cause was found.", causes: [] };
-  const rows: AnswerRow[] = [
-    ["", "This is read from your listing. No bug that was tried gives it."],
-  ];
-  const cause = { label: "likely", title: `${capital(reason)}.`, name: null, rows, finding: null };
-  return { heading: null, causes: [cause] };
-}
+/** The answer for a listing that no cause gives. */
+export const UNKNOWN_ANSWER: Answer = { heading: "No cause was found.", causes: [] };
 
 export function causeInRows(
   { title, finding, findings, example }: DumpCause,
@@ -314,10 +307,10 @@ export function wayOf(
   report: Report,
   isOtherRun: boolean,
   departure: {
-    /** The first step that differs, and the lengths of both runs if they differ. */
-    readonly step: number | null;
+    /** Where the runs part, and the lengths of both if they differ. */
+    readonly parting: { readonly first: number; readonly lines: readonly string[] } | null;
     readonly steps: { readonly right: number; readonly other: number } | null;
-    readonly chain: readonly AnswerRow[];
+    readonly harm: { readonly sentence: string } | null;
   } | null,
 ): WayToDump | null {
   const { step_name = "step" } = report;
@@ -327,22 +320,22 @@ export function wayOf(
   const which = causeNamed(causes.length);
   const given = isOnly && causes.length === 1 ? "Your run" : `With ${which}, the run`;
   if (!isOtherRun && (finding.kind === "encoding" || isDamagedOnly(finding))) {
-    const fault =
-      finding.kind === "encoding"
-        ? "has the right events; the fault is in how its state is kept or written"
-        : "is right; only its dump was damaged";
-    return { heading: `${given} ${fault}.`, rows: [] };
+    // A dump shows no events, so nothing is said about the user's run.
+    const fault = finding.kind === "encoding" ? "how the state is written" : "the saved dump";
+    return { heading: `${capital(which)} only changes ${fault}, not the run.`, rows: [] };
   }
   if (departure === null) return null;
-  const { step, steps, chain } = departure;
+  const { parting, steps, harm } = departure;
   const run = isOtherRun ? "That run" : given;
-  if (step !== null) {
+  if (parting !== null) {
     const own = isExplained
       ? `How ${which} ${causes.length > 1 ? "would give" : "gives"} your dump`
       : `What ${which} does to the run`;
     return {
-      heading: isOtherRun ? `${run} first differs in ${step_name} ${step}.` : own,
-      rows: chain,
+      heading: isOtherRun ? `${run} first differs in ${step_name} ${parting.first}.` : own,
+      rows: isOtherRun
+        ? []
+        : [...parting.lines, harm?.sentence ?? []].flat().map((line) => ["", line]),
     };
   }
   const length = steps && `${plural(steps.other, step_name)} instead of ${steps.right}`;

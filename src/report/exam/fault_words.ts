@@ -1,5 +1,5 @@
 import { plural } from "../../base/text/plural.ts";
-import { type EventRecord, LISTED_MESSAGES } from "../../diagnose/events/event_lines.ts";
+import type { EventRecord } from "../../diagnose/events/event_lines.ts";
 import type { Interval } from "../../diagnose/events/node_actions.ts";
 import type { StateCause } from "../../diagnose/events/state_cause.ts";
 import type { StateTimer } from "../../diagnose/events/state_timer.ts";
@@ -16,13 +16,9 @@ import type { Lab } from "../../labs/lab.ts";
 import { listed } from "../../labs/parts/narration.ts";
 import type { QuotedRule } from "../explain/explain_schema.ts";
 import { toldOf } from "../files/alignment_words.ts";
+import { eventInShort } from "../runs/event_words.ts";
 import { type EventDifferenceDocument, ruleOf, toldRows } from "../runs/events_report.ts";
-import {
-  eventCauseInWords,
-  foundationInWords,
-  recordInWords,
-  timerInWords,
-} from "../runs/events_words.ts";
+import { eventCauseInWords, foundationInWords, timerInWords } from "../runs/events_words.ts";
 import type { Report } from "../schema.ts";
 import { rowLine } from "../words/labelled.ts";
 import { shownValue } from "../words/shown_value.ts";
@@ -135,7 +131,7 @@ function sentenceOf(lab: Lab, first: EventDifferenceDocument): string {
 
 function happening(lab: Lab, first: EventDifferenceDocument): string {
   const { kind, expected, actual, members, cause, timer } = first;
-  const told = (one: EventRecord | null): string => (one === null ? "" : inAClause(lab, one));
+  const told = (one: EventRecord | null): string => (one === null ? "" : eventInShort(lab, one));
   // Two messages may only differ in their contents, or in their number.
   const isAlike = told(expected) === told(actual) && expected?.["seq"] !== undefined;
   const contentsOf = (one: EventRecord | null): string => inShort(one?.["contents"] ?? {});
@@ -177,19 +173,6 @@ function timerFault(lab: Lab, { event, isMissing, cause }: StateTimer): string {
 
 function timerOf({ scope }: Lab, { timer, node }: EventRecord): string {
   return `the ${timer} timer of ${scope.row_name} ${node}`;
-}
-
-/** `node 0 sends Ack to node 1`: an event as one says it. */
-function inAClause(lab: Lab, event: EventRecord): string {
-  const { kind, from, to, type } = event;
-  const { row_name } = lab.scope;
-  if (kind === "sent") return `${row_name} ${from} sends ${type} to ${row_name} ${to}`;
-  if (LISTED_MESSAGES.includes(kind)) {
-    const how = kind === "lost" ? "is lost" : "arrives";
-    return `${type} of ${row_name} ${from} to ${row_name} ${to} ${how}`;
-  }
-  if (kind === "timer") return `${timerOf(lab, event)} runs out`;
-  return recordInWords(lab, event);
 }
 
 /** Acts of the node in the step of a wrong state, and the timer that ran out in a wrong tick; null if none did. */
@@ -234,7 +217,7 @@ export function stateFault(
   const [doing, ...others] = likely;
   const event = others.length === 0 ? (doing?.cause.event ?? null) : null;
   const why = timer === null ? "" : `: ${timerFault(lab, timer)}`;
-  const told = timer !== null ? null : event === null ? arrivals(likely) : inAClause(lab, event);
+  const told = timer !== null ? null : event === null ? arrivals(likely) : eventInShort(lab, event);
   const acts = [untold, told].filter((text) => typeof text === "string");
   const during = acts.length === 0 ? "" : ` (${acts.join(", then ")})`;
   return {

@@ -4,6 +4,7 @@ import type { TraceWindow } from "../../labs/trace/window.ts";
 import { queryOf } from "../build.ts";
 import { escaped } from "../formats/html_document.ts";
 import { visible } from "../words/visible.ts";
+import { eventAsRow } from "./event_words.ts";
 import {
   type Colour,
   colourOfState,
@@ -18,7 +19,6 @@ import {
   STATE_WIDTHS,
 } from "./palette.ts";
 import { arrowOf, numberedSteps, type Plot, xOf, yOf } from "./plot.ts";
-import { eventInWords } from "./trace_words.ts";
 
 /*
  * A space-time diagram as SVG. Each node is a horizontal line, time runs from left to right, and each message is an arrow from its
@@ -172,7 +172,7 @@ function arrows(frame: Frame, lab: Lab): string[] {
     const number = types.indexOf(type);
     const { x1, y1, ...end } = arrowOf(frame, message, before * PARALLEL);
     const [x2, y2] = [Math.floor(end.x2), Math.floor(end.y2)];
-    const title = `<title>${escaped(eventInWords(lab, message))}</title>`;
+    const title = `<title>${escaped(eventAsRow(lab, message))}</title>`;
     const line = `d="M${x1} ${y1}L${x2} ${y2}"`;
     const isDense = countOf(message) > DENSE * (frame.window.until - frame.window.from);
     const classes = `t${number % MESSAGE_COLOURS.length}${dashOf(number)}${isDense ? " dense" : ""}`;
@@ -215,7 +215,7 @@ function marks(frame: Frame, { lab }: Scenario): string[] {
   const timers = timerNames(window.events);
   for (const event of window.events) {
     const shape = shapeOf(lab, event, timers, xOf(frame, event.tick), yOf(frame, event.node));
-    lines.push(`<g>${shape}<title>${escaped(eventInWords(lab, event))}</title></g>`);
+    lines.push(`<g>${shape}<title>${escaped(eventAsRow(lab, event))}</title></g>`);
   }
   return lines;
 }

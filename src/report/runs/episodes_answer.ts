@@ -13,7 +13,7 @@ const episodeSchema = z.strictObject({
   until: z.int().min(0).describe("The first tick after it"),
   nodes: z.array(z.int().min(0)).describe("The nodes in it"),
   title: z.string(),
-  sentences: z.array(z.string()).describe("What happens in it and why"),
+  sentences: z.array(z.string()).describe("What happens in it"),
 });
 
 export const episodesSchema = z

@@ -3,7 +3,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { EventCause } from "../../diagnose/events/event_cause.ts";
 import type { EventDifference } from "../../diagnose/events/event_comparator.ts";
-import { differingMembers, type EventRecord } from "../../diagnose/events/event_lines.ts";
+import type { EventRecord } from "../../diagnose/events/event_lines.ts";
 import type { EventsAfter } from "../../diagnose/events/remaining_events.ts";
 import { valueClues } from "../../diagnose/events/value_clues.ts";
 import type { EventsFindings } from "../../diagnose/judge/judge_events.ts";
@@ -23,13 +23,12 @@ import {
 } from "../schema.ts";
 import { blocksOf, labelled, rowLine, type ToldRow } from "../words/labelled.ts";
 import { versionsInWords } from "../words/versions_words.ts";
+import { eventAsRow } from "./event_words.ts";
 import {
   cluesInWords,
   eventCauseInWords,
   FOUNDATIONS,
   foundationInWords,
-  recordAsClause,
-  recordInWords,
   timerInWords,
 } from "./events_words.ts";
 import { subjectDocument, subjectInWords } from "./trace_words.ts";
@@ -291,36 +290,11 @@ export function eventsTold(
   readonly rows: readonly ToldRow[];
 } {
   const { first_difference: first } = report;
-  if (first === null) return { sentence: `Your listing: ${answerOf(lab, report)}.`, rows: [] };
-  const sentence = `Your listing, ${first.line === null ? "at its end" : `line ${first.line}`}: ${wrongEventIn(lab, first)}.`;
+  const sentence = `Your listing${first?.actual ? "," : ":"} ${answerOf(lab, report)}.`;
+  if (first === null) return { sentence, rows: [] };
   const { wrong, around } = toldRows(lab, first);
   const rule = { label: RULE, text: ruleOf(first), isSection: true };
   return { sentence, rows: [...wrong, rule, ...around] };
-}
-
-/** What the program does wrong, as a clause. */
-function wrongEventIn(lab: Lab, first: EventDifferenceDocument): string {
-  const { kind, tick, expected, actual, members } = first;
-  const [right, own] = [expected, actual].map((one) => one && recordAsClause(lab, one));
-  const when = (of: EventRecord | null) => `in ${lab.step_name} ${of?.["tick"] ?? tick}`;
-  if (right === own && expected?.["tick"] !== actual?.["tick"]) {
-    return `${own} ${when(actual)}, expected ${when(expected)}`;
-  }
-  if (own === null || (right !== null && kind === "missing")) {
-    // The listing's next event may read the same.
-    const apart = right === own && expected && actual ? differingMembers(expected, actual) : [];
-    const values = apart
-      .filter(({ member }) => member.startsWith("contents."))
-      .map(({ member, expected }) => `${member.split(".").at(-1)} ${JSON.stringify(expected)}`);
-    return `an event is missing ${when(expected)}: ${right}${values.length > 0 ? `, with ${values.join(" and ")}` : ""}`;
-  }
-  if (right === null || kind === "additional") return `an event too many ${when(actual)}: ${own}`;
-  const [member] = members;
-  if (kind === "different" && right === own && member !== undefined) {
-    const name = member.member.replace(/^contents\./, "");
-    return `${when(actual)} ${own}, and its ${memberInWords({ ...member, member: name })}`;
-  }
-  return `${when(actual)} ${own}; expected ${kind === "reordered" ? "before it" : "instead"}: ${right}`;
 }
 
 function memberInWords({ member, expected, actual }: EventDifferenceDocument["members"][number]) {
@@ -338,12 +312,10 @@ export function toldRows(
   const { step_name } = lab;
   // The same event in another tick reads the same.
   const isLate =
-    expected !== null &&
-    actual !== null &&
-    recordInWords(lab, expected) === recordInWords(lab, actual);
+    expected !== null && actual !== null && eventAsRow(lab, expected) === eventAsRow(lab, actual);
   const shown = (of: EventRecord | null, none: string): string => {
     if (of === null) return none;
-    return `${recordInWords(lab, of)}${isLate ? `, in ${step_name} ${of["tick"]}` : ""}`;
+    return `${eventAsRow(lab, of)}${isLate ? `, in ${step_name} ${of["tick"]}` : ""}`;
   };
   const wrong = (kind === "additional" ? actual : (expected ?? actual)) as EventRecord;
   const node = nodeOf(wrong);
@@ -362,7 +334,7 @@ export function toldRows(
     ...(row === undefined ? [] : stateRows(lab, first.tick, row)),
     ...agreeing.map((one, i) => ({
       label: i === 0 ? "before" : "",
-      text: `${step_name} ${one["tick"]}: ${recordInWords(lab, one)}`,
+      text: `${step_name} ${one["tick"]}: ${eventAsRow(lab, one)}`,
     })),
   ];
   return { wrong: rows, around };

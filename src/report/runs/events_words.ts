@@ -1,36 +1,11 @@
 import type { EventCause } from "../../diagnose/events/event_cause.ts";
-import { type EventRecord, LISTED_MESSAGES } from "../../diagnose/events/event_lines.ts";
+import type { EventRecord } from "../../diagnose/events/event_lines.ts";
 import type { TimerCause } from "../../diagnose/events/timer_cause.ts";
 import type { ValueClue } from "../../diagnose/events/value_clues.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Arrived, FoundationFault } from "../../labs/parts/events.ts";
-import { kindOf, type LabEvent } from "../../labs/parts/events.ts";
 
 type Words = Pick<Lab, "events" | "scope" | "step_name">;
-
-/** An event of a listing in words, on one line. */
-export function recordInWords({ events, scope }: Words, record: EventRecord): string {
-  const { kind } = record;
-  if (LISTED_MESSAGES.includes(kind)) {
-    const { from, to, type, contents, seq } = record;
-    return `${kind} ${from} -> ${to}  ${type} ${JSON.stringify(contents)}  (seq ${seq})`;
-  }
-  if (kind === "timer") {
-    return `${scope.row_name} ${record["node"]}: its ${record["timer"]} timer runs out`;
-  }
-  return kindOf(events, record as LabEvent).words(record as LabEvent);
-}
-
-/** An event of a listing as a clause, without the values of its message. */
-export function recordAsClause(lab: Words, record: EventRecord): string {
-  const { row_name } = lab.scope;
-  const { kind, type, timer } = record;
-  const [from, to, node] = ["from", "to", "node"].map((name) => `${row_name} ${record[name]}`);
-  if (kind === "timer") return `${node}'s ${timer} timer runs out`;
-  if (kind === "sent") return `${from} sends ${type} to ${to}`;
-  if (kind === "delivered") return `${from}'s ${type} reaches ${to}`;
-  return kind === "lost" ? `${from}'s ${type} to ${to} is lost` : recordInWords(lab, record);
-}
 
 /** How an event came about, in words. */
 export function eventCauseInWords(lab: Words, { by, event }: EventCause, of: EventRecord): string {

@@ -1,6 +1,6 @@
 import type { Lab } from "../../labs/lab.ts";
 import { type TraceLine, tracedColumns } from "../../labs/trace/lines.ts";
-import { eventInWords } from "./trace_words.ts";
+import { eventAsRow } from "./event_words.ts";
 
 /** A line of the trace as JSON: the schema is traceLineSchema(lab). */
 export function traceLineAsJson(
@@ -74,7 +74,7 @@ export function* traceInPieces(lab: Lab, lines: readonly TraceLine[]): Generator
     let text = "";
     for (const line of piece) {
       for (const cells of cellsOf(line)) text += `${format(cells)}\n`;
-      for (const event of line.events ?? []) text += `    ${eventInWords(lab, event)}\n`;
+      for (const event of line.events ?? []) text += `    ${eventAsRow(lab, event)}\n`;
     }
     yield text;
   }

@@ -1,23 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { isMessage, isTimer, kindOf, type RunEvent } from "../../labs/parts/events.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";
-
-/** An event of a lab in words, on one line. */
-export function eventInWords(
-  { events, scope }: Pick<Lab, "events" | "scope">,
-  event: RunEvent,
-): string {
-  if (isMessage(event)) {
-    const link = `${event.from} -> ${event.to}`;
-    const { kind, type, contents, seq, sent } = event;
-    return `${kind} ${link}  ${type} ${JSON.stringify(contents)}  (seq ${seq}, sent in ${sent})`;
-  }
-  if (isTimer(event)) {
-    return `${scope.row_name} ${event.node}: its ${event.timer} timer runs out`;
-  }
-  return kindOf(events, event).words(event);
-}
+import { eventAsRow } from "./event_words.ts";
 
 /** What a right run does in a step, and which fields it changes. */
 export function accountLines(lab: Lab, account: StepSummary): string[] {
@@ -25,7 +9,7 @@ export function accountLines(lab: Lab, account: StepSummary): string[] {
   const quiet = `no message arrives and no timer runs out${changes_total === 0 ? "" : "; the nodes act by themselves"}`;
   return [
     `In ${lab.step_name} ${step} a right run does this:`,
-    ...events.map((event) => `  ${eventInWords(lab, event)}`),
+    ...events.map((event) => `  ${eventAsRow(lab, event)}`),
     ...(events_total === 0 ? [`  ${quiet}`] : []),
     ...more(events_total - events.length, "event"),
     "",

@@ -182,8 +182,8 @@ export const HANDLERS = {
 
   /** Tells the events of the run one by one, from a step on. */
   async story({ subject, from }: About & { readonly from: number }) {
-    const { explainedStory } = await import("./explained_story.ts");
-    return explainedStory(await scenarioOfSubject(subject), from);
+    const { storyOf } = await import("./story.ts");
+    return storyOf(await scenarioOfSubject(subject), from);
   },
 
   async episodes({ subject }: About) {

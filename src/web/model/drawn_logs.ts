@@ -1,7 +1,6 @@
 import type { LogEntry } from "../../labs/parts/log_entry.ts";
 import { compareNumbers, listed } from "../../labs/parts/narration.ts";
-import { keptEntries, type LogEnd, type LogTail } from "../../labs/trace/log_tails.ts";
-import type { ToldEvent, ToldEvents } from "../../labs/trace/told_events.ts";
+import { keptEntries, type LogChange, type LogTail, type Story } from "./story_event.ts";
 
 /** An entry of a node's log, ready to draw. */
 export interface DrawnEntry extends LogEntry {
@@ -14,28 +13,20 @@ export interface DrawnEntry extends LogEntry {
 /** A node's log, ready to draw. */
 export interface DrawnLog {
   readonly node: number;
-  /** The places of the drawn columns, which may have gaps, and of the entries that the words are about. They are the same in all logs. */
+  /** The places of the drawn columns, which may have gaps, and of the entries that the event is about. They are the same in all logs. */
   readonly places: readonly number[];
   readonly focus: readonly number[];
   readonly entries: readonly DrawnEntry[];
   /** Entries that the current event removes. */
   readonly dropped: readonly DrawnEntry[];
-  /** The entries before this place are only known if an event is about them. */
+  /** The entries before this place aren't known. */
   readonly known: number;
   /** Its last entry, drawn or not, and how far it is committed. */
   readonly last: LogEntry | null;
-  readonly committed: LogEnd["committed"];
+  readonly committed: LogChange["committed"];
 }
 
-/** An event with the places that its words are about, the most important first, and by node the older entries around them. */
-export interface ShownEvent extends ToldEvent {
-  readonly focus?: readonly number[];
-  readonly older?: readonly LogTail[];
-}
-
-type Story = Pick<ToldEvents, "logs"> & { readonly events: readonly ShownEvent[] };
-
-export const MOST_COLUMNS = 5;
+const MOST_COLUMNS = 5;
 
 /** The logs after the event with index `at`, and what it changes. If `at` is null, the logs after `step`. */
 export function drawnLogs(
@@ -45,24 +36,22 @@ export function drawnLogs(
   hasMessages: boolean,
   room = MOST_COLUMNS,
 ): DrawnLog[] {
-  const after = at === null ? logsAfter(story, step) : logsAt(story, at, hasMessages);
-  const before =
-    at === null
-      ? after
-      : story.events[at - 1]?.step !== step || !hasMessages
-        ? logsAfter(story, step - 1)
-        : logsAt(story, at - 1, hasMessages);
-  const { focus: named = [], older = [], nodes = [] } = story.events[at ?? -1] ?? {};
+  const last = at ?? Number.POSITIVE_INFINITY;
+  const after = logsAfter(story, step, last);
+  const before = at === null ? after : logsAfter(story, step, at - 1);
+  const { entries: ids = [], nodes = [] } = story.events[at ?? -1] ?? {};
   const logs = [...after].map(([node, { log, committed }]) => {
     const own = before.get(node)?.log ?? [];
     const known = log.length < keptEntries(hasMessages) ? 1 : (log[0]?.place ?? 1);
-    const all = [...(older[node] ?? []).filter(({ place }) => place < known), ...log];
-    const entries = all.map((entry) => ({ ...entry, change: changeOf(entry, own) }));
+    const entries = log.map((entry) => ({ ...entry, change: changeOf(entry, own) }));
     const dropped = droppedOf(own, log).map((entry) => ({ ...entry, change: "dropped" as const }));
     return { node, entries, dropped, known, committed, last: log.at(-1) ?? null };
   });
   const changed = logs.flatMap(({ entries }) => entries.findLast((one) => one.change)?.place ?? []);
-  const focus = named.length > 0 ? named : changed.sort((a, b) => b - a).slice(0, 1);
+  const named = logs.flatMap(
+    ({ entries }) => entries.find(({ id }) => id === ids.at(-1))?.place ?? [],
+  );
+  const focus = (changed.length > 0 ? changed : named).sort((a, b) => b - a).slice(0, 1);
   const ends = logs.map(({ entries, dropped }) => Math.max(endOf(entries), endOf(dropped)));
   const own = nodes.flatMap((node) => endOf(after.get(node)?.log ?? []) || []);
   const most = Math.min(room, entriesFor(story.logs.map(({ log }) => log)));
@@ -84,12 +73,11 @@ function placesAround(wanted: readonly number[], end: number, most: number): num
   return [...all].slice(0, most).sort((a, b) => a - b);
 }
 
-/** Whole logs at `focus`, at the first place at which those of another run differ, and at `read`; else at the end of the shortest. */
+/** Whole logs at the first place at which those of another run differ, and at `focus`; else at the end of the shortest. */
 export function comparedLogs(
   own: readonly LogTail[],
   others: readonly LogTail[],
   focus: readonly number[],
-  read: readonly number[],
 ): Omit<DrawnLog, "committed">[] {
   const marked = (logs: readonly LogTail[], twins: readonly LogTail[]) =>
     logs.map((log, node) => {
@@ -101,7 +89,7 @@ export function comparedLogs(
   const ends = both.map(endOf);
   const differing = both.flatMap((log) => log.find(({ change }) => change)?.place ?? []);
   const first = differing.sort((a, b) => a - b).slice(0, 1);
-  const wanted = focus.length > 0 ? [...focus, ...read] : [...first, ...read];
+  const wanted = [...first, ...focus];
   const end = Math.max(1, ...ends);
   // Two runs share the width.
   const most = Math.min(end, 3, Math.max(new Set(wanted).size, Math.ceil(entriesFor(both) / 2)));
@@ -112,7 +100,7 @@ export function comparedLogs(
   );
   return ours.map((log, node) => {
     const [entries, last] = [within(log, places), log.at(-1) ?? null];
-    return { node, places, focus: [...focus, ...read], entries, dropped: [], known: 1, last };
+    return { node, places, focus, entries, dropped: [], known: 1, last };
   });
 }
 
@@ -182,28 +170,14 @@ function droppedOf(before: LogTail, after: LogTail): LogEntry[] {
   return before.filter((one) => one.place >= first && !after.some((entry) => isSame(one, entry)));
 }
 
-function logsAfter({ logs }: Story, step: number): Map<number, LogEnd> {
-  const found = new Map<number, LogEnd>();
+/** By node: its log after a step, or after the event of that step with the index `event`. */
+function logsAfter({ logs }: Story, step: number, event: number): Map<number, LogChange> {
+  const found = new Map<number, LogChange>();
   for (const change of logs) {
-    if (change.step > step) break;
+    if (change.step > step || change.event > event) break;
     found.set(change.node, change);
   }
   return found;
-}
-
-/** The logs after an event. The last event of a step includes everything else that happens in it. */
-function logsAt(story: Story, at: number, hasMessages: boolean) {
-  const { events } = story;
-  const step = events[at]?.step ?? 0;
-  if (!hasMessages || events[at + 1]?.step !== step) return logsAfter(story, step);
-  const logs = logsAfter(story, step - 1);
-  for (const [i, event] of events.slice(0, at + 1).entries()) {
-    if (event.step !== step || events[i + 1]?.isSequel) continue;
-    for (const effect of event.effects) {
-      if (effect.step === step) logs.set(effect.node, effect);
-    }
-  }
-  return logs;
 }
 
 /** `cmd-0 of term 1, committed; cmd-1 of term 2, not committed; drops cmd-3 of term 1`. `word` is `term` here. */

@@ -2,15 +2,13 @@ import { plural } from "../../base/text/plural.ts";
 import { LONGEST_TIMER } from "../../labs/cluster/election_deadline.ts";
 import type { Scope } from "../../labs/lab.ts";
 import type { PlannedCut } from "../../labs/parts/cut_plan.ts";
-import { capital, compareNumbers, named } from "../../labs/parts/narration.ts";
-import type { ColumnChange } from "../../labs/trace/causes.ts";
-import type { ToldEvent } from "../../labs/trace/told_events.ts";
+import { capital, compareNumbers, counted } from "../../labs/parts/narration.ts";
 import type { LabSummary } from "../engine/protocol.ts";
-import { shown } from "./drawn_logs.ts";
+import type { StoryEvent } from "./story_event.ts";
 import { leadingOf, type Timeline, type Track, valueAt } from "./timeline.ts";
 
 /** The index of a step's event with this place, else of its first; null if the step has no events. */
-export function eventIn(events: readonly ToldEvent[], step: number, place: number): number | null {
+export function eventIn(events: readonly StoryEvent[], step: number, place: number): number | null {
   const first = events.findIndex((event) => event.step === step);
   if (first < 0) return null;
   return events[first + place]?.step === step ? first + place : first;
@@ -18,38 +16,15 @@ export function eventIn(events: readonly ToldEvent[], step: number, place: numbe
 
 /** The next or previous event; null at the ends of the story. */
 export function eventBeside(
-  events: readonly ToldEvent[],
+  events: readonly StoryEvent[],
   step: number,
   at: number | null,
   direction: 1 | -1,
 ): number | null {
-  const fits = (event: ToldEvent, i: number) =>
+  const fits = (event: StoryEvent, i: number) =>
     (at === null ? event.step - step : i - at) * direction > 0;
   const found = direction === 1 ? events.findIndex(fits) : events.findLastIndex(fits);
   return found < 0 ? null : found;
-}
-
-/** Explains a step without events in which the next timer to run out is already running; else null. `until` is the index of that event. */
-export function waitIn(
-  events: readonly ToldEvent[],
-  step: number,
-  { timers }: Pick<Timeline, "timers">,
-  { step_name, scope }: Pick<LabSummary, "step_name" | "scope">,
-): { readonly sentence: string; readonly why: string; readonly until: number } | null {
-  const until = events.findIndex((event) => event.step > step && event.kind === "timer");
-  const { nodes: [node = -1] = [], step: end = 0 } = events[until] ?? {};
-  const timer = timers[node];
-  if (timer === undefined || valueAt(timer, step) !== end) return null;
-  const set = Math.max(0, timer.steps.findLast((one) => one <= step) ?? 0);
-  const who = `${scope.row_name} ${node}`;
-  const isRace = timers.every(({ steps }) => steps.every((one) => one <= 0 || one > step));
-  return {
-    sentence: isRace
-      ? `Nobody leads yet. Each node waits until its timer, the ring around it, runs out: ${who}'s is the first, in ${step_name} ${end}.`
-      : `Nothing new happens: ${who} waits until its timer, the ring around it, runs out in ${step_name} ${end}.`,
-    why: `${capital(who)} can't tell whether the others are gone or only slow, so it waits a random time: ${end - set} ${step_name}s from ${step_name} ${set} on.`,
-    until,
-  };
 }
 
 /** By speed: how long the player shows a text of so many letters, in milliseconds. The slowest leaves time to read everything. */
@@ -62,58 +37,16 @@ export const SPEEDS = {
 /** How long a message moves, in milliseconds. */
 export const FLIGHT = 500;
 
-/** Why the messages of an event are lost; null unless that takes more than one cut link to say. */
-export function lossIn(
-  { step, messages }: ToldEvent,
-  planned: readonly PlannedCut[],
-): string | null {
-  const [first] = messages;
-  if (first?.kind !== "lost") return null;
-  const [off, to] = [
-    unpluggedIn(planned, step),
-    [...new Set(messages.map((one) => one.to))].sort((a, b) => a - b),
-  ];
-  const node = [first.from, ...(to.length === 1 ? to : [])].find((one) => off.has(one));
-  if (node !== undefined) return `Node ${node} is unplugged, so all its links are cut.`;
-  if (to.length === 1) return null;
-  return `The links from node ${first.from} to ${named("node", to)} are cut when the messages would arrive.`;
-}
-
-/** `log_len 0 → 1, last_term 0 → 1`. */
-function changesInWords(changes: readonly ColumnChange[]): string {
-  return changes.map(({ name, before, after }) => `${name} ${before} → ${after}`).join(", ");
-}
-
-/** How many effects of an event are listed. The others are counted. */
-const EFFECTS = 3;
-
-/** Describes an event's changes, with the step if it is a later one: `In tick 238 node 2: voted_for none → 1`. */
-export function effectsInWords(
-  { step, effects }: Pick<ToldEvent, "step" | "effects">,
-  { step_name, scope }: Pick<LabSummary, "step_name" | "scope">,
-): string {
-  const groups = new Map<string, { when: string; what: string; nodes: number[] }>();
-  for (const { step: at, node, changes, accepts } of effects) {
-    const taken = accepts && `accepts ${shown(accepts.command)} under ${accepts.reign}`;
-    const words = [changesInWords(changes), taken].filter(Boolean).join(", ");
-    if (words === "") continue;
-    // Labs without messages run operations, whose changes are only known afterwards.
-    const isDuring = scope.message_types.length > 0;
-    const when = isDuring
-      ? at === step
-        ? ""
-        : `in ${step_name} ${at} `
-      : `after ${step_name} ${at} `;
-    const what = `: ${words}`;
-    const group = groups.get(when + what) ?? { when, what, nodes: [] };
-    groups.set(when + what, group);
-    group.nodes.push(node);
-  }
-  const all = [...groups.values()].map(
-    ({ when, what, nodes }) => `${when}${named(scope.row_name, nodes)}${what}`,
-  );
-  const more = all.length - EFFECTS;
-  return capital(all.slice(0, EFFECTS).join("; ") + (more > 0 ? `; and ${more} more` : ""));
+/** An event's changed fields, a line for each group of nodes: `Node 2: voted_for none → 1`. */
+export function changesInWords({ changes }: StoryEvent, row_name: string): string[] {
+  const ofNodes = [...Map.groupBy(changes, ({ node }) => node)].map(([node, own]) => ({
+    node,
+    text: own.map(({ name, one, other }) => `${name} ${one} → ${other}`).join(", "),
+  }));
+  return [...Map.groupBy(ofNodes, ({ text }) => text)].map(([text, alike]) => {
+    const nodes = alike.map(({ node }) => node);
+    return `${capital(counted(row_name, nodes))}: ${text}`;
+  });
 }
 
 const cutsIn = (planned: readonly PlannedCut[], step: number) =>
@@ -146,11 +79,11 @@ export interface DrawnMoment {
  * operation, so its result is drawn at once.
  */
 export function drawnAt(
-  events: readonly ToldEvent[],
+  events: readonly StoryEvent[],
   at: number,
   { state, reign, message_types }: Pick<Scope, "state" | "reign" | "message_types">,
 ): DrawnMoment {
-  const { step } = events[at] as ToldEvent;
+  const { step } = events[at] as StoryEvent;
   if (events[at + 1]?.step !== step || message_types.length === 0) return { step };
   const [told = [], coming = []] = [events.slice(0, at + 1), events.slice(at + 1)].map((some) =>
     some.filter((event) => event.step === step),
@@ -158,17 +91,11 @@ export function drawnAt(
   const changed = (column: string | undefined) =>
     new Map(
       told
-        .flatMap(({ effects }) => effects.filter((effect) => effect.step === step))
-        .flatMap(({ node, changes }) =>
-          changes.flatMap(({ name, after }) =>
-            name === column ? [[node, String(after)] as const] : [],
-          ),
-        ),
+        .flatMap(({ changes }) => changes.filter(({ name }) => name === column))
+        .map(({ node, other }) => [node, String(other)]),
     );
   const got = told.flatMap(({ messages }) => messages.filter(({ kind }) => kind === "delivered"));
-  const busy = coming.flatMap(({ nodes, messages }) =>
-    messages.length === 0 ? nodes : messages.map(({ to }) => to),
-  );
+  const busy = coming.flatMap(({ nodes }) => nodes);
   const heard = new Map(
     busy.map((node) => [node, got.flatMap(({ from, to }) => (to === node ? String(from) : []))]),
   );
@@ -218,7 +145,7 @@ export function shownOf(
   const later = all.filter((of) => compareNumbers(reignOf(of), reignOf(node)) > 0);
   // Most nodes have moved on, and give no more votes in this term.
   const isStale = 2 * later.length > tracks.length;
-  const [word, quorum] = [support?.word.slice(0, -1) ?? "", (tracks.length >> 1) + 1];
+  const [word, quorum] = [support?.word ?? "", (tracks.length >> 1) + 1];
   const count = isStale
     ? plural(votes, `stale ${word}`)
     : `${plural(votes, word)}, ${votes < quorum ? `needs ${quorum}` : "enough"}`;

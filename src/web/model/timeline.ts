@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
+import { valuesIn, WATCHED_NODES } from "../../diagnose/events/reactions.ts";
 import type { Lab, Scenario, ScopeValue } from "../../labs/lab.ts";
 import { isMessage, isTimer, kindOf } from "../../labs/parts/events.ts";
-import { type ScopeRows, WATCHED_NODES } from "../../labs/trace/causes.ts";
 import { lastWhere } from "./last_where.ts";
 
 /** A value over a run, with the steps that change it. */
@@ -24,7 +24,7 @@ export interface Timeline {
   readonly tracks: readonly (readonly Track[])[];
   /** By node: the step in which its election timer runs out. Empty if the lab has no elections. */
   readonly timers: readonly Track[];
-  /** By node: whose votes it has, see `Telling.support`. Absent without elections, and in a large cluster. */
+  /** By node: whose votes it has, see `Lab.votes`. Absent without elections, and in a large cluster. */
   readonly support?: { readonly word: string; readonly tracks: readonly Track[] } | undefined;
   /** At most LIMITS.trace_events. */
   readonly proposals: readonly { readonly step: number; readonly node: number }[];
@@ -48,24 +48,25 @@ export function timelineOf(scenario: Scenario): Timeline {
   });
   const first = run.scope();
   const tracks = first.map((row) => row.map((value) => ({ steps: [-1], values: [value] })));
-  const deadline = (lab.scope.hidden ?? []).findIndex(({ name }) => name === deadlineOf(lab));
+  const deadline = deadlineOf(lab);
   const timers: { steps: number[]; values: ScopeValue[] }[] = [];
-  const votes = first.length <= WATCHED_NODES ? lab.telling?.support : undefined;
+  const votes = first.length <= WATCHED_NODES ? lab.votes : undefined;
   const voters = first.map((): (typeof timers)[number] => ({ steps: [], values: [] }));
-  const readHidden = (step: number, rows: ScopeRows) => {
-    for (const [node, row] of (deadline < 0 ? [] : (run.hidden?.() ?? [])).entries()) {
+  const readHidden = (step: number) => {
+    if (deadline === undefined) return;
+    for (const [node, values] of valuesIn(run, lab).entries()) {
       timers[node] ??= { steps: [], values: [] };
-      add(timers[node], step, row[deadline] as ScopeValue);
-      if (votes && voters[node]) add(voters[node], step, votes.of(node, rows[node] ?? [], row));
+      add(timers[node], step, values[deadline] as ScopeValue);
+      if (votes && voters[node]) add(voters[node], step, votes.of(node, values));
     }
   };
-  readHidden(-1, first);
+  readHidden(-1);
   while (run.step_index < run.steps) {
     const step = run.step_index;
     isBusy = false;
     run.step();
     const rows = run.scope();
-    if (isBusy) readHidden(step, rows);
+    if (isBusy) readHidden(step);
     for (const [node, row] of rows.entries()) {
       for (const [column, value] of row.entries()) {
         const track = tracks[node]?.[column];

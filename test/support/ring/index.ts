@@ -25,10 +25,9 @@ import { suites } from "./suites.ts";
  * - `outcome`: a dump in a few words, such as "nobody leads";
  * - `digestParts`: a digest that covers several dumps;
  * - `views`: a parameter that only selects which dump is shown;
- * - a method `log` of the run, so that sentences name the commands in a node's log;
- * - for the web UI, episodes (narration.ts), single events (telling.ts), their reasons (reasons.ts), and the links that a user may cut
- *   (cut_plan.ts). src/labs/cluster has those that clusters with a leader share. Every sentence must be true of the run:
- *   episodes.test.ts compares episodes with the trace.
+ * - a method `log` of the run, so that the web UI draws the nodes' logs;
+ * - episodes (narration.ts), and the links that a user may cut (cut_plan.ts). src/labs/cluster has those that clusters with a leader
+ *   share. Every sentence must be true of the run: episodes.test.ts compares episodes with the trace.
  */
 
 class RingRun implements Run {

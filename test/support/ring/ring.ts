@@ -40,6 +40,7 @@ const [TOKEN, NOTE] = [0, 1];
 const MESSAGES: readonly MessageShape<unknown>[] = [
   {
     name: "Token",
+    says: "passes on the value {value}",
     section: "The token",
     contents: [
       ["value", NUMBER],
@@ -48,7 +49,12 @@ const MESSAGES: readonly MessageShape<unknown>[] = [
       ["sent", NUMBER],
     ],
   },
-  { name: "Note", section: "Notes", contents: [["sent", NUMBER]] },
+  {
+    name: "Note",
+    says: "reports from tick {sent}",
+    section: "Notes",
+    contents: [["sent", NUMBER]],
+  },
 ];
 export const MESSAGE_FORMS = messageForms(MESSAGES);
 export const MESSAGE_NAMES = MESSAGES.map(({ name }) => name);

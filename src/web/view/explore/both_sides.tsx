@@ -1,11 +1,12 @@
 import { plural } from "../../../base/text/plural.ts";
 import { withoutNumber } from "../../../diagnose/events/event_lines.ts";
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
-import type { ComparedStep, Departure, Harm } from "../../engine/protocol.ts";
+import { capital } from "../../../labs/parts/narration.ts";
+import type { ComparedStep, Departure } from "../../engine/protocol.ts";
 import { cutLinks, FLIGHT } from "../../model/story.ts";
 import "../../style/both.css";
 import type { RunProps } from "../parts/props.ts";
-import { MessageLine, Why } from "./event_words.tsx";
+import { MessageLine, RuleLine } from "./event_words.tsx";
 import { Logs, PictureKey } from "./explore_logs.tsx";
 import { Stage } from "./explore_stage.tsx";
 
@@ -13,18 +14,17 @@ import { Stage } from "./explore_stage.tsx";
 const VALUES = 3;
 
 /** The heading of the run beside the right one. */
-export function calledIn({ kind }: Departure): string {
+function calledIn({ kind }: Departure): string {
   return kind === "scenario" ? "The other scenario" : "With the bug";
 }
 
-/** The right run and the run with the bug at one moment, and why the right one does what it does. */
+/** The right run and the run with the bug at one moment, and the rule that is running. */
 export function BothSides({
   lab,
   shown,
   departure,
 }: Pick<RunProps, "lab"> & { shown: ComparedStep; departure: Departure }) {
-  const { planned, parting } = departure;
-  const harm = parting?.harm;
+  const { planned } = departure;
   return (
     <>
       {/* Each side shows the message that it sends, or else this one. */}
@@ -32,15 +32,9 @@ export function BothSides({
         <MessageLine message={shown.handled} />
       )}
       <Side {...{ lab, shown }} name="right" title="The right run" planned={planned[0]} />
-      <Side
-        {...{ lab, shown }}
-        name="wrong"
-        title={calledIn(departure)}
-        planned={planned[1]}
-        harmed={harm?.isHere && harm.tick === shown.step ? harm.entry : null}
-      />
+      <Side {...{ lab, shown }} name="wrong" title={calledIn(departure)} planned={planned[1]} />
       <PictureKey lab={lab} isCompared isWithin={shown.isWithin} />
-      <Why lab={lab} reason={shown.reason} title="Why the right run does that" />
+      <RuleLine section={shown.section} />
     </>
   );
 }
@@ -52,9 +46,7 @@ function Side({
   lab,
   shown: { step, handled, sides },
   planned,
-  harmed = null,
 }: Pick<RunProps, "lab"> & {
-  readonly harmed?: Harm["entry"];
   readonly name: "right" | "wrong";
   readonly title: string;
   readonly shown: ComparedStep;
@@ -73,9 +65,9 @@ function Side({
   const shared = drawn.filter((one) => twins.has(textOf(one)));
   const listOf = (some: typeof values) => (
     <ul aria-label="Values that differ from the other run">
-      {some.map(({ node, name, words }) => (
+      {some.map(({ node, name, value }) => (
         <li key={`${node} ${name}`}>
-          {words} (<code>{name}</code>).
+          {capital(lab.scope.row_name)} {node}: <code>{name}</code> {value}
         </li>
       ))}
     </ul>
@@ -99,12 +91,7 @@ function Side({
         />
         {logs.length === 0 && <p class="hint logs">Assay can't draw the logs of this run.</p>}
         {logs.length > 0 && (
-          <Logs
-            {...{ lab, logs, about, harmed }}
-            twins={twin.logs}
-            tick={step}
-            nodes={logs.length}
-          />
+          <Logs {...{ lab, logs, about }} twins={twin.logs} tick={step} nodes={logs.length} />
         )}
         <MessageLine {...{ message, other }} />
       </div>

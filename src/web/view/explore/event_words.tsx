@@ -1,9 +1,8 @@
-import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
-import type { LabSummary, Said, ToldReason } from "../../engine/protocol.ts";
 import { contentsInWords } from "../../model/message_contents.ts";
-import { unbroken } from "../parts/rule_text.tsx";
+import type { DrawnEvent } from "../../model/story_event.ts";
+import { SectionLink, unbroken } from "../parts/rule_text.tsx";
 
-type Message = Said["messages"][number] | undefined;
+type Message = DrawnEvent["messages"][number] | undefined;
 
 /** A message as the specification writes it: its name and its values. Marks those that differ in the other run's message. */
 export function MessageLine({ message, other }: { message: Message; other?: Message }) {
@@ -24,28 +23,15 @@ export function MessageLine({ message, other }: { message: Message; other?: Mess
   );
 }
 
-/** Says why an event happens, and quotes the rule behind it. The user may fold both. */
-export function Why({
-  lab,
-  reason,
-  title = "Why?",
-}: {
-  lab: LabSummary;
-  reason: ToldReason | null;
-  title?: string;
-}) {
+/** Links to the rule that an event follows. */
+export function RuleLine({ section }: { section: string | null }) {
   return (
-    <div class="because">
-      <details hidden={reason === null} open>
-        <summary>{title}</summary>
-        <p>{unbroken(reason?.why ?? "")}</p>
-        {reason?.rule && (
-          <blockquote class="hint">
-            <dfn>Rule</dfn>: {reason.rule}{" "}
-            <a href={specificationOf(lab.id, "In words")}>All rules</a>
-          </blockquote>
-        )}
-      </details>
-    </div>
+    <p class="rule-line hint">
+      {section !== null && (
+        <>
+          Rule: <SectionLink section={section} />
+        </>
+      )}
+    </p>
   );
 }

@@ -88,7 +88,7 @@ function Run(props: ShownRun) {
   const departure = suspected?.departure ?? null;
   const other = suspected?.timeline ?? null;
   const first = useMemo(
-    () => departure?.parting?.decisive?.step ?? departure?.step ?? firstStepOf(timeline),
+    () => departure?.parting?.step ?? firstStepOf(timeline),
     [timeline, departure],
   );
   const [{ tick, event }, goTo] = useMoment(timeline, first, isStale, { state, change });

@@ -5,7 +5,7 @@ import type { ComparedStep, Departure, Parting } from "../../engine/protocol.ts"
 import { changesOf } from "../../model/moment.ts";
 import type { Timeline } from "../../model/timeline.ts";
 import type { RunProps } from "../parts/props.ts";
-import { BothSides, calledIn } from "./both_sides.tsx";
+import { BothSides } from "./both_sides.tsx";
 import { useSettled } from "./explore_hooks.ts";
 import { Playback, Player } from "./explore_player.tsx";
 
@@ -22,21 +22,15 @@ export function BothRuns({
   readonly parting: Parting;
 }) {
   const { subject, lab, timeline, tick, goTo } = run;
-  const { decisive, harm } = parting;
-  const later = stepsOf(parting);
-  const known = [parting, decisive].find((one) => one?.step === tick);
-  const told = later.filter(({ step }) => step === tick);
-  const isOfHarm =
-    harm?.isHere && [harm.tick, ...harm.steps.map(({ step }) => step)].includes(tick);
-  const place = (isOfHarm && harm.entry?.place) || null;
-  const asked = known ? null : { subject, bug: departure.bug, step: tick, told, place };
+  const known = parting.step === tick ? parting : undefined;
+  const asked = known ? null : { subject, bug: departure.bug, step: tick };
   const { result, fault } = useSettled("compared_step", asked);
   // The previous step stays, under its own heading, until the next one is loaded.
   const latest = useRef<ComparedStep>(parting);
   latest.current = known ?? (result?.step === tick ? result : latest.current);
   const shown = latest.current;
   const stops = useMemo(() => {
-    const own = [parting.step, (decisive ?? parting).step, timeline.steps - 1];
+    const own = [parting.step, parting.first, timeline.steps - 1];
     return [...changesOf(timeline), ...changesOf(other), ...own].sort((a, b) => a - b);
   }, [timeline, other, parting]);
   const [before, next] = [stops.findLast((step) => step < tick), stops.find((step) => step > tick)];
@@ -52,17 +46,13 @@ export function BothRuns({
           at={null}
           texts={[shown.cause, ...shown.sides.map(({ sentence }) => sentence)]}
           go={(direction) => goTo((direction === 1 ? next : before) ?? tick)}
-          onRestart={() => goTo(Math.min(parting.step, (decisive ?? parting).step))}
+          onRestart={() => goTo(Math.min(parting.step, parting.first))}
         />
-        <Playback {...run} mark={(decisive ?? parting).step} />
+        <Playback {...run} mark={parting.step} />
       </div>
       <h2 id="moment" aria-live="polite">
         {capital(lab.step_name)} {shown.step}
         {shown.cause !== null && `, in both runs: ${shown.cause}`}
-        {shown.cause === null &&
-          harm?.isHere &&
-          harm.tick === shown.step &&
-          `, with the bug: ${harm.words}`}
         {shown.step !== tick && fault === null && (
           <span class="hint working" aria-hidden="true">
             {" "}
@@ -72,101 +62,52 @@ export function BothRuns({
       </h2>
       {fault !== null && !known && <p class="fault">{fault}</p>}
       <BothSides {...{ lab, shown, departure }} />
-      <LeadsTo {...run} {...{ parting, departure }} />
+      <Moments {...run} {...{ parting, departure }} />
     </section>
   );
 }
 
-/** The events after the first difference. If the run comes to harm, those that lead there take the place of what only the right run does. */
-function stepsOf({ step: first, decisive, later, harm }: Parting): Parting["later"] {
-  if (!harm?.isHere || harm.steps.length === 0) return later;
-  const own = later.filter(({ isRight }) => !isRight);
-  const isTold = ({ step, event }: Parting["later"][number]) =>
-    step === first ||
-    step === decisive?.step ||
-    own.some((one) => one.step === step && one.event?.sentence === event?.sentence);
-  const leading = harm.steps
-    .filter((one) => !isTold(one))
-    .map((one) => ({
-      ...one,
-      sentence: `${one.step < first ? "In both runs" : "With the bug"}: ${one.sentence}`,
-    }));
-  return [...leading, ...own];
-}
-
-/** The way from the first difference to the end. Each step shows its event in the pictures. */
-function LeadsTo({
+/** The steps that are worth a look. A click shows one in the pictures. */
+function Moments({
   lab,
   timeline,
   tick,
   goTo,
-  parting,
-  departure,
+  parting: { step, first },
+  departure: { bug, harm },
 }: RunProps & { readonly parting: Parting; readonly departure: Departure }) {
-  const { decisive, harm, end } = parting;
-  const name = capital(lab.step_name);
-  const { step, sides } = decisive ?? parting;
+  const earlier = first < step ? "A first difference, which leaves no trace." : null;
   const rows = [
-    ...(decisive ? [{ step: parting.step, sentence: parting.aside }] : []),
-    { step, sentence: `${calledIn(departure)}: ${sides[1].sentence}` },
-    ...stepsOf(parting),
-    ...(harm?.isHere
-      ? [{ step: harm.tick, sentence: `${harm.words} That must never happen.`, isHarm: true }]
-      : []),
+    { step, words: first > step ? "A hidden value begins to differ." : "The runs part." },
+    ...(first === step ? [] : [{ step: first, words: earlier ?? "The difference shows." }]),
+    ...(harm?.isHere ? [{ step: harm.tick, words: harm.sentence }] : []),
+    { step: timeline.steps - 1, words: "The run ends." },
   ].sort((a, b) => a.step - b.step);
-  const button = (step: number, words: string) => (
-    <button
-      type="button"
-      class="quiet"
-      aria-current={step === tick}
-      onClick={() => {
-        goTo(step);
-        document.getElementById("moment")?.scrollIntoView({ block: "nearest" });
-      }}
-    >
-      {words}
-    </button>
-  );
+  const elsewhere = harm && { subject: harm.subject, bug, tick: harm.tick };
   return (
-    <section class="harm" aria-labelledby="harm">
-      <h3 id="harm">Step by step to the end</h3>
+    <section class="harm" aria-label="Steps worth a look">
       <ol>
-        {[...Map.groupBy(rows, ({ step }) => step)].map(([step, own]) => (
-          <li key={step}>
-            {button(step, `${name} ${step}`)}
-            <div>
-              {own.map((row) => (
-                <p key={row.sentence}>
-                  {"isHarm" in row && <b>The harm: </b>}
-                  {row.sentence}
-                </p>
-              ))}
-            </div>
+        {[...Map.groupBy(rows, (row) => row.step)].map(([at, own]) => (
+          <li key={at}>
+            <button
+              type="button"
+              class="quiet"
+              aria-current={at === tick}
+              onClick={() => {
+                goTo(at);
+                document.getElementById("moment")?.scrollIntoView({ block: "nearest" });
+              }}
+            >
+              {capital(lab.step_name)} {at}
+            </button>
+            <p>{own.map(({ words }) => words).join(" ")}</p>
           </li>
         ))}
-        <li>
-          {button(timeline.steps - 1, "The end")}
-          <p>{end}</p>
-        </li>
       </ol>
-      {harm === null && parting.isChecked && (
-        <p>In this run, the bug breaks no rule that must always hold.</p>
-      )}
       {harm?.isHere === false && (
         <p>
-          <b>The harm: </b>
           {harm.sentence}{" "}
-          <a
-            href={fragmentOf({
-              ...EMPTY_STATE,
-              tab: "explore",
-              subject: harm.subject,
-              bug: departure.bug,
-              tick: harm.tick,
-            })}
-          >
-            See it happen
-          </a>
+          <a href={fragmentOf({ ...EMPTY_STATE, tab: "explore", ...elsewhere })}>See it happen</a>
         </p>
       )}
     </section>

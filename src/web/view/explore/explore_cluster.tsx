@@ -1,7 +1,6 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { CutSwitch } from "../../../labs/parts/cut_plan.ts";
 import { capital, named } from "../../../labs/parts/narration.ts";
-import type { ToldEvent } from "../../../labs/trace/told_events.ts";
 import {
   cutLinks,
   cutStep,
@@ -11,13 +10,14 @@ import {
   shownOf,
   unpluggedIn,
 } from "../../model/story.ts";
+import type { StoryEvent } from "../../model/story_event.ts";
 import { valueAt } from "../../model/timeline.ts";
 import type { RunProps } from "../parts/props.ts";
 import type { CutProps } from "./explore_cuts.tsx";
 import { placesOf, Stage } from "./explore_stage.tsx";
 
 interface ClusterProps extends CutProps, Pick<RunProps, "timeline" | "lab" | "tick"> {
-  events: readonly ToldEvent[];
+  events: readonly StoryEvent[];
   /** The index of the shown event; null if the step has none. */
   at: number | null;
   /** The node whose menu is open. */
@@ -71,7 +71,7 @@ export function Cluster(props: ClusterProps) {
       return `${capital(row_name)} ${old} doesn't know that ${row_name} ${current} replaced it. That is safe: no quorum accepts its new commands.`;
     }
     if (stale !== undefined) {
-      return `${capital(row_name)} ${stale}'s ${timeline.support?.word} are stale: it is still in ${reignOf(stale)}, and most ${row_name}s are in a later one.`;
+      return `${capital(row_name)} ${stale}'s ${timeline.support?.word}s are stale: it is still in ${reignOf(stale)}, and most ${row_name}s are in a later one.`;
     }
     if (off !== undefined) {
       return `Play on, and see what the others do. Click ${row_name} ${off} to plug it in again.`;
@@ -110,7 +110,7 @@ export function Cluster(props: ClusterProps) {
       <Stage
         {...{ timeline, lab, cut, ...drawn }}
         duration={FLIGHT}
-        event={event ? { ...event, messages: event.causes ?? event.messages } : null}
+        event={event ?? null}
         controls={canCut ? { chosen, pressed, onNode, onLink } : null}
       />
       {chosen !== null && canCut && (

@@ -22,20 +22,20 @@ export function useSuspectedRun(subject: Subject, bug: string | null) {
   const asked = bug === null ? null : JSON.stringify([subject, bug]);
   const { key, result, fault } = useAnswer(asked, async (): Promise<SuspectedRun> => {
     const departure = await ask("departure", { subject, bug: bug as string, sha256: null });
-    if (departure.step === null) return { departure, timeline: null };
+    if (departure.parting === null) return { departure, timeline: null };
     return { departure, timeline: await ask("timeline", { subject, bug: departure.bug }) };
   });
   return key === asked ? { run: result, fault } : { run: null, fault: null };
 }
 
-function inWords({ kind, step, steps, parting }: Departure, step_name: string): string {
+function inWords({ kind, steps, parting }: Departure, step_name: string): string {
   const run = kind === "scenario" ? "The run of the other scenario" : "With this bug the run";
-  if (step !== null) {
-    const [at, other = step] = [`in ${step_name}`, parting?.decisive?.step];
-    if (kind === "scenario") return `${run} first differs ${at} ${step}`;
-    if (other < step) return `The bug acts ${at} ${other}, and first shows ${at} ${step}`;
-    if (other === step) return `The bug first shows ${at} ${step}`;
-    return `${run} stays wrong from ${step_name} ${other} on`;
+  if (parting !== null) {
+    const [at, { first, step }] = [`in ${step_name}`, parting];
+    if (kind === "scenario") return `${run} first differs ${at} ${first}`;
+    if (step < first) return `The bug acts ${at} ${step}, and first shows ${at} ${first}`;
+    if (step === first) return `The bug first shows ${at} ${step}`;
+    return `${run} stays wrong from ${step_name} ${step} on`;
   }
   if (steps !== null) {
     return `${run} is right, but has ${plural(steps.other, step_name)} instead of ${steps.right}`;
@@ -67,7 +67,7 @@ export function DepartureHead({
   const { key, result: marked } = useAnswer(bug, () =>
     ruleOfCause(lab.id, { bug: id, changes: [] }),
   );
-  const rule = key !== bug ? null : (marked?.section ?? departure.rule);
+  const rule = key !== bug ? null : (marked?.section ?? departure.parting?.section ?? null);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     // The link to this run had the focus, and is gone now.

@@ -46,8 +46,7 @@ export function EpisodeList(props: RunProps) {
   const more = result.total - result.listed.length;
   const shown = listed.filter((episode, i) => isWhole || i < MOST_LISTED || episode === latest);
   const itemOf = (episode: Episode) => {
-    const { from, until, kind, title, sentences, steps = [] } = episode;
-    const later = steps.findIndex((step) => step >= until);
+    const { from, until, kind, title, sentences } = episode;
     return (
       <li
         key={`${from} ${title}`}
@@ -66,32 +65,7 @@ export function EpisodeList(props: RunProps) {
         >
           <span class="when">{spanned(lab.step_name, from, until)}</span> <b>{title}</b>
         </button>
-        {sentences.map((sentence, i) => {
-          const step = steps[i] === steps[i - 1] ? undefined : steps[i];
-          return (
-            <p key={i} class={steps.length > 0 ? "timed" : ""}>
-              {/* Only the current card has more buttons, so that the list stays calm. */}
-              {step !== undefined && step > from && episode === current ? (
-                <button
-                  type="button"
-                  aria-label={`Go to ${lab.step_name} ${step}`}
-                  onClick={() => {
-                    goTo(step);
-                    focusPlayer();
-                  }}
-                >
-                  {step}
-                </button>
-              ) : (
-                <span class="when">{step}</span>
-              )}
-              <span>
-                {i === later && <i>Later: </i>}
-                {sentence}
-              </span>
-            </p>
-          );
-        })}
+        <p>{sentences.join(" ")}</p>
       </li>
     );
   };

@@ -1,4 +1,4 @@
-import type { Harm, LabSummary } from "../../engine/protocol.ts";
+import type { LabSummary } from "../../engine/protocol.ts";
 import {
   coloursOf,
   type DrawnLog,
@@ -23,7 +23,6 @@ export function Logs({
   tick,
   about,
   nodes,
-  harmed = null,
   twins = [],
 }: {
   /** Empty until they are loaded. They keep their place until then. */
@@ -33,8 +32,6 @@ export function Logs({
   /** The nodes that the shown event is about. */
   about: readonly number[];
   nodes: number;
-  /** The place in a node's log at which a bug does its harm. */
-  harmed?: Harm["entry"];
   /** The logs of the other run, which share the colours. */
   twins?: readonly DrawnLog[];
 }) {
@@ -78,10 +75,7 @@ export function Logs({
               {row_name} {log.node}: {logInWords(log, reign?.word)}
               {log.last && `; last entry ${endInWords(log, reign?.word, doneIn(lab)).join(", ")}`}
             </span>
-            <LogRow
-              {...{ log, lab, colours }}
-              harmed={harmed?.node === log.node ? harmed.place : null}
-            />
+            <LogRow {...{ log, lab, colours }} />
           </li>
         ))}
       </ul>
@@ -126,13 +120,8 @@ export function PictureKey({
 const gapAt = (places: readonly number[], place: number) =>
   place === places[0] || places.includes(place - 1) ? "" : " gap";
 
-function LogRow(props: {
-  log: DrawnLog;
-  lab: LabSummary;
-  colours: ReadonlyMap<string, number>;
-  harmed: number | null;
-}) {
-  const { log, lab, colours, harmed } = props;
+function LogRow(props: { log: DrawnLog; lab: LabSummary; colours: ReadonlyMap<string, number> }) {
+  const { log, lab, colours } = props;
   const { node, last, entries, places, dropped, known } = log;
   const { row_name, reign: { word } = {} } = lab.scope;
   const isLonger = (last?.place ?? 0) > (places.at(-1) ?? 0);
@@ -140,11 +129,11 @@ function LogRow(props: {
   const boxAt = (place: number) => {
     const [kept, gone] = [entries, dropped].map((all) => all.find((one) => one.place === place));
     const entry = kept ?? gone;
-    const marks = (place === harmed ? " harmed" : "") + gapAt(places, place);
+    const marks = gapAt(places, place);
     if (entry === undefined) {
       return (
-        <span key={place} class={place === harmed ? `entry${marks}` : marks}>
-          {place === harmed ? "missing" : place < known && "…"}
+        <span key={place} class={marks}>
+          {place < known && "…"}
         </span>
       );
     }
@@ -177,7 +166,7 @@ function LogRow(props: {
       </span>
     );
   };
-  const isBlank = (last?.place ?? 0) < (places[0] ?? 1) && dropped.length === 0 && harmed === null;
+  const isBlank = (last?.place ?? 0) < (places[0] ?? 1) && dropped.length === 0;
   return (
     <span class="row" aria-hidden="true">
       <span class="whose">

@@ -1,7 +1,8 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { colourOfState } from "../../../report/runs/palette.ts";
-import type { ComparedSide, LabSummary, Said } from "../../engine/protocol.ts";
+import type { ComparedSide, LabSummary } from "../../engine/protocol.ts";
 import { type DrawnMoment, type StagedRun, shownOf } from "../../model/story.ts";
+import type { DrawnEvent } from "../../model/story_event.ts";
 
 /** The share of its way after which a lost message stops. */
 const LOST = 0.55;
@@ -43,14 +44,14 @@ export function Stage({
 }: StagedRun &
   DrawnMoment & {
     /** Null if the step has no event. */
-    event: Omit<Said, "sentence"> | null;
+    event: Omit<DrawnEvent, "sentence"> | null;
     cut?: ReadonlySet<string>;
     /** How long a message moves, in milliseconds. */
     duration: number;
     /** Null if the picture only shows the run. */
     controls?: StageControls | null;
     /** Beside another run: the values that differ from it, and the messages that both have. */
-    marks?: (Pick<ComparedSide, "values"> & { readonly shared: Said["messages"] }) | null;
+    marks?: (Pick<ComparedSide, "values"> & { readonly shared: DrawnEvent["messages"] }) | null;
   }) {
   const { scope } = lab;
   const stage = placesOf(timeline.tracks.length);
@@ -92,7 +93,7 @@ export function Stage({
           key={`${message.kind} ${message.seq} ${message.to}`}
           from={at(message.from)}
           to={at(message.to)}
-          isLost={message.kind === "lost" || event.lost?.includes(message.seq) === true}
+          isLost={message.kind === "lost"}
           isShared={marks?.shared.includes(message) === true}
           {...{ duration, radius }}
         />

@@ -1,40 +1,27 @@
 import type { ComponentChild } from "preact";
 import { plural } from "../../../base/text/plural.ts";
-import { capital } from "../../../labs/parts/narration.ts";
 import {
   AFTER_PARTIAL,
   afterRightListing,
   causeNamed,
   listingAnswer,
-  unknownAnswer,
+  UNKNOWN_ANSWER,
 } from "../../../report/diagnosis/dump_answer.ts";
 import { runnableIn } from "../../../report/diagnosis/dump_causes.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import type { HeldListing, LabSummary, RightStep, ToldListing } from "../../engine/protocol.ts";
-import { ReadRule, RuleQuote } from "../parts/read_rule.tsx";
+import { RuleQuote } from "../parts/read_rule.tsx";
 import { SectionLink } from "../parts/rule_text.tsx";
 import { Causes } from "./causes.tsx";
 import { Explain, Next, RunOfCause } from "./next_step.tsx";
 import { Rows, ValueTable, Verdict } from "./report.tsx";
-import { ActCompared, ActPictured } from "./wrong_act.tsx";
 
 /** The result for a listing: its first wrong line, the cause, and what the right run does there. */
 export function ListingResult({
   lab,
   subject,
   of,
-  told: {
-    verdict,
-    sentence,
-    reason = null,
-    rows,
-    tick,
-    causes,
-    isOnly,
-    right = null,
-    partial,
-    act = null,
-  },
+  told: { verdict, sentence, rows, tick, causes, isOnly, right = null, partial, fault = null },
   isDumpWrong,
   isDiagnosing,
   question,
@@ -55,8 +42,7 @@ export function ListingResult({
   const own = answer.causes[0]?.finding ?? null;
   const bug = own && runnableIn(own);
   const isDone = tick !== null && !isDiagnosing;
-  const asked =
-    bug === null || !isDone ? null : { subject, bug, sha256: null, field: null, isFirst: true };
+  const asked = bug === null || !isDone ? null : { subject, bug, sha256: null };
   const isOpen = isDone && causes.length === 0;
   const isUnknown = isOpen && partial === null;
   const lines = (
@@ -70,17 +56,13 @@ export function ListingResult({
   );
   const folded = (
     <details>
-      <summary>{act === null ? "The wrong lines" : "The raw lines, and the state before"}</summary>
+      <summary>
+        {fault === null ? "The wrong lines" : "The raw lines, and the state before"}
+      </summary>
       {lines}
     </details>
   );
-  const state = {
-    ...EMPTY_STATE,
-    tab: "explore",
-    subject,
-    tick: act?.tick ?? tick,
-    event: act?.event ?? null,
-  } as const;
+  const state = { ...EMPTY_STATE, tab: "explore", subject, tick } as const;
   const button = tick !== null && asked === null && !isDiagnosing && (
     <a class="button primary" href={fragmentOf(state)}>
       See the right run in {lab.step_name} {state.tick}
@@ -91,26 +73,24 @@ export function ListingResult({
     <div>
       {tick !== null && (
         <Causes
-          answer={isUnknown ? unknownAnswer(reason) : answer}
+          answer={isUnknown ? UNKNOWN_ANSWER : answer}
           lab={lab.id}
           isWorking={isDiagnosing}
         />
       )}
-      {isUnknown && right?.section != null && (
-        <ReadRule
-          key={right.section}
-          isOpen
-          lab={lab.id}
-          finding={{ kind: "protocol", bug: null, changes: [{ section: right.section, word: "" }] }}
-        />
-      )}
+      {isOpen &&
+        fault?.rules.map((rule) => (
+          <details key={rule.id} class="read-rule" open>
+            <summary>The rule</summary>
+            <RuleQuote rule={rule} />
+          </details>
+        ))}
       {isOpen &&
         (partial === null ? <Explain lab={lab} /> : <Next action={AFTER_PARTIAL} lab={lab} />)}
     </div>
   );
   const wrongLines = (
     <div>
-      {act !== null && <ActCompared {...{ lab, act }} />}
       {right !== null && (
         <RightRun right={right} step={`${lab.step_name} ${tick}`}>
           {button}
@@ -119,7 +99,7 @@ export function ListingResult({
       {tick === 0 && right?.changes_total === 0 && (
         <p>Check how your program sets up its state, and how it writes it.</p>
       )}
-      {act === null && right === null ? lines : folded}
+      {fault === null && right === null ? lines : folded}
       {right === null && button && <p>{button}</p>}
     </div>
   );
@@ -127,34 +107,11 @@ export function ListingResult({
     <>
       <Verdict verdict={verdict}>{sentence}</Verdict>
       <div class="note meaning">
-        {reason !== null && isDone && !isUnknown && <p>{capital(reason)}.</p>}
+        {fault !== null && <p>{fault.sentence}</p>}
         {question}
       </div>
       {tick === null ? (
         lines
-      ) : isUnknown && act !== null ? (
-        <>
-          <div class="why" aria-busy={false}>
-            <div>
-              <h3 class="act-heading">{act.heading}</h3>
-              <ActCompared {...{ lab, act }} />
-              {verdict === "mismatch" && (
-                <p class="hint">Assay found no known bug that gives your listing.</p>
-              )}
-              {folded}
-              <Explain lab={lab} />
-            </div>
-            <div class="rules-of-act">
-              {act.rules.map(({ title, rule }) => (
-                <details key={rule.id} class="read-rule" open>
-                  <summary>{title}</summary>
-                  <RuleQuote rule={rule} />
-                </details>
-              ))}
-            </div>
-          </div>
-          <ActPictured {...{ lab, act }}>{button}</ActPictured>
-        </>
       ) : (
         <div class="why" aria-busy={isDiagnosing}>
           {why}
@@ -188,11 +145,11 @@ function RightRun({
   /** The link to the run. */
   children: ComponentChild;
 }) {
-  const rows = events.flatMap(({ sentence, rule }, i) => [
+  const rows = events.flatMap(({ sentence, section }, i) => [
     ["Event", sentence] as const,
-    ...(rule === null || events.findIndex((one) => one.rule === rule) < i
+    ...(section === events[i + 1]?.section
       ? []
-      : [["The rule", rule] as const]),
+      : [["Rule", <SectionLink key={section} section={section} />] as const]),
   ]);
   const some = changes.length < changes_total ? `First ${changes.length} of ` : "";
   return (

@@ -59,7 +59,9 @@ export function RunOfCause({
     return <p class="replay hint working">Comparing both runs…</p>;
   }
   if (heading === null) return null;
-  if (result?.parting && Loaded) return <Loaded.Replay {...{ lab, heading }} departure={result} />;
+  if (asked && result?.parting && Loaded) {
+    return <Loaded.Replay {...{ lab, heading }} subject={asked.subject} departure={result} />;
+  }
   return (
     <p class="steps">
       <b>{heading}</b>
@@ -152,5 +154,5 @@ export function askedRun({ report, subject, elsewhere }: Diagnosed): Given<"depa
   const bug = finding && (elsewhere[0] === undefined ? runnableIn(finding) : elsewhere[0].bug);
   if (finding === undefined || bug == null) return null;
   const sha256 = finding.certainty === "consistent" ? null : report.actual.sha256;
-  return { subject, bug, sha256, field: report.first_divergence?.field ?? null };
+  return { subject, bug, sha256 };
 }

@@ -1,40 +1,29 @@
 import { capital } from "../../../labs/parts/narration.ts";
-import type { AnswerRow } from "../../../report/diagnosis/dump_answer.ts";
-import { EMPTY_STATE, fragmentOf } from "../../../report/page_url.ts";
+import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import type { Departure, LabSummary } from "../../engine/protocol.ts";
 import { BothSides } from "../explore/both_sides.tsx";
-import { Rows } from "./report.tsx";
 
-const linkTo = (moment: AnswerRow[2]) => fragmentOf({ ...EMPTY_STATE, tab: "explore", ...moment });
-
-/** Shows the moment in which a cause acts, beside the right run, and what follows from it. */
+/** Shows the moment in which a cause acts, beside the right run, and the invariant that it breaks. */
 export function Replay({
   lab,
+  subject,
   heading,
   departure,
 }: {
   lab: LabSummary;
+  subject: Subject;
   heading: string;
   departure: Departure;
 }) {
-  const { parting, chain } = departure;
-  if (parting === null) return null;
-  const shown = parting.decisive ?? parting;
-  const [first, ...rest] = chain.filter(([, , moment]) => moment !== undefined);
-  const isLater = !parting.harm?.isHere || parting.harm.tick >= shown.step;
-  const rows = rest.map(([label, text, moment]) => {
-    const link = (
-      <a key={label} href={linkTo(moment)}>
-        {label}
-      </a>
-    );
-    return [link, text] as const;
-  });
+  const { parting: shown, harm, bug } = departure;
+  if (shown === null) return null;
+  const linkTo = (of: Subject, tick: number) =>
+    fragmentOf({ ...EMPTY_STATE, tab: "explore", subject: { ...of, after: null }, bug, tick });
   return (
     <section class="replay" aria-labelledby="replay">
       <div class="bar">
         <h3 id="replay">{heading}</h3>
-        <a class="way button primary" href={linkTo(first?.[2])}>
+        <a class="way button primary" href={linkTo(subject, shown.step)}>
           See both runs in {lab.step_name} {shown.step}
         </a>
       </div>
@@ -47,11 +36,10 @@ export function Replay({
           {shown.cause}
         </p>
         <BothSides {...{ lab, shown, departure }} />
-        {rows.length > 0 && (
-          <div class="steps">
-            <b>{isLater ? "What follows" : "What else the bug does"}</b>
-            <Rows rows={rows} />
-          </div>
+        {harm !== null && (
+          <p class="harm">
+            {harm.sentence} <a href={linkTo(harm.subject, harm.tick)}>See it happen</a>
+          </p>
         )}
       </div>
     </section>

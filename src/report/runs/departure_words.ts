@@ -1,0 +1,51 @@
+import type { Departure } from "../../diagnose/events/departure.ts";
+import { differingMembers, type EventRecord } from "../../diagnose/events/event_lines.ts";
+import type { DifferingField } from "../../diagnose/events/step_difference.ts";
+import type { Harm } from "../../diagnose/harm.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { eventInShort } from "./event_words.ts";
+
+/** Says where the run with a bug leaves the right one, and then what differs there. Each line is a sentence. */
+export function departureInWords(lab: Lab, departure: Departure): string[] {
+  const { step, is_lasting, cause, right, wrong, fields } = departure;
+  const at = `${lab.step_name} ${step}`;
+  const when = cause.event === null ? "" : `, when ${eventInShort(lab, cause.event)}`;
+  const head = `With this bug, the run ${is_lasting ? `differs from ${at} on` : `first differs in ${at}`}${when}.`;
+  if (right !== null || wrong !== null) return [head, eventsApart(lab, right, wrong)];
+  return [head, ...fields.slice(0, 1).map((field) => fieldApart(lab, field))];
+}
+
+function eventsApart(lab: Lab, right: EventRecord | null, wrong: EventRecord | null): string {
+  const [expected, actual] = [right, wrong].map((one) => one && eventInShort(lab, one));
+  if (wrong === null) return `An event is missing: ${expected}.`;
+  if (right === null) return `It has an extra event: ${actual}.`;
+  const member = expected === actual ? memberApart(right, wrong) : null;
+  return member === null
+    ? `It has a wrong event: ${actual}; expected: ${expected}.`
+    : `Then ${actual}, with ${member.name} ${member.actual}, expected ${member.expected}.`;
+}
+
+/** The first value in which two events of the same form differ; null if there is none. */
+export function memberApart(right: EventRecord, wrong: EventRecord) {
+  const members = differingMembers(right, wrong);
+  const first = members.find(({ member }) => member !== "seq") ?? members[0];
+  if (first === undefined) return null;
+  const [expected, actual] = [first.expected, first.actual].map((value) => JSON.stringify(value));
+  return { name: first.member.replace("contents.", ""), expected, actual };
+}
+
+function fieldApart(lab: Lab, field: DifferingField): string {
+  return `Then ${fieldName(lab, field)} is ${field.actual ?? "missing"}, expected ${field.expected ?? "none"}.`;
+}
+
+/** `commit_index of node 1`, or the path of a field of the dump. */
+export function fieldName({ scope }: Lab, { node, name }: DifferingField): string {
+  return node === null ? name : `${name} of ${scope.row_name} ${node}`;
+}
+
+/** Names the invariant that a bug breaks, and where. */
+export function harmInWords({ step_name }: Lab, harm: Harm): string {
+  const { scenario, isHere, step, invariant, how } = harm;
+  const run = isHere ? "" : ` of ${scenario === null ? "another run" : `scenario ${scenario}`}`;
+  return `In ${step_name} ${step}${run}, this bug breaks the invariant ${invariant}: ${how}.`;
+}

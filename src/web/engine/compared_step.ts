@@ -1,0 +1,129 @@
+import { finished } from "../../base/work.ts";
+import type { EventRecord } from "../../diagnose/events/event_lines.ts";
+import { differingValues, reactionsOfStep, valuesIn } from "../../diagnose/events/reactions.ts";
+import type { StepDifference } from "../../diagnose/events/step_difference.ts";
+import { advance } from "../../labs/expected.ts";
+import type { Lab, NodeValues, Scenario, ScopeValue } from "../../labs/lab.ts";
+import { capital } from "../../labs/parts/narration.ts";
+import { fieldName, memberApart } from "../../report/runs/departure_words.ts";
+import { eventInShort, eventInWords } from "../../report/runs/event_words.ts";
+import { comparedLogs } from "../model/drawn_logs.ts";
+import type { DrawnEvent, LogTail } from "../model/story_event.ts";
+import { deadlineOf } from "../model/timeline.ts";
+import type { ComparedSide, ComparedStep } from "./protocol.ts";
+
+/** All nodes of a run at one moment. */
+interface Snapshot {
+  readonly values: readonly NodeValues[];
+  /** Empty if the run doesn't show its logs. */
+  readonly logs: readonly LogTail[];
+}
+
+interface ShownStep {
+  readonly step: number;
+  /** What the runs do differently in the step; null if nothing new. */
+  readonly difference: StepDifference | null;
+  /** Whether the pictures stop at that difference, and not at the end of the step. */
+  readonly isWithin: boolean;
+}
+
+/** The pictures of two runs in a step, with their differences marked. */
+export function bothRunsIn(right: Scenario, other: Scenario, shown: ShownStep): ComparedStep {
+  const { lab } = right;
+  const { step, difference } = shown;
+  const stops = shown.isWithin ? difference?.reactions : undefined;
+  const own = snapshotIn(right, step, stops?.right);
+  const twin = snapshotIn(other, step, stops?.wrong);
+  const trigger = difference?.cause.event ?? null;
+  const [handled = null] = messagesIn(trigger);
+  const entries = (handled && lab.tracking?.ofMessage(handled)) ?? [];
+  const sideOf = (one: Snapshot, beside: Snapshot, name: "right" | "wrong"): ComparedSide => ({
+    ...eventOf(lab, difference, name),
+    ...pictureOf(lab, one, beside, entries.slice(-1)),
+    // Hidden values differ in too many ways, so only those that begin to differ here are marked.
+    values: differingValues(one.values, beside.values)
+      .filter(
+        ({ node, name }) =>
+          lab.scope.columns.some((column) => column.name === name) ||
+          difference?.fields.some((field) => field.node === node && field.name === name),
+      )
+      .map(({ node, name, one: value }) => ({ node, name, value })),
+  });
+  return {
+    step,
+    cause: trigger && eventInWords(lab, trigger),
+    handled,
+    section: difference?.cause.section ?? null,
+    sides: [sideOf(own, twin, "right"), sideOf(twin, own, "wrong")],
+    isWithin: stops !== undefined && lab.scope.message_types.length > 0,
+  };
+}
+
+/** A run after this many reactions of a step, or else after the whole step. */
+function snapshotIn(scenario: Scenario, step: number, reactions = 0): Snapshot {
+  const { lab } = scenario;
+  const run = scenario.start();
+  const now = (): Snapshot => {
+    const values = valuesIn(run, lab);
+    const logs = values.map((_, node) => [...(run.log?.(node, null) ?? [])].reverse());
+    return { values, logs: run.log === undefined ? [] : logs };
+  };
+  try {
+    finished(advance(run, Math.min(step, run.steps)));
+    let found: Snapshot | undefined;
+    const onEnd = (_: unknown, index: number) => {
+      if (index === reactions - 1) found = now();
+    };
+    if (step < run.steps) reactionsOfStep(run, lab, { withHidden: false, onEnd });
+    return found ?? now();
+  } finally {
+    run.release?.();
+  }
+}
+
+function messagesIn(event: EventRecord | null): DrawnEvent["messages"] {
+  return (event?.["contents"] === undefined ? [] : [event]) as unknown as DrawnEvent["messages"];
+}
+
+/** What one run has where the two differ: its event, or else its value. */
+function eventOf(lab: Lab, difference: StepDifference | null, side: "right" | "wrong"): DrawnEvent {
+  const [field] = difference?.fields ?? [];
+  const event = difference?.[side] ?? null;
+  const acting = difference?.cause.event ?? event;
+  const node = acting?.[acting["kind"] === "delivered" ? "to" : "from"] ?? acting?.["node"];
+  const drawn = { nodes: typeof node === "number" ? [node] : [], messages: messagesIn(event) };
+  const { right = null, wrong = null } = difference ?? {};
+  const which = side === "right" ? "expected" : "actual";
+  // A sentence doesn't name every value of its message.
+  const isAlike = right && wrong && eventInWords(lab, right) === eventInWords(lab, wrong);
+  const member = isAlike ? memberApart(right, wrong) : null;
+  if (event && member) {
+    const sentence = `${capital(eventInShort(lab, event))}, with ${member.name} ${member[which]}.`;
+    return { ...drawn, sentence };
+  }
+  if (event) return { ...drawn, sentence: eventInWords(lab, event) };
+  if (right || wrong) return { ...drawn, sentence: "No such event." };
+  if (field === undefined) return { ...drawn, sentence: "No new difference." };
+  return { ...drawn, sentence: `${fieldName(lab, field)} is ${field[which] ?? "missing"}.` };
+}
+
+/** `entries` are the ids of log entries to show, besides the first one that differs. */
+function pictureOf(lab: Lab, own: Snapshot, other: Snapshot, entries: readonly string[]) {
+  const { scope, votes, tracking } = lab;
+  const deadline = deadlineOf(lab);
+  const still = (value: ScopeValue = "") => ({ steps: [-1], values: [value] });
+  const all = [...own.logs, ...other.logs].flat();
+  const places = entries.flatMap((id) => all.find((one) => one.id === id)?.place ?? []);
+  return {
+    tracks: own.values.map((values) => scope.columns.map(({ name }) => still(values[name]))),
+    timers: deadline === undefined ? [] : own.values.map((values) => still(values[deadline])),
+    support: votes && {
+      word: votes.word,
+      tracks: own.values.map((values, node) => still(votes.of(node, values))),
+    },
+    logs: comparedLogs(own.logs, other.logs, places).map((log) => ({
+      ...log,
+      committed: own.values[log.node]?.[tracking?.committed ?? ""] ?? "",
+    })),
+  };
+}

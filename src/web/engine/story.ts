@@ -1,0 +1,119 @@
+import { LIMITS } from "../../base/limits.ts";
+import { isSending } from "../../diagnose/events/event_lines.ts";
+import {
+  causeOfReaction,
+  differingValues,
+  type Reaction,
+  reactionsOfStep,
+  valuesIn,
+} from "../../diagnose/events/reactions.ts";
+import { workOf } from "../../labs/expected.ts";
+import type { Lab, NodeValues, Run, Scenario } from "../../labs/lab.ts";
+import { isMessage } from "../../labs/parts/events.ts";
+import type { LogEntry } from "../../labs/parts/log_entry.ts";
+import { eventInWords } from "../../report/runs/event_words.ts";
+import { keptEntries, type LogChange, type Story, type StoryEvent } from "../model/story_event.ts";
+
+/** An event that changes nothing is left out if it last came within this many steps. Leaders send heartbeats every 50 ticks. */
+const REPEATED = 120;
+
+/**
+ * The events of a right run from a step on, without repetitions, up to LIMITS.told_events and LIMITS.told_work. Throws a
+ * WorkLimitError.
+ */
+export function storyOf(scenario: Scenario, from: number): Story {
+  const { lab } = scenario;
+  const run = scenario.start();
+  const events: StoryEvent[] = [];
+  const logs = new LogEnds(run, lab);
+  const lastSteps = new Map<string, number>();
+  /** Notes a reaction's sentence. Returns it if it is news, else null. */
+  const newsIn = (reaction: Reaction, isChanging: boolean): string | null => {
+    const sentence = sentenceOf(lab, reaction);
+    if (sentence === null) return isChanging ? "The state changes without an event." : null;
+    const last = lastSteps.get(sentence) ?? Number.NEGATIVE_INFINITY;
+    lastSteps.set(sentence, reaction.step);
+    return isChanging || reaction.step - last >= REPEATED ? sentence : null;
+  };
+  const tell = (reaction: Reaction): void => {
+    const { step, node, before, after } = reaction;
+    const changes = differingValues(before, after);
+    const touched = new Set([...changes.map((one) => one.node), node ?? []].flat());
+    const isLogged = logs.look(touched, after, step, events.length);
+    const sentence = newsIn(reaction, isLogged || changes.length > 0);
+    if (sentence !== null) events.push({ ...drawnOf(lab, reaction), sentence, changes });
+  };
+  const lookAtAll = (step: number): void => {
+    const values = valuesIn(run, lab, false);
+    logs.look(values.keys(), values, step, events.length - 1);
+  };
+  try {
+    // A part leaves out the same repetitions as the whole story, so that each event has the same place in its step.
+    while (run.step_index < Math.min(from - REPEATED, run.steps)) run.step();
+    while (run.step_index < Math.min(from, run.steps)) {
+      for (const one of reactionsOfStep(run, lab, { withHidden: false })) newsIn(one, false);
+    }
+    lookAtAll(from - 1);
+    const most = workOf(run) + LIMITS.told_work;
+    while (run.step_index < run.steps && events.length < LIMITS.told_events && workOf(run) < most) {
+      const [start, ...rest] = reactionsOfStep(run, lab, { withHidden: false, onEnd: tell });
+      // A large cluster isn't read after each reaction.
+      if (start?.after.length === 0 && rest.length > 0) lookAtAll(start.step);
+    }
+    return { from, until: Math.max(from, run.step_index), events, logs: logs.changes };
+  } finally {
+    run.release?.();
+  }
+}
+
+/** What triggers a reaction, and the lab's own events that follow. Null if it has no event. */
+function sentenceOf(lab: Lab, { trigger, events }: Reaction): string | null {
+  const own = events.filter((event) => !isSending(event));
+  const told = trigger !== null ? [trigger, ...own] : own.length > 0 ? own : events.slice(0, 1);
+  return told.map((event) => eventInWords(lab, event)).join(" ") || null;
+}
+
+function drawnOf(lab: Lab, reaction: Reaction): Omit<StoryEvent, "sentence" | "changes"> {
+  const { step, node, trigger, events } = reaction;
+  const handled = trigger !== null && isMessage(trigger) ? trigger : null;
+  const messages = handled ? [handled] : trigger === null ? events.filter(isSending) : [];
+  const acting = handled?.kind === "lost" ? handled.from : (node ?? lab.scope.leader);
+  return {
+    step,
+    nodes: acting === undefined ? [] : [acting],
+    messages,
+    entries: (handled && lab.tracking?.ofMessage(handled)) ?? [],
+    section: causeOfReaction(lab, reaction).section,
+  };
+}
+
+/** Collects the ends of the nodes' logs, each when it is another one. */
+class LogEnds {
+  readonly changes: LogChange[] = [];
+  private readonly latest: string[] = [];
+  private readonly run: Run;
+  private readonly lab: Lab;
+
+  constructor(run: Run, lab: Lab) {
+    this.run = run;
+    this.lab = lab;
+  }
+
+  /** Returns whether a log has changed. Skips nodes whose `values` aren't known. */
+  look(nodes: Iterable<number>, values: readonly NodeValues[], step: number, event: number) {
+    const { scope, tracking } = this.lab;
+    const [known, kept] = [this.changes.length, keptEntries(scope.message_types.length > 0)];
+    for (const node of values.length === 0 ? [] : nodes) {
+      const log: LogEntry[] = [];
+      for (const entry of this.run.log?.(node, null) ?? []) {
+        if (log.push(entry) === kept) break;
+      }
+      const committed = values[node]?.[tracking?.committed ?? ""] ?? "";
+      const text = `${committed} ${log.map((one) => `${one.id} ${one.reign} ${one.command} ${one.isCommitted} ${one.accepted?.reign}`)}`;
+      if (text === this.latest[node]) continue;
+      this.latest[node] = text;
+      this.changes.push({ step, event, node, log: log.reverse(), committed });
+    }
+    return this.changes.length > known;
+  }
+}

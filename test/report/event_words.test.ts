@@ -1,0 +1,81 @@
+import { expect, test } from "vitest";
+import { effectsOfBug } from "../../src/diagnose/bug_effects.ts";
+import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
+import { listedScenarios, scenarioById, scenarioOfSuite } from "../../src/labs/define.ts";
+import { findLab, LABS } from "../../src/labs/index.ts";
+import { departureInWords, harmInWords } from "../../src/report/runs/departure_words.ts";
+import { eventAsRow, eventInWords } from "../../src/report/runs/event_words.ts";
+import { ring } from "../support/ring/index.ts";
+
+const [raft, paxos] = [findLab("raft"), findLab("paxos")];
+const vote = {
+  tick: 7,
+  seq: 3,
+  from: 0,
+  to: 1,
+  type: "RequestVoteReply",
+  contents: { term: 2, granted: false },
+};
+
+test.each([
+  ["sent", "Node 0 sends RequestVoteReply to node 1 and refuses its vote in term 2."],
+  ["delivered", "Node 1 gets RequestVoteReply from node 0, which refuses its vote in term 2."],
+  ["lost", "Node 0's RequestVoteReply to node 1 is lost."],
+])("a message that is %s has one sentence", (kind, sentence) => {
+  expect(eventInWords(raft, { ...vote, kind })).toBe(sentence);
+});
+
+test("a row has all values of a message", () => {
+  expect(eventAsRow(raft, { ...vote, kind: "lost", sent: 5 })).toBe(
+    'lost 0 -> 1  RequestVoteReply {"term":2,"granted":false}  (seq 3, sent in 5)',
+  );
+});
+
+test.each([
+  ["", "a no-op"],
+  ["{proposal.slot}$&", "{proposal.slot}$&"],
+])("the value %j stays text, and a ballot is joined by a dot", (value, shown) => {
+  const contents = { proposal: { ballot: { round: 3, proposer: 2 }, slot: 4, value } };
+  expect(eventInWords(paxos, { ...vote, kind: "sent", type: "Accept", contents })).toContain(
+    `proposes ${shown} for slot 4 under ballot 3.2.`,
+  );
+});
+
+test.each([...LABS, ring])(
+  "the templates of $id name only values that their messages have",
+  (lab) => {
+    for (const { name, says, contents } of lab.messages ?? []) {
+      for (const [, path] of says.matchAll(/\{([\w.]+)/g)) {
+        expect(contents, name).toHaveProperty(path);
+      }
+    }
+    const scenario = scenarioOfSuite(lab, listedScenarios(lab)[0]);
+    const lines = [...listedEvents(scenario, { from: 0, until: Math.min(400, scenario.steps) })];
+    for (const line of lines.join("").trim().split("\n")) {
+      expect(eventInWords(lab, JSON.parse(line))).toMatch(/^[A-Z][^{}?|]+\.$/);
+    }
+  },
+);
+
+test.each([
+  ["K03", "commit-any-term", "Then commit_index of node 1 is 25, expected 24."],
+  [
+    "K02",
+    "vote-ignores-log",
+    "Then node 2 sends RequestVoteReply to node 0, with granted true, expected false.",
+  ],
+  ["K02", "delay-by-seq", "It has an extra event: node 1 gets RequestVote from node 0."],
+])("a departure says what differs: %s %s", async (id, bug, sentence) => {
+  const { departure } = await effectsOfBug(scenarioById(raft, id), bug);
+  expect(departureInWords(raft, departure)[1]).toBe(sentence);
+});
+
+test("a departure and a harm say where they are", async () => {
+  const { departure, harm } = await effectsOfBug(scenarioById(raft, "K02"), "vote-ignores-log");
+  expect([departureInWords(raft, departure)[0], harmInWords(raft, harm)]).toEqual([
+    "With this bug, the run differs from tick 1275 on, when node 2 gets RequestVote from node 0.",
+    expect.stringMatching(
+      /^In tick 527 of scenario K03, this bug breaks the invariant leader-complete: node 3 /,
+    ),
+  ]);
+});
