@@ -91,7 +91,7 @@ export async function diff(
   return assay.compare(...files, checkedOptions(options), CONTEXT);
 }
 
-/** Formats a report as text, as `assay verify` and `assay diff` print it. Ends with a newline. With `details`, it lists all differences of texts. */
+/** Formats a report as text, as `assay verify` and `assay diff` print it. Ends with a newline. With `details`, it has everything that was found. */
 export function asText(report: Report, options: { readonly details?: boolean } = {}): string {
   return renderText(report, undefined, options.details);
 }

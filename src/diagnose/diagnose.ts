@@ -168,9 +168,10 @@ class Diagnosing {
     };
   }
 
-  /** The scenario that tells the classes apart. Without single changes, the known bugs' table says that. */
+  /** The scenario that tells the classes apart. Without single changes, the known bugs' table mostly says that. */
   private async deciding(classes: readonly ChangeClass[]): Promise<string | null> {
-    if (classes.length < 2 || this.tried.changes === 0) return this.tellingApart()[0] ?? null;
+    const [known = null] = this.tellingApart();
+    if (classes.length < 2 || (this.tried.changes === 0 && known !== null)) return known;
     const { listed } = this.expected.scenario;
     const { bugs: readings } = await hypothesesOf(this.lab);
     const rivals = classes.map(({ bugs, hypotheses }) =>

@@ -101,7 +101,10 @@ const OPTIONS = {
     label: "List all differences",
     expected: "1 or 0",
     forms: [
-      ["", `lists up to ${LIMITS.listed_details} lines or values that differ, not just the first`],
+      [
+        "",
+        `lists up to ${LIMITS.listed_details} lines or values that differ, not just the first, and adds hashes and versions`,
+      ],
     ],
   },
 } as const satisfies Record<string, Declaration>;

@@ -46,7 +46,9 @@ export async function verifyWithFindings(
     earlier?.expected === expected &&
     earlier.submission.kind === submission.kind &&
     earlier.submission.sha256 === submission.sha256;
-  const located = isKnown ? earlier : await judge(expected, submission, "place", registry, pace);
+  // The first line of a report needs the alignment: it may name a width in place of a value.
+  const stage = until === "place" ? until : "alignment";
+  const located = isKnown ? earlier : await judge(expected, submission, stage, registry, pace);
   onPlace?.(reportOf(located, versions, origin, assay));
   const findings = await judgeFurther(located, until, registry, pace);
   return { report: reportOf(findings, versions, origin, assay), findings };

@@ -54,25 +54,29 @@ interface WrongField {
 export function wrongFieldIn(report: Report): WrongField | null {
   const { verdict, first_divergence: first } = report;
   if (verdict !== "mismatch" || first === null || shiftInWords(report) !== null) return null;
-  const edit = firstEdit(report);
-  const isWidth = edit?.kind === "widened" || edit?.kind === "narrowed";
-  const { field, node } = isWidth ? edit : first;
+  const width = wrongWidthIn(report);
+  const { field, node } = width ?? first;
   const expected = shownValue(first.type, first.expected_value, first.expected_bytes);
   const actual = shownValue(first.type, first.actual_value, first.actual_bytes);
-  const is = isWidth
-    ? `${plural(edit.size_actual, "byte")} wide, expected ${edit.size_expected}`
-    : `${actual}, expected ${expected}`;
+  const is = `${width?.actual ?? actual}, expected ${width?.expected ?? expected}`;
   return { field, node, offset: first.offset, text: `${fieldInWords({ field, node })} is ${is}` };
 }
 
-/** What to do once the cause is known. It names the first of the other scenarios that fail with it. */
-export function nextOfCause([other]: readonly string[]): string {
-  if (other === undefined) return "Fix it, and check the new dump.";
-  return `Fix it, then run scenario ${other} too: this bug fails there as well.`;
+/** The first wrong field if it has another width. Its value was read from the wrong bytes then, and means nothing. */
+export function wrongWidthIn(report: Partial<Pick<Report, "alignment">>) {
+  const edit = firstEdit(report);
+  if (edit?.kind !== "widened" && edit?.kind !== "narrowed") return null;
+  const { field, node, size_actual, size_expected } = edit;
+  return {
+    field,
+    node,
+    actual: `${plural(size_actual, "byte")} wide`,
+    expected: `${size_expected}`,
+  };
 }
 
 /** The first edit, unless another order explains the dump. If it changes the size, fields after it are read from the wrong bytes. */
-function firstEdit({ alignment }: Report) {
+function firstEdit({ alignment }: Partial<Pick<Report, "alignment">>) {
   if (alignment == null || alignment.reordered.length + alignment.swapped.length > 0) return null;
   return alignment.edits[0] ?? null;
 }

@@ -359,7 +359,7 @@ describe("--endpoint", () => {
       response.write(JSON.stringify(reportOf(findings, await versionsOf(zab), origin)));
     });
     const file = write(temporaryFolder(), "dump", flip(9)(simulate(A), A));
-    const line = `verify --lab zab --scenario A ${file} --endpoint ${url}`;
+    const line = `verify --lab zab --scenario A ${file} --endpoint ${url} --details`;
     const { stdout } = await within(words(line));
     expect(stdout).toContain(
       `            curl -sS --data-binary @dump.bin '${url}/v1/labs/zab/verify?scenario=A&format=text'\n`,

@@ -110,7 +110,7 @@ describe("assay explain", () => {
     expect(stdout).toMatch(/^MATCH {2}nothing is wrong in \d+ scenarios of kv/);
     expect(stdout).not.toContain("wrong state");
     // Where else to look is a command line to be pasted, whatever words the program has.
-    expect(stdout).toMatch(/\n {2}assay random --lab kv --program '.+' --count 1000\n$/);
+    expect(stdout).toMatch(/\n {12}assay random --lab kv --program '.+' --count 1000\n$/);
   });
 
   test("explains a failure in a scenario that no suite has", { tags: "deep" }, async () => {
@@ -185,7 +185,7 @@ describe("assay explain", () => {
       stderr: "starting\nassertion failed: a gap\n",
       command: `${command} --seed 0 --ops 0 --keys 1 --scenario partition --cut 0`,
     });
-    expect(stdout).toContain(`\n  rerun     ${found?.command}\n`);
+    expect(stdout).toContain(`\n            ${found?.command}\n`);
   });
 
   testRows(1, [

@@ -337,8 +337,8 @@ test("names only the known bug that reproduces every line", async () => {
     /^the first state that is wrong is the one after tick 4 \(7 runs of the program\)\n/,
   );
   expect(stdout).toContain(
-    "\n  cause     found: a known bug gives everything your program printed (the states after 1000 ticks, 996 wrong)" +
-      "\n            no-vote-reply: Settled nodes do not answer LookForLeader\n",
+    "\n  cause     found: Settled nodes do not answer LookForLeader (no-vote-reply)" +
+      "\n  evidence  This gives everything your program printed (the states after 1000 ticks, 996 wrong).\n",
   );
   expect(stdout).toContain("\n  nodes[2].role: Looking (0) -> Leading (2)\n");
 });

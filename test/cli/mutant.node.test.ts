@@ -88,7 +88,7 @@ describe("assay mutant", () => {
       "A",
     ]);
     expect(code).toBe(1);
-    expect(stdout).toContain(`\n          ${id}: `);
+    expect(stdout).toContain(` (${id})\n`);
   });
 });
 
@@ -101,17 +101,14 @@ describe("an exam names as the cause", () => {
 
   test("the only known bug that explains all failures and passes", async () => {
     const stdout = await concluding("zab", "commit-quorum-excludes-self", "catalogue");
-    expect(stdout).toContain(
-      "\ncause     found: a known bug gives everything your program printed in ",
-    );
-    expect(stdout).toContain("\n          commit-quorum-excludes-self: ");
+    expect(stdout).toContain("\nevidence  This gives everything your program printed in ");
+    expect(stdout).toMatch(/^cause +found: .*\(commit-quorum-excludes-self\)$/m);
   });
 
   test("several known bugs if each explains everything", { tags: "deep" }, async () => {
     const stdout = await concluding("zab", "role-padded", "published");
-    expect(stdout).toContain("\ncause     likely: each of 2 known bugs gives everything ");
-    expect(stdout).toContain("\n          role-u32: ");
-    expect(stdout).toContain("\n          role-padded: ");
+    expect(stdout).toMatch(/^cause +likely: .*\(role-u32\)$/m);
+    expect(stdout).toMatch(/^or +.*\(role-padded\)$/m);
   });
 
   test("nothing if no known bug explains the failure", async () => {
@@ -119,7 +116,7 @@ describe("an exam names as the cause", () => {
     const command = program(folder, "wrong", [A, published("B")], flip(0x1d));
     const line = ["exam", "--lab", "zab", "--program", command, "--scenario", "A"];
     expect((await within(line)).stdout).toContain(
-      "\ncause     not found: nothing tried explains the failure and the passes\n",
+      "\ncause     not found: nothing that was tried explains the failure and the passes\n",
     );
   });
 });

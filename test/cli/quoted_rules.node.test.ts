@@ -15,13 +15,14 @@ import {
 import { findLab, LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import type { RuleId } from "../../src/labs/parts/rule_id.ts";
+import { ruleBlocks } from "../../src/report/blocks.ts";
 import { quoteOf, quoteOfCause } from "../../src/report/diagnosis/rule_quote.ts";
 import type {
   ExplainAnswer,
   ExplainedChange,
   Fault,
 } from "../../src/report/explain/explain_schema.ts";
-import { quotedRule } from "../../src/report/explain/quoted_rule.ts";
+import { linesOf } from "../../src/report/words/block.ts";
 
 const cause = (more: Partial<ExplainedChange>): ExplainedChange => ({
   bug: null,
@@ -147,7 +148,7 @@ test.each<[string, Suspect, string]>([
 describe("values that no dump has", () => {
   test("come with the steps that set them, if the rule reads them", () => {
     const rule = ruleWith(setting(REPLY, "commit_index"));
-    expect(quotedRule(rule).slice(-4)).toEqual([
+    expect(linesOf(ruleBlocks(rule)).slice(-4)).toEqual([
       "or        match_index went wrong earlier, which no dump would show:",
       "          | become_leader: For each peer p: next_index[p] = length, match_index[p] = 0.",
       "          | tail_seen = false.",

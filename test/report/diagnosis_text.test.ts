@@ -1,8 +1,10 @@
 import { expect, test } from "vitest";
 import { findLab } from "../../src/labs/index.ts";
 import { versionsOf } from "../../src/labs/version.ts";
+import { answerOf } from "../../src/report/answer.ts";
 import { reportOf } from "../../src/report/build.ts";
-import { renderDetails, renderText } from "../../src/report/text.ts";
+import { needOf, nextOfDump } from "../../src/report/next_step.ts";
+import { renderText } from "../../src/report/text.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { expectedOf, judgedDump } from "../support/diagnoses.ts";
 import { published } from "../support/scenarios.ts";
@@ -13,13 +15,14 @@ test("if several bugs explain a dump, the report doesn't claim that the program 
   // Two bugs lead to term 3: resetting the election timer too often, and not resetting it when stepping down.
   const dump = expected.dump.map((byte) => (byte === 4 ? 3 : byte));
   const findings = await judgedDump(expected, dump);
-  const text = renderText(reportOf(findings, await versionsOf(raft), null));
-  expect(text).toContain("\n  cause     likely: a known bug gives exactly your dump, and so do ");
-  expect(text).toContain("\n              check: Call reset_timer(t) in become_follower.\n");
+  const text = renderText(reportOf(findings, await versionsOf(raft), null), undefined, true);
+  expect(text).toContain("\n  cause     likely: ");
+  expect(text).toContain("This gives exactly your dump. Other causes may do so too.\n");
+  expect(text).toContain("\n  check     Call reset_timer(t) in become_follower.\n");
   expect(text).toContain(
-    "\n              If your program passes scenario K02, it has another bug.\n",
+    "\n            If your program passes scenario K02, it has another bug.\n",
   );
-  expect(text).not.toMatch(/found:|fix:/);
+  expect(text).not.toMatch(/found:|\n {2}fix /);
 });
 
 test("a single wrong value isn't explained by a distant step that has the same value", async () => {
@@ -27,11 +30,16 @@ test("a single wrong value isn't explained by a distant step that has the same v
   const expected = await expectedOf(published(raft, "B"));
   const causeOf = async (dump: Uint8Array) => {
     const findings = await judgedDump(expected, dump);
-    return /cause +(.*)/.exec(renderText(reportOf(findings, await versionsOf(raft), null)))?.[1];
+    return /cause +(.*)\n +evidence +(.*)/
+      .exec(renderText(reportOf(findings, await versionsOf(raft), null)))
+      ?.slice(1);
   };
   const dump = expected.dump.slice();
   dump[0x21] = 19;
-  expect(await causeOf(dump)).toMatch(/^likely: it is the state after tick 1928 of the run/);
+  expect(await causeOf(dump)).toEqual([
+    expect.stringMatching(/^likely: .*wrong-step/),
+    expect.stringMatching(/^It is the state after tick 1928 of the run/),
+  ]);
 });
 
 test("what a field usually means is a hint, and no cause of a dump that nothing explains", async () => {
@@ -40,15 +48,9 @@ test("what a field usually means is a hint, and no cause of a dump that nothing 
   const dump = expected.dump.slice();
   dump[0x29] = 19;
   const report = reportOf(await judgedDump(expected, dump), await versionsOf(raft), null);
-  const [, cause, command, , hint] = renderText(report).split("\n");
-  expect(cause).toBe(
-    "  cause     Nothing that was tried gives this dump. Is this the command that was run?",
-  );
-  expect(command?.trim()).toBe(`${expected.scenario.command} --dump`);
+  const [, hint, cause] = renderText(report).split("\n");
   expect(hint).toMatch(/^ {2}runbook {3}Published row "a node's log_len" suggests: Only truncate /);
-  // Assay ran the program of an exam itself.
-  const examined = renderDetails(report, false, true);
-  expect(examined).toMatch(/^ {2}cause {5}not found: no known bug fits\n {2}next .*\n {2}runbook /);
+  expect(cause).toBe("  cause     not found: nothing that was tried explains this dump");
   expect(report.diagnosis?.findings).toMatchObject([{ certainty: "likely", bug: null }]);
 });
 
@@ -67,6 +69,43 @@ test("if logs have little in common, the report begins with their first entries"
   const run = raft.scenario(new Map(Object.entries(given)));
   const dump = dumpWith(run, { bug: "vote-ignores-voted-for", variant: 0 });
   const findings = await judgedDump(await expectedOf(run), dump);
-  const text = renderText(reportOf(findings, await versionsOf(raft), null));
+  const text = renderText(reportOf(findings, await versionsOf(raft), null), undefined, true);
   expect(text).toMatch(/\n {2}bytes {5}node 0's log begins with "cmd-25", expected "cmd-0"\n/);
+});
+
+async function reportOn(lab: string, id: string, bug: string, origin: string | null = null) {
+  const scenario = published(findLab(lab), id);
+  const dump = dumpWith(scenario, { bug, variant: 0 });
+  const findings = await judgedDump(await expectedOf(scenario), dump);
+  return reportOf(findings, await versionsOf(findLab(lab)), origin);
+}
+
+test("a report fits a screen, and its details have the hashes and the link", async () => {
+  const report = await reportOn("zab", "D", "role-from-one", "https://oracle.test");
+  const [text, details] = [renderText(report), renderText(report, undefined, true)];
+  expect(text.trimEnd().split("\n").length).toBeLessThanOrEqual(15);
+  for (const detail of [report.expected.sha256, report.reproduce.page]) {
+    expect(text).not.toContain(detail);
+    expect(details).toContain(detail);
+  }
+});
+
+test("a field of another width has no value, and no tick leads to its bug", async () => {
+  const report = await reportOn("raft", "A", "term-u32");
+  expect(renderText(report).split("\n")[0]).toMatch(/current_term is 4 bytes wide, expected 8$/);
+  expect(needOf(report, answerOf(report))).toBe("fix");
+});
+
+test("the next step needs only the tool that asked", async () => {
+  const raft = findLab("raft");
+  const expected = await expectedOf(published(raft, "B"));
+  const findings = await judgedDump(expected, expected.dump.with(0x29, 19));
+  const commandFor = async (origin: string | null) => {
+    const report = reportOf(findings, await versionsOf(raft), origin, "npx assay");
+    return nextOfDump(report, answerOf(report))?.command;
+  };
+  expect(await commandFor(null)).toBe("npx assay bisect --lab raft --scenario B --program raftctl");
+  expect(await commandFor("https://oracle.test")).toBe(
+    `${expected.scenario.command} --digests | curl -sS --data-binary @- 'https://oracle.test/v1/labs/raft/digests/verify?scenario=B&format=text'`,
+  );
 });

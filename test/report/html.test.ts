@@ -1,6 +1,8 @@
 import { SaxesParser } from "saxes";
 import { describe, expect, test } from "vitest";
+import { answerOf } from "../../src/report/answer.ts";
 import { HTML, htmlOfReport } from "../../src/report/formats/html.ts";
+import { escaped } from "../../src/report/formats/html_document.ts";
 import { EXAMS, everyOutcome, examOf, hostile, mismatch, reportOn, withPayload } from "./exams.ts";
 
 /** Parses HTML strictly. Returns the names of its elements and its attributes by name. */
@@ -99,12 +101,11 @@ describe("a report as one HTML file", () => {
     }
   });
 
-  test("shows the first finding in full and only the titles of the others", () => {
-    const findings = htmlOfReport(mismatch, "zab/D").match(/<details[^>]*><summary>/g) ?? [];
-    const [first, ...others] = findings;
-    expect(first).toBe('<details open=""><summary>');
-    expect(others).toHaveLength(1);
-    expect(new Set(others)).toEqual(new Set(["<details><summary>"]));
+  test("has every cause with its fix", () => {
+    const html = htmlOfReport(mismatch, "zab/D");
+    const { causes } = answerOf(mismatch);
+    expect(causes.length).toBeGreaterThan(1);
+    for (const { fix } of causes) expect(html).toContain(escaped(fix));
   });
 
   test("lists all cases of an exam in a table, and shows failed ones in full", async () => {

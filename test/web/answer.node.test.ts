@@ -179,9 +179,9 @@ test("an impossible count is called so in the text and the report too", {
 }, async () => {
   const page = await open("#verify?lab=raft&scenario=D");
   await dropFile(page, "dump.bin", dumpWith(scenarioById(raft, "D")).with(8, 200));
-  await page.getByRole("heading", { name: "This node_count is impossible." }).waitFor();
+  await page.getByRole("heading", { name: "This node_count is impossible" }).waitFor();
   for (const text of await sharedBy(page)) {
-    expect(text).toContain("This node_count is impossible.");
+    expect(text).toContain("This node_count is impossible");
     expect(text).not.toMatch(/another (number|scenario)/);
   }
 });

@@ -32,7 +32,7 @@ test("one cause is open and quotes its rule, and a listing has its own cause", {
   const [{ scenario: changed }] = await changedScenarios(scenario, "quorum-minus-one");
   const page = await open("#verify?lab=raft&scenario=A");
   await dropFile(page, "dump.bin", runOf(changed).dump());
-  await page.locator(".causes").getByText("causes give exactly this dump").waitFor();
+  await page.locator(".causes").getByText("other possible causes").waitFor();
   const opened = page.locator(".finding h3 b:visible");
   expect(await opened.allInnerTexts()).toEqual(["The quorum is one too small"]);
   await page.locator(".causes").getByText("Read the rule").first().click();

@@ -6,14 +6,10 @@ import { scenarioById } from "../../src/labs/define.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { nextStep } from "../../src/report/diagnosis/diagnosis_text.ts";
-import { answerOf, causeInRows, nextAction } from "../../src/report/diagnosis/dump_answer.ts";
-import {
-  causeOf,
-  dumpCauses,
-  severalInWords,
-  whyOf,
-} from "../../src/report/diagnosis/dump_causes.ts";
+import { answerOf, causeOf, causesOf, NO_ANSWER } from "../../src/report/answer.ts";
+import { causeBlocks, surenessOf } from "../../src/report/blocks.ts";
+import { nextAction } from "../../src/report/diagnosis/dump_answer.ts";
+import { decidingScenario } from "../../src/report/next_step.ts";
 import type { FindingDocument } from "../../src/report/schema.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
 import { dumpWith } from "../support/bugs.ts";
@@ -41,24 +37,28 @@ const finding = (more: Partial<FindingDocument>): FindingDocument => ({
 });
 
 test.each([
-  ["a-bug", true, "found", "No other cause that was tried fits."],
-  ["a-bug", false, "likely", "Other causes may do so too."],
-  [null, true, "likely", "It is no known bug, so a similar mistake may do so too."],
+  ["a-bug", true, "found", ""],
+  ["a-bug", false, "likely", " Other causes may do so too."],
+  [null, true, "likely", " It is no known bug, so a similar mistake may do so too."],
 ])("a cause says why it is found or likely: %s, %s", (bug, isOnly, label, reason) => {
-  const cause = causeInRows(causeOf(finding({ bug })), { isOnly });
-  expect(cause.label).toBe(label);
-  expect(cause.rows.at(-1)).toEqual(["Evidence", `This gives exactly your dump. ${reason}`]);
+  const cause = causeOf(finding({ bug }), isOnly);
+  expect(surenessOf(cause)).toBe(label);
+  expect(causeBlocks(cause)).toContainEqual({
+    label: "evidence",
+    lines: [`This gives exactly your dump.${reason}`],
+  });
 });
 
 test("the step after a fix is to run the same again: one scenario, or all that came together", async () => {
   const submission = { dump: Uint8Array.of(1), sha256: null };
   const { report } = await HANDLERS.verify({ subject, submission, origin: null });
-  const why = { causes: [causeOf(finding({}))], isExplained: true, isOnly: true, hint: null };
-  expect(nextAction(report, why, "raftctl")).toEqual({
+  const known = finding({ bug: "a-bug" });
+  const why = (isOnly: boolean) => ({ ...NO_ANSWER, causes: [causeOf(known, isOnly)] });
+  expect(nextAction(report, why(true), "raftctl")).toEqual({
     text: "Fix it, and check the new dump.",
     command: `${scenario.command} --dump > dump.bin`,
   });
-  expect(nextAction(report, { ...why, isOnly: false }, "raftctl", { events: null })).toEqual({
+  expect(nextAction(report, why(false), "raftctl", { events: null })).toEqual({
     text: "If your code has this bug, fix it. Then save new dumps, and drop them.",
     command: "sh dumps.sh ./raftctl",
   });
@@ -67,7 +67,7 @@ test("the step after a fix is to run the same again: one scenario, or all that c
 test("the step after an unexplained hash is to send the dump of the same run", async () => {
   const submission = { dump: null, sha256: "0".repeat(64) };
   const { report } = await HANDLERS.verify({ subject, submission, origin: null });
-  expect(nextAction(report, whyOf(report), "raftctl")).toEqual({
+  expect(nextAction(report, answerOf(report), "raftctl")).toEqual({
     text: expect.stringMatching(/^Run the same command with --dump, and drop the file/),
     command: `${scenario.command} --dump > dump.bin`,
   });
@@ -78,39 +78,28 @@ test("no listing is promised to narrow down causes that no scenario tells apart"
   const submission = { dump, sha256: null };
   const { report } = await HANDLERS.verify({ subject, submission, origin: null });
   const causes = ["one", "other"].map((bug) => causeOf(finding({ bug })));
-  const { text } = nextAction(
-    report,
-    { causes, isExplained: true, isOnly: false, hint: null },
-    "raftctl",
-  );
-  expect(text).toMatch(/^Check each cause in your code: /);
+  const { text } = nextAction(report, { ...NO_ANSWER, causes }, "raftctl");
+  expect(text).toMatch(/^To look for a wrong event /);
 });
 
-test("changes that break the same rule count as one cause", () => {
-  const change = (id: string, section: string) => ({
-    ...{ id, section, where: "", word: "", sentence: "", source: null },
-    of: "simulation" as const,
-  });
-  const title = "The timer runs out in the wrong tick";
-  const explained = (detail: string | null, id: string) =>
-    finding({ title, detail, changes: [change(id, 'raft.md, "Node state"')] });
-  const causes = dumpCauses({
-    findings: [
-      finding({ title: "A bug", bug: "a-bug", with: "another" }),
-      explained("reset_timer: nothing is done", "1"),
-      explained("the timer: 149 in place of 150", "2"),
-      explained(null, "3"),
-      finding({ title: "A guess", certainty: "likely" }),
-    ],
-  });
-  expect(severalInWords(causes)).toBe("2 causes give exactly this dump");
-  expect(causes).toMatchObject([
-    { title: "A bug", names: ["a-bug+another"], example: null },
-    {
-      title,
-      names: ["1", "2", "3"],
-      example: "reset_timer: nothing is done",
-    },
+test("mutations that break one rule are one cause, whatever their titles", () => {
+  const findings = [
+    finding({ title: "A bug", bug: "a-bug", breaks_id: "vote" }),
+    finding({ title: "A bug", bug: "b-bug", breaks_id: "vote" }),
+    finding({ title: "The timer is late", breaks_id: "timer" }),
+    finding({ title: "The timer is early", breaks_id: "timer" }),
+    finding({ title: "The timer is late", breaks_id: "heartbeat" }),
+    finding({ title: "Votes are miscounted", breaks_id: "vote" }),
+    finding({ title: "Of a saved report", breaks: "Its words" }),
+    finding({ title: "A guess", certainty: "likely" }),
+  ];
+  const causes = causesOf({ findings });
+  expect(causes.map(({ id, findings }) => [id, findings.length])).toEqual([
+    ["a-bug", 2],
+    ["b-bug", 1],
+    ["timer", 2],
+    ["heartbeat", 1],
+    ["Its words", 1],
   ]);
 });
 
@@ -137,11 +126,11 @@ testRows(1, [
     const { diagnosis } = (await HANDLERS.explain({ subject: of(id), submission, origin: null }))
       .report;
     if (diagnosis === null) throw new Error("there is no diagnosis");
-    const next = nextStep(diagnosis)?.id ?? "";
+    const next = decidingScenario(diagnosis) ?? "";
     const beside = `${next}:${await sha256Hex(dumpIn(next))}`;
     const both = await HANDLERS.explain({ subject: of(id), submission, beside, origin: null });
-    expect(dumpCauses(diagnosis).length).toBeGreaterThan(1);
-    expect(whyOf(both.report).causes.map(({ finding }) => finding.bug)).toEqual([bug]);
+    expect(causesOf(diagnosis).length).toBeGreaterThan(1);
+    expect(answerOf(both.report).causes.map(({ id }) => id)).toEqual([bug]);
     expect(both.ofSet).toContain("all 2 dumps, and judged them together");
   },
 );
@@ -151,7 +140,7 @@ test("no cause is sure if another dump of the set speaks against it", async () =
   const given = { subject, submission: { dump, sha256: null }, origin: null };
   const labelWith = async (beside: string) => {
     const { report, ofSet } = await HANDLERS.explain({ ...given, beside });
-    return [answerOf(report).causes[0]?.label, ofSet];
+    return [surenessOf(answerOf(report).causes[0]), ofSet];
   };
   // A link may name scenarios that the lab doesn't have.
   expect(await labelWith("A,X9")).toEqual(["found", null]);
@@ -186,7 +175,7 @@ test("of equally good scenarios, a dump and its listing name the one that shows 
   expect(ofListing.report).toContain("Run scenario K03:");
 });
 
-test("the state of a distant step comes after every other cause, and equal causes have no label", {
+test("the state of a distant step comes after every other cause, and none is sure", {
   tags: "deep",
 }, async () => {
   // An election timer that runs out one tick late gives this too.
@@ -195,8 +184,8 @@ test("the state of a distant step comes after every other cause, and equal cause
   const given = { subject: of, submission: { dump, sha256: null }, origin: null };
   const { report, elsewhere } = await HANDLERS.explain(given);
   const { causes } = answerOf(report);
-  expect(causes.map(({ name }) => name).indexOf("wrong-step")).toBe(causes.length - 1);
+  expect(causes.map(({ id }) => id).indexOf("wrong-step")).toBe(causes.length - 1);
   expect(causes.length).toBeGreaterThan(2);
-  expect(causes.filter(({ label }) => label !== null)).toEqual([]);
+  expect(new Set(causes.map(surenessOf))).toEqual(new Set(["likely"]));
   expect(elsewhere).toEqual([]);
 });

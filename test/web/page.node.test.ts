@@ -104,7 +104,9 @@ describe("a dropped dump", () => {
       .toBe("MISMATCH node 0, last_zxid.counter is 4, expected 5 byte 29 (0x1d)");
     await expect.poll(() => textOf(current(page))).toBe("nodes[0].last_zxid.counter");
     await expect.poll(() => textOf(page.locator(".current"))).toContain("u32le, node 0, from 0x1d");
-    await page.getByRole("heading", { name: "Nothing that was tried gives this dump." }).waitFor();
+    await page
+      .getByRole("heading", { name: "Nothing that was tried explains this dump." })
+      .waitFor();
     const marked = page.locator(".panes .actual .differs");
     await expect.poll(() => textOf(marked)).toBe("04");
     await expect.poll(() => marked.isVisible()).toBe(true);

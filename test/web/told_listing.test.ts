@@ -6,6 +6,7 @@ import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { mutantsOf } from "../../src/labs/mutations/index.ts";
+import { runnableIn } from "../../src/report/diagnosis/findings.ts";
 import { scenarioOfSubject } from "../../src/web/engine/subject.ts";
 import { toldDigests, toldEventListing } from "../../src/web/engine/told_listing.ts";
 
@@ -26,7 +27,7 @@ describe("a listing of digests", () => {
 
   test("names the known bug that gives all of its lines", async () => {
     const { causes } = await told(await withBug("quorum-minus-one"), 300);
-    expect(causes.map(({ finding }) => finding.bug)).toContain("quorum-minus-one");
+    expect(causes.map(({ id }) => id)).toContain("quorum-minus-one");
   });
 
   test("tells the events of its first wrong step", async () => {
@@ -42,12 +43,12 @@ describe("a listing of events", () => {
     toldEventListing({ subject, listing: utf8Bytes(text), diagnoses: true });
 
   test("names the known bug that gives all of its lines", async () => {
-    const { causes, partial } = await told(linesOf(await withBug("noop-always")));
-    expect(causes[0]?.finding).toMatchObject({
+    const { causes } = await told(linesOf(await withBug("noop-always")));
+    expect(causes[0]?.findings[0]).toMatchObject({
       bug: "noop-always",
       evidence: "gives every line of your listing",
     });
-    expect(partial).toBeNull();
+    expect(causes[0]?.certainty).toBe("reproduces");
   });
 
   test("names a single change, and each cause really gives the listing", async () => {
@@ -56,7 +57,7 @@ describe("a listing of events", () => {
     const text = linesOf(await withBug(id));
     const { causes } = await told(text);
     expect(causes[0]?.title).toBe("The election timer runs out in the wrong tick");
-    for (const name of causes.flatMap(({ names }) => names)) {
+    for (const name of causes.flatMap(({ findings }) => findings.map(runnableIn))) {
       expect(linesOf(await withBug(name))).toBe(text);
     }
   });
@@ -64,18 +65,17 @@ describe("a listing of events", () => {
   test("has only a partial cause if a later line is missing", async () => {
     const lines = linesOf(await withBug("noop-always")).split(/(?<=\n)/);
     const at = lines.findIndex((line) => JSON.parse(line).tick > 280);
-    const { causes, partial } = await told(lines.toSpliced(at, 1).join(""));
-    expect(causes).toEqual([]);
-    expect(partial?.bug).toBe("noop-always");
-    expect(partial?.evidence).toContain(`before tick ${JSON.parse(lines[at]).tick},`);
+    const { causes } = await told(lines.toSpliced(at, 1).join(""));
+    expect(causes).toMatchObject([{ bug: "noop-always", certainty: "consistent" }]);
+    expect(causes[0]?.evidence).toContain(`before tick ${JSON.parse(lines[at]).tick},`);
   });
 
   test("has no cause if no change gives its first wrong line, and none if it only ends early", async () => {
     const text = linesOf(right);
     const wrong = await told(text.replace('"last_index":0', '"last_index":77'));
-    expect(wrong).toMatchObject({ causes: [], partial: null });
+    expect(wrong).toMatchObject({ causes: [] });
     const cut = await told(text.slice(0, text.indexOf("\n", 500) + 1));
-    expect(cut).toMatchObject({ verdict: "truncated", causes: [], partial: null });
+    expect(cut).toMatchObject({ verdict: "truncated", causes: [] });
   });
 });
 

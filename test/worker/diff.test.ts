@@ -45,7 +45,7 @@ describe("two dumps", () => {
     const response = await send(BOTH, "?format=text&fail=1");
     expect([response.status, response.headers.get("Assay-Verdict")]).toEqual([422, "mismatch"]);
     const lines = (await response.text()).split("\n");
-    expect(lines.slice(0, 3)).toEqual([
+    expect([lines[0], ...lines.slice(-3, -1)]).toEqual([
       "MISMATCH  go.bin, byte 0: @0x00 is 01, expected 09",
       "  rerun     assay diff rust.bin go.bin",
       "            curl -F expected=@rust.bin -F actual=@go.bin 'https://oracle.test/v1/diff?format=text'",

@@ -225,7 +225,7 @@ describe("the score of a suite", () => {
     expect(scored.conclusion?.diagnosis?.findings.map((found) => found.bug)).toContain(bug.bug);
     const text = await (await post(`${PUBLISHED}/score?format=text`, given.join(""))).text();
     expect(text).toMatch(/^D {2}failed; cause: likely propose-no-try-commit/m);
-    expect(text).toMatch(/^cause {5}likely: .*\n {10}propose-no-try-commit: /m);
+    expect(text).toMatch(/^cause {5}likely: .*\(propose-no-try-commit\)$/m);
   });
 
   const hashes = (value: unknown): string => JSON.stringify({ hashes: value });

@@ -102,6 +102,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
           },
           events: { type: "string", description: "The program's output with --events" },
           format: FORMAT,
+          details: DETAILS,
         },
         ["lab"],
       ),
@@ -154,11 +155,12 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
             },
           },
           format: FORMAT,
+          details: DETAILS,
         },
         ["lab", "observations"],
       ),
-      ask: ({ lab, observations, format }) => ({
-        path: `/v1/labs/${lab}/explain?format=${format ?? "text"}`,
+      ask: ({ lab, observations, format, details }) => ({
+        path: `/v1/labs/${lab}/explain?format=${format ?? "text"}${details ? "&details=1" : ""}`,
         type: "application/json",
         body: JSON.stringify({ observations: (observations as Arguments[]).map(observationOf) }),
       }),
@@ -189,6 +191,10 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
 }
 
 const FORMAT = { enum: ["text", "json"], description: "Default: text" } as const;
+const DETAILS = {
+  type: "boolean",
+  description: "Adds everything that was found to the text",
+} as const;
 
 function objectOf(properties: Record<string, ArgumentSchema>, required: string[]): ArgumentSchema {
   return { type: "object", properties, required, additionalProperties: false };
@@ -236,7 +242,7 @@ function verifying(given: Arguments): Ask {
     const type = "application/octet-stream";
     return { path: pathOf(`${name}/verify`, asked, ["format"]), type, body: submission };
   }
-  const path = pathOf("verify", asked, ["after", "format"]);
+  const path = `${pathOf("verify", asked, ["after", "format"])}${given["details"] ? "&details=1" : ""}`;
   if (name === "sha256") {
     return { path, type: "application/json", body: JSON.stringify({ sha256: submission }) };
   }

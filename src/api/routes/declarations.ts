@@ -40,6 +40,11 @@ export const FAIL = {
   description: "With 1, the status is 422 unless the verdict is `match`",
 };
 
+export const DETAILS = {
+  type: SWITCH,
+  description: "With 1, the text has everything that was found. JSON always has",
+};
+
 /** The responses of an endpoint that judges. `verdicts` lists the possible ones. */
 export function verdictResponses<Content extends object>(content: Content, verdicts: string) {
   const headers = { "Assay-Verdict": verdicts };

@@ -18,7 +18,7 @@ import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
 import { jsonOrText, NOT_STORED, textResponse } from "../http/respond.ts";
 import { readText } from "../http/whole_body.ts";
-import { BODY_HEADERS, formatOf, json, plain } from "./declarations.ts";
+import { BODY_HEADERS, DETAILS, formatOf, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 const EXPECTED =
@@ -60,9 +60,7 @@ export const explainProgram = defineEndpoint({
     "Send all hashes that one program printed; start with none. The answer names the scenarios to run next, or what it found: " +
     "where the program goes wrong first, the rules involved, and the known bugs or single changes that explain all hashes. " +
     "Nothing is remembered between requests. `assay explain --endpoint` does all of this for you.",
-  query: {
-    format: formatOf(FORMATS),
-  },
+  query: { details: DETAILS, format: formatOf(FORMATS) },
   takes: "lab",
   requestBody: {
     description: `All observations as JSON: at most ${LIMITS.explain_body_bytes} bytes and ${LIMITS.evidence_cases} scenarios.`,
@@ -75,7 +73,7 @@ export const explainProgram = defineEndpoint({
       content: json(explainAnswerSchema, "text/plain", "text/markdown"),
     },
   },
-  async handle({ c, lab, query: { format }, pace }) {
+  async handle({ c, lab, query: { format, details }, pace }) {
     const origin = originOf(c.req.url);
     const { text } = await readText(c.req.raw, LIMITS.explain_body_bytes, pace);
     await pace.beginReading(text);
@@ -96,9 +94,9 @@ export const explainProgram = defineEndpoint({
     const fresh_work = LIMITS.fresh_work;
     const answer = await explain(lab, seen, { pace, limits, fresh_work }, origin);
     if (format !== "markdown")
-      return jsonOrText(format, answer, () => renderAnswerText(lab, answer));
+      return jsonOrText(format, answer, () => renderAnswerText(lab, answer, details === true));
     const headers = { ...NOT_STORED, "Content-Type": "text/markdown; charset=utf-8" };
-    return textResponse(renderAnswerMarkdown(lab, answer), 200, headers);
+    return textResponse(renderAnswerMarkdown(lab, answer, details === true), 200, headers);
   },
 });
 

@@ -5,7 +5,7 @@ import { renderText } from "../../report/text.ts";
 import type { Offer } from "../http/negotiate.ts";
 import type { QueryValues } from "../http/query.ts";
 import { jsonResponse, judged, textResponse } from "../http/respond.ts";
-import { FAIL, verdictResponses } from "./declarations.ts";
+import { DETAILS, FAIL, verdictResponses } from "./declarations.ts";
 
 /** The formats to choose from by Accept. JSON is the default. If several formats share a media type, only the first is offered. */
 const OFFERS = (["json", ...FORMAT_NAMES] as const)
@@ -31,6 +31,7 @@ export const REPORT_QUERY = {
     offers: OFFERS,
   },
   fail: FAIL,
+  details: DETAILS,
 };
 
 export const REPORT_RESPONSES = /* @__PURE__ */ verdictResponses(
@@ -41,14 +42,18 @@ export const REPORT_RESPONSES = /* @__PURE__ */ verdictResponses(
 /** Writes a report in `format`. JUnit and similar formats show it as the case `name` of the program `command`. */
 export async function reportResponse(
   report: Report,
-  { format, fail }: QueryValues<typeof REPORT_QUERY>,
+  { format, fail, details }: QueryValues<typeof REPORT_QUERY>,
   [name, command]: readonly [name: string, command: string],
   isDetailed = false,
 ): Promise<Response> {
   const { status, headers } = judged(report, fail);
   if (format === "json") return jsonResponse(report, status, headers);
   if (format === "text") {
-    return textResponse(renderText(report, undefined, isDetailed), status, headers);
+    return textResponse(
+      renderText(report, undefined, isDetailed || details === true),
+      status,
+      headers,
+    );
   }
   // Few requests need the other formats.
   const [{ examOfReport }, { FORMATS }] = await Promise.all([

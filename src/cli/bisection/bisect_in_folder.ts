@@ -5,7 +5,7 @@ import type { DigestList, RightDump } from "../../labs/any_lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import { isListingFailure } from "../../report/exam/summary.ts";
 import { renderText } from "../../report/text.ts";
-import { blocksOf, labelled, type Paint } from "../../report/words/labelled.ts";
+import { indentedParagraphs, labelled, type Paint } from "../../report/words/labelled.ts";
 import { folderCommand } from "../../report/words/local_commands.ts";
 import { visible } from "../../report/words/visible.ts";
 import { ProgramInFolder } from "../exam/exam_in_folder.ts";
@@ -88,8 +88,8 @@ async function byRecordedDigests(
     "See what is wrong there, if both programs have --dump-after:",
     next,
   );
-  const text = (paint: Paint): string => {
-    const shown = isRightAtTheEnd ? [] : [renderText(report, paint).trimEnd()];
+  const text = (paint: Paint, isDetailed?: boolean): string => {
+    const shown = isRightAtTheEnd ? [] : [renderText(report, paint, isDetailed).trimEnd()];
     return `${[sentence.join("; "), ...shown, advice.join("\n")].join("\n\n")}\n`;
   };
   return { ...result, text };
@@ -204,7 +204,7 @@ class StepsOfReference implements SteppedCase {
     const ignoring = { ...asked.ignoring, only };
     const report = await judgeInFolder({ ...asked, ignoring }, program, one, right, dump);
     const before = line === null ? [] : linesBefore(dump, line).map(visible);
-    const more = blocksOf([labelled("before", ...before)]);
+    const more = indentedParagraphs([labelled("before", ...before)]);
     return wrongState(program.dumpCommand(one, step), note, report, more);
   }
 

@@ -6,7 +6,7 @@ import { afterStep } from "../../labs/define.ts";
 import type { KnownState } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";
-import { bugOf, isReproduced } from "../../report/diagnosis/diagnosis_text.ts";
+import { bugOf, isReproduced } from "../../report/diagnosis/findings.ts";
 import { reproducingFindings } from "../../report/exam/summary.ts";
 import { type ListingReport, shiftInWords } from "../../report/runs/listing_report.ts";
 import { accountLines } from "../../report/runs/trace_words.ts";

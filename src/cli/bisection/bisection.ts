@@ -47,7 +47,7 @@ interface FinalOutput extends Pick<Case, "listing"> {
 
 /** The result of a bisection. `text` is missing if the text of an exam says it all. */
 export interface ToldCase extends CaseVerdict {
-  readonly text?: (paint: Paint) => string;
+  readonly text?: (paint: Paint, isDetailed?: boolean) => string;
 }
 
 /** Finds the first wrong step: by the digests if it can, else by the dumps. */
@@ -100,7 +100,8 @@ async function agreement(
 
 /** `note` says what was found; `more` is text that follows the report. */
 export function wrongState(command: string, note: string, report: Report, more = ""): ToldCase {
-  const text = (paint: Paint) => `${note}\n\n${renderText(report, paint)}${more && `\n${more}`}`;
+  const text = (paint: Paint, isDetailed?: boolean) =>
+    `${note}\n\n${renderText(report, paint, isDetailed)}${more && `\n${more}`}`;
   return { outcome: "failed", command, report, trouble: null, note, text };
 }
 

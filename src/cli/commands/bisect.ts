@@ -85,6 +85,10 @@ function write(
   const facts = { assay: line.assay, program, lab, suite: "bisection", versions };
   const result = { name: `${lab}/${name}`, seconds: null, ...found };
   const exam = examOf(facts, [result], [], { artifact: artifactOf(program) });
-  writeOutputs(line, exam, text ?? ((paint) => renderExamText(exam, paint)));
+  writeOutputs(
+    line,
+    exam,
+    text ?? ((paint, isDetailed) => renderExamText(exam, { paint, isDetailed })),
+  );
   return exitCodeOf(exam);
 }

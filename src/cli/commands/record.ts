@@ -89,7 +89,9 @@ async function recordIn(folder: string, line: CommandLine, program: OwnProgram):
   const cases = recorded.map(({ result }) => result);
   const exam = examOfFolder(asked, program, "recording", cases);
   tellOrphans("record", folder, lab);
-  writeOutputs(line, exam, (paint) => textOf(recorded, listings, folder, paint));
+  writeOutputs(line, exam, (paint, isDetailed) =>
+    textOf(recorded, listings, folder, paint, isDetailed),
+  );
   return exitCodeOf(exam);
 }
 
@@ -132,6 +134,7 @@ function textOf(
   listings: number,
   folder: string,
   paint: Paint,
+  isDetailed = false,
 ): string {
   const width = Math.max(...recorded.map(({ name }) => name.length));
   const rows = recorded.map(({ name, recording }) => {
@@ -144,7 +147,7 @@ function textOf(
     .map(({ name, recording, result }) => [
       `${paint("bad", recording.kind.toUpperCase())}  ${name}`,
       ...(result.listing === undefined
-        ? caseLines(result, false, paint)
+        ? caseLines(result, { paint, isDetailed })
         : [digestWords(result.listing)]),
     ]);
   if (bad.length > FULL_REPORTS) {

@@ -1,7 +1,7 @@
 import type { Observation } from "../../diagnose/explain/observations.ts";
 import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { firstFaultLines } from "../../report/explain/explain_screen.ts";
+import { block, linesOf } from "../../report/words/block.ts";
 import type { Interruption } from "../interruption.ts";
 import { differingRunsAmong } from "../program/differing_runs.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
@@ -42,7 +42,10 @@ export async function firstLook(
       return [];
     const faults = new Faults(examination, []);
     await faults.look([wrongRunOf(wrong)], { jobs: 1, mayGoOn: () => !interruption.isOver });
-    return firstFaultLines({ faults: [...faults.known] });
+    const [fault] = faults.known;
+    // The report quotes the rule, after Ctrl-C too.
+    const named = block("rule", fault?.rule?.place);
+    return linesOf([block("wrong", fault?.sentence), named, block("rerun", fault?.command)]);
   }
   return [];
 }

@@ -71,6 +71,12 @@ export function brokenBy(lab: Lab, changes: readonly SingleChange[]): string | n
   return broken.find((one) => one !== null) ?? null;
 }
 
+/** The id of what {@link brokenBy} names. */
+export function brokenId(lab: Lab, changes: readonly SingleChange[]): string | null {
+  const named = changes.find(({ rule }) => rule === null || wrongIn(lab, rule) !== null);
+  return named === undefined ? null : (named.rule?.breaks ?? named.where);
+}
+
 /** Names the changed thing if its name can't be taken for a plain word. */
 function fixOf({ of, section }: SingleChange, name: string): string {
   const isNamed = of !== "simulation" || /^\w+_\w+$/.test(name);

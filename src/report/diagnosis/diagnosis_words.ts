@@ -10,7 +10,7 @@ import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { isOfNoDump } from "../../labs/parts/runbook.ts";
 import type { ChangeDocument, DiagnosisDocument, FindingDocument } from "../schema.ts";
-import { alikeInWords, brokenBy } from "./change_words.ts";
+import { alikeInWords, brokenBy, brokenId } from "./change_words.ts";
 
 /** The diagnosis of a submission to `lab`, as the report has it. `program` is the command line that wrote it, if that is known. */
 export function diagnosisDocument(
@@ -37,6 +37,7 @@ export function diagnosisDocument(
 
 export function findingDocument(lab: Lab, finding: Finding, program?: string): FindingDocument {
   const { certainty, bugs, changes, changes_total, support, confirm } = finding;
+  const broken = bugs.length < 2 ? brokenId(lab, changes) : null;
   return {
     certainty,
     bug: bugs[0]?.id ?? null,
@@ -47,6 +48,7 @@ export function findingDocument(lab: Lab, finding: Finding, program?: string): F
     gives: givenBy(support),
     runbook: support.kind === "runbook" ? support.row.id : null,
     breaks: bugs.length < 2 ? brokenBy(lab, changes) : null,
+    breaks_id: support.kind === "shape" ? support.shape.kind : broken,
     changes: changes.map(changeDocument),
     changes_total,
     confirm: [...confirm],
@@ -103,7 +105,7 @@ function wordsOf(lab: Lab, { bugs, changes, support }: Finding, program?: string
       fix: `Check it there: --lab ${other.id}${scenario === null ? "" : ` --scenario ${scenario.id}`}, or /v1/labs/${other.id}/verify.`,
     };
   }
-  if (support.kind === "shape") return { kind: null, ...shapeInWords(lab, support.shape) };
+  if (support.kind === "shape") return { kind: null, ...shapeInWords(support.shape) };
   const [own] = changes;
   if (bugs.length > 0 || own === undefined) {
     const of = (text: (bug: Bug) => string, between = " Also: "): string =>
@@ -125,10 +127,7 @@ function wordsOf(lab: Lab, { bugs, changes, support }: Finding, program?: string
   };
 }
 
-function shapeInWords(
-  { step_name }: Lab,
-  shape: DifferenceShape,
-): Omit<FindingWords, "kind"> & Partial<FindingWords> {
+function shapeInWords(shape: DifferenceShape): Omit<FindingWords, "kind"> & Partial<FindingWords> {
   switch (shape.kind) {
     case "other-order": {
       const { list, count, key, isAll } = shape;
@@ -169,7 +168,7 @@ function shapeInWords(
       return {
         title: "One kind of field is wrong everywhere",
         explanation: `All ${shape.fields} fields ${shape.field_kind} are wrong, and nothing else is.`,
-        fix: `Check how ${shape.field_kind} is set and written. assay bisect finds the first ${step_name} in which it is wrong.`,
+        fix: `Check how ${shape.field_kind} is set and written.`,
       };
   }
 }

@@ -5,8 +5,6 @@ import { visible } from "../words/visible.ts";
 
 type Culprit = NonNullable<Report["first_divergence"]>["culprit"];
 
-export const NOTHING_FITS = "Nothing that was tried gives this dump.";
-
 /**
  * Whether the runbook only knows what this field usually means. That is no cause. Rows that all labs share look at the bytes
  * themselves, such as those of a file that is no dump.

@@ -1,14 +1,15 @@
 import type { Diagnosis } from "../../diagnose/findings.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { failingOf } from "../../labs/parts/suite.ts";
-import { bugOf, diagnosisLines, isReproduced, triedInWords } from "../diagnosis/diagnosis_text.ts";
+import { type Answer, isExplained, plainCause } from "../answer.ts";
+import { blocksOf, nextBlocks } from "../blocks.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
+import { bugOf, isReproduced } from "../diagnosis/findings.ts";
+import { triedInWords } from "../diagnosis/tried_words.ts";
 import type { Fault } from "../explain/explain_schema.ts";
-import { faultAndRule } from "../explain/quoted_rule.ts";
+import { answerOfDiagnosis, nextOfMatch } from "../next_step.ts";
 import type { DiagnosisDocument, FindingDocument, Report } from "../schema.ts";
-import { unseenInWords } from "../text.ts";
-import { labelled, type Paint, paintedCause, UNPAINTED } from "../words/labelled.ts";
-import { visible } from "../words/visible.ts";
+import { block, type Look, linesOf } from "../words/block.ts";
 import type { Case, Conclusion, Exam, Outcome } from "./exam.ts";
 import { scoreLine } from "./score.ts";
 import { reproducingFindings } from "./summary.ts";
@@ -105,63 +106,53 @@ export function concludedCases(cases: readonly Case[], conclusion: Conclusion | 
   });
 }
 
-const ALIKE = "This bug gives the same states, but other messages. Yours is similar, not the same.";
+const ALIKE = "This gives the same states, but other messages. Your bug is similar, not the same";
 const EXCLUDED = "what explains this case alone doesn't explain the others";
 
-/** What goes wrong first, the cause of all failures, and what to do next. */
-function conclusionLines(conclusion: Conclusion, paint: Paint): string[] {
-  const { first_fault: fault } = conclusion;
-  const wrong = fault === undefined ? [] : faultAndRule(fault);
-  if (fault?.is_foundation) {
-    return [...wrong, ...labelled("next", "Mend this first: all other rules build on it.")];
+/** What goes wrong first, the cause of all failures, and how to get more evidence for it. */
+function answerOfExam(conclusion: Conclusion, hasAssay: boolean): Answer {
+  const { failures, diagnosis, in_common, first_fault: wrong = null } = conclusion;
+  const seen = `${failures === 1 ? "the failure" : `all ${failures} failures`} and the passes`;
+  const found = answerOfDiagnosis(diagnosis, seen, hasAssay);
+  const answer = { ...found, seen, wrong, rule: wrong?.rule ?? null };
+  if (wrong?.is_foundation) {
+    const next = { text: "Fix this first: all other rules build on it.", command: null };
+    return { ...answer, causes: [], seen: null, next };
   }
-  return [...wrong, ...paintedCause(causeOfAll(conclusion), paint)];
+  if (isExplained(answer)) return answer;
+  const common = in_common.map((one) => ({
+    ...plainCause(bugOf(one) ?? one.bug, one.title),
+    bug: bugOf(one),
+    evidence: "This fits every failure that was diagnosed",
+    fix: one.fix,
+  }));
+  const similar = answer.causes.map((one) => ({ ...one, evidence: ALIKE }));
+  return { ...answer, causes: [...common, ...similar] };
 }
 
-function causeOfAll({ failures, diagnosis, in_common }: Conclusion): string[] {
-  if (diagnosis !== null && isReproduced(diagnosis)) return diagnosisLines(diagnosis);
-  if (in_common.length > 0) {
-    const bugs = in_common.flatMap((bug) => [`${bugOf(bug)}: ${bug.title}`, `  fix: ${bug.fix}`]);
-    return labelled("cause", "likely: fits every failure that was diagnosed", ...bugs);
-  }
-  const all = failures === 1 ? "the failure" : `all ${failures} failures`;
-  const tried = diagnosis === null ? [] : labelled("tried", triedInWords(diagnosis));
-  const similar = diagnosis?.findings.find(({ certainty }) => certainty === "consistent");
-  return [
-    ...labelled("cause", `not found: nothing tried explains ${all} and the passes`),
-    ...tried,
-    ...(similar === undefined
-      ? []
-      : labelled("like", `${bugOf(similar)}: ${similar.title}`, ALIKE)),
-  ];
-}
+type Concluding = Pick<Exam, "score" | "conclusion" | "differing_runs" | "notes"> &
+  Partial<Pick<Exam, "cases">>;
 
 /** The conclusion from all cases of an exam: the cause of the failures, or if none is known, the bugs that the passes rule out. */
-export function concludingLines(
-  {
-    score,
-    conclusion,
-    cases = [],
-    notes = [],
-    differing_runs: random,
-  }: Pick<Exam, "score" | "conclusion" | "differing_runs" | "notes"> & Partial<Pick<Exam, "cases">>,
-  paint = UNPAINTED,
-): string[] {
+export function concludingLines(exam: Concluding, look: Look = {}): string[] {
+  const { score, conclusion, cases = [], notes = [], differing_runs: random } = exam;
   // The passes of a random program prove nothing.
   if (random !== undefined) {
-    return paintedCause(
-      [...labelled("cause", random.message), ...labelled("run twice", random.command)],
-      paint,
-    );
+    const cause = { ...block("cause", random.message), painted: [0, "cause"] as const };
+    return linesOf([cause, block("run twice", random.command)], look);
   }
   const [one, ...others] = cases;
-  const unseen = others.length === 0 && one?.report ? unseenInWords(one.report) : "";
-  return [
-    ...labelled("note", ...notes.map((note) => visible(note))),
-    ...(unseen === "" ? [] : labelled("next", unseen)),
-    ...(conclusion === null ? [] : conclusionLines(conclusion, paint)),
-    ...(score === null || unseen !== "" || hasOneCause(conclusion) ? [] : scoreLine(score)),
+  const unseen = others.length === 0 && one?.report ? nextOfMatch(one.report) : null;
+  const tried = conclusion?.diagnosis && triedInWords(conclusion.diagnosis);
+  const blocks = [
+    block("note", ...notes),
+    ...nextBlocks(unseen),
+    { ...block("tried", tried), isDetail: true },
+    // Without cases, the hashes came over HTTP.
+    ...(conclusion === null ? [] : blocksOf(answerOfExam(conclusion, one !== undefined))),
   ];
+  const isScored = score !== null && unseen === null && !hasOneCause(conclusion);
+  return [...(isScored ? scoreLine(score) : []), ...linesOf(blocks, look)];
 }
 
 /** Whether one cause explains everything that was seen. Then the cases need no causes of their own. */

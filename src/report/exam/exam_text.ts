@@ -1,6 +1,8 @@
 import { plural } from "../../base/text/plural.ts";
 import { shellWord } from "../../base/text/shell_word.ts";
+import { NO_ANSWER } from "../answer.ts";
 import { linkedFinding, pageUrl } from "../page_link.ts";
+import type { Look } from "../words/block.ts";
 import { columnLines, labelled, type Paint, paragraphs, UNPAINTED } from "../words/labelled.ts";
 import { folderCommand, givenParameters, parameterOptions } from "../words/local_commands.ts";
 import { visible } from "../words/visible.ts";
@@ -19,32 +21,31 @@ import {
 } from "./summary.ts";
 import { stepNameOf } from "./verdict_text.ts";
 
-/** Cases of each outcome that are shown in full. If one cause explains all failures, it is only one. */
-const FULL_REPORTS = 3;
-/** With more cases, the table leaves out those that passed. */
+/** With more cases, the table leaves out those that passed. The details show no more in full. */
 const LISTED_CASES = 50;
 
 /**
- * The exam for a person who reads a CI log: which cases failed, the cause, the first failures in full, how to go on. The
- * last line has the totals. `page` is the address of the page if one runs on this machine.
+ * The exam for a person who reads a CI log from its end: the table, the first failure, the cause, and the totals as the last
+ * line. `page` is the address of the page if one runs on this machine.
  */
-export function renderExamText(exam: Exam, paint = UNPAINTED, page: string | null = null): string {
-  const known = hasOneCause(exam.conclusion);
-  const isTold = known || exam.conclusion?.first_fault !== undefined;
+export function renderExamText(exam: Exam, look: Look = {}, page: string | null = null): string {
+  const { paint = UNPAINTED } = look;
   const short = exam.cases.filter(({ outcome }) => outcome === "unexpectedly-passed");
+  const concluding = concludingLines(exam, look);
   return paragraphs([
     table(exam.cases),
-    concludingLines(exam, paint),
-    ...full(exam.cases, "failed", known, isTold, paint),
-    ...full(exam.cases, "trouble", false, false, paint),
+    ...full(exam, "failed", look),
+    ...full(exam, "trouble", look),
     [
       ...short.map((one) => failedLine(`${shownName(one.name)}: ${caseSummary(one)}`, paint)),
       ...faultsOf(exam).map(({ message }) => failedLine(message, paint)),
     ],
-    lackingLines(exam),
-    nextLines(exam),
-    page === null ? [] : pageLines(exam, page),
-    machineLines([exam]),
+    [
+      ...lackingLines(exam),
+      ...machineLines([exam]),
+      ...(page === null ? [] : pageLines(exam, page)),
+    ],
+    [...concluding, ...nextLines(exam)],
     [totalsLine(exam)],
   ]);
 }
@@ -100,20 +101,20 @@ function nextLines(exam: Exam): string[] {
     `${assay} ${name} --lab ${lab} --program ${shellWord(visible(program))}${more}`;
   if (totals.failed > 0) {
     // A known cause needs no search.
-    if (hasOneCause(conclusion) || (conclusion?.in_common.length ?? 0) > 0) return [];
+    if (hasOneCause(conclusion) || conclusion?.in_common.length) return [];
+    if (conclusion?.first_fault?.is_foundation || exam.differing_runs) return [];
     const failed = cases.find(({ outcome }) => outcome === "failed")?.report ?? null;
     // A scenario that no suite has is named by its parameters.
     const isListed = failed === null || failed.scenario !== null;
     const scenario = isListed ? "" : ` ${parameterOptions(givenParameters(failed))}`;
     const bisected = isListed ? ` --scenario ${failed?.scenario}` : scenario;
-    return labelled(
-      "next",
-      ...(failed === null
-        ? []
-        : ["Find where it goes wrong first, in seconds:", command("bisect", bisected)]),
-      "Look for the rule that it breaks, in a minute or two:",
-      command("explain", scenario),
-    );
+    return failed === null || conclusion?.first_fault !== undefined
+      ? labelled("next", "Look for the cause, in a minute or two:", command("explain", scenario))
+      : labelled(
+          "next",
+          "Find where it goes wrong first, in seconds:",
+          command("bisect", bisected),
+        );
   }
   // A single scenario has its own advice.
   if (score === null || cases.length < 2 || totals.passed < cases.length || not_run > 0) return [];
@@ -171,29 +172,27 @@ function isSameTrouble(a: Case, b: Case): boolean {
   return a.trouble.message === b.trouble.message && a.trouble.stderr === b.trouble.stderr;
 }
 
-/** The first cases of an outcome in full, without their causes if the exam `isTold` above; the others are counted. */
-function full(
-  cases: readonly Case[],
-  outcome: "failed" | "trouble",
-  hasOneCause: boolean,
-  isTold: boolean,
-  paint: Paint,
-): string[][] {
+/** The first case of an outcome in full, or with details each that differs from the others. The rest are counted. */
+function full({ cases, conclusion }: Exam, outcome: "failed" | "trouble", look: Look): string[][] {
+  const { paint = UNPAINTED, isDetailed } = look;
   const all = cases.filter((one) => one.outcome === outcome);
-  // One that shows the place says more than one whose listing alone is wrong.
-  const best = all.find(({ report }) => report?.first_divergence != null) ?? all[0];
   const distinct = all.filter(
     (one, i) => all.findIndex((other) => isSameTrouble(one, other)) === i,
   );
-  const shown = hasOneCause && best !== undefined ? [best] : distinct.slice(0, FULL_REPORTS);
+  // One that shows the place says more than one whose listing alone is wrong.
+  const best = all.find(({ report }) => report?.first_divergence != null) ?? all[0];
+  const shown = isDetailed || best === undefined ? distinct.slice(0, LISTED_CASES) : [best];
+  // The conclusion has the cause then.
+  const isTold = hasOneCause(conclusion) || (conclusion?.in_common.length ?? 0) > 0;
   const alike = (one: Case): number => all.filter((other) => isSameTrouble(one, other)).length - 1;
   const blocks = shown.map((one) => [
     `${paint("bad", outcome.toUpperCase())}  ${shownName(one.name)}`,
-    ...caseLines(one, isTold, paint),
+    ...caseLines(one, look, isTold ? () => NO_ANSWER : undefined),
     ...(alike(one) > 0 ? [`  the same in ${plural(alike(one), "more case")}`] : []),
   ]);
   const rest = all.length - shown.reduce((sum, one) => sum + 1 + alike(one), 0);
   const more = outcome === "failed" ? plural(rest, "more failure") : `${rest} more in trouble`;
-  if (rest > 0) blocks.push([`and ${more}: --format json has all of them`]);
+  const where = isDetailed ? "--format json has all of them" : "--details shows them";
+  if (rest > 0) blocks.at(-1)?.push(`and ${more}: ${where}`);
   return blocks;
 }

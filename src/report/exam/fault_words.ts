@@ -20,6 +20,7 @@ import { eventInShort } from "../runs/event_words.ts";
 import { type EventDifferenceDocument, ruleOf, toldRows } from "../runs/events_report.ts";
 import { eventCauseInWords, foundationInWords, timerInWords } from "../runs/events_words.ts";
 import type { Report } from "../schema.ts";
+import { wrongWidthIn } from "../sentence.ts";
 import { rowLine } from "../words/labelled.ts";
 import { shownValue } from "../words/shown_value.ts";
 import { inShort, type RuleInputs, wordsIn } from "./rule_values.ts";
@@ -201,6 +202,7 @@ export function stateFault(
   const { field, type } = first;
   const expected = shownValue(type, first.expected_value, first.expected_bytes);
   const actual = shownValue(type, first.actual_value, first.actual_bytes);
+  const shown = wrongWidthIn(report) ?? { field, actual, expected };
   const when = after === null ? "At the end of the run" : `After ${lab.step_name} ${after}`;
   const edits = alignment === null ? [] : toldOf(alignment).slice(0, LISTED_EDITS);
   const changing = causes.filter(({ isChanging }) => isChanging);
@@ -222,7 +224,7 @@ export function stateFault(
   const during = acts.length === 0 ? "" : ` (${acts.join(", then ")})`;
   return {
     kind: `state ${field.replace(/\[[^\]]*\]/g, "[]")} ${runningIn(rule).join()}`,
-    sentence: `${when}${during} ${fieldInWords(lab, field, place)} is ${actual}, expected ${expected}${why}.`,
+    sentence: `${when}${during} ${fieldInWords(lab, shown.field, place)} is ${shown.actual}, expected ${shown.expected}${why}.`,
     confirmed: null,
     section: null,
     rule,

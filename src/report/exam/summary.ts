@@ -1,9 +1,12 @@
 import { plural } from "../../base/text/plural.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
-import { bugOf, isOnlyCause, wrongRule } from "../diagnosis/diagnosis_text.ts";
+import { type Answer, answerOf } from "../answer.ts";
+import { briefNameOf, isOnlyCause } from "../diagnosis/findings.ts";
 import type { FindingDocument, Report } from "../schema.ts";
-import { renderDetails } from "../text.ts";
-import { indented, labelled, UNPAINTED } from "../words/labelled.ts";
+import { wrongWidthIn } from "../sentence.ts";
+import { reportBlocks, wholeAnswerOf } from "../text.ts";
+import { type Look, textOf } from "../words/block.ts";
+import { indented, labelled } from "../words/labelled.ts";
 import { shownValue } from "../words/shown_value.ts";
 import { shorten, visible } from "../words/visible.ts";
 import type { Case, Exam, Outcome } from "./exam.ts";
@@ -54,14 +57,15 @@ export interface ShownDivergence {
 
 export function shownDivergence(report: Report | null): ShownDivergence | null {
   const first = report?.first_divergence ?? null;
-  if (first === null) return null;
+  if (report === null || first === null) return null;
+  const width = report.files === undefined ? wrongWidthIn(report) : null;
   const { type, expected_value, expected_bytes, actual_value, actual_bytes } = first;
   const shown = (text: string): string => visible(shorten(text, VALUE_LENGTH));
   return {
     offset: `${first.offset_hex} (byte ${first.offset})`,
-    field: shown(first.field),
-    expected: shown(shownValue(type, expected_value, expected_bytes)),
-    actual: shown(shownValue(type, actual_value, actual_bytes)),
+    field: shown(width?.field ?? first.field),
+    expected: shown(width?.expected ?? shownValue(type, expected_value, expected_bytes)),
+    actual: shown(width?.actual ?? shownValue(type, actual_value, actual_bytes)),
   };
 }
 
@@ -103,7 +107,7 @@ export function foremostFindings(
 /** The same as text: `this-bug or that-bug`. Empty if nothing explains the submission. */
 export function reproducedBy(report: Pick<Report, "diagnosis"> | null): string {
   return foremostFindings(report)
-    .map((one) => bugOf(one) ?? wrongRule(one))
+    .map((one) => briefNameOf(one))
     .join(" or ");
 }
 
@@ -143,7 +147,7 @@ export function caseSummary(one: Case): string {
 }
 
 /** A case in full, for a person: the text report, or the trouble with the end of standard error. */
-export function caseLines(one: Case, isExplained = false, paint = UNPAINTED): string[] {
+export function caseLines(one: Case, look: Look = {}, answerTo = answerOfCase): string[] {
   const { report, trouble, note } = one;
   const lines: string[] = [];
   if (trouble !== null) {
@@ -152,11 +156,16 @@ export function caseLines(one: Case, isExplained = false, paint = UNPAINTED): st
   }
   if (isListingFailure(one)) lines.push(...listingLines(one));
   else if (report !== null) {
-    const text = `${renderVerdict(report, paint)}${renderDetails(report, isExplained, true, paint)}`;
+    const text = `${renderVerdict(report, look.paint)}${textOf(reportBlocks(report, answerTo(report)), look)}`;
     lines.push(...text.trimEnd().split("\n"));
   }
   if (note !== null) lines.push(...indented(labelled("note", noteLine(one))));
   return lines;
+}
+
+/** The answer on one case. The exam itself says how to go on with a lab, and that nothing was found. */
+export function answerOfCase(report: Report): Answer {
+  return report.diagnosis === null ? wholeAnswerOf(report) : { ...answerOf(report), seen: null };
 }
 
 function listingLines(one: Case): string[] {

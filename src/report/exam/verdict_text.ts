@@ -2,6 +2,7 @@ import { plural } from "../../base/text/plural.ts";
 import { MOST_TOLD, toldOf } from "../files/alignment_words.ts";
 import { lostBitsInWords, stepsApart, stepsInWords } from "../files/numbers_apart.ts";
 import type { Report } from "../schema.ts";
+import { wrongWidthIn } from "../sentence.ts";
 import { UNPAINTED } from "../words/labelled.ts";
 import { pairInWords, shownValue } from "../words/shown_value.ts";
 import { visible } from "../words/visible.ts";
@@ -147,9 +148,12 @@ export function wrongInWords(report: Located): string {
       ? ": the dump is empty"
       : `: the dump ends here, ${missing} of ${all} are missing`;
   }
-  return verdict === "trailing-bytes"
-    ? `: ${extraInWords(report, first)}`
-    : ` ${wrongValue(first)}`;
+  if (verdict === "trailing-bytes") return `: ${extraInWords(report, first)}`;
+  const width = report.files === undefined ? wrongWidthIn(report) : null;
+  if (width === null) return ` ${wrongValue(first)}`;
+  // The first wrong byte may lie behind the field.
+  const named = width.field === first.field ? "" : `: ${width.field}`;
+  return `${named} is ${width.actual}, expected ${width.expected}`;
 }
 
 function extraInWords({ differences }: Located, first: First): string {

@@ -1,28 +1,26 @@
 import type { Lab } from "../../labs/lab.ts";
 import { fenced } from "../formats/markdown.ts";
+import { linesOf } from "../words/block.ts";
+import { paragraphs } from "../words/labelled.ts";
 import { visible } from "../words/visible.ts";
 import type { ExplainAnswer, ExplainReport } from "./explain_schema.ts";
-import { screenSections } from "./explain_screen.ts";
-import { answerSections, explainSections, type Section } from "./explain_text.ts";
+import { answerScreen, explainScreen, type Screen } from "./explain_text.ts";
 
-/** The page of `assay explain` as GitHub-flavoured Markdown: for a job summary. */
-export function renderExplainMarkdown(lab: Lab, report: ExplainReport, isWhole: boolean): string {
-  return markdown(isWhole ? explainSections(lab, report) : screenSections(lab, report));
+/** The report of `assay explain` as GitHub-flavoured Markdown: for a job summary. */
+export function renderExplainMarkdown(lab: Lab, report: ExplainReport, isDetailed = false): string {
+  return markdown(explainScreen(lab, report), isDetailed);
 }
 
-/** The page of an answer alone. */
-export function renderAnswerMarkdown(lab: Lab, answer: ExplainAnswer): string {
-  return markdown(answerSections(lab, answer));
+/** The same for the API. */
+export function renderAnswerMarkdown(lab: Lab, answer: ExplainAnswer, isDetailed = false): string {
+  return markdown(answerScreen(lab, answer), isDetailed);
 }
 
-/** What a program printed stands in fences, longer than any run of backticks in it, and is no markup there. */
-function markdown(sections: readonly Section[]): string {
-  const blocks = sections.map(({ title, lines }, i) => {
-    const text = lines.map(visible).join("\n");
-    const heading = `${i === 0 ? "##" : "###"} ${escaped(visible(title))}`;
-    return text === "" ? heading : `${heading}\n\n${fenced(text, "")}`;
-  });
-  return `${blocks.join("\n\n")}\n`;
+/** What a program printed stands in a fence, longer than any run of backticks in it, and is no markup there. */
+function markdown({ title, groups }: Screen, isDetailed: boolean): string {
+  const text = paragraphs(groups.map((blocks) => linesOf(blocks, { isDetailed }))).trimEnd();
+  const heading = `## ${escaped(visible(title))}\n`;
+  return text === "" ? heading : `${heading}\n${fenced(text, "")}\n`;
 }
 
 function escaped(text: string): string {

@@ -1,21 +1,14 @@
 import { hex } from "../../base/hex.ts";
 import { plural } from "../../base/text/plural.ts";
-import { isReproducing } from "../../diagnose/findings.ts";
-import { capital } from "../../labs/parts/narration.ts";
-import { nextStep, sectionsOfCause } from "../diagnosis/diagnosis_text.ts";
-import {
-  type AnswerRow,
-  answerOf,
-  type Circumstances,
-  guessInWords,
-  scenarioAsKnown,
-  type WholeAnswer,
-} from "../diagnosis/dump_answer.ts";
+import { sectionsOf } from "../answer.ts";
+import { blocksOf } from "../blocks.ts";
+import { type Circumstances, guessInWords, scenarioAsKnown } from "../diagnosis/dump_answer.ts";
 import { runbookInWords } from "../diagnosis/field_hint.ts";
 import { sectionAddresses } from "../diagnosis/specification_address.ts";
 import { concludingLines } from "../exam/conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import {
+  answerOfCase,
   caseSummary,
   faultsOf,
   isBad,
@@ -30,10 +23,12 @@ import {
 } from "../exam/summary.ts";
 import { filesSentence, stepNameOf } from "../exam/verdict_text.ts";
 import { toldOf } from "../files/alignment_words.ts";
+import { filesBlocks } from "../files/files_blocks.ts";
 import { type GuessedScenario, toBase64 } from "../page_url.ts";
 import type { Report } from "../schema.ts";
-import { nextOfCause, sentenceOf, violationsInWords } from "../sentence.ts";
-import { parametersInWords, unseenInWords, whyLines } from "../text.ts";
+import { sentenceOf, violationsInWords } from "../sentence.ts";
+import { parametersInWords, wholeAnswerOf } from "../text.ts";
+import { type Block, block, linesOf } from "../words/block.ts";
 import type { Format } from "./formats.ts";
 import { escaped, escapedLines, htmlDocument, table } from "./html_document.ts";
 
@@ -78,7 +73,7 @@ function renderHtml(exam: Exam): string {
 export function examParts(exam: Exam): string[] {
   const bad = exam.cases.filter(({ outcome }) => isBad(outcome));
   const hidden = bad.length - FULL_REPORTS;
-  const concluding = concludingLines(exam);
+  const concluding = concludingLines(exam, { isDetailed: true });
   return [
     `<p class="verdict${bad.length + exam.stale_entries.length > 0 || exam.cases.length === 0 ? "" : " match"}">${escaped(totalsLine(exam))}</p>`,
     `<p class="faint">${escaped(`lab ${exam.lab}, suite ${exam.suite}, engine ${exam.versions.engine}, specification ${exam.versions.specification}`)}</p>`,
@@ -125,7 +120,7 @@ export interface SavedDumps {
     | { readonly equal_bytes: number }
   )[];
   /** What the page says below the verdict; null if the report says it all. */
-  readonly answer: WholeAnswer | null;
+  readonly answer: readonly Block[] | null;
   /** The first fields that differ, as the page shows them: values beside inserted or lost bytes are compared with their counterparts. */
   readonly fields: readonly {
     readonly field: string;
@@ -263,15 +258,19 @@ function reportParts(
       ? sentenceOf(report, { actual: dumps?.files[1]?.name ?? "Your dump", right: "right" })
       : filesSentence(report);
   const isMatch = verdict === "match";
-  const unseen = unseenInWords(report);
+  const answer = isExamined ? answerOfCase(report) : wholeAnswerOf(report);
+  const blocks = [
+    block("runbook", ...runbookInWords(report)),
+    ...(dumps?.answer ?? blocksOf(answer)),
+    ...filesBlocks(report),
+  ];
   return [
     verdictLine(verdict, sentence),
     ...(guess === null ? [] : [`<p><b>${escaped(guessInWords(guess))}</b></p>`]),
     linkTo(report.reproduce.page),
     ...(ofSet === null ? [] : [`<p>${escaped(ofSet)}</p>`]),
-    unseen === "" ? "" : `<p>${escaped(unseen)}</p>`,
-    ...(isMatch ? [] : why(report, isExamined, dumps?.answer ?? null)),
-    ...list("Runbook", runbookInWords(report)),
+    toldLines(linesOf(blocks, { isDetailed: true })),
+    sectionLinks(sectionsOf(answer), report.reproduce.page),
     ...(dumps === undefined ? [] : [...differingFields(dumps), ...dumpParts(dumps)]),
     ...(first === null || dumps?.rows.length ? [] : place(first)),
     ...(isMatch ? [] : commands(report)),
@@ -317,59 +316,8 @@ function place(first: NonNullable<Report["first_divergence"]>): string[] {
   ];
 }
 
-/** The causes, each to be opened, and what to do next. Without the page's answer and a known bug, the lines of the text report. */
-function why(report: Report, isExamined: boolean, given: WholeAnswer | null): string[] {
-  const answer = given ?? knownBugs(report);
-  const sections = [answer?.rule?.title ?? null, ...sectionsOfCause(report.diagnosis)];
-  return [
-    ...(answer === null ? [toldLines(whyLines(report, isExamined))] : answerParts(answer)),
-    sectionLinks(sections, report.reproduce.page),
-  ];
-}
-
-function folded(summary: string, body: string, isOpen = false): string {
-  return `<details${isOpen ? ' open=""' : ""}><summary>${summary}</summary>${body}</details>`;
-}
-
-function answerParts({ heading, causes, way, rule, next }: WholeAnswer): string[] {
-  const told = (text: string): string =>
-    text
-      .split("`")
-      .map((part, i) => (i % 2 === 0 ? escaped(part) : `<code>${escaped(part)}</code>`))
-      .join("");
-  const rowsOf = (rows: readonly AnswerRow[]): string =>
-    rows
-      .map(([label, text]) => `<p>${label && `<b>${escaped(label)}:</b> `}${told(text)}</p>`)
-      .join("");
-  const stepRow = ([when, what]: AnswerRow): string =>
-    `<tr><th scope="row">${escaped(when)}</th><td>${told(what)}</td></tr>`;
-  return [
-    `<h3>${escaped(heading ?? "Cause")}</h3>`,
-    ...causes.map(({ label, title, name, rows }, i) => {
-      const code = name === null ? "" : ` <code>${escaped(name)}</code>`;
-      const sure = label === null ? "" : `${escaped(capital(label))}: `;
-      const summary = `${sure}<b>${escaped(title)}</b>${code}`;
-      return rows.length === 0 ? `<p>${summary}</p>` : folded(summary, rowsOf(rows), i === 0);
-    }),
-    way === null ? "" : `<h3>${escaped(way.heading)}</h3>${table(null, way.rows.map(stepRow))}`,
-    rule === null
-      ? ""
-      : folded(
-          `The rule: ${escaped(rule.title)}`,
-          rowsOf(rule.paragraphs.map((text) => ["", text])),
-        ),
-    next === null ? "" : rowsOf([["Next", next.text]]),
-    next?.command ? `<pre>${escaped(next.command)}</pre>` : "",
-  ];
-}
-
-/** The answer if a known bug gives the dump; else null. */
-function knownBugs(report: Report): WholeAnswer | null {
-  const { diagnosis } = report;
-  const known = diagnosis?.findings.find((one) => isReproducing(one) && one.bug !== null);
-  if (diagnosis === null || known === undefined) return null;
-  const text = nextStep(diagnosis)?.why ?? nextOfCause(known.confirm);
-  return { ...answerOf(report), way: null, rule: null, next: { text, command: null } };
+function folded(summary: string, body: string): string {
+  return `<details><summary>${summary}</summary>${body}</details>`;
 }
 
 function differences({ differences: found, alignment }: Report): string[] {

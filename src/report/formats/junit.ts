@@ -101,7 +101,7 @@ function result(one: Case): string | null {
   const element = outcome === "trouble" ? "error" : "failure";
   const verdict = isListingFailure(one) ? "listing" : report?.verdict;
   const type = outcome === "failed" ? verdict : trouble?.kind;
-  const body = caseLines(one).join("\n");
+  const body = caseLines(one, { isDetailed: true }).join("\n");
   return `<${element}${attributes({ message, type: type ?? outcome })}>${content(body)}</${element}>`;
 }
 

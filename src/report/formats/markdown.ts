@@ -170,7 +170,7 @@ function report(one: Case): string {
     "<details>",
     `<summary><code>${escaped(`${shownName(one.name)}: ${caseSummary(one)}`)}</code></summary>`,
     "",
-    fenced(caseLines(one).join("\n")),
+    fenced(caseLines(one, { isDetailed: true }).join("\n")),
     "",
     "</details>",
   ].join("\n");

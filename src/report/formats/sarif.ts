@@ -1,6 +1,6 @@
 import { HI, LO, splitmix64 } from "../../labs/kernel/splitmix64.ts";
-import { nameOf, wrongRule } from "../diagnosis/diagnosis_text.ts";
 import { runbookNote } from "../diagnosis/field_hint.ts";
+import { briefNameOf, nameOf } from "../diagnosis/findings.ts";
 import { concludingLines } from "../exam/conclusion.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
 import { labelledExams } from "../exam/programs_exam.ts";
@@ -132,7 +132,7 @@ function ruleOf(exam: Exam, one: Case): Rule {
     const bugs = [first.bug, first.with].filter((part) => part !== null).join("+");
     return {
       id: bugs === "" ? `${lab}/change/${first.changes[0]?.id}` : `${lab}/bug/${bugs}`,
-      short: bugs === "" ? `Likely cause: ${wrongRule(first)}` : first.title,
+      short: bugs === "" ? `Likely cause: ${briefNameOf(first)}` : first.title,
       full: bugs === "" ? first.fix : `${first.explanation} ${first.fix}`,
     };
   }

@@ -7,9 +7,11 @@ import type { BisectionFinding, StateKind } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
+import { blocksOf } from "../blocks.ts";
 import { queryOf } from "../build.ts";
-import { diagnosisLines, triedInWords } from "../diagnosis/diagnosis_text.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
+import { triedInWords } from "../diagnosis/tried_words.ts";
+import { answerOfDiagnosis } from "../next_step.ts";
 import {
   diagnosisSchema,
   schemaVersion,
@@ -18,7 +20,8 @@ import {
   subjectFields,
   versionsSchema,
 } from "../schema.ts";
-import { blocksOf, labelled } from "../words/labelled.ts";
+import { linesOf } from "../words/block.ts";
+import { indentedParagraphs, labelled } from "../words/labelled.ts";
 import { versionsInWords } from "../words/versions_words.ts";
 import { accountDocument, accountSchema } from "./trace_schema.ts";
 import { accountLines, subjectDocument, subjectInWords } from "./trace_words.ts";
@@ -180,7 +183,7 @@ export function renderBisectAnswer({ lab }: Scenario, answer: BisectAnswer): str
               `${next.step} <the 64 hex digits>  to your lines, and send them all again`,
             ),
           ]),
-      ...(diagnosis === null ? [] : diagnosisLines(diagnosis)),
+      ...linesOf(blocksOf(answerOfDiagnosis(diagnosis, "these states", false))),
       ...labelled("rerun", reproduce.program, reproduce.curl),
     ],
     account === null ? [] : accountLines(lab, account as StepSummary),
@@ -198,5 +201,5 @@ export function renderBisectAnswer({ lab }: Scenario, answer: BisectAnswer): str
       ...(first === null ? [] : labelled("versions", versionsInWords(versions))),
     ],
   ];
-  return `${status.toUpperCase()}  ${subjectInWords(answer)}: ${message}\n${blocksOf(blocks)}`;
+  return `${status.toUpperCase()}  ${subjectInWords(answer)}: ${message}\n${indentedParagraphs(blocks)}`;
 }

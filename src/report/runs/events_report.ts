@@ -10,10 +10,11 @@ import type { EventsFindings } from "../../diagnose/judge/judge_events.ts";
 import type { Lab, Scenario, ScopeColumn } from "../../labs/lab.ts";
 import { tracedColumns } from "../../labs/trace/lines.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
+import { blocksOf } from "../blocks.ts";
 import { queryOf } from "../build.ts";
-import { diagnosisLines } from "../diagnosis/diagnosis_text.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
 import { sectionAddresses } from "../diagnosis/specification_address.ts";
+import { answerOfDiagnosis } from "../next_step.ts";
 import {
   diagnosisSchema,
   schemaVersion,
@@ -21,7 +22,8 @@ import {
   subjectFields,
   versionsSchema,
 } from "../schema.ts";
-import { blocksOf, labelled, rowLine, type ToldRow } from "../words/labelled.ts";
+import { linesOf } from "../words/block.ts";
+import { indentedParagraphs, labelled, rowLine, type ToldRow } from "../words/labelled.ts";
 import { versionsInWords } from "../words/versions_words.ts";
 import { eventAsRow } from "./event_words.ts";
 import {
@@ -241,6 +243,7 @@ function withoutLateTimer({ late_timer: _, ...rest }: EventDifference & EventsAf
 /** The report for a person; ends with a newline. */
 export function renderEventsReport({ lab }: Scenario, report: EventsReport): string {
   const { verdict, listing, first_difference: first, diagnosis, reproduce, versions } = report;
+  const answer = answerOfDiagnosis(diagnosis, "these events", reproduce.curl === null);
   const head = `${verdict.toUpperCase()}  ${subjectInWords(report)}: ${answerOf(lab, report)}\n`;
   if (first === null) return head;
   const { wrong, around } = toldRows(lab, first);
@@ -249,12 +252,12 @@ export function renderEventsReport({ lab }: Scenario, report: EventsReport): str
   const rules = labelled(RULE, rule, ...sectionAddresses([rule], reproduce.curl));
   const found = valueClues(lab, first, first.state[Number(first.expected?.["from"])]);
   const clues = cluesInWords(lab, first, found, `before ${lab.step_name} ${first.tick}`);
-  return `${head}${blocksOf([
+  return `${head}${indentedParagraphs([
     [
       ...wrong.map(rowLine),
       ...labelled("clues", ...clues),
       ...rules,
-      ...(diagnosis?.findings.length ? diagnosisLines(diagnosis) : []),
+      ...linesOf(blocksOf({ ...answer, seen: null })),
       ...labelled("rerun", reproduce.program, reproduce.curl),
     ],
     around.map(rowLine),

@@ -6,10 +6,13 @@ import type { StepRange } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
+import { sectionsOf } from "../answer.ts";
+import { blocksOf } from "../blocks.ts";
 import { queryOf } from "../build.ts";
-import { diagnosisLines, sectionsOfCause, triedInWords } from "../diagnosis/diagnosis_text.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
 import { sectionAddresses } from "../diagnosis/specification_address.ts";
+import { triedInWords } from "../diagnosis/tried_words.ts";
+import { answerOfDiagnosis } from "../next_step.ts";
 import {
   diagnosisSchema,
   schemaVersion,
@@ -18,7 +21,8 @@ import {
   subjectFields,
   versionsSchema,
 } from "../schema.ts";
-import { blocksOf, labelled, rowLine, type ToldRow } from "../words/labelled.ts";
+import { linesOf } from "../words/block.ts";
+import { indentedParagraphs, labelled, rowLine, type ToldRow } from "../words/labelled.ts";
 import { versionsInWords } from "../words/versions_words.ts";
 import { accountDocument, accountSchema } from "./trace_schema.ts";
 import { accountLines, subjectDocument, subjectInWords } from "./trace_words.ts";
@@ -158,10 +162,10 @@ function partFilter({ steps }: Scenario, { from, until, stride }: StepRange): st
 export function renderListingReport(scenario: Scenario, report: ListingReport): string {
   const { lab } = scenario;
   const { verdict, listing, first_divergence: first, account, diagnosis, reproduce } = report;
-  const why = diagnosis === null ? [] : diagnosisLines(diagnosis);
+  const answer = answerOfDiagnosis(diagnosis, "these digests", reproduce.curl === null);
   const blocks = [
     [
-      ...why,
+      ...linesOf(blocksOf(answer)),
       ...partLines(scenario, report),
       ...labelled("rerun", reproduce.program, reproduce.curl),
     ],
@@ -171,10 +175,10 @@ export function renderListingReport(scenario: Scenario, report: ListingReport): 
       ...(first === null ? [] : rowsOfPlace(lab, listing, first).map(rowLine)),
       ...(diagnosis === null ? [] : labelled("tried", triedInWords(diagnosis))),
       ...labelled("versions", versionsInWords(report.versions)),
-      ...labelled("rules", ...sectionAddresses(sectionsOfCause(diagnosis), reproduce.curl)),
+      ...labelled("rules", ...sectionAddresses(sectionsOf(answer), reproduce.curl)),
     ],
   ];
-  const rest = verdict === "match" ? "" : blocksOf(blocks);
+  const rest = verdict === "match" ? "" : indentedParagraphs(blocks);
   return `${verdict.toUpperCase()}  ${subjectInWords(report)}: ${answerOf(lab, report)}\n${rest}`;
 }
 
@@ -186,7 +190,7 @@ export function recordedListingText(report: ListingReport): string {
   const rest =
     verdict === "match"
       ? ""
-      : blocksOf([labelled("rerun", reproduce.program, reproduce.curl), place]);
+      : indentedParagraphs([labelled("rerun", reproduce.program, reproduce.curl), place]);
   return `${verdict.toUpperCase()}  ${lab} ${scenario}: ${answerOf(words, report)}\n${rest}`;
 }
 

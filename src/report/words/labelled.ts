@@ -30,7 +30,7 @@ export function paragraphs(blocks: readonly (readonly string[])[]): string {
 }
 
 /** The same, indented. */
-export function blocksOf(blocks: readonly (readonly string[])[]): string {
+export function indentedParagraphs(blocks: readonly (readonly string[])[]): string {
   return paragraphs(blocks.map(indented));
 }
 
@@ -38,11 +38,6 @@ export function blocksOf(blocks: readonly (readonly string[])[]): string {
 export type Paint = (tone: "good" | "bad" | "cause" | "mark", text: string) => string;
 
 export const UNPAINTED: Paint = (_, text) => text;
-
-/** The lines on a cause, with the first one painted. */
-export function paintedCause(lines: readonly string[], paint: Paint): string[] {
-  return lines.map((line, i) => (i === 0 ? paint("cause", line) : line));
-}
 
 /** Wraps a line between words. In a list item, the next lines are indented like its text. */
 export function wrapped(line: string, width: number): string[] {

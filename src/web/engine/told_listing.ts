@@ -8,8 +8,7 @@ import { judgeListing } from "../../diagnose/judge/judge_listing.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";
 import { versionsOf } from "../../labs/version.ts";
-import { isOnlyCause } from "../../report/diagnosis/diagnosis_text.ts";
-import { dumpCauses } from "../../report/diagnosis/dump_causes.ts";
+import { closestCauses } from "../../report/answer.ts";
 import { eventFault } from "../../report/exam/fault_words.ts";
 import { runInWords } from "../../report/runs/asked_run.ts";
 import { eventInWords } from "../../report/runs/event_words.ts";
@@ -19,7 +18,6 @@ import {
   listingTold,
   renderListingReport,
 } from "../../report/runs/listing_report.ts";
-import type { DiagnosisDocument } from "../../report/schema.ts";
 import { shownRule } from "../model/shown_rule.ts";
 import type { About, RightStep, ToldListing } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
@@ -58,7 +56,7 @@ export async function toldEventListing({
       sentence: fault.sentence,
       rules: fault.rule.paths.flatMap((path) => shownRule(path) ?? []),
     },
-    ...causeIn(report.diagnosis),
+    causes: closestCauses(report.diagnosis),
   };
 }
 
@@ -78,17 +76,8 @@ export async function toldDigests({ subject, listing, diagnoses }: Listed): Prom
   return {
     ...{ verdict, tick, run: runInWords(scenario), report: renderListingReport(scenario, report) },
     ...listingTold(scenario, report),
-    ...causeIn(diagnosis),
+    causes: closestCauses(diagnosis),
     right: findings.account && rightStep(scenario.lab, findings.account),
-  };
-}
-
-function causeIn(diagnosis: DiagnosisDocument | null) {
-  const causes = dumpCauses(diagnosis ?? { findings: [] });
-  return {
-    causes,
-    partial: diagnosis?.findings.find(({ gives }) => gives === "part") ?? null,
-    isOnly: causes.length > 0 && diagnosis !== null && isOnlyCause(diagnosis),
   };
 }
 

@@ -11,7 +11,6 @@ import {
   explainAnswerSchema,
   explainReportSchema,
 } from "../../../src/report/explain/explain_schema.ts";
-import { renderExplainScreen } from "../../../src/report/explain/explain_screen.ts";
 import { renderAnswerText, renderExplainText } from "../../../src/report/explain/explain_text.ts";
 import { finalOf, seenOf } from "../../support/evidence.ts";
 
@@ -193,26 +192,22 @@ test("the report starts with the first mismatch, its rule and how often it was s
     first_event: null,
     answer,
   } as const;
-  const text = renderExplainText(kv, explainReportSchema.parse(report));
+  const text = renderExplainText(kv, explainReportSchema.parse(report), true);
   const [, first, second] = text.split("\n\n");
   expect(first).toBe(
     [
-      "what goes wrong first",
-      "  In operation 3 this is missing: Put k0 = 1.",
-      "    expected  Put k0 = 1",
-      '    rule      kv.md, "Operations"',
-      "              | A quorum is three.",
-      "    before    Del k1",
-      "    rerun     ./kvctl --ops 4 --events",
-      "    seen in   2 scenarios",
+      "  printed   expected  Put k0 = 1",
+      "            before    Del k1",
+      "  seen in   2 scenarios",
     ].join("\n"),
   );
+  expect(text.split("| A quorum is three.")).toHaveLength(2);
   // Only the first one has the surrounding events.
   expect(second).toContain("Put k1 = 2.");
   expect(second).not.toContain("before ");
 
   const ended = { ...report, is_ended: true, unweighed: 3 };
-  expect(renderExplainText(kv, explainReportSchema.parse(ended))).toContain(
+  expect(renderExplainText(kv, explainReportSchema.parse(ended), true)).toContain(
     "\n  unchecked 3 scenarios that the program ran after the cause was found\n",
   );
 
@@ -222,7 +217,7 @@ test("the report starts with the first mismatch, its rule and how often it was s
     lines: ["1. …"],
   };
   const screen = (more: object): string[] =>
-    renderExplainScreen(kv, explainReportSchema.parse({ ...report, rule: quoted, ...more })).split(
+    renderExplainText(kv, explainReportSchema.parse({ ...report, rule: quoted, ...more })).split(
       "\n",
     );
   expect(screen({}).slice(1, 4)).toEqual([

@@ -561,8 +561,8 @@ describe("a report", () => {
       total: 2,
     });
     expect(renderText(report)).toContain(
-      "\n  This state is impossible in a correct run: 3 rules are broken\n" +
-        "    node 2: last_committed 1:21 is above last_zxid 1:20, and 1 more. Rule: last_committed <= last_zxid.\n",
+      "\n  broken    This state is impossible in a correct run: 3 rules are broken\n" +
+        "            node 2: last_committed 1:21 is above last_zxid 1:20, and 1 more. Rule: last_committed <= last_zxid.\n",
     );
   });
 

@@ -69,7 +69,7 @@ describe("a wrong field isn't reported as moved", () => {
       '            rows[5] is ".....OO." instead of "........"',
       '            rows[6] is ".....OO." instead of ".......O"',
       '            rows[7] is "........" instead of "O......."',
-      "            and 1 more: the JSON report has them",
+      "            and 1 more in the details",
       "            apart from that, 68 bytes agree",
     ]);
   });
@@ -180,5 +180,5 @@ test("edits beyond the limit of a report are counted", async () => {
   const text = renderText(
     reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, ""),
   );
-  expect(text).toContain("and more: 81 places differ in all");
+  expect(text).toContain("81 places differ in all");
 });

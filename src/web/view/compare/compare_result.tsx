@@ -3,11 +3,12 @@ import { useRef } from "preact/hooks";
 import { plural } from "../../../base/text/plural.ts";
 import { utf8Bytes } from "../../../base/utf8_bytes.ts";
 import { capital } from "../../../labs/parts/narration.ts";
-import type { CauseInWords } from "../../../report/diagnosis/dump_answer.ts";
-import { isOfOwnFiles, isOnlyHint } from "../../../report/diagnosis/field_hint.ts";
+import { answerOf, type Cause, plainCause } from "../../../report/answer.ts";
+import { surenessOf } from "../../../report/blocks.ts";
+import { isOfOwnFiles } from "../../../report/diagnosis/field_hint.ts";
 import { filesSentence, wrongInFiles } from "../../../report/exam/verdict_text.ts";
 import { skippedInWords, toldOf } from "../../../report/files/alignment_words.ts";
-import { causeOfFiles, elementsInWords } from "../../../report/files/files_cause_words.ts";
+import { elementsInWords } from "../../../report/files/files_cause_words.ts";
 import { shownBesides, varyingInWords } from "../../../report/files/text_words.ts";
 import { EMPTY_STATE, firstOf, fragmentOf } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
@@ -68,7 +69,7 @@ export function ComparedResult({
     <>
       <Announcement
         verdict={report && `${capital(report.verdict)}. ${sentence}`}
-        cause={known === null && cause ? `${capital(cause.label)}: ${cause.title}` : null}
+        cause={known === null && cause ? `${capital(cause.label)}: ${cause.cause.title}` : null}
       />
       <div class="result" ref={result} tabIndex={-1}>
         {compared !== null && (
@@ -102,7 +103,7 @@ export function ComparedResult({
             )}
             {cause !== null && known === null && (
               <div class="causes">
-                <CauseToCheck lab="" cause={cause} />
+                <CauseToCheck lab={null} {...cause} />
               </div>
             )}
             {report !== null && <Runbook report={report} />}
@@ -199,16 +200,12 @@ function addsToVerdict(report: Report): boolean {
   return alignment !== null && toldOf(alignment).some((edit) => edit !== inVerdict);
 }
 
-/** Why the files differ, and how sure that is. */
-function causeOf(report: Report): (CauseInWords & { label: string }) | null {
-  const found = causeOfFiles(report);
-  const culprit = report.first_divergence?.culprit ?? null;
-  const isHint = isOfOwnFiles(report);
-  // The hints of a lab have their own place, under "Runbook".
-  if (!isHint && isOnlyHint(culprit)) return null;
-  const title = found === null ? (culprit?.text ?? report.files?.hint) : `${capital(found)}.`;
-  const label = found !== null ? "found" : isHint ? "hint" : "likely";
-  return title === undefined ? null : { label, title, name: null, rows: [], finding: null };
+/** Why the files differ, or else the hint of the user's layout. The hints of a lab have their own place, under "Runbook". */
+function causeOf(report: Report): { cause: Cause; label: string } | null {
+  const [cause] = answerOf(report).causes;
+  if (cause !== undefined) return { cause, label: surenessOf(cause) };
+  const hint = report.first_divergence?.culprit?.text ?? report.files?.hint;
+  return hint && isOfOwnFiles(report) ? { cause: plainCause("hint", hint), label: "hint" } : null;
 }
 
 type OnIgnore = (name: string, isIgnored: boolean) => void;

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { answerOf } from "../../../report/diagnosis/dump_answer.ts";
-import { causeInWords } from "../../../report/diagnosis/dump_causes.ts";
+import { answerOf } from "../../../report/answer.ts";
+import { causeInWords } from "../../../report/blocks.ts";
 import { EMPTY_STATE, firstOf, type Subject } from "../../../report/page_url.ts";
 import { ask } from "../../engine/client.ts";
 import { keepFiles } from "../../engine/early.ts";
@@ -32,13 +32,9 @@ export function KnownCause({
   return (
     <>
       <div class="why" aria-busy={isDiagnosing}>
-        <Announcement verdict={null} cause={isDiagnosing ? null : causeInWords(report)} />
+        <Announcement verdict={null} cause={isDiagnosing ? null : causeInWords(answerOf(report))} />
         <div>
-          <Causes
-            answer={answerOf(report, { effects: lab.effects })}
-            lab={id}
-            isWorking={isDiagnosing}
-          />
+          <Causes answer={answerOf(report)} lab={lab} isWorking={isDiagnosing} />
         </div>
         <div>
           {!isDiagnosing && <NextStep {...{ report, subject, lab, elsewhere, onSubject }} />}

@@ -1,5 +1,9 @@
 import { plural } from "../../../base/text/plural.ts";
-import type { Answer, CauseInWords } from "../../../report/diagnosis/dump_answer.ts";
+import { capital } from "../../../labs/parts/narration.ts";
+import type { Answer, Cause } from "../../../report/answer.ts";
+import { causeBlocks, notFoundInWords, surenessOf } from "../../../report/blocks.ts";
+import { type Block, block, shownBlocks } from "../../../report/words/block.ts";
+import type { LabSummary } from "../../engine/protocol.ts";
 import { ReadRule } from "../parts/read_rule.tsx";
 import { RuleText } from "../parts/rule_text.tsx";
 
@@ -7,27 +11,29 @@ const UNKNOWN = "Your program may have several bugs, or one that Assay doesn't k
 
 /** Why a dump or a listing is wrong: the likeliest cause, and one folded line for all others. */
 export function Causes({
-  answer: { heading, causes },
+  answer: { causes, seen },
   lab,
   isWorking,
 }: {
-  answer: Answer;
-  lab: string;
+  answer: Pick<Answer, "causes" | "seen">;
+  lab: LabSummary;
   isWorking: boolean;
 }) {
-  // The replay is of the first finding, so that comes before a hint of the runbook.
-  const first = causes.find(({ finding }) => finding !== null) ?? causes[0];
-  const others = causes.filter((cause) => cause !== first);
+  const [first, ...others] = causes;
   return (
     <section class="causes" aria-label="Why">
-      {first === undefined && !isWorking && heading !== null && <h3>{heading}</h3>}
-      {first === undefined && !isWorking && <p>{UNKNOWN}</p>}
-      {first !== undefined && <CauseToCheck key={first.title} cause={first} lab={lab} />}
+      {first === undefined && !isWorking && seen !== null && (
+        <>
+          <h3>{capital(notFoundInWords(seen))}.</h3>
+          <p>{UNKNOWN}</p>
+        </>
+      )}
+      {first !== undefined && <CauseToCheck key={first.id} cause={first} lab={lab} />}
       {others.length > 0 && (
         <details class="other-causes">
-          <summary>{heading ?? plural(others.length, "other possible cause")}</summary>
+          <summary>{plural(others.length, "other possible cause")}</summary>
           {others.map((cause) => (
-            <CauseToCheck key={cause.title} {...{ cause, lab }} />
+            <CauseToCheck key={cause.id} label="or" {...{ cause, lab }} />
           ))}
         </details>
       )}
@@ -36,37 +42,30 @@ export function Causes({
   );
 }
 
-/** A cause, what it does, and how to check it. */
+/** A cause with its blocks, details included. `lab` is null for files of the user's own. */
 export function CauseToCheck({
-  cause: { label, title, name, rows, edits = [], finding },
+  cause,
   lab,
+  label = surenessOf(cause),
 }: {
-  cause: CauseInWords;
-  lab: string;
+  cause: Cause;
+  lab: LabSummary | null;
+  label?: string;
 }) {
+  const { title, bug, certainty, findings } = cause;
+  const [finding] = findings;
+  const effect = lab?.effects[bug ?? ""];
+  const blocks = shownBlocks([...causeBlocks(cause), ...(effect ? [block(...effect)] : [])], true);
+  const edits = bug === null ? editsOf(cause) : [];
   return (
-    <div class={`finding ${finding?.certainty ?? "likely"}`}>
+    <div class={`finding ${certainty}`}>
       <h3>
-        {label !== null && <span class="certainty">{label} </span>}
-        {rows.length === 0 ? title : <b>{title}</b>}
+        <span class="certainty">{label} </span>
+        {blocks.length === 0 ? title : <b>{title}</b>}
       </h3>
-      <div class="cause-rows">
-        {rows.map(([own, text]) => (
-          <p key={text}>
-            {own !== "" && (
-              <span class="label">
-                {own}
-                <span class="unseen">:</span>{" "}
-              </span>
-            )}
-            <span>
-              <RuleText>{text}</RuleText>
-            </span>
-          </p>
-        ))}
-      </div>
-      {name !== null && <code class="hint bug-id">{name}</code>}
-      {finding !== null && <ReadRule {...{ lab, finding }} />}
+      <Blocks blocks={blocks} />
+      {bug !== null && <code class="hint bug-id">{bug}</code>}
+      {finding !== undefined && lab !== null && <ReadRule lab={lab.id} finding={finding} />}
       {edits.length > 0 && (
         <details class="read-rule">
           <summary>What Assay changed in its own code to get this</summary>
@@ -79,4 +78,35 @@ export function CauseToCheck({
       )}
     </div>
   );
+}
+
+function Blocks({ blocks }: { blocks: readonly Block[] }) {
+  return (
+    <div class="cause-rows">
+      {blocks.map(({ label, lines }) => (
+        <p key={lines[0]}>
+          <span class="label">
+            {capital(label)}
+            {label !== "" && <span class="unseen">:</span>}{" "}
+          </span>
+          <span>
+            <RuleText>{lines.join(" ")}</RuleText>
+          </span>
+        </p>
+      ))}
+    </div>
+  );
+}
+
+/** How many changes of the simulation a cause lists. */
+const EDITS = 5;
+
+/** The first change of each finding comes first, because those of one finding are much alike. */
+function editsOf({ findings, explanation }: Cause): string[] {
+  return findings
+    .flatMap(({ changes }) => [...changes.entries()])
+    .sort(([a], [b]) => a - b)
+    .filter(([, { of, sentence }]) => of === "simulation" && sentence !== explanation)
+    .slice(0, EDITS)
+    .map(([, { sentence }]) => sentence);
 }

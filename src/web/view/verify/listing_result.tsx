@@ -1,13 +1,12 @@
 import type { ComponentChild } from "preact";
 import { plural } from "../../../base/text/plural.ts";
+import { isExplained } from "../../../report/answer.ts";
 import {
   AFTER_PARTIAL,
   afterRightListing,
   causeNamed,
-  listingAnswer,
-  UNKNOWN_ANSWER,
 } from "../../../report/diagnosis/dump_answer.ts";
-import { runnableIn } from "../../../report/diagnosis/dump_causes.ts";
+import { runnableIn } from "../../../report/diagnosis/findings.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import type { HeldListing, LabSummary, RightStep, ToldListing } from "../../engine/protocol.ts";
 import { RuleQuote } from "../parts/read_rule.tsx";
@@ -21,7 +20,7 @@ export function ListingResult({
   lab,
   subject,
   of,
-  told: { verdict, sentence, rows, tick, causes, isOnly, right = null, partial, fault = null },
+  told: { verdict, sentence, rows, tick, causes, right = null, fault = null },
   isDumpWrong,
   isDiagnosing,
   question,
@@ -38,13 +37,11 @@ export function ListingResult({
   /** The buttons that share the result. */
   children: ComponentChild;
 }) {
-  const answer = listingAnswer({ causes, isOnly, partial }, lab.effects);
-  const own = answer.causes[0]?.finding ?? null;
+  const own = causes[0]?.findings[0] ?? null;
   const bug = own && runnableIn(own);
   const isDone = tick !== null && !isDiagnosing;
   const asked = bug === null || !isDone ? null : { subject, bug, sha256: null };
-  const isOpen = isDone && causes.length === 0;
-  const isUnknown = isOpen && partial === null;
+  const isOpen = isDone && !isExplained({ causes });
   const lines = (
     <Rows
       kind="note events"
@@ -72,11 +69,7 @@ export function ListingResult({
   const why = (
     <div>
       {tick !== null && (
-        <Causes
-          answer={isUnknown ? UNKNOWN_ANSWER : answer}
-          lab={lab.id}
-          isWorking={isDiagnosing}
-        />
+        <Causes answer={{ causes, seen: "this listing" }} lab={lab} isWorking={isDiagnosing} />
       )}
       {isOpen &&
         fault?.rules.map((rule) => (
@@ -86,7 +79,7 @@ export function ListingResult({
           </details>
         ))}
       {isOpen &&
-        (partial === null ? <Explain lab={lab} /> : <Next action={AFTER_PARTIAL} lab={lab} />)}
+        (causes.length === 0 ? <Explain lab={lab} /> : <Next action={AFTER_PARTIAL} lab={lab} />)}
     </div>
   );
   const wrongLines = (

@@ -1,12 +1,8 @@
 import type { ComponentChild } from "preact";
 import { useState } from "preact/hooks";
-import {
-  type NextAction,
-  nextAction,
-  type Together,
-  wayOf,
-} from "../../../report/diagnosis/dump_answer.ts";
-import { runnableIn, whyOf } from "../../../report/diagnosis/dump_causes.ts";
+import { answerOf, type Next as NextAction } from "../../../report/answer.ts";
+import { nextAction, type Together, wayOf } from "../../../report/diagnosis/dump_answer.ts";
+import { runnableIn } from "../../../report/diagnosis/findings.ts";
 import type { Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import type { Given } from "../../engine/client.ts";
@@ -145,12 +141,12 @@ export function nextOf({ report, lab, elsewhere, together }: Diagnosed): NextAct
     const text = "This dump may be from another run. Check your scenario and parameters.";
     return { text, command: null };
   }
-  return nextAction(report, whyOf(report), lab.program, together);
+  return nextAction(report, answerOf(report), lab.program, together);
 }
 
 /** The run to compare with the right one: that of the first cause, or of another scenario; null if there is none. */
 export function askedRun({ report, subject, elsewhere }: Diagnosed): Given<"departure"> | null {
-  const finding = whyOf(report).causes[0]?.finding;
+  const finding = answerOf(report).causes[0]?.findings[0];
   const bug = finding && (elsewhere[0] === undefined ? runnableIn(finding) : elsewhere[0].bug);
   if (finding === undefined || bug == null) return null;
   const sha256 = finding.certainty === "consistent" ? null : report.actual.sha256;

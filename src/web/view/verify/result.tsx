@@ -2,9 +2,10 @@ import type { ComponentChild } from "preact";
 import { hex, hexOffset } from "../../../base/hex.ts";
 import { plural } from "../../../base/text/plural.ts";
 import { decodeValue } from "../../../formats/dump/value.ts";
-import { triedInWords } from "../../../report/diagnosis/diagnosis_text.ts";
-import { afterMatch, answerOf } from "../../../report/diagnosis/dump_answer.ts";
-import { isDamagedOnly, whyOf } from "../../../report/diagnosis/dump_causes.ts";
+import { answerOf, isExplained } from "../../../report/answer.ts";
+import { afterMatch } from "../../../report/diagnosis/dump_answer.ts";
+import { isDamagedOnly } from "../../../report/diagnosis/findings.ts";
+import { triedInWords } from "../../../report/diagnosis/tried_words.ts";
 import { linkedValue } from "../../../report/page_link.ts";
 import type { LinkedFinding, Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
@@ -57,9 +58,9 @@ export function ResultHead({
   children: ComponentChild;
 }) {
   const wrong = wasDamaged(report) ? null : wrongFieldIn(report);
-  const isUnreadable = isImpossible && !whyOf(report).isExplained;
+  const answer = answerOf(report, isImpossible);
+  const isUnreadable = isImpossible && !isExplained(answer);
   const isDone = !isDiagnosing && !isUnreadable;
-  const answer = answerOf(report, { isImpossible, effects: lab.effects });
   const diagnosed = { report, subject, lab, elsewhere, together };
   return (
     <>
@@ -78,9 +79,7 @@ export function ResultHead({
       )}
       <div class="note meaning">
         {outcome !== null && <p>{outcome}</p>}
-        {isCut && !isDiagnosing && !isImpossible && !whyOf(report).isExplained && (
-          <b>{ENDS_EARLY}</b>
-        )}
+        {isCut && !isDiagnosing && !isImpossible && !isExplained(answer) && <b>{ENDS_EARLY}</b>}
         {question}
       </div>
       {report.verdict === "match" ? (
@@ -95,9 +94,9 @@ export function ResultHead({
         <>
           <div class="why" aria-busy={isDiagnosing}>
             <div>
-              <Causes answer={answer} lab={lab.id} isWorking={isDiagnosing && !isUnreadable} />
-              {ofSet !== null && <p class="hint">{ofSet}</p>}
               <Runbook report={report} />
+              <Causes answer={answer} lab={lab} isWorking={isDiagnosing && !isUnreadable} />
+              {ofSet !== null && <p class="hint">{ofSet}</p>}
             </div>
             <div>{isDone && <NextStep {...diagnosed} {...{ onSubject, onEvents }} />}</div>
           </div>

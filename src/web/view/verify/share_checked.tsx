@@ -1,16 +1,12 @@
 import type { ComponentChildren } from "preact";
 import { LIMITS } from "../../../base/limits.ts";
+import { answerOf, isExplained, NO_ANSWER } from "../../../report/answer.ts";
+import { blocksOf, nextBlocks, whyBlocks } from "../../../report/blocks.ts";
 import {
-  answerLines,
-  answerOf,
-  type BesideReport,
-  circumstanceLines,
-  listingAnswer,
+  circumstanceBlocks,
   scenarioAsKnown,
-  type WholeAnswer,
   wayOf,
 } from "../../../report/diagnosis/dump_answer.ts";
-import { whyOf } from "../../../report/diagnosis/dump_causes.ts";
 import { renderVerdict } from "../../../report/exam/verdict_text.ts";
 import { linkedFinding, pageUrl } from "../../../report/page_link.ts";
 import {
@@ -21,8 +17,8 @@ import {
   type Subject,
 } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
-import { parametersInWords, renderDetails } from "../../../report/text.ts";
-import { blocksOf } from "../../../report/words/labelled.ts";
+import { parametersInWords, reportBlocks } from "../../../report/text.ts";
+import { type Block, block, textOf } from "../../../report/words/block.ts";
 import { ask } from "../../engine/client.ts";
 import type { Explained, HeldListing, ToldListing, Verified } from "../../engine/protocol.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
@@ -93,21 +89,15 @@ export function ShareDump({
   const answerTo = async (found: Report) => {
     const [{ subject }, { elsewhere }] = [checked, await explained];
     if (subject === null || found.verdict === "match") return null;
-    return wholeAnswer(
-      { report: found, subject, lab: summary, elsewhere, together },
-      { isImpossible },
-    );
+    return shownBlocks({ report: found, subject, lab: summary, elsewhere, together }, isImpossible);
   };
   const text = async () => {
     const found = await complete();
     const answer = await answerTo(found);
-    const head =
-      renderVerdict({ ...found, scenario: named }) +
-      blocksOf([circumstanceLines(await circumstances())]);
-    if (answer === null) return head + renderDetails(found);
-    // The counts of tried changes would look like another number of causes.
-    const details = renderDetails({ ...found, diagnosis: null }, true);
-    return head + blocksOf([answerLines(answer)]) + details;
+    const groups =
+      answer === null ? reportBlocks(found) : [answer, ...reportBlocks(found, NO_ANSWER)];
+    const below = textOf([circumstanceBlocks(await circumstances()), ...groups]);
+    return renderVerdict({ ...found, scenario: named }) + below;
   };
   const html = async () => {
     const [found, { htmlOfReport }, { savedDumps }] = await Promise.all([
@@ -138,23 +128,21 @@ export function ShareDump({
 }
 
 /** All that the page says below the verdict. */
-async function wholeAnswer(all: Diagnosed, beside: BesideReport): Promise<WholeAnswer> {
-  const answer = answerOf(all.report, { effects: all.lab.effects, ...beside });
-  const finding = answer.causes[0]?.finding ?? null;
+async function shownBlocks(all: Diagnosed, isImpossible: boolean): Promise<Block[]> {
+  const answer = answerOf(all.report, isImpossible);
+  if (isImpossible && !isExplained(answer)) return whyBlocks(answer);
+  const finding = answer.causes[0]?.findings[0];
   const asked = askedRun(all);
   const rule = finding && (await ruleOfCause(all.lab.id, finding));
-  const isUnreadable = beside.isImpossible && !whyOf(all.report).isExplained;
-  return {
-    ...answer,
-    way: isUnreadable
-      ? null
-      : wayOf(all.report, all.elsewhere.length > 0, asked && (await ask("departure", asked))),
-    rule: rule && {
-      title: rule.section,
-      paragraphs: [rule.lead ?? [], rule.paragraphs.map(({ text }) => text)].flat(),
-    },
-    next: isUnreadable ? null : nextOf(all),
-  };
+  const way = wayOf(all.report, all.elsewhere.length > 0, asked && (await ask("departure", asked)));
+  const steps = way?.rows.map(([label, text]) => (label === "" ? text : `${label}: ${text}`)) ?? [];
+  const quote = rule?.paragraphs.map(({ text }) => text) ?? [];
+  return [
+    ...whyBlocks(answer),
+    block("run", way?.heading, ...steps),
+    { ...block("rule", rule?.section, rule?.lead, ...quote), isDetail: true },
+    ...nextBlocks(nextOf(all)),
+  ];
 }
 
 /** What the link holds; null until that is known. */
@@ -166,20 +154,16 @@ function heldInWords(held: HeldDump | null, { state, isTooLarge }: Checked): str
 
 export function ShareListing({
   listing,
-  told: { verdict, sentence, report, rows, causes, isOnly, partial },
-  lab,
+  told: { verdict, sentence, report, rows, causes },
   ...checked
-}: Checked & { lab: Diagnosed["lab"]; listing: HeldListing; told: ToldListing }) {
+}: Checked & { listing: HeldListing; told: ToldListing }) {
   const { subject, state, isTooLarge } = checked;
   const guess = guessIn(state);
   // The report on digests has its causes already.
-  const isListed = listing.of === "events" || partial !== null;
-  const answer = listingAnswer({ causes, isOnly, partial }, lab.effects);
-  const beside = blocksOf([
-    circumstanceLines({ guess, ofSet: null }),
-    isListed && answer.causes.length > 0
-      ? answerLines({ ...answer, way: null, rule: null, next: null })
-      : [],
+  const isListed = listing.of === "events" || !isExplained({ causes });
+  const beside = textOf([
+    circumstanceBlocks({ guess, ofSet: null }),
+    isListed ? blocksOf({ ...NO_ANSWER, causes }) : [],
   ]);
   const below = report.indexOf("\n") + 1;
   const text = report.slice(0, below) + beside + report.slice(below);
@@ -189,7 +173,7 @@ export function ShareListing({
     const { htmlOfListing } = await import("../../../report/formats/html.ts");
     const page = IS_LOCAL ? null : link;
     const ofEvent = rows.filter((row) => row.isSection).map((row) => row.text);
-    const sections = [...ofEvent, causes[0]?.finding.changes[0]?.section ?? null];
+    const sections = [...ofEvent, causes[0]?.findings[0]?.changes[0]?.section ?? null];
     return htmlOfListing({ verdict, sentence, text, page, sections }, listing.name);
   };
   return (

@@ -3,8 +3,9 @@ import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { LIMITS } from "../../../base/limits.ts";
 import { dumpFileLine } from "../../../labs/parts/dumping_line.ts";
 import { capital } from "../../../labs/parts/narration.ts";
+import { answerOf } from "../../../report/answer.ts";
+import { causeInWords } from "../../../report/blocks.ts";
 import { guessInWords } from "../../../report/diagnosis/dump_answer.ts";
-import { causeInWords } from "../../../report/diagnosis/dump_causes.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
 import { fragmentOf, guessIn, type LinkedFinding } from "../../../report/page_url.ts";
 import { askedIn, hintsIn, isGuess, runOfDump, runOfListing } from "../../model/unknown_run.ts";
@@ -257,7 +258,7 @@ export function VerifyView({
             of={listing.of}
             told={told.told}
           >
-            <ShareListing {...{ ...shared, lab, listing }} told={told.told} />
+            <ShareListing {...{ ...shared, listing }} told={told.told} />
           </Told.ListingResult>
         )}
       </div>
@@ -300,7 +301,7 @@ function saidOf(
   const isDone = report.verdict !== "match" && !isDiagnosing;
   return {
     verdict: `${labelOf(report.verdict)} ${verdictInWords(report)}`,
-    cause: isDone ? causeInWords(report, isImpossible) : null,
+    cause: isDone ? causeInWords(answerOf(report, isImpossible)) : null,
   };
 }
 

@@ -1,0 +1,167 @@
+import { type Certainty, isReproducing } from "../diagnose/findings.ts";
+import { capital, withoutStop } from "../labs/parts/narration.ts";
+import { isOfOwnFiles, isOnlyHint } from "./diagnosis/field_hint.ts";
+import { bugOf, isOnlyCause, likelyIn } from "./diagnosis/findings.ts";
+import type { Fault, QuotedRule } from "./explain/explain_schema.ts";
+import { causeOfFiles } from "./files/files_cause_words.ts";
+import type { DiagnosisDocument, FindingDocument, Report } from "./schema.ts";
+
+/**
+ * Why a program is wrong, as data; blocks.ts words it. It is made from the JSON of a report, so a saved report and one of a remote
+ * oracle print like a fresh one.
+ */
+export interface Answer {
+  /** The first wrong state or event. Null if only a dump was seen: the verdict has its first wrong field. */
+  readonly wrong: Fault | null;
+  /** The rule that the program breaks, quoted. */
+  readonly rule: QuotedRule | null;
+  /** The likeliest first. */
+  readonly causes: readonly Cause[];
+  /** What a cause has to explain, such as `this dump`; null if no cause was looked for. */
+  readonly seen: string | null;
+  readonly next: Next | null;
+}
+
+/** A known bug, a broken rule, or what the differences look like. */
+export interface Cause {
+  /** The identity. A title never is. */
+  readonly id: string;
+  readonly certainty: Certainty;
+  /** Whether nothing else that was tried fits. */
+  readonly isOnly: boolean;
+  /** The id of the known bug, or those of several that fit only together. */
+  readonly bug: string | null;
+  readonly kind: FindingDocument["kind"];
+  readonly title: string;
+  /** What the program does differently; null if the title says it all. */
+  readonly explanation: string | null;
+  /** What speaks for it, as a sentence without a full stop. */
+  readonly evidence: string | null;
+  readonly fix: string | null;
+  /** The findings of a diagnosis that have this cause. */
+  readonly findings: readonly FindingDocument[];
+}
+
+/** One step. */
+export interface Next {
+  readonly text: string;
+  readonly command: string | null;
+  /** In the web UI: the button that saves dumps.sh, or opens the event log that came with the dump. */
+  readonly button?: "script" | "events";
+}
+
+export const NO_ANSWER: Answer = { wrong: null, rule: null, causes: [], seen: null, next: null };
+
+/** A cause that was seen in the output, with nothing more to say than its title. */
+export function plainCause(id: string, title: string, certainty: Certainty = "likely"): Cause {
+  const rest = { bug: null, kind: null, explanation: null, evidence: null, fix: null };
+  return { id, certainty, isOnly: true, title: withoutStop(title), findings: [], ...rest };
+}
+
+/** A single finding as a cause. */
+export function causeOf(finding: FindingDocument, isOnly = false): Cause {
+  const { certainty, kind, title, explanation, evidence, gives, fix } = finding;
+  return {
+    id: idOf(finding),
+    certainty,
+    isOnly,
+    bug: bugOf(finding),
+    kind,
+    title: withoutStop(title),
+    explanation: withoutStop(explanation) === withoutStop(title) ? null : explanation,
+    evidence: gives === null ? capital(evidence) : `This ${evidence}`,
+    fix,
+    findings: [finding],
+  };
+}
+
+function idOf(finding: FindingDocument): string {
+  return bugOf(finding) ?? brokenIn(finding) ?? finding.changes[0]?.id ?? "unnamed";
+}
+
+/** The id of what a finding breaks. Older reports have only its words. */
+function brokenIn({ breaks_id, breaks }: FindingDocument): string | null {
+  return breaks_id ?? breaks ?? null;
+}
+
+/** The causes that each give all that was seen. Mutations that break one rule are one cause, with the known bug that breaks it. */
+export function causesOf(diagnosis: DiagnosisDocument | null): Cause[] {
+  if (diagnosis === null) return [];
+  const findings = diagnosis.findings.filter(isReproducing);
+  const groups = Map.groupBy(findings, (one) => {
+    const broken = one.bug === null ? brokenIn(one) : null;
+    return idOf(findings.find((other) => broken !== null && brokenIn(other) === broken) ?? one);
+  });
+  const isOnly = groups.size === 1 && isOnlyCause(diagnosis);
+  return [...groups.values()].map((all) => ({
+    ...causeOf(all[0] as FindingDocument, isOnly),
+    findings: all,
+  }));
+}
+
+/** The same, or else the known bugs that give a part. */
+export function closestCauses(diagnosis: DiagnosisDocument | null): Cause[] {
+  const causes = causesOf(diagnosis);
+  if (diagnosis === null || causes.length > 0) return causes;
+  const partial = diagnosis.findings.filter(({ certainty }) => certainty === "consistent");
+  return partial.map((one) => causeOf(one));
+}
+
+/** Whether the causes give all that was seen. */
+export function isExplained({ causes: [first] }: Pick<Answer, "causes">): boolean {
+  return first !== undefined && isReproducing(first);
+}
+
+/** Whether every cause lies in how the state is written or sent. Then no tick and no rule of the protocol leads to the bug. */
+export function isOfWriting({ causes }: Pick<Answer, "causes">): boolean {
+  const isWriting = ({ kind, certainty, findings }: Cause): boolean =>
+    (kind === "encoding" || kind === "transport") &&
+    certainty !== "consistent" &&
+    findings.every((one) => one.kind !== "protocol");
+  return causes.length > 0 && causes.every(isWriting);
+}
+
+/**
+ * The answer on a dump or a hash, without the next step, which depends on who asks. `isImpossible`: the first wrong number
+ * contradicts the rest of the dump.
+ */
+export function answerOf(report: Report, isImpossible = false): Answer {
+  if (report.verdict === "match") return NO_ANSWER;
+  const what = report.actual.size_bytes === null ? "this hash" : "this dump";
+  const seen = report.diagnosis === null ? null : what;
+  return { ...NO_ANSWER, seen, causes: causesOfDump(report, isImpossible) };
+}
+
+function causesOfDump(report: Report, isImpossible: boolean): Cause[] {
+  const { diagnosis, first_divergence: first } = report;
+  const closest = closestCauses(diagnosis);
+  if (first === null || isExplained({ causes: closest })) return closest;
+  const ofFiles = causeOfFiles(report);
+  if (ofFiles !== null) return [plainCause("files", ofFiles, "reproduces")];
+  if (isOfOwnFiles(report)) return [];
+  if (isImpossible) {
+    const { field, actual_value, expected_value } = first;
+    const cause = {
+      ...plainCause("impossible", `This ${field} is impossible`),
+      kind: "encoding" as const,
+      evidence: `With ${actual_value}, the dump can't be read. With ${expected_value}, it can`,
+      fix: `The line that writes ${field}, and whether the file was changed afterwards.`,
+    };
+    return [cause];
+  }
+  const { shapes, culprit } = likelyIn(report);
+  // A lab's row only says what a field usually means. The rows that all labs share look at the bytes.
+  const isSeen = culprit !== null && !isOnlyHint(culprit);
+  return [
+    ...shapes.map((one) => causeOf(one)),
+    ...closest,
+    ...(isSeen ? [plainCause(culprit.id, culprit.text)] : []),
+  ];
+}
+
+/** The sections of the specification that the causes break, as far as their findings say. */
+export function sectionsOf({ causes }: Pick<Answer, "causes">): (string | null)[] {
+  return causes.map(({ bug, findings }) =>
+    bug ? null : (findings[0]?.changes[0]?.section ?? null),
+  );
+}

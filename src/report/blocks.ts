@@ -1,0 +1,119 @@
+import { capital, listed } from "../labs/parts/narration.ts";
+import { type Answer, type Cause, isOfWriting, type Next } from "./answer.ts";
+import type { Fault, QuotedRule } from "./explain/explain_schema.ts";
+import { asDetails, type Block, block, shortened } from "./words/block.ts";
+
+/** The one place that words an answer. */
+
+/** How many other causes a short report names. */
+const LISTED_OTHERS = 2;
+
+/** What goes wrong first, the cause, and the next step. */
+export function blocksOf(answer: Answer): Block[] {
+  return [...whyBlocks(answer), ...nextBlocks(answer.next)];
+}
+
+/** The same without the next step. */
+export function whyBlocks(answer: Answer): Block[] {
+  const { wrong, rule, causes, seen } = answer;
+  const [first, ...others] = causes;
+  // A state that is only written wrongly says nothing about the rule that led to it.
+  const fault = asDetails(faultBlocks(wrong, rule), isOfWriting(answer));
+  if (first === undefined) {
+    return [...fault, block("cause", seen && `not found: ${notFoundInWords(seen)}`)];
+  }
+  const cause: Block = { ...block("cause", headingOf(first)), painted: [0, "cause"] };
+  const names = [...new Set(others.map(nameOf))];
+  return [
+    ...(isOfWriting(answer) ? [] : fault),
+    cause,
+    ...causeBlocks(first),
+    ...shortened("or", names, LISTED_OTHERS)
+      .filter(({ isDetail }) => !isDetail)
+      .map((one) => ({ ...one, isSummary: true })),
+    ...asDetails(others.flatMap((one) => [block("or", nameOf(one)), ...causeBlocks(one)])),
+    ...(isOfWriting(answer) ? fault : []),
+  ];
+}
+
+export function nextBlocks(next: Next | null): Block[] {
+  return next === null ? [] : [block("next", next.text, next.command)];
+}
+
+export function notFoundInWords(seen: string): string {
+  return `nothing that was tried explains ${seen}`;
+}
+
+/** How sure a cause is, in the words of docs/diagnosis.md. A mutation is never `found`: a similar mistake may do the same. */
+export function surenessOf({ certainty, isOnly, bug, kind }: Cause): string {
+  if (certainty === "proven") return "proven";
+  if (certainty === "consistent") return "in part";
+  const isMutation = bug === null && kind !== null;
+  return certainty === "reproduces" && isOnly && !isMutation ? "found" : "likely";
+}
+
+export function isSure(cause: Cause): boolean {
+  return /^(proven|found)$/.test(surenessOf(cause));
+}
+
+/** `found: The roles are numbered from 1 (role-from-one)` */
+function headingOf(cause: Cause): string {
+  return `${surenessOf(cause)}: ${nameOf(cause)}`;
+}
+
+/** The cause in one sentence, for a screen reader. */
+export function causeInWords({ causes: [first], seen }: Answer): string | null {
+  const text = first === undefined ? seen && notFoundInWords(seen) : headingOf(first);
+  return text && `${capital(text)}.`;
+}
+
+function nameOf({ title, bug }: Cause): string {
+  return bug === null ? title : `${title} (${bug})`;
+}
+
+/** What stands below the heading of a cause: what it is, what speaks for it, and its fix. */
+export function causeBlocks(cause: Cause): Block[] {
+  const { bug, explanation, evidence, fix, findings } = cause;
+  const isFact = isSure(cause);
+  const [scenario] = findings[0]?.confirm ?? [];
+  const excluded = `If your program passes scenario ${scenario}, it has another bug.`;
+  // The explanation of a mutation speaks of the user's program, which nobody has seen.
+  const isGuess = bug === null && cause.certainty === "reproduces";
+  return [
+    { ...block(isGuess ? "if so" : "what", explanation), isDetail: bug !== null },
+    block("evidence", evidence && `${evidence}.${doubtOf(cause)}`),
+    block(isFact ? "fix" : "check", fix),
+    { ...block("", isFact || scenario === undefined ? null : excluded), isDetail: true },
+  ];
+}
+
+/** Why a cause that gives everything is no more than likely. */
+function doubtOf(cause: Cause): string {
+  if (cause.certainty !== "reproduces" || isSure(cause)) return "";
+  return cause.isOnly
+    ? " It is no known bug, so a similar mistake may do so too."
+    : " Other causes may do so too.";
+}
+
+/** What goes wrong first, its rule, and the values by which that rule decides. */
+function faultBlocks(wrong: Fault | null, rule: QuotedRule | null): Block[] {
+  const isOwnRule = rule?.place === wrong?.rule?.place;
+  return [
+    block("wrong", wrong?.sentence),
+    ...ruleBlocks(rule),
+    block("values", ...(isOwnRule ? (wrong?.values ?? []) : [])),
+  ];
+}
+
+export function ruleBlocks(rule: QuotedRule | null): Block[] {
+  if (rule === null) return [];
+  const { place, lines, unseen } = rule;
+  const quote = block("rule", place, ...lines.map(asQuote));
+  if (unseen === undefined) return [quote];
+  const lead = `${listed(unseen.names, "or")} went wrong earlier, which no dump would show:`;
+  return [quote, block("or", lead, ...unseen.lines.map(asQuote))];
+}
+
+export function asQuote(line: string): string {
+  return `| ${line}`;
+}

@@ -1,0 +1,86 @@
+import { isReproducing } from "../../diagnose/findings.ts";
+import type { DiagnosisDocument, FindingDocument, Report } from "../schema.ts";
+
+/** Questions about the findings of a diagnosis. */
+
+/** The right state after another step. The steps next to the right one are tried first, and others only if none of these fits. */
+const WRONG_STEP = "wrong-step";
+const NEIGHBOURS = 3;
+
+/** Whether a known bug or a single change explains everything that was seen. */
+export function isReproduced({ findings }: DiagnosisDocument): boolean {
+  return findings[0] !== undefined && isReproducing(findings[0]);
+}
+
+/**
+ * Whether only one cause explains everything that was seen. Otherwise the program may break another rule. For transport and
+ * encoding bugs this needs no test of single changes, because the bytes themselves show them.
+ */
+export function isOnlyCause({ findings, shared, tried }: DiagnosisDocument): boolean {
+  // A state of a distant step may match by chance. Only an off-by-one error is likely.
+  if (findings[0]?.bug === WRONG_STEP && tried.steps > NEIGHBOURS) return false;
+  return shared.classes <= 1 && (tried.changes > 0 || findings[0]?.kind !== "protocol");
+}
+
+/**
+ * The likely cause if no known bug fits: what the differences look like, and the runbook's entry for the first one. The runbook
+ * is left out if bytes are only shifted, or if the diagnosis found that it does not apply.
+ */
+export function likelyIn({
+  first_divergence,
+  alignment,
+  diagnosis,
+}: Pick<Report, "first_divergence" | "alignment" | "diagnosis">): {
+  readonly shapes: readonly FindingDocument[];
+  readonly culprit: NonNullable<Report["first_divergence"]>["culprit"];
+} {
+  const culprit = first_divergence?.culprit ?? null;
+  const likely = (diagnosis?.findings ?? []).filter(({ certainty }) => certainty === "likely");
+  const shapes = likely.filter(({ runbook }) => runbook === null);
+  const isBorneOut = diagnosis === null || likely.length > shapes.length;
+  // A diagnosis leaves the runbook out if bytes are only shifted.
+  const isInPlace = alignment === null || diagnosis !== null;
+  return { shapes, culprit: isInPlace && isBorneOut ? culprit : null };
+}
+
+/** The id of a finding's bug, or both ids of a pair; null if it isn't a known bug. */
+export function bugOf({ bug, with: other }: Pick<FindingDocument, "bug" | "with">): string | null {
+  return other === null ? bug : `${bug} with ${other}`;
+}
+
+/** The id of a finding's bug or change. */
+export function nameOf(finding: FindingDocument): string {
+  return bugOf(finding) ?? finding.changes[0]?.id ?? finding.title;
+}
+
+/** Whether the program's dump was right before it was damaged on its way. */
+export function isDamagedOnly({ kind, with: other, gives }: FindingDocument): boolean {
+  return kind === "transport" && other === null && gives === "dump";
+}
+
+/**
+ * The name under which the simulation can be run with a finding: known protocol bugs, alone or with one in the encoding, a single
+ * change, or a misread parameter. null for anything else.
+ */
+export function runnableIn(finding: FindingDocument): string | null {
+  return finding.kind === "protocol" ? nameIn(finding) : null;
+}
+
+/** The name of a finding's run, even if the bug is only in the encoding; null if the dump was damaged in transport. */
+function nameIn({ kind, bug, with: other, changes: [first] }: FindingDocument): string | null {
+  if (kind === "transport") return null;
+  if (bug !== null) return other === null ? bug : `${bug}+${other}`;
+  if (first === undefined) return null;
+  return first.of === "simulation" ? first.id : `${first.of}:${first.id}`;
+}
+
+/** A finding in a few words, for formats with one line for a case: its known bugs, or what a mutation breaks. */
+export function briefNameOf(finding: FindingDocument): string {
+  const {
+    title,
+    changes: [first],
+  } = finding;
+  if (first === undefined) return bugOf(finding) ?? title;
+  const place = first.section === null ? title : `${title} (${first.section})`;
+  return bugOf(finding) ?? (first.of === "simulation" ? place : first.sentence);
+}

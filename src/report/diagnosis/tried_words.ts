@@ -1,0 +1,41 @@
+import { plural } from "../../base/text/plural.ts";
+import { isReproducing } from "../../diagnose/findings.ts";
+import { listed } from "../../labs/parts/narration.ts";
+import type { DiagnosisDocument, ForetoldDocument } from "../schema.ts";
+import { isReproduced } from "./findings.ts";
+
+/** `58 known bugs: 2 fit; 1755 single changes: 0 fit`. `isCounted` is whether to say how many fit. */
+export function triedInWords(diagnosis: DiagnosisDocument, isCounted = true): string {
+  const { findings, tried, shared, foretold, left_out } = diagnosis;
+  const pairs = findings.filter((one) => isReproducing(one) && one.with !== null).length;
+  const all = [
+    { fit: shared.bugs, of: tried.bugs, words: ["known bug"] },
+    { fit: shared.changes, of: tried.changes, words: ["single change"] },
+    { fit: pairs, of: tried.pairs, words: ["pair of bugs", "pairs of bugs"] },
+    { fit: 0, of: tried.scenarios, words: ["other scenario"] },
+    { fit: 0, of: tried.steps, words: ["other state"] },
+  ] as const;
+  const isFound = isReproduced(diagnosis);
+  const counts = all
+    .filter(({ fit, of }, i) => of > 0 && (!isFound || i < 2 || fit > 0))
+    .map(({ fit, of, words: [one, many] }) => {
+      const fits = isFound && isCounted ? `: ${fit} ${fit === 1 ? "fits" : "fit"}` : "";
+      return `${plural(of, one, many)}${fits}`;
+    });
+  return [
+    ...(isFound ? counts : [`${listed(counts) || "nothing"}: none fits`]),
+    ...(foretold === undefined ? [] : [foretoldInWords(foretold)]),
+    ...(left_out.length === 0 ? [] : [`not tried: ${leftOutInWords(diagnosis)}`]),
+  ].join("; ");
+}
+
+/** `it predicted your program's output in 200 new scenarios, 141 of them failing`. A wrong prediction would exclude the cause. */
+export function foretoldInWords({ runs, wrong }: ForetoldDocument): string {
+  return `it predicted your program's output in ${plural(runs, "new scenario")}, ${wrong} of them failing`;
+}
+
+function leftOutInWords({ left_out }: DiagnosisDocument): string {
+  const [first] = left_out;
+  if (first === undefined) return "nothing";
+  return `${first.what} (${first.why})${left_out.length > 1 ? ` and ${left_out.length - 1} more` : ""}`;
+}

@@ -1,0 +1,47 @@
+import { plural } from "../../base/text/plural.ts";
+import { withoutStop } from "../../labs/parts/narration.ts";
+import { type Answer, type Cause, NO_ANSWER } from "../answer.ts";
+import type { ExplainAnswer, ExplainedChange, ExplainReport } from "./explain_schema.ts";
+
+/** What `explain` has found, as an answer. `report` is null for the API, which doesn't run the program. */
+export function answerOfExplain(found: ExplainAnswer, report: ExplainReport | null): Answer {
+  const { status, explanations, explanations_total, closest, seen } = found;
+  const isOnly = explanations_total === 1;
+  const evidence = `This gives everything your program printed in ${plural(seen.scenarios, "scenario")}`;
+  const causes = explanations.map(({ certainty, changes }) => ({
+    ...causeOfSet(changes),
+    ...{ certainty, isOnly, evidence },
+  }));
+  const partial = closest && {
+    ...causeOfSet(closest.changes),
+    certainty: "consistent" as const,
+    isOnly: false,
+    evidence: withoutStop(closest.sentence),
+  };
+  return {
+    ...NO_ANSWER,
+    wrong: report?.faults[0] ?? null,
+    rule: report?.rule ?? null,
+    causes: causes.length === 0 && partial !== null ? [partial] : causes,
+    seen: status === "unexplained" ? "what your program printed" : null,
+  };
+}
+
+/** Changes that explain a program only together are one cause. It is a known bug if all of them are. */
+function causeOfSet(
+  changes: readonly ExplainedChange[],
+): Omit<Cause, "certainty" | "isOnly" | "evidence"> {
+  const bugs = changes.map(({ bug }) => bug);
+  const title = changes.map((one) => withoutStop(one.title)).join(" + ");
+  const explanation = changes.map((one) => one.explanation).join(" Also: ");
+  const isOfLayout = changes.every(({ changes: [first] }) => first?.of === "layout");
+  return {
+    id: changes.map(({ bug, changes: [first] }) => bug ?? first?.id).join("+"),
+    bug: bugs.includes(null) ? null : bugs.join(" with "),
+    kind: isOfLayout ? "encoding" : "protocol",
+    title,
+    explanation: withoutStop(explanation) === title ? null : explanation,
+    fix: changes.map(({ fix }) => fix).join(" Also: "),
+    findings: [],
+  };
+}

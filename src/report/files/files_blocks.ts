@@ -1,0 +1,118 @@
+import { plural } from "../../base/text/plural.ts";
+import { isOfOwnFiles } from "../diagnosis/field_hint.ts";
+import { isReproduced } from "../diagnosis/findings.ts";
+import type { Report } from "../schema.ts";
+import { asDetails, type Block, block, shortened } from "../words/block.ts";
+import { skippedInWords, toldOf } from "./alignment_words.ts";
+import { causeOfFiles, elementsInWords, withoutKeyed } from "./files_cause_words.ts";
+import { shownBesides, varyingInWords } from "./text_words.ts";
+
+/** What a report says about the differences beside the first one. */
+
+const LISTED_NODES = 8;
+const LISTED_KINDS = 8;
+const LISTED_EDITS = 4;
+const LISTED_FIELDS = 4;
+
+/** What is known of the user's own files: hints, the layout's text, other differences, and what may differ. */
+export function filesBlocks(report: Report): Block[] {
+  const { files, notes = [] } = report;
+  const noted = block("note", ...notes, ...(files?.notes ?? []));
+  if (files === undefined) return [noted];
+  const ignored = files.ignored.map(({ field, reason }) => `${field} differs (${reason})`);
+  const total = files.ignored_total ?? ignored.length;
+  const hidden = total - LISTED_FIELDS;
+  const where = total === ignored.length ? ": the JSON report has them" : "";
+  const more = hidden > 0 ? `and ${hidden} more${where}` : null;
+  return [
+    block("hint", ...hintsOf(report)),
+    block("field", files.doc),
+    block("elements", ...elementsInWords(files)),
+    { ...block("besides", ...shownBesides(files, LISTED_FIELDS)), isSummary: true },
+    { label: "besides", lines: shownBesides(files, Infinity), isDetail: true },
+    block("ignored", ...ignored.slice(0, LISTED_FIELDS), more),
+    noted,
+  ];
+}
+
+function hintsOf(report: Report): string[] {
+  const { files, first_divergence: first } = report;
+  if (first === null || causeOfFiles(report) !== null) return [];
+  const ignore = files?.varying?.names.map((name) => `--ignore ${name}`).join(" ");
+  return [
+    ignore && `${varyingInWords(report)} To ignore them: ${ignore}`,
+    // The layout's author wrote this text, so it is a hint and not our finding.
+    isOfOwnFiles(report) && (first.culprit?.text ?? files?.hint),
+  ].filter((hint): hint is string => Boolean(hint));
+}
+
+/** What was inserted, removed or reordered; the same edit in many places is one line. */
+export function editBlocks(
+  { verdict, alignment, alignment_skipped, diagnosis, files, first_divergence: first }: Report,
+  most = LISTED_EDITS,
+): Block[] {
+  // The first line says it all.
+  if (verdict === "truncated" || verdict === "trailing-bytes") return [];
+  if (alignment === null) {
+    // That a search found nothing is no news.
+    const skipped =
+      alignment_skipped === "too-different" ? null : skippedInWords(alignment_skipped);
+    const isFound = diagnosis !== null && isReproduced(diagnosis);
+    return skipped === null || isFound ? [] : asDetails([block("bytes", skipped)], most === 0);
+  }
+  // Lines and bytes in another order are no edits.
+  if (files !== undefined && files.read_as !== "layout" && (files.order || files.besides))
+    return [];
+  const rest = withoutKeyed(alignment, files);
+  const all = toldOf(rest);
+  const isTold = all.length === 0 || (all.length === 1 && rest.edits[0]?.field === first?.field);
+  if (isTold && files?.elements) return [];
+  // A report only counts the edits beyond its limit.
+  const isCut = alignment.edits_total > alignment.edits.length;
+  const total = isCut ? `${alignment.edits_total} places differ in all` : null;
+  const agreeing = `apart from that, ${plural(alignment.equal_bytes, "byte")} agree`;
+  return [
+    ...shortened("bytes", all, most),
+    { ...block(all.length === 0 ? "bytes" : "", total, agreeing), isDetail: most === 0 },
+  ];
+}
+
+/** How much differs, and which fields of each node. Nothing for a shifted dump, where nearly all of it differs. */
+export function differingBlocks({ differences, alignment, files }: Report): Block[] {
+  if (differences === null || differences.fields < 2 || alignment !== null) return [];
+  // Elements in another order differ in nearly all fields.
+  if (files?.read_as === "text" || files?.order) return [];
+  if (files?.read_as === "bytes") {
+    const places = plural(differences.fields, "place");
+    return [block("differs", `${plural(differences.bytes, "byte")} in ${places}`)];
+  }
+  const { groups, groups_total } = differences;
+  const nodes = new Map<number | null, string[]>();
+  for (const { node, kind, count, fields } of groups) {
+    // Parts of a large block of bytes are named by their offsets in it.
+    const isBlock = files !== undefined && /\[0x[0-9a-f]+\]$/.test(fields[0]?.field ?? "");
+    if (isBlock) {
+      const parts = fields.slice(0, LISTED_FIELDS).map(({ field }) => field);
+      const more = count > parts.length ? [`${count - parts.length} more of ${kind}`] : [];
+      nodes.set(node, [...(nodes.get(node) ?? []), ...parts, ...more]);
+      continue;
+    }
+    const name = node === null ? kind : kind.replace(/^[^.]*\]\./, "");
+    const kinds = nodes.get(node) ?? [];
+    kinds.push(count === 1 ? name : `${name} (${count})`);
+    nodes.set(node, kinds);
+  }
+  const rows = [...nodes].slice(0, LISTED_NODES).map(([node, kinds]) => {
+    const more = kinds.length > LISTED_KINDS ? ` and ${kinds.length - LISTED_KINDS} more` : "";
+    return `${node === null ? "" : `node ${node}: `}${kinds.slice(0, LISTED_KINDS).join(", ")}${more}`;
+  });
+  const hidden = nodes.size > LISTED_NODES || groups_total > groups.length;
+  return [
+    block(
+      "differs",
+      `${plural(differences.bytes, "byte")} in ${plural(differences.fields, "field")}`,
+      ...rows,
+      ...(hidden ? ["and more: the JSON report has them"] : []),
+    ),
+  ];
+}

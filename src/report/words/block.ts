@@ -1,0 +1,64 @@
+import { labelled, type Paint, paragraphs, UNPAINTED } from "./labelled.ts";
+import { visible } from "./visible.ts";
+
+/** A part of a report: a label and its lines. Text, Markdown, HTML and the web UI all draw these. */
+export interface Block {
+  readonly label: string;
+  readonly lines: readonly string[];
+  /** Shown only with `--details`. */
+  readonly isDetail?: boolean;
+  /** Stands for details, so `--details` leaves it out. */
+  readonly isSummary?: boolean;
+  /** A line to paint, by its index, and its tone. */
+  readonly painted?: readonly [line: number, tone: Parameters<Paint>[0]];
+}
+
+/** How a text is printed. */
+export interface Look {
+  readonly paint?: Paint;
+  readonly isDetailed?: boolean | undefined;
+}
+
+/** A block with the lines that are there. */
+export function block(label: string, ...lines: readonly (string | null | undefined)[]): Block {
+  return { label, lines: lines.filter((line) => typeof line === "string") };
+}
+
+export function asDetails(blocks: readonly Block[], isDetail = true): Block[] {
+  return blocks.map((one) => (isDetail ? { ...one, isDetail } : one));
+}
+
+/** A list of which only the details have more than `most` lines. */
+export function shortened(label: string, lines: readonly string[], most: number): Block[] {
+  const hidden = lines.length - most;
+  if (hidden <= 0) return [{ label, lines }];
+  const first = most === 0 ? [] : [...lines.slice(0, most), `and ${hidden} more in the details`];
+  return [
+    { label, lines: first, isSummary: true },
+    { label, lines, isDetail: true },
+  ];
+}
+
+/** The blocks of a short report, or of one with details. */
+export function shownBlocks(blocks: readonly Block[], isDetailed = false): Block[] {
+  return blocks.filter(
+    (one) => one.lines.length > 0 && !(isDetailed ? one.isSummary : one.isDetail),
+  );
+}
+
+/** Blocks as lines of text. They may quote a user's program, so control characters are made visible. */
+export function linesOf(
+  blocks: readonly Block[],
+  { paint = UNPAINTED, isDetailed }: Look = {},
+): string[] {
+  return shownBlocks(blocks, isDetailed).flatMap(({ label, lines, painted }) =>
+    labelled(label, ...lines.map(visible)).map((line, i) =>
+      i === painted?.[0] ? paint(painted[1], line) : line,
+    ),
+  );
+}
+
+/** Groups of blocks as the indented paragraphs below a verdict. */
+export function textOf(groups: readonly (readonly Block[])[], look: Look = {}): string {
+  return paragraphs(groups.map((blocks) => linesOf(blocks, look).map((line) => `  ${line}`)));
+}
