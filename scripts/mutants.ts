@@ -14,12 +14,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
 import { minifySync } from "vite";
-import {
-  buildMutants,
-  GENERATED,
-  publishKernelNames,
-  readTable,
-} from "../src/build/build_mutants.ts";
+import { buildMutants, GENERATED, publishNames, readTable } from "../src/build/build_mutants.ts";
 import { ROOT } from "../src/cli/oracles/local_oracle.ts";
 import { scenarioById } from "../src/labs/define.ts";
 import { runOf } from "../src/labs/expected.ts";
@@ -58,7 +53,7 @@ if (!isUsage) {
   process.exit(2);
 }
 
-if (command === "classify" || command === "update") publishKernelNames();
+if (command === "classify" || command === "update") await publishNames();
 await buildMutants();
 if (command === "measure") for (const lab of LABS) await measure(lab);
 if (command === "classify") await classifyAll();

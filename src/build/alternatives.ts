@@ -129,7 +129,7 @@ function isRule(node: Node, { rules }: MutationSite): boolean {
 
 function isRuleName(node: Node, rules: ReadonlySet<string>): boolean {
   const name = nameOf(node);
-  return name !== null && rules.has(name);
+  return name !== null && rules.has(asPublished(name));
 }
 
 /** Nodes that give a value to a name. */

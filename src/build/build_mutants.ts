@@ -9,7 +9,13 @@ import { importsOf, parse, type Source } from "./ast.ts";
 import { BuildStamp, filesIn } from "./build_stamp.ts";
 import { type Found, Instrumenter, type MutantSite, rulesOf, signaturesOf } from "./instrument.ts";
 import { KERNEL_MODULES } from "./kernel_modules.ts";
-import { asCurrent, declaredNames, renamingsOf, withBothNames } from "./published_names.ts";
+import {
+  asCurrent,
+  type ModuleNames,
+  namesOf,
+  sharedRenamings,
+  withBothNames,
+} from "./published_names.ts";
 import { rulesModule } from "./rule_table.ts";
 import { Specification } from "./specification.ts";
 import { classesModule, columnModules, idRow, textRow } from "./write_columns.ts";
@@ -17,7 +23,8 @@ import { classesModule, columnModules, idRow, textRow } from "./write_columns.ts
 const ROOT = join(import.meta.dirname, "../..");
 const SRC = join(ROOT, "src");
 const SPECIFICATION = "docs/specification";
-const KERNEL_NAMES = "data/kernel_names.json";
+const PUBLISHED_NAMES = "data/published_names.json";
+const PUBLISHED_IDS = "data/published_ids.json";
 
 /** The folder of the instrumented simulations. They are generated and not committed. */
 export const GENERATED = join(SRC, "labs/mutations/generated");
@@ -36,14 +43,11 @@ export interface InstrumentedSources {
 export async function buildMutants(): Promise<void> {
   const index = join(GENERATED, "index.js");
   const tables = filesIn("data").filter((path) => path.endsWith("/changes.json"));
-  const folders = ["src/base", "src/build", SPECIFICATION, KERNEL_NAMES];
+  const folders = ["src/base", "src/build", SPECIFICATION, PUBLISHED_NAMES, PUBLISHED_IDS];
   const written = filesIn("src/labs").filter((path) => !path.includes("/generated/"));
   const stamp = new BuildStamp(index, ["package-lock.json", ...written, ...folders, ...tables]);
   if (stamp.isCurrent) return;
-  const labs = written.flatMap((path) => {
-    const [, lab = ""] = /^src\/labs\/(\w+)\/simulation\.ts$/.exec(path) ?? [];
-    return lab === "" ? [] : [lab];
-  });
+  const labs = simulatedLabs();
   const modules = new Map<string, string>();
   const sites = new Map<string, readonly MutantSite[]>();
   for (const lab of labs) {
@@ -96,20 +100,7 @@ function replace(file: string, text: string): void {
 
 /** Generates the instrumented modules of a lab. Throws an Error if one of its files is missing. */
 export async function instrumentLab(lab: string, read = readSource): Promise<InstrumentedSources> {
-  const kernel = kernelModules(read);
-  const renamings = new Map(kernel.flatMap(({ shared }) => shared));
-  const renamingsIn = (path: string) =>
-    new Map([...renamings, ...(kernel.find((one) => one.path === `src/${path}`)?.renamed ?? [])]);
-  // The lab's declaration may list a kernel name in its published or its current form.
-  const simulation: SimulationSources = JSON.parse(
-    JSON.stringify(await declarationOf(lab)).replace(
-      /(?<=")\w+(?=")(?!":)/g,
-      (name) => renamings.get(name) ?? name,
-    ),
-  );
-  const sources = modulesOf(simulation, lab, (path) =>
-    withBothNames(read(path), renamingsIn(path)),
-  );
+  const { simulation, sources } = await publishedSources(lab, read);
   const found: Found = {
     specification: new Specification(
       [`${lab}.md`, "kernel.md"].map((name) => ({
@@ -128,6 +119,7 @@ export async function instrumentLab(lab: string, read = readSource): Promise<Ins
     regions: 0,
     bodies: 0,
     ids: new Set(),
+    publishedIds: readJson(PUBLISHED_IDS)[lab] ?? {},
   };
   const copied = new Set(sources.keys());
   for (const entry of ENTRIES) copied.add(`labs/${lab}/${entry}`);
@@ -150,30 +142,51 @@ function readSource(path: string): string {
   return readFileSync(join(SRC, path), "utf8");
 }
 
-/** The names that each module of the kernel declares, and those of them that were published under another name. Other modules see the `shared` ones. */
-function kernelModules(read = readSource) {
-  const listed = JSON.parse(readFileSync(join(ROOT, KERNEL_NAMES), "utf8"));
-  return KERNEL_MODULES.map((module) => {
-    const path = `src/${module}`;
-    const { program } = parse(path, read(module));
-    const [declared, visible] = [declaredNames(program), declaredNames(program, "not local")];
-    const renamed = renamingsOf(listed[path]?.split(" ") ?? [], declared);
-    return {
+/** A lab's declaration and its modules, with the published names beside the current ones. */
+async function publishedSources(lab: string, read = readSource) {
+  const listed: Record<string, ModuleNames> = readJson(PUBLISHED_NAMES);
+  const listedIn = (path: string): ModuleNames => listed[`src/${path}`] ?? {};
+  const declaration = await declarationOf(lab);
+  const current = [...modulesOf(declaration, lab, read)];
+  const shared = sharedRenamings(current.map(([path, { program }]) => [program, listedIn(path)]));
+  // The declaration may list a name in its published or its current form.
+  const simulation: SimulationSources = JSON.parse(
+    JSON.stringify(declaration).replace(
+      /(?<=")\w+(?=")(?!":)/g,
+      (name) => shared.get(name) ?? name,
+    ),
+  );
+  const sources = new Map(
+    current.map(([path, { text }]) => [
       path,
-      declared,
-      renamed,
-      shared: [...renamed].filter(([name]) => visible.includes(name)),
-    };
-  });
+      parse(path, withBothNames(path, text, shared, listedIn(path))),
+    ]),
+  );
+  return { simulation, sources };
 }
 
-/** Adds new names of the kernel to the list of published ones. Renamed ones stay as they are. */
-export function publishKernelNames(): void {
-  const lists = kernelModules().map(({ path, declared, renamed }) => [
-    path,
-    declared.map((name) => renamed.get(name) ?? name).join(" "),
-  ]);
-  writeIfNew(join(ROOT, KERNEL_NAMES), `${JSON.stringify(Object.fromEntries(lists), null, 2)}\n`);
+function readJson(path: string) {
+  return JSON.parse(readFileSync(join(ROOT, path), "utf8"));
+}
+
+/** Adds the new names of all simulations to the published ones. Renamed ones stay as they are. */
+export async function publishNames(): Promise<void> {
+  const names: Record<string, ModuleNames> = {};
+  for (const lab of simulatedLabs()) {
+    const { sources } = await publishedSources(lab);
+    for (const [path, { program }] of sources) names[`src/${path}`] = namesOf(program);
+  }
+  const sorted = Object.entries(names).toSorted(([a], [b]) => (a < b ? -1 : 1));
+  writeIfNew(
+    join(ROOT, PUBLISHED_NAMES),
+    `${JSON.stringify(Object.fromEntries(sorted), null, 2)}\n`,
+  );
+}
+
+function simulatedLabs(): string[] {
+  return filesIn("src/labs").flatMap(
+    (path) => /^src\/labs\/(\w+)\/simulation\.ts$/.exec(path)?.[1] ?? [],
+  );
 }
 
 /** The modules of a lab's simulation by path. A module comes after those that it imports. */

@@ -20,7 +20,7 @@ import {
 } from "./ast.ts";
 import { KERNEL_MODULES } from "./kernel_modules.ts";
 import { asPublished } from "./published_names.ts";
-import { commentBefore, type Specification } from "./specification.ts";
+import { commentsBefore, type Specification } from "./specification.ts";
 import { clean, isShort, isSpoken, type Phrase, phrase, shortHash } from "./wording.ts";
 
 /** A single change of a lab's simulation, and its place in the sources. */
@@ -64,6 +64,8 @@ export interface Found {
   /** How many functions have been written in two versions. */
   bodies: number;
   readonly ids: Set<string>;
+  /** The few ids that were published with a comment in their hash, by the id without it. */
+  readonly publishedIds: Readonly<Record<string, string>>;
 }
 
 /** How to declare and how to call the separate function with the mutants. */
@@ -125,9 +127,11 @@ export function signaturesOf({ program, text }: Source): [string, (string | null
 export function rulesOf({ program }: Source, name: string): string[] {
   const found: string[] = [];
   some(program, (node) => {
-    if (node.type !== "VariableDeclarator" || node["id"].name !== name) return false;
+    if (node.type !== "VariableDeclarator" || asPublished(node["id"].name ?? "") !== name)
+      return false;
     for (const property of bare(node["init"])["properties"] as Node[]) {
-      if (typeof property["value"]?.value === "boolean") found.push(property["key"].name);
+      if (typeof property["value"]?.value === "boolean")
+        found.push(asPublished(property["key"].name));
     }
     return true;
   });
@@ -224,10 +228,13 @@ export class Instrumenter {
   }
 
   private sectionOf(name: string, node: Node): string | null {
-    const { comments, text } = this.source;
-    const own = commentBefore(this.source, node);
-    const first = comments.length > 0 && this.names.length === 1 ? (comments[0] as Node) : null;
-    const cited = [own, first && text.slice(first.start, first.end)].filter((one) => one !== null);
+    const { program } = this.source;
+    // The comments above a module's first declaration are about all of it.
+    const first = (program["body"] as Node[]).find(({ type }) => type !== "ImportDeclaration");
+    const head = this.source.comments.filter(
+      ({ end }) => this.names.length === 1 && end <= (first?.start ?? 0),
+    );
+    const cited = [...commentsBefore(this.source, node), ...head.map((one) => this.slice(one))];
     return this.found.specification.sectionOf(name, cited);
   }
 
@@ -784,7 +791,7 @@ export class Instrumenter {
     let unique = id;
     for (let i = 2; this.found.ids.has(unique); i++) unique = `${id}-${i}`;
     this.found.ids.add(unique);
-    return unique;
+    return this.found.publishedIds[unique] ?? unique;
   }
 }
 

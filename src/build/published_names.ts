@@ -1,29 +1,68 @@
-import { children, isFunction, type Node } from "./ast.ts";
+import { children, isFunction, type Node, nameOf, parse } from "./ast.ts";
 
 /**
- * The ids and sentences of single changes quote code, and users store them. So they keep the names that the kernel had when they were
- * published: data/kernel_names.json lists, for each module, the names that it declares, in order. A name that stands in the place of
- * a listed one is a renaming. While a source is instrumented it is written `new$was$old`: code gets one half, words the other.
+ * The ids and sentences of single changes quote code, and users store them. So they have no comments, and keep the names that a
+ * simulation had when they were published: data/published_names.json lists the names of each module and function, in order. A name that
+ * stands in the place of a listed one is a renaming. While a source is instrumented it is written `new$was$old`: code gets one half,
+ * words the other.
  */
 
 /** The published names by the new ones. */
 type Renamings = ReadonlyMap<string, string>;
 
-const DECLARING = /^(VariableDeclarator|\w+Declaration|\w+Definition|TS\w+Signature)$/;
+/** A module's names, joined by spaces: by function its parameters and variables, and all others under {@link SHARED}. */
+export type ModuleNames = Readonly<Record<string, string>>;
+const SHARED = "*";
 
-/** The variables, parameters, functions, types and members that a module declares. Those inside functions are `local`. */
-export function declaredNames(node: Node, which: "all" | "not local" = "all"): string[] {
-  const own = DECLARING.test(node.type) ? [node["id"] ?? node["key"]] : [];
-  const isEntered = which === "all" || !isFunction(node);
-  const parameters = which === "all" ? (node["params"] ?? []) : [];
-  const names = [...own, ...parameters].flatMap(
-    (one: Node | undefined) => one?.["name"] ?? one?.["left"]?.name ?? [],
+const DECLARING = /^(VariableDeclarator|\w+Declaration|\w+Definition|TS\w+Signature)$/;
+const COMMENT = String.raw`\/\*(?:[^*]|\*(?!\/))*\*\/|\/\/.*`;
+const STRING = String.raw`"[^"\n]*"`;
+
+/** The names that a module declares, as they were published. */
+export function namesOf(program: Node): ModuleNames {
+  const locals = functionsIn(program).map(([name, node]) => [name, localNames(node)] as const);
+  const lists = [[SHARED, sharedNames(program)] as const, ...locals];
+  return Object.fromEntries(
+    lists.flatMap(([key, names]) =>
+      names.length > 0 ? [[key, asPublished(names.join(" "))]] : [],
+    ),
   );
+}
+
+/** The constants, functions, types and members of a module. Other modules may use them. */
+export function sharedNames(node: Node): string[] {
+  const own: string | undefined = DECLARING.test(node.type)
+    ? (node["id"] ?? node["key"])?.name
+    : undefined;
   const inner: Node[] =
     node["declaration"]?.type === "TSInterfaceDeclaration"
       ? node["declaration"].body.body
       : children(node);
-  return [...names, ...(isEntered ? inner.flatMap((one) => declaredNames(one, which)) : [])];
+  return [
+    ...(own === undefined ? [] : [own]),
+    ...(isFunction(node) ? [] : inner.flatMap(sharedNames)),
+  ];
+}
+
+/** The outermost functions, by names such as `Node.propose`. */
+export function functionsIn(node: Node, path: readonly string[] = []): [string, Node][] {
+  const named: Node | null | undefined = node["id"] ?? node["key"];
+  const names = named ? [...path, asPublished(nameOf(named) ?? "")] : path;
+  if (isFunction(node)) return [[names.join("."), node]];
+  return children(node).flatMap((child) => functionsIn(child, names));
+}
+
+/** The parameters and variables of a function, and of those inside it. */
+export function localNames(node: Node): string[] {
+  const patterns: Node[] =
+    node.type === "VariableDeclarator" ? [node["id"]] : (node["params"] ?? []);
+  return [...patterns.flatMap(boundNames), ...children(node).flatMap(localNames)];
+}
+
+function boundNames(pattern: Node): string[] {
+  if (pattern.type === "Identifier") return [pattern["name"]];
+  const part: Node | undefined = pattern["left"] ?? pattern["value"];
+  return (part ? [part] : children(pattern)).flatMap(boundNames);
 }
 
 /** Pairs each name that isn't listed with the nearest missing one that had the same name before it. */
@@ -43,17 +82,74 @@ export function renamingsOf(listed: readonly string[], declared: readonly string
   return found;
 }
 
-/** A source in which renamed names are written `new$was$old`. */
-export function withBothNames(text: string, renamings: Renamings): string {
-  // Comments and strings are matched to be left alone.
-  return text.replace(/\/\*[\s\S]*?\*\/|\/\/.*|"[^"\n]*"|\w+/g, (word) =>
-    renamings.has(word) ? `${word}$was$${renamings.get(word)}` : word,
-  );
+/** The renamings that hold in all modules of a simulation. A new name that another module has published can't be told from that one. */
+export function sharedRenamings(modules: readonly (readonly [Node, ModuleNames])[]): Renamings {
+  const taken = new Set(modules.flatMap(([, listed]) => wordsOf(listed[SHARED])));
+  const all = modules.flatMap(([program, listed]) => [
+    ...renamingsOf(wordsOf(listed[SHARED]), sharedNames(program)),
+  ]);
+  return new Map(all.filter(([name]) => !taken.has(name)));
 }
+
+/** A module's source in which renamed names are written `new$was$old`. */
+export function withBothNames(
+  path: string,
+  source: string,
+  shared: Renamings,
+  listed: ModuleNames,
+): string {
+  // Comments and strings are matched to be left alone.
+  const text = source.replace(new RegExp(`${COMMENT}|${STRING}|\\w+`, "g"), (word) =>
+    shared.has(word) ? `${word}$was$${shared.get(word)}` : word,
+  );
+  return withLocals(path, text, (name, node) => {
+    const renamings = renamingsOf(wordsOf(listed[name]), localNames(node).map(asPublished));
+    return (local) => {
+      const published = renamings.get(asPublished(local));
+      return published === undefined ? local : `${asCurrent(local)}$was$${published}`;
+    };
+  });
+}
+
+/** Rewrites the variables in each function of a module. Members of the same name stay. */
+export function withLocals(
+  path: string,
+  text: string,
+  renamer: (name: string, node: Node) => (variable: string) => string,
+): string {
+  let [written, at] = ["", 0];
+  const visit = (node: Node, rename: (variable: string) => string, isShorthand = false): void => {
+    if (node.type === "Identifier") {
+      const [name, other] = [node["name"] as string, rename(node["name"])];
+      if (other === name) return;
+      written += `${text.slice(at, node.start)}${isShorthand ? `${name}: ` : ""}${other}`;
+      at = node.start + name.length;
+    } else if (node["shorthand"]) visit(node["value"], rename, true);
+    else {
+      const member = node["computed"] ? null : (node["property"] ?? node["key"]);
+      for (const child of children(node)) {
+        if (child !== member) visit(child, rename, isShorthand && child === node["left"]);
+      }
+    }
+  };
+  for (const [name, node] of functionsIn(parse(path, text).program))
+    visit(node, renamer(name, node));
+  return written + text.slice(at);
+}
+
+function wordsOf(names: string | undefined): string[] {
+  return names?.split(" ") ?? [];
+}
+
+/** A string, which stays; a comment with the lines that it has to itself; or a comment beside code. */
+const COMMENTED = new RegExp(`(${STRING})|^[ ]*(?:${COMMENT})\\n|[ ]*(?:${COMMENT})`, "gm");
 
 /** Code or a name as users know it. */
 export function asPublished(text: string): string {
-  return text.replace(/\w+\$was\$/g, "");
+  return text
+    .replace(COMMENTED, "$1")
+    .replace(/\b(\w+): \w+\$was\$\1\b/g, "$1")
+    .replace(/\w+\$was\$/g, "");
 }
 
 /** Code as it runs. */

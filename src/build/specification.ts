@@ -1,4 +1,4 @@
-import type { Node } from "./ast.ts";
+import type { Node, Source } from "./ast.ts";
 import { snake } from "./wording.ts";
 
 interface Page {
@@ -99,14 +99,10 @@ function headingBefore({ name, text }: Page, offset: number): string {
   return `${name}, "${headings.at(-1)?.[1]}"`;
 }
 
-/** The comment directly before a node, or before its `export`. */
-export function commentBefore(
-  { comments, text }: { readonly comments: readonly Node[]; readonly text: string },
-  node: Node,
-): string | null {
-  const before = comments.filter(({ end }) => end <= node.start).at(-1);
-  if (before === undefined || !/^\s*(export\s+)?$/.test(text.slice(before.end, node.start))) {
-    return null;
-  }
-  return text.slice(before.start, before.end);
+/** The comments directly before a node, or before its `export`. */
+export function commentsBefore(source: Source, { start }: Pick<Node, "start">): string[] {
+  const { comments, text } = source;
+  const last = comments.findLast(({ end }) => end <= start);
+  if (last === undefined || !/^\s*(export\s+)?$/.test(text.slice(last.end, start))) return [];
+  return [text.slice(last.start, last.end), ...commentsBefore(source, last)];
 }

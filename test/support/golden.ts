@@ -12,5 +12,9 @@ export async function goldenReport(lab: Lab, scenario: string, dump: string): Pr
   const whole = lab.scenario(new Map(Object.entries(parameters)));
   const expected = await expectedOf(after === undefined ? whole : afterStep(whole, after));
   const findings = await judgedDump(expected, fromHex(dump));
-  return reportOf(findings, await versionsOf(lab), "http://127.0.0.1:8787");
+  const report = reportOf(findings, await versionsOf(lab), "http://127.0.0.1:8787");
+  // Any edit of a simulation moves its lines.
+  return JSON.parse(JSON.stringify(report), (key, value) =>
+    key === "source" && typeof value === "string" ? value.replace(/\.ts:\d+$/, ".ts") : value,
+  );
 }

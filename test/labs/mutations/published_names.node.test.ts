@@ -1,9 +1,17 @@
 import { readFileSync } from "node:fs";
-import { expect, test } from "vitest";
-import { parse } from "../../../src/build/ast.ts";
-import { instrumentLab } from "../../../src/build/build_mutants.ts";
-import { KERNEL_MODULES } from "../../../src/build/kernel_modules.ts";
-import { declaredNames, renamingsOf } from "../../../src/build/published_names.ts";
+import { describe, expect, test } from "vitest";
+import {
+  declarationOf,
+  type InstrumentedSources,
+  instrumentLab,
+  modulesOf,
+} from "../../../src/build/build_mutants.ts";
+import {
+  localNames,
+  renamingsOf,
+  sharedNames,
+  withLocals,
+} from "../../../src/build/published_names.ts";
 
 test.each([
   ["nothing changed", "a b c", "a b c", {}],
@@ -20,37 +28,65 @@ test.each([
   expect(Object.fromEntries(found)).toEqual(renamings);
 });
 
-const KEYWORDS = new Set(["constructor", "from", "any", "type"]);
+const KEYWORDS = new Set(["constructor", "from", "any", "type", "of"]);
 const sourceOf = (path: string): string => readFileSync(`src/${path}`, "utf8");
-const namesIn = (path: string, which?: "not local"): string[] =>
-  KERNEL_MODULES.includes(path) ? declaredNames(parse(path, sourceOf(path)).program, which) : [];
-const SHARED = KERNEL_MODULES.flatMap((path) => namesIn(path, "not local"));
 
-/** A source in which every name of the kernel is another one. Comments and strings stay. */
-function renamed(path: string): string {
-  const names = new Set([...SHARED, ...namesIn(path)]).difference(KEYWORDS);
+/** A source in which some names are others. Comments and strings stay. */
+function renamed(source: string, names: ReadonlySet<string>): string {
   const tokens = /\/\*[\s\S]*?\*\/|\/\/.*|"[^"\n]*"|`[^`]*`|Math\.\w+|\w+/g;
-  return sourceOf(path).replace(tokens, (word) => (names.has(word) ? `${word}_Renamed` : word));
+  return source.replace(tokens, (word) => (names.has(word) ? `${word}_Renamed` : word));
 }
 
-async function expectSameChanges(lab: string): Promise<void> {
-  const [before, after] = [await instrumentLab(lab), await instrumentLab(lab, renamed)];
-  expect(after.mutants).toEqual(before.mutants);
-  const code = [...after.modules.values()].join();
-  expect(code).toContain("_Renamed(");
-  expect(code).not.toContain("$was$");
+/** Edits of a source. `shared` are the constants, functions, types and members of the simulation, its kernel included. */
+const EDITS: Record<string, (path: string, shared: ReadonlySet<string>) => string> = {
+  "every constant, function and member is another": (path, shared) =>
+    renamed(sourceOf(path), shared),
+  "every parameter and variable is another": (path) =>
+    withLocals(path, sourceOf(path), (_, node) => {
+      const locals = localNames(node);
+      return (name) => (locals.includes(name) ? `${name}_Renamed` : name);
+    }),
+  "every line has a comment above and beside it": (path) =>
+    sourceOf(path).replace(/^ *[^\s*/].*$/gm, "/** Above. */\n  // Above.\n$& // Beside_Renamed."),
+};
+
+const withoutLines = ({ mutants }: InstrumentedSources) =>
+  mutants.map(({ line: _, ...rest }) => rest);
+
+async function expectSameChanges(lab: string, read: (path: string) => string): Promise<void> {
+  const [before, after] = [await instrumentLab(lab), await instrumentLab(lab, read)];
+  expect(withoutLines(after)).toEqual(withoutLines(before));
+  expect([...after.modules.values()].join()).not.toContain("$was$");
 }
 
-test("other names in the kernel change no id, sentence or rank of a single change", () =>
-  expectSameChanges("kv"));
+describe.each(Object.entries(EDITS))(
+  "if %s, no mutation's id, sentence or rank changes",
+  (_, edit) => {
+    async function check(lab: string): Promise<void> {
+      const modules = [...modulesOf(await declarationOf(lab), lab).values()];
+      const shared = new Set(modules.flatMap(({ program }) => sharedNames(program))).difference(
+        KEYWORDS,
+      );
+      expect(edit(`labs/${lab}/cluster.ts`, shared)).toContain("_Renamed");
+      await expectSameChanges(lab, (path) => edit(path, shared));
+    }
 
-test.each(["zab", "raft", "paxos"])("nor do they in %s", { tags: "deep" }, expectSameChanges);
+    test("in kv", () => check("kv"));
+    test.each(["zab", "raft", "paxos"])("in %s", { tags: "deep" }, check);
+  },
+);
 
-test("a local name of the kernel may become one that a lab has too", async () => {
-  const [local] = namesIn("base/u64.ts").slice(-1);
+test("the generated code has the current names", async () => {
+  const read = (path: string): string => renamed(sourceOf(path), new Set(["truncateAndReplay"]));
+  const { modules } = await instrumentLab("kv", read);
+  expect([...modules.values()].join()).toContain("truncateAndReplay_Renamed(");
+});
+
+test("a variable may get a name that a member or another function has too", async () => {
   const read = (path: string): string =>
-    path === "base/u64.ts"
-      ? sourceOf(path).replaceAll(new RegExp(`\\b${local}\\b`, "g"), "key")
-      : sourceOf(path);
-  expect((await instrumentLab("kv", read)).mutants).toEqual((await instrumentLab("kv")).mutants);
+    withLocals(path, sourceOf(path), (_, node) => {
+      const locals = localNames(node);
+      return (name) => (name === locals.at(-1) && !locals.includes("length") ? "length" : name);
+    });
+  await expectSameChanges("kv", read);
 });
