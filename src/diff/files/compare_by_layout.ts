@@ -20,7 +20,9 @@ import type { FilesFindings, Ignoring, LayoutReading, TwoFiles } from "./files_f
 import type { FirstDifference } from "./first_wrong_field.ts";
 import { comparingFields } from "./layout_diff.ts";
 import { readingBoth } from "./read_both.ts";
+import { resizedField } from "./resized_field.ts";
 import { NothingCompared } from "./text_differences.ts";
+import { toldFields } from "./told_fields.ts";
 import { type DifferentWidths, explainingFiles } from "./written_otherwise.ts";
 import { wrongField } from "./wrong_field.ts";
 import { wrongInstance } from "./wrong_instance.ts";
@@ -75,8 +77,11 @@ export function* comparingByLayout(
       : isFit
         ? yield* aligningByLayout(differences)
         : yield* aligningMisread(differences, limits);
+  const isGuessed = explained.cause !== null || (explained.widths ?? explained.counted) !== null;
+  const resized = !isFit && !isGuessed && "skipped" in alignment ? resizedField(differences) : null;
+  const isTold = isFit && !isGuessed && first !== null;
   const counted =
-    explained.widths?.differences ??
+    (explained.widths ?? resized)?.differences ??
     (isFit ? differences : yield* withoutMisread(differences, explained.cause));
   const found: Found = {
     read_as: "layout",
@@ -94,8 +99,10 @@ export function* comparingByLayout(
     extra: first?.verdict === "trailing-bytes" && isFit ? extraFields(differences) : null,
     has_ignored: kinds.hasIgnored,
     uncompared,
+    told: isTold ? toldFields(differences, ignoring.listed ?? LIMITS.listed_elements) : null,
+    resized,
     // Floats that were misread have no distance.
-    ...(isFit && !explained.cause && !explained.widths && { distances: differences.distances }),
+    ...(isFit && !isGuessed && { distances: differences.distances }),
     by_index: [...differences.byIndex],
     text: null,
     readings: [readingOf(ours), readingOf(theirs)],

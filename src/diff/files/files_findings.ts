@@ -6,7 +6,9 @@ import type { Diff } from "../difference.ts";
 import type { Comparison } from "../stream/comparator.ts";
 import type { MovedBytes } from "./moved_bytes.ts";
 import type { RecurringBytes } from "./recurring_bytes.ts";
+import type { ResizedField } from "./resized_field.ts";
 import type { NamedParts, TextDifferences } from "./text_differences.ts";
+import type { ToldFields } from "./told_fields.ts";
 import type { DifferentWidths, WrittenOtherwise } from "./written_otherwise.ts";
 import type { WrongField } from "./wrong_field.ts";
 
@@ -70,6 +72,10 @@ export interface FilesFindings extends Omit<WrittenOtherwise, "moved"> {
   readonly ignores_nothing?: boolean;
   /** Whether anything may differ. Then a cause says nothing about those bytes. */
   readonly has_ignored?: boolean;
+  /** The differing fields of a layout; null if it doesn't fit, or if a guess explains them. */
+  readonly told?: ToldFields | null;
+  /** A field of another size that shifts all later ones; then `comparison` lists only that field. */
+  readonly resized?: ResizedField | null;
   /** How far the floats of a layout differ. */
   readonly distances?: Pick<Diff, "floats" | "tolerated">;
   /** Chosen fields that neither file has, or that are ignored. */

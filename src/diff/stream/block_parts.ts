@@ -45,14 +45,18 @@ export function shownRun(leaf: Leaf, bytes: Uint8Array): string {
 const LISTED_BEFORE = 64;
 
 /** Two values as a report lists them: long ones from just before their first difference, with "..." for the rest. */
-export function listedValues(expected: string | null, actual: string | null) {
+export function listedValues(
+  expected: string | null,
+  actual: string | null,
+  most: number = LIMITS.listed_value,
+) {
   const [one, other] = [expected ?? "", actual ?? ""];
   let same = 0;
-  if (Math.max(one.length, other.length) > LIMITS.listed_value) {
+  if (Math.max(one.length, other.length) > most) {
     while (same < one.length && one[same] === other[same]) same++;
   }
   const from = Math.max(0, same - LISTED_BEFORE);
-  const until = from + LIMITS.listed_value;
+  const until = from + most;
   const part = (value: string | null) => {
     if (value === null || (from === 0 && value.length <= until)) return value;
     const kept = value.slice(wholeAt(value, from), wholeAt(value, until));

@@ -1,5 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
 import { MOST_TOLD, toldOf } from "../files/alignment_words.ts";
+import { leadingDifference } from "../files/layout_document.ts";
 import { lostBitsInWords, stepsApart, stepsInWords } from "../files/numbers_apart.ts";
 import type { Report } from "../schema.ts";
 import { wrongWidthIn } from "../sentence.ts";
@@ -75,7 +76,8 @@ function filesVerdict(report: Located): string {
     // Mere white space may differ before the value that the sentence is about.
     const offset =
       first.type === "json" ? Math.max(first.offset, first.field_offset) : first.offset;
-    return `${subject}, byte ${offset}: ${wrongInFiles(report, first)}`;
+    const told = leadingDifference(files)?.actual_offset ?? offset;
+    return `${subject}, byte ${told}: ${wrongInFiles(report, first)}`;
   }
   if (files?.finding !== undefined) return `${subject}: ${files.finding}`;
   if (files?.ignored.length !== 0) return `${subject}: all bytes agree, except in ignored fields`;

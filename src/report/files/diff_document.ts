@@ -20,7 +20,7 @@ export function diffDocument(
   };
 }
 
-function differenceDocument(difference: Difference, before: number) {
+export function differenceDocument(difference: Difference, before: number) {
   const { what, path, offsets, form, count, order } = difference;
   const [expected, actual] = order?.parting.map(({ text }) => text) ?? textsOf(difference);
   return {

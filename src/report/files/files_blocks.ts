@@ -5,6 +5,7 @@ import type { Report } from "../schema.ts";
 import { asDetails, type Block, block, shortened } from "../words/block.ts";
 import { skippedInWords, toldOf } from "./alignment_words.ts";
 import { causeOfFiles, elementsInWords, withoutKeyed } from "./files_cause_words.ts";
+import { leadingDifference } from "./layout_document.ts";
 import { shownBesides, varyingInWords } from "./text_words.ts";
 
 /** What a report says about the differences beside the first one. */
@@ -26,7 +27,7 @@ export function filesBlocks(report: Report): Block[] {
   const more = hidden > 0 ? `and ${hidden} more${where}` : null;
   return [
     block("hint", ...hintsOf(report)),
-    block("field", files.doc),
+    block("field", leadingDifference(files) ? null : files.doc),
     block("elements", ...elementsInWords(files)),
     { ...block("besides", ...shownBesides(files, LISTED_FIELDS)), isSummary: true },
     { label: "besides", lines: shownBesides(files, Infinity), isDetail: true },
@@ -61,8 +62,7 @@ export function editBlocks(
     return skipped === null || isFound ? [] : asDetails([block("bytes", skipped)], most === 0);
   }
   // Lines and bytes in another order are no edits.
-  if (files !== undefined && files.read_as !== "layout" && (files.order || files.besides))
-    return [];
+  if (files?.besides || (files?.order && files.read_as !== "layout")) return [];
   const rest = withoutKeyed(alignment, files);
   const all = toldOf(rest);
   const isTold = all.length === 0 || (all.length === 1 && rest.edits[0]?.field === first?.field);
@@ -97,7 +97,7 @@ export function differingBlocks({ differences, alignment, files }: Report): Bloc
       nodes.set(node, [...(nodes.get(node) ?? []), ...parts, ...more]);
       continue;
     }
-    const name = node === null ? kind : kind.replace(/^[^.]*\]\./, "");
+    const name = node === null ? kind || "bytes without a name" : kind.replace(/^[^.]*\]\./, "");
     const kinds = nodes.get(node) ?? [];
     kinds.push(count === 1 ? name : `${name} (${count})`);
     nodes.set(node, kinds);

@@ -112,8 +112,13 @@ export function differenceInWords({
 const SHOWN_ELEMENTS = 4;
 
 /** What differs in lists with keys, wherever the elements stand. */
-export function elementsInWords({ elements, order }: NonNullable<Report["files"]>): string[] {
-  if (!elements) return [];
+export function elementsInWords({
+  elements,
+  order,
+  besides,
+}: NonNullable<Report["files"]>): string[] {
+  // `besides` has them too.
+  if (!elements || besides) return [];
   const { first, total } = elements;
   // The first line has those.
   const told = order ? order.wrong : first;

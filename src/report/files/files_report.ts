@@ -6,7 +6,6 @@ import { ENGINE_VERSION, SCHEMA_VERSION } from "../../labs/version.ts";
 import { differences, divergence } from "../build.ts";
 import type { Report } from "../schema.ts";
 import { alignmentDocument, skippedDocument } from "./alignment_words.ts";
-import { floatsDocument } from "./diff_document.ts";
 import { floatNotes } from "./difference_words.ts";
 import {
   causeInWords,
@@ -14,6 +13,7 @@ import {
   differenceInWords,
   widthsDocument,
 } from "./files_cause_words.ts";
+import { layoutDocument } from "./layout_document.ts";
 import { offByOneInWords } from "./numbers_apart.ts";
 import { orderDocument } from "./order_words.ts";
 import { textDocument, textNotes, textPlace } from "./text_words.ts";
@@ -84,7 +84,7 @@ export function reportOfFiles(
       ...textDocument(text, comparison.verdict),
       ...widthsDocument(findings),
       ...extraDocument(findings),
-      ...(distances?.floats && { floats: floatsDocument(distances.floats) }),
+      ...layoutDocument(findings),
       ignored: ignored.map(({ path, reason }) => ({ field: path, reason })),
       ignored_total: findings.ignored_total,
       is_misfit: isMisread(readings?.[0].unread ?? null, first),

@@ -147,7 +147,7 @@ describe("with keyed elements, the first difference is only in the first line", 
     [
       "if an element is missing",
       SHIPS.toSpliced(2, 1),
-      ["byte 0: num_ships is 6, expected 7", "elements  ships[id=81] is missing"],
+      ["byte 17: ships[id=81] is missing", "besides   num_ships is 6, expected 7"],
     ],
   ])("%s", async (_, ships, lines) => {
     expect(await told(dumpOf(SHIPS), dumpOf(ships), keyed)).toEqual(lines);

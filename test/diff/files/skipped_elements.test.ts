@@ -42,8 +42,10 @@ function compared(actual, blockBytes) {
   const nothing = { fields: [], spans: [] };
   const limits = alignmentLimits(undefined);
   const work = comparingByLayout([EXPECTED, actual], actual, layout, nothing, limits, blockBytes);
-  // `at` is the number of a row, which no report has.
-  return JSON.parse(JSON.stringify(finished(work), (key, value) => (key === "at" ? 0 : value)));
+  // `at` and `node` are numbers of rows, which no report has.
+  return JSON.parse(
+    JSON.stringify(finished(work), (key, value) => (/^(at|node)$/.test(key) ? 0 : value)),
+  );
 }
 
 test.each([

@@ -3,6 +3,7 @@ import type { KeyedDifference } from "../../../src/diff/align/keyed_differences.
 import type { FilesFindings } from "../../../src/diff/files/files_findings.ts";
 import type { LayoutFile } from "../../../src/formats/kaitai/layout/read_layout.ts";
 import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
+import { leadingDifference } from "../../../src/report/files/layout_document.ts";
 import type { Report } from "../../../src/report/schema.ts";
 import { isCausedBy, isWritten } from "./applied_cause.ts";
 import { withType } from "./change_values.ts";
@@ -64,12 +65,45 @@ export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
   if (!(report.verdict === "trailing-bytes" && isLonger(right, files[0]))) {
     checkField(told, right, files[1], doubts);
   }
+  const lead = leadingDifference(report.files);
+  if (lead !== null) {
+    checkLead(report, lead, right, doubts);
+    doubts.check("byte in the first line", line.includes(`, byte ${lead.actual_offset}: `));
+    return doubts.wrong;
+  }
+  if (findings.resized) {
+    const { path, sizes } = findings.resized;
+    const { start = 0, end = 0 } = leafNamed(right.expected, path) ?? {};
+    const rests = files.map((file, i) => String(file.subarray(start + (sizes[i] as number))));
+    const isRight = path === first.path && end - start === sizes[0];
+    doubts.check("resized field", isRight && rests[0] === rests[1], line);
+    return doubts.wrong;
+  }
   const read = readFirstLine(line);
   doubts.check("form of the first line", read !== null);
   if (read === null) return doubts.wrong;
   doubts.check("byte in the first line", isAt(read.byte));
   doubts.check(`first line: ${read.said.what}`, isTrue(read.said, right, files));
   return doubts.wrong;
+}
+
+/** The first line may tell a later difference if the first wrong field is a number that is still told. */
+function checkLead(
+  { files, first_divergence }: Report,
+  lead: NonNullable<ReturnType<typeof leadingDifference>>,
+  { expected, actual, first }: RightAnswer,
+  doubts: Doubts,
+): void {
+  const at = ({ leaves }: Reading, offset: number) =>
+    leaves.filter(({ start }) => start === offset);
+  const [ours, theirs] = [at(expected, lead.expected_offset), at(actual, lead.actual_offset)];
+  const isTrue =
+    lead.what === "changed"
+      ? ours.some((one) => theirs.some((other) => one.raw !== other.raw))
+      : (lead.what === "missing" ? ours : theirs).length > 0;
+  doubts.check(`leading difference: ${lead.what}`, isTrue, lead);
+  const isTold = files?.differences?.some((one) => one.actual_offset === first?.actual?.start);
+  doubts.check("size after its cause", isTold === true, first_divergence?.field);
 }
 
 function checkField(

@@ -126,7 +126,7 @@ export function* readingLayout(
 }
 
 /** A type and all types inside it. */
-function typesIn(type: LayoutType): LayoutType[] {
+export function typesIn(type: LayoutType): LayoutType[] {
   return [type, ...[...type.types.values()].flatMap(typesIn)];
 }
 

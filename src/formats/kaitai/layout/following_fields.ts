@@ -1,0 +1,59 @@
+import type { Expression } from "../expressions/parse_expression.ts";
+import type { FieldKind } from "./field_kinds.ts";
+import type { FieldType, LayoutInstance, LayoutType } from "./field_type.ts";
+import { LayoutError } from "./layout_error.ts";
+import { type LayoutFile, typesIn } from "./read_layout.ts";
+
+/** The language has no key for a checksum, so its name must tell. */
+const CHECKSUM = /(^|_)(checksum|crc\d*c?|adler\d*)(_|$)/;
+
+/** Tells the fields whose values follow from other fields: sizes, counts, offsets and checksums. It only decides the order of a report. */
+export function followingFields({ files }: LayoutFile): (kind: FieldKind) => boolean {
+  const names = new Set<string>();
+  for (const type of [...files.values()].flatMap(typesIn)) {
+    const rules = [
+      ...type.fields.flatMap((field) => [
+        field.repeat?.kind === "count" ? field.repeat.rule : null,
+        ...sizesOf(field.type),
+      ]),
+      ...type.placed.map((name) => instanceOf(type, name)?.pos ?? null),
+    ];
+    for (const rule of rules) {
+      const name = rule && onlyName(rule);
+      if (name === null) continue;
+      // `len_body` may be calculated from a field.
+      const value = instanceOf(type, name)?.value ?? null;
+      names.add((value && onlyName(value)) ?? name);
+    }
+  }
+  return ({ field, type }) => {
+    if (field === null || field.enum !== null || !("kind" in type)) return false;
+    const isNumber = /^(integer|bits|value)$/.test(type.kind);
+    return CHECKSUM.test(field.id) || (isNumber && names.has(field.id));
+  };
+}
+
+function sizesOf(type: FieldType): (Expression | null)[] {
+  if (type.kind === "switch") return type.cases.flatMap(([, one]) => sizesOf(one));
+  return "extent" in type ? [type.extent?.size ?? null] : [];
+}
+
+/** null if there is none. An instance that nothing needs may be wrong. */
+function instanceOf({ instances }: LayoutType, name: string): LayoutInstance | null {
+  try {
+    return instances.get(name)?.() ?? null;
+  } catch (error) {
+    if (error instanceof LayoutError) return null;
+    throw error;
+  }
+}
+
+/** The one field that a rule converts, as in `head - 0x80`; null for `width * height`, which are causes rather than results. */
+function onlyName(rule: Expression): string | null {
+  if (rule.kind === "name") return rule.name;
+  // `length.value` is the value of a varint.
+  if (rule.kind === "member") return rule.name === "value" ? onlyName(rule.of) : rule.name;
+  if (rule.kind !== "binary") return null;
+  if (rule.left.kind === "value") return onlyName(rule.right);
+  return rule.right.kind === "value" ? onlyName(rule.left) : null;
+}
