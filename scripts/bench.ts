@@ -8,7 +8,8 @@
  *   -- load: requests a second for a mixed load from 1, 8 and 128 clients at once.
  *   -- verify: the CPU time of `assay verify` for wrong dumps, until its first line and until its end.
  *   -- random: how long `assay random` takes, beside the same runs from a shell loop.
- *   -- diff: the CPU time and the memory of `assay diff`, for files of 5 and of 50 MB. `-- diff JSON`: only for JSON.
+ *   -- diff: the CPU time and the memory of `assay diff`, for files of 5 and of 50 MB, beside `JSON.parse`, cmp, diff and git.
+ *     `-- diff JSON`: only for JSON.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";

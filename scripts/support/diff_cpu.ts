@@ -34,6 +34,8 @@ interface Shape {
   readonly layout?: string;
   /** Writes this many bytes to a file, so that there are folders of files. */
   readonly step?: number;
+  /** The most CPU time, as a multiple of what `JSON.parse` takes for two files of records of that size. */
+  readonly goal?: number;
 }
 
 const unit = (i: number) => ({ id: i, name: `unit ${i}`, hp: i % 100, pos: [i / 2, -i / 4] });
@@ -45,7 +47,40 @@ const RECORDS = `
 seq: [{id: units, type: unit, repeat: eos}]
 types: {unit: {seq: [{id: id, type: u4le}, {id: team, type: u4le}, {id: hp, type: u4le}, {id: x, type: u4le}]}}`;
 
+const NAMED_RECORDS = `
+seq: [{id: units, type: unit, repeat: eos}]
+types: {unit: {seq: [{id: id, type: u4le}, {id: hp, type: u4le}, {id: len, type: u1}, {id: name, type: str, size: len, encoding: UTF-8}]}}`;
+const namedRecord = (i: number, hp: number) =>
+  record(i, hp).replace(
+    /^(.{4}).{4}(.{4}).*/s,
+    `$1$2${String.fromCharCode(`unit ${i}`.length)}unit ${i}`,
+  );
+
+/** One JSON list of units. `other` gives the actual file's `i`-th. */
+const units =
+  (other: (i: number, count: number) => object): Part =>
+  (i, count) => {
+    const write = (one: object) =>
+      `${i === 0 ? "[" : ","}${JSON.stringify(one)}${i === count - 1 ? "]" : ""}`;
+    return [write(unit(i)), write(other(i, count))];
+  };
+
+const JSON_RECORDS: Shape = {
+  name: "JSON: a value changed near the end",
+  bytes: 69,
+  part: units((i, count) => (i === count - 5 ? { ...unit(i), hp: 100 } : unit(i))),
+  goal: 0.4,
+};
+
 const SHAPES: readonly Shape[] = [
+  JSON_RECORDS,
+  {
+    name: "JSON: every record changed",
+    bytes: 69,
+    part: units((i) => ({ ...unit(i), hp: 100 })),
+    goal: 3,
+  },
+  { name: "JSON: reversed", bytes: 69, part: units((i, count) => unit(count - 1 - i)), goal: 3 },
   {
     name: "JSON: a list of numbers, one differs",
     bytes: 2,
@@ -106,7 +141,15 @@ const SHAPES: readonly Shape[] = [
   },
   { name: "a layout: a value changed", bytes: 16, part: changedRecord, layout: RECORDS },
   {
+    name: "a layout with strings: a value changed",
+    bytes: 21,
+    part: (i, count) => [namedRecord(i, 1), namedRecord(i, i === count - 5 ? 2 : 1)],
+    layout: NAMED_RECORDS,
+    goal: 0.4,
+  },
+  {
     name: "a layout: every record changed",
+    goal: 3,
     bytes: 16,
     part: (i) => [record(i), record(i, 252)],
     layout: RECORDS,
@@ -119,6 +162,7 @@ const SHAPES: readonly Shape[] = [
   },
   {
     name: "a layout: reversed",
+    goal: 3,
     bytes: 16,
     part: (i, count) => [record(i), record(count - 1 - i)],
     layout: RECORDS,
@@ -132,31 +176,74 @@ const SHAPES: readonly Shape[] = [
   },
 ];
 
+/** Other tools, for comparison. They get this many seconds of CPU. */
+const TOOLS = { cmp: ["cmp"], diff: ["diff", "-r"], "git diff": ["git", "diff", "--no-index"] };
+const TOOL_SECONDS = 10;
+const PARSE = "for (const path of process.argv.slice(1)) JSON.parse(fs.readFileSync(path, 'utf8'))";
+/** Two tiny files may take this many times as long as Node's start. */
+const START_GOAL = 4;
+
 /**
  * Measures the CPU time and the memory of `assay diff` for two files of each shape, ten times as large the second time. Neither may grow
- * faster than the files. With a word, only shapes whose names have it.
+ * faster than the files. The other columns are for the larger files. With a word, only shapes whose names have it.
  */
 export function diffRows(word = ""): void {
   // After a change of the source, the first start builds the command, and would be measured too.
   spawnSync(join(ROOT, "bin/assay"), ["--version"]);
-  const sizes = MEGABYTES.map((size) => `${size} MB`.padStart(18)).join("");
-  console.log(`${"".padEnd(42)}${sizes}${"ratio".padStart(8)}`);
+  const [few, many] = MEGABYTES.map((size) => size * 1_000_000) as [number, number];
+  const parse = withFiles(JSON_RECORDS, many, (paths) =>
+    usedBy(process.execPath, ["-e", PARSE, ...paths], 0),
+  ).seconds;
+  console.log(`JSON.parse of two files of ${MEGABYTES[1]} MB: ${parse.toFixed(2)} s`);
+  const row = (name: string, cells: readonly string[]) =>
+    console.log(name.padEnd(40) + cells.map((cell, i) => cell.padStart(i < 2 ? 16 : 10)).join(""));
+  row("", [
+    ...MEGABYTES.map((size) => `${size} MB`),
+    "growth",
+    "of parse",
+    "goal",
+    ...Object.keys(TOOLS),
+  ]);
   for (const shape of sample(SHAPES.filter(({ name }) => name.includes(word)))) {
-    const [small, large] = MEGABYTES.map((size) => usedFor(shape, size * 1_000_000)) as [
-      Used,
-      Used,
-    ];
-    const figures = [small, large].map(({ seconds, memory }) =>
-      `${seconds.toFixed(1)} s ${memory.toFixed(0)} MB`.padStart(18),
+    const small = withFiles(shape, few, usedByAssay);
+    const [large, tools] = withFiles(
+      shape,
+      many,
+      (paths, options) =>
+        [
+          usedByAssay(paths, options),
+          Object.values(TOOLS).map((tool) => timeOfTool([...tool, ...paths])),
+        ] as const,
     );
-    const ratio = (large.seconds / small.seconds).toFixed(1).padStart(8);
-    console.log(`${shape.name.padEnd(42)}${figures.join("")}${ratio}`);
+    row(shape.name, [
+      ...[small, large].map(
+        ({ seconds, memory }) => `${seconds.toFixed(2)} s ${memory.toFixed(0)} MB`,
+      ),
+      (large.seconds / small.seconds).toFixed(1),
+      (large.seconds / parse).toFixed(2),
+      `${shape.goal ?? ""}`,
+      ...tools,
+    ]);
   }
+  const least = (use: () => Used) =>
+    Math.min(...Array.from({ length: sized(5, 1) }, () => use().seconds));
+  const tiny = withFiles(JSON_RECORDS, 10 * JSON_RECORDS.bytes, (paths) =>
+    least(() => usedByAssay(paths, [])),
+  );
+  const start = least(() => usedBy(process.execPath, ["-e", "0"], 0));
+  console.log(
+    `two tiny files: ${tiny.toFixed(2)} s, ${(tiny / start).toFixed(1)} times \`node -e 0\` (goal: ${START_GOAL})`,
+  );
 }
 
-function usedFor({ bytes, part, layout, step }: Shape, size: number): Used {
+/** Writes two files of a shape, and removes them after `use`. */
+function withFiles<T>(
+  { bytes, part, layout, step }: Shape,
+  size: number,
+  use: (paths: readonly string[], options: readonly string[]) => T,
+): T {
   const folder = mkdtempSync(join(tmpdir(), "assay-bench-"));
-  const paths = ["a", "b"].map((name) => join(folder, name)) as [string, string];
+  const paths = ["a", "b"].map((name) => join(folder, name));
   const count = Math.floor(size / bytes);
   const texts: [string[], string[]] = [[], []];
   for (let i = 0; i < count; i++) {
@@ -164,26 +251,49 @@ function usedFor({ bytes, part, layout, step }: Shape, size: number): Used {
     texts[0].push(expected);
     texts[1].push(actual);
   }
-  for (const [side, path] of paths.entries()) {
-    const whole = Buffer.from((texts[side] as string[]).join(""), "latin1");
-    if (step === undefined) writeFileSync(path, whole);
-    else {
-      mkdirSync(path);
-      for (let at = 0; at < whole.length; at += step) {
-        writeFileSync(join(path, `step-${at / step}`), whole.subarray(at, at + step));
+  try {
+    for (const [side, path] of paths.entries()) {
+      const whole = Buffer.from((texts[side] as string[]).join(""), "latin1");
+      if (step === undefined) writeFileSync(path, whole);
+      else {
+        mkdirSync(path);
+        for (let at = 0; at < whole.length; at += step) {
+          writeFileSync(join(path, `step-${at / step}`), whole.subarray(at, at + step));
+        }
       }
     }
+    if (layout === undefined) return use(paths, []);
+    writeFileSync(join(folder, "layout.ksy"), layout);
+    return use(paths, ["--layout", join(folder, "layout.ksy")]);
+  } finally {
+    rmSync(folder, { recursive: true });
   }
-  const options = layout === undefined ? [] : ["--layout", join(folder, "layout.ksy")];
-  if (layout !== undefined) writeFileSync(join(folder, "layout.ksy"), layout);
+}
+
+function usedByAssay(paths: readonly string[], options: readonly string[]): Used {
+  return usedBy(join(ROOT, "bin/assay"), ["diff", ...paths, ...options], 1);
+}
+
+/** Runs a program that starts Node, and must end with `code`. */
+function usedBy(program: string, words: readonly string[], code: number): Used {
   const marks = `data:text/javascript,${encodeURIComponent(MARKS)}`;
-  const words = ["diff", ...paths, ...options];
-  const { output, status } = spawnSync(join(ROOT, "bin/assay"), words, {
+  // Linux counts the parent's memory as that of a child that it has forked, so a small shell stands between them.
+  const { output, status } = spawnSync("bash", ["-c", '"$@"; exit', "bash", program, ...words], {
     env: { ...process.env, NODE_OPTIONS: `--import=${marks}` },
     stdio: ["ignore", "ignore", "inherit", "pipe"],
     encoding: "utf8",
   });
-  rmSync(folder, { recursive: true });
-  if (status !== 1) throw new Error(`assay ${words.join(" ")} ended with ${status}`);
+  if (status !== code) throw new Error(`${program} ${words.join(" ")} ended with ${status}`);
   return JSON.parse(output[3] ?? "");
+}
+
+/** Its CPU time; "-" if it isn't installed, can't compare these files, or takes too long. */
+function timeOfTool(words: readonly string[]): string {
+  const script = `ulimit -t ${TOOL_SECONDS}; TIMEFORMAT='%U %S'; time "$@" >/dev/null 2>&1`;
+  const { status, stderr } = spawnSync("bash", ["-c", script, "bash", ...words], {
+    env: { ...process.env, LC_ALL: "C" },
+    encoding: "utf8",
+  });
+  const [user = 0, system = 0] = stderr.split(" ").map(Number);
+  return status === 1 ? `${(user + system).toFixed(2)} s` : "-";
 }
