@@ -253,7 +253,7 @@ class Differ {
     const { findings, pieces } = this;
     const { ours, theirs, partners, isMoved } = paired;
     const { wrong } = findings;
-    const isTaken = new Uint8Array(isMoved ? theirs.size : 0);
+    const isTaken = isMoved ? new Uint8Array(theirs.size) : null;
     let next = 0;
     let isAllPaired = !isMoved && ours.size === theirs.size;
     for (let i = 0; i < ours.size; i++) {
@@ -264,7 +264,7 @@ class Differ {
         isAllPaired = false;
         continue;
       }
-      if (isMoved) isTaken[j] = 1;
+      if (isTaken !== null) isTaken[j] = 1;
       for (; !isMoved && next < j; next++) {
         if (pieces.isFull(1)) yield;
         this.addLone(whole, paired, -1, next, i);
@@ -275,10 +275,12 @@ class Differ {
       }
       const one = ours.parts[ours.from + i] as number;
       const other = theirs.parts[theirs.from + j] as number;
-      const [isSame, isLeadSame] = [this.haveSameBytes(one, other), this.haveSameLead(one, other)];
+      const isSame = this.haveSameBytes(one, other);
+      const isLeadSame = this.haveSameLead(one, other);
       if (isSame && isLeadSame) continue;
       const { place, scope } = paired.locate(i, j);
-      const [pair, before] = [{ one, other, place, scope }, findings.wrong];
+      const pair = { one, other, place, scope };
+      const before = findings.wrong;
       if (pieces.isFull(8)) yield;
       if (!isSame) yield* this.compare(pair);
       // A lead may hold a length, which only follows from a wrong value.
@@ -286,13 +288,13 @@ class Differ {
     }
     for (let j = isMoved ? 0 : next; j < theirs.size; j++) {
       if (pieces.isFull(1)) yield;
-      if (isTaken[j] !== 1) this.addLone(whole, paired, -1, j, ours.size);
+      if (isTaken?.[j] !== 1) this.addLone(whole, paired, -1, j, ours.size);
     }
     const isRight = findings.wrong === wrong;
     if (order !== null) order.isWhole = isRight;
     // So may the bytes before the first part.
     if (isAllPaired && isRight) this.compareGap(whole, paired, 0, 0);
-    if (ours.size > 0 && theirs.size > 0 && partners.at(-1) === theirs.size - 1) {
+    if (ours.size > 0 && theirs.size > 0 && partners[ours.size - 1] === theirs.size - 1) {
       this.compareGap(whole, paired, ours.parts.length, theirs.parts.length);
     }
   }
@@ -364,7 +366,7 @@ class Differ {
 
   /** Compares the bytes before our part `i` and their part `j`. After the last part, they reach to the end of the whole. */
   private compareGap(whole: Pair, { ours, theirs }: Paired, i: number, j: number): void {
-    if (whole.scope.isOnly) return;
+    if (whole.scope.isOnly || this.ours.hasFreeGaps) return;
     const mine = gapBefore(this.ours, whole.one, ours.parts, i);
     const their = gapBefore(this.theirs, whole.other, theirs.parts, j);
     const isGap = ({ start, end }: Span) =>

@@ -57,7 +57,7 @@ export interface Order {
 
 /** Something that differs, but may. */
 export interface Ignored {
-  /** The text of the rule, or the form. If the tree gave the reason, the path of the first such node. */
+  /** The text of the rule, or the form. If the tree gave the reason, the path of the node, without indexes if there are several. */
   readonly name: string;
   /** "--ignore", "--only", "--tolerance", or what the tree says. */
   readonly reason: string;

@@ -7,7 +7,6 @@ const EXPONENT_DIGITS = 9;
 const EXACT_DIGITS = 15;
 /** No byte or character, so that a number equals no text. */
 const NUMBER = -1;
-const DECODER = new TextDecoder();
 
 /**
  * Writes what a decimal number means: its sign, significant digits and power of ten, so nothing is rounded. Returns false, and writes
@@ -28,13 +27,16 @@ export function writeDecimal(
   if (end === point + 1 || Number.isNaN(power)) return false;
   const isInteger = point === until;
   if (into.wantsNumbers && (!isInteger || point - first <= EXACT_DIGITS)) {
-    const value = Number(DECODER.decode(bytes.subarray(start, until)));
+    let text = "";
+    for (let at = start; at < until; at++) text += String.fromCharCode(bytes[at] as number);
+    const value = Number(text);
     if (Number.isFinite(value)) {
       into.number(value, isInteger ? "integer" : "f8");
       return true;
     }
   }
-  let [head, tail] = [first, end];
+  let head = first;
+  let tail = end;
   while (head < tail && (bytes[head] as number) <= ZERO) head++;
   while (head < tail && (bytes[tail - 1] as number) <= ZERO) tail--;
   into.add(NUMBER);

@@ -38,6 +38,8 @@ export interface Tree {
   readonly bytes: Uint8Array;
   readonly root: number;
   readonly fault: Fault | null;
+  /** The bytes between parts mean nothing, like commas and white space, so they needn't be compared. */
+  readonly hasFreeGaps?: true;
   shape(node: number): Shape;
   /** A node's bytes include those of its parts. A bit field may begin and end at eighths, such as 3.625. */
   start(node: number): number;

@@ -102,8 +102,17 @@ const LINE_FEED = 0x0a;
 
 /** The number of line ends between two bytes. */
 export function countLines(bytes: Uint8Array, from = 0, until = bytes.length): number {
-  let lines = 0;
-  // `indexOf` would take longer for short lines.
-  for (let at = from; at < until; at++) if (bytes[at] === LINE_FEED) lines++;
+  let [lines, at] = [0, from];
+  // Four bytes at a time: `indexOf` would take longer for short lines.
+  if (until - from >= 1024) {
+    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+    for (const last = Math.min(until, bytes.length) - 4; at <= last; at += 4) {
+      // A line feed becomes a zero byte, and that alone keeps its high bit clear.
+      const word = view.getInt32(at, true) ^ 0x0a0a0a0a;
+      const feeds = ~(((word & 0x7f7f7f7f) + 0x7f7f7f7f) | word) & 0x80808080;
+      lines += Math.imul(feeds >>> 7, 0x01010101) >>> 24;
+    }
+  }
+  for (; at < until; at++) if (bytes[at] === LINE_FEED) lines++;
   return lines;
 }

@@ -1,3 +1,4 @@
+import { firstOf } from "../../base/search.ts";
 import { Pieces, type Work } from "../../base/work.ts";
 import type { Leaf } from "../../formats/dump/field_map.ts";
 import {
@@ -5,7 +6,6 @@ import {
   type FieldSteps,
   UNITS_OF_A_FIELD,
 } from "../../formats/dump/field_source.ts";
-import { firstOf } from "../stream/pairing.ts";
 
 /** A repeat of a dump, with the elements that are in the table. */
 export interface Repeat {

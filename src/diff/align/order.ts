@@ -1,5 +1,5 @@
 import { compareBytes } from "../../base/bytes.ts";
-import { firstOf } from "../stream/pairing.ts";
+import { firstOf } from "../../base/search.ts";
 import type { FieldTable, Repeat } from "./field_table.ts";
 
 /** A repeat whose elements are all in the submission, unchanged, but in another order. */

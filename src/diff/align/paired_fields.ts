@@ -1,5 +1,6 @@
 import { areEqual } from "../../base/bytes.ts";
 import { hex } from "../../base/hex.ts";
+import { firstOf } from "../../base/search.ts";
 import { Pieces, type Work } from "../../base/work.ts";
 import {
   type FieldSource,
@@ -8,7 +9,6 @@ import {
 } from "../../formats/dump/field_source.ts";
 import { isUnnamed } from "../../formats/dump/unnamed_bytes.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
-import { firstOf } from "../stream/pairing.ts";
 import { type Change, ChangeList, equalEnds } from "./edit_script.ts";
 import type { FieldTable } from "./field_table.ts";
 import type { Root } from "./roots.ts";

@@ -1,3 +1,4 @@
+import { firstOf } from "../../base/search.ts";
 import { Pieces, type Work } from "../../base/work.ts";
 import { type Gap, searchEdits, trimmed } from "./edit_search.ts";
 
@@ -137,17 +138,6 @@ function longestRise(numbers: Int32Array): number[] {
   const rise: number[] = [];
   for (let i = ends.at(-1) ?? -1; i >= 0; i = before[i] as number) rise.push(i);
   return rise.reverse();
-}
-
-/** Binary search: the first of 0 .. `count` - 1 for which `holds` is true; `count` if there is none. */
-export function firstOf(count: number, holds: (index: number) => boolean): number {
-  let [low, high] = [0, count];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (holds(middle)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }
 
 /** Pairs the same items wherever they stand, and what is left in order. */

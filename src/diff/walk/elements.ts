@@ -1,5 +1,5 @@
+import { firstOf } from "../../base/search.ts";
 import type { Tree } from "../../formats/tree.ts";
-import { firstOf } from "../stream/pairing.ts";
 import type { EqualBytes } from "./equal_bytes.ts";
 import type { NodeHashes } from "./node_hashes.ts";
 

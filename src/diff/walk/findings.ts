@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { EQUAL_BYTES_SHOWN, excerpts } from "../../base/text/excerpt.ts";
-import { type Path, pathText } from "../../formats/path.ts";
+import { kindOf, type Path, pathText } from "../../formats/path.ts";
 import type { Rule } from "../../formats/selection.ts";
 import type { Distance } from "../../formats/tolerance.ts";
 import { NONE, type Span, type Tree } from "../../formats/tree.ts";
@@ -95,8 +95,10 @@ export class Findings {
     this.tell(finding, reason);
     const key = rule ?? finding.place.kind;
     const known = this.ignored.get(key);
-    if (known !== undefined) known.count++;
-    else if (this.ignored.size < LIMITS.listed_ignored) {
+    if (known !== undefined) {
+      if (++known.count === 2 && rule === null)
+        known.name = pathText(kindOf(pathOf(finding.place)));
+    } else if (this.ignored.size < LIMITS.listed_ignored) {
       const name =
         typeof rule === "string" ? rule : (rule?.text ?? pathText(pathOf(finding.place)));
       this.ignored.set(key, { name, reason, count: 1 });

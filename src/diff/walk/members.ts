@@ -48,12 +48,13 @@ export class Members {
   /** For each member the other one of the same name, or -1. Of repeated names, the first belongs to the first. */
   *partnersIn(others: Members, pieces: Pieces): Work<Int32Array> {
     const [size, otherSize] = [this.parts.length, others.parts.length];
-    const partners = new Int32Array(size).fill(-1);
+    const partners = new Int32Array(size);
     let from = 0;
     for (; from < size && from < otherSize && this.name(from) === others.name(from); from++) {
       partners[from] = from;
       if (pieces.isFull(1)) yield;
     }
+    if (from < size) partners.fill(-1, from);
     if (from === size || from === otherSize) return partners;
     const numbering = new Numbering();
     const ours = yield* this.numbered(from, numbering, pieces);

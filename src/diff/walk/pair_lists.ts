@@ -21,7 +21,7 @@ interface Numbered {
 
 /** So many members of an element are tried as its key. */
 const MOST_KEYS = 4;
-/** So many elements show which members ever agree. */
+/** So many elements show which members ever agree, and which tell elements apart. */
 const SAMPLE = 1000;
 
 export function pairedByIndex([ours, theirs]: TwoLists, key: string | null = null): ListPairing {
@@ -66,14 +66,12 @@ export class ListPairer {
     if (ours.size * theirs.size <= 1) return pairedByIndex(lists);
     const areRecords = lists.every((list) => list.tree.shape(elementAt(list, 0)) === "record");
     for (const name of areRecords && declared === undefined ? this.candidates() : []) {
+      const isCompared = this.scopeOf(ours, 0).member(name).leftOutBy === null;
+      if (isCompared && (yield* this.isKeyInPlace(name))) return pairedByIndex(lists);
       const keys = yield* this.keysOf(name);
       if (keys === null) continue;
-      const [mine, their] = keys.numbers;
-      const isCompared = this.scopeOf(ours, 0).member(name).leftOutBy === null;
-      const isInPlace = mine.length === their.length && mine.every((key, i) => key === their[i]);
-      if (isInPlace && isCompared) return pairedByIndex(lists);
       if (yield* this.explainsMore(keys, isCompared)) return yield* this.pairedByKey(name, keys);
-      releaseLarge(mine, their);
+      releaseLarge(...keys.numbers);
     }
     const { numbers, distinct } = yield* this.numberedAlike(areRecords);
     return { ...(yield* pairItems(...numbers, distinct, areRecords, pieces)), key: null };
@@ -87,6 +85,26 @@ export class ListPairer {
       if (tree.shape(parts[i] as number) === "value") names.push(tree.name(parts[i] as number));
     }
     return names;
+  }
+
+  /** Whether a member tells the first elements apart, and is the same in both lists at every index. This needs no large table. */
+  private *isKeyInPlace(name: string): Work<boolean> {
+    const [ours, theirs] = this.lists;
+    if (ours.size !== theirs.size) return false;
+    const [one, other, seen] = [new Hash(true), new Hash(true), new Set<number>()];
+    const read = (list: Elements, i: number, hash: Hash): boolean => {
+      const { tree } = list;
+      const part = memberOf(tree, elementAt(list, i), name);
+      if (part === NONE || tree.shape(part) !== "value") return false;
+      hash.ofValue(tree, part, this.hasTolerance || tree.about?.(part).tolerance !== undefined);
+      return !hash.hasFloat;
+    };
+    for (let i = 0; i < ours.size; i++) {
+      if (this.pieces.isFull(8)) yield;
+      if (!read(ours, i, one) || !read(theirs, i, other) || one.high !== other.high) return false;
+      if (i < SAMPLE && seen.add(one.high).size <= i) return false;
+    }
+    return true;
   }
 
   /** Numbers the values of a member; null if an element lacks it, if two have the same, or if it has a tolerance. */
@@ -118,10 +136,14 @@ export class ListPairer {
   /** Whether elements with the same key agree more often than those at the same index: so they were moved, inserted or removed. */
   private *explainsMore(keys: Numbered, isCompared: boolean): Work<boolean> {
     const partners = partnersOf(keys);
-    if (!partners.some((j, i) => j >= 0 && j !== i)) return false;
+    const i = partners.findIndex((j, at) => j >= 0 && j !== at);
+    if (i < 0) return false;
+    // Elements with different keys never agree, so one shifted element that agrees is enough.
+    if (isCompared && !this.hasTolerance && (yield* this.areAlike(i, partners[i] as number, null)))
+      return true;
     const [ours, theirs] = (yield* this.numberedAlike(true)).numbers;
     const gain = partners.reduce(
-      (sum, j, i) => sum + Number(ours[i] === theirs[j]) - Number(ours[i] === theirs[i]),
+      (sum, j, at) => sum + Number(ours[at] === theirs[j]) - Number(ours[at] === theirs[at]),
       0,
     );
     // Hashes can't tell if the shifted elements have changed too, or if they only have numbers with a tolerance.
@@ -138,9 +160,8 @@ export class ListPairer {
 
   /** Pairs elements without a partner that follow the same element and differ only in their key. */
   private *pairChangedKeys(partners: Int32Array, key: string): Work<void> {
-    const [ours, theirs] = this.lists;
     const isCounted = (name: string) => name !== key && (this.agreeing?.has(name) ?? true);
-    const isFree = new Uint8Array(theirs.size).fill(1);
+    const isFree = new Uint8Array(this.lists[1].size).fill(1);
     for (const partner of partners) if (partner >= 0) isFree[partner] = 0;
     for (let i = 0; i < partners.length; i++) {
       if (partners[i] !== -1) continue;
@@ -149,10 +170,8 @@ export class ListPairer {
       while (partners[until] === -1) until++;
       while (isFree[end] === 1) end++;
       while (i < until && j < end) {
-        if (this.hash(ours, i, isCounted)) yield* ours.hashes.rest();
-        if (this.hash(theirs, j, isCounted)) yield* theirs.hashes.rest();
         const surplus = until - i - (end - j);
-        const isSame = ours.hashes.high === theirs.hashes.high;
+        const isSame = yield* this.areAlike(i, j, isCounted);
         if (isSame) partners[i] = j;
         // Otherwise the side with more elements has lost or gained this one.
         if (isSame || surplus >= 0) i++;
@@ -204,6 +223,13 @@ export class ListPairer {
       }
     }
     return names;
+  }
+
+  private *areAlike(i: number, j: number, isCounted: IsCounted | null): Work<boolean> {
+    const [ours, theirs] = this.lists;
+    if (this.hash(ours, i, isCounted)) yield* ours.hashes.rest();
+    if (this.hash(theirs, j, isCounted)) yield* theirs.hashes.rest();
+    return ours.hashes.high === theirs.hashes.high;
   }
 
   private hash(list: Elements, i: number, isCounted: IsCounted | null): boolean {

@@ -1,4 +1,6 @@
+import { firstDifference } from "../../base/bytes.ts";
 import { enlarged, releaseLarge } from "../../base/memory.ts";
+import { firstOf } from "../../base/search.ts";
 import { hasUtf8Mark } from "../../base/text/given_text.ts";
 import type { Pieces, Work } from "../../base/work.ts";
 import {
@@ -19,6 +21,8 @@ const MOST_LEVELS = 10_000;
 const TREE_LEVELS = 200;
 /** An object or array is kept if finding its parts again would take so many bytes. */
 export const KEPT_BYTES = 2048;
+/** In these top levels, every long one is kept, so that another file can go on from there. */
+const TOP_LEVELS = 8;
 /** How many bytes are read between two looks at whether others wait. */
 const PIECE_BYTES = 16 * 1024;
 /** A file is given up once so many more of its lines are text than JSON. */
@@ -67,27 +71,61 @@ export class JsonScan {
     this.bytes = bytes;
   }
 
-  /** A lone number or string is more often text than JSON, so it only counts if `takesScalar`. */
-  static *of(bytes: Uint8Array, takesScalar: boolean, pieces: Pieces): Work<JsonScan> {
+  /**
+   * A lone number or string is more often text than JSON, so it only counts if `takesScalar`. What the file has in common with the
+   * beginning of `twin` isn't read again.
+   */
+  static *of(
+    bytes: Uint8Array,
+    takesScalar: boolean,
+    pieces: Pieces,
+    twin?: JsonScan,
+  ): Work<JsonScan> {
     const scan = new JsonScan(bytes);
-    if (yield* scan.readTexts(takesScalar, pieces)) scan.texts = scan.starts.slice(0, scan.count);
+    const start = twin?.unfit === null ? scan.follow(twin) : firstToken(bytes);
+    if (yield* scan.readTexts(start, takesScalar, pieces))
+      scan.texts = scan.starts.slice(0, scan.count);
     releaseLarge(scan.starts);
     return scan;
   }
 
-  private *readTexts(takesScalar: boolean, pieces: Pieces): Work<boolean> {
+  /** Takes over what `twin` has found before the last value that both files begin. Returns where that begins. */
+  private follow(twin: JsonScan): number {
+    const equal = firstDifference(this.bytes, twin.bytes);
+    let [parts, start] = [twin.texts, firstToken(this.bytes)];
+    if ((parts[0] ?? equal) >= equal) return start;
+    for (;;) {
+      const before = firstOf(parts.length, (i) => (parts[i] as number) >= equal) - 1;
+      start = parts[before] as number;
+      this.starts = enlarged(this.starts, this.starts.length + parts.length);
+      this.starts.set(parts.subarray(0, before), this.count);
+      this.count += before;
+      const inner = twin.kept.get(start)?.parts;
+      if (inner === undefined || (inner[0] ?? equal) >= equal || this.depth === TOP_LEVELS) break;
+      this.addStart(start);
+      this.enter(start);
+      parts = inner;
+    }
+    for (const [at, value] of twin.kept) if (value.end <= start) this.kept.set(at, value);
+    for (const at of twin.deep) if (at < start) this.deep.add(at);
+    return start;
+  }
+
+  private *readTexts(from: number, takesScalar: boolean, pieces: Pieces): Work<boolean> {
     const { bytes, others } = this;
-    for (let start = firstToken(bytes); start < bytes.length; ) {
-      const texts = this.count;
+    for (let at = from; at < bytes.length; ) {
+      // The first text may be begun already.
+      const start = this.depth === 0 ? at : (this.open[0] as number);
+      const texts = this.depth === 0 ? this.count : (this.open[1] as number) - 1;
       // Once a text was no JSON, none may be longer than its line: else the same bytes would be read again and again.
       const read = this.unfit === null ? bytes : bytes.subarray(0, lineEnd(bytes, start));
-      this.at = start;
+      this.at = at;
       const isScalar = !isOpening(bytes[start]);
       let end: number = isScalar && !(takesScalar && texts === 0) ? NO_JSON : PAUSED;
       while (end === PAUSED) {
-        const from = this.at;
-        end = this.run(read, from + PIECE_BYTES);
-        if (pieces.isFull(1 + ((Math.max(end, this.at) - from) >>> 4))) yield;
+        const before = this.at;
+        end = this.run(read, before + PIECE_BYTES);
+        if (pieces.isFull(1 + ((Math.max(end, this.at) - before) >>> 4))) yield;
       }
       if (end === NO_JSON || (isScalar && afterSpace(bytes, end) < bytes.length)) {
         this.unfit ??= { token: this.at, text: start };
@@ -97,7 +135,7 @@ export class JsonScan {
         others.set(start, end);
         if (this.isTooDeep || 2 * others.size > this.count + SPARE_LINES) return false;
       }
-      start = afterSpace(bytes, end);
+      at = afterSpace(bytes, end);
     }
     return 2 * others.size <= this.count;
   }
@@ -170,7 +208,7 @@ export class JsonScan {
     const start = open[row] as number;
     const firstPart = open[row + 1] as number;
     let skipped = open[row + 2] as number;
-    if (end - start - skipped >= KEPT_BYTES) {
+    if (end - start - (this.depth < TOP_LEVELS ? 0 : skipped) >= KEPT_BYTES) {
       this.kept.set(start, { end, parts: this.starts.slice(firstPart, this.count) });
       skipped = end - start;
     }

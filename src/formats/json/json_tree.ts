@@ -41,13 +41,14 @@ export class JsonTree implements Tree {
   readonly bytes: Uint8Array;
   readonly root: number;
   readonly fault = null;
+  readonly hasFreeGaps = true;
   private readonly scan: JsonScan;
   private readonly linesBefore: number;
   private lineNumbers: Int32Array | null = null;
   /** A line of text may end in a colon, though no member follows. */
   private readonly textEnds: ReadonlySet<number> | null;
   /**
-   * The start and end of the last objects and arrays that were passed, so that each level doesn't read all levels below it again. It has
+   * The start and end of the last values that were passed, so that each level doesn't read all levels below it again. It has
    * room for all in a value that isn't kept.
    */
   private readonly passed: Int32Array;
@@ -75,12 +76,14 @@ export class JsonTree implements Tree {
   }
 
   end(node: number): number {
-    const { bytes } = this;
+    const { bytes, passed } = this;
     if (node < 0) return bytes.length;
+    const slot = (2 * node) & (passed.length - 1);
+    if (passed[slot] === node) return passed[slot + 1] as number;
     if (this.isText(node)) return this.scan.others.get(node) as number;
     const first = bytes[node];
     if (isOpening(first)) return this.knownEnd(node) || this.pass(node);
-    return first === QUOTE ? afterString(bytes, node) : afterWord(bytes, node);
+    return this.remember(node, first === QUOTE ? afterString(bytes, node) : afterWord(bytes, node));
   }
 
   parts(node: number): ArrayLike<number> {
@@ -97,6 +100,7 @@ export class JsonTree implements Tree {
       at = afterSpace(bytes, this.end(at));
       if (bytes[at] === COMMA) at = afterSpace(bytes, at + 1);
     }
+    this.remember(node, at + 1);
     return parts;
   }
 
@@ -160,9 +164,9 @@ export class JsonTree implements Tree {
     return excerpt(this.isText(node) ? bytes : onOneLine(bytes, from), from);
   }
 
-  /** White space means nothing. */
+  /** White space means nothing, after a name or in what is nested too deep. */
   spelling(piece: Piece, ours: Spelled, theirs: Spelled): readonly string[] {
-    if (piece === "gap" || isOpening(this.bytes[ours.start])) return NO_FORMS;
+    if (isOpening(this.bytes[ours.start])) return NO_FORMS;
     const nameOf = ({ tree: { bytes }, start }: Spelled) =>
       bytes.subarray(start, afterString(bytes, start));
     return piece === "lead" && areEqual(nameOf(ours), nameOf(theirs)) ? NO_FORMS : [VALUE_SPELLING];
@@ -183,6 +187,13 @@ export class JsonTree implements Tree {
     return this.scan.kept.get(node)?.end ?? 0;
   }
 
+  private remember(node: number, end: number): number {
+    const slot = (2 * node) & (this.passed.length - 1);
+    this.passed[slot] = node;
+    this.passed[slot + 1] = end;
+    return end;
+  }
+
   /** Finds the end of an object or array. */
   private pass(node: number): number {
     const { bytes, opened } = this;
@@ -198,10 +209,7 @@ export class JsonTree implements Tree {
       } else {
         at++;
         if (byte !== CLOSE_ARRAY && byte !== CLOSE_OBJECT) continue;
-        const start = opened.pop() as number;
-        const slot = (2 * start) & (this.passed.length - 1);
-        this.passed[slot] = start;
-        this.passed[slot + 1] = at;
+        this.remember(opened.pop() as number, at);
       }
     }
     return at;

@@ -24,7 +24,7 @@ export function* openingJson(
 ): Work<JsonFiles> {
   const scans: JsonScan[] = [];
   const takesScalar = given.ignoresForm(VALUE_SPELLING);
-  for (const bytes of files) scans.push(yield* JsonScan.of(bytes, takesScalar, pieces));
+  for (const bytes of files) scans.push(yield* JsonScan.of(bytes, takesScalar, pieces, scans[0]));
   const isLines = scans.some(({ texts }) => texts.length > 1);
   if (scans.some(({ texts }) => texts.length === 0)) {
     return { scans, trees: null, isLines, selection: given };

@@ -16,6 +16,7 @@ import { changedText, checkText, makeLines, type TextPair, textOf } from "./line
 import { makeLayout } from "./make_layout.ts";
 import { makeValues } from "./make_values.ts";
 import { type Layout, layoutText } from "./model.ts";
+import { type ChosenPair, checkOptions, chooseOptions, optionsOf } from "./option_check.ts";
 import { readValues } from "./read_values.ts";
 import { writeValues } from "./write_values.ts";
 
@@ -77,7 +78,7 @@ function isOfLines(value: Json): boolean {
 
 const JSON_TEXTS: Subject<JsonPair> = {
   name: "json",
-  share: 0.2,
+  share: 0.12,
   make(choices) {
     const one = makeJson(choices, 3);
     const parts = [one, makeJson(choices, 2), makeUnit(choices, 0)];
@@ -105,6 +106,14 @@ const JSON_TEXTS: Subject<JsonPair> = {
   shown: ({ files: [a, b] }) => `a.json ${a.text}b.json ${b.text}`,
 };
 
+const JSON_OPTIONS: Subject<ChosenPair> = {
+  name: "options",
+  share: 0.08,
+  make: (choices) => chooseOptions(choices, JSON_TEXTS.make(choices)),
+  check: checkOptions,
+  shown: (pair) => JSON_TEXTS.shown(pair) + JSON.stringify(optionsOf(pair)),
+};
+
 const TEXTS: Subject<TextPair> = {
   name: "text",
   share: 0.195,
@@ -125,4 +134,10 @@ const FOLDERS: Subject<FolderPair> = {
   shown: (steps) => steps.map(({ name, files }) => `${name}: ${files.join(", ")}`).join("\n"),
 };
 
-export const SUBJECTS = [DUMPS, JSON_TEXTS, TEXTS, FOLDERS] as readonly Subject<unknown>[];
+export const SUBJECTS = [
+  DUMPS,
+  JSON_TEXTS,
+  JSON_OPTIONS,
+  TEXTS,
+  FOLDERS,
+] as readonly Subject<unknown>[];

@@ -1,0 +1,172 @@
+import { describe, expect, test } from "vitest";
+import { pathText } from "../../src/formats/path.ts";
+import { jsonDiff } from "../support/json_diff.ts";
+
+const json = JSON.stringify;
+type Names = Parameters<typeof jsonDiff>[2];
+
+/** What differs where, and in how many places if there are several. */
+function found(expected: string, actual: string, names: Names = {}): string[] {
+  return jsonDiff(expected, actual, names).differences.map(
+    ({ what, path, count }) => `${what} ${pathText(path)}${count > 1 ? ` x${count}` : ""}`,
+  );
+}
+
+const units = (count: number) => Array.from({ length: count }, (_, i) => ({ id: 100 + i, hp: 9 }));
+
+test("a difference has both values and both offsets", () => {
+  expect(jsonDiff('{"a":1,"b":[2]}', '{"a": 10, "b": []}').differences).toMatchObject([
+    { what: "changed", expected: { text: "1" }, actual: { text: "10" }, offsets: [5, 6] },
+    { what: "missing", expected: { text: "2" }, actual: null, offsets: [12, 15] },
+  ]);
+});
+
+test.each([6, 10, 5000])("a lost element doesn't hide a change in the next, among %i", (count) => {
+  const actual = units(count).toSpliced(4, 2, { id: 105, hp: 1 });
+  expect(found(json(units(count)), json(actual))).toEqual([
+    "missing [id=104]",
+    "changed [id=105].hp",
+  ]);
+});
+
+test("indexes and counts include the equal ends that were skipped", () => {
+  const actual = units(5000).map((one, i) => (i === 2000 || i === 2500 ? { ...one, hp: i } : one));
+  expect(jsonDiff(json(units(5000)), json(actual)).differences).toMatchObject([
+    {
+      path: [{ index: 2000 }, { name: "hp" }],
+      count: 2,
+      isUniform: false,
+      among: { elements: 5000 },
+    },
+  ]);
+});
+
+test.each([
+  ["[1,2,3]", "[1,2,34]", "changed [2]"],
+  ["[1,2,3]", "[41,2,3]", "changed [0]"],
+  ["[1,1,1]", "[1,1]", "missing [2]"],
+])("equal bytes at the ends of %s and %s cut no element in two", (expected, actual, difference) => {
+  expect(found(expected, actual)).toEqual([difference]);
+});
+
+test("wrong values come first, then added members, spellings and the order of members", () => {
+  expect(found('{"a":1,"b":1,"v":1}', '{"b":1.0,"a":1,"x":0,"v":2}')).toEqual([
+    "changed v",
+    "added x",
+    "respelled b",
+    "moved ",
+  ]);
+});
+
+test("white space means nothing, however deep it is", () => {
+  const nested = (inner: string) => "[".repeat(5000) + inner + "]".repeat(5000);
+  expect(jsonDiff(nested("1,2"), nested("1, 2")).isSame).toBe(true);
+  expect(jsonDiff(nested('"a b"'), nested('"ab"')).isSame).toBe(false);
+});
+
+describe("a printed path can be given back", () => {
+  test.each([
+    ['{"a,b":1,"c":1}', '{"a,b":2,"c":1}'],
+    [String.raw`{"a\"\\":1}`, String.raw`{"a\"\\":2}`],
+    ['{"a":1,"a":2}', '{"a":1,"a":3}'],
+    ["[1,2,3]", "[1,2]"],
+    [json(units(5)), json(units(5).toSpliced(1, 2, { id: 102, hp: 1 }))],
+    ['[{"n":"a]"},{"n":"b"},{"n":"c"}]', '[{"n":"b"},{"n":"c"}]'],
+    ['{"g":1}\n\n{"g":2}\n', '{"g":1}\n\n{"g":3}\n'],
+  ])("%s and %s", (expected, actual) => {
+    const paths = jsonDiff(expected, actual).differences.map(({ path }) => pathText(path));
+    expect(paths).not.toEqual([]);
+    expect(jsonDiff(expected, actual, { fields: paths })).toMatchObject({
+      isSame: true,
+      absent: [],
+    });
+    for (const path of paths) expect(found(expected, actual, { only: [path] })).toHaveLength(1);
+  });
+});
+
+test.each([
+  [{ only: ["a"], fields: [".a"] }, true],
+  [{ only: ["u[0].hp"], fields: ["u[]"] }, true],
+  [{ only: ["b"] }, true],
+  [{ only: ["a", "b"] }, false],
+])("the selection %j knows whether it compares nothing", (names, isNothingCompared) => {
+  const text = (a: number) => json({ a, u: units(1) });
+  expect(jsonDiff(text(1), text(2), names)).toMatchObject({ isNothingCompared });
+});
+
+test("an index chooses the element at that place, even if an earlier one is lost", () => {
+  const all = [...Array(500).keys()];
+  expect(found(json(all), json(all.slice(1)), { only: ["[300]"] })).toEqual(["changed [300]"]);
+});
+
+test("all elements may differ, but not their number", () => {
+  expect(found("[1,2]", "[3,4]", { fields: ["[]"] })).toEqual([]);
+  expect(found("[1,2]", "[3]", { fields: ["[]"] })).toEqual(["missing [1]"]);
+});
+
+test.each([
+  ["t", '{"t":1}\n{"t":1}\n', "line[].t"],
+  ["http.ms", '{"http.ms":1}', '["http.ms"]'],
+  ["x", '{"t":1}', null],
+])("for the name %s, which %j lacks, the near path is %s", (name, text, near) => {
+  expect(jsonDiff(text, text.replace("1", "2"), { fields: [name] }).absent).toEqual([
+    { name, near },
+  ]);
+});
+
+describe("lines of text among JSON lines", () => {
+  const LINES = '{"t":1,"a":1}\n{"t":1,"a":2}\n';
+  const later = LINES.replaceAll('"t":1', '"t":2');
+  test.each([
+    [later.slice(0, -6), ["changed line[2]"]],
+    [`starting:\n${later}`, ["added line[1]"]],
+    [later.replace("\n", '\n{"t":\n'), ["added line[2]"]],
+  ])("don't stop names from working: %j", (actual, differences) => {
+    expect(found(LINES, actual, { fields: ["line[].t"] })).toEqual(differences);
+  });
+});
+
+test("a lone number is JSON if its spelling may differ", () => {
+  expect(jsonDiff("1.0\n", "1\n", { fields: ["value spelling"] }).isSame).toBe(true);
+});
+
+describe("floats", () => {
+  const texts = ['{"y":[0.3,100.5,2],"n":1}', '{"y":[0.30000000000000004,101,2],"n":1}'] as const;
+
+  test("are counted and measured without a tolerance", () => {
+    expect(jsonDiff(...texts).floats).toEqual({
+      count: 2,
+      most: { absolute: 0.5, relative: 0.5 / 101, ulp: 2 ** 45 },
+      path: [{ name: "y" }, { index: 1 }],
+    });
+  });
+
+  test.each([
+    [{ ulp: 1 }, ["changed y[1]"]],
+    [{ absolute: 0.5 }, []],
+    [{ absolute: 0.4 }, ["changed y[1]"]],
+    [{ relative: 0.005 }, []],
+    [{ relative: 1e-20 }, ["changed y[0] x2"]],
+    [{ relative: 1e-20, absolute: 1 }, []],
+  ])("within %j agree", (tolerance, differences) => {
+    expect(found(...texts, { tolerance })).toEqual(differences);
+  });
+
+  test.each([
+    ["[1000000]", "[1000001]", false],
+    ["[9007199254740993]", "[9007199254740992]", false],
+    ['["1.0"]', '["1.0000001"]', false],
+    ["[1]", "[1.0]", true],
+    ["[1,1.0000001]", "[1.0000001,1]", true],
+  ])("with a tolerance, %s and %s agree: %s", (expected, actual, isSame) => {
+    expect(jsonDiff(expected, actual, { tolerance: { relative: 1e-3 } }).isSame).toBe(isSame);
+  });
+
+  test("with a tolerance don't hide which element is missing", () => {
+    const [ours, theirs] = [1.5, 1.5001].map((hp) => units(9).map((one) => ({ ...one, hp })));
+    const tolerance = { absolute: 0.01 };
+    expect(found(json(ours), json(theirs?.toSpliced(3, 1)), { tolerance })).toEqual([
+      "missing [id=103]",
+    ]);
+  });
+});

@@ -1,0 +1,37 @@
+import * as fc from "fast-check";
+import { expect, test } from "vitest";
+import { finished, Pieces } from "../../src/base/work.ts";
+import { JsonScan } from "../../src/formats/json/json_scan.ts";
+
+const scanOf = (text: string, twin?: JsonScan) =>
+  finished(JsonScan.of(new TextEncoder().encode(text), false, new Pieces(), twin));
+
+const units = Array.from({ length: 200 }, (_, id) => ({ id, tags: ["a", [id]] }));
+
+test.each([
+  ["one text", JSON.stringify({ a: { units, more: units }, units }, null, 1)],
+  ["lines", [units, ...units, { units }].map((one) => JSON.stringify(one)).join("\n")],
+])("going on from the scan of a similar file finds what a whole scan finds: %s", (_, text) => {
+  const twin = scanOf(text);
+  const put = fc.constantFrom("", "1", ",", " ", '"', "]", "[", "\n", "1,");
+  fc.assert(
+    fc.property(
+      fc.nat(text.length),
+      put,
+      fc.constantFrom(0, 1, 30, Infinity),
+      (at, added, lost) => {
+        const other = text.slice(0, at) + added + text.slice(at + lost);
+        const [quick, whole] = [scanOf(other, twin), scanOf(other)].map(
+          ({ texts, kept, others, unfit }) => ({
+            texts: `${texts}`,
+            kept: [...kept].map(([start, { end, parts }]) => `${start} ${end} ${parts}`).sort(),
+            others,
+            unfit,
+          }),
+        );
+        expect(quick).toEqual(whole);
+      },
+    ),
+    { numRuns: 300 },
+  );
+});

@@ -1,0 +1,137 @@
+import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
+import { NothingCompared } from "../../../src/diff/files/text_differences.ts";
+import type { Choices } from "./choices.ts";
+import { Doubts, type Falsehood } from "./examined.ts";
+import type { JsonPair } from "./json_check.ts";
+import type { Json } from "./json_model.ts";
+
+/** The name of a member, the index of an element, or null for every element. */
+type Steps = readonly (string | number | null)[];
+
+/** Two texts of JSON, and what the user wants to compare of them. */
+export interface ChosenPair extends JsonPair {
+  readonly ignored: readonly Steps[];
+  readonly only: readonly Steps[];
+  readonly forms: readonly string[];
+  /** An absolute tolerance. */
+  readonly tolerance: number | null;
+}
+
+export function chooseOptions(choices: Choices, pair: JsonPair): ChosenPair {
+  const paths = pair.values.flatMap((value) => memberPaths(value, []));
+  const some = (most: number) =>
+    paths.length === 0
+      ? []
+      : choices.list(most, () =>
+          choices
+            .pick(paths)
+            .map((step) => (typeof step === "number" && !choices.rarely(4) ? null : step)),
+        );
+  return {
+    ...pair,
+    ignored: some(3),
+    only: choices.rarely(3) ? some(3) : [],
+    forms: ["member order", "value spelling"].filter(() => choices.rarely(3)),
+    tolerance: choices.rarely(4) ? 1 : null,
+  };
+}
+
+function memberPaths(value: Json, at: Steps): Steps[] {
+  if (value.is === "plain") return [];
+  if (value.is === "array") return value.items.flatMap((item, i) => memberPaths(item, [...at, i]));
+  return value.members.flatMap(({ name, value: part }) => [
+    [...at, name],
+    ...memberPaths(part, [...at, name]),
+  ]);
+}
+
+/** The options as the comparison takes them. */
+export function optionsOf({ areLines, ignored, only, forms, tolerance }: ChosenPair) {
+  const textOf = (steps: Steps) =>
+    (areLines ? "line" : "") +
+    steps
+      .map((step, i) => (typeof step === "number" && areLines && i === 0 ? step + 1 : step))
+      .map((step) => `[${step === null ? "" : JSON.stringify(step)}]`)
+      .join("");
+  return {
+    fields: [...ignored.map(textOf), ...forms],
+    only: only.map(textOf),
+    ...(tolerance !== null && { tolerance: { absolute: tolerance } }),
+  };
+}
+
+/** Holds the verdict against a plain comparison of the values, index by index. */
+export async function checkOptions(pair: ChosenPair): Promise<Falsehood[]> {
+  const options = optionsOf(pair);
+  const [one, other] = pair.files.map(({ text }) => new TextEncoder().encode(text));
+  const verdict = await judgeFiles([one, other] as never, null, { ...options, spans: [] }).then(
+    ({ comparison }) => (comparison.verdict === "match" ? "match" : "mismatch"),
+    (error) => (error instanceof NothingCompared ? "nothing" : Promise.reject(error)),
+  );
+  const right = rightVerdict(pair);
+  const doubts = new Doubts(verdict, right);
+  doubts.check(`${verdict} with options`, verdict === right);
+  return doubts.wrong;
+}
+
+function rightVerdict(pair: ChosenPair): string {
+  const { files, values, ignored, only, forms, tolerance } = pair;
+  if (files[0].text === files[1].text) return "match";
+  if (ignored.length + only.length + forms.length === 0 && tolerance === null) return "mismatch";
+  const isChosen = (at: Steps) =>
+    only.some((path) => leadsTo(path, at) && path.length === at.length);
+  const compared = values
+    .flatMap((value) => memberPaths(value, []))
+    .filter((at) => isChosen(at) && !ignored.some((path) => leadsTo(path, at)));
+  if (only.length > 0 && compared.length === 0) return "nothing";
+  return agree(pair, ...values, []) ? "match" : "mismatch";
+}
+
+/** Whether `at` is the place that a path names, or lies in it. */
+function leadsTo(path: Steps, at: Steps): boolean {
+  return path.every((step, i) => (step === null ? typeof at[i] === "number" : step === at[i]));
+}
+
+function agree(
+  pair: ChosenPair,
+  one: Json | undefined,
+  other: Json | undefined,
+  at: Steps,
+): boolean {
+  const { ignored, only, forms } = pair;
+  const isLeftOut = (place: Steps) =>
+    ignored.some((path) => leadsTo(path, place)) ||
+    (only.length > 0 && !only.some((path) => leadsTo(path.slice(0, place.length), place)));
+  if (isLeftOut(at)) return true;
+  if (one?.is === "plain" && other?.is === "plain") return areAlike(pair, one.text, other.text);
+  if (one?.is === "array" && other?.is === "array") {
+    const length = Math.max(one.items.length, other.items.length);
+    return [...Array(length).keys()].every((i) =>
+      agree(pair, one.items[i], other.items[i], [...at, i]),
+    );
+  }
+  if (one?.is !== "object" || other?.is !== "object") return false;
+  const [ours = [], theirs = []] = [one, other].map(({ members }) =>
+    members.map(({ name }) => name).filter((name) => !isLeftOut([...at, name])),
+  );
+  const isWhole = only.length === 0 || only.some((path) => leadsTo(path, at));
+  if (isWhole && !forms.includes("member order") && `${ours}` !== `${theirs}`) return false;
+  // A model may have a name twice. The first belongs to the first.
+  return [...ours, ...theirs].every((name) => {
+    const [mine = [], their = []] = [one, other].map(({ members }) =>
+      members.filter((member) => member.name === name),
+    );
+    return (
+      mine.length === their.length &&
+      mine.every(({ value }, i) => agree(pair, value, their[i]?.value, [...at, name]))
+    );
+  });
+}
+
+/** Of the model's values, only `1.0` and `1` are spellings of the same. */
+function areAlike({ forms, tolerance }: ChosenPair, ...texts: [string, string]): boolean {
+  if (texts[0] === texts[1]) return true;
+  if (forms.includes("value spelling") && `${texts.toSorted()}` === "1,1.0") return true;
+  const hasFloat = texts.some((text) => text === "1.0" || text === "1e3");
+  return hasFloat && Math.abs(Number(texts[0]) - Number(texts[1])) <= (tolerance ?? -1);
+}
