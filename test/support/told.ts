@@ -3,7 +3,7 @@ import { judgeFiles } from "../../src/diff/files/judge_files.ts";
 import { reportOfFiles } from "../../src/report/files/files_report.ts";
 import { renderText } from "../../src/report/text.ts";
 
-/** Compares two texts without a layout. Returns the report's first line without the verdict, and the findings below it. */
+/** Compares two texts without a layout. Returns the report's first line without the verdict, and the findings below it without rows of bytes. */
 export async function told(
   expected: string,
   actual: string | Uint8Array,
@@ -18,6 +18,10 @@ export async function told(
   const [first = ""] = renderText(report).split("\n\n");
   return first
     .split("\n")
-    .filter((line) => line !== "" && !/^ {2}(rerun|hint) /.test(line))
+    .filter(
+      (line) =>
+        line !== "" &&
+        !/^ +(rerun |hint |[0-9a-f]{8} {2}[-+ ] |[-+] [0-9a-f]{2}\b|\^\^)/.test(line),
+    )
     .map((line) => line.replace(/^\S+ +b(, byte \d+)?: /, "").trim());
 }

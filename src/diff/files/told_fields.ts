@@ -50,6 +50,7 @@ function differenceOf(
     expected: expected && { ...expected, text: texts.expected_value ?? "" },
     actual: actual && { ...actual, text: texts.actual_value ?? "" },
     offsets: [ours.start(ranges.ours[0]) >>> 3, theirs.start(ranges.theirs[0]) >>> 3],
+    holder: null,
     form: null,
     follows,
     count: fields.neighbours(ranges[side]).length,
