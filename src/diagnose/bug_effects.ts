@@ -1,3 +1,4 @@
+import { LIMITS } from "../base/limits.ts";
 import { type Pace, paced } from "../base/pace.ts";
 import { sha256Hex } from "../base/sha256.ts";
 import { running } from "../labs/expected.ts";
@@ -5,6 +6,7 @@ import type { Scenario } from "../labs/lab.ts";
 import { isEnded } from "../labs/mutations/run.ts";
 import { type ChangedScenario, changedScenarios } from "./changed_scenario.ts";
 import { type Departure, departing } from "./events/departure.ts";
+import { type Diagnosis, type Finding, isReproducing } from "./findings.ts";
 import { type Harm, harmOfBug } from "./harm.ts";
 
 /** What a bug does to a run. It is simulated, so it says nothing certain about a user's program. */
@@ -40,6 +42,42 @@ export async function effectsOfBug(
     return { changed, departure, harm };
   }
   return { changed: giving ?? variants[0], departure: null, harm: null };
+}
+
+/**
+ * Adds to the first finding what it does to the run of a scenario, if it explains all that was seen. An oracle with a small budget leaves
+ * that out.
+ */
+export async function withEffects<D extends Diagnosis>(
+  diagnosis: D,
+  scenario: Scenario,
+  options: EffectOptions = {},
+): Promise<D> {
+  const [first, ...others] = diagnosis.findings;
+  const name = first && isReproducing(first) ? nameOfRun(first) : null;
+  const isSmall =
+    (options.pace?.diagnosis_work ?? Number.POSITIVE_INFINITY) < LIMITS.diagnosis_work;
+  if (name === null || isSmall) return diagnosis;
+  try {
+    const { departure, harm } = await effectsOfBug(scenario, name, options);
+    if (departure === null) return diagnosis;
+    const effects = { scenario: scenario.listed?.id ?? null, departure, harm };
+    return { ...diagnosis, findings: [{ ...first, effects }, ...others] };
+  } catch (error) {
+    // A mutation may give a dump, and still fail when its events are read.
+    if (isEnded(error) || isEnded((error as Error).cause)) return diagnosis;
+    throw error;
+  }
+}
+
+/** The name of a finding for {@link changedScenarios}; null if it changes nothing in the run. */
+function nameOfRun({ bugs, changes: [change] }: Finding): string | null {
+  if (bugs.length === 0) {
+    if (change === undefined || change.of === "layout") return null;
+    return change.of === "simulation" ? change.id : `${change.of}:${change.id}`;
+  }
+  const ofRun = bugs.filter(({ kind }) => kind === "protocol");
+  return ofRun.map(({ id }) => id).join("+") || null;
 }
 
 async function givingDump(

@@ -3,7 +3,9 @@ import type { Bug } from "../labs/parts/bug.ts";
 import type { SuiteScenario } from "../labs/parts/suite.ts";
 import type { LeftOut } from "./budget.ts";
 import type { DifferenceShape } from "./difference_shape.ts";
+import type { Departure } from "./events/departure.ts";
 import type { EvidenceExtent } from "./evidence.ts";
+import type { Harm } from "./harm.ts";
 import type { SingleChange } from "./hypotheses.ts";
 import type { Mistaken } from "./suspects.ts";
 import type { Explanation } from "./weigh.ts";
@@ -65,6 +67,12 @@ export interface Finding {
   readonly support: Support;
   /** The ids of other scenarios that detect the bug. */
   readonly confirm: readonly string[];
+  /** What it does to the run of a scenario, whose id is null if no suite has it. Only the first finding may have this. */
+  readonly effects?: {
+    readonly scenario: string | null;
+    readonly departure: Departure;
+    readonly harm: Harm | null;
+  };
 }
 
 /** How many hypotheses explain all evidence. */

@@ -38,6 +38,9 @@ export interface Cause {
   /** What speaks for it, as a sentence without a full stop. */
   readonly evidence: string | null;
   readonly fix: string | null;
+  /** Where Assay's run with this cause leaves the right one, and the invariant that it breaks; absent if they aren't known. */
+  readonly departure?: FindingDocument["departure"];
+  readonly harm?: FindingDocument["harm"];
   /** The findings of a diagnosis that have this cause. */
   readonly findings: readonly FindingDocument[];
 }
@@ -60,7 +63,7 @@ export function plainCause(id: string, title: string, certainty: Certainty = "li
 
 /** A single finding as a cause. */
 export function causeOf(finding: FindingDocument, isOnly = false): Cause {
-  const { certainty, kind, title, explanation, evidence, gives, fix } = finding;
+  const { certainty, kind, title, explanation, evidence, gives, fix, departure, harm } = finding;
   return {
     id: idOf(finding),
     certainty,
@@ -71,6 +74,8 @@ export function causeOf(finding: FindingDocument, isOnly = false): Cause {
     explanation: withoutStop(explanation) === withoutStop(title) ? null : explanation,
     evidence: gives === null ? capital(evidence) : `This ${evidence}`,
     fix,
+    departure,
+    harm,
     findings: [finding],
   };
 }

@@ -73,7 +73,7 @@ function nameOf({ title, bug }: Cause): string {
 
 /** What stands below the heading of a cause: what it is, what speaks for it, and its fix. */
 export function causeBlocks(cause: Cause): Block[] {
-  const { bug, explanation, evidence, fix, findings } = cause;
+  const { bug, explanation, evidence, fix, departure, harm, findings } = cause;
   const isFact = isSure(cause);
   const [scenario] = findings[0]?.confirm ?? [];
   const excluded = `If your program passes scenario ${scenario}, it has another bug.`;
@@ -82,6 +82,8 @@ export function causeBlocks(cause: Cause): Block[] {
   return [
     { ...block(isGuess ? "if so" : "what", explanation), isDetail: bug !== null },
     block("evidence", evidence && `${evidence}.${doubtOf(cause)}`),
+    block("effect", ...(departure?.sentences ?? [])),
+    block("harm", harm?.sentence),
     block(isFact ? "fix" : "check", fix),
     { ...block("", isFact || scenario === undefined ? null : excluded), isDetail: true },
   ];

@@ -5,9 +5,14 @@ import { effectsOfBug } from "../../src/diagnose/bug_effects.ts";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
 import { departing } from "../../src/diagnose/events/departure.ts";
 import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
+import { expected } from "../../src/front_door/expected.ts";
+import { verify } from "../../src/front_door/verify.ts";
 import { verifyEvents } from "../../src/front_door/verify_events.ts";
 import { scenarioById } from "../../src/labs/define.ts";
+import { runOf } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
+import { REGISTRY } from "../../src/labs/registry.ts";
+import { renderText } from "../../src/report/text.ts";
 
 const raft = (id: string) => scenarioById(findLab("raft"), id);
 
@@ -70,4 +75,23 @@ test.each([0, 200])("an event log from tick %i on gets its cause, with pauses", 
   const { diagnosis } = await verifyEvents(raft("A"), range, (push) => push(log), { pace });
   expect(diagnosis?.findings[0]).toMatchObject({ bug: "noop-always", certainty: "reproduces" });
   expect(pauses).toBeGreaterThan(5);
+});
+
+test("a report has the effects of its first cause, unless the oracle's budget is small", async () => {
+  const dump = runOf(raft("K03"), { bugs: [{ bug: "commit-any-term", variant: 0 }] }).dump();
+  const right = await expected(raft("K03"));
+  const report = await verify(right, dump, { registry: REGISTRY });
+  const [first, ...others] = report.diagnosis?.findings ?? [];
+  expect(first).toMatchObject({
+    departure: { scenario: "K03", step: 715, fields: [{ name: "commit_index" }] },
+    harm: { scenario: null, step: 1102, invariant: "leader-complete" },
+  });
+  expect(others.filter(({ departure }) => departure)).toEqual([]);
+  expect(renderText(report)).toMatch(
+    /effect .* tick 715 .*\n.*commit_index.*\n +harm .*leader-complete/,
+  );
+  const pace = { pieces: new Pieces(), pause: async () => {}, diagnosis_work: 500_000 };
+  const small = await verify(right, dump, { registry: REGISTRY, pace });
+  expect(small.diagnosis?.findings[0]).toMatchObject({ bug: "commit-any-term" });
+  expect(small.diagnosis?.findings[0]).not.toHaveProperty("departure");
 });

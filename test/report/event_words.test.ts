@@ -67,13 +67,13 @@ test.each([
   ["K02", "delay-by-seq", "It has an extra event: node 1 gets RequestVote from node 0."],
 ])("a departure says what differs: %s %s", async (id, bug, sentence) => {
   const { departure } = await effectsOfBug(scenarioById(raft, id), bug);
-  expect(departureInWords(raft, departure)[1]).toBe(sentence);
+  expect(departureInWords(raft, departure, id)[1]).toBe(sentence);
 });
 
 test("a departure and a harm say where they are", async () => {
   const { departure, harm } = await effectsOfBug(scenarioById(raft, "K02"), "vote-ignores-log");
-  expect([departureInWords(raft, departure)[0], harmInWords(raft, harm)]).toEqual([
-    "With this bug, the run differs from tick 1275 on, when node 2 gets RequestVote from node 0.",
+  expect([departureInWords(raft, departure, "K02")[0], harmInWords(raft, harm)]).toEqual([
+    "With this bug, scenario K02 differs from tick 1275 on, when node 2 gets RequestVote from node 0.",
     expect.stringMatching(
       /^In tick 527 of scenario K03, this bug breaks the invariant leader-complete: node 3 /,
     ),

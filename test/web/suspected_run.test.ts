@@ -77,9 +77,9 @@ describe("where two runs part", () => {
       for (const { id } of bugsOf(lab.bugs, "protocol")) {
         const scenario = failedBy(lab, id);
         if (scenario === undefined) continue;
-        const { said, sides, cause, lines } = await parting(lab.id, scenario, id);
+        const { said, sides, cause } = await parting(lab.id, scenario, id);
         expect(said[0], id).not.toBe(said[1]);
-        expect([cause, ...said, ...lines].join(" "), id).not.toMatch(/undefined|NaN|\?/);
+        expect([cause, ...said].join(" "), id).not.toMatch(/undefined|NaN|\?/);
         for (const [node, log] of sides[0].logs.entries()) {
           const drawn = ({ command, reign, note }: DrawnEntry) => [command, reign, note];
           for (const entry of log.entries.filter(({ change }) => change)) {
@@ -157,8 +157,8 @@ describe("a single change that gives values which no program has", () => {
     ["zab", "K03", "history.HistoryTree.append:statement-left-out:077j0zg"],
     ["zab", "K02", "node.Node.isTimerExpired:comparison:0jxlqt7"],
   ])("is told without them: %s %s %s", async (lab, scenario, bug) => {
-    const { said, lines, sides } = await parting(lab, scenario, bug);
-    const shown = [said, lines, sides.map(({ values, logs }) => [values, logs])];
+    const { said, sides } = await parting(lab, scenario, bug);
+    const shown = [said, sides.map(({ values, logs }) => [values, logs])];
     expect(JSON.stringify(shown)).not.toMatch(/undefined|NaN|\d{9}/);
   });
 

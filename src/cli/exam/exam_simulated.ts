@@ -3,6 +3,7 @@ import { plural } from "../../base/text/plural.ts";
 import type { CaseEvidence, Evidence } from "../../diagnose/evidence.ts";
 import { type AskedProgram, foretelling } from "../../diagnose/explain/foretelling.ts";
 import { type Diagnosis, isReproducing } from "../../diagnose/findings.ts";
+import { withEffectsIn } from "../../diagnose/judge/judge_program.ts";
 import { scoreOf } from "../../diagnose/judge/judge_suite.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { suiteSha256 } from "../../labs/version.ts";
@@ -128,7 +129,10 @@ async function causeOfFailures(
   // The cause must explain everything that the exam has seen, give the program's events, and predict new scenarios.
   const options = { ...LOCAL_BUDGET, pace: interruption.pace };
   const seen = evidenceOfExam(lab, results);
-  const diagnosis = await interruption.unlessOver(() => foretelling(seen, asked, options));
+  const diagnosis = await interruption.unlessOver(async () => {
+    const found = await foretelling(seen, asked, options);
+    return found && withEffectsIn(seen, found, interruption.pace);
+  });
   if (diagnosis === null && interruption.isOver) return null;
   giveSeconds(SECONDS_FOR_FAULTS);
   const faults = new Faults(examination, observer.lacks);

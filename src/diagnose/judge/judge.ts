@@ -1,11 +1,8 @@
-import { LIMITS } from "../../base/limits.ts";
 import { type Pace, paced } from "../../base/pace.ts";
 import type { Alignment, NoAlignment } from "../../diff/align/align.ts";
 import type { Comparison, Verdict } from "../../diff/stream/comparator.ts";
 import { isReadable } from "../../formats/dump/fields.ts";
-import { readDump } from "../../formats/dump/read_dump.ts";
 import type { Expected } from "../../labs/expected.ts";
-import type { Lab } from "../../labs/lab.ts";
 import { labBegunIn, type Registry } from "../../labs/lab_entry.ts";
 import {
   type DifferenceShape,
@@ -17,6 +14,7 @@ import {
 import type { Diagnosis } from "../findings.ts";
 import { kindsOf, type RunbookRows, rowOfForeign, rowsOf } from "./runbook_row.ts";
 import type { Submission } from "./submission.ts";
+import { type Violation, violationsOf } from "./violations.ts";
 
 /**
  * How far to examine a submission: find the first difference; then inserted, lost and reordered bytes; then known bugs that give it; then
@@ -152,48 +150,12 @@ async function diagnosed(
     row: isUnaligned || isReadable(expected.scenario.lab.field_map, bytes) ? row : null,
     shape,
   };
-  const diagnosis = await diagnose(expected, mismatch, registry, {
-    pace,
-    changes: stage === "diagnosis",
-  });
+  const isWhole = stage === "diagnosis";
+  const found = await diagnose(expected, mismatch, registry, { pace, changes: isWhole });
+  const { withEffects } = await import("../bug_effects.ts");
+  const diagnosis = isWhole ? await withEffects(found, expected.scenario, { sha256, pace }) : found;
   // A dump of another lab breaks this lab's invariants only by accident.
   const isForeign = diagnosis.findings.some(({ bugs }) => bugs.some(({ id }) => id === WRONG_LAB));
   const violations = isForeign ? [] : findings.violations;
   return { ...findings, violations, stage, diagnosis };
-}
-
-/** An invariant that a submitted dump breaks. */
-export interface Violation {
-  /** The invariant's id. */
-  readonly invariant: string;
-  readonly statement: string;
-  /** Up to LIMITS.listed_breaches breaches in words. They may quote text from the dump. */
-  readonly details: readonly string[];
-  /** The number of all breaches. */
-  readonly total: number;
-}
-
-/**
- * The invariants that a dump breaks, in the lab's order. Empty if the dump isn't valid in the lab's layout, wasn't kept, or is larger than
- * LIMITS.weighed_dump_bytes.
- */
-export function violationsOf(
-  { layout, dump_invariants = [] }: Lab,
-  bytes: Uint8Array | null,
-): readonly Violation[] {
-  if (bytes === null || bytes.length > LIMITS.weighed_dump_bytes) return [];
-  const dump = dump_invariants.length === 0 ? null : readDump(layout, bytes);
-  if (dump === null) return [];
-  const violations: Violation[] = [];
-  for (const invariant of dump_invariants) {
-    const details: string[] = [];
-    let total = 0;
-    for (const breach of invariant.breaches(dump)) {
-      if (total < LIMITS.listed_breaches) details.push(breach);
-      total++;
-    }
-    const { id, statement } = invariant;
-    if (total > 0) violations.push({ invariant: id, statement, details, total });
-  }
-  return violations;
 }

@@ -4,6 +4,7 @@ import { advance } from "../../labs/expected.ts";
 import type { Run, Scenario, ScopeValue } from "../../labs/lab.ts";
 import type { FoundationFault } from "../../labs/parts/events.ts";
 import { tracedRows } from "../../labs/trace/lines.ts";
+import { withEffects } from "../bug_effects.ts";
 import { diagnoseEvents } from "../diagnose_events.ts";
 import { comparisonBy, type Feed } from "../digests/feed.ts";
 import {
@@ -78,7 +79,8 @@ export async function judgeEvents(
   const foundation = difference === null ? null : (watch?.fault() ?? null);
   const isSought = comparison.verdict === "mismatch" && lines.length === comparison.lines;
   const seen = isSought && difference && { lines, from: range.from, wrong: difference.tick };
-  const diagnosis = seen ? await diagnoseEvents(scenario, seen, options.pace) : null;
+  const found = seen ? await diagnoseEvents(scenario, seen, options.pace) : null;
+  const diagnosis = found && (await withEffects(found, scenario, { pace: options.pace }));
   return { scenario, range, comparison, state, put_off, timer, foundation, diagnosis };
 }
 

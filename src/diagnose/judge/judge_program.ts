@@ -13,7 +13,8 @@ export async function diagnoseStates(
 ): Promise<Diagnosis> {
   const { diagnoseEvidence } = await import("../diagnose_evidence.ts");
   const seen = { scenario, final: null, listing: null, states };
-  return diagnoseEvidence({ lab: scenario.lab, cases: [seen] }, { pace });
+  const evidence = { lab: scenario.lab, cases: [seen] };
+  return withEffectsIn(evidence, await diagnoseEvidence(evidence, { pace }), pace);
 }
 
 /** Finds bugs that explain a program's behaviour in several scenarios, including passed ones; null if nothing is wrong. */
@@ -24,4 +25,16 @@ export async function judgeProgram(
   if (!evidence.cases.some(isWrong)) return null;
   const { diagnoseEvidence } = await import("../diagnose_evidence.ts");
   return diagnoseEvidence(evidence, options);
+}
+
+/** Adds to a program's diagnosis what its first finding does in the first scenario that the program fails. */
+export async function withEffectsIn<D extends Diagnosis>(
+  { cases }: Evidence,
+  diagnosis: D,
+  pace?: Pace,
+): Promise<D> {
+  const failed = cases.find(isWrong);
+  if (failed === undefined) return diagnosis;
+  const { withEffects } = await import("../bug_effects.ts");
+  return withEffects(diagnosis, failed.scenario, { sha256: failed.final?.sha256 ?? null, pace });
 }

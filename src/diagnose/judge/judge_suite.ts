@@ -9,7 +9,7 @@ import { isKnownTo, isRuledOut, type Suite, type SuiteScenario } from "../../lab
 import type { Evidence } from "../evidence.ts";
 import type { Diagnosis } from "../findings.ts";
 import { type Findings, judge } from "./judge.ts";
-import { judgeProgram } from "./judge_program.ts";
+import { judgeProgram, withEffectsIn } from "./judge_program.ts";
 
 /** The verdict on a scenario of a suite. `missing` means that the program gave no answer. */
 export type ScenarioVerdict = "passed" | "failed" | "missing" | "not-asked";
@@ -113,7 +113,9 @@ export async function judgeHashes(
     scenarios.push({ scenario, verdict, actual, actual_digests, findings });
   }
   const verdicts = new Map(scenarios.map(({ scenario: { id }, verdict }) => [id, verdict]));
-  const diagnosis = await judgeProgram(scoredEvidence(lab, scenarios), { pace });
+  const evidence = scoredEvidence(lab, scenarios);
+  const found = await judgeProgram(evidence, { pace });
+  const diagnosis = found && (await withEffectsIn(evidence, found, pace));
   return { scenarios, score: scoreOf(suite, lab.bugs, verdicts), diagnosis };
 }
 

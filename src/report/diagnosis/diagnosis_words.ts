@@ -9,6 +9,7 @@ import type { Explanation } from "../../diagnose/weigh.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { isOfNoDump } from "../../labs/parts/runbook.ts";
+import { departureInWords, harmInWords } from "../runs/departure_words.ts";
 import type { ChangeDocument, DiagnosisDocument, FindingDocument } from "../schema.ts";
 import { alikeInWords, brokenBy, brokenId } from "./change_words.ts";
 
@@ -52,6 +53,36 @@ export function findingDocument(lab: Lab, finding: Finding, program?: string): F
     changes: changes.map(changeDocument),
     changes_total,
     confirm: [...confirm],
+    ...(finding.effects && effectsDocument(lab, finding.effects)),
+  };
+}
+
+function effectsDocument(
+  lab: Lab,
+  { scenario, departure, harm }: NonNullable<Finding["effects"]>,
+): Pick<FindingDocument, "departure" | "harm"> {
+  const { step, first, is_lasting, right: expected, wrong: actual, fields } = departure;
+  const sentences = departureInWords(lab, departure, scenario);
+  return {
+    departure: {
+      scenario,
+      step,
+      first,
+      is_lasting,
+      expected,
+      actual,
+      fields: [...fields],
+      sentences,
+    },
+    ...(harm && {
+      harm: {
+        scenario: harm.scenario,
+        parameters: Object.fromEntries(harm.query),
+        step: harm.step,
+        invariant: harm.invariant,
+        sentence: harmInWords(lab, harm),
+      },
+    }),
   };
 }
 

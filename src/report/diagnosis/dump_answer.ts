@@ -3,7 +3,7 @@ import { dumpFileLine } from "../../labs/parts/dumping_line.ts";
 import { capital } from "../../labs/parts/narration.ts";
 import { type Answer, answerOf, isExplained, type Next } from "../answer.ts";
 import { fixInWords, needOf, nextOfDump } from "../next_step.ts";
-import type { GuessedScenario, PageState } from "../page_url.ts";
+import type { GuessedScenario } from "../page_url.ts";
 import { alsoFitsInWords } from "../runs/asked_run.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
@@ -11,13 +11,6 @@ import { askedCommand } from "./field_hint.ts";
 import { isDamagedOnly } from "./findings.ts";
 
 /** What the web UI adds to an answer: steps that end in dropping a file, and what it knows beside the dump. */
-
-/** A text with its label, which may be empty, and the moment of a run with a bug that it tells of. */
-export type AnswerRow = readonly [
-  label: string,
-  text: string,
-  moment?: Pick<PageState, "subject" | "bug" | "tick">,
-];
 
 /** The dumps that came together with the checked one. */
 export interface Together {
@@ -111,28 +104,21 @@ export function afterRightListing(of: "events" | "digests", command: string | un
   };
 }
 
-/** What the first cause does to the run: a heading, and the steps that lead to the dump. */
-interface WayToDump {
-  readonly heading: string;
-  readonly rows: readonly AnswerRow[];
-}
-
 /** Names the first of `count` causes. */
 export function causeNamed(count: number): string {
   return count <= 1 ? "this cause" : "the first cause";
 }
 
-/** Tells what the first cause does to the run. Nobody has seen the run of the user's program. */
+/** A heading for what the first cause does to the run. Nobody has seen the run of the user's program. */
 export function wayOf(
   report: Report,
   isOtherRun: boolean,
   departure: {
     /** Where the runs part, and the lengths of both if they differ. */
-    readonly parting: { readonly first: number; readonly lines: readonly string[] } | null;
+    readonly parting: { readonly first: number } | null;
     readonly steps: { readonly right: number; readonly other: number } | null;
-    readonly harm: { readonly sentence: string } | null;
   } | null,
-): WayToDump | null {
+): string | null {
   const { step_name = "step" } = report;
   const { causes } = answerOf(report);
   const finding = causes[0]?.findings[0];
@@ -142,24 +128,19 @@ export function wayOf(
   if (!isOtherRun && (finding.kind === "encoding" || isDamagedOnly(finding))) {
     // A dump shows no events, so nothing is said about the user's run.
     const fault = finding.kind === "encoding" ? "how the state is written" : "the saved dump";
-    return { heading: `${capital(which)} only changes ${fault}, not the run.`, rows: [] };
+    return `${capital(which)} only changes ${fault}, not the run.`;
   }
   if (departure === null) return null;
-  const { parting, steps, harm } = departure;
+  const { parting, steps } = departure;
   const run = isOtherRun ? "That run" : given;
   if (parting !== null) {
     const own = isExplained({ causes })
       ? `How ${which} ${causes.length > 1 ? "would give" : "gives"} your dump`
       : `What ${which} does to the run`;
-    return {
-      heading: isOtherRun ? `${run} first differs in ${step_name} ${parting.first}.` : own,
-      rows: isOtherRun
-        ? []
-        : [...parting.lines, harm?.sentence ?? []].flat().map((line) => ["", line]),
-    };
+    return isOtherRun ? `${run} first differs in ${step_name} ${parting.first}.` : own;
   }
   const length = steps && `${plural(steps.other, step_name)} instead of ${steps.right}`;
-  return length === null ? null : { heading: `${run} is right, but has ${length}.`, rows: [] };
+  return length === null ? null : `${run} is right, but has ${length}.`;
 }
 
 /** What the page knows beside the submission itself. */

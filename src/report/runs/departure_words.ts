@@ -6,11 +6,15 @@ import type { Lab } from "../../labs/lab.ts";
 import { eventInShort } from "./event_words.ts";
 
 /** Says where the run with a bug leaves the right one, and then what differs there. Each line is a sentence. */
-export function departureInWords(lab: Lab, departure: Departure): string[] {
+export function departureInWords(
+  lab: Lab,
+  departure: Departure,
+  scenario: string | null,
+): string[] {
   const { step, is_lasting, cause, right, wrong, fields } = departure;
   const at = `${lab.step_name} ${step}`;
   const when = cause.event === null ? "" : `, when ${eventInShort(lab, cause.event)}`;
-  const head = `With this bug, the run ${is_lasting ? `differs from ${at} on` : `first differs in ${at}`}${when}.`;
+  const head = `With this bug, ${scenario === null ? "the run" : `scenario ${scenario}`} ${is_lasting ? `differs from ${at} on` : `first differs in ${at}`}${when}.`;
   if (right !== null || wrong !== null) return [head, eventsApart(lab, right, wrong)];
   return [head, ...fields.slice(0, 1).map((field) => fieldApart(lab, field))];
 }

@@ -8,7 +8,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { capital, withoutStop } from "../../labs/parts/narration.ts";
 import { changeInWords } from "../../report/diagnosis/change_words.ts";
 import { firstOf, type Subject } from "../../report/page_url.ts";
-import { departureInWords, harmInWords } from "../../report/runs/departure_words.ts";
+import { harmInWords } from "../../report/runs/departure_words.ts";
 import { bothRunsIn } from "./compared_step.ts";
 import type { About, ComparedStep, Departure } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
@@ -42,7 +42,6 @@ export async function departureOfBug({ subject, bug, sha256 }: WithBug): Promise
         isWithin: true,
       }),
       first: departure.first,
-      lines: departureInWords(lab, departure),
     },
     harm: harm && shownHarm(lab, subject, harm),
   };

@@ -78,7 +78,10 @@ function Moments({
 }: RunProps & { readonly parting: Parting; readonly departure: Departure }) {
   const earlier = first < step ? "A first difference, which leaves no trace." : null;
   const rows = [
-    { step, words: first > step ? "A hidden value begins to differ." : "The runs part." },
+    {
+      step,
+      words: first > step ? "A hidden value begins to differ." : "The runs begin to differ.",
+    },
     ...(first === step ? [] : [{ step: first, words: earlier ?? "The difference shows." }]),
     ...(harm?.isHere ? [{ step: harm.tick, words: harm.sentence }] : []),
     { step: timeline.steps - 1, words: "The run ends." },

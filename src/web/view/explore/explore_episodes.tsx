@@ -2,6 +2,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type Episode, spanned } from "../../../labs/parts/narration.ts";
 import { firstStepOf, markedIn, openedAt } from "../../model/moment.ts";
 import type { RunProps } from "../parts/props.ts";
+import { unbroken } from "../parts/rule_text.tsx";
 import { useSettled } from "./explore_hooks.ts";
 import { focusPlayer } from "./explore_player.tsx";
 
@@ -65,7 +66,7 @@ export function EpisodeList(props: RunProps) {
         >
           <span class="when">{spanned(lab.step_name, from, until)}</span> <b>{title}</b>
         </button>
-        <p>{sentences.join(" ")}</p>
+        <p>{unbroken(sentences.join(" "))}</p>
       </li>
     );
   };

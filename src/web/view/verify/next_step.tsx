@@ -30,8 +30,7 @@ const loadReplay = () => import("./replay.tsx");
 export function LinkDirection(all: Diagnosed) {
   const { report, lab, elsewhere } = all;
   const asked = askedRun(all);
-  const headingOf = (found: Departure | null) =>
-    wayOf(report, elsewhere.length > 0, found)?.heading ?? null;
+  const headingOf = (found: Departure | null) => wayOf(report, elsewhere.length > 0, found);
   return <RunOfCause key={JSON.stringify(asked)} {...{ lab, asked, headingOf }} />;
 }
 

@@ -38,7 +38,7 @@ export function Replay({
         <BothSides {...{ lab, shown, departure }} />
         {harm !== null && (
           <p class="harm">
-            {harm.sentence} <a href={linkTo(harm.subject, harm.tick)}>See it happen</a>
+            <a href={linkTo(harm.subject, harm.tick)}>See the bug break an invariant</a>
           </p>
         )}
       </div>

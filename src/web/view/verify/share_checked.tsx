@@ -2,11 +2,7 @@ import type { ComponentChildren } from "preact";
 import { LIMITS } from "../../../base/limits.ts";
 import { answerOf, isExplained, NO_ANSWER } from "../../../report/answer.ts";
 import { blocksOf, nextBlocks, whyBlocks } from "../../../report/blocks.ts";
-import {
-  circumstanceBlocks,
-  scenarioAsKnown,
-  wayOf,
-} from "../../../report/diagnosis/dump_answer.ts";
+import { circumstanceBlocks, scenarioAsKnown } from "../../../report/diagnosis/dump_answer.ts";
 import { renderVerdict } from "../../../report/exam/verdict_text.ts";
 import { linkedFinding, pageUrl } from "../../../report/page_link.ts";
 import {
@@ -19,13 +15,12 @@ import {
 import type { Report } from "../../../report/schema.ts";
 import { parametersInWords, reportBlocks } from "../../../report/text.ts";
 import { type Block, block, textOf } from "../../../report/words/block.ts";
-import { ask } from "../../engine/client.ts";
 import type { Explained, HeldListing, ToldListing, Verified } from "../../engine/protocol.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
 import type { HeldDump } from "../parts/props.ts";
 import { ruleOfCause } from "../parts/read_rule.tsx";
 import { Share, withLink } from "../parts/share.tsx";
-import { askedRun, type Diagnosed, nextOf } from "./next_step.tsx";
+import { type Diagnosed, nextOf } from "./next_step.tsx";
 
 /** How many characters of the parameters a file name may have. */
 const NAME_LENGTH = 60;
@@ -132,14 +127,10 @@ async function shownBlocks(all: Diagnosed, isImpossible: boolean): Promise<Block
   const answer = answerOf(all.report, isImpossible);
   if (isImpossible && !isExplained(answer)) return whyBlocks(answer);
   const finding = answer.causes[0]?.findings[0];
-  const asked = askedRun(all);
   const rule = finding && (await ruleOfCause(all.lab.id, finding));
-  const way = wayOf(all.report, all.elsewhere.length > 0, asked && (await ask("departure", asked)));
-  const steps = way?.rows.map(([label, text]) => (label === "" ? text : `${label}: ${text}`)) ?? [];
   const quote = rule?.paragraphs.map(({ text }) => text) ?? [];
   return [
     ...whyBlocks(answer),
-    block("run", way?.heading, ...steps),
     { ...block("rule", rule?.section, rule?.lead, ...quote), isDetail: true },
     ...nextBlocks(nextOf(all)),
   ];

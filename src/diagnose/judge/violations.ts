@@ -1,0 +1,39 @@
+import { LIMITS } from "../../base/limits.ts";
+import { readDump } from "../../formats/dump/read_dump.ts";
+import type { Lab } from "../../labs/lab.ts";
+
+/** An invariant that a submitted dump breaks. */
+export interface Violation {
+  /** The invariant's id. */
+  readonly invariant: string;
+  readonly statement: string;
+  /** Up to LIMITS.listed_breaches breaches in words. They may quote text from the dump. */
+  readonly details: readonly string[];
+  /** The number of all breaches. */
+  readonly total: number;
+}
+
+/**
+ * The invariants that a dump breaks, in the lab's order. Empty if the dump isn't valid in the lab's layout, wasn't kept, or is larger than
+ * LIMITS.weighed_dump_bytes.
+ */
+export function violationsOf(
+  { layout, dump_invariants = [] }: Lab,
+  bytes: Uint8Array | null,
+): readonly Violation[] {
+  if (bytes === null || bytes.length > LIMITS.weighed_dump_bytes) return [];
+  const dump = dump_invariants.length === 0 ? null : readDump(layout, bytes);
+  if (dump === null) return [];
+  const violations: Violation[] = [];
+  for (const invariant of dump_invariants) {
+    const details: string[] = [];
+    let total = 0;
+    for (const breach of invariant.breaches(dump)) {
+      if (total < LIMITS.listed_breaches) details.push(breach);
+      total++;
+    }
+    const { id, statement } = invariant;
+    if (total > 0) violations.push({ invariant: id, statement, details, total });
+  }
+  return violations;
+}
