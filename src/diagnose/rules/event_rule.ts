@@ -123,7 +123,7 @@ function ruleOfContents(
     (key) => typeof right[key] === "boolean" && right[key] === wrong[key],
   );
   const steps =
-    sends[`${expected?.["type"]} ${right[flag ?? ""]}`] ?? sends[String(expected?.["type"])];
+    sends[`${expected?.["type"]} ${right[flag ?? ""]}`] ?? sends[String(expected?.["type"])] ?? [];
   const sending = pathsToEffect(lab, [cause.section], [anyOf(steps)]);
   const own = contentRuleOf(lab, first);
   // A program with right states keeps the rules that set them.
@@ -139,7 +139,8 @@ function ruleOfContents(
   if (column === undefined || interval === null) {
     const others = column === undefined ? [] : (sets[column] ?? []);
     const paths = pathOf([...own.steps, ...passed, ...others]);
-    return { paths: paths.map((path) => withInputs(lab, path)) };
+    const sendingIn = (path: RulePath) => steps.filter((id) => ruleOfStep(id) === lastOf(path));
+    return { paths: paths.map((path) => withSteps(withInputs(lab, path), sendingIn(path))) };
   }
   const rivals = sending.map((path) => withSteps(path, passed));
   const setters = settersIn(interval, own);

@@ -15,7 +15,7 @@ export interface RuleSteps {
   readonly hidden?: readonly string[];
   /** By field of the dump, such as `entries[].key`, if its steps are the same whatever rule was running. */
   readonly fields?: StepsBy;
-  /** By kind of a lab's own event, or by `kind member` if a member has its own steps. Also by the name of an untold change. */
+  /** By kind of event, or by `kind member` if a member has its own steps. Also by the name of an untold change. */
   readonly events?: StepsBy;
   /** By `Type content`, `Type content.part`, or `Type content.part on Handled` while the sender handles that message. */
   readonly contents?: Readonly<Record<string, ContentRule>>;
@@ -36,7 +36,7 @@ export interface RuleSteps {
 /** Where a value in a message comes from, if not from the step that sends it. */
 export interface ContentRule {
   readonly steps: readonly RuleId[];
-  /** The step that passes the value on. Default: the one that sends the message. */
+  /** The step that passes the value on, if that isn't the one that sends the message. */
   readonly passed?: readonly RuleId[];
   /** Whether the sender's dump has the value. If that is right, the program keeps this rule. */
   readonly isDumped?: true;

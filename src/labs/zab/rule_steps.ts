@@ -4,6 +4,7 @@ import { type ContentRule, type RuleSteps, stepsIn } from "../parts/rule_steps.t
 const steps = stepsIn("zab");
 const kernel = stepsIn("kernel");
 
+const arrival = kernel("Ticks-and-messages.Arrival", "Ticks-and-messages.c");
 const history = steps("propose.2", "NewLeader.2", "Propose.4");
 const acknowledged = steps("clear_leading.a", "AckLeader.1", "Ack.1", "HeartbeatAck.1");
 const vote: ContentRule = { steps: steps("LookForLeader.2"), column: "vote" };
@@ -53,7 +54,7 @@ export const ruleSteps: RuleSteps = {
     ...["accepted_from", "max_seen", "vote_view", "epoch_acks", "leader_acks", "acked"],
     ...["discovered", "established", "next_counter", "heard"],
   ],
-  events: { injected: injection("zab") },
+  events: { injected: injection("zab"), delivered: arrival, lost: arrival },
   contents: {
     "LookForLeader epoch": vote,
     "LookForLeader zxid": vote,
