@@ -18,7 +18,7 @@ import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
 import { jsonOrText } from "../http/respond.ts";
 import { readText } from "../http/whole_body.ts";
-import { BODY_HEADERS, formatOf, json, plain } from "./declarations.ts";
+import { BODY_HEADERS, DETAILS, formatOf, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import { refused } from "./range.ts";
 
@@ -111,6 +111,7 @@ export const bisect = defineEndpoint({
         "The kind of hashes in a body of lines: dump (default) for hashes of the output of --dump-after, digest for those that --digests prints",
     },
     format: formatOf(JSON_OR_TEXT),
+    details: DETAILS,
   },
   takes: "run",
   requestBody: {
@@ -150,7 +151,9 @@ export const bisect = defineEndpoint({
     // Few requests need this code, so the Worker starts without it.
     const { bisect: bisectStates } = await import("../../front_door/bisect.ts");
     const answer = await bisectStates(scenario, known, of, { pace, origin });
-    return jsonOrText(query.format, answer, () => renderBisectAnswer(scenario, answer));
+    return jsonOrText(query.format, answer, () =>
+      renderBisectAnswer(scenario, answer, query.details === true),
+    );
   },
 });
 

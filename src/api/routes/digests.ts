@@ -7,6 +7,7 @@ import { SWITCH } from "../http/query.ts";
 import { jsonOrText, judged, textResponse } from "../http/respond.ts";
 import {
   BODY_HEADERS,
+  DETAILS,
   FAIL,
   formatOf,
   json,
@@ -90,6 +91,7 @@ export const verifyDigests = defineEndpoint({
       description: "With 0, the answer comes sooner but names no cause",
     },
     fail: FAIL,
+    details: DETAILS,
   },
   takes: "run",
   isForAnyLab: true,
@@ -111,6 +113,11 @@ export const verifyDigests = defineEndpoint({
   ),
   async handle({ scenario, query }) {
     const { report, text } = await scenario.judgeListing(query, query.diagnosis !== false);
-    return jsonOrText(query.format, report, text, judged(report, query.fail));
+    return jsonOrText(
+      query.format,
+      report,
+      () => text(query.details === true),
+      judged(report, query.fail),
+    );
   },
 });

@@ -10,6 +10,7 @@ import { originOf } from "../http/origin.ts";
 import { jsonOrText, judged, textInPieces, textResponse } from "../http/respond.ts";
 import {
   BODY_HEADERS,
+  DETAILS,
   FAIL,
   formatOf,
   json,
@@ -60,6 +61,7 @@ export const verifyEvents = defineEndpoint({
     until: UNTIL,
     format: formatOf(JSON_OR_TEXT, "report"),
     fail: FAIL,
+    details: DETAILS,
   },
   takes: "run",
   requestBody: {
@@ -83,7 +85,7 @@ export const verifyEvents = defineEndpoint({
       (push) => readBody(c.req.raw, plan, LIMITS.body_bytes, push),
       { pace, origin },
     );
-    const text = () => renderEventsReport(scenario, report);
+    const text = () => renderEventsReport(scenario, report, query.details === true);
     return jsonOrText(query.format, report, text, judged(report, query.fail));
   },
 });

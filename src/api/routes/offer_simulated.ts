@@ -108,7 +108,7 @@ function simulatedRun(
       // Few requests need this code, so the Worker starts without it.
       const { verifyDigests } = await import("../../front_door/verify_digests.ts");
       const report = await verifyDigests(scenario, part, feed, { pace, diagnoses, origin });
-      return { report, text: () => renderListingReport(scenario, report) };
+      return { report, text: (isDetailed) => renderListingReport(scenario, report, isDetailed) };
     },
   };
 }

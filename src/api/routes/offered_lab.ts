@@ -50,5 +50,5 @@ export interface OfferedRun extends Pick<AnyLab<never>, "annotate" | "ignored"> 
   judgeListing(
     range: RangeQuery,
     diagnoses: boolean,
-  ): Promise<{ report: ListingReport; text: () => string }>;
+  ): Promise<{ report: ListingReport; text: (isDetailed: boolean) => string }>;
 }

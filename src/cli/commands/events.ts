@@ -20,11 +20,12 @@ line in another form.
   --program CMD         the command that starts your program; it runs with --events
   --from T, --until T   from tick (operation) T, up to before T (default: the whole run)
   --timeout SECONDS     for the run of the program (default 60)
+  --details             also print the state and the events before, and the versions
   --format F            of the report on your program: text or json
   --output FILE         one after each --format; one format may go to standard output
 `;
 
-const RENDERINGS: Renderings<[Scenario, EventsReport]> = {
+const RENDERINGS: Renderings<[Scenario, EventsReport, isDetailed: boolean]> = {
   text: renderEventsReport,
   json: (_, report) => `${JSON.stringify(report, null, 2)}\n`,
 };
@@ -35,6 +36,7 @@ export async function run(call: Invocation): Promise<number> {
     "from",
     "until",
     "timeout",
+    "details",
     "format",
     "output",
   ]);
@@ -54,6 +56,6 @@ async function compared(line: CommandLine, scenario: Scenario, range: EventRange
     notice(`assay events: with --events, ${message}\n${stderr}`.trimEnd());
     return EXIT.trouble;
   }
-  writeFormats(line, RENDERINGS, scenario, report);
+  writeFormats(line, RENDERINGS, scenario, report, line.has("details"));
   return report.verdict === "match" ? EXIT.match : EXIT.divergence;
 }

@@ -7,6 +7,7 @@ import type { BisectionFinding, StateKind } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
+import { isExplained } from "../answer.ts";
 import { blocksOf } from "../blocks.ts";
 import { queryOf } from "../build.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
@@ -20,8 +21,7 @@ import {
   subjectFields,
   versionsSchema,
 } from "../schema.ts";
-import { linesOf } from "../words/block.ts";
-import { indentedParagraphs, labelled } from "../words/labelled.ts";
+import { asDetails, block, textOf } from "../words/block.ts";
 import { versionsInWords } from "../words/versions_words.ts";
 import { accountDocument, accountSchema } from "./trace_schema.ts";
 import { accountLines, subjectDocument, subjectInWords } from "./trace_words.ts";
@@ -167,39 +167,39 @@ function inWords({ lab: { step_name }, steps }: Scenario, finding: BisectionFind
 }
 
 /** The answer for a person; ends with a newline. */
-export function renderBisectAnswer({ lab }: Scenario, answer: BisectAnswer): string {
-  const { status, message, known, next, diagnosis, account, reproduce } = answer;
-  const { first_divergence: first, versions } = answer;
+export function renderBisectAnswer(
+  { lab }: Scenario,
+  found: BisectAnswer,
+  isDetailed = false,
+): string {
+  const { status, message, known, next, diagnosis, account, reproduce } = found;
+  const { first_divergence: first, versions } = found;
   const right = known.filter(({ agrees }) => agrees).length;
-  const blocks = [
+  const answer = answerOfDiagnosis(diagnosis, "these states", false);
+  const step = account === null ? [] : accountLines(lab, account as StepSummary);
+  const groups = [
     [
-      ...(next === null
-        ? []
-        : [
-            ...labelled("run", next.command),
-            // The form is fixed: a shell reads the step from this line.
-            ...labelled(
-              "append",
-              `${next.step} <the 64 hex digits>  to your lines, and send them all again`,
-            ),
-          ]),
-      ...linesOf(blocksOf(answerOfDiagnosis(diagnosis, "these states", false))),
-      ...labelled("rerun", reproduce.program, reproduce.curl),
+      block("run", next?.command),
+      // The form is fixed: a shell reads the step from this line.
+      block(
+        "append",
+        next && `${next.step} <the 64 hex digits>  to your lines, and send them all again`,
+      ),
+      ...blocksOf(answer),
+      block("rerun", reproduce.program, reproduce.curl),
     ],
-    account === null ? [] : accountLines(lab, account as StepSummary),
-    [
-      ...(first === null
-        ? []
-        : [
-            ...labelled("expected", first.expected_sha256),
-            ...labelled("actual", first.actual_sha256),
-          ]),
-      ...(known.length === 0
-        ? []
-        : labelled("known", `${plural(known.length, "state")}, ${right} of them right`)),
-      ...(diagnosis === null ? [] : labelled("tried", triedInWords(diagnosis))),
-      ...(first === null ? [] : labelled("versions", versionsInWords(versions))),
-    ],
+    asDetails([block(lab.step_name, ...step.filter((line) => line !== ""))], isExplained(answer)),
+    asDetails([
+      block("expected", first?.expected_sha256),
+      block("actual", first?.actual_sha256),
+      block(
+        "known",
+        known.length === 0 ? null : `${plural(known.length, "state")}, ${right} of them right`,
+      ),
+      block("tried", diagnosis && triedInWords(diagnosis)),
+      block("versions", first && versionsInWords(versions)),
+    ]),
   ];
-  return `${status.toUpperCase()}  ${subjectInWords(answer)}: ${message}\n${indentedParagraphs(blocks)}`;
+  const below = textOf(groups, { isDetailed });
+  return `${status.toUpperCase()}  ${subjectInWords(found)}: ${message}\n${below}`;
 }

@@ -10,6 +10,7 @@ import type { EventsFindings } from "../../diagnose/judge/judge_events.ts";
 import type { Lab, Scenario, ScopeColumn } from "../../labs/lab.ts";
 import { tracedColumns } from "../../labs/trace/lines.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
+import { isExplained } from "../answer.ts";
 import { blocksOf } from "../blocks.ts";
 import { queryOf } from "../build.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
@@ -22,8 +23,8 @@ import {
   subjectFields,
   versionsSchema,
 } from "../schema.ts";
-import { linesOf } from "../words/block.ts";
-import { indentedParagraphs, labelled, rowLine, type ToldRow } from "../words/labelled.ts";
+import { asDetails, block, textOf } from "../words/block.ts";
+import type { ToldRow } from "../words/labelled.ts";
 import { versionsInWords } from "../words/versions_words.ts";
 import { eventAsRow } from "./event_words.ts";
 import {
@@ -241,7 +242,11 @@ function withoutLateTimer({ late_timer: _, ...rest }: EventDifference & EventsAf
 }
 
 /** The report for a person; ends with a newline. */
-export function renderEventsReport({ lab }: Scenario, report: EventsReport): string {
+export function renderEventsReport(
+  { lab }: Scenario,
+  report: EventsReport,
+  isDetailed = false,
+): string {
   const { verdict, listing, first_difference: first, diagnosis, reproduce, versions } = report;
   const answer = answerOfDiagnosis(diagnosis, "these events", reproduce.curl === null);
   const head = `${verdict.toUpperCase()}  ${subjectInWords(report)}: ${answerOf(lab, report)}\n`;
@@ -249,20 +254,22 @@ export function renderEventsReport({ lab }: Scenario, report: EventsReport): str
   const { wrong, around } = toldRows(lab, first);
   const lines = `${plural(listing.lines, "line")}; the first ${listing.agreeing_lines} are right, then ${afterwards(lab, first)}`;
   const rule = ruleOf(first);
-  const rules = labelled(RULE, rule, ...sectionAddresses([rule], reproduce.curl));
   const found = valueClues(lab, first, first.state[Number(first.expected?.["from"])]);
   const clues = cluesInWords(lab, first, found, `before ${lab.step_name} ${first.tick}`);
-  return `${head}${indentedParagraphs([
+  const blocksIn = (rows: readonly ToldRow[]) => rows.map(({ label, text }) => block(label, text));
+  const groups = [
     [
-      ...wrong.map(rowLine),
-      ...labelled("clues", ...clues),
-      ...rules,
-      ...linesOf(blocksOf({ ...answer, seen: null })),
-      ...labelled("rerun", reproduce.program, reproduce.curl),
+      ...blocksIn(wrong),
+      block("clues", ...clues),
+      block(RULE, rule, ...sectionAddresses([rule], reproduce.curl)),
+      ...blocksOf({ ...answer, seen: null }),
+      block("rerun", reproduce.program, reproduce.curl),
     ],
-    around.map(rowLine),
-    [...labelled("lines", lines), ...labelled("versions", versionsInWords(versions))],
-  ])}`;
+    // With a cause, nobody needs to study the state.
+    asDetails(blocksIn(around), isExplained(answer)),
+    asDetails([block("lines", lines), block("versions", versionsInWords(versions))]),
+  ];
+  return head + textOf(groups, { isDetailed });
 }
 
 const WHAT: Readonly<Record<EventDifferenceDocument["kind"], string>> = {

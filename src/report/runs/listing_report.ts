@@ -6,7 +6,7 @@ import type { StepRange } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
-import { sectionsOf } from "../answer.ts";
+import { isExplained, sectionsOf } from "../answer.ts";
 import { blocksOf } from "../blocks.ts";
 import { queryOf } from "../build.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
@@ -21,7 +21,7 @@ import {
   subjectFields,
   versionsSchema,
 } from "../schema.ts";
-import { linesOf } from "../words/block.ts";
+import { asDetails, block, textOf } from "../words/block.ts";
 import { indentedParagraphs, labelled, rowLine, type ToldRow } from "../words/labelled.ts";
 import { versionsInWords } from "../words/versions_words.ts";
 import { accountDocument, accountSchema } from "./trace_schema.ts";
@@ -159,27 +159,38 @@ function partFilter({ steps }: Scenario, { from, until, stride }: StepRange): st
 }
 
 /** The report for a person; ends with a newline. */
-export function renderListingReport(scenario: Scenario, report: ListingReport): string {
+export function renderListingReport(
+  scenario: Scenario,
+  report: ListingReport,
+  isDetailed = false,
+): string {
   const { lab } = scenario;
   const { verdict, listing, first_divergence: first, account, diagnosis, reproduce } = report;
+  const head = `${verdict.toUpperCase()}  ${subjectInWords(report)}: ${answerOf(lab, report)}\n`;
+  if (verdict === "match") return head;
   const answer = answerOfDiagnosis(diagnosis, "these digests", reproduce.curl === null);
-  const blocks = [
+  const place = (first === null ? [] : rowsOfPlace(lab, listing, first)).map(({ label, text }) => ({
+    ...block(label, text),
+    isDetail: label === "expected" || label === "actual",
+  }));
+  const step = account === null ? [] : accountLines(lab, account as StepSummary);
+  const groups = [
     [
-      ...linesOf(blocksOf(answer)),
-      ...partLines(scenario, report),
-      ...labelled("rerun", reproduce.program, reproduce.curl),
+      ...place,
+      ...blocksOf(answer),
+      block("next", partAdvice(scenario, report)),
+      block("rerun", reproduce.program, reproduce.curl),
     ],
-    account === null ? [] : accountLines(lab, account as StepSummary),
-    [
-      ...labelled("lines", extentInWords(lab, report)),
-      ...(first === null ? [] : rowsOfPlace(lab, listing, first).map(rowLine)),
-      ...(diagnosis === null ? [] : labelled("tried", triedInWords(diagnosis))),
-      ...labelled("versions", versionsInWords(report.versions)),
-      ...labelled("rules", ...sectionAddresses(sectionsOf(answer), reproduce.curl)),
-    ],
+    // With a cause, nobody needs to study the step.
+    asDetails([block(lab.step_name, ...step.filter((line) => line !== ""))], isExplained(answer)),
+    asDetails([
+      block("lines", extentInWords(lab, report)),
+      block("tried", diagnosis && triedInWords(diagnosis)),
+      block("versions", versionsInWords(report.versions)),
+      block("rules", ...sectionAddresses(sectionsOf(answer), reproduce.curl)),
+    ]),
   ];
-  const rest = verdict === "match" ? "" : indentedParagraphs(blocks);
-  return `${verdict.toUpperCase()}  ${subjectInWords(report)}: ${answerOf(lab, report)}\n${rest}`;
+  return head + textOf(groups, { isDetailed });
 }
 
 /** The same for a lab with recorded digests, of whose run nothing else is known. */
@@ -216,11 +227,11 @@ function answerOf(
 }
 
 /** If lines are missing before or between others, says how to declare that the listing is only a part. */
-function partLines(scenario: Scenario, { verdict, part, listing }: ListingReport): string[] {
+function partAdvice(scenario: Scenario, { verdict, part, listing }: ListingReport): string | null {
   const { first_step, stride } = listing;
-  if (verdict !== "partial" || first_step === null) return [];
+  if (verdict !== "partial" || first_step === null) return null;
   const meant = partQuery(scenario, { from: first_step, until: part.until, stride }).slice(1);
-  return labelled("next", `If you meant only this part, say so in the query: ${meant}`);
+  return `If you meant only this part, say so in the query: ${meant}`;
 }
 
 /** `50 lines, ticks 0 .. 980 of 0 .. 999, every 20th`. */

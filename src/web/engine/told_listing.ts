@@ -50,7 +50,12 @@ export async function toldEventListing({
   // A listing that only ends early or goes on has no wrong event.
   const fault = first && verdict === "mismatch" ? eventFault(scenario.lab, first) : null;
   return {
-    ...{ verdict, tick, run: runInWords(scenario), report: renderEventsReport(scenario, report) },
+    ...{
+      verdict,
+      tick,
+      run: runInWords(scenario),
+      report: renderEventsReport(scenario, report, true),
+    },
     ...eventsTold(scenario, report),
     fault: fault && {
       sentence: fault.sentence,
@@ -74,7 +79,12 @@ export async function toldDigests({ subject, listing, diagnoses }: Listed): Prom
   // If only the numbers of the lines differ, no step is wrong.
   const tick = first === null || first.shift?.cause === "numbering" ? null : first.step;
   return {
-    ...{ verdict, tick, run: runInWords(scenario), report: renderListingReport(scenario, report) },
+    ...{
+      verdict,
+      tick,
+      run: runInWords(scenario),
+      report: renderListingReport(scenario, report, true),
+    },
     ...listingTold(scenario, report),
     causes: closestCauses(diagnosis),
     right: findings.account && rightStep(scenario.lab, findings.account),

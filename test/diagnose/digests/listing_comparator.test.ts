@@ -341,7 +341,7 @@ describe("the text report", () => {
     const bytes = new TextEncoder().encode(text);
     const findings = await judgeListing(scenario, wholeRun(scenario), (push) => push(bytes));
     const report = listingReport(findings, await versionsOf(scenario.lab), "http://x");
-    return renderListingReport(scenario, report);
+    return renderListingReport(scenario, report, true);
   };
 
   test("is short for a match", async () => {
@@ -356,7 +356,9 @@ describe("the text report", () => {
       "MISMATCH  zab scenario D: the first wrong line is line 34, of tick 33\n",
     );
     expect(text).toContain("  wrong     1 of 200 lines; tick 34 is right again\n");
-    expect(text).toContain("  In tick 33 a right run does this:\n    node 0 proposes zab-0\n");
+    expect(text).toContain(
+      "In tick 33 a right run does this:\n              node 0 proposes zab-0\n",
+    );
     expect(text).toContain("    nodes[0].history_len: 0 -> 1\n");
     expect(text).toContain(
       "zabctl --seed 1 --nodes 1 --rounds 200 --proposals 5 --digests > digests.txt\n",

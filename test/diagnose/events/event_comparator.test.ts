@@ -422,7 +422,7 @@ describe("the report", () => {
       ]) {
         const report = await reportOn(scenario, one);
         expect(eventsReportSchema.parse(report)).toEqual(report);
-        const words = renderEventsReport(scenario, report);
+        const words = renderEventsReport(scenario, report, true);
         expect(words).toContain(report.verdict.toUpperCase());
         expect(words).not.toMatch(/undefined|\[object|NaN/);
         const { first_difference: first } = report;
@@ -436,7 +436,7 @@ describe("the report", () => {
     const options = { bugs: [{ bug: "epoch-plus-two", variant: 0 }] };
     const lines = [...listedEvents(A, whole(A), { options })].join("").trimEnd().split("\n");
     const report = await reportOn(A, lines);
-    const words = renderEventsReport(A, report);
+    const words = renderEventsReport(A, report, true);
     expect(words).toContain("MISMATCH  zab scenario A: line 34, tick 4: wrong event\n");
     expect(words).toContain("wrong     contents.epoch is 2, expected 1");
     expect(words).toContain("during    node 2 handles Vote of 0");
