@@ -54,7 +54,9 @@ function paste(command: string, origin: string, folder: string): Promise<string>
   };
   return new Promise((resolve) => {
     const child = exec(`exec 2>&1; ${there}`, options, (_, printed) => {
-      resolve(printed.replaceAll(origin, DOCUMENTED_ORIGIN).trimEnd());
+      // An example prints the same on every machine.
+      const anywhere = printed.replace(/^(machine +).*$/m, "$1linux x64");
+      resolve(anywhere.replaceAll(origin, DOCUMENTED_ORIGIN).trimEnd());
     });
     child.stdin?.end();
   });
