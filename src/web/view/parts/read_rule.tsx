@@ -9,11 +9,9 @@ import { RuleText } from "./rule_text.tsx";
 export function ReadRule({
   lab,
   finding,
-  isOpen,
 }: {
   lab: string;
   finding: RuledCause & Pick<FindingDocument, "kind">;
-  isOpen?: true;
 }) {
   const [rule, setRule] = useState<ShownRule | null | undefined>(undefined);
   const { kind, bug, changes } = finding;
@@ -22,7 +20,6 @@ export function ReadRule({
   return (
     <details
       class="read-rule"
-      open={isOpen}
       onToggle={({ currentTarget: { open } }) => open && rule === undefined && read()}
     >
       <summary>Read the rule</summary>
