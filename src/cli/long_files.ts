@@ -1,7 +1,7 @@
 import { createHash, type Hash } from "node:crypto";
 import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { LIMITS } from "../base/limits.ts";
-import { isText } from "../diff/files/compare_raw.ts";
+import { isText } from "../formats/contents.ts";
 import type { LongText, TextLines } from "../front_door/compare_long.ts";
 import { faultOf, isLong } from "./files.ts";
 import { UsageError } from "./usage.ts";
@@ -17,7 +17,6 @@ export function longText(name: string): LongText {
 /** The lines of a file, which is read in pieces. */
 class LinesOfFile implements TextLines {
   readonly name: string;
-  taken = 0;
   private readonly descriptor: number;
   private readonly hash: Hash = createHash("sha256");
   /** What was read and not passed on yet. */
@@ -54,16 +53,11 @@ class LinesOfFile implements TextLines {
     }
     const line = this.rest.subarray(0, end < 0 ? this.rest.length : end + 1);
     this.rest = this.rest.subarray(line.length);
-    this.taken += line.length;
     return line.length === 0 ? null : line;
   }
 
   get summary(): { readonly sha256: string; readonly size_bytes: number } {
-    return { sha256: this.hash.copy().digest("hex"), size_bytes: this.taken + this.left };
-  }
-
-  get left(): number {
-    return Math.max(0, statSync(this.name).size - this.taken);
+    return { sha256: this.hash.copy().digest("hex"), size_bytes: statSync(this.name).size };
   }
 
   close(): void {

@@ -323,7 +323,9 @@ class Differ {
     };
     const reason = reasonToDiffer(tree, node, scope);
     // `units[]` lets each element differ, but not their number.
-    const isCounted = reason === "--ignore" && scope.leftOutBy?.path?.at(-1) === ANY;
+    const isCounted =
+      reason === "--ignore" &&
+      (scope.leftOutBy?.path?.at(-1) === ANY || tree.about?.(node).mustBeThere);
     if (reason === null || isCounted) this.findings.add(finding);
     else this.ignore(finding, reason, scope);
   }

@@ -47,6 +47,8 @@ export interface Order {
   readonly of: "members" | "elements";
   /** How many the actual file has. */
   readonly count: number;
+  /** Of the lines of a text or table: the number of the first that has moved. */
+  readonly firstLine?: number;
   /** Whether nothing else differs in them. */
   readonly isWhole: boolean;
   /** The member by which elements were paired; null if by their whole values. */
@@ -101,6 +103,7 @@ export interface Found {
   readonly expected: number;
   readonly actual: number;
   readonly offsets: Difference["offsets"];
+  readonly form: Difference["form"];
   /** Why it may differ; null if it counts. */
   readonly ignoredBy: string | null;
   /** Of "moved": for each expected part, the index of its actual partner, or -1. Both count from part `from`; those before and after are equal. */

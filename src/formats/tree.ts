@@ -1,14 +1,4 @@
-import type { Work } from "../base/work.ts";
 import type { NumberType, Tolerance } from "./tolerance.ts";
-
-/** Turns bytes into a tree. A format knows nothing about pairing, `--ignore` or sentences. */
-export interface Format {
-  readonly name: string;
-  /** Whether a file that begins with `head` may be of this format. */
-  detect(head: Uint8Array, fileName: string): boolean;
-  /** Does all that takes long, with pauses. Bad bytes give a tree with a fault, never an exception. */
-  open(bytes: Uint8Array): Work<Tree>;
-}
 
 /** A record has parts with names, a list has elements, and a value has no parts. */
 export type Shape = "record" | "list" | "value";
@@ -103,6 +93,12 @@ export interface About {
   readonly isNumbered?: true;
   /** The reason why this node may differ, or be absent. */
   readonly mayDiffer?: string;
+  /** Of an element: ignoring it lets it differ, but not be absent. */
+  readonly mustBeThere?: true;
+  /** Of a list of values: equal ones belong together, as equal records do, so another order is found even if some differ. */
+  readonly areDistinctive?: true;
+  /** Of a list: each element begins where the one before it ends. */
+  readonly hasNoGaps?: true;
   /** A size, count, offset or checksum. Its difference is told after the others. */
   readonly follows?: true;
   /** `--only` doesn't leave it out: nobody knows which field these bytes belong to. */

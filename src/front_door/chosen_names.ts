@@ -1,9 +1,8 @@
-import { type Pace, paced } from "../base/pace.ts";
-import { Pieces } from "../base/work.ts";
-import { isText } from "../diff/files/compare_raw.ts";
+import type { Pace } from "../base/pace.ts";
+import { absentNames } from "../diff/files/compare_formats.ts";
 import type { ByteSpan, Ignoring } from "../diff/files/files_findings.ts";
-import { selectionOf } from "../diff/files/text_differences.ts";
-import { openingJson } from "../formats/json/open_json.ts";
+import { selectionOf } from "../diff/files/format_diff.ts";
+import { FORMAT_NAMES, kindOfFiles } from "../formats/index.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import { unfitForOnly, unknownField } from "../formats/kaitai/naming/named_field.ts";
 import { readPath } from "../formats/path.ts";
@@ -19,14 +18,22 @@ function refuse(option: Choice, text: string, fault: string): never {
 }
 
 /**
- * Reads what is ignored or chosen: ranges of bytes FROM..TO, and names. These are fields of a layout or, without one, members of
- * JSON in the `dumps`. A lab's dumps only take ranges. Throws an OptionError.
+ * Reads what is ignored or chosen: ranges of bytes FROM..TO, and names. These are fields of a layout or, without one, paths in
+ * the format of the `dumps`. A lab's dumps only take ranges. Throws an OptionError.
  */
 export function ignoringOf(
-  { ignore = [], only = [], tolerance = [] }: Pick<CompareOptions, Choice | "tolerance">,
+  { ignore = [], only = [], tolerance = [], as }: Pick<CompareOptions, Choice | "tolerance" | "as">,
   namedBy: LayoutFile | Lab | null,
   dumps: readonly Uint8Array[] = [],
 ): Ignoring {
+  if (as !== undefined && !FORMAT_NAMES.includes(as)) {
+    throw new OptionError("as", as, `is no format; expected one of ${FORMAT_NAMES.join(", ")}`);
+  }
+  const format = as === undefined ? {} : { as };
+  const [one, other = one] = dumps;
+  let isRead: boolean | undefined;
+  const hasFormat = () =>
+    (isRead ??= !one || !other || kindOfFiles([one, other], format).rows.length > 0);
   const fields: string[] = [];
   const spans: ByteSpan[] = [];
   for (const text of ignore) {
@@ -36,7 +43,7 @@ export function ignoringOf(
     else refuse("ignore", text, "ends before it begins; expected FROM..TO");
   }
   const check = (option: Choice, text: string): void => {
-    const fault = nameFault(option, text, namedBy, dumps);
+    const fault = nameFault(option, text, namedBy, hasFormat);
     if (fault !== null) refuse(option, text, rangeFault(option, text) ?? fault);
   };
   for (const text of fields) check("ignore", text);
@@ -46,14 +53,14 @@ export function ignoringOf(
   if (first !== undefined && hidden.length === only.length) {
     refuse("only", first, "is also ignored, so nothing would be compared; expected another name");
   }
-  const bounds = tolerance.length > 0 && { tolerance: toleranceOf(tolerance, namedBy, dumps) };
-  return { fields, only, spans, ...bounds };
+  const bounds = tolerance.length > 0 && { tolerance: toleranceOf(tolerance, namedBy, hasFormat) };
+  return { fields, only, spans, ...bounds, ...format };
 }
 
 function toleranceOf(
   bounds: readonly string[],
   namedBy: LayoutFile | Lab | null,
-  dumps: readonly Uint8Array[],
+  hasFormat: () => boolean,
 ): Tolerance {
   const text = bounds.join(",");
   const tolerance = readTolerance(bounds);
@@ -64,8 +71,7 @@ function toleranceOf(
       `is no tolerance; expected ${TOLERANCE_FORMS}, each at most once`,
     );
   }
-  if (namedBy === null ? dumps.every((dump) => isText(dump)) : !("field_map" in namedBy))
-    return tolerance;
+  if (namedBy === null ? hasFormat() : !("field_map" in namedBy)) return tolerance;
   throw new OptionError("tolerance", text, "needs a layout: nothing says which bytes are floats");
 }
 
@@ -74,7 +80,7 @@ function nameFault(
   option: Choice,
   text: string,
   namedBy: LayoutFile | Lab | null,
-  dumps: readonly Uint8Array[],
+  hasFormat: () => boolean,
 ): string | null {
   const bytes = option === "ignore" ? ", or bytes such as 16..23" : "";
   if (namedBy !== null && "field_map" in namedBy) {
@@ -85,8 +91,8 @@ function nameFault(
     return fault && (keyFault(text) ?? fault);
   }
   if (readPath(text) === null) return "is no name of a member; expected one such as line[].gas";
-  if (dumps.every((dump) => isText(dump))) return null;
-  return `needs a layout: a file is binary or not UTF-8, so its parts have no names; expected a layout${bytes}`;
+  if (hasFormat()) return null;
+  return `needs a layout: a file is binary, so its parts have no names; expected a layout${bytes}`;
 }
 
 /** Says what is wrong with a text that matches no name but looks like a range of bytes. Returns null for any other text. */
@@ -111,27 +117,23 @@ function keyFault(text: string): string | null {
 /** A file, or some whole lines of one. */
 export interface FilePart {
   readonly bytes: Uint8Array;
+  readonly name?: string;
   readonly linesBefore?: number;
 }
 
-/** The names that are no members of JSON in any of the parts. Reads no further part once all are found. */
+/** The names that are no members or columns in any of the parts. Reads no further part once all are found. */
 export async function absentMembers(
   names: readonly string[],
   parts: Iterable<FilePart>,
   pace?: Pace,
 ): Promise<string[]> {
-  const pieces = pace?.pieces ?? new Pieces();
-  let absent = [...names];
-  for (const { bytes, linesBefore = 0 } of parts) {
-    const sought = selectionOf({ fields: [], only: absent });
-    const { trees, selection } = await paced(
-      openingJson([bytes], sought, linesBefore, pieces),
-      pace,
-    );
-    absent = (await paced(selection.uncompared(trees ?? [], pieces), pace)).map(({ text }) => text);
-    if (absent.length === 0) break;
+  let only = names;
+  for (const { bytes, name = "", linesBefore: line } of parts) {
+    const start = line === undefined ? {} : { start: { line, offset: 0 } };
+    only = await absentNames(bytes, { fields: [], only, fileNames: [name, name], ...start }, pace);
+    if (only.length === 0) break;
   }
-  return absent;
+  return [...only];
 }
 
 type Hashes = Readonly<Record<"expected" | "actual", { readonly sha256: string }>>;
@@ -161,9 +163,9 @@ export class OnlyNames {
 
   /** A name that no file has, if files that differ were taken for a match; else null. */
   get mistyped(): string | null {
-    // If no name was found, the files aren't JSON, and all their lines were compared.
-    const isJson = this.absent.length < this.given.length;
-    return this.hasHidden && isJson ? (this.absent[0] ?? null) : null;
+    // If no name was found, the files are plain text, and all their lines were compared.
+    const hasNames = this.absent.length < this.given.length;
+    return this.hasHidden && hasNames ? (this.absent[0] ?? null) : null;
   }
 }
 

@@ -2,7 +2,7 @@ import { LIMITS } from "../base/limits.ts";
 import { type Pace, paced } from "../base/pace.ts";
 import { type GivenFindings, labOfDumps, labsApart } from "../diagnose/judge/judge_dumps.ts";
 import type { FilesFindings, Ignoring } from "../diff/files/files_findings.ts";
-import { NothingCompared } from "../diff/files/text_differences.ts";
+import { NothingCompared } from "../diff/files/format_diff.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import type { Lab } from "../labs/lab.ts";
 import { findLabIn, type LabEntry, type Registry } from "../labs/lab_entry.ts";
@@ -101,7 +101,8 @@ export class Comparer {
   /** The lab that names the fields of these files; null if a layout does, or if they are from another program. */
   async labOf(dumps: readonly Uint8Array[]): Promise<Lab | null> {
     if (this.layout !== null) return null;
-    return this.lab ?? labOfDumps(this.context.registry, dumps);
+    if (this.lab !== null || this.options.as !== undefined) return this.lab;
+    return labOfDumps(this.context.registry, dumps);
   }
 
   async compare(a: NamedFile, b: NamedFile, pace = this.context.pace): Promise<ComparedPair> {
@@ -117,7 +118,7 @@ export class Comparer {
       const command = diffCommand(names, options, context.assay);
       const files = { names, dumps, layout, ignoring: this.ignoring(options, dumps), command };
       const found = await compareBytes(files, pace).catch(refuseNothing);
-      await this.only.take(found.report, [{ bytes: a.bytes }], pace);
+      await this.only.take(found.report, [a], pace);
       return { ...found, lab };
     }
     const { spans } = ignoringOf(options, lab);
@@ -137,7 +138,7 @@ export class Comparer {
   /** Whether `name` can be ignored in these files. `lab` is that of {@link labOf}. */
   canIgnore(name: string, lab: Lab | null, dumps: readonly Uint8Array[]): boolean {
     try {
-      ignoringOf({ ignore: [name] }, lab ?? this.layout, dumps);
+      ignoringOf({ ignore: [name], as: this.options.as }, lab ?? this.layout, dumps);
       return true;
     } catch (error) {
       if (error instanceof OptionError) return false;

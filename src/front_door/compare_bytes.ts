@@ -4,9 +4,9 @@ import { textSha256 } from "../base/sha256.ts";
 import { FORM } from "../diagnose/arrival_bugs.ts";
 import { waysOf } from "../diagnose/arrivals.ts";
 import { carriedDumps } from "../diagnose/transports.ts";
-import { isText } from "../diff/files/compare_raw.ts";
 import type { Ignoring, TwoFiles } from "../diff/files/files_findings.ts";
 import { judgeFiles } from "../diff/files/judge_files.ts";
+import { isText } from "../formats/contents.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
@@ -25,7 +25,7 @@ export async function compareBytes(
   { names, dumps, layout, ignoring, command }: ComparedBytes,
   pace?: Pace,
 ) {
-  const findings = await judgeFiles(dumps, layout, ignoring, pace);
+  const findings = await judgeFiles(dumps, layout, { ...ignoring, fileNames: names }, pace);
   const known = layout && { name: layout.main.name, sha256: await textSha256(layout.text) };
   const files = { expected: names[0], actual: names[1], layout: known };
   const report = reportOfFiles(findings, files, command);
@@ -43,7 +43,7 @@ const MOST_DAMAGED_BYTES = 256 * 1024;
 
 /** The damage on the way that turns a binary dump into exactly the other; null if none does. Texts have their own findings. */
 async function damageOf([expected, actual]: TwoFiles): Promise<Bug | null> {
-  if (isText(expected) || Math.max(expected.length, actual.length / 4) > MOST_DAMAGED_BYTES) {
+  if (Math.max(expected.length, actual.length / 4) > MOST_DAMAGED_BYTES || isText(expected)) {
     return null;
   }
   for (const { bug, bytes } of carriedDumps(expected)) if (areEqual(bytes, actual)) return bug;

@@ -1,16 +1,17 @@
 import { areEqual, concatenated } from "../base/bytes.ts";
 import type { Ignoring } from "../diff/files/files_findings.ts";
+import { NothingCompared } from "../diff/files/format_diff.ts";
 import { judgeFiles } from "../diff/files/judge_files.ts";
-import { LineChoice } from "../diff/files/line_choice.ts";
-import { maskedField } from "../diff/files/text_differences.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
 import { shorten } from "../report/words/visible.ts";
-import type { FilePart } from "./chosen_names.ts";
+import { absentMembers, type FilePart } from "./chosen_names.ts";
 
-/** How many lines after the first difference are compared, to see whether one was inserted or lost. */
-const LINES_AFTER = 20;
-/** The most lines that are read after the difference, empty ones included. */
+/** How many entries after the first difference are compared, to see whether one was inserted or lost. */
+const ENTRIES_AFTER = 20;
+/** A block ends after so many entries, or bytes. */
+const [BLOCK_ENTRIES, BLOCK_BYTES] = [4096, 1 << 20];
+/** The most empty lines in an entry. */
 const MOST_LINES = 1000;
 const SHOWN_CHARACTERS = 200;
 
@@ -22,143 +23,215 @@ export interface LongText {
 
 export interface TextLines {
   readonly name: string;
-  /** The bytes of the lines that were passed on, and of those after them. */
-  readonly taken: number;
-  readonly left: number;
   /** The hash of what was read, and the size of the whole text. */
   readonly summary: { readonly sha256: string; readonly size_bytes: number };
-  /** The next line with its end; null after the last one. It is valid until the next call. */
+  /** The next line with its end; null after the last one. */
   next(): Uint8Array | null;
   close(): void;
 }
 
-/** Compares two texts of any length line by line, up to the first difference. */
+/** A line with the empty ones before it: in JSON they don't count, so they mustn't put two files out of step. */
+interface Entry {
+  readonly lines: readonly Uint8Array[];
+  /** The lines and bytes of the file before it. */
+  readonly line: number;
+  readonly offset: number;
+}
+
+/** The same stretch of two files. */
+type Block = readonly [expected: readonly Entry[], actual: readonly Entry[]];
+
+/** Compares two texts of any length block by block, as short files are compared, up to the first difference. */
 export async function compareLong(
   [a, b]: readonly [LongText, LongText],
   ignoring: Ignoring,
   command: string,
 ): Promise<Report> {
   const files = [a.open(), b.open()] as const;
-  const [ours, theirs] = files;
   try {
-    const choice = new LineChoice(ignoring);
-    let [number, offset] = [0, 0];
-    let shared = new Uint8Array(0);
-    let isInBoth = true;
-    for (;;) {
-      const [one, other] = [ours.next(), theirs.next()];
-      if (one === null && other === null) break;
-      let passed = other === null ? [] : [other];
-      if (one === null || other === null || !choice.areEqual(one, other, number + 1)) {
-        const wanted = linesFrom(ours, one);
-        passed = linesFrom(theirs, other);
-        const [expected, actual] = [wanted, passed].map((lines) =>
-          concatenated([shared, ...lines]),
-        ) as [Uint8Array, Uint8Array];
-        const start = { line: Math.max(0, number - 1), offset: offset - shared.length };
-        const parts = [expected, actual] as const;
-        // After ignored members of another length, the same bytes have other offsets.
-        const isInStep = ours.taken - expected.length === start.offset;
-        const named = { ...ignoring, start, spans: isInStep ? ignoring.spans : [] };
-        const before = isInBoth ? `both have line ${number}` : `line ${number} still agrees`;
-        const report = await reportOnParts(command, files, parts, named, [
-          number === 0 ? "the first lines differ" : `${before}: ${shownLine(shared)}`,
-          `nothing was compared after line ${number + Math.max(wanted.length, passed.length)}; the hashes are those of the bytes read until there`,
+    const [ours, theirs] = [entriesOf(files[0]), entriesOf(files[1])];
+    const comparer = new BlockComparer(files, ignoring, command);
+    // Each block begins with the last entry of the one before, so that a wrong line has one before it.
+    for (let shared: Block = [[], []]; ; ) {
+      const one = taken(ours, BLOCK_ENTRIES, BLOCK_BYTES);
+      const other = taken(theirs, one.length || 1);
+      if (one.length + other.length === 0) break;
+      const block = [
+        [...shared[0], ...one],
+        [...shared[1], ...other],
+      ] as const;
+      if (!(await comparer.agrees(block))) {
+        return await comparer.reportOnFirst(block, [
+          [...block[0], ...taken(ours, ENTRIES_AFTER)],
+          [...block[1], ...taken(theirs, ENTRIES_AFTER)],
         ]);
-        // If these lines only differ in what doesn't count, the rest may still be wrong.
-        if (report.verdict !== "match") return withMasked(report, choice);
-        const told = report.files?.ignored.map(({ field }) => field) ?? [];
-        for (const name of ignoring.fields) {
-          if (told.includes(maskedField(name))) choice.masked.add(name);
-        }
       }
-      for (const line of passed) {
-        number++;
-        offset += line.length;
-        shared = Uint8Array.from(line);
-      }
-      isInBoth = passed.length === 1 && one !== null && areEqual(one, shared);
+      shared = [one.slice(-1), other.slice(-1)];
     }
-    choice.check();
-    const report = await reportOnParts(command, files, [shared, shared], ignoring, []);
-    return withMasked(report, choice);
+    const { only = [] } = ignoring;
+    if (
+      comparer.hasPassedOver &&
+      (await absentMembers(only, partsOfLong(a))).length === only.length
+    ) {
+      throw new NothingCompared(only);
+    }
+    return await comparer.reportOn([[], []], []);
   } finally {
     for (const file of files) file.close();
   }
 }
 
-/** Says which parts of lines were ignored, if they only differ before the reported lines. */
-function withMasked(report: Report, { masked }: LineChoice): Report {
-  const { files } = report;
-  const untold = [...masked]
-    .map(maskedField)
-    .filter((name) => !files?.ignored.some(({ field }) => field === name));
-  if (!files || untold.length === 0) return report;
-  const ignored = [...files.ignored, ...untold.map((field) => ({ field, reason: "--ignore" }))];
-  return { ...report, files: { ...files, ignored, ignored_total: ignored.length } };
+class BlockComparer {
+  /** Whether a block had none of the chosen members. */
+  hasPassedOver = false;
+  /** What differed in the blocks that agree, but may. */
+  private readonly ignored = new Map<string, string>();
+  private readonly files: readonly [TextLines, TextLines];
+  private readonly ignoring: Ignoring;
+  private readonly command: string;
+
+  constructor(files: readonly [TextLines, TextLines], ignoring: Ignoring, command: string) {
+    this.files = files;
+    this.ignoring = ignoring;
+    this.command = command;
+  }
+
+  async agrees(block: Block): Promise<boolean> {
+    if (areEqual(bytesOf(block[0]), bytesOf(block[1]))) return true;
+    try {
+      const { comparison, ignored } = await this.judge(block);
+      if (comparison.verdict !== "match") return false;
+      for (const { path, reason } of ignored) this.ignored.set(path, reason);
+    } catch (error) {
+      if (!(error instanceof NothingCompared) || block[0].length !== block[1].length) throw error;
+      this.hasPassedOver = true;
+    }
+    return true;
+  }
+
+  /** Finds the first wrong entry of a block by halving, and reports on those around it. `longer` goes on after the block. */
+  async reportOnFirst(block: Block, longer: Block): Promise<Report> {
+    const cut = ([one, other]: Block, from: number, until: number): Block => [
+      one.slice(from, until),
+      other.slice(from, until),
+    ];
+    let [right, wrong] = [0, Math.max(block[0].length, block[1].length)];
+    while (wrong - right > 1) {
+      const middle = (right + wrong) >>> 1;
+      if (await this.agrees(cut(block, 0, middle))) right = middle;
+      else wrong = middle;
+    }
+    const [one, other] = block.map((entries) => entries[right - 1]?.lines.at(-1));
+    const after = cut(longer, right, wrong + ENTRIES_AFTER);
+    const shared = block[1].slice(Math.max(0, right - 1), right);
+    const number = endOf(shared).line;
+    const before =
+      one && other && areEqual(one, other)
+        ? `both have line ${number}`
+        : `line ${number} still agrees`;
+    const last = Math.max(...after.map((entries) => endOf(entries).line));
+    return this.reportOn(cut(longer, Math.max(0, right - 1), wrong + ENTRIES_AFTER), [
+      other === undefined ? "the first lines differ" : `${before}: ${shownLine(other)}`,
+      `nothing was compared after line ${last}; the hashes are those of the bytes read until there`,
+    ]);
+  }
+
+  /** The report on a block, with the sizes of the whole files and all that was ignored before. */
+  async reportOn(block: Block, notes: readonly string[]): Promise<Report> {
+    const [ours, theirs] = this.files;
+    const names = { expected: ours.name, actual: theirs.name, layout: null };
+    const findings = await this.judge(block);
+    for (const { path, reason } of findings.ignored) this.ignored.set(path, reason);
+    const report = reportOfFiles(findings, names, this.command);
+    const { verdict, differences } = report;
+    const [expected, actual] = [ours.summary, theirs.summary];
+    const [left, otherLeft] = [
+      expected.size_bytes - endOf(block[0]).offset,
+      actual.size_bytes - endOf(block[1]).offset,
+    ];
+    return {
+      ...report,
+      differences: differences && {
+        ...differences,
+        ...(verdict === "truncated" && { missing_bytes: differences.missing_bytes + left }),
+        ...(verdict === "trailing-bytes" && { extra_bytes: differences.extra_bytes + otherLeft }),
+      },
+      expected,
+      actual,
+      files: report.files && {
+        ...report.files,
+        // The block may end in the middle of what follows.
+        besides: [],
+        besides_total: 0,
+        ignored: [...this.ignored].map(([field, reason]) => ({ field, reason })),
+        ignored_total: this.ignored.size,
+        notes: [...notes, ...report.files.notes],
+      },
+    };
+  }
+
+  private judge([one, other]: Block) {
+    const { line = 0, offset = 0 } = other[0] ?? {};
+    // After ignored members of another length, the same bytes have other offsets.
+    const spans = (one[0]?.offset ?? 0) === offset ? this.ignoring.spans : [];
+    const ignoring = { ...this.ignoring, start: { line, offset }, spans };
+    return judgeFiles([bytesOf(one), bytesOf(other)], null, ignoring);
+  }
 }
 
-/** A long file, a few lines at a time. */
+/** A long file, a block at a time. */
 export function* partsOfLong(text: LongText): Generator<FilePart> {
   const file = text.open();
   try {
-    let linesBefore = 0;
-    const next = () => linesFrom(file, file.next());
-    for (let lines = next(); lines.length > 0; lines = next()) {
-      yield { bytes: concatenated(lines), linesBefore };
-      linesBefore += lines.length;
+    const entries = entriesOf(file);
+    const next = () => taken(entries, BLOCK_ENTRIES, BLOCK_BYTES);
+    for (let block = next(); block.length > 0; block = next()) {
+      yield { bytes: bytesOf(block), linesBefore: block[0]?.line ?? 0 };
     }
   } finally {
     file.close();
   }
 }
 
-function shownLine(line: Uint8Array): string {
-  return shorten(new TextDecoder().decode(line).trimEnd(), SHOWN_CHARACTERS);
+function* entriesOf(file: TextLines): Generator<Entry, undefined> {
+  let entry = { lines: [] as Uint8Array[], line: 0, offset: 0 };
+  for (let line = file.next(); line !== null; line = file.next()) {
+    if (entry.lines.push(line) < MOST_LINES && line.every((byte) => byte <= 0x20)) continue;
+    yield entry;
+    entry = { lines: [], ...endOf([entry]) };
+  }
+  if (entry.lines.length > 0) yield entry;
 }
 
-/** The report on the lines around the first difference, with the sizes of the whole files. */
-async function reportOnParts(
-  command: string,
-  [ours, theirs]: readonly [TextLines, TextLines],
-  parts: readonly [expected: Uint8Array, actual: Uint8Array],
-  ignoring: Ignoring,
-  notes: readonly string[],
-): Promise<Report> {
-  const names = [ours.name, theirs.name] as const;
-  const findings = await judgeFiles(parts, null, ignoring);
-  const report = reportOfFiles(
-    findings,
-    { expected: names[0], actual: names[1], layout: null },
-    command,
-  );
-  const { verdict, differences } = report;
+/** The next entries: as many as `count`, or until they have `bytes`. */
+function taken(
+  entries: Iterator<Entry, undefined>,
+  count: number,
+  bytes = 64 * BLOCK_BYTES,
+): Entry[] {
+  const all: Entry[] = [];
+  while (all.length < count) {
+    const { value } = entries.next();
+    if (value === undefined) break;
+    all.push(value);
+    if (value.offset - (all[0] as Entry).offset > bytes) break;
+  }
+  return all;
+}
+
+/** The lines and bytes of the file up to the end of these entries. */
+function endOf(entries: readonly Entry[]): Pick<Entry, "line" | "offset"> {
+  const { lines = [], line = 0, offset = 0 } = entries.at(-1) ?? {};
   return {
-    ...report,
-    differences: differences && {
-      ...differences,
-      ...(verdict === "truncated" && { missing_bytes: differences.missing_bytes + ours.left }),
-      ...(verdict === "trailing-bytes" && { extra_bytes: differences.extra_bytes + theirs.left }),
-    },
-    expected: ours.summary,
-    actual: theirs.summary,
-    files: report.files && {
-      ...report.files,
-      // The parts may end in the middle of what follows.
-      besides: [],
-      besides_total: 0,
-      notes: [...notes, ...report.files.notes],
-    },
+    line: line + lines.length,
+    offset: lines.reduce((sum, { length }) => sum + length, offset),
   };
 }
 
-/** The line that was read last, and some after it. Empty ones don't count, because they don't in JSON. */
-function linesFrom(file: TextLines, first: Uint8Array | null): Uint8Array[] {
-  const lines: Uint8Array[] = [];
-  let full = 0;
-  for (let line = first; line !== null; line = file.next()) {
-    if (line.some((byte) => byte > 0x20)) full++;
-    if (lines.push(new Uint8Array(line)) === MOST_LINES || full > LINES_AFTER) break;
-  }
-  return lines;
+function bytesOf(entries: readonly Entry[]): Uint8Array {
+  return concatenated(entries.flatMap(({ lines }) => lines));
+}
+
+function shownLine(line: Uint8Array): string {
+  return shorten(new TextDecoder().decode(line).trimEnd(), SHOWN_CHARACTERS);
 }

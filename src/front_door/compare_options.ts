@@ -47,6 +47,17 @@ const OPTIONS = {
     expected: "a layout, such as layout.ksy",
     forms: [["LAYOUT.ksy", "names the fields, in the language of Kaitai Struct"]],
   },
+  as: {
+    kind: "text",
+    label: "Read as",
+    expected: "json, csv, text or bytes",
+    forms: [
+      [
+        "FORMAT",
+        "reads both files as json, csv, text or bytes (default: recognised by their names and contents). A layout or a lab wins",
+      ],
+    ],
+  },
   ignore: {
     kind: "list",
     label: "Ignore",
@@ -54,10 +65,15 @@ const OPTIONS = {
     forms: [
       [
         "FIELD",
-        "this field of a layout, or member of JSON, may differ: units[2].x, or units[].x for all units. In files with a JSON text on each line, line[].x. In other text, a line such as line[3]",
+        "this field of a layout, or member of JSON, may differ: units[2].x, or units[].x for all units. In files with a JSON text on each line, line[].x. In CSV, a column by its name. In CSV and other text, a line such as line[3]",
       ],
       ["member order", "the members of JSON objects may stand in any order"],
-      ["value spelling", "the same value of JSON may be written in another way, such as 1.0 for 1"],
+      [
+        "value spelling",
+        "the same value of JSON or CSV may be written in another way, such as 1.0 for 1",
+      ],
+      ["line ends", "lines may end in LF or CR LF, and the last one in nothing"],
+      ["text encoding", "a text may be UTF-8 or UTF-16, with or without a byte order mark"],
       ["timestamps", "times such as 2026-01-31T10:00:00Z or 10:00:00.123 may differ in text"],
       ["NAME=", "the value of a word may differ in text: pid= for pid=4033"],
       ["FROM..TO", "these bytes may differ, both included"],
@@ -70,7 +86,7 @@ const OPTIONS = {
     forms: [
       [
         "FIELD",
-        "compares only this field of a layout, or member of JSON, such as units[].hp. Bytes that the layout doesn't name or can't read are still compared",
+        "compares only this field of a layout, member of JSON or column of CSV, such as units[].hp. Bytes that the layout doesn't name or can't read are still compared",
       ],
     ],
   },

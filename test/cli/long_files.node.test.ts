@@ -81,7 +81,7 @@ test("ignored bytes count from the beginning of the files", async () => {
   expect(report).toMatchObject({ verdict: "mismatch", first_divergence: { offset: 797 } });
   expect(report.reproduce.program).toMatch(/ --ignore 0\.\.30$/);
   const { lines } = await compared(actual, [], TEXT, [{ from: 797, until: 797 }]);
-  expect(lines[0]).toMatch(/^MATCH .*: everything that is compared agrees$/);
+  expect(lines[0]).toMatch(/^MATCH .*: all bytes agree, except in ignored fields$/);
 });
 
 test.each([
@@ -124,7 +124,7 @@ test("a missing file is named", async () => {
 test("long logs are compared past their timestamps if those are ignored, and the report says so", async () => {
   const log = (hour: number) => Array.from({ length: 100 }, (_, i) => `${hour}:00:00 tick ${i}\n`);
   const first = await compared(log(11), [], log(10));
-  expect(first.lines[0]).toContain("line 1 differs only in a timestamp");
+  expect(first.report.files?.differences).toMatchObject([{ path: "line[1]", form: "timestamps" }]);
   expect(first.report.files?.varying).toEqual({
     names: ["timestamps"],
     lines: null,

@@ -143,7 +143,7 @@ describe("exam", () => {
     const body = `case $* in *--digests) ${detour} "$@" | sed '${change}' ;; *) ${detour} "$@" ;; esac`;
     const { code, stdout } = await exam("--program", script(folder, `${name.length}.sh`, body));
     expect(code).toBe(2);
-    expect(stdout).toContain("--digests can't be read: line 1 is ");
+    expect(stdout).toContain("--digests can't be read: line[1] is ");
   });
 
   test("gives no verdict on digests of which a line can't be read", async () => {
@@ -156,7 +156,7 @@ describe("exam", () => {
     const headed = await exam("--program", with1("headed", "echo step hash", ":"));
     expect(headed.code).toBe(2);
     expect(headed.stdout).toContain(
-      `--digests can't be read: line 1 is "step hash"; expected a number and a word for each step\n`,
+      `--digests can't be read: line[1] is "step hash"; expected a number and a word for each step\n`,
     );
     const ended = await exam("--program", with1("ended", ":", "echo; echo"));
     expect(ended.stdout).toContain("the first wrong step is 11, and step 12 is right again\n");
@@ -470,7 +470,7 @@ describe("bisect without a layout", () => {
   test("shows the lines before the first wrong one, and their heading", async () => {
     const lines = (last: string) => `printf '[%s]\\n' units; seq 6; echo "hp ${last}"`;
     const { stdout } = await bisect(writing("late", lines(value)), writing("text", lines("$t")));
-    expect(stdout).toContain('line 8 is "hp 6", expected "hp 5"\n');
+    expect(stdout).toContain('line[8] is "hp 6", expected "hp 5"\n');
     expect(stdout).toMatch(
       /\n {2}before {4}1 {2}\[units\]\n {12}5 {2}4\n {12}6 {2}5\n {12}7 {2}6\n$/,
     );

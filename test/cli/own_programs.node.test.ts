@@ -174,7 +174,7 @@ test.each([
   [
     GAME,
     ["--only", "x"],
-    "needs a layout: a file is binary or not UTF-8, so its parts have no names; expected a layout\n",
+    "needs a layout: a file is binary, so its parts have no names; expected a layout\n",
   ],
   [
     GAME,
@@ -257,15 +257,15 @@ describe("assay diff without a layout", () => {
       "another line",
       TEXT,
       "one\nTwo\nthree\n",
-      'MISMATCH  b.bin, byte 4: line 2 is "Two", expected "two"',
+      'MISMATCH  b.bin, byte 4: line[2] is "Two", expected "two"',
     ],
     [
       "a longer line",
       TEXT,
       "one\ntwofold\nthree\n",
-      'MISMATCH  b.bin, byte 7: line 2 is "twofold", expected "two"',
+      'MISMATCH  b.bin, byte 7: line[2] is "twofold", expected "two"',
     ],
-    ["a missing line", TEXT, "one\nthree\n", 'MISMATCH  b.bin, byte 5: line 2 is missing: "two"'],
+    ["a missing line", TEXT, "one\nthree\n", 'MISMATCH  b.bin, byte 5: line[2] is missing: "two"'],
     ["two empty files", "", "", "MATCH  b.bin: both dumps are empty"],
     [
       "a byte after many zeros",
@@ -539,7 +539,7 @@ describe("assay diff names damage on the way", () => {
 
 test("assay diff counts the lines that it doesn't list, and --details lists them", async () => {
   const text = (word: string) => Array.from({ length: 50 }, (_, i) => `${word} ${i}\n`).join("");
-  expect((await diff(text("a"), text("b"))).all).toMatch(/line 5 is .*\n +and 45 more\n/);
+  expect((await diff(text("a"), text("b"))).all).toMatch(/line\[5\] is .*\n +and 45 more\n/);
   const { all } = await diff(text("a"), text("b"), "--details");
   expect([all.match(/line \d+ is /g)?.length, all.includes(" more")]).toEqual([50, false]);
 });

@@ -78,7 +78,7 @@ test("a line of text is quoted to its end, also where the other is longer", asyn
   const findings = await judgeFiles([right, wrong], null, { fields: [], spans: [] });
   const names = { expected: "a", actual: "b", layout: null };
   expect(filesSentence(reportOfFiles(findings, names, ""))).toBe(
-    'b, byte 5: line 1 is "tick 6 ", expected "tick 5 rng 77"',
+    'b, byte 5: line[1] is "tick 6 ", expected "tick 5 rng 77"',
   );
 });
 

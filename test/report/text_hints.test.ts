@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
 import { Comparer } from "../../src/front_door/compare.ts";
-import { textHeadline } from "../../src/report/files/text_headline.ts";
 import { renderText } from "../../src/report/text.ts";
 
 async function diffOf(right: string, wrong: string) {
@@ -99,9 +98,7 @@ test.each([
   ["7", "9", ""],
 ])("a wrong number is explained alike in JSON and in text: %s and %s", async (a, b, remark) => {
   for (const form of ['{"x":#}', "x=#\n", "the long line of a log has x=# in it", "id,x\n1,#\n"]) {
-    const { findings, report } = await diffOf(form.replace("#", a), form.replace("#", b));
-    for (const said of [report.files?.finding, textHeadline(findings, report)]) {
-      if (said !== null) expect(/ \(.*\)$/.exec(said ?? "")?.[0] ?? "").toBe(remark);
-    }
+    const { report } = await diffOf(form.replace("#", a), form.replace("#", b));
+    expect(/ \(.*\)$/.exec(report.files?.finding ?? "")?.[0] ?? "").toBe(remark);
   }
 });

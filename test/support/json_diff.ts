@@ -1,17 +1,19 @@
 import { finished, Pieces } from "../../src/base/work.ts";
-import { diffingJson, type JsonDiff } from "../../src/diff/files/json_diff.ts";
-import { type NamedParts, selectionOf } from "../../src/diff/files/text_differences.ts";
+import { diff } from "../../src/diff/differ.ts";
+import type { Diff } from "../../src/diff/difference.ts";
+import { type NamedParts, selectionOf } from "../../src/diff/files/format_diff.ts";
+import { JSON_FORMAT } from "../../src/formats/json/open_json.ts";
 
 /** Compares two texts of JSON. Throws if one is none. */
-export function jsonDiff(
-  expected: string,
-  actual: string,
-  names: Partial<NamedParts> = {},
-): JsonDiff {
+export function jsonDiff(expected: string, actual: string, names: Partial<NamedParts> = {}): Diff {
   const encoder = new TextEncoder();
   const files = [encoder.encode(expected), encoder.encode(actual)] as const;
-  const selection = selectionOf({ fields: [], ...names });
-  const { json } = finished(diffingJson(files, selection, names, new Pieces()));
-  if (json === null) throw new Error("a text is no JSON");
-  return json;
+  const reading = {
+    selection: selectionOf({ fields: [], ...names }),
+    masks: [],
+    pieces: new Pieces(),
+  };
+  const { trees, selection } = finished(JSON_FORMAT.open(files, reading));
+  if (trees === null) throw new Error("a text is no JSON");
+  return finished(diff(...trees, selection, names));
 }

@@ -180,22 +180,23 @@ describe("two files", () => {
   }, async () => {
     const page = await openCompare();
     await dropFiles(page, { "a.log": served(10, 387), "b.log": served(11, 381) });
-    await verdict(page).getByText("line 1 and 57 more lines differ").waitFor();
+    await verdict(page).getByText("line[41] is").waitFor();
     await page.getByText("pid= values, the first difference is in line 41.").waitFor();
     await ignoreTimeAndPid(page);
-    await said(page, 'MISMATCH b.log: line 41 has "bytes=381", expected "bytes=387"');
+    await expect
+      .poll(() => page.locator(".differences tbody th").allInnerTexts())
+      .toEqual(["line[41]", "line[56]"]);
     expect(await page.locator(".lines mark").allInnerTexts()).toEqual(["387", "381", "387", "381"]);
-    await page.getByRole("button", { name: "Previous difference" }).click();
-    await page.locator(".lines [aria-current]").getByText("/55").waitFor();
     expect(await violations(page)).toEqual([]);
   });
 
   test("of logs that differ only in time and pid don't match until both are ignored", async () => {
     const page = await openCompare();
     await dropFiles(page, { "a.log": served(10, 387), "b.log": served(11, 387) });
-    await said(page, "MISMATCH b.log: the lines differ only in timestamps and pid= values");
+    const rows = () => page.locator(".differences tbody tr").count();
+    await expect.poll(rows).toBe(2);
     await page.getByRole("button", { name: "Ignore pid=" }).click();
-    await said(page, "MISMATCH b.log: the lines differ only in timestamps");
+    await expect.poll(rows).toBe(1);
     await page.getByRole("button", { name: "Ignore timestamps" }).click();
     await verdict(page).getByText("everything that is compared agrees").waitFor();
     await page.getByRole("button", { name: "Stop ignoring pid=" }).waitFor();
@@ -217,12 +218,14 @@ describe("two files", () => {
     expect(await isWide(page)).toBe(false);
   });
 
-  test("of text count the differences that the notes leave out", { tags: "deep" }, async () => {
+  test("of text have a row for each wrong line, and one for their ends", {
+    tags: "deep",
+  }, async () => {
     const page = await openCompare();
     const text = (hp: number, end: string) =>
       bytes(Array.from({ length: 60 }, (_, i) => `#${i} ${i % 2 ? hp : 0}${end}`).join(""));
     await dropFiles(page, { "a.log": text(7, "\n"), "b.log": text(8, "\r\n") });
-    await page.getByText("and 26 more", { exact: true }).waitFor();
+    await expect.poll(() => page.locator(".differences tbody tr").count()).toBe(31);
   });
 
   test("of JSON say where one is invalid, and that only the order differs, which can be ignored", {
@@ -414,7 +417,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
       "b.log": bytes(log.with(2, "hp 381").join("\n")),
     });
     await expect.poll(() => page.locator(".lines mark").allInnerTexts()).toEqual(["387", "381"]);
-    expect(await textOf(page.locator(".lines .legend"))).toBe("A a.log (expected) B b.log");
+    expect(await page.locator(".lines thead th").allInnerTexts()).toContain("A a.log (expected)");
     expect(await coloursOf(page, ".lines mark")).toEqual(inBytes);
     // Noise can't be compressed.
     let state = 1;

@@ -98,52 +98,30 @@ test("the page lists more differences than a report, and counts the rest", async
   const json = (value: number) => `{${numbers.map((i) => `"m${i}":${value}`).join()}}`;
   const { values } = await comparedTexts(json(1), json(2));
   expect([values?.rows.length, values?.more]).toEqual([LIMITS.listed_on_page, 7]);
-  const text = (word: string, gap = "") => numbers.map((i) => `${word} ${i}\n${gap}`).join("");
-  expect((await comparedTexts(text("a"), text("b"))).lines?.more).toBe(7);
-  // With the lines around them, fewer fit.
-  const spaced = await comparedTexts(text("a", "\n".repeat(9)), text("b", "\n".repeat(9)));
-  expect((changedIn(spaced)?.length ?? 0) / 2 + (spaced.lines?.more ?? 0)).toBe(numbers.length);
+  const text = (word: string) => numbers.map((i) => `${word} ${i}\n`).join("");
+  expect((await comparedTexts(text("a"), text("b"))).values?.more).toBe(7);
 });
 
-test("if timestamps count, the first other one is shown, and then what differs apart from timestamps", async () => {
+test("text has the same table, and only its forms can be ignored there", async () => {
   const logs = [
-    "9:00:01 a\n9:00:02 b\n9:00:03 hp=7 at 9:00:04\n",
-    "10:00:01 a\n10:00:02 b\n10:00:03 hp=12 at 10:00:04\n",
+    "9:00:01 a\n9:00:02 b\n9:00:03 hp=7\n",
+    "10:00:01 a\r\n10:00:02 b\n10:00:03 hp=12\n",
   ] as const;
   const found = await comparedTexts(...logs);
-  expect(changedIn(found)).toEqual(["9:00:01 a", "10", "9:00:03 hp=7 at 9:00:04", "12"]);
-  expect(changedIn(await comparedTexts(...logs, ["timestamps"]))?.slice(1)).toEqual(["12"]);
+  expect(tableOf(found)).toEqual([
+    ["line[3]", '"<time> hp=7"', '"<time> hp=12"', ""],
+    ["line[1]", "9:00:01", "10:00:01", "timestamps, in 2 of 3 lines"],
+    ["line[1]", "LF", "CR LF", "line ends"],
+  ]);
+  expect(found.ignorable).toEqual([null, null, "line ends"]);
 });
 
-const SENT = "the server has sent its answer";
-test.each([
-  ["hp 40", "hp 39", 'b: line 1 is "hp 39", expected "hp 40"'],
-  [
-    `${SENT} after 387 ms`,
-    `${SENT} after 381 ms`,
-    'b: line 1 has "after 381", expected "after 387"',
-  ],
-  [`${SENT} to us`, `${SENT} late to us`, 'b: line 1 has "answer late to", expected "answer to"'],
-  [`${SENT} n=1\n`, `${SENT} n=1 \n`, 'b: line 1 has "n=1 ", expected "n=1"'],
-  [
-    "id,n,sum\n1,4,8\n",
-    "id,n,sum\n1,5,9\n",
-    'b: in line 2, n is "5", expected "4"; sum differs too',
-  ],
-  [
-    '"id";"to";n\r\n1;"a;b";4\r\n',
-    '"id";"to";n\r\n1;"a;b";\r\n',
-    'b: in line 2, n is "", expected "4"',
-  ],
-  // The first line has no names, and then a row has another number of cells.
-  ["1,2\n3,4\n", "1,2\n3,5\n", 'b: line 2 is "3,5", expected "3,4"'],
-  ["x,y\n3,4\n", "x,y\n3,4,5\n", 'b: line 2 is "3,4,5", expected "3,4"'],
-  ['{\n"a":1,\n"b":2}', '{\n"a":1,\n"b":7}', "b, line 3: b is 7, expected 2"],
-  ["a\nb\n", "a\n[2026-01-01 10:00:00] retry\nb\n", 'b: line 2 was inserted: "retry"'],
-  ["a\nb\nc\nd\n", "a\nd\n", "b: 2 lines are missing from line 2 on"],
-  ["[1]\n[2]\n[3]\n", "[1]\n[3]\n", "b: line[2] is missing"],
-])("the headline has the place and what differs there: %j", async (a, b, headline) => {
-  expect((await comparedTexts(a, b)).headline).toBe(headline);
+test("so has CSV, whose columns can be ignored", async () => {
+  const tables = ["id,n,sum\n1,4,8\n", "id,n,sum\n1,5,9\n"] as const;
+  expect((await comparedTexts(...tables)).ignorable).toEqual(["line[].n", "line[].sum"]);
+  expect(tableOf(await comparedTexts(...tables, ["line[].n"]))).toEqual([
+    ["line[2].sum", "8", "9", ""],
+  ]);
 });
 
 test("several wrong bytes without a name don't look like one number", async () => {
@@ -153,16 +131,11 @@ test("several wrong bytes without a name don't look like one number", async () =
   );
 });
 
-const changedIn = ({ lines }: ComparedFiles) =>
-  lines?.stretches.flat().flatMap(({ expected, actual, parts }) => {
-    if (expected === null) return parts?.[1] ?? actual?.text;
-    return actual === null ? expected.text : [];
-  });
-
 test.each([
   ['{"inv":["a","b","c"]}', '{"inv":["a","c","b"]}', ["inv", '"b" comes first', '"c" comes first']],
+  ["a\nb\nc\n", "c\na\nb\n", ["the lines", '"a" comes first', '"c" comes first']],
   ["[1]\n[2]\n[3]\n", "[3]\n[1]\n[2]\n", ["the lines", "[1] comes first", "[3] comes first"]],
-])("another order of JSON is shown where it begins: %j", async (a, b, row) => {
+])("another order is shown where it begins: %j", async (a, b, row) => {
   expect(tableOf(await comparedTexts(a, b))).toEqual([[...row, "elements in another order"]]);
 });
 
@@ -253,13 +226,8 @@ test("a large file alone, or beside an equal or a short one, shows bytes too", a
   expect((await shownOf(LARGE.subarray(0, 9), LARGE)).differing[0]).toBe("|9");
 });
 
-test("lines in another order are shown in both orders", async () => {
-  const found = await comparedTexts("a\nb\nc\n", "c\na\nb\n");
-  expect(changedIn(found)).toEqual(["a", "b", "c", "c", "a", "b"]);
-});
-
 test("texts whose lines say nothing are shown by their bytes", async () => {
-  const { lines, sides } = await comparedTexts("a\nb\n", "\xff\xfea\0\n\0b\0\n\0");
+  const { values: lines, sides } = await comparedTexts("a\nb\n", "\xff\xfea\0\n\0b\0\n\0");
   expect([lines, sides?.expected.length]).toEqual([undefined, 4]);
 });
 

@@ -36,7 +36,7 @@ testRows<[string, string, () => Promise<Files>, string]>(1, [
       "a.log": Buffer.from(log.join("\n")),
       "b.log": Buffer.from(log.with(2, "hp 39").join("\n")),
     }),
-    'line 3 is "hp 39", expected "hp 40"',
+    'line[3] is "hp 39", expected "hp 40"',
   ],
   [
     "a dump that a link can only hold packed",

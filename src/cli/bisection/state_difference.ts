@@ -1,6 +1,8 @@
 import { areEqual } from "../../base/bytes.ts";
+import { countLines } from "../../base/text/given_text.ts";
+import type { FormatDiff } from "../../diff/files/format_diff.ts";
 import { judgeFiles } from "../../diff/files/judge_files.ts";
-import type { TextDifferences } from "../../diff/files/text_differences.ts";
+import { LINE_ENDS } from "../../formats/lines/text_value.ts";
 import { pathText } from "../../formats/path.ts";
 import { absentMembers } from "../../front_door/chosen_names.ts";
 import type { FolderLine } from "../lab_folder/folder_line.ts";
@@ -31,21 +33,18 @@ export async function stateDifference(
   return absent.length === 0 ? found : { ...found, only: [] };
 }
 
-function ofTexts({ json, lines }: TextDifferences): StateDifference {
-  if (json !== null) {
-    const values = json.differences.filter(({ form }) => form === null);
-    const isAll = json.differences.length === json.total;
-    const isForm = isAll && values.length === 0;
-    const only =
-      values.length < json.differences.length ? values.map(({ path }) => pathText(path)) : [];
+function ofTexts({ diff, places, contents }: FormatDiff): StateDifference {
+  const { differences, total } = diff;
+  if (places === null) {
+    const values = differences.filter(({ form }) => form === null);
+    const isForm = differences.length === total && values.length === 0;
+    const only = values.length < differences.length ? values.map(({ path }) => pathText(path)) : [];
     return { kind: isForm ? "form" : "values", only, line: null };
   }
-  const { differences = [], total = 0, moved = null } = lines ?? {};
   const isForm =
-    moved === null &&
-    differences.length === total &&
-    differences.every(({ what }) => what === "end");
-  const line = differences[0]?.actual?.number ?? differences[0]?.expected?.number ?? null;
+    differences.length === total && differences.every(({ form }) => form === LINE_ENDS);
+  const start = places.moved === null ? places.first?.offsets[1] : undefined;
+  const line = start === undefined ? null : countLines(contents[1].bytes, 0, start) + 1;
   return { kind: isForm ? "form" : "values", only: [], line };
 }
 

@@ -50,7 +50,9 @@ export async function changedBetween(
   }
   const order = orderDocument(findings);
   if (order !== null) return { what: `the order of ${order.of}`, kind: "order" };
-  const values = findings.text?.json?.differences.map(({ path }) => pathText(path)) ?? [];
+  const { text } = findings;
+  const values =
+    text?.format === "json" ? text.diff.differences.map(({ path }) => pathText(path)) : [];
   const fieldsOrKinds = findings.comparison.groups.flatMap(({ kind, count, fields }) =>
     layout === null || count === 1 ? fields.map(({ path }) => path) : [kind],
   );

@@ -7,7 +7,7 @@ import {
   readDigests,
 } from "../../diagnose/recorded/digest_list.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
-import { isText } from "../../diff/files/compare_raw.ts";
+import { isText } from "../../formats/contents.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Trouble } from "../../report/exam/exam.ts";
 import type { ComparedDigests } from "../exam/examine.ts";

@@ -1,8 +1,9 @@
 import { LIMITS } from "../../base/limits.ts";
 import { judgeRecordedHash } from "../../front_door/judge_recorded.ts";
-import { checkOutputs, writeReport } from "../output.ts";
+import { checkOutputs } from "../output.ts";
 import { OwnProgram } from "../program/own_program.ts";
 import { givenIn } from "../recognised_scenario.ts";
+import { writeReport } from "../report_output.ts";
 import type { Invocation } from "../usage.ts";
 import { caseOfLine, readFolderLine, stepOfLine } from "./folder_line.ts";
 import { judgeInFolder, reproducedInFolder } from "./folder_report.ts";

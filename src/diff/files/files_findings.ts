@@ -4,10 +4,10 @@ import type { IgnoredField } from "../align/layout_differences.ts";
 import type { ReorderedList } from "../align/layout_orders.ts";
 import type { Diff } from "../difference.ts";
 import type { Comparison } from "../stream/comparator.ts";
+import type { FormatDiff, NamedParts } from "./format_diff.ts";
 import type { MovedBytes } from "./moved_bytes.ts";
 import type { RecurringBytes } from "./recurring_bytes.ts";
 import type { ResizedField } from "./resized_field.ts";
-import type { NamedParts, TextDifferences } from "./text_differences.ts";
 import type { ToldFields } from "./told_fields.ts";
 import type { DifferentWidths, WrittenOtherwise } from "./written_otherwise.ts";
 import type { WrongField } from "./wrong_field.ts";
@@ -82,8 +82,8 @@ export interface FilesFindings extends Omit<WrittenOtherwise, "moved"> {
   readonly uncompared?: readonly string[];
   /** Lists whose elements were only compared by index, because they are too long for a server. */
   readonly by_index?: readonly string[];
-  /** How two texts differ; null if they are equal or no texts, or with a layout. */
-  readonly text: TextDifferences | null;
+  /** How the files differ in their format; null if they are equal or have none, or with a layout. */
+  readonly text: FormatDiff | null;
   /** How the layout fits each file; null without a layout. */
   readonly readings: readonly [LayoutReading, LayoutReading] | null;
 }

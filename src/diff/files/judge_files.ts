@@ -31,7 +31,7 @@ export async function judgeFiles(
     if (spans.differing.length > 0 && isTakenForNoJson(found)) {
       const whole = await judgeFiles(files, null, { ...ignoring, spans: [] }, pace);
       const { text } = whole;
-      if (text?.json) {
+      if (text?.format === "json") {
         return { ...whole, text: { ...text, notes: [...text.notes, { why: "spans-break-json" }] } };
       }
       found = { ...found, text: found.text && { ...found.text, broken: text?.broken ?? null } };
@@ -61,7 +61,7 @@ function isTakenForNoJson({ text }: Compared): boolean {
   if (text === null || text.isSame) return false;
   return (
     text.broken?.file === "actual" ||
-    text.notes.some(({ why }) => why === "no-json" || why === "only-json")
+    text.notes.some(({ why }) => why === "no-names" || why === "all-lines")
   );
 }
 

@@ -3,7 +3,8 @@ import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import type { Work } from "../../base/work.ts";
 import { LineMask, wordsIn } from "../../formats/lines/line_mask.ts";
 import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
-import type { LineDifferences } from "./line_differences.ts";
+import type { Diff } from "../difference.ts";
+import type { Pass } from "./format_diff.ts";
 
 /** A word varies if it differs in this share of the lines, and in at least so many. */
 const NEARLY_ALL = 0.8;
@@ -15,23 +16,26 @@ const MOST_WORDS = 4;
  * leaves no more differences.
  */
 export function* noticingVarying(
-  compare: (grouped: readonly string[]) => Work<LineDifferences>,
+  compare: (grouped: readonly string[]) => Work<Pass>,
   ignored: readonly string[],
   lineCount: () => number,
-): Work<LineDifferences> {
+): Work<Pass> {
   const plain = yield* compare([]);
-  let names = suspectsIn(plain).filter((name) => !ignored.includes(name));
+  let names = suspectsIn(plain.diff).filter((name) => !ignored.includes(name));
   // The second round is without the suspects that proved wrong.
   for (let round = 0; round < 2 && names.length > 0; round++) {
     const grouped = yield* compare(names);
-    const { lines = 0, counts } = grouped.varying ?? {};
-    const least = Math.max(FEWEST_LINES, NEARLY_ALL * (lineCount() - grouped.total));
+    const { varying = 0, counts } = grouped.places ?? {};
+    const least = Math.max(FEWEST_LINES, NEARLY_ALL * (lineCount() - grouped.diff.wrong));
     const kept = names.filter(
       (name) => (counts?.get(name) ?? 0) >= (name === TIMESTAMPS ? 1 : least),
     );
     if (kept.length === names.length) {
       // Among lines that are all alike, a lost one would look like other timestamps in all that follow.
-      return lines <= plain.total && grouped.total <= plain.total ? grouped : plain;
+      const isFewer = varying + grouped.diff.wrong <= plain.diff.wrong;
+      if (!isFewer) return plain;
+      // If nothing else is wrong, a hint may be about the words that vary.
+      return grouped.values.list.length > 0 ? grouped : { ...grouped, values: plain.values };
     }
     names = kept;
   }
@@ -39,7 +43,7 @@ export function* noticingVarying(
 }
 
 /** The names of the parts that may vary, judged by the first changed lines. */
-function suspectsIn({ differences }: LineDifferences): string[] {
+function suspectsIn({ differences }: Diff): string[] {
   const times = LineMask.of([TIMESTAMPS]) as LineMask;
   const pairs = differences
     .slice(0, LIMITS.listed_elements)

@@ -11,10 +11,12 @@ export interface WrongValue {
 }
 
 /** A difference that is no pair of values. */
-export const NO_VALUE: WrongValue = { name: "", expected: "", actual: "" };
+const NO_VALUE: WrongValue = { name: "", expected: "", actual: "" };
 
 /** Hints rest on at most so many values. */
 const MOST_VALUES = 1000;
+/** Longer lines aren't searched for wrong numbers. */
+const MOST_SEARCHED = 1024;
 
 /** The first wrong values of two texts, for hints about numbers. */
 export class WrongValues {
@@ -30,19 +32,19 @@ export class WrongValues {
     this.isAll &&= values.length <= room;
   }
 
-  /** Takes the wrong values from the differ. */
-  collector(ours: Tree, theirs: Tree): (found: Found) => void {
+  /** Takes the wrong values from the differ. If its values `areLines`, the words in them. */
+  collector(ours: Tree, theirs: Tree, areLines = false): (found: Found) => void {
     const textOf = (tree: Tree, node: number) =>
       node !== NONE && tree.shape(node) === "value" ? tree.show(node) : "";
     return ({ what, expected, actual, ignoredBy, path }) => {
       if (ignoredBy !== null || what === "moved" || what === "respelled") return;
-      this.add(() => [
-        {
-          name: pathText(kindOf(path())),
-          expected: textOf(ours, expected),
-          actual: textOf(theirs, actual),
-        },
-      ]);
+      this.add(() => {
+        const [one, other] = [textOf(ours, expected), textOf(theirs, actual)];
+        if (!areLines) return [{ name: pathText(kindOf(path())), expected: one, actual: other }];
+        const isShort = Math.max(one.length, other.length) <= MOST_SEARCHED;
+        const words = isShort ? wrongWords(one, other) : [];
+        return words.length === 0 ? [NO_VALUE] : words;
+      });
     };
   }
 }

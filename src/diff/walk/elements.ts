@@ -51,7 +51,8 @@ export function withoutEqualEnds(lists: TwoLists, bytes: EqualBytes, isByIndex: 
     for (let i = 0; i < last; i++) if (!isAlike(ours.size - 1 - i, theirs.size - 1 - i)) last = i;
   }
   // The bytes between two elements are compared with them, so at least one equal element stays.
-  const margin = ours.tree.shape(elementAt(ours, 0)) === "record" ? MARGIN : 1;
+  const least = ours.tree.about?.(ours.list).hasNoGaps ? 0 : 1;
+  const margin = ours.tree.shape(elementAt(ours, 0)) === "record" ? MARGIN : least;
   first = Math.max(0, first - margin);
   last = Math.max(0, last - margin);
   const cut = (list: Elements) => ({ ...list, from: first, size: list.size - first - last });

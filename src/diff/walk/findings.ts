@@ -123,8 +123,9 @@ export class Findings {
     const { total, wrong, isGivenUp } = this;
     const differences = this.ranked.flat().slice(0, this.listed);
     const [first, second] = differences;
-    // A wrong value may be the reason for another order.
-    if (first?.what === "moved" && second?.what === "changed" && isInside(second, first)) {
+    // A wrong member of an element may be the reason for another order.
+    const isMember = second?.what === "changed" && "name" in (second.path.at(-1) ?? {});
+    if (first?.what === "moved" && isMember && isInside(second, first)) {
       differences.splice(0, 2, second, first);
     }
     // Given names stay in the user's order.
@@ -236,6 +237,7 @@ export class Findings {
       expected: one,
       actual: other,
       offsets: this.offsetsOf(finding),
+      form: finding.form ?? null,
       ignoredBy,
       partners,
       from,

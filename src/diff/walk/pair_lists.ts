@@ -74,7 +74,8 @@ export class ListPairer {
       releaseLarge(...keys.numbers);
     }
     const { numbers, distinct } = yield* this.numberedAlike(areRecords);
-    return { ...(yield* pairItems(...numbers, distinct, areRecords, pieces)), key: null };
+    const mayDiffer = areRecords || ours.tree.about?.(ours.list).areDistinctive === true;
+    return { ...(yield* pairItems(...numbers, distinct, mayDiffer, pieces)), key: null };
   }
 
   private candidates(): string[] {

@@ -19,6 +19,11 @@ export interface JsonFault {
   readonly isLines: boolean;
 }
 
+/** The file that isn't all JSON, though the other is. */
+export interface BrokenJson extends JsonFault {
+  readonly file: "expected" | "actual";
+}
+
 /** How many bytes to keep on each side of the fault. */
 const NEAR = 40;
 const TOKEN = String.raw`("[^"\n]*"|[^\s,:"[\]{}]+|\S)`;

@@ -1,43 +1,41 @@
-import type { Pieces, Work } from "../../base/work.ts";
+import type { Format } from "../format.ts";
 import { memberOf, type Rule, Selection, VALUE_SPELLING } from "../selection.ts";
 import { NONE } from "../tree.ts";
+import { type BrokenJson, jsonFault } from "./json_fault.ts";
 import { JsonScan } from "./json_scan.ts";
 import { JsonTree, LINE } from "./json_tree.ts";
 
-/** Files of JSON that are compared with each other. */
-export interface JsonFiles {
-  readonly scans: readonly JsonScan[];
-  /** null unless all files are JSON. */
-  readonly trees: readonly JsonTree[] | null;
-  /** Whether they have a text on each line. If one file has several, that holds for all. */
-  readonly isLines: boolean;
-  /** The given selection, with its paths as these trees have them. */
-  readonly selection: Selection;
-}
+/** JSON, or JSON lines if either file has several texts. */
+export const JSON_FORMAT: Format = {
+  *open([one, other], { selection, masks, linesBefore = 0, isNamed, pieces }) {
+    const takesScalar = isNamed === true || selection.ignoresForm(VALUE_SPELLING);
+    const ours = yield* JsonScan.of(one, takesScalar, pieces);
+    const theirs = one === other ? ours : yield* JsonScan.of(other, takesScalar, pieces, ours);
+    const scans = [ours, theirs];
+    const isTooDeep = scans.some((scan) => scan.isTooDeep);
+    const [unfit, second] = scans.filter((scan) => scan.unfit !== null || scan.texts.length === 0);
+    const broken: BrokenJson | null =
+      unfit === undefined || second !== undefined || isTooDeep
+        ? null
+        : { file: unfit === ours ? "expected" : "actual", ...jsonFault(unfit) };
+    const hasText = unfit !== undefined;
+    // Timestamps are parts of text, so a log with some lines of JSON stays a log.
+    const isLog = hasText && masks.length > 0 && !isNamed;
+    if (isLog || scans.some(({ texts }) => texts.length === 0)) {
+      return { trees: null, selection, broken, isTooDeep };
+    }
+    const isLines = scans.some(({ texts }) => texts.length > 1);
+    const treeOf = (scan: JsonScan) => new JsonTree(scan, isLines, linesBefore);
+    const trees = [treeOf(ours), treeOf(theirs)] as const;
+    const isOneStep = !isLines && !trees.some(hasLines);
+    return { trees, selection: isOneStep ? inOneStep(selection) : selection, broken, hasText };
+  },
+};
 
-/** `linesBefore` lines come before the given bytes in their files. */
-export function* openingJson(
-  files: readonly Uint8Array[],
-  given: Selection,
-  linesBefore: number,
-  pieces: Pieces,
-): Work<JsonFiles> {
-  const scans: JsonScan[] = [];
-  const takesScalar = given.ignoresForm(VALUE_SPELLING);
-  for (const bytes of files) scans.push(yield* JsonScan.of(bytes, takesScalar, pieces, scans[0]));
-  const isLines = scans.some(({ texts }) => texts.length > 1);
-  if (scans.some(({ texts }) => texts.length === 0)) {
-    return { scans, trees: null, isLines, selection: given };
-  }
-  const trees = scans.map((scan) => new JsonTree(scan, isLines, linesBefore));
-  const { ignored, only, tolerance } = given;
-  const isOneStep = !isLines && [...ignored, ...only].some(isInFirstLine) && !trees.some(hasLines);
-  const inOneStep = (rule: Rule) =>
+function inOneStep({ ignored, only, tolerance }: Selection): Selection {
+  const inFile = (rule: Rule) =>
     isInFirstLine(rule) ? { ...rule, path: rule.path?.slice(2) ?? null } : rule;
-  const selection = isOneStep
-    ? new Selection(ignored.map(inOneStep), only.map(inOneStep), tolerance)
-    : given;
-  return { scans, trees, isLines, selection };
+  return new Selection(ignored.map(inFile), only.map(inFile), tolerance);
 }
 
 /** A trace of one step looks like a plain file. There, `line[].x` means its `x`. */

@@ -1,9 +1,9 @@
-import { TIMESTAMP, TIMESTAMPS } from "./timestamps.ts";
+import { AFTER_COLOUR, TIMESTAMP, TIMESTAMPS } from "./timestamps.ts";
 
 /** The name of a word such as `pid=4033`, with its `=`. */
 const WORD = String.raw`[A-Za-z_][\w.-]{0,63}=`;
 /** Keeps `pid=` from covering `ppid=` and `parent.pid=`. */
-const WORD_START = String.raw`(?<![\w.\x80-\uffff-])`;
+const WORD_START = String.raw`(?:(?<![\w.\x80-\uffff-])|${AFTER_COLOUR})`;
 /** A value ends at other punctuation, which may begin the next one. */
 const VALUE = String.raw`(?:${TIMESTAMP}|[\w.+-]+)`;
 const IS_WORD = new RegExp(`^${WORD}$`);
@@ -81,7 +81,7 @@ export class LineMask {
     for (const [one, word = ""] of this.partsIn(expected)) {
       const other = theirs.next().value?.[0] ?? one;
       const name = word || TIMESTAMPS;
-      if (other !== one && !found.has(name)) found.set(name, [word + one, word + other]);
+      if (other !== one && !found.has(name)) found.set(name, [one, other]);
     }
     return found;
   }

@@ -73,9 +73,9 @@ function filesVerdict(report: Located): string {
   const { files, first_divergence: first } = report;
   const subject = subjectOfFiles(report);
   if (first !== null) {
-    // Mere white space may differ before the value that the sentence is about.
-    const offset =
-      first.type === "json" ? Math.max(first.offset, first.field_offset) : first.offset;
+    // White space or a line's end may differ before the value that the sentence is about.
+    const line = files?.read_as === "text" ? files.differences?.[0]?.actual_offset : 0;
+    const offset = Math.max(first.offset, first.type === "json" ? first.field_offset : (line ?? 0));
     const told = leadingDifference(files)?.actual_offset ?? offset;
     return `${subject}, byte ${told}: ${wrongInFiles(report, first)}`;
   }

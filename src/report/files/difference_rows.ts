@@ -2,15 +2,16 @@ import type { Diff, Difference } from "../../diff/difference.ts";
 import { isSameStep, kindOf, pathText } from "../../formats/path.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
 import {
+  apartInWords,
   diffInWords,
   isAllLines,
   othersInWords,
+  partOfLine,
   placeInWords,
   spelled,
   textsOf,
   whereInWords,
 } from "./difference_words.ts";
-import { numbersApartInWords } from "./numbers_apart.ts";
 import { toldApart } from "./told_apart.ts";
 
 /** A difference as a row of a table. A value is null if the file lacks it. */
@@ -67,7 +68,7 @@ function rowOf(difference: Difference): DifferenceRow {
   const first = order === null ? "" : " comes first";
   const remarks = [
     order === null ? "" : `${order.of} in another order`,
-    what === "respelled" ? `same ${spelled(difference)}, other spelling` : "",
+    what === "respelled" ? formInWords(difference) : "",
     ...(othersInWords(difference) ?? [
       count === 1 ? "" : what === "changed" && !isUniform ? `differs in ${among}` : `in ${among}`,
     ]),
@@ -77,6 +78,11 @@ function rowOf(difference: Difference): DifferenceRow {
     path: isAllLines(path) ? "the lines" : placeInWords(path),
     expected: difference.expected && right + first,
     actual: difference.actual && wrong + first,
-    remark: `${what === "changed" ? numbersApartInWords(expected, actual) : ""} ${remark}`.trim(),
+    remark: `${what === "changed" ? apartInWords(difference) : ""} ${remark}`.trim(),
   };
+}
+
+function formInWords(difference: Difference): string {
+  if (partOfLine(difference) !== null) return difference.form ?? "";
+  return `same ${spelled(difference)}, other spelling`;
 }

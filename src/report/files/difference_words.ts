@@ -1,10 +1,13 @@
 import { plural } from "../../base/text/plural.ts";
 import type { Diff, Difference, FloatSummary } from "../../diff/difference.ts";
+import { isMaskName } from "../../formats/lines/line_mask.ts";
+import { LINE_ENDS } from "../../formats/lines/text_value.ts";
+import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
 import { kindOf, type Path, pathText } from "../../formats/path.ts";
 import { MEMBER_ORDER, VALUE_SPELLING } from "../../formats/selection.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
 import { shorten } from "../words/visible.ts";
-import { numbersApartInWords } from "./numbers_apart.ts";
+import { linesApartInWords, numbersApartInWords } from "./numbers_apart.ts";
 import { toldApart } from "./told_apart.ts";
 
 /** The sentences for the differences of every format. */
@@ -18,7 +21,7 @@ export const FROM_A_MAP = "; if they come from a hash map, sort them in both pro
 export function diffInWords({ differences }: Pick<Diff, "differences">): string[] {
   const [first, ...rest] = differences;
   // Forms are listed last, so nothing else differs.
-  if (first?.form != null) {
+  if (first?.form != null && partOfLine(first) === null) {
     const subject = `the spelling of ${first.piece === "lead" ? "the name " : ""}${placeInWords(first.path)}`;
     const form = first.order ? orderInWords(first, false) : spellingInWords(first, subject);
     return [`the values are the same, but ${form}`, ...rest.map(differenceInWords)];
@@ -36,11 +39,12 @@ export function differenceInWords(difference: Difference): string {
   switch (difference.what) {
     case "moved":
       return orderInWords(difference, difference.order?.isWhole === true);
-    case "respelled":
-      return spellingInWords(
-        difference,
-        `${place} has the same ${spelled(difference)}, but its spelling`,
-      );
+    case "respelled": {
+      const part = partOfLine(difference);
+      if (part !== null) return partInWords(difference, `${part} ${place}`);
+      const subject = `${place} has the same ${spelled(difference)}, but its spelling`;
+      return spellingInWords(difference, subject);
+    }
     case "changed":
       return changeInWords(difference);
     default:
@@ -51,13 +55,15 @@ export function differenceInWords(difference: Difference): string {
 /** What to do if only forms differ. */
 export function formNotes({ differences }: Pick<Diff, "differences">): string[] {
   const forms = differences[0]?.form == null ? [] : differences.map(({ form }) => form);
-  return [...new Set(forms)].map(
-    (form) => `${ADVICE[form ?? ""] ?? "to ignore that"}: --ignore '${form}'`,
-  );
+  // Parts that vary have a hint of their own.
+  return [...new Set(forms)]
+    .filter((form) => !isMaskName(form ?? ""))
+    .map((form) => `${ADVICE[form ?? ""] ?? "to ignore that"}: --ignore '${form}'`);
 }
 
 const ADVICE: Readonly<Record<string, string>> = {
   [MEMBER_ORDER]: "sort the members in both programs, or ignore their order",
+  [LINE_ENDS]: "end lines the same way in both programs, or ignore their ends",
   [VALUE_SPELLING]: "write values the same way in both programs, or ignore their spelling",
 };
 
@@ -126,12 +132,30 @@ function pairInWords(difference: Difference): string {
 
 function changeInWords(difference: Difference): string {
   const { path, count, isUniform } = difference;
-  const pair = pairInWords(difference) + numbersApartInWords(...textsOf(difference));
+  const pair = pairInWords(difference) + apartInWords(difference);
   const first = `${placeInWords(path)} ${pair}`;
   if (count === 1) return first;
   const [member, among] = whereInWords(difference);
   if (member === "") return `${first}; ${among} differ`;
   return isUniform ? `${member} ${pair}, in ${among}` : `${first}; ${member} differs in ${among}`;
+}
+
+/** What explains two numbers, or two lines that differ in one number. */
+export function apartInWords(difference: Difference): string {
+  const isLine = isAllLines(difference.path.slice(0, -1));
+  return (isLine ? linesApartInWords : numbersApartInWords)(...textsOf(difference));
+}
+
+/** What a form of a line is called before the line's path; null for other forms. */
+export function partOfLine({ form }: Difference): string | null {
+  if (form === LINE_ENDS) return "the end of";
+  if (form === null || !isMaskName(form)) return null;
+  return form === TIMESTAMPS ? "the time in" : `the ${form} value in`;
+}
+
+function partInWords(difference: Difference, subject: string): string {
+  const more = difference.count === 1 ? "" : `; it differs in ${whereInWords(difference)[1]}`;
+  return `${subject} ${pairInWords(difference)}${more}`;
 }
 
 function presenceInWords(difference: Difference): string {
@@ -171,7 +195,8 @@ function orderInWords(difference: Difference, isWhole: boolean): string {
   if (difference.count > 1) return `${of} are in another order in ${whereInWords(difference)[1]}`;
   if (isAllLines(path)) {
     const lines = isWhole ? `the file has the same ${plural(count, "line")}` : "the lines are";
-    return `${lines} in another order`;
+    const from = order?.firstLine === undefined ? "" : `, from line ${order.firstLine} on`;
+    return `${lines} in another order${from}`;
   }
   const place = placeInWords(path);
   const same = `${place} has the same ${plural(count, of.slice(0, -1))}`;

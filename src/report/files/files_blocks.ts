@@ -5,8 +5,8 @@ import type { Report } from "../schema.ts";
 import { asDetails, type Block, block, shortened } from "../words/block.ts";
 import { skippedInWords, toldOf } from "./alignment_words.ts";
 import { causeOfFiles, elementsInWords, withoutKeyed } from "./files_cause_words.ts";
+import { shownBesides, varyingInWords } from "./format_words.ts";
 import { leadingDifference } from "./layout_document.ts";
-import { shownBesides, varyingInWords } from "./text_words.ts";
 
 /** What a report says about the differences beside the first one. */
 

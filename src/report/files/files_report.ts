@@ -13,10 +13,11 @@ import {
   differenceInWords,
   widthsDocument,
 } from "./files_cause_words.ts";
+import { formatPlace } from "./format_place.ts";
+import { formatDocument, formatNotes } from "./format_words.ts";
 import { layoutDocument } from "./layout_document.ts";
 import { offByOneInWords } from "./numbers_apart.ts";
 import { orderDocument } from "./order_words.ts";
-import { textDocument, textNotes, textPlace } from "./text_words.ts";
 
 /** What two files are called. */
 export interface FileNames {
@@ -81,7 +82,7 @@ export function reportOfFiles(
       },
       elements: elementsOf(findings, first),
       order: orderDocument(findings),
-      ...textDocument(text, comparison.verdict),
+      ...formatDocument(text, comparison.verdict),
       ...widthsDocument(findings),
       ...extraDocument(findings),
       ...layoutDocument(findings),
@@ -89,7 +90,7 @@ export function reportOfFiles(
       ignored_total: findings.ignored_total,
       is_misfit: isMisread(readings?.[0].unread ?? null, first),
       notes: [
-        ...textNotes(text, comparison.verdict),
+        ...formatNotes(text),
         ...recurringNotes(findings),
         ...(distances ? floatNotes(distances) : []),
         ...(findings.ignores_nothing
@@ -213,8 +214,7 @@ function firstOf({ comparison, base, wrong, text }: FilesFindings): Report["firs
     context: first.context.map((one) => ({ ...one, offset: one.offset + base })),
   };
   if (wrong !== null) return { ...moved, type: wrong.type };
-  const isPlaced = comparison.verdict === "mismatch" || text?.json?.total;
-  const place = isPlaced && text !== null ? textPlace(text, offset) : null;
+  const place = text && formatPlace(text, comparison.verdict, offset);
   if (place !== null) return { ...moved, ...place };
   const isSame = first.type !== null && first.expected_value === first.actual_value;
   // Only bytes that are no part of the value differ, such as those after a terminator.

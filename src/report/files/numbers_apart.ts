@@ -1,4 +1,4 @@
-import type { TextDifferences } from "../../diff/files/text_differences.ts";
+import type { FormatDiff } from "../../diff/files/format_diff.ts";
 import { type WrongValue, wrongWords } from "../../diff/files/wrong_values.ts";
 import type { Report } from "../schema.ts";
 
@@ -127,13 +127,12 @@ function overflowInWords(right: bigint, wrong: bigint, bits: number): string {
 /** The wrong values that a hint may rest on, and whether there are no others. Null if their pairs mean nothing. */
 function evidenceOf(
   { files, first_divergence: first, differences, alignment }: Report,
-  text: TextDifferences | null,
+  text: FormatDiff | null,
 ): { readonly list: readonly WrongValue[]; readonly isAll: boolean } | null {
   if (first === null || differences === null || files?.is_misfit || files?.order) return null;
   if (text !== null) {
-    const values = text.json?.values ?? text.lines?.wrong;
-    if (values === undefined || (text.json ?? text.lines)?.isGivenUp) return null;
-    return { list: values.list, isAll: values.isAll && !text.isPart };
+    const { diff, values, start } = text;
+    return diff.isGivenUp ? null : { list: values.list, isAll: values.isAll && start === null };
   }
   // After inserted or lost bytes, values mean nothing.
   if (alignment !== null || !/^[usi]\d/.test(first.type ?? "")) return null;
@@ -154,7 +153,7 @@ function isOffByOne({ expected, actual }: WrongValue): boolean {
 }
 
 /** A hint if all wrong values are whole numbers that are off by one, or all with the name of the first; else null. */
-export function offByOneInWords(report: Report, text: TextDifferences | null): string | null {
+export function offByOneInWords(report: Report, text: FormatDiff | null): string | null {
   const { list = [], isAll = false } = evidenceOf(report, text) ?? {};
   const name = list.every(isOffByOne) ? null : list[0]?.name;
   const values = name === null ? list : list.filter((one) => name && one.name === name);

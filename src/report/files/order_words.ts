@@ -3,7 +3,7 @@ import type { FilesFindings } from "../../diff/files/files_findings.ts";
 import type { Report } from "../schema.ts";
 import { FROM_A_MAP } from "./difference_words.ts";
 import { differenceInWords } from "./files_cause_words.ts";
-import { textOrder } from "./text_words.ts";
+import { formatOrder } from "./format_words.ts";
 
 type OrderDocument = NonNullable<NonNullable<Report["files"]>["order"]>;
 
@@ -12,7 +12,7 @@ const FEW = 3;
 
 /** What stands in another order at the first difference; null if something else differs there. */
 export function orderDocument({ moved, cause, text, keyed }: FilesFindings): OrderDocument | null {
-  if (text !== null) return textOrder(text);
+  if (text !== null) return formatOrder(text);
   switch (moved?.of) {
     case undefined: {
       // Very long lists are only compared as a whole.

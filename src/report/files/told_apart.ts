@@ -1,4 +1,3 @@
-import { equalWords } from "../../diff/files/changed_words.ts";
 import { visible } from "../words/visible.ts";
 
 /** Reduces a text to what a reader can see. */
@@ -22,4 +21,13 @@ export function toldApart([one = "", other = ""]: readonly string[]): [string, s
       })
       .join("");
   return [spelled(one), spelled(other)];
+}
+
+/** How many words two lists share at their start, and how many others at their end. */
+export function equalWords(ours: readonly string[], theirs: readonly string[]): [number, number] {
+  const most = Math.min(ours.length, theirs.length);
+  let [before, after] = [0, 0];
+  while (before < most && ours[before] === theirs[before]) before++;
+  while (before + after < most && ours.at(-1 - after) === theirs.at(-1 - after)) after++;
+  return [before, after];
 }

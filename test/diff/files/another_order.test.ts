@@ -94,12 +94,12 @@ describe("a wrong order is recognised without a layout", () => {
   test("in lines of text", async () => {
     const expected = text(SHIPS.map(line));
     expect(await told(expected, text(HASHED.map(line)), null)).toEqual([
-      `byte 13: the same 7 lines in another order, from line 2 on; ${FROM_A_MAP}`,
+      `byte 13: the file has the same 9 lines in another order, from line 2 on; ${FROM_A_MAP}`,
     ]);
     const changed = HASHED.map((ship) => line(ship).replace("81 rank 2", "81 rank 5"));
     expect(await told(expected, text(changed), null)).toEqual([
-      `byte 13: the lines from line 2 on are in another order; ${FROM_A_MAP}`,
-      'besides   line 7 is "ship 81 rank 5 hp 1081", expected "ship 81 rank 2 hp 1081"',
+      `byte 13: the lines are in another order, from line 2 on; ${FROM_A_MAP}`,
+      'besides   line[7] is "ship 81 rank 5 hp 1081", expected "ship 81 rank 2 hp 1081"',
     ]);
   });
 

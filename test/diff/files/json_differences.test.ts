@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { NothingCompared } from "../../../src/diff/files/text_differences.ts";
+import { NothingCompared } from "../../../src/diff/files/format_diff.ts";
 import { differenceRows } from "../../../src/report/files/difference_rows.ts";
 import { jsonDiff } from "../../support/json_diff.ts";
 import { told } from "../../support/told.ts";
@@ -313,7 +313,8 @@ test("two JSON texts differ exactly if their values or the order of members diff
   );
 });
 
-const MARK = "the text begins with a byte order mark (BOM); save it as UTF-8 without one";
+const MARK =
+  "the text begins with a byte order mark (BOM), but the expected one doesn't; to ignore that: --ignore 'text encoding'";
 
 test.each([
   ['\ufeff{"a":1,"b":3}', [], ["b is 3, expected 2", `besides   ${MARK}`]],
@@ -339,19 +340,19 @@ test.each([
 });
 
 test.each([
-  ["[\n1\n]\n", "[\nstarting\n1\n]\n", 'line 2 was inserted: "starting"'],
-  ["[1]", "no input", 'line 1 is "no input", expected "[1]"'],
+  ["[\n1\n]\n", "[\nstarting\n1\n]\n", 'line[2] is there, but not expected: "starting"'],
+  ["[1]", "no input", 'line[1] is "no input", expected "[1]"'],
 ])("invalid JSON is only a note if a line says more: %j and %j", async (right, wrong, first) => {
   const lines = await told(right, wrong);
   expect(lines[0]).toBe(first);
   expect(lines.at(-1)).toContain(`compared as text, because ${INVALID} unexpected`);
 });
 
-test("a long line is cut before it gets its quotes, and quotes in it need no backslash", async () => {
-  const [head, tail] = ["x".repeat(70), "z".repeat(70)];
-  const end = "z".repeat(50);
-  expect(await told(`${head} say "a"${tail}`, `${head} say "b"${tail}`)).toEqual([
-    `line 1 is ...'xx say "b"${end}'..., expected ...'xx say "a"${end}'...`,
+test("a long line is cut around its difference, and quotes in it need no backslash", async () => {
+  const line = (word: string) => `${"x".repeat(80)} say "${word}"${"z".repeat(80)}`;
+  const part = (word: string) => `...xx say "${word}"${"z".repeat(50)}...`;
+  expect(await told(line("a"), line("b"))).toEqual([
+    `line[1] is ${part("b")}, expected ${part("a")}`,
   ]);
 });
 

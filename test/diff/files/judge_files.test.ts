@@ -2,7 +2,6 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { firstDifference } from "../../../src/base/bytes.ts";
 import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
-import { LineChoice } from "../../../src/diff/files/line_choice.ts";
 import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
 import { reportOfFiles } from "../../../src/report/files/files_report.ts";
 
@@ -64,7 +63,7 @@ test("each wrong place in a large block of bytes is a difference of its own", as
 
 test.each([
   ['{"a": 1, "b": [2]}', '{"x": 0, "a": 1, "b": [3]}', "b[0] is 3, expected 2", 2],
-  ["one\ntwo\n", "one\n2\nthree\n", 'line 2 is "2", expected "two"', 4],
+  ["one\ntwo\n", "one\n2\nthree\n", 'line[2] is "2", expected "two"', 4],
 ])("what is wrong in a text is told, in UTF-8 and UTF-16: %s", async (one, other, finding, at) => {
   const texts = [one, other].map((text) => Buffer.from(text));
   const wide = [one, other].map((text) => Buffer.from(`\ufeff${text}`, "utf16le"));
@@ -85,7 +84,7 @@ describe("names of lines in plain text", () => {
   test("--only doesn't hide the line that it names", async () => {
     const found = await judgeFiles(texts, null, { fields: [], only: ["line[2]"], spans: [] });
     expect(found.comparison.verdict).toBe("mismatch");
-    expect(found.text?.notes).toEqual([{ why: "only-json", name: "line[2]" }]);
+    expect(found.text?.notes).toEqual([{ why: "all-lines", name: "line[2]" }]);
   });
 
   test("an ignored line is said to differ only if it does", async () => {
@@ -103,19 +102,10 @@ describe("names of lines in plain text", () => {
     const files = [Buffer.from(one), Buffer.from(other)] as const;
     for (const pair of [files, [files[1], files[0]] as const]) {
       const found = await judgeFiles(pair, null, { fields: ["line[2]"], spans: [] });
-      const isWrong = found.text?.lines?.differences.some(
-        ({ expected, actual }) => (actual ?? expected)?.number === 2,
-      );
+      const isWrong = found.text?.diff.differences.some(({ path }) => path[1].index === 2);
       expect(found.comparison.verdict).not.toBe("match");
       expect(found.ignored.length).toBe(isWrong ? 0 : 1);
     }
-  });
-
-  test("in a long trace, equal lines that aren't JSON are equal", () => {
-    const choice = new LineChoice({ fields: ["line[].gas"] });
-    const [heading, other] = [Buffer.from("# run 1\n"), Buffer.from("# run 2\n")];
-    expect(choice.areEqual(heading, heading, 1)).toBe(true);
-    expect(choice.areEqual(heading, other, 1)).toBe(false);
   });
 });
 
@@ -162,13 +152,13 @@ test.each([
 });
 
 test("an ignored line of another length doesn't shift the changes after it", async () => {
-  const texts = [Buffer.from("\nb\n"), Buffer.from(`${LONG}\n\nb\n`)] as const;
+  const texts = [Buffer.from("y\nb\n"), Buffer.from(`${LONG}\n\nb\n`)] as const;
   const found = await judgeFiles(texts, null, { fields: ["line[1]"], spans: [] });
   const { alignment, files } = reportOfFiles(
     found,
     { expected: "a", actual: "b", layout: null },
     "",
   );
-  expect(files?.finding).toBe('line 2 was inserted: ""');
+  expect(files?.finding).toBe('line[2] is there, but not expected: ""');
   expect(alignment).toMatchObject({ equal_bytes: 3, unaligned_actual_bytes: LONG.length + 1 });
 });

@@ -5,6 +5,7 @@ import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
 import { LineMask } from "../../../src/formats/lines/line_mask.ts";
 import { diff } from "../../../src/library.ts";
 import { renderText } from "../../../src/report/text.ts";
+import { differences } from "../../support/differences.ts";
 import { told } from "../../support/told.ts";
 
 const IGNORED = { fields: ["timestamps"] };
@@ -24,6 +25,7 @@ test.each([
   ["2026-01-31 10:00:00,250,ok 2026-01-31 10:00:00,250", "@,250,ok @,250"],
   ["2026-01-31 10:00:00 +1000 credits", "@ +1000 credits"],
   ["v 99.99.2021 10:00:01 2026-13-01 10:00:01", "v 99.99.2021 @ 2026-13-01 @"],
+  ["\x1b[2;32m10:00:00\x1b[0m up", "\x1b[2;32m@\x1b[0m up"],
   ["2001:db8::10:20:30", null],
   ["00:11:22:33:44:55 aa:10:22:33:bb:cc fe80::1:10:22:33", null],
   ["2026-01-31 1769853600 10:00 24:00:00 10:60:00 110:00:00 10:00:001 main.c:10:22:33x", null],
@@ -42,15 +44,12 @@ const TICKS = Array.from({ length: 40 }, (_, i) => `tick ${i}`);
 test("lines with other timestamps are told once, and hide no other difference", async () => {
   const [a, b] = [log(9, TICKS), log(11, TICKS.with(30, "tick 3").toSpliced(35, 0, "retry"))];
   const others = [
-    'line 31 is "<time> tick 3", expected "<time> tick 30"',
-    'line 36 was inserted: "11:00:45 retry"',
+    ["changed", "line[31]", '"<time> tick 30"', '"<time> tick 3"'],
+    ["added", "line[36]", null, '"<time> retry"'],
   ];
-  expect(await told(a, b)).toEqual([
-    "line 1 and 38 more lines differ only in a timestamp: 11:00:10, expected 9:00:10",
-    `besides   ${others[0]}`,
-    others[1],
-  ]);
-  expect(await told(a, b, IGNORED)).toEqual([others[0], `besides   ${others[1]}`, SAID]);
+  const times = ["timestamps", "line[1]", "9:00:10", "11:00:10", 39];
+  expect(await differences(a, b)).toEqual([...others, times]);
+  expect(await differences(a, b, { ignore: IGNORED.fields })).toEqual(others);
   const report = await diff(a, b);
   expect(report.files?.varying).toEqual({ names: ["timestamps"], lines: 39, first_other_line: 31 });
   expect(renderText(report)).toContain("is in line 31. To ignore them: --ignore timestamps");
@@ -60,26 +59,24 @@ test("lines with other timestamps are told once, and hide no other difference", 
 
 test("logs match only if their timestamps are ignored, and the report says so", async () => {
   const [a, b] = [log(10, ["up"]), log(11, ["up"])];
-  expect(await told(a, b)).toEqual([
-    "line 1 differs only in a timestamp: 11:00:10, expected 10:00:10",
-  ]);
+  expect(await told(a, b)).toEqual(["the time in line[1] is 11:00:10, expected 10:00:10"]);
   expect(await told(a, b, IGNORED)).toEqual(["everything that is compared agrees", SAID]);
-  expect(await told(a + a, (b + b).replace("\n", "\r\n"))).toEqual([
-    "line 1 and 1 more line differ in a timestamp: 11:00:10, expected 10:00:10",
-    "besides   the end of line 1 is CR LF, expected LF",
+  expect(await differences(a + a, (b + b).replace("\n", "\r\n"))).toEqual([
+    ["timestamps", "line[1]", "10:00:10", "11:00:10", 2],
+    ["line ends", "line[1]", "LF", "CR LF"],
   ]);
 });
 
 test("another order is told from the first line that has moved", async () => {
   const [first] = await told(log(9, [..."abcde"]), log(11, [..."abedc"]), IGNORED);
-  expect(first).toMatch(/^the same 3 lines in another order, from line 3 on/);
+  expect(first).toMatch(/^the file has the same 5 lines in another order, from line 3 on/);
 });
 
 test("a lost line among lines that are all alike isn't taken for other timestamps", async () => {
   const beats = log(10, Array(30).fill("beat"));
   expect(await told(beats, beats.replace("10:00:12 beat\n", "").replace(":39", ":59"))).toEqual([
-    'line 3 is missing: "10:00:12 beat"',
-    'besides   line 29 is "10:00:59 beat", expected "10:00:39 beat"',
+    'line[3] is missing: "10:00:12 beat"',
+    'besides   line[29] is "10:00:59 beat", expected "10:00:39 beat"',
   ]);
 });
 

@@ -23,8 +23,8 @@ test.each([
   ['{"a\xff":1}', '{"a\xfe":1}', '["a‹0xff›"] is missing'],
   ['["a b"]', '["a\xc2\xa0b"]', '[0] is "a‹U+00A0›b", expected "a b"'],
   ['["\xc3\xa9"]', '["e\xcc\x81"]', '[0] is "e‹U+0301›", expected "‹U+00E9›"'],
-  ["hello a\xff\n", "hello a\xfe\n", 'line 1 is "hello a‹0xfe›", expected "hello a‹0xff›"'],
-  ["\xc3\xa9 b\n", "\xc3\xa9\xc2\xa0b\n", 'line 1 is "é‹U+00A0›b", expected "é b"'],
+  ["hello a\xff\n", "hello a\xfe\n", 'line[1] is "hello a‹0xfe›", expected "hello a‹0xff›"'],
+  ["\xc3\xa9 b\n", "\xc3\xa9\xc2\xa0b\n", 'line[1] is "é‹U+00A0›b", expected "é b"'],
 ])("values that differ are printed differently: %j and %j", async (right, wrong, sentence) => {
   expect(renderText(await reportOn(right, wrong))).toContain(sentence);
 });

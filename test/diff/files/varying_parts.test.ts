@@ -25,10 +25,11 @@ test.each([
 test("a word that differs in every line is told once, and hides no other difference", async () => {
   const a = log((i) => `9:00:00 pid=7 fee=${i}`);
   const b = log((i) => `10:00:00 pid=33 fee=${i === 30 ? 0 : i}`);
-  const other = 'line 31 is "<time> pid=<any> fee=0", expected "<time> pid=<any> fee=30"';
+  const other = 'line[31] is "<time> pid=<any> fee=0", expected "<time> pid=<any> fee=30"';
   expect(await told(a, b)).toEqual([
-    "line 1 and 38 more lines differ only in a timestamp or the pid= value: 10:00:00 pid=33, expected 9:00:00 pid=7",
-    `besides   ${other}`,
+    other,
+    expect.stringContaining("the time in line[1]"),
+    "the pid= value in line[1] is 33, expected 7; it differs in 39 of 40 lines",
   ]);
   expect(renderText(await reportOf(a, b)).replace(/\s+/g, " ")).toContain(
     "is in line 31. To ignore them: --ignore timestamps --ignore pid=",

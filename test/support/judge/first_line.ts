@@ -42,11 +42,7 @@ const FORMS: readonly Reader[] = [
     () => ({ what: "recurring" }),
   ],
   // What `text` reports of lines is checked as data.
-  [
-    /^(line \d+ (was inserted|is missing): ["']|\d+ lines (were inserted|are missing) from line \d+ on: ["'])/,
-    () => ({ what: "line" }),
-  ],
-  [/^(line \d+ ends|\d+ lines end) with .*, expected /, () => ({ what: "line" })],
+  [/^the (end of|time in) line\[\d+\] is .*, expected /, () => ({ what: "line" })],
   [
     /^the values are the same, but the spelling of (?<path>.+?) is (?<actual>\S+), expected (?<expected>[^\s;]+)/,
     ({ path = "", actual = "", expected = "" }) => ({ what: "value", path, actual, expected }),
@@ -68,13 +64,10 @@ const FORMS: readonly Reader[] = [
     ({ path = "" }) => ({ what: "order", path, isSame: true }),
   ],
   [
-    /^(the (file has the )?same \d+ lines?|bytes \d+ to \d+ are all there,) in another order/,
+    /^(the file has the same \d+ lines?|bytes \d+ to \d+ are all there,) in another order/,
     () => ({ what: "order", path: "line", isSame: true }),
   ],
-  [
-    /^the lines (from line \d+ on )?are in another order/,
-    () => ({ what: "order", path: "line", isSame: false }),
-  ],
+  [/^the lines are in another order/, () => ({ what: "order", path: "line", isSame: false })],
   [
     /^the (elements|members) of (?<path>.+) are in another order/,
     ({ path = "" }) => ({ what: "order", path, isSame: false }),

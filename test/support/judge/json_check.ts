@@ -40,7 +40,7 @@ export async function checkJson({ areLines, values, files }: JsonPair): Promise<
   const firsts = [firstIn(ours, theirs, ""), firstIn(theirs, ours, "")];
   const doubts = new Doubts(line, `the first value that differs: ${firsts.join(" or ")}`);
   doubts.check("verdict", (files[0].text === files[1].text) === (report.verdict === "match"));
-  const json = findings.text?.json;
+  const json = findings.text?.format === "json" ? findings.text.diff : null;
   const found = json && inModel(json, areLines);
   if (report.verdict === "match") return doubts.wrong;
   doubts.check("read as JSON", found != null);

@@ -1,24 +1,46 @@
-import type {
-  ComparedLine,
-  LineDifference,
-  LineDifferences,
-  LineEnd,
-} from "../../../src/diff/files/line_differences.ts";
+import type { Difference } from "../../../src/diff/difference.ts";
 import type { Choices } from "./choices.ts";
 import { Doubts, examined, type Falsehood } from "./examined.ts";
 import { readFirstLine } from "./first_line.ts";
 
-/** Two texts. */
-export type TextPair = readonly [expected: string, actual: string];
+/** Two texts, how each is saved, and what may differ. */
+export interface TextPair {
+  readonly texts: readonly [expected: string, actual: string];
+  readonly encodings: readonly [Encoding, Encoding];
+  readonly ignored: readonly string[];
+}
 
-const LINES = ["", "tick 1", "tick 2", "ship 7 hp 12", "ship 8 hp 12", "Zoë", "  ship 9", "end"];
+const ENCODINGS = ["UTF-8", "UTF-8 with a mark", "UTF-16"] as const;
+type Encoding = (typeof ENCODINGS)[number];
 
-export function makeLines(choices: Choices): string[] {
+const LINES = [
+  ...["", "tick 1", "tick 2", "ship 7 hp 12", "ship 8 hp 12", "Zoë", "  ship 9", "end"],
+  ...["\x1b[32mok\x1b[0m", "\x1b[31mok\x1b[0m", "10:00:01 up", "10:00:02 up", "10:00:02 down"],
+];
+
+export function makeTexts(choices: Choices): TextPair {
+  const lines = makeLines(choices);
+  choices.part();
+  const actual = choices.rarely(8) ? textOf(lines) : changedText(choices, lines);
+  const encoding = choices.rarely(3) ? choices.pick(ENCODINGS) : "UTF-8";
+  return {
+    texts: [textOf(lines), actual],
+    encodings: [encoding, choices.rarely(6) ? choices.pick(ENCODINGS) : encoding],
+    ignored: ["line ends", "timestamps", "text encoding"].filter(() => choices.rarely(4)),
+  };
+}
+
+function saved(text: string, encoding: Encoding): Uint8Array {
+  const marked = encoding === "UTF-8" ? text : `\ufeff${text}`;
+  return new Uint8Array(Buffer.from(marked, encoding === "UTF-16" ? "utf16le" : "utf8"));
+}
+
+function makeLines(choices: Choices): string[] {
   return choices.list(12, (i) => (choices.rarely(3) ? `line ${i}` : choices.pick(LINES)));
 }
 
 /** The same lines with a change or two: of lines, of their ends, or on the way. */
-export function changedText(choices: Choices, lines: readonly string[]): string {
+function changedText(choices: Choices, lines: readonly string[]): string {
   const changed = [...lines];
   let [end, last] = ["\n", "\n"];
   let damage: ((text: string) => string) | null = null;
@@ -51,7 +73,8 @@ export function changedText(choices: Choices, lines: readonly string[]): string 
         break;
       case 8: {
         const cut = choices.below(40);
-        damage = (text) => text.slice(0, cut);
+        // Half of a colour's code is no text.
+        damage = (text) => text.slice(0, text[cut - 1] === "\x1b" ? cut - 1 : cut);
         break;
       }
       default:
@@ -62,98 +85,110 @@ export function changedText(choices: Choices, lines: readonly string[]): string 
   return damage === null ? text : damage(text);
 }
 
-export function textOf(lines: readonly string[], end = "\n", last = end): string {
+function textOf(lines: readonly string[], end = "\n", last = end): string {
   return lines.length === 0 ? "" : lines.join(end) + last;
 }
 
-/** A line without its end, and that end. */
+/** A line without its end, that end, and where the line begins in UTF-8. */
 interface Line {
   readonly text: string;
-  readonly end: LineEnd;
+  readonly end: string;
+  readonly start: number;
 }
 
 function linesIn(text: string): Line[] {
-  return (text.match(/[^\n]*\n|[^\n]+$/g) ?? []).map((line): Line => {
-    if (line.endsWith("\r\n")) return { text: line.slice(0, -2), end: "CR LF" };
-    if (line.endsWith("\n")) return { text: line.slice(0, -1), end: "LF" };
-    return { text: line, end: "none" };
+  return Array.from(text.matchAll(/[^\n]*\n|[^\n]+$/g), ({ 0: line, index }) => {
+    const end = /\r?\n$/.exec(line)?.[0] ?? "";
+    const start = Buffer.byteLength(text.slice(0, index));
+    return { text: line.slice(0, line.length - end.length), end, start };
   });
 }
 
 type Lines = readonly [expected: readonly Line[], actual: readonly Line[]];
 
+const untimed = (text = "") => text.replaceAll(/\d\d:\d\d:\d\d/g, "@");
+
 /** Compares two texts, and holds what was found against their lines. */
-export async function checkText(texts: TextPair): Promise<Falsehood[]> {
-  const files = texts.map((text) => new TextEncoder().encode(text)) as [Uint8Array, Uint8Array];
-  const { findings, report, line } = await examined(files);
+export async function checkText({ texts, encodings, ignored }: TextPair): Promise<Falsehood[]> {
+  const files = [saved(texts[0], encodings[0]), saved(texts[1], encodings[1])] as const;
+  const { findings, report, line } = await examined(files, null, ignored);
   const lines = texts.map(linesIn) as [Line[], Line[]];
-  const at = lines[0].findIndex((one, i) => !isSame(one, lines[1][i]));
+  const counted = (one?: Line) =>
+    one &&
+    (ignored.includes("timestamps") ? untimed(one.text) : one.text) +
+      (ignored.includes("line ends") ? "" : one.end);
+  const at = lines[0].findIndex((one, i) => counted(one) !== counted(lines[1][i]));
   const first = at < 0 ? lines[0].length : at;
   const [expected, actual] = lines.map((all) => JSON.stringify(all[first]?.text ?? null));
   const doubts = new Doubts(line, `line ${first + 1} is ${actual}, expected ${expected}`);
-  doubts.check("verdict", (texts[0] === texts[1]) === (report.verdict === "match"));
-  const found = findings.text?.lines;
-  if (report.verdict === "match" || found == null) return doubts.wrong;
-  for (const difference of found.differences) {
+  const isSavedAlike = encodings[0] === encodings[1] || ignored.includes("text encoding");
+  const isSame = isSavedAlike && at < 0 && lines[0].length === lines[1].length;
+  doubts.check("verdict", isSame === (report.verdict === "match"));
+  if (report.verdict === "match") return doubts.wrong;
+  doubts.check("read as text", findings.text?.format === "text");
+  if (findings.text === null) return doubts.wrong;
+  const { differences, total } = findings.text.diff;
+  for (const difference of differences) {
     doubts.check(`line ${difference.what}`, isTrue(difference, lines), difference);
   }
-  if (found.total === found.differences.length) {
-    doubts.check("lines that nothing is said about", areRestSame(found, lines), found);
+  if (total === differences.length) {
+    doubts.check("lines that nothing is said about", areRestSame(differences, lines), differences);
   }
+  if (encodings[0] !== encodings[1]) return doubts.wrong;
   const read = readFirstLine(line);
   doubts.check("form of the first line", read !== null);
-  const [start = 0, last = 0] = files.map((file) => file.length);
-  const byte = files[0].findIndex((one, i) => one !== files[1][i]);
-  const differing = byte < 0 ? Math.min(start, last) : byte;
-  // An inserted line may begin like the next one.
-  const lineStart = files[1].subarray(0, differing).lastIndexOf(10) + 1;
-  const isNear = read?.byte != null && lineStart <= read.byte && read.byte <= differing;
-  doubts.check("byte in the first line", isNear);
+  // The byte is in the first line that differs. Lines that are ignored in part may be paired in other ways.
+  const offsetOf = (i: number) =>
+    saved(
+      lines[1]
+        .slice(0, i)
+        .map(({ text, end }) => text + end)
+        .join(""),
+      encodings[1],
+    ).length;
+  const byte = report.first_divergence?.offset ?? -1;
+  const isNear = byte <= offsetOf(first + 1) && offsetOf(first) <= byte;
+  doubts.check("byte of the first divergence", isNear || ignored.length > 0);
   return doubts.wrong;
 }
 
-function isSame(one: Line | undefined, other: Line | undefined): boolean {
-  return one?.text === other?.text && one?.end === other?.end;
+/** The indexes of a difference's first line in both files; -1 where a file lacks it. */
+function indexesOf({ expected, actual }: Difference, lines: Lines): number[] {
+  return [expected, actual].map((side, i) =>
+    (lines[i] ?? []).findIndex(({ start }) => start === side?.start),
+  );
 }
 
 /** Whether the lines of a difference stand in the files as it says. */
-function isTrue({ what, expected, actual }: LineDifference, [ours, theirs]: Lines): boolean {
-  const isThere = (line: ComparedLine | null, lines: readonly Line[]) =>
-    line === null || isSame(line, lines[line.number - 1]);
-  if (!isThere(expected, ours) || !isThere(actual, theirs)) return false;
-  switch (what) {
-    case "changed":
-      return expected !== null && actual !== null && expected.text !== actual.text;
-    case "end":
-      return expected?.text === actual?.text && expected?.end !== actual?.end;
-    // No line that is made here has a timestamp or a word with a value.
-    case "varying":
-      return false;
-    case "inserted":
-      return expected === null && actual !== null;
-    case "missing":
-      return expected !== null && actual === null;
-  }
+function isTrue(difference: Difference, lines: Lines): boolean {
+  const { what, path, form, expected, actual } = difference;
+  if (what === "moved") return true;
+  const [i = -1, j = -1] = indexesOf(difference, lines);
+  const [one, other] = [lines[0][i], lines[1][j]];
+  const isNamed = JSON.stringify(path.at(-1)) === `{"index":${(j < 0 ? i : j) + 1}}`;
+  // A line is shown in quotes, and may have `<time>` for its timestamp.
+  const shows = (side: Difference["actual"], line?: Line) =>
+    side === null || untimed(JSON.parse(side.text)).replace("<time>", "@") === untimed(line?.text);
+  if (!isNamed || (form === null && !(shows(expected, one) && shows(actual, other)))) return false;
+  if (what === "missing") return one !== undefined && actual === null;
+  if (what === "added") return other !== undefined && expected === null;
+  if (what === "changed") return one?.text !== other?.text;
+  if (untimed(one?.text) !== untimed(other?.text)) return false;
+  return form === "line ends" ? one?.end !== other?.end : one?.text !== other?.text;
 }
 
 /** Leaves out all lines that differ: the rest must be the same, in the same order unless another is reported. */
-function areRestSame({ differences, moved }: LineDifferences, [ours, theirs]: Lines): boolean {
-  const told = (side: "expected" | "actual") =>
-    new Set(
-      differences.flatMap((difference) => {
-        const line = difference[side];
-        if (difference.what === "end" || line === null) return [];
-        return Array.from({ length: difference.count }, (_, i) => line.number + i);
-      }),
-    );
-  const [lost, found] = [told("expected"), told("actual")];
-  const rest = [
-    ours.filter((_, i) => !lost.has(i + 1)),
-    theirs.filter((_, i) => !found.has(i + 1)),
-  ].map((lines) => (moved === null ? lines : lines.toSorted((a, b) => (a.text < b.text ? -1 : 1))));
-  const [one = [], other = []] = rest;
-  const ends = differences.find(({ what }) => what === "end")?.count ?? 0;
-  const otherEnds = one.filter(({ end }, i) => end !== other[i]?.end).length;
-  const isText = one.length === other.length && one.every(({ text }, i) => text === other[i]?.text);
-  return isText && (moved !== null || ends === otherEnds);
+function areRestSame(differences: readonly Difference[], lines: Lines): boolean {
+  const isMoved = differences.some(({ what }) => what === "moved");
+  const [one, other] = lines.map((all, side) => {
+    const told = differences.flatMap((difference) => {
+      if (difference.what === "moved" || difference.what === "respelled") return [];
+      const first = indexesOf(difference, lines)[side] as number;
+      const others = difference.others.map((path) => (path.at(-1) as { index: number }).index - 1);
+      return first < 0 ? [] : [first, ...others];
+    });
+    const rest = all.filter((_, i) => !told.includes(i)).map(({ text }) => untimed(text));
+    return JSON.stringify(isMoved ? rest.sort() : rest);
+  });
+  return one === other;
 }

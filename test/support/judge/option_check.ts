@@ -1,5 +1,5 @@
+import { NothingCompared } from "../../../src/diff/files/format_diff.ts";
 import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
-import { NothingCompared } from "../../../src/diff/files/text_differences.ts";
 import type { Choices } from "./choices.ts";
 import { Doubts, type Falsehood } from "./examined.ts";
 import type { JsonPair } from "./json_check.ts";

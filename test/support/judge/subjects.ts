@@ -12,12 +12,13 @@ import {
   makeUnit,
   writeJson,
 } from "./json_model.ts";
-import { changedText, checkText, makeLines, type TextPair, textOf } from "./line_check.ts";
+import { checkText, makeTexts, type TextPair } from "./line_check.ts";
 import { makeLayout } from "./make_layout.ts";
 import { makeValues } from "./make_values.ts";
 import { type Layout, layoutText } from "./model.ts";
 import { type ChosenPair, checkOptions, chooseOptions, optionsOf } from "./option_check.ts";
 import { readValues } from "./read_values.ts";
+import { checkTables, makeTables, type TablePair } from "./table_check.ts";
 import { writeValues } from "./write_values.ts";
 
 /** A kind of random samples, and the plain way to judge what Assay says of them. */
@@ -116,14 +117,18 @@ const JSON_OPTIONS: Subject<ChosenPair> = {
 
 const TEXTS: Subject<TextPair> = {
   name: "text",
-  share: 0.195,
-  make(choices) {
-    const lines = makeLines(choices);
-    choices.part();
-    return [textOf(lines), changedText(choices, lines)];
-  },
+  share: 0.12,
+  make: makeTexts,
   check: checkText,
-  shown: ([a, b]) => `a.txt ${JSON.stringify(a)}\nb.txt ${JSON.stringify(b)}`,
+  shown: (pair) => JSON.stringify(pair),
+};
+
+const TABLES: Subject<TablePair> = {
+  name: "csv",
+  share: 0.075,
+  make: makeTables,
+  check: checkTables,
+  shown: ({ texts, ignored }) => JSON.stringify({ texts, ignored }),
 };
 
 const FOLDERS: Subject<FolderPair> = {
@@ -139,5 +144,6 @@ export const SUBJECTS = [
   JSON_TEXTS,
   JSON_OPTIONS,
   TEXTS,
+  TABLES,
   FOLDERS,
 ] as readonly Subject<unknown>[];

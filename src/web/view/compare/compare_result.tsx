@@ -9,7 +9,7 @@ import { isOfOwnFiles } from "../../../report/diagnosis/field_hint.ts";
 import { filesSentence, wrongInFiles } from "../../../report/exam/verdict_text.ts";
 import { skippedInWords, toldOf } from "../../../report/files/alignment_words.ts";
 import { elementsInWords } from "../../../report/files/files_cause_words.ts";
-import { shownBesides, varyingInWords } from "../../../report/files/text_words.ts";
+import { shownBesides, varyingInWords } from "../../../report/files/format_words.ts";
 import { EMPTY_STATE, firstOf, fragmentOf } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import { sentenceOf } from "../../../report/sentence.ts";
@@ -21,11 +21,11 @@ import type { ViewProps } from "../parts/props.ts";
 import { Background, Share, withLink } from "../parts/share.tsx";
 import { CauseToCheck } from "../verify/causes.tsx";
 import { Alignment, Announcement, Rows, Runbook, Verdict } from "../verify/report.tsx";
-import { JsonTable, LineDiffView } from "./compare_lines.tsx";
+import { DifferenceTable } from "./difference_table.tsx";
 import { CheckEach, KnownCause } from "./known_cause.tsx";
 import type { FilesState } from "./linked_files.ts";
 
-/** Shows where the files differ, and the bytes or lines. `children` is the layout that the user edits, beside the bytes. */
+/** Shows where the files differ, and the bytes or a table of differences. `children` is the layout that the user edits, beside the bytes. */
 export function ComparedResult({
   view,
   held: { set, link, isTooLarge, put },
@@ -61,7 +61,7 @@ export function ComparedResult({
     put((before) => ({ ...before, ignore: isIgnored ? [...others, name] : others }));
   };
   const offers = (compared?.ignorable ?? []).map((name) => offer(name, onIgnore));
-  const sentence = report && (compared?.headline ?? inWords(report, first, second));
+  const sentence = report && inWords(report, first, second);
   if (compared?.labs_apart != null) {
     return <LabsApart {...{ files, change }} labs={compared.labs_apart} />;
   }
@@ -116,8 +116,9 @@ export function ComparedResult({
       </div>
       <div class="work">
         {children}
-        {compared?.values != null && <JsonTable {...compared.values} {...{ names, offers }} />}
-        {compared?.lines != null && <LineDiffView diff={compared.lines} names={names} />}
+        {compared?.values != null && (
+          <DifferenceTable {...compared.values} {...{ names, offers }} />
+        )}
         {compared?.sides != null && (
           <div>
             <DumpBrowser sides={compared.sides} {...{ names, at, onSelect }} />
@@ -221,20 +222,19 @@ function offer(name: string | null | undefined, onIgnore: OnIgnore) {
 
 /** Lists further findings. */
 function Notes({ compared, onIgnore }: { compared: ComparedFiles; onIgnore: OnIgnore }) {
-  const { report, notes = [], ignorable = [], ignored = [], values, lines } = compared;
+  const { report, notes = [], ignorable = [], ignored = [], values } = compared;
   const files = report?.files;
   const skipped = files === undefined ? null : skippedInWords(report?.alignment_skipped ?? null);
   const isBare = compared.layout_fault !== undefined && compared.read_as !== "layout";
   const names = files?.varying?.names ?? (values ? [] : ignorable.slice(0, 1));
   const buttons = names.flatMap((name) => offer(name, onIgnore) ?? []);
   const hint = report && files?.varying?.first_other_line ? varyingInWords(report) : null;
-  // The table of JSON has the first differences.
-  const besides =
-    !files || lines?.is_plain
-      ? []
-      : values
-        ? (files.besides ?? []).slice(values.sentences - 1)
-        : [...elementsInWords(files), ...shownBesides(files, SHOWN_BESIDES)];
+  // The table has the first differences.
+  const besides = !files
+    ? []
+    : values
+      ? (files.besides ?? []).slice(values.sentences - 1)
+      : [...elementsInWords(files), ...shownBesides(files, SHOWN_BESIDES)];
   const rows: (readonly [label: string, text: ComponentChildren])[] = [
     ...besides.map((text) => ["also", text] as const),
     ["field", files?.doc],

@@ -141,10 +141,10 @@ async function findingIn(
   if (a === null || b === null) return `is only in ${names[a === null ? 1 : 0]}`;
   try {
     const files = await Promise.all([readGiven(a), readGiven(b)]);
-    const { report, headline } = await ask("compare", { files, layouts });
+    const { report } = await ask("compare", { files, layouts });
     if (report === undefined) return "is from another lab";
     if (report.verdict === "match") return SAME;
-    return headline ?? filesSentence(report);
+    return filesSentence(report);
   } catch (error) {
     return (error as Error).message;
   }

@@ -1,0 +1,35 @@
+import { examOfReport } from "../report/exam/exam_of.ts";
+import type { Report } from "../report/schema.ts";
+import { renderText } from "../report/text.ts";
+import { artifactOf } from "./artifact.ts";
+import type { CommandLine } from "./options.ts";
+import { type Painted, writeRendered } from "./output.ts";
+import { EXIT } from "./usage.ts";
+
+/**
+ * Writes the report on one dump in every requested format, as an exam of one case, `name`. `command` is what to run again, and `files`
+ * are the user's. Returns the exit code.
+ */
+export async function writeReport(
+  line: CommandLine,
+  report: Report,
+  { name, command, files, beginning }: ReportedCase,
+): Promise<number> {
+  const text: Painted = (paint, isDetailed) => renderText(report, paint, isDetailed);
+  if (line.outputs.every(({ format }) => format === "text")) {
+    writeRendered(line, () => "", text, beginning);
+  } else {
+    // The other formats take longer to load than two small files take to compare.
+    const { writeOutputs } = await import("./exam_output.ts");
+    writeOutputs(line, examOfReport(report, name, command, artifactOf("", files)), text, beginning);
+  }
+  return report.verdict === "match" ? EXIT.match : EXIT.divergence;
+}
+
+interface ReportedCase {
+  readonly name: string;
+  readonly command: string;
+  readonly files: readonly string[];
+  /** What `printBeginning` has already printed. */
+  readonly beginning?: string;
+}

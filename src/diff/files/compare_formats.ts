@@ -1,0 +1,250 @@
+import { LIMITS } from "../../base/limits.ts";
+import { type Pace, paced } from "../../base/pace.ts";
+import { countLines } from "../../base/text/given_text.ts";
+import { Pieces, type Work } from "../../base/work.ts";
+import { areSavedAlike, type Contents, TEXT_ENCODING } from "../../formats/contents.ts";
+import type { Format, Opened, Reading, TwoTrees } from "../../formats/format.ts";
+import { type FormatRow, type Kind, kindOfFiles, TEXT_ROW } from "../../formats/index.ts";
+import { isMaskName } from "../../formats/lines/line_mask.ts";
+import { LINE_ENDS, shownForm } from "../../formats/lines/text_value.ts";
+import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
+import { nearPath } from "../../formats/near_path.ts";
+import { MEMBER_ORDER, VALUE_SPELLING } from "../../formats/selection.ts";
+import { diff } from "../differ.ts";
+import type { Diff, Difference, Found, Ignored } from "../difference.ts";
+import type { TwoFiles } from "./files_findings.ts";
+import {
+  type FormatDiff,
+  type FormatNote,
+  type NamedParts,
+  NothingCompared,
+  type Pass,
+  selectionOf,
+} from "./format_diff.ts";
+import { LinePlaces } from "./line_places.ts";
+import { noticingVarying } from "./varying_parts.ts";
+import { WrongValues } from "./wrong_values.ts";
+
+/** Names for `--ignore` that no file needs to have. */
+const FORMS = [MEMBER_ORDER, VALUE_SPELLING, LINE_ENDS, TEXT_ENCODING];
+
+/** Two files that a format has read. */
+interface Read extends Opened {
+  readonly trees: TwoTrees;
+  readonly row: FormatRow;
+  readonly format: Format;
+}
+
+/** Compares two different files in the first format that reads both; null if none does. Throws {@link NothingCompared}. */
+export async function compareFormats(
+  files: TwoFiles,
+  kind: Kind,
+  parts: NamedParts,
+  pace: Pace | undefined,
+): Promise<FormatDiff | null> {
+  const { fields, only = [], tolerance, listed, start } = parts;
+  const { contents } = kind;
+  const pieces = pace?.pieces ?? new Pieces();
+  const both = [contents[0].bytes, contents[1].bytes] as const;
+  const masks = fields.filter(isMaskName);
+  const selection = selectionOf(parts);
+  const reading = { selection, masks, linesBefore: start?.line, isNamed: !!parts.as, pieces };
+  const { read, refusals } = await firstReading(kind, reading, pace);
+  if (read === null) return null;
+  const { row, format } = read;
+  const plain = read;
+  function* compare(grouped: readonly string[]): Work<Pass> {
+    const again = { ...reading, masks: [...masks, ...grouped] };
+    const opened = grouped.length === 0 ? plain : yield* format.open(both, again);
+    return yield* passOver({ ...(opened as Read), row }, grouped, listed, pieces);
+  }
+  const lineCount = () => Math.min(...both.map((bytes) => countLines(bytes)));
+  const comparing = row.hasLines ? noticingVarying(compare, masks, lineCount) : compare([]);
+  const pass = await paced(comparing, pace);
+  const isSavedOtherwise = !areSavedAlike(contents);
+  const hasOtherEncoding = isSavedOtherwise && !fields.includes(TEXT_ENCODING);
+  const ignored = [
+    ...pass.diff.ignored.map((one) => (row.hasLines ? maskInWords(one) : one)),
+    ...(isSavedOtherwise && !hasOtherEncoding ? [{ name: TEXT_ENCODING, reason: "--ignore" }] : []),
+  ];
+  const notes: FormatNote[] = [
+    ...(parts.as !== undefined && parts.as !== row.name
+      ? [{ why: "other-format", name: parts.as } as const]
+      : []),
+    ...(await paced(unappliedNames(read, reading), pace)),
+    ...(refusals.some(({ isTooDeep }) => isTooDeep) ? [{ why: "too-deep" } as const] : []),
+    ...(pass.diff.isGivenUp ? [{ why: "given-up" } as const] : []),
+  ];
+  // Without options, white space in JSON counts too.
+  const hasOptions = fields.length + only.length > 0 || tolerance !== undefined;
+  const isSame = pass.diff.isSame && hasOptions && !hasOtherEncoding;
+  const isOfFiles = row === TEXT_ROW && both.every(({ length }, i) => length === files[i]?.length);
+  const lines = isOfFiles ? pass : isSame ? null : await linesOf(files, contents, pieces, pace);
+  return {
+    ...pass,
+    diff: asShown(pass, read, contents),
+    format: row.name,
+    contents,
+    masks,
+    changes: lines?.places?.changes ?? null,
+    // Some lines of a valid file need not be JSON by themselves.
+    broken: (start === undefined && [read, ...refusals].find((one) => one.broken)?.broken) || null,
+    hasText: read.hasText === true,
+    isSame,
+    hasOtherEncoding,
+    ignored,
+    notes,
+    start: start ?? null,
+  };
+}
+
+/** Those of `only` that a file, or some whole lines of one, doesn't have. Plain text has no names. */
+export async function absentNames(
+  bytes: Uint8Array,
+  parts: NamedParts,
+  pace?: Pace,
+): Promise<readonly string[]> {
+  const pieces = pace?.pieces ?? new Pieces();
+  const { contents, rows } = kindOfFiles([bytes, bytes], parts);
+  const reading = {
+    selection: selectionOf(parts),
+    masks: [],
+    linesBefore: parts.start?.line,
+    pieces,
+  };
+  const named = rows.filter((row) => row !== TEXT_ROW);
+  const { read } = await firstReading(
+    { contents: [contents[0], contents[0]], rows: named },
+    reading,
+    pace,
+  );
+  if (read === null) return parts.only ?? [];
+  const absent = await paced(read.selection.uncompared([read.trees[0]], pieces), pace);
+  return absent.map(({ text }) => text);
+}
+
+/** Tries the formats in their order. `refusals` has what those said that didn't read both files. */
+async function firstReading(
+  { contents, rows }: Kind,
+  reading: Reading,
+  pace: Pace | undefined,
+): Promise<{ read: Read | null; refusals: Opened[] }> {
+  const both = [contents[0].bytes, contents[1].bytes] as const;
+  const refusals: Opened[] = [];
+  for (const row of rows) {
+    const format = await row.load();
+    const opened = await paced(format.open(both, reading), pace);
+    const { trees } = opened;
+    if (trees !== null) return { read: { ...opened, trees, row, format }, refusals };
+    refusals.push(opened);
+  }
+  return { read: null, refusals };
+}
+
+function* passOver(
+  { trees, selection, row }: Pick<Read, "trees" | "selection" | "row">,
+  grouped: readonly string[],
+  listed: number | undefined,
+  pieces: Pieces,
+): Work<Pass> {
+  const isPlain = row === TEXT_ROW;
+  const values = new WrongValues();
+  const collect = values.collector(...trees, isPlain);
+  const places = row.hasLines ? new LinePlaces(trees, grouped, isPlain) : null;
+  const each = (found: Found) => {
+    collect(found);
+    places?.take(found);
+  };
+  const group = isPlain ? "places" : "kinds";
+  return {
+    diff: yield* diff(...trees, selection, { listed, group, each, pieces }),
+    values,
+    places,
+  };
+}
+
+/** The plain lines of the files as they are saved, for the edits of their bytes. Of large files, the values say all. */
+async function linesOf(files: TwoFiles, contents: Contents, pieces: Pieces, pace?: Pace) {
+  const isLarge = files.some(({ length }) => length > LIMITS.ordered_bytes);
+  if (isLarge || contents.some(({ encoding }) => encoding !== "UTF-8")) return null;
+  const reading = { selection: selectionOf({ fields: [] }), masks: [], pieces };
+  const opened = await paced((await TEXT_ROW.load()).open(files, reading), pace);
+  return paced(passOver({ ...(opened as Read), row: TEXT_ROW }, [], 0, pieces), pace);
+}
+
+/** Notes on the given names that do nothing in these files. Throws if that leaves `--only` nothing to compare. */
+function* unappliedNames({ trees, selection, row }: Read, given: Reading): Work<FormatNote[]> {
+  const isPath = ({ text }: { text: string }) =>
+    !FORMS.includes(text) && !(row.hasLines && isMaskName(text));
+  if (row === TEXT_ROW) {
+    const { ignored, only } = given.selection;
+    const isApplied = (name: string) =>
+      selection.ignored.some((one) => one.text === name && one.path);
+    return [
+      ...ignored
+        .filter((rule) => isPath(rule) && !isApplied(rule.text))
+        .map(({ text }) => ({ why: "no-names", name: text }) as const),
+      ...only.map(({ text }) => ({ why: "all-lines", name: text }) as const),
+    ];
+  }
+  const uncompared = yield* selection.uncompared(trees, given.pieces);
+  if (uncompared.length > 0 && uncompared.length === selection.only.length) {
+    throw new NothingCompared(uncompared.map(({ text }) => text));
+  }
+  const absent = (yield* selection.absent(trees, given.pieces)).filter(isPath);
+  return [...absent, ...uncompared].map((rule) => ({
+    why: "not-found",
+    name: rule.text,
+    near: nearPath(trees, rule),
+  }));
+}
+
+/** A report names an ignored part of lines by what differs in it. */
+function maskInWords(ignored: Ignored): Ignored {
+  const { name } = ignored;
+  if (!isMaskName(name)) return ignored;
+  return {
+    ...ignored,
+    name: name === TIMESTAMPS ? "the time in timestamps" : `the value after ${name}`,
+  };
+}
+
+/** Gives the differences the offsets of the files, the paths that users know, and for a form of a line only the part that differs. */
+function asShown(
+  { diff: found, places }: Pass,
+  { row, shownPath = (path) => path }: Read,
+  contents: Contents,
+): Diff {
+  const shown = (difference: Difference): Difference => {
+    const { path, others, offsets, holder, form, expected, actual, order } = difference;
+    const [ours, theirs] = contents;
+    const texts =
+      row.hasLines && form !== null && expected && actual
+        ? shownForm(
+            difference,
+            ours.bytes.subarray(expected.start, expected.end),
+            theirs.bytes.subarray(actual.start, actual.end),
+          )
+        : null;
+    return {
+      ...difference,
+      path: shownPath(path),
+      order:
+        order?.of === "elements" && places?.moved
+          ? { ...order, firstLine: places.moved.line }
+          : order,
+      others: others.map(shownPath),
+      offsets: [ours.inFile(offsets[0]), theirs.inFile(offsets[1])],
+      holder: holder === null ? null : theirs.inFile(holder),
+      expected: expected && { ...expected, text: texts?.[0] ?? expected.text },
+      actual: actual && { ...actual, text: texts?.[1] ?? actual.text },
+    };
+  };
+  const { differences, floats, tolerated } = found;
+  return {
+    ...found,
+    differences: differences.map(shown),
+    floats: floats && { ...floats, path: shownPath(floats.path) },
+    tolerated: tolerated && { ...tolerated, path: shownPath(tolerated.path) },
+  };
+}

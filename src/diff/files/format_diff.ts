@@ -1,0 +1,87 @@
+import type { Contents } from "../../formats/contents.ts";
+import type { BrokenJson } from "../../formats/json/json_fault.ts";
+import { ruleOf, Selection } from "../../formats/selection.ts";
+import type { Tolerance } from "../../formats/tolerance.ts";
+import type { Change } from "../align/edit_script.ts";
+import type { Diff, Ignored } from "../difference.ts";
+import type { LinePlaces } from "./line_places.ts";
+import type { WrongValues } from "./wrong_values.ts";
+
+/** How to compare files without a layout. Names are paths in their format, or forms. */
+export interface NamedParts {
+  /** These may differ. */
+  readonly fields: readonly string[];
+  /** If there are any, only these are compared. */
+  readonly only?: readonly string[];
+  /** How far floats may be apart. */
+  readonly tolerance?: Tolerance;
+  /** The format that the user has named. */
+  readonly as?: string;
+  /** Their endings may tell the format. */
+  readonly fileNames?: readonly [expected: string, actual: string];
+  /** The most differences to list; LIMITS.listed_elements by default. */
+  readonly listed?: number;
+  /** What comes before the given parts in their files, and agrees. Absent for whole files. */
+  readonly start?: { readonly line: number; readonly offset: number };
+}
+
+export function selectionOf({ fields, only = [], tolerance }: NamedParts): Selection {
+  return new Selection(fields.map(ruleOf), only.map(ruleOf), tolerance);
+}
+
+/** Why less was compared, or more, than the files and the options let expect. */
+export type FormatNote =
+  /** The files aren't both of the format that the user has named. */
+  | { readonly why: "other-format"; readonly name: string }
+  /** A name could not be applied, because plain text has none. */
+  | { readonly why: "no-names"; readonly name: string }
+  /** Everything was compared, because no part of plain text can be chosen. */
+  | { readonly why: "all-lines"; readonly name: string }
+  /** Assay replaced the ignored bytes with the expected ones before it read the actual text. */
+  | { readonly why: "spans" }
+  /** The ignored bytes were compared, because the actual text is no JSON with the expected ones in their place. */
+  | { readonly why: "spans-break-json" }
+  /** Neither file has a value of this name. `near` is the path that was probably meant. */
+  | { readonly why: "not-found"; readonly name: string; readonly near: string | null }
+  /** The JSON is nested too deep, so that it was compared line by line. */
+  | { readonly why: "too-deep" }
+  /** Not all inserted and missing lines or elements were searched for. */
+  | { readonly why: "given-up" };
+
+/** One run of the differ. */
+export interface Pass {
+  readonly diff: Diff;
+  readonly values: WrongValues;
+  /** null unless the format has lines. */
+  readonly places: LinePlaces | null;
+}
+
+/** How two files differ in their format. The `offsets` of a difference count the bytes of the files; all else counts those of the contents. */
+export interface FormatDiff extends Pass {
+  /** Its name in the table of formats. */
+  readonly format: string;
+  readonly contents: Contents;
+  /** The ignored parts of lines. */
+  readonly masks: readonly string[];
+  /** The bytes of the files that differ, line by line; null if there are too many, or if lines are in another order. */
+  readonly changes: readonly Change[] | null;
+  readonly broken: BrokenJson | null;
+  /** Whether some lines among those of JSON are plain text. */
+  readonly hasText: boolean;
+  /** Whether everything agrees that is compared. */
+  readonly isSame: boolean;
+  /** Whether the texts are saved in different ways, and that counts. */
+  readonly hasOtherEncoding: boolean;
+  /** Names whose values differ, but may. */
+  readonly ignored: readonly Pick<Ignored, "name" | "reason">[];
+  readonly notes: readonly FormatNote[];
+  /** What comes before the compared parts; null for whole files. Counts of parts say nothing about their files. */
+  readonly start: NonNullable<NamedParts["start"]> | null;
+}
+
+/** Neither file has what the user wants to compare. */
+export class NothingCompared extends Error {
+  constructor(names: readonly string[], why = `neither file has ${names.join(" or ")}`) {
+    super(why);
+  }
+}

@@ -1,0 +1,95 @@
+import type { TwoTrees } from "../../formats/format.ts";
+import { NONE, type Tree } from "../../formats/tree.ts";
+import { type Change, ChangeList } from "../align/edit_script.ts";
+import type { Found } from "../difference.ts";
+
+/** A report shows no more changes than this, and each takes some hundred bytes. */
+const MOST_CHANGES = 1000;
+
+/** A place that differs. Offsets count the bytes of the trees. */
+export interface LinePlace extends Pick<Found, "what" | "offsets"> {
+  /** Whether it is a cell of a table, and no whole line. */
+  readonly isCell?: boolean;
+}
+
+/** Lines in another order, from the first that has moved to the last. */
+export interface MovedLines {
+  /** The number of the first in the actual file, and where it begins. */
+  readonly line: number;
+  readonly start: number;
+  readonly count: number;
+}
+
+/** Watches the differ on two files with lines. It ranks differences by their weight; this keeps what depends on their place. */
+export class LinePlaces {
+  /** The earliest place that counts, and the earliest that differs in more than a grouped part. */
+  first: LinePlace | null = null;
+  firstOther: LinePlace | null = null;
+  moved: MovedLines | null = null;
+  /** The parts of lines that are told together, though they aren't ignored. */
+  readonly grouped: readonly string[];
+  /** In how many places each of them differs, and any of them. */
+  readonly counts = new Map<string, number>();
+  varying = 0;
+  private lastVarying = NONE;
+  private readonly trees: TwoTrees;
+  private list: ChangeList | null;
+  /** Where the changes so far end in the actual file. */
+  private done = 0;
+
+  /** Changes are only kept if the differing nodes `areLines`. */
+  constructor(trees: TwoTrees, grouped: readonly string[], areLines: boolean) {
+    this.trees = trees;
+    this.grouped = grouped;
+    this.list = areLines ? new ChangeList(0, 0) : null;
+  }
+
+  /** The bytes that differ, in order; null if lines are in another order, or if there are too many. */
+  get changes(): readonly Change[] | null {
+    return this.list?.list ?? null;
+  }
+
+  take(found: Found): void {
+    const { what, form, actual, ignoredBy } = found;
+    if (what === "moved" && form === null) this.takeOrder(found);
+    // Ignored lines shift the bytes after them too.
+    else if (this.list !== null) this.change(this.list, found);
+    if (ignoredBy !== null) return;
+    const start = what === "moved" && form === null ? this.moved?.start : undefined;
+    const offsets = start === undefined ? found.offsets : ([start, start] as const);
+    const isBefore = (known: LinePlace | null) => known === null || offsets[1] < known.offsets[1];
+    const place = () => ({ what, offsets, isCell: "name" in (found.path().at(-1) ?? {}) });
+    if (isBefore(this.first)) this.first = place();
+    if (form !== null && this.grouped.includes(form)) {
+      this.counts.set(form, (this.counts.get(form) ?? 0) + 1);
+      if (actual !== this.lastVarying) this.varying++;
+      this.lastVarying = actual;
+    } else if (isBefore(this.firstOther)) this.firstOther = place();
+  }
+
+  private takeOrder({ expected, actual, partners, from }: Found): void {
+    if (partners === null) return;
+    const [ours, theirs] = [this.trees[0].parts(expected), this.trees[1].parts(actual)];
+    const more = theirs.length - ours.length;
+    const first = partners.findIndex((j, i) => j !== i);
+    const count = partners.findLastIndex((j, i) => j !== i + more) + 1 - first;
+    const start = this.trees[1].start(theirs[from + first] as number);
+    const line = this.trees[1].index?.(actual, from + first) ?? 0;
+    this.moved = { line, start, count: count + more };
+    this.list = null;
+  }
+
+  private change(list: ChangeList, { expected, actual, offsets: [, start] }: Found): void {
+    // A line may differ in several forms.
+    if (start < this.done) return;
+    const [ours, theirs] = [bytesOf(this.trees[0], expected), bytesOf(this.trees[1], actual)];
+    list.skip(start - this.done);
+    list.replace(ours, theirs);
+    this.done = start + theirs.length;
+    if (list.list.length > MOST_CHANGES) this.list = null;
+  }
+}
+
+function bytesOf(tree: Tree, node: number): Uint8Array {
+  return node === NONE ? new Uint8Array(0) : tree.bytes.subarray(tree.start(node), tree.end(node));
+}

@@ -1,0 +1,126 @@
+import { areEqual } from "../base/bytes.ts";
+import { charactersOf, ENCODING_BYTES, encodingOf, hasUtf8Mark } from "../base/text/given_text.ts";
+
+/** Ignoring this name lets two texts be saved in different ways. */
+export const TEXT_ENCODING = "text encoding";
+
+/** What a format reads of a file, so that none knows about encodings. */
+export interface Content {
+  /** Text is UTF-8 without a byte order mark. A file of single bytes stays as it is, valid UTF-8 or not. */
+  readonly bytes: Uint8Array;
+  /** null for a binary file. */
+  readonly encoding: "UTF-8" | "UTF-16LE" | "UTF-16BE" | null;
+  readonly hasMark: boolean;
+  /** The first bytes of the file, which show its encoding. */
+  readonly head: Uint8Array;
+  /** Where the file has the byte that is at `offset` in {@link bytes}. */
+  readonly inFile: (offset: number) => number;
+}
+
+/** Both are text, or both are binary. */
+export type Contents = readonly [expected: Content, actual: Content];
+
+type Files = readonly [Uint8Array, Uint8Array];
+
+/** Decides whether two files are text, unless the user has said it with `areTexts`. */
+export function contentsOf(files: Files, areTexts?: boolean): Contents {
+  const binary = (bytes: Uint8Array): Content => ({
+    bytes,
+    encoding: null,
+    hasMark: false,
+    head: headOf(bytes),
+    inFile: (at) => at,
+  });
+  const read = areTexts === false ? null : textsOf(files, areTexts === true);
+  return read ?? [binary(files[0]), binary(files[1])];
+}
+
+export function areSavedAlike([one, other]: Contents): boolean {
+  return one.encoding === other.encoding && one.hasMark === other.hasMark;
+}
+
+function textsOf(files: Files, isSure: boolean): Contents | null {
+  const [one, other] = files.map(
+    (bytes) => wideText(bytes) ?? (isSure || isText(bytes) ? narrowText(bytes) : null),
+  );
+  if (!one || !other) return null;
+  if (isSure || one.encoding === "UTF-8" || other.encoding === "UTF-8") return [one, other];
+  // Two dumps of small numbers look like UTF-16 too, but have no mark.
+  if (!one.hasMark || !other.hasMark) return null;
+  // If only the order of the bytes in each character differs, bytes tell more.
+  return one.encoding !== other.encoding && areEqual(one.bytes, other.bytes) ? null : [one, other];
+}
+
+function headOf(bytes: Uint8Array): Uint8Array {
+  return bytes.subarray(0, ENCODING_BYTES);
+}
+
+function narrowText(bytes: Uint8Array): Content {
+  const hasMark = hasUtf8Mark(bytes);
+  const mark = hasMark ? 3 : 0;
+  return {
+    bytes: bytes.subarray(mark),
+    encoding: "UTF-8",
+    hasMark,
+    head: headOf(bytes),
+    inFile: (at) => mark + at,
+  };
+}
+
+/** Only valid UTF-16 is read, so different files never give the same text. */
+function wideText(bytes: Uint8Array): Content | null {
+  const name = encodingOf(bytes);
+  if (name === "utf-8") return null;
+  let utf8: Uint8Array;
+  try {
+    utf8 = new TextEncoder().encode(
+      new TextDecoder(name, { fatal: true, ignoreBOM: true }).decode(bytes),
+    );
+  } catch {
+    return null;
+  }
+  if (!isText(utf8)) return null;
+  const { bytes: text, hasMark } = narrowText(utf8);
+  // Offsets are mostly asked for in their order, so counting goes on from the last one.
+  let [counted, units] = [0, 0];
+  const inFile = (at: number) => {
+    units += charactersOf(text.subarray(counted, at)) - charactersOf(text.subarray(at, counted));
+    counted = at;
+    return 2 * (units + Number(hasMark));
+  };
+  return {
+    bytes: text,
+    encoding: name === "utf-16le" ? "UTF-16LE" : "UTF-16BE",
+    hasMark,
+    head: headOf(bytes),
+    inFile,
+  };
+}
+
+const [LINE_FEED, END_OF_DOS_FILE, ESCAPE] = [0x0a, 0x1a, 0x1b];
+/** Bell, backspace, the end of a DOS file, and the separators of fields and records. */
+const SELDOM_IN_TEXT = new Set([0x07, 0x08, END_OF_DOS_FILE, ESCAPE, 0x1c, 0x1d, 0x1e, 0x1f]);
+/** A text has no other control character in this many first bytes, and at most one in as many later ones, as a crash may leave. */
+const CLEAN_BYTES = 8000;
+
+/** Whether bytes are text in UTF-8 or in an encoding of single bytes. Logs with colours are. */
+export function isText(bytes: Uint8Array): boolean {
+  let [seldom, foreign] = [0, 0];
+  for (let at = nextControl(bytes, 0); at < bytes.length; at = nextControl(bytes, at + 1)) {
+    const byte = bytes[at] as number;
+    const isColour = byte === ESCAPE && bytes[at + 1] === 0x5b;
+    if ((byte >= 9 && byte <= 13) || isColour) continue;
+    if (SELDOM_IN_TEXT.has(byte)) seldom++;
+    else if (at < CLEAN_BYTES || ++foreign * CLEAN_BYTES > bytes.length) return false;
+  }
+  if (seldom === 0) return true;
+  // These bytes are also the tags of short binary messages, which don't end a line.
+  const last = bytes.at(bytes.at(-1) === END_OF_DOS_FILE ? -2 : -1);
+  return (last === LINE_FEED || bytes.length > CLEAN_BYTES) && 2 * (seldom + 1) < bytes.length;
+}
+
+function nextControl(bytes: Uint8Array, from: number): number {
+  let at = from;
+  while (at < bytes.length && (bytes[at] as number) >= 0x20) at++;
+  return at;
+}

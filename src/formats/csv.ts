@@ -1,0 +1,251 @@
+import { GrowingRow } from "../base/growing_row.ts";
+import { excerpt } from "../base/text/excerpt.ts";
+import { countLines } from "../base/text/given_text.ts";
+import type { Work } from "../base/work.ts";
+import { writeDecimal } from "./decimal.ts";
+import type { Format, Reading } from "./format.ts";
+import { closingQuote, type Dialect, dialectOf, readRow } from "./lines/rows.ts";
+import { LINE_ENDS, LINE_FEED, RETURN, TextValues, textEnd } from "./lines/text_value.ts";
+import { ANY, type Path } from "./path.ts";
+import { type Rule, Selection, VALUE_SPELLING } from "./selection.ts";
+import type { About, Piece, Shape, Spelled, Tree, ValueSink } from "./tree.ts";
+
+const QUOTE = 0x22;
+const LIST = -2;
+const LONGEST_NUMBER = 400;
+/** Keeps the cells of an odd row apart. */
+const END_OF_CELL = -3;
+/** Ignoring a row by its line doesn't hide that a file lacks it. */
+const ROW: About = { mustBeThere: true };
+/** Nobody knows which columns its cells belong to. */
+const ODD_ROW: About = { mustBeThere: true, isAlwaysCompared: true };
+const CELL: About = {};
+
+/**
+ * CSV and TSV, as a list of rows by their line numbers. The header is a row too. A line with another number of cells, such as a title
+ * or a cut last line, is one value.
+ */
+export const CSV: Format = {
+  *open([one, other], reading) {
+    const { selection, isNamed, linesBefore } = reading;
+    const [ours, theirs] = [dialectOf(one), dialectOf(other)];
+    const hasColumns = [ours, theirs].every(({ columns }) => columns.length > 1);
+    // A part of a file lacks the header.
+    if (linesBefore !== undefined || !(hasColumns || isNamed)) return { trees: null, selection };
+    // A header that may differ doesn't rename the columns.
+    const isLikeOurs =
+      ours.columns.length === theirs.columns.length &&
+      selection.ignored.some(({ text }) => text === "line[1]");
+    const { columns } = isLikeOurs ? ours : theirs;
+    const trees = [
+      yield* treeOf(one, ours, reading),
+      yield* treeOf(other, { ...theirs, columns }, reading),
+    ] as const;
+    const inTable = (rule: Rule) => ({
+      ...rule,
+      path: pathOf(rule, [...ours.columns, ...columns]),
+    });
+    const { ignored, only, tolerance } = selection;
+    const chosen = new Selection(ignored.map(inTable), only.map(inTable), tolerance);
+    return { trees, selection: chosen, shownPath };
+  },
+};
+
+/** A column goes by its name, whatever characters that has. A row is `line[3]`, or `[id=7]`. */
+function pathOf({ text, path }: Rule, columns: readonly string[]): Path | null {
+  if (columns.includes(text)) return [ANY, { name: text }];
+  const [first, second] = path ?? [];
+  if (path === null || first === undefined || !("name" in first)) return path;
+  return first.name === "line" && second && !("name" in second) ? path.slice(1) : [ANY, ...path];
+}
+
+function shownPath(path: Path): Path {
+  const [first] = path;
+  return first !== undefined && "key" in first ? path : [{ name: "line" }, ...path];
+}
+
+function* treeOf(bytes: Uint8Array, dialect: Dialect, { masks, pieces }: Reading): Work<Tree> {
+  const [starts, lines, widths] = [new GrowingRow(), new GrowingRow(), new GrowingRow()];
+  const edges: number[] = [];
+  for (let at = 0, line = 1; at < bytes.length; ) {
+    const end = readRow(bytes, at, dialect.separator, edges);
+    starts.push(at);
+    lines.push(line);
+    widths.push(edges.length / 2);
+    line += countLines(bytes, at, end);
+    if (pieces.isFull(1 + ((end - at) >>> 5))) yield;
+    at = end;
+  }
+  starts.push(bytes.length);
+  const rows = { starts: starts.values, lines: lines.values, widths: widths.values };
+  return new CsvTree(bytes, dialect, rows, new TextValues(masks));
+}
+
+interface Rows {
+  /** Where each begins, and at last where the file ends. */
+  readonly starts: Int32Array;
+  readonly lines: Int32Array;
+  /** How many cells each has. */
+  readonly widths: Int32Array;
+}
+
+/** Row `i` is the node `-3 - i`. A cell is the start of its row plus its column: a row has at least as many bytes as separators. */
+class CsvTree implements Tree {
+  readonly bytes: Uint8Array;
+  readonly root = LIST;
+  readonly fault = null;
+  private readonly columns: readonly string[];
+  private readonly separator: number;
+  private readonly rows: Rows;
+  private readonly values: TextValues;
+  /** The row that was read last, and where each of its cells starts and ends. */
+  private row = -1;
+  private readonly edges: number[] = [];
+
+  constructor(bytes: Uint8Array, { separator, columns }: Dialect, rows: Rows, values: TextValues) {
+    this.bytes = bytes;
+    this.separator = separator;
+    this.columns = columns;
+    this.rows = rows;
+    this.values = values;
+  }
+
+  shape(node: number): Shape {
+    if (node === LIST) return "list";
+    return node < 0 && this.rows.widths[-3 - node] === this.columns.length ? "record" : "value";
+  }
+
+  start(node: number): number {
+    if (node >= 0) return this.edge(node, 0);
+    return node === LIST ? 0 : (this.rows.starts[-3 - node] as number);
+  }
+
+  end(node: number): number {
+    if (node >= 0) return this.edge(node, 1);
+    return node === LIST ? this.bytes.length : (this.rows.starts[-2 - node] as number);
+  }
+
+  parts(node: number): ArrayLike<number> {
+    if (node === LIST) return this.rows.lines.map((_, i) => -3 - i);
+    this.read(-3 - node);
+    const start = this.start(node);
+    return this.columns.map((_, column) => start + column);
+  }
+
+  name(cell: number): string {
+    return this.columns[this.columnOf(cell)] as string;
+  }
+
+  index(_list: number, i: number): number {
+    return this.rows.lines[i] as number;
+  }
+
+  about(node: number): About {
+    if (node >= LIST) return CELL;
+    return this.shape(node) === "record" ? ROW : ODD_ROW;
+  }
+
+  value(node: number, into: ValueSink): void {
+    for (const text of this.textsOf(node)) {
+      const isNumber = writeDecimal(text, 0, text.length, into);
+      if (!isNumber) this.values.write(text, 0, text.length, into);
+      if (node < 0) into.add(END_OF_CELL);
+    }
+  }
+
+  show(node: number, from = 0): string {
+    const start = this.start(node);
+    const bytes = this.bytes.subarray(start, textEnd(this.bytes, start, this.end(node)));
+    const text = node < 0 ? bytes : unquoted(bytes);
+    const plain = node >= 0 && text.length <= LONGEST_NUMBER ? excerpt(text) : "";
+    return /^-?\d[\d.]*(e[-+]?\d+)?$/i.test(plain) ? plain : this.values.show(text, from);
+  }
+
+  spelling(piece: Piece, ours: Spelled, theirs: Spelled): string[] {
+    if (ours.node === LIST) return [];
+    const [one, other] = [ours, theirs].map(({ tree, start, end }) =>
+      tree.bytes.subarray(start, end),
+    ) as [Uint8Array, Uint8Array];
+    if (piece === "gap") {
+      const isEnd = [one, other].every((gap) => textEnd(gap, 0, gap.length) === 0);
+      // The first separator of a row stands for all.
+      this.read(-3 - ours.node);
+      return isEnd ? [LINE_ENDS] : ours.start === this.edges[1] ? [VALUE_SPELLING] : [];
+    }
+    const their = theirs.tree as CsvTree;
+    const [texts, otherTexts] = [this.textsOf(ours.node), their.textsOf(theirs.node)];
+    const forms = texts.flatMap((text, i) => this.values.forms(text, otherTexts[i] ?? text));
+    if (this.marksOf(ours.node) !== their.marksOf(theirs.node)) forms.push(VALUE_SPELLING);
+    if (endsOf(one) !== endsOf(other)) forms.push(LINE_ENDS);
+    return [...new Set(forms)];
+  }
+
+  /** The bytes of a cell, or of all cells of a row. */
+  private cellsOf(node: number): Uint8Array[] {
+    if (node >= 0) return [this.bytes.subarray(this.start(node), this.end(node))];
+    this.read(-3 - node);
+    const { bytes, edges } = this;
+    return edges.flatMap((at, i) => (i % 2 === 0 ? [bytes.subarray(at, edges[i + 1])] : []));
+  }
+
+  private textsOf(node: number): Uint8Array[] {
+    return this.cellsOf(node).map(unquoted);
+  }
+
+  /** How cells are quoted and separated. */
+  private marksOf(node: number): string {
+    const separator = String.fromCharCode(this.separator);
+    return this.cellsOf(node)
+      .map((cell) => (unquoted(cell) === cell ? "plain" : "quoted"))
+      .join(separator);
+  }
+
+  private edge(cell: number, side: 0 | 1): number {
+    return this.edges[2 * this.columnOf(cell) + side] as number;
+  }
+
+  /** Also reads the cell's row. */
+  private columnOf(cell: number): number {
+    const { starts, lines } = this.rows;
+    const isIn = (row: number) =>
+      (starts[row] as number) <= cell &&
+      (row === lines.length - 1 || cell < (starts[row + 1] as number));
+    if (!isIn(this.row)) {
+      let [low, high] = [0, lines.length - 1];
+      while (low < high) {
+        const middle = (low + high + 1) >>> 1;
+        if ((starts[middle] as number) <= cell) low = middle;
+        else high = middle - 1;
+      }
+      this.read(low);
+    }
+    return cell - (starts[this.row] as number);
+  }
+
+  private read(row: number): void {
+    if (row === this.row) return;
+    this.row = row;
+    readRow(this.bytes, this.rows.starts[row] as number, this.separator, this.edges);
+  }
+}
+
+/** The text of a cell, with LF for each line end in it. A cell without quotes is returned itself. */
+function unquoted(cell: Uint8Array): Uint8Array {
+  if (cell[0] !== QUOTE || closingQuote(cell, 0) !== cell.length - 1) return cell;
+  const text = new Uint8Array(cell.length);
+  let size = 0;
+  for (let at = 1; at < cell.length - 1; at++) {
+    if (cell[at] === QUOTE || (cell[at] === RETURN && cell[at + 1] === LINE_FEED)) at++;
+    text[size++] = cell[at] as number;
+  }
+  return text.subarray(0, size);
+}
+
+/** The size of each line end in some bytes. */
+function endsOf(bytes: Uint8Array): string {
+  let ends = "";
+  for (let at = bytes.indexOf(LINE_FEED); at >= 0; at = bytes.indexOf(LINE_FEED, at + 1)) {
+    ends += bytes[at - 1] === RETURN ? 2 : 1;
+  }
+  return ends;
+}

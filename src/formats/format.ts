@@ -1,0 +1,38 @@
+import type { Pieces, Work } from "../base/work.ts";
+import type { BrokenJson } from "./json/json_fault.ts";
+import type { Path } from "./path.ts";
+import type { Selection } from "./selection.ts";
+import type { Tree } from "./tree.ts";
+
+/** Turns bytes into trees. A format knows nothing about pairing or sentences. Its row in formats/index.ts says when it is tried. */
+export interface Format {
+  /** Reads both files, because one may decide how the other is read. Does all that takes long, with pauses, and never throws. */
+  open(files: readonly [Uint8Array, Uint8Array], reading: Reading): Work<Opened>;
+}
+
+export interface Reading {
+  readonly selection: Selection;
+  /** The parts of lines that are no part of their meaning, such as `timestamps`. */
+  readonly masks: readonly string[];
+  /** How many lines come before the given bytes in their files; absent for whole files. */
+  readonly linesBefore?: number | undefined;
+  /** Whether the user has named the format, so that no doubt counts. */
+  readonly isNamed?: boolean;
+  readonly pieces: Pieces;
+}
+
+export type TwoTrees = readonly [expected: Tree, actual: Tree];
+
+export interface Opened {
+  /** null unless both files have the format. */
+  readonly trees: TwoTrees | null;
+  /** The given selection, with its paths as these trees have them. */
+  readonly selection: Selection;
+  /** A path of these trees as users write it, if that is another. */
+  readonly shownPath?: (path: Path) => Path;
+  /** Where one file stops being JSON, though the other doesn't. */
+  readonly broken?: BrokenJson | null;
+  /** Whether some lines among those of JSON are plain text. */
+  readonly hasText?: boolean;
+  readonly isTooDeep?: boolean;
+}

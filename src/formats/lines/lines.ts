@@ -1,0 +1,122 @@
+import { countLines } from "../../base/text/given_text.ts";
+import type { Work } from "../../base/work.ts";
+import type { Format, Reading } from "../format.ts";
+import { Selection } from "../selection.ts";
+import type { About, Piece, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
+import { LINE_ENDS, LINE_FEED, TextValues, textEnd } from "./text_value.ts";
+
+const [ROOT, LIST] = [-2, -3];
+const ABOUT: About = { mustBeThere: true, areDistinctive: true, hasNoGaps: true };
+/** So many bytes are searched for line ends between two looks at whether others wait. */
+const PIECE_BYTES = 1 << 16;
+
+/** Any text, as the list `line`. Only a certain line can be ignored, and nothing can be chosen. */
+export const LINES: Format = {
+  *open([one, other], reading) {
+    const { ignored, tolerance } = reading.selection;
+    const rules = ignored.map((rule) =>
+      /^line\[\d+\]$/.test(rule.text) ? rule : { ...rule, path: null },
+    );
+    const trees = [yield* treeOf(one, reading), yield* treeOf(other, reading)] as const;
+    return { trees, selection: new Selection(rules, [], tolerance) };
+  },
+};
+
+/** Counts first, because a file may have as many lines as bytes, and a growing array would take twice the room. */
+function* treeOf(bytes: Uint8Array, reading: Reading): Work<Tree> {
+  const last = bytes.length - 1;
+  let count = bytes.length === 0 ? 0 : 1;
+  for (let at = 0; at < last; at += PIECE_BYTES) {
+    count += countLines(bytes, at, Math.min(last, at + PIECE_BYTES));
+    if (reading.pieces.isFull(PIECE_BYTES >>> 6)) yield;
+  }
+  const starts = new Int32Array(count);
+  for (let at = 0, line = 1; at < last; at += PIECE_BYTES) {
+    line = noteStarts(bytes, at, Math.min(last, at + PIECE_BYTES), starts, line);
+    if (reading.pieces.isFull(PIECE_BYTES >>> 6)) yield;
+  }
+  return new LineTree(bytes, starts, reading);
+}
+
+function noteStarts(
+  bytes: Uint8Array,
+  from: number,
+  until: number,
+  into: Int32Array,
+  first: number,
+) {
+  let line = first;
+  for (let at = from; at < until; at++) if (bytes[at] === LINE_FEED) into[line++] = at + 1;
+  return line;
+}
+
+/** A line is the offset at which it begins. Its bytes include its end. */
+class LineTree implements Tree {
+  readonly bytes: Uint8Array;
+  readonly root = ROOT;
+  readonly fault = null;
+  private readonly starts: Int32Array;
+  private readonly values: TextValues;
+  private readonly linesBefore: number;
+
+  constructor(bytes: Uint8Array, starts: Int32Array, reading: Reading) {
+    this.bytes = bytes;
+    this.starts = starts;
+    this.values = new TextValues(reading.masks);
+    this.linesBefore = reading.linesBefore ?? 0;
+  }
+
+  shape(node: number): Shape {
+    return node === ROOT ? "record" : node === LIST ? "list" : "value";
+  }
+
+  start(node: number): number {
+    return Math.max(0, node);
+  }
+
+  end(node: number): number {
+    const { bytes } = this;
+    return node < 0 ? bytes.length : bytes.indexOf(LINE_FEED, node) + 1 || bytes.length;
+  }
+
+  parts(node: number): ArrayLike<number> {
+    return node === ROOT ? [LIST] : this.starts;
+  }
+
+  name(): string {
+    return "line";
+  }
+
+  about(): About {
+    return ABOUT;
+  }
+
+  index(_list: number, i: number): number {
+    return this.linesBefore + i + 1;
+  }
+
+  value(line: number, into: ValueSink): void {
+    this.values.write(this.bytes, line, textEnd(this.bytes, line, this.end(line)), into);
+  }
+
+  show(node: number, from = 0): string {
+    const start = this.start(node);
+    const end = textEnd(this.bytes, start, this.end(node));
+    return this.values.show(this.bytes.subarray(start, end), from);
+  }
+
+  spelling(_piece: Piece, ...both: [Spelled, Spelled]): string[] {
+    const [ours, theirs] = both.map(({ tree: { bytes }, start, end }) => {
+      const until = textEnd(bytes, start, end);
+      return { text: bytes.subarray(start, until), end: end - until };
+    }) as [Ended, Ended];
+    const forms = this.values.forms(ours.text, theirs.text);
+    return ours.end === theirs.end ? forms : [...forms, LINE_ENDS];
+  }
+}
+
+/** The text of a line, and the size of its end. */
+interface Ended {
+  readonly text: Uint8Array;
+  readonly end: number;
+}

@@ -1,0 +1,187 @@
+import { firstDifference } from "../../base/bytes.ts";
+import { hex, hexOffset } from "../../base/hex.ts";
+import { excerpts } from "../../base/text/excerpt.ts";
+import { countLines } from "../../base/text/given_text.ts";
+import { losslessBytes } from "../../base/text/lossless_text.ts";
+import type { FormatDiff } from "../../diff/files/format_diff.ts";
+import type { LinePlace } from "../../diff/files/line_places.ts";
+import type { Content } from "../../formats/contents.ts";
+import type { BrokenJson } from "../../formats/json/json_fault.ts";
+import { LineMask } from "../../formats/lines/line_mask.ts";
+import { LINE_FEED, textEnd } from "../../formats/lines/text_value.ts";
+import { pathText } from "../../formats/path.ts";
+import type { Report } from "../schema.ts";
+import { isAllLines, textsOf } from "./difference_words.ts";
+
+/** The first divergence of two texts. Lists of known failures hold its `field`, so that must stay as it is: `line 3`, also in a table. */
+
+type Place = Pick<
+  NonNullable<Report["first_divergence"]>,
+  | "offset"
+  | "offset_hex"
+  | "field"
+  | "field_offset"
+  | "type"
+  | "expected_bytes"
+  | "actual_bytes"
+  | "expected_value"
+  | "actual_value"
+  | "context"
+>;
+
+/** The value or line that is wrong, and where it stands in the actual file; null if bytes say it. `first` is the first that differs. */
+export function formatPlace(
+  found: FormatDiff,
+  verdict: Report["verdict"],
+  first: number,
+): Place | null {
+  const before = found.start?.offset ?? 0;
+  const isSized = verdict !== "mismatch" && (found.places !== null || found.diff.total === 0);
+  if (isSized || found.contents[0].encoding === null) return null;
+  const place = placeIn(found, first - before);
+  if (place === null) return null;
+  const [offset, field_offset] = [before + place.offset, before + place.field_offset];
+  return { ...place, offset, offset_hex: hexOffset(offset), field_offset };
+}
+
+function placeIn(found: FormatDiff, first: number): Place | null {
+  const { contents, places, hasOtherEncoding } = found;
+  const [ours, theirs] = contents;
+  if (hasOtherEncoding && ours.encoding !== theirs.encoding) {
+    const [expected, actual] = contents.map(
+      ({ encoding }) => encoding?.replace(/[LB]E$/, "") ?? null,
+    );
+    const place = placeOf("encoding", "utf8", { start: 0, offset: first }, expected, actual);
+    return { ...place, expected_bytes: hex(ours.head), actual_bytes: hex(theirs.head) };
+  }
+  if (places === null) return placeInJson(found, first);
+  if (places.moved !== null) {
+    const moved = theirs.inFile(places.moved.start);
+    const offset = found.ignored.length === 0 ? first : Math.max(first, moved);
+    return placeOf("lines", "utf8", { start: Math.min(moved, offset), offset });
+  }
+  // A byte order mark is a part of line 1.
+  if (hasOtherEncoding || places.first === null) return null;
+  const broken = leadingFault(found);
+  if (broken?.file !== "actual") return placeOfLine(found, places.first, first);
+  const own = found.diff.differences.find(({ actual }) => actual?.start === broken.start);
+  const { expected_value: right = null, actual_value: wrong = broken.found } = own
+    ? placeOfLine(
+        found,
+        { what: own.what, offsets: [own.expected?.start ?? 0, broken.start] },
+        first,
+      )
+    : {};
+  const at = { start: theirs.inFile(broken.start), offset: theirs.inFile(broken.offset) };
+  return placeOf(`line ${broken.line}`, "utf8", at, right as string | null, wrong as string | null);
+}
+
+/** The number of the line with a place: in the actual file, or in the expected one if it is missing. */
+export function lineNumberAt(
+  { contents, start }: FormatDiff,
+  { what, offsets }: LinePlace,
+): number {
+  const side = what === "missing" ? 0 : 1;
+  return (start?.line ?? 0) + countLines(contents[side].bytes, 0, offsets[side]) + 1;
+}
+
+function placeOfLine(found: FormatDiff, place: LinePlace, first: number): Place {
+  const { contents, masks, ignored } = found;
+  const [ours, theirs] = [
+    lineAt(contents[0], place.offsets[0]),
+    lineAt(contents[1], place.offsets[1]),
+  ];
+  // A missing or added cell leaves a line in both files.
+  const lacks = (what: LinePlace["what"]) => place.what === what && !place.isCell;
+  const none = new Uint8Array(0);
+  const { texts } = excerpts(
+    lacks("added") ? none : ours.text,
+    lacks("missing") ? none : theirs.text,
+  );
+  const mask = LineMask.of(masks);
+  const masked = (rest: Uint8Array) => mask?.over(rest) ?? rest;
+  const equal =
+    lacks("added") || lacks("missing")
+      ? 0
+      : firstDifference(masked(ours.rest), masked(theirs.rest));
+  const wrong = place.offsets[1] + (mask?.offsetIn(theirs.rest, equal) ?? equal);
+  const { inFile } = contents[1];
+  // An ignored byte is no wrong one.
+  const at = { start: inFile(theirs.start), offset: ignored.length === 0 ? first : inFile(wrong) };
+  const [expected, actual] = [lacks("added") ? null : texts[0], lacks("missing") ? null : texts[1]];
+  return placeOf(`line ${lineNumberAt(found, place)}`, "utf8", at, expected, actual);
+}
+
+/** The line with a byte, without its end, and its `rest` from that byte on. */
+function lineAt({ bytes }: Content, offset: number) {
+  const start = bytes.subarray(0, offset).lastIndexOf(LINE_FEED) + 1;
+  const end = textEnd(bytes, start, bytes.indexOf(LINE_FEED, offset) + 1 || bytes.length);
+  return { start, text: bytes.subarray(start, end), rest: bytes.subarray(offset, end) };
+}
+
+/** Invalid JSON is the finding, unless a line says more: one that was inserted or lost, or an earlier step of a trace. */
+export function leadingFault({ broken, diff, places }: FormatDiff): BrokenJson | null {
+  const [first] = diff.differences;
+  const side = broken && first?.what === "changed" ? first[broken.file] : null;
+  if (!broken || !side) return null;
+  if (places === null)
+    return side.start <= broken.offset && broken.offset <= side.end ? broken : null;
+  const isEarlier = broken.isLines && side.start < broken.start;
+  return broken.isBegun && places.moved === null && !isEarlier ? broken : null;
+}
+
+/** null if only white space differs. */
+function placeInJson(
+  {
+    diff: {
+      differences: [value],
+    },
+    ignored,
+    hasText,
+  }: FormatDiff,
+  first: number,
+): Place | null {
+  if (value === undefined) return null;
+  const { path, offsets, holder, order } = value;
+  const [ours, theirs] = textsOf(value);
+  const start = offsets[1];
+  // An ignored byte is no wrong one.
+  const offset =
+    ignored.length === 0
+      ? first
+      : start + firstDifference(losslessBytes(ours), losslessBytes(theirs));
+  const [expected, actual] = order
+    ? [null, null]
+    : [value.expected && ours, value.actual && theirs];
+  // Lists of known failures have this name for a line of a file that isn't all JSON.
+  const line = hasText && pathText(path.slice(0, 2)).replace(/\[(\d+)\]$/, " $1");
+  return placeOf(
+    isAllLines(path) ? "lines" : line || pathText(path),
+    "json",
+    { start: holder ?? start, offset },
+    expected,
+    actual,
+  );
+}
+
+function placeOf(
+  field: string,
+  type: string,
+  { start, offset }: { readonly start: number; readonly offset: number },
+  expected_value: string | null = null,
+  actual_value: string | null = null,
+): Place {
+  const bytesOf = (text: string | null) => hex(losslessBytes(text ?? ""));
+  return {
+    offset,
+    offset_hex: hexOffset(offset),
+    field,
+    field_offset: start,
+    type,
+    expected_bytes: bytesOf(expected_value),
+    actual_bytes: bytesOf(actual_value),
+    expected_value,
+    actual_value,
+    context: [],
+  };
+}

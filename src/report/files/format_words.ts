@@ -1,0 +1,152 @@
+import { quoted } from "../../base/text/quoted.ts";
+import type { Diff } from "../../diff/difference.ts";
+import type { FormatDiff, FormatNote } from "../../diff/files/format_diff.ts";
+import type { Content } from "../../formats/contents.ts";
+import type { BrokenJson } from "../../formats/json/json_fault.ts";
+import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
+import type { Report } from "../schema.ts";
+import { diffDocument, orderOfDiff } from "./diff_document.ts";
+import { diffInWords, floatNotes, formNotes } from "./difference_words.ts";
+import { leadingFault, lineNumberAt } from "./format_place.ts";
+
+/** What a report says about two files of one format, around the sentences of their differences. */
+
+type Files = NonNullable<Report["files"]>;
+
+/** What is wrong in two files: the first of it, and the rest. */
+export function formatDocument(
+  found: FormatDiff | null,
+  verdict: Report["verdict"],
+): Partial<Files> {
+  if (found === null) return {};
+  const { format, diff, contents, hasOtherEncoding, start } = found;
+  if (found.isSame) return { format, finding: "everything that is compared agrees" };
+  if (verdict === "truncated" || verdict === "trailing-bytes") {
+    // Then the sizes say it all.
+    const isEmpty = contents.some(({ bytes }) => bytes.length === 0);
+    const isUntold = found.places !== null && (start !== null || isEmpty);
+    if (diff.total === 0 || isUntold) return { format, besides: [] };
+  }
+  if (diff.total === 0 && !hasOtherEncoding) {
+    const finding = "only white space between the values of the JSON differs";
+    return { format, finding, besides: [], besides_total: 0, only_space: true };
+  }
+  const broken = leadingFault(found);
+  const told = [
+    ...(broken === null ? [] : [brokenInWords(broken)]),
+    ...diffInWords(toldOf(found)),
+    ...(hasOtherEncoding ? [encodingInWords(...contents)] : []),
+  ];
+  return { format, ...diffDocument(diff, start?.offset, told), ...varyingDocument(found) };
+}
+
+/** The differences as sentences tell them. Lines that follow each other need no list, and counts in a part of a file mean nothing. */
+export function toldOf({ diff, format, start }: FormatDiff): Diff {
+  const areRuns = format === "text" && diff.differences.every(({ order }) => order === null);
+  const differences = diff.differences.map((one) => {
+    if (start !== null) return { ...one, count: 1, others: [] };
+    return areRuns ? { ...one, others: [] } : one;
+  });
+  return { ...diff, differences };
+}
+
+function encodingInWords(expected: Content, actual: Content): string {
+  const ignore = "to ignore that: --ignore 'text encoding'";
+  if (expected.encoding !== actual.encoding) {
+    const shell = expected.encoding === "UTF-8" ? "in PowerShell, > may write it so; " : "";
+    return `the text is ${actual.encoding}, expected ${expected.encoding}; ${shell}${ignore}`;
+  }
+  return actual.hasMark
+    ? `the text begins with a byte order mark (BOM), but the expected one doesn't; ${ignore}`
+    : `the text lacks the byte order mark (BOM) with which the expected one begins; ${ignore}`;
+}
+
+/** What remains if the parts that vary are ignored, where the user hasn't done so. */
+function varyingDocument(found: FormatDiff): Pick<Files, "varying"> {
+  const { places, start } = found;
+  if (!places?.varying) return {};
+  const { grouped, varying, firstOther } = places;
+  return {
+    varying: {
+      names: [...grouped],
+      lines: start === null ? varying : null,
+      first_other_line: start === null && firstOther ? lineNumberAt(found, firstOther) : null,
+    },
+  };
+}
+
+/** Where to look if parts of lines vary; null if none do. */
+export function varyingInWords({ files }: Pick<Report, "files">): string | null {
+  if (files?.varying === undefined) return null;
+  const { names, lines, first_other_line: line } = files.varying;
+  const parts = partsInWords(names);
+  if (line !== null) return `Apart from ${parts}, the first difference is in line ${line}.`;
+  return lines === null
+    ? `The ${parts} differ.`
+    : `Apart from ${parts}, the compared lines are the same.`;
+}
+
+/** Names for --ignore in a sentence: `timestamps and pid= values`. */
+function partsInWords(names: readonly string[]): string {
+  return names.map((name) => (name.endsWith("=") ? `${name} values` : name)).join(" and ");
+}
+
+/** The first `most` of the other differences, and how many more there are. */
+export function shownBesides({ besides = [], besides_total = 0 }: Files, most: number): string[] {
+  const shown = besides.slice(0, most);
+  const hidden = besides_total - shown.length;
+  return hidden > 0 ? [...shown, `and ${hidden} more`] : shown;
+}
+
+function brokenInWords({ file, found, before, line, column }: BrokenJson): string {
+  const invalid = `the ${file === "expected" ? "expected file" : "file"} is not valid JSON`;
+  if (found === null) return `${invalid}: it ends too early`;
+  const after = before === null ? "" : ` after ${quoted(before)}`;
+  return `${invalid}: unexpected ${quoted(found)}${after} in line ${line}, column ${column}`;
+}
+
+/** What stands in another order at the first difference; null if something else differs there. */
+export function formatOrder({ diff, places }: FormatDiff): NonNullable<Files["order"]> | null {
+  if (places === null) return orderOfDiff(diff);
+  const differences = diff.differences.filter(({ order }) => order?.of === "elements");
+  const order = orderOfDiff({ ...diff, differences });
+  return order && places.moved && { ...order, count: places.moved.count };
+}
+
+/** What users must know to judge the comparison. */
+export function formatNotes(found: FormatDiff | null): string[] {
+  if (found === null) return [];
+  const { format, diff, notes, broken } = found;
+  const isJson = format === "json";
+  const isNoted = broken !== null && leadingFault(found) === null;
+  return [
+    ...formNotes(diff),
+    ...floatNotes(diff),
+    ...notes.map(noteInWords),
+    ...(isNoted ? [`${isJson ? "" : "compared as text, because "}${brokenInWords(broken)}`] : []),
+  ];
+}
+
+function noteInWords(note: FormatNote): string {
+  switch (note.why) {
+    case "other-format":
+      return `compared as text: at least one file can't be read as ${note.name}`;
+    case "no-names":
+      return `${note.name} was not applied: the files aren't both JSON or both CSV. In text, you can ignore timestamps, the value of a word such as pid=, or a line such as line[3]`;
+    case "all-lines":
+      return `all lines were compared: --only ${note.name} needs two files of JSON or CSV`;
+    case "spans":
+      return "your text was read with the expected bytes in place of the ignored ones";
+    case "spans-break-json":
+      return "the ranges of bytes were not ignored, because they cover different parts of the JSON in the two files; ignore members by name instead";
+    case "not-found":
+      if (note.near !== null) return `neither file has ${note.name}; did you mean ${note.near}?`;
+      return note.name === TIMESTAMPS
+        ? `neither file has a member ${TIMESTAMPS}; in JSON, name the member with the time, such as line[].time`
+        : `neither file has ${note.name}`;
+    case "too-deep":
+      return "compared as text: the JSON is nested too deep to compare its values";
+    case "given-up":
+      return "too much differs to find everything that was inserted or lost: the rest is compared place by place";
+  }
+}

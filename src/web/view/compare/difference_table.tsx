@@ -1,0 +1,68 @@
+import type { ComponentChildren } from "preact";
+import { plural } from "../../../base/text/plural.ts";
+import type { DifferenceRows } from "../../../report/files/difference_rows.ts";
+import { visible } from "../../../report/words/visible.ts";
+import { changedWords } from "../../model/changed_words.ts";
+import { breakable } from "../parts/rule_text.tsx";
+import { Scroll } from "../parts/scroll.tsx";
+
+function More({ count }: { count: number }) {
+  const text = `and ${plural(count, "more difference")}; assay diff --details lists more of them`;
+  return count > 0 ? <p class="hint">{text}</p> : null;
+}
+
+type Table = DifferenceRows & { names: readonly string[]; offers: readonly ComponentChildren[] };
+
+/** The differences of two files in any format. `offers` has the buttons that ignore them. */
+export function DifferenceTable({ rows, more, names, offers }: Table) {
+  return (
+    <Scroll label="Differing values" kind="scroll lines">
+      <table class="differences">
+        <thead>
+          <tr>
+            <th>Path</th>
+            <th>A {names[0]} (expected)</th>
+            <th>B {names[1]}</th>
+            <th>Notes</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ path, expected, actual, remark }, i) => (
+            <tr key={i}>
+              <th scope="row">{breakable(visible(path))}</th>
+              <Cells {...{ expected, actual }} />
+              <td>
+                <p class="actions">
+                  {visible(remark)} {offers[i]}
+                </p>
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <More count={more} />
+    </Scroll>
+  );
+}
+
+/** Both values, with the words that differ marked if they have others in common. */
+function Cells({ expected, actual }: Pick<DifferenceRows["rows"][number], "expected" | "actual">) {
+  const both = changedWords(expected ?? "", actual ?? "");
+  const isPartly = both[0].some((part, i) => i % 2 === 0 && /[^"']/.test(part));
+  const cell = (value: string | null, parts: readonly string[], kind: string) =>
+    value === null ? (
+      <td class="hint">absent</td>
+    ) : (
+      <td class={kind}>
+        {parts.map((part, i) =>
+          isPartly && i % 2 === 1 && part ? <mark key={i}>{visible(part)}</mark> : visible(part),
+        )}
+      </td>
+    );
+  return (
+    <>
+      {cell(expected, both[0], "removed")}
+      {cell(actual, both[1], "added")}
+    </>
+  );
+}

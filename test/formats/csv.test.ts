@@ -1,0 +1,89 @@
+import { expect, test } from "vitest";
+import { differences, reportOn } from "../support/differences.ts";
+
+const TABLE = 'id,name,unit price\n1,ant,2.00\n2,"bee, big",3.50\n3,"cat ""Tom""",4\n4,dog,5\n';
+
+test.each([
+  ["a cell", TABLE.replace("3.50", "3.60"), [["changed", 'line[3]["unit price"]', "3.50", "3.60"]]],
+  [
+    "a row that is lost before one that has changed",
+    TABLE.replace("1,ant,2.00\n", "").replace("big", "small"),
+    [
+      ["missing", "[id=1]", '"1,ant,2.00"', null],
+      ["changed", "[id=2].name", '"bee, big"', '"bee, small"'],
+    ],
+  ],
+  ["quotes", TABLE.replace("ant", '"ant"'), [["value spelling", "line[2].name", "ant", '"ant"']]],
+  ["line ends", TABLE.replaceAll("\n", "\r\n"), [["line ends", "line[1]", "LF", "CR LF", 5]]],
+  [
+    "separators",
+    TABLE.replaceAll(/,(?! )/g, "\t"),
+    [["value spelling", "line[1]", '","', String.raw`"\t"`, 5]],
+  ],
+  ["a cut row", TABLE.slice(0, -4), [["changed", "line[5]", '"4,dog,5"', '"4,do"']]],
+])("a table is compared by rows and columns: %s", async (_, actual, found) => {
+  expect(await differences(TABLE, actual, {}, ".csv")).toEqual(found);
+});
+
+test.each([
+  [{ ignore: ["unit price"] }, true],
+  [{ ignore: ['line[3]["unit price"]'] }, true],
+  [{ ignore: ['[id=2]["unit price"]'] }, true],
+  [{ ignore: ["line[3]"] }, true],
+  [{ ignore: ["line[2]"] }, false],
+  [{ only: ["name"] }, true],
+  [{ only: ["unit price"] }, false],
+  [{ tolerance: ["abs=0.2"] }, true],
+  [{ tolerance: ["abs=0.05"] }, false],
+])("another price matches with %j: %s", async (options, isSame) => {
+  const { verdict } = await reportOn(TABLE, TABLE.replace("3.50", "3.60"), options);
+  expect(verdict === "match").toBe(isSame);
+});
+
+test("an ignored column may be absent, but not an ignored row", async () => {
+  const fewer = TABLE.replaceAll(/,[^,]*$/gm, "");
+  expect(
+    await differences(TABLE, `${fewer}\n`.replace(/\n+$/, "\n"), { ignore: ["unit price"] }),
+  ).toEqual([]);
+  const { verdict } = await reportOn(TABLE, TABLE.replace("1,ant,2.00\n", ""), {
+    ignore: ["line[2]"],
+  });
+  expect(verdict).toBe("mismatch");
+});
+
+test("an ignored header may have other names", async () => {
+  const renamed = TABLE.replace("name", "animal");
+  expect(await differences(TABLE, renamed, { ignore: ["line[1]"] })).toEqual([]);
+});
+
+test.each([[["prise"]], [["name", "prise"]]])("--only %j is refused", async (only) => {
+  await expect(reportOn(TABLE, TABLE.replace("3.50", "3.60"), { only })).rejects.toThrow(/nothing/);
+});
+
+test("a timestamp ends with its cell", async () => {
+  const [a, b] = ["00,200", "05,500"].map((end) => `time,status\n2026-01-31T10:00:${end} OK\n`);
+  expect(await differences(a, b, { ignore: ["timestamps"] })).toEqual([
+    ["changed", "line[2].status", '"200 OK"', '"500 OK"'],
+  ]);
+});
+
+test("a title and an empty line are no rows, and columns without a header have numbers", async () => {
+  const titled = `Prices\n\n${TABLE}`;
+  expect(await differences(titled, titled.replace("dog", "fox"), {}, ".csv")).toEqual([
+    ["changed", "line[7].name", '"dog"', '"fox"'],
+  ]);
+  expect(await differences("1;2,5\n3;4\n", "1;2,5\n3;9\n", {}, ".csv")).toEqual([
+    ["changed", "line[2].column2", "4", "9"],
+  ]);
+});
+
+test("the first divergence of a table is a line of text", async () => {
+  const { first_divergence, files } = await reportOn(TABLE, TABLE.replace("dog", "dig"));
+  expect(files).toMatchObject({ read_as: "text", format: "csv" });
+  expect(first_divergence).toMatchObject({
+    field: "line 5",
+    offset: TABLE.indexOf("og"),
+    expected_value: "4,dog,5",
+    actual_value: "4,dig,5",
+  });
+});
