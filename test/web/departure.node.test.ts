@@ -1,8 +1,9 @@
 import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
+import { finished } from "../../src/base/work.ts";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
 import { wholeRun } from "../../src/diagnose/digests/listing_comparator.ts";
-import { departureOf } from "../../src/diagnose/events/departure.ts";
+import { departing } from "../../src/diagnose/events/departure.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { runOf } from "../../src/labs/expected.ts";
@@ -243,7 +244,9 @@ describe("from the verdict to the run", () => {
     await page.getByRole("link", { name: /^See both runs in tick \d+$/ }).click();
     await side(page, "The other scenario").waitFor();
     await page.getByText(explanation).waitFor();
-    await expect.poll(() => tickIn(page)).toBe(String(departureOf(scenario, simulated)?.step));
+    await expect
+      .poll(() => tickIn(page))
+      .toBe(String(finished(departing(scenario, simulated))?.step));
   });
 
   test("a listing of digests shows its first wrong line and its cause, and links to both runs", {
@@ -255,7 +258,7 @@ describe("from the verdict to the run", () => {
     for await (const { step, sha256 } of digestsOf(changed.scenario, wholeRun(scenario))) {
       lines.push(`${step} ${sha256}\n`);
     }
-    const tick = departureOf(scenario, changed.scenario)?.first;
+    const tick = finished(departing(scenario, changed.scenario))?.first;
     const page = await open("#suites?lab=zab&scenario=E");
     await page.locator(".scenarios").first().waitFor();
     await dropFile(page, "digests.txt", new TextEncoder().encode(lines.join("")));

@@ -88,6 +88,6 @@ test("a timer that isn't reset leads to the message that should have reset it", 
     listing,
     diagnoses: false,
   });
-  expect(fault?.sentence).toMatch(/did not reset it in tick \d+, when it handled AppendEntries/);
+  expect(fault?.sentence).toMatch(/did not reset it in tick \d+, when node \d gets AppendEntries/);
   expect(fault?.rules[0]?.section).toContain("AppendEntries");
 });

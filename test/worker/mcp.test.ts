@@ -106,7 +106,7 @@ describe("an MCP client", () => {
       /.*\n/,
       "",
     );
-    expect((await use("verify", { ...named, events })).text).toContain("line 1, tick 0");
+    expect((await use("verify", { ...named, events })).text).toContain("line 1, tick 33");
   });
 
   test("learns what to run next, and what explains a program", async () => {

@@ -1,6 +1,6 @@
 import { areEqual } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { finished, Pieces, unitsOfDump, type Work } from "../../base/work.ts";
+import { Pieces, unitsOfDump, type Work } from "../../base/work.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
 import { eventRecord } from "./event_lines.ts";
 import { observeAll, UNITS_OF_AN_EVENT } from "./events_of_run.ts";
@@ -41,11 +41,6 @@ export function* departing(
     reactions: { right: 0, wrong: 0 },
   };
   return { ...difference, first, is_lasting: lasting !== null };
-}
-
-/** Like {@link departing}, without pauses or a limit. */
-export function departureOf(right: Scenario, changed: Scenario): Departure | null {
-  return finished(departing(right, changed, Number.POSITIVE_INFINITY));
 }
 
 /** The first step that differs visibly, and the step since which the runs differ in anything. */

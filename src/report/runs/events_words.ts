@@ -4,32 +4,25 @@ import type { TimerCause } from "../../diagnose/events/timer_cause.ts";
 import type { ValueClue } from "../../diagnose/events/value_clues.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Arrived, FoundationFault } from "../../labs/parts/events.ts";
+import { eventInShort } from "./event_words.ts";
 
 type Words = Pick<Lab, "events" | "scope" | "step_name">;
 
 /** How an event came about, in words. */
 export function eventCauseInWords(lab: Words, { by, event }: EventCause, of: EventRecord): string {
+  if (event !== null) return eventInShort(lab, event);
+  if (by === "arrival")
+    return "the network decides whether, when and in which order messages arrive";
   const node = `${lab.scope.row_name} ${of["node"] ?? of["from"]}`;
-  switch (by) {
-    case "message":
-      return `${node} handles ${event?.["type"]} of ${event?.["from"]}`;
-    case "timer":
-      return `the ${event?.["timer"]} timer of ${node} runs out`;
-    case "command":
-      return event === null ? `${node} takes up a command` : `${node} proposes a command`;
-    case "arrival":
-      return "the network decides whether, when and in which order messages arrive";
-    default:
-      return `${node} acts by itself in its ${lab.step_name}`;
-  }
+  return by === "command"
+    ? `${node} takes up a command`
+    : `${node} acts by itself in its ${lab.step_name}`;
 }
 
 /** Why a timer runs out in a wrong tick. */
-export function timerInWords(
-  { step_name, scope }: Words,
-  { kind, tick, cause, is_certain }: TimerCause,
-): string {
-  const doing = cause === null ? "" : `, when it ${doingInWords(scope.row_name, cause)}`;
+export function timerInWords(lab: Words, { kind, tick, cause, is_certain }: TimerCause): string {
+  const { step_name } = lab;
+  const doing = cause?.event ? `, when ${eventInShort(lab, cause.event)}` : "";
   const who = is_certain ? "your program" : "perhaps your program";
   switch (kind) {
     case "kept":
@@ -41,13 +34,6 @@ export function timerInWords(
     case "compared":
       return `it is one ${step_name} off, as with > in place of >= or the other way round`;
   }
-}
-
-/** Says what a node did, in words that follow "when it". */
-export function doingInWords(row: string, { by, event }: EventCause): string {
-  if (by === "message") return `handled ${event?.["type"]} of ${row} ${event?.["from"]}`;
-  if (by === "command") return "proposed a command";
-  return by === "timer" ? `saw its ${event?.["timer"]} timer run out` : "acted by itself";
 }
 
 /** The facts about a wrong value, each as a sentence without a full stop. `when` is the moment of the node's state. */

@@ -439,7 +439,7 @@ describe("the report", () => {
     const words = renderEventsReport(A, report, true);
     expect(words).toContain("MISMATCH  zab scenario A: line 34, tick 4: wrong event\n");
     expect(words).toContain("wrong     contents.epoch is 2, expected 1");
-    expect(words).toContain("during    node 2 handles Vote of 0");
+    expect(words).toContain("during    node 2 gets Vote from node 0");
     expect(words).toContain('rule      zab.md, "Vote{l}"');
     expect(words).toContain(
       "state     node 2 before tick 4 of a right run: role Looking, current_epoch 0",
