@@ -23,12 +23,14 @@ export function whyBlocks(answer: Answer): Block[] {
     return [...fault, block("cause", seen && `not found: ${notFoundInWords(seen)}`)];
   }
   const cause: Block = { ...block("cause", headingOf(first)), painted: [0, "cause"] };
-  const names = [...new Set(others.map(nameOf))];
+  const [scenario] = isSure(first) ? [] : (first.findings[0]?.confirm ?? []);
+  const excluded = scenario && `If your program passes scenario ${scenario}, it has another bug.`;
   return [
     ...(isOfWriting(answer) ? [] : fault),
     cause,
     ...causeBlocks(first),
-    ...shortened("or", names, LISTED_OTHERS)
+    { ...block("", excluded), isDetail: true },
+    ...shortened("or", others.map(nameOf), LISTED_OTHERS)
       .filter(({ isDetail }) => !isDetail)
       .map((one) => ({ ...one, isSummary: true })),
     ...asDetails(others.flatMap((one) => [block("or", nameOf(one)), ...causeBlocks(one)])),
@@ -73,10 +75,7 @@ function nameOf({ title, bug }: Cause): string {
 
 /** What stands below the heading of a cause: what it is, what speaks for it, and its fix. */
 export function causeBlocks(cause: Cause): Block[] {
-  const { bug, explanation, evidence, fix, departure, harm, findings } = cause;
-  const isFact = isSure(cause);
-  const [scenario] = findings[0]?.confirm ?? [];
-  const excluded = `If your program passes scenario ${scenario}, it has another bug.`;
+  const { bug, explanation, evidence, fix, departure, harm } = cause;
   // The explanation of a mutation speaks of the user's program, which nobody has seen.
   const isGuess = bug === null && cause.certainty === "reproduces";
   return [
@@ -84,8 +83,7 @@ export function causeBlocks(cause: Cause): Block[] {
     block("evidence", evidence && `${evidence}.${doubtOf(cause)}`),
     block("effect", ...(departure?.sentences ?? [])),
     block("harm", harm?.sentence),
-    block(isFact ? "fix" : "check", fix),
-    { ...block("", isFact || scenario === undefined ? null : excluded), isDetail: true },
+    block(isSure(cause) ? "fix" : "check", fix),
   ];
 }
 

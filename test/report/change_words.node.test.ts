@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { hypothesesOf } from "../../src/diagnose/hypotheses.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { changeInWords } from "../../src/report/diagnosis/change_words.ts";
+import { changeInWords, ruleBrokenAt } from "../../src/report/diagnosis/change_words.ts";
 
 const page = (name: string) => readFileSync(`docs/specification/${name}.md`, "utf8");
 /** Names of code in a sentence: called functions, snake_case and camelCase. */
@@ -29,4 +29,12 @@ test.each(LABS)("causes in $id only use names from its specification", async (la
   const named = [...titles].flatMap((title) => title.match(NAMES) ?? []);
   expect(named.filter((name) => !isKnown(name))).toEqual([]);
   expect([...called].filter((name) => !PLAIN.has(name) && !isKnown(name))).toEqual([]);
+});
+
+test.each(LABS)("no two causes of $id have one title, and none has two", (lab) => {
+  const ofPlaces = Object.entries(lab.places).map(([key, { wrong }]) => [key, wrong]);
+  const titles = Object.entries({ ...lab.broken_rules, ...Object.fromEntries(ofPlaces) });
+  const pairs = new Set(titles.map(([key, title]) => `${ruleBrokenAt(lab, key)}: ${title}`));
+  expect(new Set(titles.map(([, title]) => title)).size).toBe(pairs.size);
+  expect(new Set(titles.map(([key]) => ruleBrokenAt(lab, key))).size).toBe(pairs.size);
 });

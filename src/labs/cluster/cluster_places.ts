@@ -1,4 +1,4 @@
-import type { BrokenRules, Places, RulePlace } from "../parts/places.ts";
+import type { BrokenRules, Places, RulePlace, SameRules } from "../parts/places.ts";
 
 /** How commands reach a leader. */
 export const COMMANDS = "Commands go to the wrong leader, in the wrong tick or nowhere";
@@ -121,3 +121,11 @@ export function clusterRules(own: BrokenRules): BrokenRules {
     ...own,
   };
 }
+
+export const CLUSTER_SAME_RULES: SameRules = [
+  ["message_queue.ts", "simulated_network.ts"],
+  ["reset_timer", "u64.ts", "ELECTION_SPREAD", "ELECTION_TICKS", "isTimerExpired", "timer_start"],
+  ["step", "cluster_loop.ts", "Cluster"],
+  ["inject", "leader"],
+  ["quorumIsMajority", "Node"],
+];

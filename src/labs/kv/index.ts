@@ -13,7 +13,7 @@ import { layoutChanges } from "./map_orders.ts";
 import { misreadings } from "./misreadings.ts";
 import { narration, tracking } from "./narration.ts";
 import { declaration, type KvParameters, REPLICAS, resolve } from "./parameters.ts";
-import { brokenRules, places } from "./places.ts";
+import { brokenRules, places, sameRules } from "./places.ts";
 import { protocolBugs } from "./protocol_bugs.ts";
 import { directedScenario, randomScenario } from "./random.ts";
 import { start } from "./run.ts";
@@ -73,6 +73,7 @@ export const kv = defineLab({
   event_rules: eventRules,
   places,
   broken_rules: brokenRules,
+  same_rules: sameRules,
   layout_changes: layoutChanges,
   layout_section: 'kv.md, "Snapshot"',
   narration,

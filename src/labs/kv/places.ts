@@ -1,4 +1,4 @@
-import type { BrokenRules, Places, RulePlace } from "../parts/places.ts";
+import type { BrokenRules, Places, RulePlace, SameRules } from "../parts/places.ts";
 import { placesIn } from "../parts/places.ts";
 
 const operations = placesIn('kv.md, "Operations"');
@@ -60,3 +60,10 @@ export const places: Places = {
   isHeard: acknowledged,
   acknowledges: acknowledged,
 };
+
+export const sameRules: SameRules = [
+  ["state", "state_machine.ts", "operation_log.ts", "memory.ts", "hold", "Replica"],
+  ["VALUES", "valueOf"],
+  ["step", "op_index", "Cluster"],
+  ["isHeard", "acknowledges"],
+];

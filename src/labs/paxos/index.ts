@@ -13,7 +13,7 @@ import { invariants } from "./invariants.ts";
 import { layout } from "./layout.ts";
 import { MESSAGE_FORMS } from "./messages.ts";
 import { narration, tracking, votes } from "./narration.ts";
-import { brokenRules, places } from "./places.ts";
+import { brokenRules, places, sameRules } from "./places.ts";
 import { protocolBugs } from "./protocol_bugs.ts";
 import { randomScenario } from "./random.ts";
 import { misreadings, start } from "./run.ts";
@@ -55,6 +55,7 @@ export const paxos = defineLab({
   event_rules: eventRules,
   places,
   broken_rules: brokenRules,
+  same_rules: sameRules,
   narration,
   votes,
   tracking,

@@ -1,5 +1,5 @@
-import { clusterPlaces, clusterRules } from "../cluster/cluster_places.ts";
-import type { BrokenRules, Places, RulePlace } from "../parts/places.ts";
+import { CLUSTER_SAME_RULES, clusterPlaces, clusterRules } from "../cluster/cluster_places.ts";
+import type { BrokenRules, Places, RulePlace, SameRules } from "../parts/places.ts";
 import { placesIn } from "../parts/places.ts";
 
 const state = placesIn('paxos.md, "Node state"');
@@ -94,3 +94,14 @@ export const places: Places = {
     word: "_ballot_",
   },
 };
+
+export const sameRules: SameRules = [
+  ...CLUSTER_SAME_RULES,
+  ["learn", "Decided", "learned.ts"],
+  ["win", "fillGap"],
+  ["try_decide", "decide", "proposals.ts"],
+  ["Prepare", "isGranted", "refuse"],
+  ["Promise", "isPreferred", "mergedWith", "merge", "countPromise"],
+  ["repeatAccepts", "isUndecided"],
+  ["accepts.ts", "pvalues.ts"],
+];

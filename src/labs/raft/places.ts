@@ -1,5 +1,10 @@
-import { clusterPlaces, clusterRules, HEARTBEATS } from "../cluster/cluster_places.ts";
-import type { BrokenRules, Places, RulePlace } from "../parts/places.ts";
+import {
+  CLUSTER_SAME_RULES,
+  clusterPlaces,
+  clusterRules,
+  HEARTBEATS,
+} from "../cluster/cluster_places.ts";
+import type { BrokenRules, Places, RulePlace, SameRules } from "../parts/places.ts";
 import { placesIn } from "../parts/places.ts";
 
 const state = placesIn('raft.md, "Node state"');
@@ -80,3 +85,14 @@ export const places: Places = {
     "AppendEntries isn't sent to every follower",
   ),
 };
+
+export const sameRules: SameRules = [
+  ...CLUSTER_SAME_RULES,
+  ["propose", "append"],
+  ["advance_commit", "highestReplicatedBy", "highestCommittable", "replicasOf"],
+  ["RequestVote", "compareLog"],
+  ["HEARTBEAT_TICKS", "sendHeartbeats"],
+  ["appendNoOp", "needsNoOp"],
+  ["continues", "refuse"],
+  ["takeOver", "log.ts"],
+];

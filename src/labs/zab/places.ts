@@ -1,5 +1,10 @@
-import { COMMANDS, clusterPlaces, clusterRules } from "../cluster/cluster_places.ts";
-import type { BrokenRules, Places, RulePlace } from "../parts/places.ts";
+import {
+  CLUSTER_SAME_RULES,
+  COMMANDS,
+  clusterPlaces,
+  clusterRules,
+} from "../cluster/cluster_places.ts";
+import type { BrokenRules, Places, RulePlace, SameRules } from "../parts/places.ts";
 import { placesIn } from "../parts/places.ts";
 
 const state = placesIn('zab.md, "Node state"');
@@ -119,3 +124,16 @@ export const places: Places = {
     "A leader doesn't send to every follower that needs it",
   ),
 };
+
+export const sameRules: SameRules = [
+  ...CLUSTER_SAME_RULES,
+  ["become_leader", "leaderIsOwnAcceptedFrom"],
+  ["propose", "firstCounter"],
+  ["try_commit", "acknowledgements", "highestAcknowledgedBy", "highestAtMost"],
+  ["LookForLeader", "isBetterVote", "recordVote"],
+  ["Propose", "askForHistory", "succeedsLastZxid"],
+  ["Ack", "raiseAcked"],
+  ["inject", "establishedLeader"],
+  ["compareFreshness", "yieldsTo"],
+  ["nextEpoch", "epochStep", "newEpochAboveAccepted"],
+];

@@ -74,7 +74,13 @@ export function brokenBy(lab: Lab, changes: readonly SingleChange[]): string | n
 /** The id of what {@link brokenBy} names. */
 export function brokenId(lab: Lab, changes: readonly SingleChange[]): string | null {
   const named = changes.find(({ rule }) => rule === null || wrongIn(lab, rule) !== null);
-  return named === undefined ? null : (named.rule?.breaks ?? named.where);
+  if (named === undefined) return null;
+  return named.rule === null ? named.where : ruleBrokenAt(lab, named.rule.breaks);
+}
+
+/** The id of the cause that a key of a lab's `places` or `broken_rules` belongs to. */
+export function ruleBrokenAt({ same_rules = [] }: Lab, key: string): string {
+  return same_rules.find((keys) => keys.includes(key))?.[0] ?? key;
 }
 
 /** Names the changed thing if its name can't be taken for a plain word. */

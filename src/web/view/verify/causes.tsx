@@ -55,7 +55,9 @@ export function CauseToCheck({
   const { title, bug, certainty, findings } = cause;
   const [finding] = findings;
   const effect = lab?.effects[bug ?? ""];
-  const blocks = shownBlocks([...causeBlocks(cause), ...(effect ? [block(...effect)] : [])], true);
+  // The replay below shows what the cause does to the run.
+  const own = causeBlocks({ ...cause, departure: undefined });
+  const blocks = shownBlocks([...own, ...(effect ? [block(...effect)] : [])], true);
   const edits = bug === null ? editsOf(cause) : [];
   return (
     <div class={`finding ${certainty}`}>
@@ -87,7 +89,7 @@ function Blocks({ blocks }: { blocks: readonly Block[] }) {
         <p key={lines[0]}>
           <span class="label">
             {capital(label)}
-            {label !== "" && <span class="unseen">:</span>}{" "}
+            <span class="unseen">:</span>{" "}
           </span>
           <span>
             <RuleText>{lines.join(" ")}</RuleText>
