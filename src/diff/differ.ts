@@ -182,10 +182,7 @@ class Differ {
         return { place, scope: members.scope(at, scope) };
       },
     };
-    // The order of members that may differ doesn't count.
-    const isCompared = (i: number) =>
-      reasonToDiffer(this.ours, ours.parts[i] as number, ours.scope(i, scope)) === null;
-    const counted = paired.isMoved && partners.map((j, i) => (isCompared(i) ? j : -1));
+    const counted = paired.isMoved && (yield* ours.compared(partners, scope, this.pieces));
     const isTold = counted && !scope.isOnly && !isRising(counted);
     const order = isTold
       ? this.addOrder(pair, { ...paired, partners: counted }, "members", null)
@@ -199,7 +196,7 @@ class Differ {
     const { place: above, scope } = pair;
     const whole = (tree: Tree, list: number, hashes: NodeHashes): Elements => {
       const parts = tree.parts(list);
-      return { tree, hashes, list, parts, from: 0, size: parts.length };
+      return { tree, hashes, list, parts, from: 0, size: parts.length, spare: 0 };
     };
     const isByIndex = this.isByIndex || scope.choosesIndexes;
     const lists = withoutEqualEnds(

@@ -106,7 +106,8 @@ const CLEAN_BYTES = 8000;
 /** Whether bytes are text in UTF-8 or in an encoding of single bytes. Logs with colours are. */
 export function isText(bytes: Uint8Array): boolean {
   let [seldom, foreign] = [0, 0];
-  for (let at = nextControl(bytes, 0); at < bytes.length; at = nextControl(bytes, at + 1)) {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  for (let at = nextControl(view, 0); at < bytes.length; at = nextControl(view, at + 1)) {
     const byte = bytes[at] as number;
     const isColour = byte === ESCAPE && bytes[at + 1] === 0x5b;
     if ((byte >= 9 && byte <= 13) || isColour) continue;
@@ -119,8 +120,14 @@ export function isText(bytes: Uint8Array): boolean {
   return (last === LINE_FEED || bytes.length > CLEAN_BYTES) && 2 * (seldom + 1) < bytes.length;
 }
 
-function nextControl(bytes: Uint8Array, from: number): number {
+function nextControl(view: DataView, from: number): number {
+  const end = view.byteLength;
   let at = from;
-  while (at < bytes.length && (bytes[at] as number) >= 0x20) at++;
+  // Four bytes at a time: subtracting 0x20 sets a high bit that was clear only if a byte is smaller.
+  for (; at + 4 <= end; at += 4) {
+    const word = view.getInt32(at, true);
+    if (((word - 0x20202020) & ~word & 0x80808080) !== 0) break;
+  }
+  while (at < end && view.getUint8(at) >= 0x20) at++;
   return at;
 }

@@ -147,6 +147,7 @@ export const WHOLE = new Scope([], [], null);
 function scopeOf(ignored: readonly Reached[], only: readonly Reached[], isOnly: boolean): Scope {
   const isEnd = ({ rest }: Reached) => rest.length === 0;
   const by = ignored.find(isEnd)?.rule ?? (isOnly && only.length === 0 ? THE_REST : null);
+  if (by === null && ignored.length === 0 && (!isOnly || only.some(isEnd))) return WHOLE;
   return by === null
     ? new Scope(ignored, only.some(isEnd) ? [] : only, null)
     : new Scope([], [], by);

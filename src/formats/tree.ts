@@ -28,7 +28,7 @@ export interface Tree {
   readonly bytes: Uint8Array;
   readonly root: number;
   readonly fault: Fault | null;
-  /** The bytes between parts mean nothing, like commas and white space, so they needn't be compared. */
+  /** There are no bytes between parts, or only such as commas and white space, which needn't be compared. */
   readonly hasFreeGaps?: true;
   shape(node: number): Shape;
   /** A node's bytes include those of its parts. A bit field may begin and end at eighths, such as 3.625. */
@@ -97,8 +97,6 @@ export interface About {
   readonly mustBeThere?: true;
   /** Of a list of values: equal ones belong together, as equal records do, so another order is found even if some differ. */
   readonly areDistinctive?: true;
-  /** Of a list: each element begins where the one before it ends. */
-  readonly hasNoGaps?: true;
   /** A size, count, offset or checksum. Its difference is told after the others. */
   readonly follows?: true;
   /** `--only` doesn't leave it out: nobody knows which field these bytes belong to. */

@@ -1,16 +1,11 @@
 import { describe, expect, test } from "vitest";
+import { finished } from "../../src/base/work.ts";
+import { nearPath } from "../../src/formats/near_path.ts";
 import { pathText } from "../../src/formats/path.ts";
-import { jsonDiff } from "../support/json_diff.ts";
+import { ruleOf } from "../../src/formats/selection.ts";
+import { found, jsonDiff, jsonTrees } from "../support/json_diff.ts";
 
 const json = JSON.stringify;
-type Names = Parameters<typeof jsonDiff>[2];
-
-/** What differs where, and in how many places if there are several. */
-function found(expected: string, actual: string, names: Names = {}): string[] {
-  return jsonDiff(expected, actual, names).differences.map(
-    ({ what, path, count }) => `${what} ${pathText(path)}${count > 1 ? ` x${count}` : ""}`,
-  );
-}
 
 const units = (count: number) => Array.from({ length: count }, (_, i) => ({ id: 100 + i, hp: 9 }));
 
@@ -76,22 +71,20 @@ describe("a printed path can be given back", () => {
   ])("%s and %s", (expected, actual) => {
     const paths = jsonDiff(expected, actual).differences.map(({ path }) => pathText(path));
     expect(paths).not.toEqual([]);
-    expect(jsonDiff(expected, actual, { fields: paths })).toMatchObject({
-      isSame: true,
-      absent: [],
-    });
+    expect(found(expected, actual, { fields: paths })).toEqual([]);
     for (const path of paths) expect(found(expected, actual, { only: [path] })).toHaveLength(1);
   });
 });
 
 test.each([
-  [{ only: ["a"], fields: [".a"] }, true],
-  [{ only: ["u[0].hp"], fields: ["u[]"] }, true],
-  [{ only: ["b"] }, true],
-  [{ only: ["a", "b"] }, false],
-])("the selection %j knows whether it compares nothing", (names, isNothingCompared) => {
+  [{ only: ["a"], fields: [".a"] }, ["a"]],
+  [{ only: ["u[0].hp"], fields: ["u[]"] }, ["u[0].hp"]],
+  [{ only: ["b"] }, ["b"]],
+  [{ only: ["a", "b", "u[id=100]"] }, ["b"]],
+])("the selection %j knows that %j compares nothing", (names, idle) => {
   const text = (a: number) => json({ a, u: units(1) });
-  expect(jsonDiff(text(1), text(2), names)).toMatchObject({ isNothingCompared });
+  const { trees, selection } = jsonTrees(text(1), text(2), names);
+  expect(finished(selection.uncompared(trees)).map((rule) => rule.text)).toEqual(idle);
 });
 
 test("an index chooses the element at that place, even if an earlier one is lost", () => {
@@ -109,9 +102,7 @@ test.each([
   ["http.ms", '{"http.ms":1}', '["http.ms"]'],
   ["x", '{"t":1}', null],
 ])("for the name %s, which %j lacks, the near path is %s", (name, text, near) => {
-  expect(jsonDiff(text, text.replace("1", "2"), { fields: [name] }).absent).toEqual([
-    { name, near },
-  ]);
+  expect(nearPath(jsonTrees(text, text).trees, ruleOf(name))).toBe(near);
 });
 
 describe("lines of text among JSON lines", () => {

@@ -3,9 +3,10 @@ import { diff } from "../../src/diff/differ.ts";
 import type { Diff } from "../../src/diff/difference.ts";
 import { type NamedParts, selectionOf } from "../../src/diff/files/format_diff.ts";
 import { JSON_FORMAT } from "../../src/formats/json/open_json.ts";
+import { pathText } from "../../src/formats/path.ts";
 
-/** Compares two texts of JSON. Throws if one is none. */
-export function jsonDiff(expected: string, actual: string, names: Partial<NamedParts> = {}): Diff {
+/** Reads two texts of JSON. Throws if one is none. */
+export function jsonTrees(expected: string, actual: string, names: Partial<NamedParts> = {}) {
   const encoder = new TextEncoder();
   const files = [encoder.encode(expected), encoder.encode(actual)] as const;
   const reading = {
@@ -15,5 +16,17 @@ export function jsonDiff(expected: string, actual: string, names: Partial<NamedP
   };
   const { trees, selection } = finished(JSON_FORMAT.open(files, reading));
   if (trees === null) throw new Error("a text is no JSON");
+  return { trees, selection };
+}
+
+export function jsonDiff(expected: string, actual: string, names: Partial<NamedParts> = {}): Diff {
+  const { trees, selection } = jsonTrees(expected, actual, names);
   return finished(diff(...trees, selection, names));
+}
+
+/** What differs where, and in how many places if there are several. */
+export function found(expected: string, actual: string, names: Partial<NamedParts> = {}): string[] {
+  return jsonDiff(expected, actual, names).differences.map(
+    ({ what, path, count }) => `${what} ${pathText(path)}${count > 1 ? ` x${count}` : ""}`,
+  );
 }

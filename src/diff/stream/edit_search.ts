@@ -25,21 +25,22 @@ export function trimmed(ours: Int32Array, theirs: Int32Array, gap: Gap): Gap {
 
 /**
  * The gaps that remain with the fewest insertions and removals, by Myers's greedy algorithm. Returns null if there are more than
- * `most`, or if the search takes too long.
+ * `limit`, or if the search takes too long.
  */
 export function searchEdits(
   ours: Int32Array,
   theirs: Int32Array,
   { from, until, start, end }: Gap,
-  most: number,
+  limit: number,
 ): Gap[] | null {
   const [size, otherSize] = [until - from, end - start];
+  const most = Math.min(limit, size + otherSize);
   if (Math.max(size - otherSize, otherSize - size) > most) return null;
   /** For each number of edits: how far ours is paired on each diagonal. */
   const trail: Int32Array[] = [];
   const reach = new Int32Array(2 * most + 3);
   const middle = most + 1;
-  let steps = MOST_STEPS * (size + otherSize) + most * most;
+  let steps = MOST_STEPS * (size + otherSize) + limit * limit;
   for (let edits = 0; edits <= most; edits++) {
     trail.push(reach.slice(middle - edits - 1, middle + edits + 2));
     for (let diagonal = -edits; diagonal <= edits; diagonal += 2) {

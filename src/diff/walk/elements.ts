@@ -12,6 +12,8 @@ export interface Elements {
   readonly parts: ArrayLike<number>;
   readonly from: number;
   readonly size: number;
+  /** How many of these are known to be equal, and only stay as a margin. */
+  readonly spare: number;
 }
 
 export type TwoLists = readonly [ours: Elements, theirs: Elements];
@@ -51,10 +53,11 @@ export function withoutEqualEnds(lists: TwoLists, bytes: EqualBytes, isByIndex: 
     for (let i = 0; i < last; i++) if (!isAlike(ours.size - 1 - i, theirs.size - 1 - i)) last = i;
   }
   // The bytes between two elements are compared with them, so at least one equal element stays.
-  const least = ours.tree.about?.(ours.list).hasNoGaps ? 0 : 1;
+  const least = ours.tree.hasFreeGaps ? 0 : 1;
   const margin = ours.tree.shape(elementAt(ours, 0)) === "record" ? MARGIN : least;
+  const spare = Math.min(first, margin) + Math.min(last, margin);
   first = Math.max(0, first - margin);
   last = Math.max(0, last - margin);
-  const cut = (list: Elements) => ({ ...list, from: first, size: list.size - first - last });
+  const cut = (list: Elements) => ({ ...list, from: first, size: list.size - first - last, spare });
   return [cut(ours), cut(theirs)];
 }

@@ -1,12 +1,14 @@
+import { releaseLarge } from "../../base/memory.ts";
 import type { Pieces, Work } from "../../base/work.ts";
-import type { Scope } from "../../formats/selection.ts";
+import { type Scope, WHOLE } from "../../formats/selection.ts";
 import type { Tree } from "../../formats/tree.ts";
 import { Numbering } from "../stream/numbering.ts";
 import { occurrences } from "../stream/pairing.ts";
-import { Hash } from "./node_hashes.ts";
+import { Hash, reasonToDiffer } from "./node_hashes.ts";
 
 /** Up to this index, looking at all earlier names is quicker than a table. */
 const FEW = 32;
+const UNITS_OF_A_NAME = 4;
 const HASH = new Hash();
 
 /** The parts of a record. No name is kept, because a record may have millions. */
@@ -42,7 +44,19 @@ export class Members {
   }
 
   scope(i: number, around: Scope): Scope {
+    if (around === WHOLE) return around;
     return around.member(this.name(i), around.namesRepeats ? this.repeat(i) : 0);
+  }
+
+  /** The partners of the members that are compared: the order of the others doesn't count. */
+  *compared(partners: Int32Array, around: Scope, pieces: Pieces): Work<Int32Array> {
+    const counted = partners.slice();
+    for (let i = 0; i < counted.length; i++) {
+      if (reasonToDiffer(this.tree, this.parts[i] as number, this.scope(i, around)) !== null)
+        counted[i] = -1;
+      if (pieces.isFull(UNITS_OF_A_NAME)) yield;
+    }
+    return counted;
   }
 
   /** For each member the other one of the same name, or -1. Of repeated names, the first belongs to the first. */
@@ -52,7 +66,7 @@ export class Members {
     let from = 0;
     for (; from < size && from < otherSize && this.name(from) === others.name(from); from++) {
       partners[from] = from;
-      if (pieces.isFull(1)) yield;
+      if (pieces.isFull(UNITS_OF_A_NAME)) yield;
     }
     if (from < size) partners.fill(-1, from);
     if (from === size || from === otherSize) return partners;
@@ -65,8 +79,9 @@ export class Members {
     for (let i = from; i < size; i++) {
       const j = same[i - from] as number;
       if (j >= 0 && this.name(i) === others.name(j)) partners[i] = j;
-      if (pieces.isFull(1)) yield;
+      if (pieces.isFull(UNITS_OF_A_NAME)) yield;
     }
+    releaseLarge(ours, theirs, same);
     return partners;
   }
 
@@ -74,7 +89,7 @@ export class Members {
     const numbers = new Int32Array(this.parts.length);
     for (let i = from; i < numbers.length; i++) {
       numbers[i] = this.numberOf(i, numbering);
-      if (pieces.isFull(1)) yield;
+      if (pieces.isFull(UNITS_OF_A_NAME)) yield;
     }
     return numbers;
   }

@@ -4,6 +4,8 @@ import type { NumberType, Tree, ValueSink } from "../../formats/tree.ts";
 
 /** The hash of a longer node is kept, because each list around it asks for it again. */
 const KEPT_BYTES = 2048;
+/** So is that of a shorter one at this depth or below, until another takes its slot. */
+const [DEEP, SLOTS] = [3, 4096];
 
 /** A hash of 64 bits. Hashes only pair; bytes and values decide. */
 export class Hash implements ValueSink {
@@ -77,6 +79,8 @@ interface Open {
   low: number;
 }
 
+type Hashed = Pick<Open, "node" | "scope" | "high" | "low">;
+
 /** Which members of the node itself count. */
 export type IsCounted = (name: string) => boolean;
 
@@ -90,7 +94,8 @@ export class NodeHashes {
   private readonly pieces: Pieces;
   private readonly hash = new Hash();
   private readonly open: Open[] = [];
-  private readonly kept = new Map<number, Pick<Open, "scope" | "high" | "low">>();
+  private readonly kept = new Map<number, Hashed>();
+  private readonly recent = new Map<number, Hashed>();
   private isCounted: IsCounted | null = null;
 
   constructor(tree: Tree, hasTolerance: boolean, pieces: Pieces) {
@@ -152,8 +157,10 @@ export class NodeHashes {
       return false;
     }
     const scope = given.leftOutBy === null ? given : WHOLE;
-    const kept = this.kept.size === 0 || this.isFiltered() ? undefined : this.kept.get(node);
-    if (kept?.scope === scope) {
+    const kept = this.isFiltered()
+      ? undefined
+      : (this.kept.get(node) ?? this.recent.get(node % SLOTS));
+    if (kept?.node === node && kept.scope === scope) {
       this.leave(kept.high, kept.low);
       return false;
     }
@@ -163,12 +170,16 @@ export class NodeHashes {
     return true;
   }
 
-  private close({ node, scope, high, low }: Open): void {
+  private close(top: Open): void {
+    const { node, scope } = top;
     const { tree, open } = this;
     open.pop();
-    this.leave(spread(high + 2), spread(low));
-    if (!this.isFiltered() && tree.end(node) - tree.start(node) >= KEPT_BYTES) {
-      this.kept.set(node, { scope, high: this.high, low: this.low });
+    this.leave(spread(top.high + 2), spread(top.low));
+    if (!this.isFiltered()) {
+      const { high, low } = this;
+      if (tree.end(node) - tree.start(node) >= KEPT_BYTES)
+        this.kept.set(node, { node, scope, high, low });
+      else if (open.length >= DEEP) this.recent.set(node % SLOTS, { node, scope, high, low });
     }
     const above = open.at(-1);
     if (above !== undefined) this.addPart(above);

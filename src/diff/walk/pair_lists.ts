@@ -63,7 +63,8 @@ export class ListPairer {
       releaseLarge(...given.numbers);
       return { partners, isMoved: !isRising(partners), isGivenUp: false, key: declared };
     }
-    if (ours.size * theirs.size <= 1) return pairedByIndex(lists);
+    const isOneChange = ours.size === theirs.size && ours.size - ours.spare <= 1;
+    if (isOneChange || ours.size === 0 || theirs.size === 0) return pairedByIndex(lists);
     const areRecords = lists.every((list) => list.tree.shape(elementAt(list, 0)) === "record");
     for (const name of areRecords && declared === undefined ? this.candidates() : []) {
       const isCompared = this.scopeOf(ours, 0).member(name).leftOutBy === null;

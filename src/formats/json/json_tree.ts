@@ -118,10 +118,17 @@ export class JsonTree implements Tree {
     for (let at = start + 1; at < end - 1; at++) hash = (31 * hash + (bytes[at] as number)) | 0;
     const slot = hash & (NAMES.length - 1);
     const known = NAMES[slot];
-    if (known !== undefined && isAt(bytes, known.bytes, start + 1, end - 1)) return known.text;
-    const written = bytes.subarray(start + 1, end - 1);
-    const text = unescaped(written);
-    if (written.length <= CACHED_NAME_BYTES) NAMES[slot] = { bytes: new Uint8Array(written), text };
+    if (known !== undefined && isAt(bytes, known.written, start + 1, end - 1)) return known.text;
+    if (end - start > CACHED_NAME_BYTES) return unescaped(bytes.subarray(start + 1, end - 1));
+    const written: string = Reflect.apply(
+      String.fromCharCode,
+      null,
+      bytes.subarray(start + 1, end - 1),
+    );
+    const text = /[\\\x80-\xff]/.test(written)
+      ? unescaped(bytes.subarray(start + 1, end - 1))
+      : written;
+    NAMES[slot] = { written, text };
     return text;
   }
 
@@ -235,14 +242,15 @@ export class JsonTree implements Tree {
 }
 
 interface Name {
-  readonly bytes: Uint8Array;
+  /** A character for each byte. */
+  readonly written: string;
   readonly text: string;
 }
 
 /** Whether the bytes from `start` to `end` are those of the name. */
-function isAt(bytes: Uint8Array, name: Uint8Array, start: number, end: number): boolean {
+function isAt(bytes: Uint8Array, name: string, start: number, end: number): boolean {
   if (name.length !== end - start) return false;
-  for (let i = 0; i < name.length; i++) if (name[i] !== bytes[start + i]) return false;
+  for (let i = 0; i < name.length; i++) if (name.charCodeAt(i) !== bytes[start + i]) return false;
   return true;
 }
 

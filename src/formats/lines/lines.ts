@@ -6,7 +6,7 @@ import type { About, Piece, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
 import { LINE_ENDS, LINE_FEED, TextValues, textEnd } from "./text_value.ts";
 
 const [ROOT, LIST] = [-2, -3];
-const ABOUT: About = { mustBeThere: true, areDistinctive: true, hasNoGaps: true };
+const ABOUT: About = { mustBeThere: true, areDistinctive: true };
 /** So many bytes are searched for line ends between two looks at whether others wait. */
 const PIECE_BYTES = 1 << 16;
 
@@ -55,6 +55,7 @@ class LineTree implements Tree {
   readonly bytes: Uint8Array;
   readonly root = ROOT;
   readonly fault = null;
+  readonly hasFreeGaps = true;
   private readonly starts: Int32Array;
   private readonly values: TextValues;
   private readonly linesBefore: number;

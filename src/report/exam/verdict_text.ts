@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import { MOST_TOLD, toldOf } from "../files/alignment_words.ts";
 import { leadingDifference } from "../files/layout_document.ts";
-import { lostBitsInWords, stepsApart, stepsInWords } from "../files/numbers_apart.ts";
+import { fieldsApartInWords } from "../files/numbers_apart.ts";
 import type { Report } from "../schema.ts";
 import { wrongWidthIn } from "../sentence.ts";
 import { UNPAINTED } from "../words/labelled.ts";
@@ -128,9 +128,7 @@ function presenceOf(first: First): string | null {
 /** How far apart two numbers are, where that says more than the numbers: floats that were rounded, and overflows. */
 function apartInWords(first: First): string {
   const { type, expected_bytes, actual_bytes } = first;
-  const steps = stepsApart(type, expected_bytes, actual_bytes);
-  if (steps === null) return lostBitsInWords(type, expected_bytes, actual_bytes);
-  return stepsInWords(steps);
+  return fieldsApartInWords(type, expected_bytes, actual_bytes);
 }
 
 /** What follows the place of the first difference: ` is 0, expected 1`. Without a place it stands alone. */

@@ -1,27 +1,28 @@
 import type { FormatDiff } from "../../diff/files/format_diff.ts";
 import { type WrongValue, wrongWords } from "../../diff/files/wrong_values.ts";
+import { distanceOf, type NumberType } from "../../formats/tolerance.ts";
 import type { Report } from "../schema.ts";
 
-/** How many numbers of the same type lie between two floats, and one more: 1 for neighbours. Null for other types, and for NaN. */
-export function stepsApart(type: string | null, expected: string, actual: string): bigint | null {
-  const [, size, order] = /^f([48])([lb]e)$/.exec(type ?? "") ?? [];
-  if (
-    size === undefined ||
-    expected.length !== 2 * Number(size) ||
-    actual.length !== expected.length
-  ) {
-    return null;
-  }
-  const [a, b] = [expected, actual].map((digits) => placeOf(digits, order === "le"));
-  return a == null || b == null ? null : a < b ? b - a : a - b;
+/** Steps between floats (units in the last place) that may come from rounding. */
+const FEW_STEPS = 1000;
+
+/** ` (2 ulp)` if rounding may explain the distance of two floats; else empty. */
+function stepsInWords(expected: number, actual: number, type: NumberType): string {
+  const { ulp } = distanceOf(expected, actual, type);
+  return ulp === 0 || ulp > FEW_STEPS ? "" : ` (${ulp} ulp)`;
 }
 
-/** Steps between floats (units in the last place) that may come from rounding. */
-const FEW_STEPS = 1000n;
-
-/** ` (2 ulp)` if rounding may explain so many steps; else empty. */
-export function stepsInWords(steps: bigint): string {
-  return steps > FEW_STEPS ? "" : ` (${steps} ulp)`;
+/** What explains two numbers of a layout, given as hex: rounding, a conversion or an overflow. Empty if nothing does. */
+export function fieldsApartInWords(type: string | null, expected: string, actual: string): string {
+  const [, size, order] = /^f([48])([lb]e)$/.exec(type ?? "") ?? [];
+  if (size === undefined) return lostBitsInWords(type, expected, actual);
+  if ([expected, actual].some(({ length }) => length !== 2 * Number(size))) return "";
+  const floatOf = (digits: string): number => {
+    const bytes = Uint8Array.from(digits.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
+    const view = new DataView(bytes.buffer);
+    return size === "4" ? view.getFloat32(0, order === "le") : view.getFloat64(0, order === "le");
+  };
+  return stepsInWords(floatOf(expected), floatOf(actual), size === "4" ? "f4" : "f8");
 }
 
 const WHOLE = /^-?\d+$/;
@@ -37,13 +38,7 @@ export function numbersApartInWords(...texts: [expected: string, actual: string]
     return overflowInWords(right, wrong, 64) || overflowInWords(right, wrong, 32);
   }
   if (Object.is(Number(texts[0]), Number(texts[1]))) return " (equal as 64-bit floats)";
-  const [expected = "", actual = ""] = texts.map((text) => {
-    const view = new DataView(new ArrayBuffer(8));
-    view.setFloat64(0, Number(text));
-    return view.getBigUint64(0).toString(16).padStart(16, "0");
-  });
-  const steps = stepsApart("f8be", expected, actual);
-  return steps ? stepsInWords(steps) : "";
+  return stepsInWords(Number(texts[0]), Number(texts[1]), "f8");
 }
 
 /** The same for two lines that differ in one number. */
@@ -84,20 +79,8 @@ function slipInWords(right: bigint, wrong: bigint, bits = 64): string {
   return narrow === undefined ? "" : ` (not sign-extended from ${narrow} bits)`;
 }
 
-/** The place of a float among all of its type, in their order. */
-function placeOf(digits: string, isLittleEndian: boolean): bigint | null {
-  const bytes = digits.match(/../g) ?? [];
-  const bits = BigInt(`0x${(isLittleEndian ? bytes.reverse() : bytes).join("")}`);
-  const width = BigInt(4 * digits.length);
-  const sign = 1n << (width - 1n);
-  const size = bits & (sign - 1n);
-  const infinity = width === 32n ? 0x7f80_0000n : 0x7ffn << 52n;
-  if (size > infinity) return null;
-  return bits >= sign ? -size : size;
-}
-
 /** What explains two whole numbers of a layout: a conversion, or an overflow in half of their bits. Empty for all others. */
-export function lostBitsInWords(type: string | null, expected: string, actual: string): string {
+function lostBitsInWords(type: string | null, expected: string, actual: string): string {
   const [, sign, size, order] = /^([us])([248])([lb]e)$/.exec(type ?? "") ?? [];
   const digits = 2 * Number(size);
   if (size === undefined || expected.length !== digits || actual.length !== digits) return "";

@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { NothingCompared } from "../../../src/diff/files/format_diff.ts";
 import { differenceRows } from "../../../src/report/files/difference_rows.ts";
-import { jsonDiff } from "../../support/json_diff.ts";
+import { found, jsonDiff } from "../../support/json_diff.ts";
 import { told } from "../../support/told.ts";
 
 const MAP = "; if they come from a hash map, sort them in both programs";
@@ -176,19 +176,19 @@ describe("names choose what is compared", () => {
   const LINES = '{"g":1}\n\n{"g":2}\n{"g":3}\n';
   const LISTED = '{"line":[{"x":1}],"x":3}';
   test.each([
-    [{ fields: ["line[1].g"] }, LINES, "2", "line[3].g is 9, expected 2"],
-    [{ fields: ["line[3].g"] }, LINES, "2", SAME],
-    [{ fields: ["line[3]"] }, LINES, "2", SAME],
-    [{ only: ["line[3].g"] }, LINES, "1", SAME],
-    [{ only: ["line[3].g"] }, LINES, "2", "line[3].g is 9, expected 2"],
-    [{ fields: ["line[5].g"] }, '{"g":1}', "1", "g is 9, expected 1"],
-    [{ fields: ["line[1].g"] }, '{"g":1}', "1", SAME],
-    [{ fields: ["line[].g"] }, '{"line":4,"g":1}', "1", SAME],
-    [{ only: ["line[].x"] }, LISTED, "1", "line[0].x is 9, expected 1"],
-    [{ fields: ["line[].x"] }, LISTED, "3", "x is 9, expected 3"],
-    [{ fields: ['[""]'] }, '{"":2,"g":1}', "1", "g is 9, expected 1"],
-  ])("%j means no other part of %j, if %s is wrong", async (names, text, value, first) => {
-    expect((await told(text, text.replace(value, "9"), names))[0]).toBe(first);
+    [{ fields: ["line[1].g"] }, LINES, "2", ["changed line[3].g"]],
+    [{ fields: ["line[3].g"] }, LINES, "2", []],
+    [{ fields: ["line[3]"] }, LINES, "2", []],
+    [{ only: ["line[3].g"] }, LINES, "1", []],
+    [{ only: ["line[3].g"] }, LINES, "2", ["changed line[3].g"]],
+    [{ fields: ["line[5].g"] }, '{"g":1}', "1", ["changed g"]],
+    [{ fields: ["line[1].g"] }, '{"g":1}', "1", []],
+    [{ fields: ["line[].g"] }, '{"line":4,"g":1}', "1", []],
+    [{ only: ["line[].x"] }, LISTED, "1", ["changed line[0].x"]],
+    [{ fields: ["line[].x"] }, LISTED, "3", ["changed x"]],
+    [{ fields: ['[""]'] }, '{"":2,"g":1}', "1", ["changed g"]],
+  ])("%j means no other part of %j, if %s is wrong", (names, text, value, differences) => {
+    expect(found(text, text.replace(value, "9"), names)).toEqual(differences);
   });
 
   test("a file with a single line is no exception", async () => {
@@ -226,15 +226,19 @@ describe("another spelling of the same value", () => {
     ["0", "0.0e7"],
     ["-0", "-0.0"],
     ["9007199254740993", "9.007199254740993e15"],
-  ])("is a mismatch unless it is ignored: %s and %s", async (right, wrong) => {
+  ])("is a mismatch unless it is ignored: %s and %s", (right, wrong) => {
     const texts = [`{"v":${right}}`, `{"v":${wrong}}`] as const;
-    expect(await told(...texts)).toEqual([
-      `the values are the same, but the spelling of v is ${wrong}, expected ${right}`,
+    expect(found(...texts)).toEqual(["respelled v"]);
+    expect(jsonDiff(...texts, IGNORED)).toMatchObject({
+      isSame: true,
+      ignored: [{ name: "value spelling" }],
+    });
+  });
+
+  test("is told with what to do", async () => {
+    expect(await told('{"v":1}', '{"v":1.0}')).toEqual([
+      "the values are the same, but the spelling of v is 1.0, expected 1",
       "note      write values the same way in both programs, or ignore their spelling: --ignore 'value spelling'",
-    ]);
-    expect(await told(...texts, IGNORED)).toEqual([
-      SAME,
-      "ignored   value spelling differs (--ignore)",
     ]);
   });
 
@@ -255,8 +259,8 @@ describe("another spelling of the same value", () => {
     [String.raw`"\t"`, '"\t"'],
     [String.raw`"\\x"`, String.raw`"\x"`],
     ['"x"', String.raw`"\x"`],
-  ])("is never another value: %s and %s", async (right, wrong) => {
-    expect((await told(`{"v":${right}}`, `{"v":${wrong}}`, IGNORED))[0]).toMatch(/^v is /);
+  ])("is never another value: %s and %s", (right, wrong) => {
+    expect(found(`{"v":${right}}`, `{"v":${wrong}}`, IGNORED)).toEqual(["changed v"]);
   });
 
   test("of any string is found to be the same", () => {
@@ -296,6 +300,27 @@ describe("another spelling of the same value", () => {
       ORDER_NOTE,
     ]);
   });
+});
+
+test("the whole file has a name in sentences", async () => {
+  expect(await told('{"a":1}', "[1]")).toEqual(['the file is [1], expected {"a":1}']);
+});
+
+test("a name that no file has gets a suggestion", async () => {
+  expect(await told(STEPS, STEPS.replace("1", "7"), { fields: ["pc"] })).toContain(
+    "note      neither file has pc; did you mean line[].pc?",
+  );
+});
+
+test("floats are summed up in bounds that the tolerance takes", async () => {
+  const texts = ["[0.3,1,9.5]", "[0.30000000000000004,1.0000001,9.5]"] as const;
+  const bounds = "by at most abs=1.1e-7, rel=1e-7; furthest at [1]";
+  expect(await told(...texts)).toContain(`note      2 floats differ, ${bounds}`);
+  expect(await told(...texts, { tolerance: { absolute: 1.1e-7 } })).toEqual([
+    SAME,
+    "ignored   [] differs (--tolerance)",
+    `note      2 floats differ within the tolerance, ${bounds}`,
+  ]);
 });
 
 test("lines of JSON are compared by their values", async () => {
