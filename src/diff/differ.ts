@@ -15,12 +15,12 @@ import { isWithinTolerance } from "../formats/tolerance.ts";
 import { NONE, type Piece, type Span, type Tree } from "../formats/tree.ts";
 import type { Diff, DiffOptions, Order } from "./difference.ts";
 import { isRising } from "./stream/pairing.ts";
-import { type Elements, elementAt, withoutEqualEnds } from "./walk/elements.ts";
+import { type Elements, elementAt, type TwoLists, withoutEqualEnds } from "./walk/elements.ts";
 import { EqualBytes } from "./walk/equal_bytes.ts";
 import { type Finding, Findings } from "./walk/findings.ts";
 import { Members } from "./walk/members.ts";
 import { NodeHashes, reasonToDiffer } from "./walk/node_hashes.ts";
-import { ListPairer, pairedByIndex } from "./walk/pair_lists.ts";
+import { ListPairer, type ListPairing, pairedByIndex } from "./walk/pair_lists.ts";
 import { Kind, type Place } from "./walk/place.ts";
 import { Values } from "./walk/values.ts";
 
@@ -61,7 +61,7 @@ class Differ {
   private readonly selection: Selection;
   private readonly mostPaired: number;
   private readonly mostDepth: number;
-  private readonly isByIndex: boolean;
+  private readonly options: DiffOptions;
   private readonly pieces: Pieces;
   private readonly bytes: EqualBytes;
   private readonly values: Values;
@@ -74,7 +74,7 @@ class Differ {
     this.selection = selection;
     this.mostPaired = options.mostPaired ?? Infinity;
     this.mostDepth = options.mostDepth ?? MOST_DEPTH;
-    this.isByIndex = options.isByIndex ?? false;
+    this.options = options;
     this.pieces = options.pieces ?? new Pieces();
     this.bytes = new EqualBytes(ours.bytes, theirs.bytes);
     this.values = new Values(ours, theirs);
@@ -198,7 +198,7 @@ class Differ {
       const parts = tree.parts(list);
       return { tree, hashes, list, parts, from: 0, size: parts.length, spare: 0 };
     };
-    const isByIndex = this.isByIndex || scope.choosesIndexes;
+    const isByIndex = this.options.isByIndex || scope.choosesIndexes;
     const lists = withoutEqualEnds(
       [whole(this.ours, pair.one, this.hashes[0]), whole(this.theirs, pair.other, this.hashes[1])],
       this.bytes,
@@ -206,11 +206,8 @@ class Differ {
     );
     const [ours, theirs] = lists;
     const isTooLong = !isByIndex && lists.some(({ size }) => size > this.mostPaired);
-    const hasTolerance = this.selection.tolerance !== null;
     const { partners, isMoved, isGivenUp, key } =
-      isByIndex || isTooLong
-        ? pairedByIndex(lists)
-        : yield* new ListPairer(lists, scope, hasTolerance, this.pieces).pair();
+      isByIndex || isTooLong ? pairedByIndex(lists) : yield* this.pairElements(lists, scope);
     this.findings.isGivenUp ||= isGivenUp || isTooLong;
     const elements = partners.reduce((sum, j) => sum - (j < 0 ? 1 : 0), ours.parts.length);
     const kind = above.kind.element({ elements, hasAdded: elements < theirs.parts.length });
@@ -239,6 +236,19 @@ class Differ {
     const order = isMoved ? this.addOrder(pair, paired, "elements", key) : null;
     yield* this.compareParts(pair, paired, order);
     releaseLarge(partners);
+  }
+
+  private *pairElements(lists: TwoLists, scope: Scope): Work<ListPairing> {
+    const { partnersOf, isInOrder } = this.options;
+    if (partnersOf !== undefined) {
+      const nodesOf = (list: Elements) =>
+        Array.from({ length: list.size }, (_, i) => elementAt(list, i));
+      const partners = partnersOf(nodesOf(lists[0]), nodesOf(lists[1]));
+      return { partners, isMoved: false, isGivenUp: false, key: null };
+    }
+    const hasTolerance = this.selection.tolerance !== null;
+    const found = yield* new ListPairer(lists, scope, hasTolerance, this.pieces).pair();
+    return found.isMoved && isInOrder ? pairedByIndex(lists) : found;
   }
 
   /** Visits the parts in the order of the files. `order` learns whether anything else differs. */

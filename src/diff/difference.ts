@@ -132,6 +132,10 @@ export interface DiffOptions {
   readonly mostPaired?: number;
   /** Pairs all elements by their indexes, so that the first difference is the first in the files. */
   readonly isByIndex?: boolean;
+  /** Pairs elements by their indexes where the best pairing would move some. */
+  readonly isInOrder?: boolean;
+  /** Pairs elements in place of the search: for each of ours, the index of its partner among theirs, or -1. Partners must rise. */
+  readonly partnersOf?: (ours: readonly number[], theirs: readonly number[]) => Int32Array;
   /** For trees whose depth has its own bound. The default is MOST_DEPTH. */
   readonly mostDepth?: number;
   readonly pieces?: Pieces | undefined;

@@ -14,9 +14,10 @@ import {
   withReplacements,
 } from "./edit_script.ts";
 import { type Edit, type EditPattern, editsOf, patternsOf } from "./edits.ts";
+import { haveSameFields, isOfFields } from "./field_bounds.ts";
+import { pairingFields } from "./field_partners.ts";
 import { FieldTable } from "./field_table.ts";
 import { findOrder, type Order } from "./order.ts";
-import { haveSameFields, isOfFields, pairingFields } from "./paired_fields.ts";
 import { rootsOf } from "./roots.ts";
 import { extentsOf, slideGaps } from "./slide.ts";
 import type { Costs, Meter } from "./wavefront.ts";

@@ -3,7 +3,7 @@ import { finished } from "../../base/work.ts";
 import type { Findings } from "../../diagnose/judge/judge.ts";
 import type { Alignment } from "../../diff/align/align.ts";
 import { tile } from "../../diff/align/edit_script.ts";
-import { type NamedDump, pairingFields } from "../../diff/align/paired_fields.ts";
+import { type NamedDump, pairingFields } from "../../diff/align/field_partners.ts";
 import { DividedBlocks } from "../../diff/stream/divided_blocks.ts";
 import type { FieldMap } from "../../formats/dump/field_map.ts";
 import { isReadable } from "../../formats/dump/fields.ts";
