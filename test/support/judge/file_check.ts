@@ -57,7 +57,9 @@ export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
   checkFindings(findings, right, pair, doubts);
   // If a name has an index, one file may let an element differ, and the other not.
   const areNamed = !ignored.some((name) => /\[\d/.test(name));
-  if (areNamed && findings.widths === null) checkDifferences(report, right, files, doubts);
+  // The layout misreads fields that a wider or narrower one has moved.
+  const areInPlace = findings.widths === null && !findings.resized;
+  if (areNamed && areInPlace) checkDifferences(report, right, files, doubts);
   const told = report.first_divergence;
   if (first === null || told === null) return doubts.wrong;
   const isAt = (offset: number | null | undefined) => isPlace(offset ?? -1, right, files[1]);
@@ -77,6 +79,7 @@ export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
     const rests = files.map((file, i) => String(file.subarray(start + (sizes[i] as number))));
     const isRight = path === first.path && end - start === sizes[0];
     doubts.check("resized field", isRight && rests[0] === rests[1], line);
+    doubts.check("fields that only moved", report.differences?.groups.length === 1, line);
     return doubts.wrong;
   }
   const read = readFirstLine(line);
