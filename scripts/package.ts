@@ -22,6 +22,7 @@ import { PAGE as BUILT_PAGE, buildPage } from "../src/build/build_page.ts";
 import { bundle, compatibility, ROOT } from "../src/cli/oracles/local_oracle.ts";
 import { PAGE, SETTINGS, WORKER } from "../src/cli/packaged/local_oracle.ts";
 import { reportSchema } from "../src/report/schema.ts";
+import { COMMAND_CHUNKS } from "./support/command_chunks.js";
 import { declarationsOf } from "./support/schema_types.ts";
 
 const DIST = join(ROOT, "dist");
@@ -69,6 +70,7 @@ async function buildCommands(): Promise<void> {
         input: { assay: join(SRC, "cli/start.js"), library: join(SRC, "library.ts") },
         output: {
           entryFileNames: "[name].js",
+          codeSplitting: COMMAND_CHUNKS,
           chunkFileNames: "chunks/[name]-[hash].js",
           // Keep names readable in stack traces, which users may report.
           keepNames: true,

@@ -16,6 +16,7 @@ import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import "../../src/cli/old_node.js";
+import { COMMAND_CHUNKS } from "./command_chunks.js";
 
 const ROOT = join(import.meta.dirname, "../..");
 const COMMANDS = join(ROOT, "build/commands");
@@ -37,7 +38,7 @@ const { buildMutants } = await import(pathToFileURL(join(PACKAGES, "build_mutant
 await buildMutants();
 
 const fresh = `${COMMANDS}.${process.pid}`;
-await bundle("src/cli/start.js", fresh, ELSEWHERE);
+await bundle("src/cli/start.js", fresh, ELSEWHERE, { codeSplitting: COMMAND_CHUNKS });
 rmSync(COMMANDS, { recursive: true, force: true });
 renameSync(fresh, COMMANDS);
 
@@ -88,7 +89,7 @@ function install() {
   execFileSync("npm", ["ci", ...options], { cwd: PACKAGES, stdio: "inherit" });
 }
 
-async function bundle(input, dir, external) {
+async function bundle(input, dir, external, output = {}) {
   await build({
     input: join(ROOT, input),
     platform: "node",
@@ -96,6 +97,6 @@ async function bundle(input, dir, external) {
     resolve: { modules: [join(hasAll ? ROOT : PACKAGES, "node_modules")] },
     plugins: [dynamicImportVarsPlugin(), importGlobPlugin()],
     // All files are in one folder, two below the root, so that paths from import.meta.dirname are right.
-    output: { dir, entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" },
+    output: { dir, entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js", ...output },
   });
 }

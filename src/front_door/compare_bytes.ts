@@ -1,9 +1,5 @@
-import { areEqual } from "../base/bytes.ts";
 import type { Pace } from "../base/pace.ts";
 import { textSha256 } from "../base/sha256.ts";
-import { FORM } from "../diagnose/arrival_bugs.ts";
-import { waysOf } from "../diagnose/arrivals.ts";
-import { carriedDumps } from "../diagnose/transports.ts";
 import type { Ignoring, TwoFiles } from "../diff/files/files_findings.ts";
 import { judgeFiles } from "../diff/files/judge_files.ts";
 import { isText } from "../formats/contents.ts";
@@ -46,9 +42,6 @@ async function damageOf([expected, actual]: TwoFiles): Promise<Bug | null> {
   if (Math.max(expected.length, actual.length / 4) > MOST_DAMAGED_BYTES || isText(expected)) {
     return null;
   }
-  for (const { bug, bytes } of carriedDumps(expected)) if (areEqual(bytes, actual)) return bug;
-  // Files aren't sent with curl -d.
-  return (
-    (await waysOf(actual)).find(({ bug, isOf }) => bug !== FORM && isOf(expected))?.bug ?? null
-  );
+  const { damageBetween } = await import("../diagnose/damage.ts");
+  return damageBetween(expected, actual);
 }

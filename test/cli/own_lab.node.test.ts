@@ -143,7 +143,7 @@ describe("exam", () => {
     const body = `case $* in *--digests) ${detour} "$@" | sed '${change}' ;; *) ${detour} "$@" ;; esac`;
     const { code, stdout } = await exam("--program", script(folder, `${name.length}.sh`, body));
     expect(code).toBe(2);
-    expect(stdout).toContain("--digests can't be read: line[1] is ");
+    expect(stdout).toContain("--digests can't be read: line 1 is ");
   });
 
   test("gives no verdict on digests of which a line can't be read", async () => {
@@ -156,7 +156,7 @@ describe("exam", () => {
     const headed = await exam("--program", with1("headed", "echo step hash", ":"));
     expect(headed.code).toBe(2);
     expect(headed.stdout).toContain(
-      `--digests can't be read: line[1] is "step hash"; expected a number and a word for each step\n`,
+      `--digests can't be read: line 1 is "step hash"; expected a number and a word for each step\n`,
     );
     const ended = await exam("--program", with1("ended", ":", "echo; echo"));
     expect(ended.stdout).toContain("the first wrong step is 11, and step 12 is right again\n");
@@ -431,7 +431,7 @@ describe("bisect without a layout", () => {
     const other = writing(`b${name.length}`, `echo '{"u":{"t":'$t',"x":0},${hp}2}'`);
     const { stdout } = await bisect(other, one);
     expect(stdout).toContain(words);
-    expect(stdout.includes("the rest differs")).toBe(name === "has brackets");
+    expect(stdout.includes("the rest differs")).toBe(true);
   });
 
   test("names a missing element beside members in another order", async () => {

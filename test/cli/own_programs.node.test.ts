@@ -541,5 +541,5 @@ test("assay diff counts the lines that it doesn't list, and --details lists them
   const text = (word: string) => Array.from({ length: 50 }, (_, i) => `${word} ${i}\n`).join("");
   expect((await diff(text("a"), text("b"))).all).toMatch(/line\[5\] is .*\n +and 45 more\n/);
   const { all } = await diff(text("a"), text("b"), "--details");
-  expect([all.match(/line \d+ is /g)?.length, all.includes(" more")]).toEqual([50, false]);
+  expect([all.match(/line\[\d+\] is /g)?.length, all.includes(" more")]).toEqual([50, false]);
 });

@@ -127,7 +127,7 @@ test("digests that can't be read are named, and never ignored", async () => {
   const headed = `case $* in *--digests) echo step,hash ;; esac; ${reference} "$@"`;
   const { code, stdout } = await record(lab, script(folder, "headed.sh", headed));
   expect(code).toBe(2);
-  expect(stdout).toContain('--digests can\'t be read: line[1] is "step,hash"; expected a number');
+  expect(stdout).toContain('--digests can\'t be read: line 1 is "step,hash"; expected a number');
   expect(readdirSync(lab).sort()).toEqual(["cases.tsv", "layout.ksy"]);
 
   await record(lab, reference);
@@ -135,7 +135,7 @@ test("digests that can't be read are named, and never ignored", async () => {
   write(lab, "golden/spring.digests", `<<<<<<< HEAD\n${readFileSync(file, "utf8")}`);
   const exam = await within(["exam", "--lab", lab, "--program", reference]);
   expect(exam.code).toBe(2);
-  expect(exam.stdout).toContain(`${file}: line[1] is "<<<<<<< HEAD"; expected a number and a word`);
+  expect(exam.stdout).toContain(`${file}: line 1 is "<<<<<<< HEAD"; expected a number and a word`);
 });
 
 test("two recordings of one folder wait for each other, and keep all cases", {

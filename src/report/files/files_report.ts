@@ -3,7 +3,7 @@ import { LIMITS } from "../../base/limits.ts";
 import type { KeyedDifferences } from "../../diff/align/keyed_differences.ts";
 import type { FilesFindings } from "../../diff/files/files_findings.ts";
 import { ENGINE_VERSION, SCHEMA_VERSION } from "../../labs/version.ts";
-import { differences, divergence } from "../build.ts";
+import { differences, divergence } from "../comparison_document.ts";
 import type { Report } from "../schema.ts";
 import { alignmentDocument, skippedDocument } from "./alignment_words.ts";
 import { floatNotes } from "./difference_words.ts";
