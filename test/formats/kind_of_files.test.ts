@@ -25,6 +25,7 @@ test.each([
   ["1,2\n3,2\n", ".csv", undefined, "csv"],
   ["1,2\n3,2\n", "", "csv", "csv"],
   ["Hello, world\nBye, 2\n", "", undefined, "text"],
+  ["a,b\r1,2\r", ".csv", undefined, "text"],
   ["a\n2\n", ".csv", undefined, "text"],
   ['{"a":1,"b":2}', ".csv", undefined, "json"],
   ['starting\n{"a":1}\n{"a":2}\n', "", undefined, "json"],

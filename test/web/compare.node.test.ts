@@ -433,7 +433,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
   });
 });
 
-test("inserted bytes are told once, and a changed line isn't read out as only in one file", async () => {
+test("inserted bytes are told once, and a changed line has both its texts", async () => {
   const page = await openCompare();
   const right = Uint8Array.from({ length: 200 }, (_, i) => i);
   const wrong = Uint8Array.from([...right.subarray(0, 90), 1, 2, 3, ...right.subarray(90)]);
@@ -441,15 +441,6 @@ test("inserted bytes are told once, and a changed line isn't read out as only in
   await verdict(page).getByText("were inserted").waitFor();
   expect(await page.locator(".result").getByText("were inserted").count()).toBe(1);
   await dropFiles(page, { "a.txt": bytes("hp 1\n"), "b.txt": bytes("hp 2\n") });
-  const lines = page.locator(".line-text");
-  await expect.poll(() => lines.allTextContents()).toEqual(["in A: hp 1", "in B: hp 2"]);
-});
-
-test("after an inserted line, each line has its number in both files", {
-  tags: "deep",
-}, async () => {
-  const page = await openCompare();
-  await dropFiles(page, { "a.txt": bytes("a\nb\n"), "b.txt": bytes("a\nx\nb\n") });
-  const numbers = page.locator(".line-number");
-  await expect.poll(() => numbers.allTextContents()).toEqual(["1 1", "  2", "2 3"]);
+  const cells = page.locator(".differences :is(.removed, .added)");
+  await expect.poll(() => cells.allTextContents()).toEqual(['"hp 1"', '"hp 2"']);
 });

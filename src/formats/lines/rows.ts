@@ -18,6 +18,9 @@ export interface Dialect {
 /** The name of a column: no number, and no line of a log. */
 const PLAIN_NAME = /^\p{L}[\p{L}\d_ .()/%-]{0,39}$/u;
 
+/** A name doesn't begin like a number or a date, and holds no time and no word such as pid=7. */
+const NO_NAME = /^\s*[-+.]?\d|=|\d:\d/;
+
 /** Takes the separator that gives most of the first rows the same number of cells. Without any, a table has one column. */
 export function dialectOf(bytes: Uint8Array): Dialect {
   const head = bytes.subarray(0, SAMPLE_BYTES);
@@ -30,11 +33,14 @@ export function dialectOf(bytes: Uint8Array): Dialect {
     }
   }
   const [first = [""], second] = best.rows;
-  // Names don't begin like numbers, dates or times, and hold no word such as pid=7.
-  const isHeader = first.every((name) => !/^[-+.]?\d|=|\d:\d/.test(name));
+  // Spreadsheets fill a title's row with empty cells.
+  const full = best.rows.find((cells) => cells.every((cell) => cell !== ""));
+  const header = [full, first].find((cells) => cells?.every((cell) => !NO_NAME.test(cell)));
+  // Where lines end in CR alone, all rows look like one.
+  const cells = first.some((cell) => cell.includes("\r")) && second === undefined ? [""] : first;
   return {
     separator: best.separator,
-    columns: first.map((name, i) => (isHeader && name.trim()) || `column${i + 1}`),
+    columns: cells.map((_, i) => header?.[i]?.trim() || `column${i + 1}`),
     isEvident: best.isAll && second !== undefined && first.every((name) => PLAIN_NAME.test(name)),
   };
 }
@@ -46,10 +52,7 @@ function firstRows(bytes: Uint8Array, separator: number): string[][] {
     const cells = edges.flatMap((start, i) =>
       i % 2 === 0 ? [bytes.subarray(start, edges[i + 1])] : [],
     );
-    // Only the first row of a width is read as names.
-    const isNew = rows.every(({ length }) => length !== cells.length);
-    if (cells.length > 1 || cells[0]?.length)
-      rows.push(cells.map((one) => (isNew ? nameOf(one) : "")));
+    if (cells.length > 1 || cells[0]?.length) rows.push(cells.map(nameOf));
   }
   return rows;
 }
