@@ -87,3 +87,11 @@ test("the first divergence of a table is a line of text", async () => {
     actual_value: "4,dig,5",
   });
 });
+
+test("a line of very many cells is compared whole, to its last one", async () => {
+  const wide = (last: number) => `${TABLE}${",".repeat(9000)}${last}\n`;
+  const found = await differences(wide(1), wide(2), { ignore: ["name"] }, ".csv");
+  expect(found).toMatchObject([
+    ["changed", "line[6]", expect.stringContaining("1"), expect.stringContaining("2")],
+  ]);
+});

@@ -6,6 +6,9 @@ const SEPARATORS = [0x2c, 0x3b, 0x09];
 /** So many rows, within so many bytes, show how a table is written. */
 const [SAMPLE_ROWS, SAMPLE_BYTES] = [20, 1 << 16];
 
+/** A row is read without a pause, so a wider one is no row of a table. */
+const MOST_COLUMNS = 4096;
+
 /** How a table is written. */
 export interface Dialect {
   readonly separator: number;
@@ -24,17 +27,19 @@ const NO_NAME = /^\s*[-+.]?\d|=|\d:\d/;
 /** Takes the separator that gives most of the first rows the same number of cells. Without any, a table has one column. */
 export function dialectOf(bytes: Uint8Array): Dialect {
   const head = bytes.subarray(0, SAMPLE_BYTES);
-  let best = { separator: SEPARATORS[0] as number, rows: [] as string[][], isAll: false };
+  let best = { separator: SEPARATORS[0] as number, rows: [] as Uint8Array[][], isAll: false };
   for (const separator of SEPARATORS) {
     const all = firstRows(head, separator);
     for (const [width, rows] of Map.groupBy(all, ({ length }) => length)) {
       const gain = rows.length - best.rows.length || width - (best.rows[0]?.length ?? 0);
-      if (width > 1 && gain > 0) best = { separator, rows, isAll: rows.length === all.length };
+      if (width > 1 && width <= MOST_COLUMNS && gain > 0)
+        best = { separator, rows, isAll: rows.length === all.length };
     }
   }
-  const [first = [""], second] = best.rows;
+  const [top, second] = best.rows;
+  const first = top?.map(nameOf) ?? [""];
   // Spreadsheets fill a title's row with empty cells.
-  const full = best.rows.find((cells) => cells.every((cell) => cell !== ""));
+  const full = best.rows.find((cells) => cells.every(({ length }) => length > 0))?.map(nameOf);
   const header = [full, first].find((cells) => cells?.every((cell) => !NO_NAME.test(cell)));
   // Where lines end in CR alone, all rows look like one.
   const cells = first.some((cell) => cell.includes("\r")) && second === undefined ? [""] : first;
@@ -45,14 +50,14 @@ export function dialectOf(bytes: Uint8Array): Dialect {
   };
 }
 
-function firstRows(bytes: Uint8Array, separator: number): string[][] {
-  const [rows, edges] = [[] as string[][], [] as number[]];
+function firstRows(bytes: Uint8Array, separator: number): Uint8Array[][] {
+  const [rows, edges] = [[] as Uint8Array[][], [] as number[]];
   for (let at = 0; at < bytes.length && rows.length < SAMPLE_ROWS; ) {
     at = readRow(bytes, at, separator, edges);
     const cells = edges.flatMap((start, i) =>
       i % 2 === 0 ? [bytes.subarray(start, edges[i + 1])] : [],
     );
-    if (cells.length > 1 || cells[0]?.length) rows.push(cells.map(nameOf));
+    if (cells.length > 1 || cells[0]?.length) rows.push(cells);
   }
   return rows;
 }
@@ -76,7 +81,8 @@ export function readRow(bytes: Uint8Array, start: number, separator: number, edg
     const after = bytes[at] === QUOTE ? closingQuote(bytes, at) + 1 : 0;
     if (after > 0 && (after === length || bytes[after] === separator || isLineEnd(after)))
       at = after;
-    while (at < length && bytes[at] !== separator && bytes[at] !== LINE_FEED) at++;
+    const stop = edges.length > 2 * MOST_COLUMNS ? LINE_FEED : separator;
+    while (at < length && bytes[at] !== stop && bytes[at] !== LINE_FEED) at++;
     const isCrLf = bytes[at] === LINE_FEED && bytes[at - 1] === RETURN && at > start;
     edges.push(isCrLf ? at - 1 : at);
     if (bytes[at] !== separator) return Math.min(length, at + 1);

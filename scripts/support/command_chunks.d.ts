@@ -1,0 +1,2 @@
+/** command_chunks.js is JavaScript, because an older Node runs it. */
+export const COMMAND_CHUNKS: { groups: { name: string; priority?: number; test: RegExp }[] };
