@@ -7,6 +7,7 @@ import {
   type CountedUnit,
   unitsIn,
 } from "../../formats/kaitai/expressions/text_units.ts";
+import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { LayoutField } from "../../formats/kaitai/layout/field_type.ts";
 import type { FoundField } from "../../formats/kaitai/walk/found_field.ts";
 import { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
@@ -32,7 +33,7 @@ export function* findingCharacters(
 }
 
 /** Whether a text differs that has fewer characters than bytes. A length that counts characters cuts such a text short. */
-export function mayBeMiscounted({ ours, kept, total }: LayoutDifferences): boolean {
+export function mayBeMiscounted({ ours, kept, total, kinds }: LayoutDifferences): boolean {
   const isLonger = (at: number) => {
     const { type } = ours.kind(at);
     if (!("encoding" in type && "extent" in type) || type.extent.size?.kind !== "name")
@@ -43,7 +44,9 @@ export function mayBeMiscounted({ ours, kept, total }: LayoutDifferences): boole
   for (const difference of kept) {
     for (let [at, until] = difference.ours; at < until; at++) if (isLonger(at)) return true;
   }
-  return total > kept.length;
+  // Of the other differences, only the kinds are known. A switch may choose a text.
+  const mayBeText = ({ field }: FieldKind) => /^(text|switch)$/.test(field?.type.kind ?? "");
+  return total > kept.length && [...kinds.keys()].some(mayBeText);
 }
 
 /** Whether a field gives the size of a text. */
