@@ -49,8 +49,8 @@ export const FORMAT_NAMES = [...FORMATS.map(({ name }) => name), "bytes"];
 /** What kind of files two are. */
 export interface Kind {
   readonly contents: Contents;
-  /** The formats that they may have, in the order in which to try them. */
-  readonly rows: readonly FormatRow[];
+  /** The formats that they may have, in the order in which to try them. A later one costs nothing until it is asked for. */
+  rows(): Generator<FormatRow>;
 }
 
 /** Decides by the files' bytes and names, unless the user has named a format `as`. */
@@ -65,7 +65,10 @@ export function kindOfFiles(
       ? contents.some(({ bytes }, i) => row.mayBe(bytes, fileNames?.[i] ?? ""))
       : row === named;
   const areTexts = contents[0].encoding !== null;
-  return { contents, rows: FORMATS.filter((row) => row.isText === areTexts && fits(row)) };
+  function* rows() {
+    for (const row of FORMATS) if (row.isText === areTexts && fits(row)) yield row;
+  }
+  return { contents, rows };
 }
 
 /** JSON begins within so many bytes, after a banner. */

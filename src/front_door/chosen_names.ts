@@ -33,7 +33,7 @@ export function ignoringOf(
   const [one, other = one] = dumps;
   let isRead: boolean | undefined;
   const hasFormat = () =>
-    (isRead ??= !one || !other || kindOfFiles([one, other], format).rows.length > 0);
+    (isRead ??= !one || !other || !kindOfFiles([one, other], format).rows().next().done);
   const fields: string[] = [];
   const spans: ByteSpan[] = [];
   for (const text of ignore) {

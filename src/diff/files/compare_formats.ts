@@ -49,7 +49,7 @@ export async function compareFormats(
   const masks = fields.filter(isMaskName);
   const selection = selectionOf(parts);
   const reading = { selection, masks, linesBefore: start?.line, isNamed: !!parts.as, pieces };
-  const { read, refusals } = await firstReading(kind, reading, pace);
+  const { read, refusals } = await firstReading(contents, kind.rows(), reading, pace);
   if (read === null) return null;
   const { row, format } = read;
   const plain = read;
@@ -112,12 +112,8 @@ export async function absentNames(
     linesBefore: parts.start?.line,
     pieces,
   };
-  const named = rows.filter((row) => row !== TEXT_ROW);
-  const { read } = await firstReading(
-    { contents: [contents[0], contents[0]], rows: named },
-    reading,
-    pace,
-  );
+  const named = [...rows()].filter((row) => row !== TEXT_ROW);
+  const { read } = await firstReading([contents[0], contents[0]], named, reading, pace);
   if (read === null) return parts.only ?? [];
   const absent = await paced(read.selection.uncompared([read.trees[0]], pieces), pace);
   return absent.map(({ text }) => text);
@@ -125,7 +121,8 @@ export async function absentNames(
 
 /** Tries the formats in their order. `refusals` has what those said that didn't read both files. */
 async function firstReading(
-  { contents, rows }: Kind,
+  contents: Contents,
+  rows: Iterable<FormatRow>,
   reading: Reading,
   pace: Pace | undefined,
 ): Promise<{ read: Read | null; refusals: Opened[] }> {
