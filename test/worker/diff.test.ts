@@ -138,7 +138,7 @@ test.each<[string, readonly Part[], string]>([
   [
     "a part is unknown",
     [...BOTH, ["labs", "zab"]],
-    "400 labs is not known; expected one of expected, actual, layout, ignore, only, lab, details",
+    "400 labs is not known; expected one of expected, actual, layout, as, ignore, only, tolerance, lab, details",
   ],
   [
     "a parameter is a part",
@@ -163,7 +163,7 @@ test.each<[string, readonly Part[], string]>([
   [
     "a field has no layout",
     [...BOTH, ["ignore", "saved_at"]],
-    '400 ignore is "saved_at", which needs a layout: a file is binary or not UTF-8, so its parts have no names; expected a layout, or bytes such as 16..23',
+    '400 ignore is "saved_at", which needs a layout: a file is binary, so its parts have no names; expected a layout, or bytes such as 16..23',
   ],
   [
     "nothing has a name",
