@@ -83,9 +83,11 @@ test("a dump that fits two scenarios offers both, and no candidate cause is a fa
   await dropFile(page, "dump.bin", dumpOf("K02", "vote-by-length"));
   await page.getByText("Scenario K02 is a guess").waitFor();
   await page.getByText("a candidate with many stale entries can win").waitFor();
-  await page.getByText("Only with the bug: Node 0 is elected in term 4").waitFor();
+  await page.getByText(/^Node \d sends RequestVoteReply to node 0 and grants/).waitFor();
   expect(await page.locator("a.way").getAttribute("href")).toContain("tick=1275");
-  const harm = await page.getByRole("link", { name: "The harm" }).getAttribute("href");
+  const harm = await page
+    .getByRole("link", { name: "See the bug break an invariant" })
+    .getAttribute("href");
   expect(harm).toMatch(/scenario=T14.*tick=887/);
   await page.getByText("Read the rule").first().click();
   await page.locator(".broken", { hasText: "compared lexicographically" }).waitFor();
@@ -114,16 +116,18 @@ test("the page, its text and its report agree", {
   const page = await open("#verify?lab=raft&scenario=K02");
   await dropFile(page, "dump.bin", dumpOf("K02", "commit-any-term"));
   await page.locator("a.way").waitFor();
-  const parts = ".finding h3 b, #replay, .next-step p";
+  const parts = ".finding h3 b:visible, .next-step p";
   const said = await page.locator(".result").locator(parts).allTextContents();
-  expect(said).toContain("How the first cause would give your dump");
+  expect(await page.locator("#replay").textContent()).toBe(
+    "How the first cause would give your dump",
+  );
   // Without unfolding anything: one cause, its way to the wrong value, one step, and the bytes.
   expect(await page.locator(".finding h3:visible").allTextContents()).toEqual([
     "likely Entries of earlier terms wrongly commit by counting",
   ]);
   expect(await page.locator(".other-causes .finding").count()).toBe(4);
   expect(await page.locator(".replay .moment").textContent()).toMatch(/^Tick 1462, in both runs/);
-  expect(await page.locator(".replay .harm").textContent()).toContain("leader-complete");
+  expect(await page.locator(".finding").first().textContent()).toContain("leader-complete");
   await page.locator(".panes .actual .differs").first().waitFor();
   await page.locator(".next-step").getByText("sh dumps.sh ./raftctl").waitFor();
   const shared = await sharedBy(page);
@@ -131,6 +135,10 @@ test("the page, its text and its report agree", {
     expect(said.filter((one) => !text.includes(one.replace(/^Next: ?/, "")))).toEqual([]);
     expect(text).toContain("differs from tick 1462 on");
     expect(text).not.toContain("changes");
+  }
+  // The text is the short report; the saved one has the folded causes too.
+  for (const title of await page.locator(".other-causes h3 b").allTextContents()) {
+    expect(shared[1]).toContain(title);
   }
   // The last of its 20 differences.
   expect(shared[1]).toMatch(/8 more differences.*nodes\[4\]\.log\[1\]\.payload_len0missing/s);
@@ -245,7 +253,7 @@ test("a program with several bugs gets the nearest scenario, the right tick and 
   await dropFile(page, "digests.txt", await listingOf(wrong));
   await page.getByRole("heading", { name: "in part The quorum is one too small" }).waitFor();
   await page.getByText("Another bug may then show.").waitFor();
-  await page.getByText("stands for election in the next term").waitFor();
+  await page.getByText("Node 1's election timer runs out.").waitFor();
   await page.getByRole("row", { name: "nodes[1].current_term 0 1" }).waitFor();
   expect(await violations(page)).toEqual([]);
   for (const text of await sharedBy(page)) expect(text).toContain("in part: The quorum is one");

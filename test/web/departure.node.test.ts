@@ -40,7 +40,7 @@ test("one cause is open and quotes its rule, and a listing has its own cause", {
   await expect.poll(() => page.locator(".causes blockquote").textContent()).toContain("quorum");
   await page.locator(".other-causes > summary").click();
   // Each cause has a name, and says what to check.
-  expect(await page.locator(".finding:visible:has(h3 b)", { hasText: "Check" }).count()).toBe(6);
+  expect(await page.locator(".finding:visible:has(h3 b)", { hasText: "Check" }).count()).toBe(5);
   expect(await violations(page)).toEqual([]);
   let listing = "";
   for await (const { step, sha256 } of digestsOf(changed, wholeRun(scenario))) {

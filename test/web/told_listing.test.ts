@@ -30,6 +30,18 @@ describe("a listing of digests", () => {
     expect(causes.map(({ id }) => id)).toContain("quorum-minus-one");
   });
 
+  test("has a known bug as a partial cause only if that gives the first wrong line", async () => {
+    const { causes } = await told(await withBug("quorum-minus-one"), 250);
+    expect(causes).toMatchObject([
+      {
+        bug: "quorum-minus-one",
+        certainty: "consistent",
+        evidence: expect.stringContaining("before tick 250"),
+      },
+    ]);
+    expect((await told(right, 250)).causes).toEqual([]);
+  });
+
   test("tells the events of its first wrong step", async () => {
     const { right: step } = await told(right, 239, { ...subject });
     expect(step?.events.map(({ sentence }) => sentence).join()).toContain("Node 1 is elected");

@@ -8,6 +8,7 @@ import {
   type ListingComparison,
   type ListingLimits,
 } from "../digests/listing_comparator.ts";
+import type { SeenState } from "../evidence.ts";
 import type { Diagnosis } from "../findings.ts";
 import { diagnoseStates } from "./judge_program.ts";
 
@@ -57,6 +58,19 @@ export async function judgeListing(
   // A wrong numbering of the lines explains them, so other causes aren't tried then.
   const lines = diagnoses && divergence?.shift === null ? comparator.judged : null;
   const states = lines?.map((line) => ({ ...line, of: "digest" as const }));
-  const diagnosis = states === undefined ? null : await diagnoseStates(scenario, states, pace);
+  const diagnosis = states === undefined ? null : await diagnoseListing(scenario, states, pace);
   return { scenario, part, comparison, is_exact, account, diagnosis };
+}
+
+/** The causes that give every line, or else the known bug that gives the most. */
+async function diagnoseListing(
+  scenario: Scenario,
+  states: readonly SeenState[],
+  pace: Pace | undefined,
+): Promise<Diagnosis> {
+  const diagnosis = await diagnoseStates(scenario, states, pace);
+  if (diagnosis.findings.length > 0) return diagnosis;
+  const { partialCause } = await import("../partial_cause.ts");
+  const partial = await partialCause(scenario, states, pace);
+  return partial === null ? diagnosis : { ...diagnosis, findings: [partial] };
 }

@@ -95,7 +95,7 @@ export const listingReportSchema = z
     diagnosis: diagnosisSchema
       .nullable()
       .describe(
-        "Which known bugs and single changes give every line; null if no line is wrong, if the lines are only numbered " +
+        "Which known bugs and single changes give every line, or else the known bug that gives the most; null if no line is wrong, if the lines are only numbered " +
           "differently, and if none was asked for",
       ),
     versions: versionsSchema,
