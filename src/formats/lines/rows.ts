@@ -52,7 +52,7 @@ export function dialectOf(bytes: Uint8Array): Dialect {
 
 function firstRows(bytes: Uint8Array, separator: number): Uint8Array[][] {
   const [rows, edges] = [[] as Uint8Array[][], [] as number[]];
-  for (let at = 0; at < bytes.length && rows.length < SAMPLE_ROWS; ) {
+  for (let at = 0, read = 0; at < bytes.length && read < SAMPLE_ROWS; read++) {
     at = readRow(bytes, at, separator, edges);
     const cells = edges.flatMap((start, i) =>
       i % 2 === 0 ? [bytes.subarray(start, edges[i + 1])] : [],
