@@ -341,7 +341,9 @@ enums: { mode: { 1: steady, 2: blinking } }`;
   }, async () => {
     const page = await openCompare();
     const large = new Uint8Array(5 << 20);
-    const layout = "meta: { id: large }\nseq: [{ id: heat, type: u8le, repeat: eos }]";
+    // With a rule, equal elements are read too.
+    const layout =
+      "meta: { id: large }\nseq: [{ id: heat, type: u8le, repeat: eos, valid: { min: 0 } }]";
     const files = { "a.bin": large, "b.bin": large.with(4 << 20, 7) };
     const shown = await recorded(page, ".compare");
     await dropFiles(page, { ...files, "large.ksy": bytes(layout) });
