@@ -51,7 +51,7 @@ describe("two files", () => {
     const files = { "tree.ksy": wide, "a.bin": RIGHT, "b.bin": WRONG };
     await dropFiles(page, { ...files, "orchard.ksy": bytes(LAYOUT) });
     await said(page, "MISMATCH b.bin, byte 7: trees[1].height is 251, expected 250");
-    await page.getByRole("heading", { name: "Growth is rounded in another place." }).waitFor();
+    await page.getByRole("heading", { name: "Growth is rounded in another place" }).waitFor();
     await expect.poll(() => textOf(page.locator(".current"))).toContain("b.bin\n251 00 fb");
     await expect.poll(() => textOf(page.locator(".tree"))).toContain("pear (2)");
     // The page may only ask for its scripts and the list of labs.
