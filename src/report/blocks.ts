@@ -20,7 +20,8 @@ export function whyBlocks(answer: Answer): Block[] {
   // A state that is only written wrongly says nothing about the rule that led to it.
   const fault = asDetails(faultBlocks(wrong, rule), isOfWriting(answer));
   if (first === undefined) {
-    return [...fault, block("cause", seen && `not found: ${notFoundInWords(seen)}`)];
+    const notFound = block("cause", seen && `not found: ${notFoundInWords(seen)}`);
+    return [...fault, { ...notFound, painted: [0, "cause"] }];
   }
   const cause: Block = { ...block("cause", headingOf(first)), painted: [0, "cause"] };
   const [scenario] = isSure(first) ? [] : (first.findings[0]?.confirm ?? []);

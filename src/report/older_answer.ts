@@ -87,6 +87,18 @@ export function asVersion02(answer: Members): Members {
   };
 }
 
+const LATER_IN_FINDINGS = [
+  "changes",
+  "changes_total",
+  "detail",
+  "gives",
+  "runbook",
+  "breaks",
+  "breaks_id",
+  "departure",
+  "harm",
+];
+
 function diagnosisOf02(diagnosis: Members): Members {
   const { tried, ...rest } = without(diagnosis, "shared", "next", "foretold", "decided_by");
   // Single changes without a name were not known.
@@ -96,7 +108,7 @@ function diagnosisOf02(diagnosis: Members): Members {
   return {
     ...rest,
     findings: known.map((finding) => ({
-      ...without(finding, "changes", "changes_total", "detail", "gives", "runbook", "breaks"),
+      ...without(finding, ...LATER_IN_FINDINGS),
       certainty: finding["certainty"] === "reproduces" ? "proven" : finding["certainty"],
     })),
     tried: isObject(tried) ? without(tried, "changes") : tried,

@@ -264,7 +264,7 @@ describe("a report made without a server", () => {
       "--lab zab --seed 42 --nodes 3 --rounds 1000 --proposals 4 --after 0",
     ],
   ])("says how to reproduce it with assay %s", async (_, given, options) => {
-    const { stdout } = await within(words(`verify --lab zab ${given} ${WRONG_DUMP}`));
+    const { stdout } = await within(words(`verify --lab zab ${given} ${WRONG_DUMP} --details`));
     expect(stdout).toContain(` > dump.bin\n            assay verify ${options} dump.bin\n`);
     expect(stdout).toContain(
       `\n            assay expected ${options} --format dump --output expected.bin\n`,
@@ -275,10 +275,10 @@ describe("a report made without a server", () => {
   test("prints commands that work", async () => {
     const cwd = temporaryFolder();
     write(cwd, "dump.bin", readFileSync(WRONG_DUMP));
-    const { stdout } = await within(words(`verify --lab zab --scenario A ${WRONG_DUMP}`));
+    const { stdout } = await within(words(`verify --lab zab --scenario A ${WRONG_DUMP} --details`));
     const [verify = "", expected = ""] = stdout.match(/(?<= )assay (verify|expected) .*/g) ?? [];
     const ours = (line: string) => within(words(line.slice("assay ".length)), { cwd });
-    expect(await ours(verify)).toMatchObject({ code: 1, stdout });
+    expect(await ours(`${verify} --details`)).toMatchObject({ code: 1, stdout });
     expect(await ours(expected)).toMatchObject({ code: 0 });
     expect(readFileSync(join(cwd, "expected.bin"))).toEqual(readFileSync(DUMP));
   });
@@ -374,13 +374,14 @@ describe("assay exam", () => {
     expect(stdout).toMatch(/\n\n6 passed, 0 failed, 0 in trouble\n$/);
   });
 
-  test("prints a report for each failure, and exits with 1", async () => {
+  test("prints the report of the first failure, of each with --details, and exits with 1", async () => {
     const { code, stdout, stderr } = await exam(HALF_WRONG);
     expect({ code, stderr }).toEqual({ code: 1, stderr: "" });
     expect(
       stdout.match(/^zab\/[BD] +failed +0x1d \(byte 29\) +nodes\[0\]\.last_zxid\.counter$/gm),
     ).toHaveLength(2);
-    expect(stdout.match(/^MISMATCH /gm)).toHaveLength(2);
+    expect(stdout.match(/^MISMATCH /gm)).toHaveLength(1);
+    expect((await exam(HALF_WRONG, "--details")).stdout.match(/^MISMATCH /gm)).toHaveLength(2);
     expect(stdout).toMatch(/\n {2}rerun {5}sh \S+ --seed 7 --nodes 5 .* --dump > dump.bin\n/);
     expect(stdout).toMatch(/\n4 passed, 2 failed, 0 in trouble\n$/);
   });
@@ -453,7 +454,7 @@ describe("assay exam", () => {
     const { code, stdout } = await exam(right, "--suite catalogue");
     expect(code).toBe(0);
     expect(stdout).toMatch(
-      /\nPassing all \d+ scenarios of the suite catalogue rules out (\d+) of \1 known bugs\.\n\nnote .*\n\nnext .*\n {10}assay exam --lab zab --program '.*' --suite thorough\n\n\d+ passed, 0 failed, 0 in trouble\n$/,
+      /\nnote .*\n\nPassing all \d+ scenarios of the suite catalogue rules out (\d+) of \1 known bugs\.\n+next .*\n {10}assay exam --lab zab --program '.*' --suite thorough\n\n\d+ passed, 0 failed, 0 in trouble\n$/,
     );
     const one = await exam(right, "--scenario K01 --format json");
     const { suite, score, cases } = examSchema.parse(JSON.parse(one.stdout));

@@ -311,7 +311,7 @@ describe("a dropped file", () => {
     const page = await open("#verify?lab=raft&scenario=A");
     await dropFile(page, "dump.bin", dumpWith(published(raft, "A")).with(8, 200));
     const why = page.getByRole("region", { name: "Why" });
-    await why.getByRole("heading", { name: "This node_count is impossible." }).waitFor();
+    await why.getByRole("heading", { name: "This node_count is impossible" }).waitFor();
     expect(await seen(why)).toContain("With 200, the dump can't be read. With 3, it can.");
   });
 

@@ -61,6 +61,8 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "minutes",
   "keep",
   "only",
+  "as",
+  "tolerance",
 ]);
 
 /** Flags that say what a program prints (conformance/README.md). Parameters can't use them. */

@@ -34,7 +34,7 @@ export function foretoldInWords({ runs, wrong }: ForetoldDocument): string {
   return `it predicted your program's output in ${plural(runs, "new scenario")}, ${wrong} of them failing`;
 }
 
-function leftOutInWords({ left_out }: DiagnosisDocument): string {
+export function leftOutInWords({ left_out }: DiagnosisDocument): string {
   const [first] = left_out;
   if (first === undefined) return "nothing";
   return `${first.what} (${first.why})${left_out.length > 1 ? ` and ${left_out.length - 1} more` : ""}`;

@@ -33,6 +33,7 @@ function instrumented(text: string): { mutants: readonly MutantSite[]; code: str
     regions: 0,
     bodies: 0,
     ids: new Set(),
+    publishedIds: {},
   };
   const code = new Instrumenter({ path: "labs/some/node.ts" }, source, found).run();
   return { mutants: found.mutants, code };
