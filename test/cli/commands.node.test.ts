@@ -737,7 +737,7 @@ describe("assay random", () => {
   test("prints a command for each failure, and shrinks the first three", {
     tags: "deep",
   }, async () => {
-    const { code, stdout } = await random(ALWAYS_WRONG, "--count 4 --seed 1");
+    const { code, stdout } = await random(ALWAYS_WRONG, "--count 4 --seed 1 --details");
     const names = randomCases(A.lab, new Draws({ hi: 0, lo: 1 }), 4).map(({ name }) => name);
     expect(code).toBe(1);
     const simplest = `${ALWAYS_WRONG} --seed 0 --nodes 1 --rounds 0 --proposals 0`;

@@ -51,12 +51,14 @@ describe("assay explain", () => {
     });
     expect(code).toBe(1);
     expect(stdout).toMatch(/^EXPLAINED {2}2 causes together explain everything seen in /);
-    expect(stdout).toMatch(/\n {2}(proven|found) +(commit-late|kind-two-deletes): /);
-    expect(stdout).toContain("\nwhat goes wrong first\n");
+    expect(stdout).toMatch(
+      /\n {2}cause +(proven|found): .*\(commit-late with kind-two-deletes\)\n/,
+    );
+    expect(stdout).toContain("\n  wrong     In operation 0 ");
     expect(stderr.indexOf("assay explain: wrong: In operation ")).toBeLessThan(
       stderr.indexOf("assay explain: looks for the cause in "),
     );
-    expect(stdout).toContain("\nthe shortest run that shows it\n");
+    expect(stdout).toContain("\n  smallest  ");
     expect(stderr).toContain("assay explain: shrinks the smallest failing scenario\n");
     const report = explainReportSchema.parse(JSON.parse(readFileSync(json, "utf8")));
     const named = report.answer?.explanations.map(({ changes }) =>
@@ -93,10 +95,9 @@ describe("assay explain", () => {
     const { code, stdout } = await explaining(command, "--details", "--budget", "4");
     expect(code).toBe(1);
     expect(stdout).toMatch(/^EXPLAINED {2}one cause explains everything /);
-    expect(stdout).toContain("kind-two-deletes: ");
-    expect(stdout).toContain("\n  lacks     --digests: ");
-    expect(stdout).toContain("\n  lacks     --events: ");
-    expect(stdout).not.toContain("what goes wrong first");
+    expect(stdout).toContain("(kind-two-deletes)\n");
+    expect(stdout).toMatch(/\n {2}lacks +--dump: .*\n.*\n +--digests: .*\n +--events: /);
+    expect(stdout).not.toContain("\n  printed ");
     expect(stdout).toContain("so the first wrong operation is unknown.");
   });
 

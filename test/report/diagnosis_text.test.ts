@@ -54,7 +54,7 @@ test("what a field usually means is a hint, and no cause of a dump that nothing 
   expect(report.diagnosis?.findings).toMatchObject([{ certainty: "likely", bug: null }]);
 });
 
-test("if logs have little in common, the report begins with their first entries", {
+test("if logs have little in common, the details name the entries that are missing at their start", {
   tags: "deep",
 }, async () => {
   const raft = findLab("raft");
@@ -70,7 +70,7 @@ test("if logs have little in common, the report begins with their first entries"
   const dump = dumpWith(run, { bug: "vote-ignores-voted-for", variant: 0 });
   const findings = await judgedDump(await expectedOf(run), dump);
   const text = renderText(reportOf(findings, await versionsOf(raft), null), undefined, true);
-  expect(text).toMatch(/\n {2}bytes {5}node 0's log begins with "cmd-25", expected "cmd-0"\n/);
+  expect(text).toContain("nodes[0].log[0] to nodes[0].log[24] (440 bytes) are missing");
 });
 
 async function reportOn(lab: string, id: string, bug: string, origin: string | null = null) {

@@ -397,7 +397,10 @@ test("a dump is checked against its own lab, and a match asks for all scenarios"
 
   const cut = Buffer.from(WRONG.subarray(0, 900)).toString("base64url");
   await page.goto(`${ORACLE}/#verify?lab=zab&scenario=A&dump=${cut}`);
-  await page.getByText("This is a dump of Raft").first().waitFor();
+  await page
+    .getByText(/^This is a dump of Raft, /)
+    .first()
+    .waitFor();
   expect(await page.getByText("rules are broken").count()).toBe(0);
   await page.getByRole("button", { name: /^Verify against Raft/ }).click();
   await page.getByText("Checked as Raft").waitFor();

@@ -55,7 +55,7 @@ testRows<[string, string, () => Promise<Files>, string]>(1, [
       const text = (await answer("zab/events?scenario=A")).toString();
       return { "events.txt": Buffer.from(text.replace('"epoch":1', '"epoch":2')) };
     },
-    "line 34: in tick 4 node 2 sends NewEpoch to node 0, and its epoch is 2",
+    "line 34, tick 4: wrong event",
   ],
 ])(
   "the link and the saved report show others the same result: %s",

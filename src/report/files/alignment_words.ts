@@ -73,10 +73,7 @@ export function skippedInWords(skipped: Report["alignment_skipped"]): string | n
 /** With more sentences than this, the dumps merely have little in common: nothing was inserted or lost. */
 export const MOST_TOLD = 8;
 
-/**
- * The sentences of an alignment, wrong orders first. An edit that recurs is told once. If most of a list differs, it begins with
- * the list's first element.
- */
+/** The sentences of an alignment, wrong orders first. An edit that recurs is told once. */
 export function toldOf({
   edits,
   edits_total,
@@ -94,23 +91,10 @@ export function toldOf({
   const told = [...reordered, ...swapped, ...patterns, ...sorted];
   // Edits beyond the limit are only counted.
   const more = edits_total > edits.length ? edits_total - inPatterns - alone.length : 0;
-  const begin = told.length > MOST_TOLD ? beginningIn(edits) : null;
   return [
-    ...(begin === null ? [] : [begin]),
     ...told.map(({ description }) => description),
     ...(more > 0 ? [`${plural(more, "more place")} ${more === 1 ? "differs" : "differ"}`] : []),
   ];
-}
-
-/** `node 0's log begins with "cmd-25", expected "cmd-0"`; null if no node's list begins with another text. */
-function beginningIn(edits: AlignmentDocument["edits"]): string | null {
-  for (const { node, field, expected_text, actual_text } of edits) {
-    const [, list] = /\.(\w+)\[0\]\.\w+$/.exec(field) ?? [];
-    if (node === null || list === undefined || expected_text === undefined) continue;
-    const begins = list.endsWith("s") ? "begin" : "begins";
-    return `node ${node}'s ${list} ${begins} with "${actual_text}", expected "${expected_text}"`;
-  }
-  return null;
 }
 
 function editDocument(edit: Edit, isInPattern: boolean): AlignmentDocument["edits"][number] {

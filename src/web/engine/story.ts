@@ -18,7 +18,7 @@ import { keptEntries, type LogChange, type Story, type StoryEvent } from "../mod
 const REPEATED = 120;
 
 /**
- * The events of a right run from a step on, without repetitions, up to LIMITS.told_events and LIMITS.told_work. Throws a
+ * The events of a right run from a step on, without repetitions, up to LIMITS.told_events and LIMITS.told_messages. Throws a
  * WorkLimitError.
  */
 export function storyOf(scenario: Scenario, from: number): Story {
@@ -54,7 +54,7 @@ export function storyOf(scenario: Scenario, from: number): Story {
       for (const one of reactionsOfStep(run, lab, { withHidden: false })) newsIn(one, false);
     }
     lookAtAll(from - 1);
-    const most = workOf(run) + LIMITS.told_work;
+    const most = workOf(run) + LIMITS.told_messages;
     while (run.step_index < run.steps && events.length < LIMITS.told_events && workOf(run) < most) {
       const [start, ...rest] = reactionsOfStep(run, lab, { withHidden: false, onEnd: tell });
       // A large cluster isn't read after each reaction.

@@ -7,7 +7,7 @@ import { keepFiles } from "../../engine/early.ts";
 import type { GivenFile, LabSummary } from "../../engine/protocol.ts";
 import type { ViewProps } from "../parts/props.ts";
 import { Causes } from "../verify/causes.tsx";
-import { LinkDirection, NextStep } from "../verify/next_step.tsx";
+import { CauseReplay, NextStep } from "../verify/next_step.tsx";
 import { Announcement } from "../verify/report.tsx";
 import { useVerification } from "../verify/verification.ts";
 
@@ -40,7 +40,7 @@ export function KnownCause({
           {!isDiagnosing && <NextStep {...{ report, subject, lab, elsewhere, onSubject }} />}
         </div>
       </div>
-      {!isDiagnosing && <LinkDirection {...{ report, subject, lab, elsewhere }} />}
+      {!isDiagnosing && <CauseReplay {...{ report, subject, lab, elsewhere }} />}
     </>
   );
 }

@@ -27,7 +27,7 @@ export interface Diagnosed {
 const loadReplay = () => import("./replay.tsx");
 
 /** What the first cause of a dump does to the run. */
-export function LinkDirection(all: Diagnosed) {
+export function CauseReplay(all: Diagnosed) {
   const { report, lab, elsewhere } = all;
   const asked = askedRun(all);
   const headingOf = (found: Departure | null) => wayOf(report, elsewhere.length > 0, found);

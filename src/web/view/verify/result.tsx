@@ -19,7 +19,7 @@ import { DownloadButton } from "../parts/copy.tsx";
 import { Background } from "../parts/share.tsx";
 import { Causes } from "./causes.tsx";
 import { ENDS_EARLY } from "./intake.tsx";
-import { type Diagnosed, LinkDirection, Next, NextStep } from "./next_step.tsx";
+import { CauseReplay, type Diagnosed, Next, NextStep } from "./next_step.tsx";
 import { Alignment, Runbook, Verdict, Violations } from "./report.tsx";
 
 /** The answer: right or wrong, the first wrong field, why, and what to do next. */
@@ -100,7 +100,7 @@ export function ResultHead({
             </div>
             <div>{isDone && <NextStep {...diagnosed} {...{ onSubject, onEvents }} />}</div>
           </div>
-          {isDone && <LinkDirection {...diagnosed} />}
+          {isDone && <CauseReplay {...diagnosed} />}
         </>
       )}
       {children}
