@@ -54,12 +54,15 @@ function paste(command: string, origin: string, folder: string): Promise<string>
   };
   return new Promise((resolve) => {
     const child = exec(`exec 2>&1; ${there}`, options, (_, printed) => {
-      // An example prints the same on every machine.
-      const anywhere = printed.replace(/^(machine +).*$/m, "$1linux x64");
-      resolve(anywhere.replaceAll(origin, DOCUMENTED_ORIGIN).trimEnd());
+      resolve(onAnyMachine(printed).replaceAll(origin, DOCUMENTED_ORIGIN).trimEnd());
     });
     child.stdin?.end();
   });
+}
+
+/** An example prints the same on every machine. */
+export function onAnyMachine(printed: string): string {
+  return printed.replace(/^(machine +).*$/m, "$1linux x64");
 }
 
 /** The examples of a document share a folder, which has the document's files and links to these parts of the repository. */
