@@ -111,7 +111,7 @@ test("a fresh clone finds a bug on Node 20, with few packages", {
   const assay = join(checkout, "bin/assay");
   const line = ["exam", "--lab", "zab", "--program", `'${assay}' mutant zab no-vote-reply`];
   const { code, stdout } = await run(assay, line, { env: { PATH } });
-  expect([code, stdout]).toEqual([1, expect.stringContaining("no-vote-reply: ")]);
+  expect([code, stdout]).toEqual([1, expect.stringContaining("(no-vote-reply)\n")]);
   expect(existsSync(join(checkout, "node_modules/vite"))).toBe(false);
   rmSync(checkout, { recursive: true });
 });

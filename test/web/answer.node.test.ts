@@ -253,7 +253,7 @@ test("a program with several bugs gets the nearest scenario, the right tick and 
   await dropFile(page, "digests.txt", await listingOf(wrong));
   await page.getByRole("heading", { name: "in part The quorum is one too small" }).waitFor();
   await page.getByText("Another bug may then show.").waitFor();
-  await page.getByText("Node 1's election timer runs out.").waitFor();
+  await page.getByText("Node 1's election timer runs out.", { exact: true }).waitFor();
   await page.getByRole("row", { name: "nodes[1].current_term 0 1" }).waitFor();
   expect(await violations(page)).toEqual([]);
   for (const text of await sharedBy(page)) expect(text).toContain("in part: The quorum is one");

@@ -55,6 +55,8 @@ export class ListPairer {
   private *search(): Work<ListPairing> {
     const { lists, pieces } = this;
     const [ours, theirs] = lists;
+    // Elements that may all differ have no identity, and so no order.
+    if (lists.every(mayAllDiffer)) return pairedByIndex(lists);
     const declared = ours.tree.about?.(ours.list).key;
     const given = declared === undefined ? null : yield* this.keysOf(declared, true);
     if (declared !== undefined && given !== null) {
@@ -262,4 +264,11 @@ function haveMuchInCommon({ numbers: [ours, theirs], distinct }: Numbered): bool
   for (const number of ours) seen[number] = 1;
   const common = theirs.reduce((sum, number) => sum + (seen[number] as number), 0);
   return 2 * common >= Math.min(ours.length, theirs.length);
+}
+
+function mayAllDiffer(list: Elements): boolean {
+  for (let i = 0; i < list.size; i++) {
+    if (list.tree.about?.(elementAt(list, i)).mayDiffer === undefined) return false;
+  }
+  return true;
 }
