@@ -5,7 +5,7 @@ import { NONE } from "../../formats/tree.ts";
 import { Numbering } from "../stream/numbering.ts";
 import { isRising, type Pairing, pairItems } from "../stream/pairing.ts";
 import { type Elements, elementAt, type TwoLists } from "./elements.ts";
-import { Hash, type IsCounted } from "./node_hashes.ts";
+import { Hash, type IsCounted, reasonToDiffer } from "./node_hashes.ts";
 
 /** Indexes count from the first of the {@link Elements}. */
 export interface ListPairing extends Pairing {
@@ -55,8 +55,6 @@ export class ListPairer {
   private *search(): Work<ListPairing> {
     const { lists, pieces } = this;
     const [ours, theirs] = lists;
-    // Elements that may all differ have no identity, and so no order.
-    if (lists.every(mayAllDiffer)) return pairedByIndex(lists);
     const declared = ours.tree.about?.(ours.list).key;
     const given = declared === undefined ? null : yield* this.keysOf(declared, true);
     if (declared !== undefined && given !== null) {
@@ -69,7 +67,9 @@ export class ListPairer {
     if (isOneChange || ours.size === 0 || theirs.size === 0) return pairedByIndex(lists);
     const areRecords = lists.every((list) => list.tree.shape(elementAt(list, 0)) === "record");
     for (const name of areRecords && declared === undefined ? this.candidates() : []) {
-      const isCompared = this.scopeOf(ours, 0).member(name).leftOutBy === null;
+      const part = memberOf(ours.tree, elementAt(ours, 0), name);
+      const isCompared =
+        reasonToDiffer(ours.tree, part, this.scopeOf(ours, 0).member(name)) === null;
       if (isCompared && (yield* this.isKeyInPlace(name))) return pairedByIndex(lists);
       const keys = yield* this.keysOf(name);
       if (keys === null) continue;
@@ -264,11 +264,4 @@ function haveMuchInCommon({ numbers: [ours, theirs], distinct }: Numbered): bool
   for (const number of ours) seen[number] = 1;
   const common = theirs.reduce((sum, number) => sum + (seen[number] as number), 0);
   return 2 * common >= Math.min(ours.length, theirs.length);
-}
-
-function mayAllDiffer(list: Elements): boolean {
-  for (let i = 0; i < list.size; i++) {
-    if (list.tree.about?.(elementAt(list, i)).mayDiffer === undefined) return false;
-  }
-  return true;
 }
