@@ -1,6 +1,6 @@
 /**
  * `node scripts/deep_exam.ts [PART...]` runs the checks that are too slow for cross_test.ts, by default all of them, and prints
- * how long each took. `npm run deep` runs it.
+ * how long each took. `npm run nightly` runs the part `mistakes`, `npm run deep` the others.
  */
 import { startOracle } from "../src/cli/oracles/local_oracle.ts";
 import { Draws } from "../src/labs/kernel/draws.ts";
