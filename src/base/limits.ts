@@ -221,7 +221,7 @@ export const LIMITS = {
   /** Events that the page plays at once; it asks for more when it gets there. */
   told_events: 2_000,
   /** Messages and ticks that are examined to find these events. Most repeat earlier ones. */
-  told_messages: 100_000,
+  told_messages: 200_000,
   /** Episodes of a run. */
   listed_episodes: 500,
   /** Events before the first difference. */
