@@ -474,7 +474,7 @@ function stepTo({ tree, list, parts, from }: Elements, i: number, key: string | 
   return { key, value: tree.show(memberOf(tree, parts[from + i] as number, key)) };
 }
 
-/** Of the parts that both files have, the first two that stand in the same place and aren't partners. */
+/** The first two parts that stand in the same place and aren't partners. Only parts that both files have count. */
 function firstMoved(partners: Int32Array): [expected: number, actual: number] {
   let [i, j, least] = [0, 0, Infinity];
   for (let at = partners.length - 1; at >= 0; at--) {

@@ -23,7 +23,7 @@ export interface Difference {
   readonly actual: Side | null;
   /** Where it begins in each file, or would stand. */
   readonly offsets: readonly [expected: number, actual: number];
-  /** Of a missing member: where the actual record begins that lacks it. Otherwise null. */
+  /** The start of the actual record that lacks this member; null unless a member is missing. */
   readonly holder: number | null;
   /** The name under which `--ignore` hides it, if no value differs: "member order", "line ends". Otherwise null. */
   readonly form: string | null;
@@ -47,7 +47,7 @@ export interface Order {
   readonly of: "members" | "elements";
   /** How many the actual file has. */
   readonly count: number;
-  /** Of the lines of a text or table: the number of the first that has moved. */
+  /** The number of the first line that has moved, in a text or table. */
   readonly firstLine?: number;
   /** Whether nothing else differs in them. */
   readonly isWhole: boolean;
@@ -111,7 +111,7 @@ export interface Found {
   readonly from: number;
   /** Of "moved" elements: the member by which they were paired; otherwise null. */
   readonly key: string | null;
-  /** Of a node that one file lacks: the parts between which it would stand there. Each may be NONE. */
+  /** If one file lacks the node, it would stand between these parts there. Each may be NONE. */
   readonly beside: readonly [before: number, after: number];
   /** It stays valid, and leads to the nodes around it. */
   readonly place: Place;
@@ -134,7 +134,7 @@ export interface DiffOptions {
   readonly isByIndex?: boolean;
   /** Pairs elements by their indexes where the best pairing would move some. */
   readonly isInOrder?: boolean;
-  /** Pairs elements in place of the search: for each of ours, the index of its partner among theirs, or -1. Partners must rise. */
+  /** Pairs the elements instead of the search: for each of ours, the index of its partner among theirs, or -1. Partners must rise. */
   readonly partnersOf?: (ours: readonly number[], theirs: readonly number[]) => Int32Array;
   /** For trees whose depth has its own bound. The default is MOST_DEPTH. */
   readonly mostDepth?: number;

@@ -87,20 +87,20 @@ export interface About {
   readonly doc?: string;
   /** Records that have the same names but are of different variants are compared as whole values. */
   readonly variant?: string;
-  /** Of a list: the member that names its elements, even if that is ignored. Without it, the differ looks for one. */
+  /** The member that names this list's elements, even if it is ignored. Without it, the differ looks for one. */
   readonly key?: string;
-  /** Of a list: paths name its elements by their index, even if a key pairs them. */
+  /** Paths name this list's elements by index, even if a key pairs them. */
   readonly isNumbered?: true;
   /** The reason why this node may differ, or be absent. */
   readonly mayDiffer?: string;
-  /** Of an element: ignoring it lets it differ, but not be absent. */
+  /** If this element is ignored, it may differ, but must be present. */
   readonly mustBeThere?: true;
-  /** Of a list of values: equal ones belong together, as equal records do, so another order is found even if some differ. */
+  /** In this list, equal values are paired as equal records are, so another order is found even if some differ. */
   readonly areDistinctive?: true;
   /** A size, count, offset or checksum. Its difference is told after the others. */
   readonly follows?: true;
   /** `--only` doesn't leave it out: nobody knows which field these bytes belong to. */
   readonly isAlwaysCompared?: true;
-  /** Of a value: it takes the place of `--tolerance`. */
+  /** This value's own tolerance, which overrides `--tolerance`. */
   readonly tolerance?: Tolerance;
 }

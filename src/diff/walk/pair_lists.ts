@@ -21,7 +21,7 @@ interface Numbered {
 
 /** So many members of an element are tried as its key. */
 const MOST_KEYS = 4;
-/** So many elements show which members ever agree, and which tell elements apart. */
+/** This many elements are sampled to see which members ever agree, and which tell elements apart. */
 const SAMPLE = 1000;
 
 export function pairedByIndex([ours, theirs]: TwoLists, key: string | null = null): ListPairing {

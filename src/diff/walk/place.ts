@@ -50,7 +50,7 @@ export interface Place {
   /** The expected and the actual node; NONE if that file lacks it. */
   readonly one: number;
   readonly other: number;
-  /** Of an element: the member that names it, if one does. */
+  /** The member that names this element, if there is one. */
   readonly key: string | null;
   /** Whether it is an element of a list that is longer than `mostPaired`. */
   readonly isTooLong: boolean;

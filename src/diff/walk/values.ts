@@ -7,7 +7,7 @@ const WIDE = 0xff;
 /** Marks the place of a number among the other units. */
 const A_NUMBER = -2;
 
-/** All that a value has written. */
+/** Everything that a value has written. */
 class Meaning implements ValueSink {
   wantsNumbers = false;
   readonly numbers: number[] = [];

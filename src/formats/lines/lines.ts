@@ -7,7 +7,7 @@ import { LINE_ENDS, LINE_FEED, TextValues, textEnd } from "./text_value.ts";
 
 const [ROOT, LIST] = [-2, -3];
 const ABOUT: About = { mustBeThere: true, areDistinctive: true };
-/** So many bytes are searched for line ends between two looks at whether others wait. */
+/** The search for line ends may pause after this many bytes. */
 const PIECE_BYTES = 1 << 16;
 
 /** Any text, as the list `line`. Only a certain line can be ignored, and nothing can be chosen. */

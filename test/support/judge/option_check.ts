@@ -128,7 +128,7 @@ function agree(
   });
 }
 
-/** Of the model's values, only `1.0` and `1` are spellings of the same. */
+/** `1.0` and `1` are the only two spellings of one value in the model. */
 function areAlike({ forms, tolerance }: ChosenPair, ...texts: [string, string]): boolean {
   if (texts[0] === texts[1]) return true;
   if (forms.includes("value spelling") && `${texts.toSorted()}` === "1,1.0") return true;
