@@ -5,7 +5,7 @@
  * any two. A request gives way to later ones for as many turns as it has had, so cheap requests go first and costly ones still finish.
  * A request that needs memory from a pool waits until there is room, and keeps that room until it is answered or overdue.
  *
- * Nobody polls: workerd resumes a request whose promise another request resolves (`handle_cross_request_promise_resolution`, on since
+ * Nobody polls for a turn: workerd resumes a request whose promise another request resolves (`handle_cross_request_promise_resolution`, on since
  * 2024-10-14). A timer, though, ends with the request that set it, so each request sets its own.
  */
 
@@ -39,7 +39,7 @@ interface Wait {
   resume(isGranted: boolean): void;
 }
 
-/** A request gives way for at most this many turns, so a flood of cheap requests leaves it 1 turn in about 20. */
+/** A request gives way for at most this many turns, so a flood of cheap requests can't starve it. */
 const MOST_TURNS_GIVEN = 20;
 /** The runtime ends a request that exceeds its CPU limit, and tells nobody. A request that is silent for this long is overdue. */
 export const SILENT_MS = 2_000;

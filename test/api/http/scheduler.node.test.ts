@@ -18,7 +18,7 @@ interface Request {
 
 /**
  * Runs requests on a simulated clock. A piece of work moves the clock and lets no timer fire, as computing does. Returns which request
- * began a piece at which time, and the most memory in use.
+ * began a piece at which time, and the most memory in use. A timer of 0 ms takes no time here; in workerd it may take 1 ms.
  */
 async function simulate(requests: readonly Request[]) {
   const scheduler = new Scheduler();
