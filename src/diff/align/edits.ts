@@ -3,7 +3,8 @@ import type { Leaf } from "../../formats/dump/field_map.ts";
 import { isUnnamed } from "../../formats/dump/unnamed_bytes.ts";
 import { isNumberType } from "../../formats/dump/value.ts";
 import { END_OF_DUMP } from "../stream/comparator.ts";
-import { type Element, elementPath, type FieldTable } from "./field_table.ts";
+import { type Element, elementPath } from "./element_table.ts";
+import type { FieldTable } from "./field_table.ts";
 import type { Root } from "./roots.ts";
 
 /** The field or element of the expected dump that an edit is attributed to. If there are several, the first. */
@@ -157,7 +158,7 @@ function insertionBetween(
   const copied = table.elementsCopied(offset, bytes) ?? [];
   const isAfter = belongsToFieldBefore(table, root, bytes, insertions);
   const field = table.fieldAt(isAfter ? offset - 1 : offset);
-  const element = isAfter ? undefined : table.elementsAt(offset)[0];
+  const [element] = isAfter ? [] : table.elements.at(offset);
   return {
     site: element ? siteOfElement(table, element, field) : siteOfField(table, field),
     detail: {
@@ -200,7 +201,7 @@ function neighbourKeys(table: FieldTable, root: Root): [after: string, before: s
 
 function removal(table: FieldTable, root: Root, fields: NonNullable<Root["fields"]>): Described {
   const [start, end] = [root.expected_offset, root.expected_offset + root.expected_size];
-  const elements = table.elementsBetween(start, end) ?? [];
+  const elements = table.elements.between(start, end) ?? [];
   const [element] = elements;
   if (element !== undefined) {
     const site = siteOfElement(table, element, fields.first);

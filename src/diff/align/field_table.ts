@@ -6,37 +6,21 @@ import {
   type FieldSteps,
   UNITS_OF_A_FIELD,
 } from "../../formats/dump/field_source.ts";
-
-/** A repeat of a dump, with the elements that are in the table. */
-export interface Repeat {
-  /** The path without indexes, `nodes[].history`, and with those of the surrounding elements, `nodes[2].history`. */
-  readonly kind: string;
-  readonly path: string;
-  /** How many repeats surround it. */
-  readonly depth: number;
-  readonly elements: Element[];
-}
-
-/** An element of a repeat, and its bytes and fields in the table. The ends are exclusive. */
-export interface Element {
-  readonly repeat: Repeat;
-  readonly index: number;
-  readonly start: number;
-  readonly first_field: number;
-  end: number;
-  end_field: number;
-}
-
-/** `nodes[2]` */
-export function elementPath({ repeat, index }: Element): string {
-  return `${repeat.path}[${index}]`;
-}
+import { type Element, ElementTable } from "./element_table.ts";
+import { IntegerRows } from "./integer_rows.ts";
 
 /** Offsets of a dump, both included, whose surroundings a table must contain. */
 export interface Extent {
   readonly from: number;
   readonly until: number;
 }
+
+/** The columns of a field. Its indexes in the surrounding repeats come last, outermost first. */
+const START = 0;
+const END = 1;
+const NUMBER = 2;
+const LEAF = 3;
+const INDEXES = 4;
 
 /**
  * The fields of one of our dumps around some offsets, to be found by offset. The table has the fields that have a byte in
@@ -47,23 +31,16 @@ export interface Extent {
 export class FieldTable {
   readonly dump: Uint8Array;
   readonly leaves: readonly Leaf[];
-  /** Where each field starts. The extra last entry is the end of the dump. */
-  private readonly starts: number[] = [];
-  private readonly ends: number[] = [];
-  /** Each field's number in the whole dump. */
-  private readonly numbers: number[] = [];
-  private readonly fieldLeaves: Leaf[] = [];
-  /** Each field's indexes in the surrounding repeats, outermost first. */
-  private readonly indexes: number[] = [];
-  private readonly depth: number;
-  private readonly walk: ElementWalk;
+  readonly elements: ElementTable;
+  private readonly rows: IntegerRows;
   private readonly totals = new Map<string, number>();
 
   private constructor({ leaves }: FieldSource, dump: Uint8Array) {
     this.dump = dump;
     this.leaves = leaves;
-    this.depth = Math.max(0, ...leaves.map(({ repeats }) => repeats.length));
-    this.walk = new ElementWalk(this.depth);
+    const depth = Math.max(0, ...leaves.map(({ repeats }) => repeats.length));
+    this.elements = new ElementTable(depth);
+    this.rows = new IntegerRows(INDEXES + depth);
   }
 
   /** Makes the table, with pauses. */
@@ -73,7 +50,7 @@ export class FieldTable {
     extents: readonly Extent[] = [{ from: 0, until: dump.length }],
   ): Work<FieldTable> {
     const table = new FieldTable(map, dump);
-    const { walk, totals } = table;
+    const { elements, totals } = table;
     const fieldTotals = new Int32Array(map.leaves.length);
     const ordered = merged(extents);
     let extent = 0;
@@ -85,56 +62,53 @@ export class FieldTable {
       const { index, repeats } = cursor.leaf as Leaf;
       const end = offset + size;
       fieldTotals[index] = (fieldTotals[index] as number) + 1;
-      walk.enter(repeats, cursor);
+      elements.enter(repeats, cursor);
       while ((ordered[extent]?.until ?? end) < offset) extent++;
       if ((ordered[extent]?.from ?? dump.length + 1) <= end) table.keep(cursor, number);
-      walk.leave(end);
+      elements.leave(end);
     }
-    table.starts.push(dump.length);
     for (const { kind, index } of map.leaves) totals.set(kind, fieldTotals[index] ?? 0);
-    for (const [kind, total] of walk.totals) totals.set(`${kind}[]`, total);
+    for (const [kind, total] of elements.totals) totals.set(`${kind}[]`, total);
     return table;
   }
 
   private keep(cursor: FieldSteps, number: number): void {
     const { index, repeats } = cursor.leaf as Leaf;
-    this.walk.keep(repeats, cursor, this.size);
-    this.starts.push(cursor.offset);
-    this.ends.push(cursor.offset + cursor.size);
-    this.numbers.push(number);
-    this.fieldLeaves.push(this.leaves[index] as Leaf);
-    for (let depth = 0; depth < this.depth; depth++) {
-      this.indexes.push(depth < repeats.length ? cursor.indexAt(depth) : 0);
+    const { rows } = this;
+    const field = rows.add();
+    this.elements.keep(repeats, field);
+    rows.set(field, START, cursor.offset);
+    rows.set(field, END, cursor.offset + cursor.size);
+    rows.set(field, NUMBER, number);
+    rows.set(field, LEAF, index);
+    for (let depth = 0; depth < repeats.length; depth++) {
+      rows.set(field, INDEXES + depth, cursor.indexAt(depth));
     }
+  }
+
+  /** Frees its memory. Don't use the table afterwards. */
+  release(): void {
+    this.rows.release();
+    this.elements.release();
   }
 
   /** How many fields the table has. */
   get size(): number {
-    return this.ends.length;
-  }
-
-  /** The elements by their first byte; an element comes before those inside it. */
-  get elements(): readonly Element[] {
-    return this.walk.kept;
-  }
-
-  /** The repeats in the same order, without empty ones. */
-  get repeats(): readonly Repeat[] {
-    return this.walk.repeats;
+    return this.rows.size;
   }
 
   /** The offset at which a field starts. The index after the last field gives the end of the dump. */
   start(field: number): number {
-    return this.starts[field] as number;
+    return field === this.size ? this.dump.length : this.rows.get(field, START);
   }
 
   end(field: number): number {
-    return this.ends[field] as number;
+    return this.rows.get(field, END);
   }
 
   /** The field's number among all fields of the dump, from 0. */
   number(field: number): number {
-    return this.numbers[field] as number;
+    return this.rows.get(field, NUMBER);
   }
 
   bytes(field: number): Uint8Array {
@@ -142,20 +116,20 @@ export class FieldTable {
   }
 
   leaf(field: number): Leaf {
-    return this.fieldLeaves[field] as Leaf;
+    return this.leaves[this.rows.get(field, LEAF)] as Leaf;
   }
 
   /** `nodes[2].history[4].zxid.counter` */
   path(field: number): string {
     const { kind, place } = this.leaf(field);
     if (place !== undefined) return place(this.start(field));
-    let depth = field * this.depth;
-    return kind.replaceAll("[]", () => `[${this.indexes[depth++]}]`);
+    let column = INDEXES;
+    return kind.replaceAll("[]", () => `[${this.rows.get(field, column++)}]`);
   }
 
   /** The number of the node that holds the field; null outside of nodes. */
   node(field: number): number | null {
-    return this.leaf(field).inNode ? (this.indexes[field * this.depth] as number) : null;
+    return this.leaf(field).inNode ? this.rows.get(field, INDEXES) : null;
   }
 
   /** How many fields or elements of a kind (`nodes[].role`, `nodes[]`) the whole dump has. */
@@ -176,34 +150,12 @@ export class FieldTable {
   /** The offsets `from` .. `until`, both included, at which a field starts or the dump ends. */
   boundaries(from: number, until: number): number[] {
     const found: number[] = [];
-    for (let field = this.firstFieldAfter(from - 1); ; field++) {
-      const offset = this.starts[field];
-      if (offset === undefined || offset > until) break;
+    for (let field = this.firstFieldAfter(from - 1); field <= this.size; field++) {
+      const offset = this.start(field);
+      if (offset > until) break;
       if (offset !== found.at(-1)) found.push(offset);
     }
     return found;
-  }
-
-  /** The elements that start at `offset`, outermost first. */
-  elementsAt(offset: number): Element[] {
-    const { elements } = this;
-    const low = firstOf(elements.length, (i) => (elements[i] as Element).start >= offset);
-    const found: Element[] = [];
-    for (let i = low; elements[i]?.start === offset; i++) found.push(elements[i] as Element);
-    return found;
-  }
-
-  /** The elements of one repeat that cover exactly the bytes `from` .. `until` - 1. The outermost repeat wins. */
-  elementsBetween(from: number, until: number): Element[] | null {
-    for (const first of this.elementsAt(from)) {
-      const { elements } = first.repeat;
-      const last = firstOf(elements.length, (i) => (elements[i] as Element).end >= until);
-      if (elements[last]?.end !== until) continue;
-      const { index } = first;
-      const place = firstOf(elements.length, (i) => (elements[i] as Element).index >= index);
-      return elements.slice(place, last + 1);
-    }
-    return null;
   }
 
   /** The elements directly before or after `offset` that `bytes` are a copy of; null if there are none. */
@@ -211,7 +163,7 @@ export class FieldTable {
     for (const start of [offset - bytes.length, offset]) {
       const end = start + bytes.length;
       const elements =
-        start < 0 || end > this.dump.length ? null : this.elementsBetween(start, end);
+        start < 0 || end > this.dump.length ? null : this.elements.between(start, end);
       if (elements === null) continue;
       if (bytes.every((byte, i) => byte === this.dump[start + i])) return elements;
     }
@@ -233,80 +185,4 @@ function merged(extents: readonly Extent[]): Extent[] {
     else all[all.length - 1] = { from: last.from, until: Math.max(last.until, extent.until) };
   }
   return all;
-}
-
-/** Follows a walk over the fields: counts all elements and keeps some. */
-class ElementWalk {
-  readonly kept: Element[] = [];
-  readonly repeats: Repeat[] = [];
-  /** How many elements there are, by the kind of their repeat. */
-  readonly totals = new Map<string, number>();
-  /** By depth: the kind of the current repeat, and the current element's index and first byte. */
-  private readonly kinds: string[] = [];
-  private readonly indexes: Int32Array;
-  private readonly starts: Int32Array;
-  /** By depth: the current repeat and element, if they are kept. */
-  private readonly openRepeats: (Repeat | undefined)[] = [];
-  private readonly openElements: (Element | undefined)[] = [];
-
-  constructor(depth: number) {
-    this.indexes = new Int32Array(depth);
-    this.starts = new Int32Array(depth);
-  }
-
-  /** Moves on to a field inside repeats of these kinds. */
-  enter(kinds: readonly string[], cursor: FieldSteps): void {
-    for (let depth = 0; depth < kinds.length; depth++) {
-      const kind = kinds[depth] as string;
-      const index = cursor.indexAt(depth);
-      const isSameRepeat = this.kinds[depth] === kind;
-      if (isSameRepeat && this.indexes[depth] === index) continue;
-      this.close(depth);
-      if (!isSameRepeat || index === 0) this.openRepeats.length = depth;
-      this.kinds.push(kind);
-      this.indexes[depth] = index;
-      this.starts[depth] = cursor.offset;
-      this.totals.set(kind, (this.totals.get(kind) ?? 0) + 1);
-    }
-    this.close(kinds.length);
-  }
-
-  /** Keeps the elements around the current field, whose index in the table is `field`. */
-  keep(kinds: readonly string[], cursor: FieldSteps, field: number): void {
-    for (const [depth, kind] of kinds.entries()) {
-      const open = this.openElements[depth];
-      if (open !== undefined) {
-        open.end_field = field + 1;
-        continue;
-      }
-      const repeat = this.openRepeats[depth] ?? this.begin(kind, depth);
-      const start = this.starts[depth] as number;
-      const fields = { first_field: field, end_field: field + 1 };
-      const element = { repeat, index: cursor.indexAt(depth), start, end: start, ...fields };
-      repeat.elements.push(element);
-      this.kept.push(element);
-      this.openElements[depth] = element;
-    }
-  }
-
-  /** Ends the current field. */
-  leave(end: number): void {
-    for (const element of this.openElements) if (element !== undefined) element.end = end;
-  }
-
-  private close(depth: number): void {
-    // Setting a length is slow, and most fields are in the same elements as the field before.
-    if (this.kinds.length > depth) this.kinds.length = depth;
-    if (this.openElements.length > depth) this.openElements.length = depth;
-    if (this.openRepeats.length > depth + 1) this.openRepeats.length = depth + 1;
-  }
-
-  private begin(kind: string, depth: number): Repeat {
-    const parent = this.openElements[depth - 1];
-    const path = parent ? elementPath(parent) + kind.slice(parent.repeat.kind.length + 2) : kind;
-    const repeat = { kind, path, depth, elements: [] };
-    this.openRepeats[depth] = repeat;
-    this.repeats.push(repeat);
-    return repeat;
-  }
 }

@@ -1,6 +1,7 @@
 import { compareBytes } from "../../base/bytes.ts";
 import { firstOf } from "../../base/search.ts";
-import type { FieldTable, Repeat } from "./field_table.ts";
+import type { Repeat } from "./element_table.ts";
+import type { FieldTable } from "./field_table.ts";
 
 /** A repeat whose elements are all in the submission, unchanged, but in another order. */
 export interface FoundOrder {
@@ -49,13 +50,13 @@ export function findOrder(table: FieldTable, actual: Uint8Array): Order {
   const undone = new Uint8Array(actual);
   const shifts = [...new Set([0, actual.length - table.dump.length])];
   const repeats: FoundOrder[] = [];
-  for (const repeat of table.repeats) {
-    const [start, end] = bounds(repeat);
+  for (const repeat of table.elements.repeats) {
+    const [start, end] = table.elements.bounds(repeat);
     for (const shift of shifts) {
       if (start + shift < 0 || end + shift > undone.length) continue;
       const region = undone.subarray(start + shift, end + shift);
       if (compareBytes(table.dump.subarray(start, end), region) === 0) continue;
-      const order = orderOf(table.dump, repeat, region);
+      const order = orderOf(table, repeat, region);
       if (order === null) continue;
       repeats.push({ repeat, order });
       undone.set(table.dump.subarray(start, end), start + shift);
@@ -80,10 +81,6 @@ function placesOf(table: FieldTable): number[][] {
   return places;
 }
 
-function bounds({ elements }: Repeat): [start: number, end: number] {
-  return [elements[0]?.start ?? 0, elements.at(-1)?.end ?? 0];
-}
-
 /** A quick test: bytes in another order have the same sum. */
 function sumOf(bytes: Uint8Array): number {
   let sum = 0;
@@ -92,13 +89,15 @@ function sumOf(bytes: Uint8Array): number {
 }
 
 /** The indexes of the elements in the order of `region`; null if it contains anything else. */
-function orderOf(dump: Uint8Array, repeat: Repeat, region: Uint8Array): number[] | null {
-  if (sumOf(dump.subarray(...bounds(repeat))) !== sumOf(region)) return null;
+function orderOf(table: FieldTable, repeat: Repeat, region: Uint8Array): number[] | null {
+  const { dump } = table;
+  if (sumOf(dump.subarray(...table.elements.bounds(repeat))) !== sumOf(region)) return null;
+  const elements = table.elements.of(repeat);
   const slice = (index: number) => {
-    const element = repeat.elements[index];
+    const element = elements[index];
     return dump.subarray(element?.start, element?.end);
   };
-  const sorted = repeat.elements
+  const sorted = elements
     .map(({ index }) => index)
     .sort((a, b) => compareBytes(slice(a), slice(b)) || a - b);
   /** How many of several equal elements have been found, by the place of the first in `sorted`. */
@@ -121,7 +120,7 @@ function orderOf(dump: Uint8Array, repeat: Repeat, region: Uint8Array): number[]
     order.push(index);
     at += element.length;
   }
-  return order.length === repeat.elements.length ? order : null;
+  return order.length === elements.length ? order : null;
 }
 
 /**

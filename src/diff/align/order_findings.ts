@@ -1,6 +1,7 @@
 import { hex } from "../../base/hex.ts";
 import type { Leaf } from "../../formats/dump/field_map.ts";
-import type { FieldTable, Repeat } from "./field_table.ts";
+import type { Repeat } from "./element_table.ts";
+import type { FieldTable } from "./field_table.ts";
 import type { FoundOrder, FoundSwap, LeafRange } from "./order.ts";
 
 /** Elements of a repeat that are all there, but in another order. */
@@ -60,7 +61,9 @@ export function reorderingsOf(table: FieldTable, found: readonly FoundOrder[]): 
 const NAME_BYTES = 40;
 
 /** The first field with a different value in each element. */
-function namesOf(table: FieldTable, { kind, depth, elements }: Repeat): ElementNames | null {
+function namesOf(table: FieldTable, repeat: Repeat): ElementNames | null {
+  const { kind, depth } = repeat;
+  const elements = table.elements.of(repeat);
   for (const leaf of table.leaves) {
     const isDirect = leaf.kind.startsWith(`${kind}[].`) && leaf.repeats.length === depth + 1;
     if (!isDirect) continue;

@@ -100,7 +100,10 @@ export function* interpreting(given: Alignable): Work<Interpretation | Skipped> 
   const order = { ...findOrder(whole, actual), whole };
   yield;
   const orders = order.repeats.length + order.swaps.length;
-  if (orders === 0) return plain;
+  if (orders === 0) {
+    whole.release();
+    return plain;
+  }
   const inOrder = { ...given, actual: order.undone };
   const better = yield* bestReading(inOrder);
   const rest = typeof better === "string" ? yield* readingByOffset(inOrder, order) : better;

@@ -174,7 +174,7 @@ function spotOfInsertion(table: FieldTable, offset: number, bytes: Uint8Array): 
 
 function spotOfRemoval(table: FieldTable, offset: number, size: number): Spot {
   const end = offset + size;
-  const element = table.elementsBetween(offset, end)?.[0];
+  const element = table.elements.between(offset, end)?.[0];
   if (element !== undefined) {
     const label = `elements ${element.repeat.kind}`;
     return { offset, rank: 0, label, preference: 0 };

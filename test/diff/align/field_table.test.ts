@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { finished } from "../../../src/base/work.ts";
-import { elementPath, FieldTable } from "../../../src/diff/align/field_table.ts";
+import { elementPath } from "../../../src/diff/align/element_table.ts";
+import { FieldTable } from "../../../src/diff/align/field_table.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import { kvScenario, zabWithFaults } from "../../support/random.ts";
@@ -53,15 +54,19 @@ describe("a table of fields agrees with a walk over the dump", () => {
             paths.set(path, { start, end: table.end(i) });
           }
         }
-        expect(
-          table.elements.map((element) => [elementPath(element), element.start, element.end]),
-        ).toEqual([...paths].map(([path, { start, end }]) => [path, start, end]));
-        for (const { elements } of table.repeats) {
+        const all = Array.from({ length: table.elements.size }, (_, i) =>
+          table.elements.element(i),
+        );
+        expect(all.map((element) => [elementPath(element), element.start, element.end])).toEqual(
+          [...paths].map(([path, { start, end }]) => [path, start, end]),
+        );
+        for (const repeat of table.elements.repeats) {
+          const elements = table.elements.of(repeat);
           const [first, last] = [elements[0], elements.at(-1)];
-          expect(table.elementsBetween(first?.start ?? 0, last?.end ?? 0)).not.toBeNull();
+          expect(table.elements.between(first?.start ?? 0, last?.end ?? 0)).not.toBeNull();
           expect(elements.map(({ index }) => index)).toEqual([...elements.keys()]);
           for (const element of elements) {
-            expect(table.elementsAt(element.start)).toContain(element);
+            expect([...table.elements.at(element.start)]).toContainEqual(element);
             expect(table.start(element.first_field)).toBe(element.start);
             expect(table.end(element.end_field - 1)).toBe(element.end);
           }
@@ -90,13 +95,13 @@ test("within its extents, a partial table agrees with one of the whole dump", ()
         }
       }
       const shown = (table: FieldTable, from: number, until: number) =>
-        table.elementsBetween(from, until)?.map(elementPath) ?? null;
+        table.elements.between(from, until)?.map(elementPath) ?? null;
       for (const { from, until } of asked) {
         expect(part.boundaries(from, until)).toEqual(whole.boundaries(from, until));
         for (let at = from; at <= until; at++) {
           expect(part.isBoundary(at)).toBe(whole.isBoundary(at));
-          expect(part.elementsAt(at).map(elementPath)).toEqual(
-            whole.elementsAt(at).map(elementPath),
+          expect([...part.elements.at(at)].map(elementPath)).toEqual(
+            [...whole.elements.at(at)].map(elementPath),
           );
           expect(shown(part, from, at)).toEqual(shown(whole, from, at));
           if (at === dump.length) continue;
@@ -118,11 +123,12 @@ test("only bytes that cover whole elements count as elements", () => {
   for (const lab of LABS) {
     const dump = simulate(published(lab, "A"));
     const table = finished(FieldTable.of(lab.field_map, dump));
-    const [first, second, third] = table.repeats[0]?.elements ?? [];
+    const [repeat] = table.elements.repeats;
+    const [first, second, third] = repeat ? table.elements.of(repeat) : [];
     if (!first || !second || !third) throw new Error("too few elements");
-    expect(table.elementsBetween(first.start, second.end)).toEqual([first, second]);
-    expect(table.elementsBetween(first.start, third.end - 1)).toBeNull();
-    expect(table.elementsBetween(first.start + 1, second.end)).toBeNull();
-    expect(table.elementsBetween(0, first.start)).toBeNull();
+    expect(table.elements.between(first.start, second.end)).toEqual([first, second]);
+    expect(table.elements.between(first.start, third.end - 1)).toBeNull();
+    expect(table.elements.between(first.start + 1, second.end)).toBeNull();
+    expect(table.elements.between(0, first.start)).toBeNull();
   }
 });
