@@ -4,6 +4,8 @@ import { finished, type Pieces, type Work } from "./work.ts";
 export interface Pace {
   /** The most work for a diagnosis; LIMITS.diagnosis_work by default. */
   readonly diagnosis_work?: number | undefined;
+  /** Whether the work shares a Worker's memory and time with others. Then lower limits hold. */
+  readonly isServed?: true;
   /** Multiplies the limits for searching single changes; 1 by default. */
   readonly patience?: number;
   /**

@@ -21,7 +21,7 @@ import { type Finding, Findings } from "./walk/findings.ts";
 import { Members } from "./walk/members.ts";
 import { NodeHashes, reasonToDiffer } from "./walk/node_hashes.ts";
 import { ListPairer, type ListPairing, pairedByIndex } from "./walk/pair_lists.ts";
-import { Kind, type Place } from "./walk/place.ts";
+import { Kind, type Place, pathOf } from "./walk/place.ts";
 import { Values } from "./walk/values.ts";
 
 /** What differs deeper is told as one value: the stack has no room for more. */
@@ -119,11 +119,34 @@ class Differ {
     const shape = ours.shape(one);
     const isAlike =
       shape === theirs.shape(other) && ours.about?.(one).variant === theirs.about?.(other).variant;
-    if (isAlike && shape === "value") this.compareValues(pair);
+    if (isAlike && shape !== "value") this.compareStyles(pair);
+    const { packed } = this.options;
+    if (packed !== undefined && ours.isPacked?.(one) && theirs.isPacked?.(other)) {
+      const inner = yield* packed({ nodes: [one, other], path: pathOf(place), scope: pair.scope });
+      this.addPacked(pair, inner);
+    } else if (isAlike && shape === "value") this.compareValues(pair);
     else if (!isAlike || place.depth === this.mostDepth) {
       this.findings.add({ what: "changed", one, other, place });
     } else if (shape === "record") yield* this.compareRecords(pair);
     else yield* this.compareLists(pair);
+  }
+
+  /** `isRespelled` says that the bytes differ for no other reason, whatever the styles are. */
+  private compareStyles(pair: Pair, isRespelled = false): void {
+    const { ours, theirs } = this;
+    const { one, other, scope } = pair;
+    if (!isRespelled && ours.about?.(one).style === theirs.about?.(other).style) return;
+    if (scope.isOnly) this.findings.ignore({ ...pair, what: "respelled" }, "--only", THE_REST);
+    else this.compareSpelling("value", pair, spanOf(ours, one), spanOf(theirs, other));
+  }
+
+  /** `inner` is null if both unpack to the same bytes. */
+  private addPacked(pair: Pair, inner: Diff | null): void {
+    const [mine, their] = [spanOf(this.ours, pair.one), spanOf(this.theirs, pair.other)];
+    if (inner !== null) this.findings.include(inner, pair.place, [mine.start, their.start]);
+    const isRepacked =
+      inner === null && !this.bytes.areEqual(mine.start, mine.end, their.start, their.end);
+    this.compareStyles(pair, isRepacked);
   }
 
   private compareValues(pair: Pair): void {
@@ -333,7 +356,9 @@ class Differ {
     const isCounted =
       reason === "--ignore" &&
       (scope.leftOutBy?.path?.at(-1) === ANY || tree.about?.(node).mustBeThere);
-    if (reason === null || isCounted) this.findings.add(finding);
+    if (reason === null && tree.about?.(node).isDefault) {
+      this.addForm({ ...finding, form: VALUE_SPELLING });
+    } else if (reason === null || isCounted) this.findings.add(finding);
     else this.ignore(finding, reason, scope);
   }
 
@@ -368,7 +393,8 @@ class Differ {
       from: ours.from,
       key,
     } as const;
-    if (of === "members") this.addForm({ ...finding, form: MEMBER_ORDER });
+    const isForm = of === "members" || this.ours.about?.(one).isUnordered;
+    if (isForm) this.addForm({ ...finding, form: MEMBER_ORDER });
     else this.findings.add(finding);
     return listed;
   }

@@ -1,5 +1,6 @@
-import type { Pieces } from "../base/work.ts";
+import type { Pieces, Work } from "../base/work.ts";
 import type { Path } from "../formats/path.ts";
+import type { Scope } from "../formats/selection.ts";
 import type { Distance } from "../formats/tolerance.ts";
 import type { Span } from "../formats/tree.ts";
 import type { Among, Place } from "./walk/place.ts";
@@ -39,8 +40,13 @@ export interface Difference {
   readonly among: Among | null;
   /** null unless "moved". */
   readonly order: Order | null;
-  /** Of "respelled": the piece that differs, unless it is the value. Otherwise null. */
-  readonly piece: "lead" | "gap" | null;
+  /**
+   * What the texts show, unless it is the value. Of "respelled": the piece that differs, or the "style" in which the value is written.
+   * Of "changed": "bytes" of a packed file without a format, from the first that differs.
+   */
+  readonly piece: "lead" | "gap" | "style" | "bytes" | null;
+  /** If it is in a packed file, where it begins in the unpacked bytes. Then `offsets` are those of the packed file. */
+  readonly innerOffsets?: Difference["offsets"];
 }
 
 export interface Order {
@@ -96,6 +102,39 @@ export interface Diff {
   readonly isGivenUp: boolean;
 }
 
+export const NO_DIFF: Diff = {
+  isSame: true,
+  differences: [],
+  total: 0,
+  wrong: 0,
+  ignored: [],
+  floats: null,
+  tolerated: null,
+  isGivenUp: false,
+};
+
+/** The same diff with each path changed. */
+export function withPaths(diff: Diff, change: (path: Path) => Path): Diff {
+  const { differences, floats, tolerated } = diff;
+  return {
+    ...diff,
+    differences: differences.map((one) => ({
+      ...one,
+      path: change(one.path),
+      others: one.others.map(change),
+    })),
+    floats: floats && { ...floats, path: change(floats.path) },
+    tolerated: tolerated && { ...tolerated, path: change(tolerated.path) },
+  };
+}
+
+/** Two packed files in the same place. */
+export interface PackedPair {
+  readonly nodes: readonly [expected: number, actual: number];
+  readonly path: Path;
+  readonly scope: Scope;
+}
+
 /** One place that differs. It is only valid during the call that passes it. */
 export interface Found {
   readonly what: What;
@@ -136,6 +175,8 @@ export interface DiffOptions {
   readonly isInOrder?: boolean;
   /** Pairs the elements instead of the search: for each of ours, the index of its partner among theirs, or -1. Partners must rise. */
   readonly partnersOf?: (ours: readonly number[], theirs: readonly number[]) => Int32Array;
+  /** Compares what two packed files hold; null if that is equal. Without it, their packed bytes are compared. */
+  readonly packed?: (pair: PackedPair) => Work<Diff | null>;
   /** For trees whose depth has its own bound. The default is MOST_DEPTH. */
   readonly mostDepth?: number;
   readonly pieces?: Pieces | undefined;

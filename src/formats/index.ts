@@ -1,13 +1,13 @@
+import { hex } from "../base/hex.ts";
+import type { BinaryFormat } from "./binary/binary_format.ts";
 import { type Contents, contentsOf } from "./contents.ts";
 import type { Format } from "./format.ts";
 import { dialectOf } from "./lines/rows.ts";
 
-/** A format that files may have. Its reader only loads for files that may be of it. */
+/** A format of text, which it gets as UTF-8 without a byte order mark. A reader only loads for files that may be of it. */
 export interface FormatRow {
   /** As `--as` takes it. */
   readonly name: string;
-  /** Whether it reads text, which it gets as UTF-8 without a byte order mark. Otherwise it gets the bytes of binary files. */
-  readonly isText: boolean;
   /** Whether it knows lines: then `timestamps` and `pid=` name parts of them, and the first divergence is a line. */
   readonly hasLines: boolean;
   /** A quick look at one file. If either file passes, the reader decides. */
@@ -18,24 +18,21 @@ export interface FormatRow {
 /** Any text can be read as lines. */
 export const TEXT_ROW: FormatRow = {
   name: "text",
-  isText: true,
   hasLines: true,
   mayBe: () => true,
   load: () => import("./lines/lines.ts").then(({ LINES }) => LINES),
 };
 
-/** Two files have the first of these formats that reads both. If none does, they are bytes. */
+/** Two texts have the first of these formats that reads both. */
 export const FORMATS: readonly FormatRow[] = [
   {
     name: "json",
-    isText: true,
     hasLines: false,
     mayBe: mayBeJson,
     load: () => import("./json/open_json.ts").then(({ JSON_FORMAT }) => JSON_FORMAT),
   },
   {
     name: "csv",
-    isText: true,
     hasLines: true,
     mayBe: (bytes, fileName) => /\.[ct]sv$/i.test(fileName) || dialectOf(bytes).isEvident,
     load: () => import("./csv.ts").then(({ CSV }) => CSV),
@@ -43,32 +40,111 @@ export const FORMATS: readonly FormatRow[] = [
   TEXT_ROW,
 ];
 
+/** A binary format. Patterns of bytes match the hex digits of a file's first bytes. */
+export interface BinaryRow {
+  /** As `--as` takes it. */
+  readonly name: string;
+  /** Bytes that hardly any other file begins with. */
+  readonly magic?: RegExp;
+  /** The endings of file names that promise it. */
+  readonly endings?: RegExp;
+  /** Files that begin so are parsed on trial. */
+  readonly trial?: RegExp;
+  /** Its magic also counts in a text. */
+  readonly isText?: true;
+  /** In files with its magic, `--as` with another binary format means their content. */
+  readonly isWrapper?: true;
+  load(): Promise<BinaryFormat>;
+}
+
+export const BINARY_FORMATS: readonly BinaryRow[] = [
+  {
+    name: "cbor",
+    magic: /^d9d9f7/,
+    endings: /\.cbor$/i,
+    trial: /^[89a-d]/,
+    load: () => import("./binary/cbor.ts").then(({ CBOR }) => CBOR),
+  },
+  {
+    name: "msgpack",
+    endings: /\.(msgpack|mpk)$/i,
+    trial: /^([89]|d[c-f])/,
+    load: () => import("./binary/msgpack.ts").then(({ MSGPACK }) => MSGPACK),
+  },
+  {
+    name: "gzip",
+    magic: /^1f8b08/,
+    isWrapper: true,
+    load: () => import("./binary/gzip.ts").then(({ GZIP }) => GZIP),
+  },
+  {
+    name: "zlib",
+    magic: /^78(01|5e|9c|da)/,
+    endings: /\.(zz|zlib)$/i,
+    load: () => import("./binary/gzip.ts").then(({ ZLIB }) => ZLIB),
+  },
+];
+
 /** What `--as` takes. No format reads `bytes`. */
-export const FORMAT_NAMES = [...FORMATS.map(({ name }) => name), "bytes"];
+export const FORMAT_NAMES = [...[...FORMATS, ...BINARY_FORMATS].map(({ name }) => name), "bytes"];
+
+/** Why files are read in a binary format: the user said so, or their first bytes or their names do, or they parse. */
+export type Sign = "option" | "magic" | "name" | "parsing";
+
+export interface Candidate {
+  readonly row: BinaryRow;
+  readonly sign: Sign;
+}
 
 /** What kind of files two are. */
 export interface Kind {
   readonly contents: Contents;
-  /** The formats that they may have, in the order in which to try them. A later one costs nothing until it is asked for. */
+  /** The formats of text that they may have, in the order in which to try them. A later one costs nothing until it is asked for. */
   rows(): Generator<FormatRow>;
+  /** The same for binary formats. A text may have one too, such as PEM. */
+  readonly binary: readonly Candidate[];
 }
 
 /** Decides by the files' bytes and names, unless the user has named a format `as`. */
 export function kindOfFiles(
   files: readonly [Uint8Array, Uint8Array],
-  { as, fileNames }: { readonly as?: string; readonly fileNames?: readonly string[] },
+  { as, fileNames }: { readonly as?: string | undefined; readonly fileNames?: readonly string[] },
 ): Kind {
   const named = FORMATS.find(({ name }) => name === as);
-  const contents = contentsOf(files, as === undefined ? undefined : named?.isText === true);
+  const contents = contentsOf(files, as === undefined ? undefined : named !== undefined);
   const fits = (row: FormatRow) =>
     as === undefined || row === TEXT_ROW
       ? contents.some(({ bytes }, i) => row.mayBe(bytes, fileNames?.[i] ?? ""))
       : row === named;
   const areTexts = contents[0].encoding !== null;
   function* rows() {
-    for (const row of FORMATS) if (row.isText === areTexts && fits(row)) yield row;
+    for (const row of FORMATS) if (areTexts && fits(row)) yield row;
   }
-  return { contents, rows };
+  return { contents, rows, binary: candidatesFor(files, as, fileNames ?? [], areTexts) };
+}
+
+/** A magic stands within so many bytes. */
+const MAGIC_BYTES = 512;
+
+function candidatesFor(
+  files: readonly Uint8Array[],
+  as: string | undefined,
+  fileNames: readonly string[],
+  areTexts: boolean,
+): Candidate[] {
+  const heads = files.map((bytes) => hex(bytes.subarray(0, MAGIC_BYTES)));
+  const allFit = (pattern?: RegExp) => heads.every((head) => pattern?.test(head));
+  const named = BINARY_FORMATS.find(({ name }) => name === as);
+  const wrapper = BINARY_FORMATS.find((row) => row.isWrapper && allFit(row.magic));
+  if (named && wrapper && wrapper !== named) return [{ row: wrapper, sign: "magic" }];
+  if (as !== undefined) return named === undefined ? [] : [{ row: named, sign: "option" }];
+  const by = (sign: Sign, fits: (row: BinaryRow) => boolean) =>
+    BINARY_FORMATS.filter(fits).map((row) => ({ row, sign }));
+  return [
+    ...by("magic", ({ magic, isText }) => (isText || !areTexts) && allFit(magic)),
+    ...by("name", ({ endings }) => !areTexts && fileNames.some((name) => endings?.test(name))),
+    ...by("parsing", ({ trial }) => !areTexts && allFit(trial)),
+  ];
 }
 
 /** JSON begins within so many bytes, after a banner. */

@@ -17,6 +17,8 @@ export function ruleOf(text: string): Rule {
 /** Forms that every format has. Their names have a space, so that they hide no usual member. */
 export const VALUE_SPELLING = "value spelling";
 export const MEMBER_ORDER = "member order";
+/** The form in which the key 1 differs from the key "1". */
+export const KEY_TYPES = "key types";
 
 /** Stands for all that `--only` leaves out. */
 export const THE_REST: Rule = { text: "the rest", path: null };
@@ -81,7 +83,7 @@ function covers(outer: Path, inner: Path): boolean {
 }
 
 /** A rule whose first steps led to a node. */
-interface Reached {
+export interface Reached {
   readonly rule: Rule;
   readonly rest: Path;
 }
@@ -96,8 +98,9 @@ export class Scope {
   readonly choosesIndexes: boolean;
   /** Whether a rule names a repeat of a member, such as `hp (2nd)`. If not, nobody needs to count them. */
   readonly namesRepeats: boolean;
-  private readonly ignored: readonly Reached[];
-  private readonly only: readonly Reached[];
+  /** The rules that go on into this node. */
+  readonly ignored: readonly Reached[];
+  readonly only: readonly Reached[];
   private readonly steps: readonly Step[];
   /** The scopes of parts, by the steps that fit them. */
   private readonly known = new Map<string, Scope>();
@@ -181,7 +184,7 @@ function* isInAny(
   function* has(tree: Tree, node: number, rest: Path, at: Scope | null): Work<boolean> {
     if (at !== null && (at.leftOutBy !== null || tree.about?.(node).mayDiffer)) return false;
     const [step] = rest;
-    if (step === undefined) return true;
+    if (step === undefined || tree.isPacked?.(node)) return true;
     if (tree.shape(node) !== ("name" in step ? "record" : "list")) return false;
     const parts = tree.parts(node);
     for (let i = 0, repeat = -1; i < parts.length; i++) {

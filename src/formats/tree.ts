@@ -55,6 +55,10 @@ export interface Tree {
    * No name means that the difference doesn't count. The default is ["value spelling"].
    */
   spelling?(piece: Piece, ours: Spelled, theirs: Spelled): readonly string[];
+  /** Says how two pieces that mean the same are written, such as "float64" and "uint32". The default is their text. */
+  styles?(piece: Piece, ours: Spelled, theirs: Spelled): readonly [string, string];
+  /** Whether a value is a file in the file. The differ leaves it to its caller, and paths lead into it. */
+  isPacked?(node: number): boolean;
 }
 
 /** The bytes of a value; those from a part's lead to its start; or those of a record or list before, between or after its parts. */
@@ -87,6 +91,12 @@ export interface About {
   readonly doc?: string;
   /** Records that have the same names but are of different variants are compared as whole values. */
   readonly variant?: string;
+  /** How a record or list is written. Another style is another spelling. */
+  readonly style?: string;
+  /** The order of this list's elements is a form, as that of members is. */
+  readonly isUnordered?: true;
+  /** An absent member has this value too, so writing it is a matter of spelling. */
+  readonly isDefault?: true;
   /** The member that names this list's elements, even if it is ignored. Without it, the differ looks for one. */
   readonly key?: string;
   /** Paths name this list's elements by index, even if a key pairs them. */
@@ -99,6 +109,8 @@ export interface About {
   readonly areDistinctive?: true;
   /** A size, count, offset or checksum. Its difference is told after the others. */
   readonly follows?: true;
+  /** It describes a packed file, as its time does. It is told as late as what follows, also if it is missing. */
+  readonly isMetadata?: true;
   /** `--only` doesn't leave it out: nobody knows which field these bytes belong to. */
   readonly isAlwaysCompared?: true;
   /** This value's own tolerance, which overrides `--tolerance`. */

@@ -1,7 +1,7 @@
 import type { Pace } from "../base/pace.ts";
 import { absentNames } from "../diff/files/compare_formats.ts";
-import type { ByteSpan, Ignoring } from "../diff/files/files_findings.ts";
-import { selectionOf } from "../diff/files/format_diff.ts";
+import type { ByteSpan, Ignoring, TwoFiles } from "../diff/files/files_findings.ts";
+import { type FormatNote, type NamedParts, selectionOf } from "../diff/files/format_diff.ts";
 import { FORMAT_NAMES, kindOfFiles } from "../formats/index.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import { unfitForOnly, unknownField } from "../formats/kaitai/naming/named_field.ts";
@@ -19,21 +19,17 @@ function refuse(option: Choice, text: string, fault: string): never {
 
 /**
  * Reads what is ignored or chosen: ranges of bytes FROM..TO, and names. These are fields of a layout or, without one, paths in
- * the format of the `dumps`. A lab's dumps only take ranges. Throws an OptionError.
+ * the format of the files, if they have one. A lab's dumps only take ranges. Throws an OptionError.
  */
 export function ignoringOf(
   { ignore = [], only = [], tolerance = [], as }: Pick<CompareOptions, Choice | "tolerance" | "as">,
   namedBy: LayoutFile | Lab | null,
-  dumps: readonly Uint8Array[] = [],
+  hasFormat = true,
 ): Ignoring {
   if (as !== undefined && !FORMAT_NAMES.includes(as)) {
     throw new OptionError("as", as, `is no format; expected one of ${FORMAT_NAMES.join(", ")}`);
   }
   const format = as === undefined ? {} : { as };
-  const [one, other = one] = dumps;
-  let isRead: boolean | undefined;
-  const hasFormat = () =>
-    (isRead ??= !one || !other || !kindOfFiles([one, other], format).rows().next().done);
   const fields: string[] = [];
   const spans: ByteSpan[] = [];
   for (const text of ignore) {
@@ -57,10 +53,28 @@ export function ignoringOf(
   return { fields, only, spans, ...bounds, ...format };
 }
 
+/** Whether the options need files whose parts have names and types. */
+export function needsFormat({ ignore = [], only = [], tolerance = [] }: CompareOptions): boolean {
+  return only.length + tolerance.length > 0 || ignore.some((text) => readSpan(text) === null);
+}
+
+/** Whether some format reads two files. A binary one is tried for that. */
+export async function haveFormat(
+  files: TwoFiles,
+  parts: Pick<NamedParts, "as" | "fileNames" | "reader">,
+  pace?: Pace,
+): Promise<boolean> {
+  const { rows, binary } = kindOfFiles(files, parts);
+  if (!rows().next().done || binary[0]?.sign === "option") return true;
+  if (binary.length === 0) return false;
+  const { recognise } = await import("../diff/binary/recognise.ts");
+  return (await recognise(files, binary, parts.reader, pace)).read !== null;
+}
+
 function toleranceOf(
   bounds: readonly string[],
   namedBy: LayoutFile | Lab | null,
-  hasFormat: () => boolean,
+  hasFormat: boolean,
 ): Tolerance {
   const text = bounds.join(",");
   const tolerance = readTolerance(bounds);
@@ -71,7 +85,7 @@ function toleranceOf(
       `is no tolerance; expected ${TOLERANCE_FORMS}, each at most once`,
     );
   }
-  if (namedBy === null ? hasFormat() : !("field_map" in namedBy)) return tolerance;
+  if (namedBy === null ? hasFormat : !("field_map" in namedBy)) return tolerance;
   throw new OptionError("tolerance", text, "needs a layout: nothing says which bytes are floats");
 }
 
@@ -80,7 +94,7 @@ function nameFault(
   option: Choice,
   text: string,
   namedBy: LayoutFile | Lab | null,
-  hasFormat: () => boolean,
+  hasFormat: boolean,
 ): string | null {
   const bytes = option === "ignore" ? ", or bytes such as 16..23" : "";
   if (namedBy !== null && "field_map" in namedBy) {
@@ -91,8 +105,8 @@ function nameFault(
     return fault && (keyFault(text) ?? fault);
   }
   if (readPath(text) === null) return "is no name of a member; expected one such as line[].gas";
-  if (hasFormat()) return null;
-  return `needs a layout: a file is binary, so its parts have no names; expected a layout${bytes}`;
+  if (hasFormat) return null;
+  return `needs a layout: a file is binary and its format is unknown, so its parts have no names; expected a layout, a format for --as${bytes}`;
 }
 
 /** Says what is wrong with a text that matches no name but looks like a range of bytes. Returns null for any other text. */
@@ -150,15 +164,21 @@ export class OnlyNames {
     this.absent = this.given;
   }
 
-  /** Takes the report on two files, and the contents of one: files that match have the same chosen members. */
+  /** Takes the report on two files, and the contents of one: files that match have the same chosen members. A binary format has `notes` instead. */
   async take(
     { verdict, expected, actual }: Hashes & { readonly verdict: string },
     parts: Iterable<FilePart>,
     pace?: Pace,
+    notes?: readonly FormatNote[],
   ): Promise<void> {
     if (verdict !== "match" || this.absent.length === 0) return;
     this.hasHidden ||= expected.sha256 !== actual.sha256;
-    this.absent = await absentMembers(this.absent, parts, pace);
+    this.absent =
+      notes === undefined
+        ? await absentMembers(this.absent, parts, pace)
+        : this.absent.filter((name) =>
+            notes.some((one) => one.why === "not-found" && one.name === name),
+          );
   }
 
   /** A name that no file has, if files that differ were taken for a match; else null. */

@@ -7,7 +7,7 @@ import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import type { Lab } from "../labs/lab.ts";
 import { findLabIn, type LabEntry, type Registry } from "../labs/lab_entry.ts";
 import type { Report } from "../report/schema.ts";
-import { ignoringOf, OnlyNames } from "./chosen_names.ts";
+import { haveFormat, ignoringOf, needsFormat, OnlyNames } from "./chosen_names.ts";
 import { compareBytes } from "./compare_bytes.ts";
 import type { LongText } from "./compare_long.ts";
 import { type CompareOptions, listItems, type OptionFile, optionsFrom } from "./compare_options.ts";
@@ -32,12 +32,16 @@ export interface CompareContext {
   readonly listed?: number;
   /** The user didn't say which file is the expected one, so a lab's known correct dump is. */
   readonly isUnordered?: boolean;
-  /** Ignored names that the files can't have are dropped, not refused: the front end shows which, by `canIgnore`. */
+  /** Ignored names that the files can't have are dropped, not refused: the front end shows which. */
   readonly isLenient?: boolean;
 }
 
 /** A report with its findings, for a front end that draws the files. */
-export type ComparedPair = { readonly report: Report } & (
+export type ComparedPair = {
+  readonly report: Report;
+  /** The names that were ignored: all given ones, unless the context `isLenient`. */
+  readonly ignored: readonly string[];
+} & (
   | { readonly lab: null; readonly findings: FilesFindings }
   | {
       readonly lab: Lab;
@@ -110,16 +114,19 @@ export class Comparer {
     const names = [a.name, b.name] as const;
     const dumps = [a.bytes, b.bytes] as const;
     const lab = await this.labOf(dumps);
+    const isAsked = lab === null && layout === null && needsFormat(this.options);
+    const hasFormat =
+      !isAsked || (await haveFormat(dumps, { as: this.options.as, fileNames: names }, pace));
     const ignore = this.options.ignore?.filter(
-      (name) => !context.isLenient || this.canIgnore(name, lab, dumps),
+      (name) => !context.isLenient || this.canIgnore(name, lab, hasFormat),
     );
     const options = { ...this.options, ignore };
     if (lab === null) {
       const command = diffCommand(names, options, context.assay);
-      const files = { names, dumps, layout, ignoring: this.ignoring(options, dumps), command };
+      const files = { names, dumps, layout, ignoring: this.ignoring(options, hasFormat), command };
       const found = await compareBytes(files, pace).catch(refuseNothing);
-      await this.only.take(found.report, [a], pace);
-      return { ...found, lab };
+      await this.only.take(found.report, [a], pace, found.findings.binary?.notes);
+      return { ...found, lab, ignored: ignore ?? [] };
     }
     const { spans } = ignoringOf(options, lab);
     const commandFor = (ordered: readonly string[]) =>
@@ -132,13 +139,13 @@ export class Comparer {
       const note = `these are from two labs: ${a.name} from ${apart[0].id}, ${b.name} from ${apart[1].id}`;
       found.report.notes = [note, ...(found.report.notes ?? [])];
     }
-    return { ...found, lab, apart };
+    return { ...found, lab, apart, ignored: ignore ?? [] };
   }
 
   /** Whether `name` can be ignored in these files. `lab` is that of {@link labOf}. */
-  canIgnore(name: string, lab: Lab | null, dumps: readonly Uint8Array[]): boolean {
+  canIgnore(name: string, lab: Lab | null, hasFormat: boolean): boolean {
     try {
-      ignoringOf({ ignore: [name], as: this.options.as }, lab ?? this.layout, dumps);
+      ignoringOf({ ignore: [name], as: this.options.as }, lab ?? this.layout, hasFormat);
       return true;
     } catch (error) {
       if (error instanceof OptionError) return false;
@@ -155,7 +162,7 @@ export class Comparer {
   async compareLong(a: LongText, b: LongText): Promise<Report> {
     const { compareLong, partsOfLong } = await import("./compare_long.ts");
     const command = diffCommand([a.name, b.name], this.options, this.context.assay);
-    const report = await compareLong([a, b], this.ignoring(this.options, []), command).catch(
+    const report = await compareLong([a, b], this.ignoring(this.options, true), command).catch(
       refuseNothing,
     );
     await this.only.take(report, partsOfLong(a));
@@ -169,9 +176,9 @@ export class Comparer {
     throw new OptionError("only", mistyped, "compares nothing: no file has it");
   }
 
-  private ignoring(options: CompareOptions, dumps: readonly Uint8Array[]): Ignoring {
+  private ignoring(options: CompareOptions, hasFormat: boolean): Ignoring {
     const listed = options.details ? LIMITS.listed_details : this.context.listed;
-    const ignoring = ignoringOf(options, this.layout, dumps);
+    const ignoring = ignoringOf(options, this.layout, hasFormat);
     return listed === undefined ? ignoring : { ...ignoring, listed };
   }
 }

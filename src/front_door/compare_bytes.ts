@@ -1,8 +1,10 @@
+import { areEqual } from "../base/bytes.ts";
 import type { Pace } from "../base/pace.ts";
 import { textSha256 } from "../base/sha256.ts";
 import type { Ignoring, TwoFiles } from "../diff/files/files_findings.ts";
 import { judgeFiles } from "../diff/files/judge_files.ts";
 import { isText } from "../formats/contents.ts";
+import { FORMATS } from "../formats/index.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
@@ -21,12 +23,17 @@ export async function compareBytes(
   { names, dumps, layout, ignoring, command }: ComparedBytes,
   pace?: Pace,
 ) {
-  const findings = await judgeFiles(dumps, layout, { ...ignoring, fileNames: names }, pace);
+  const damage = await damageOf(dumps);
+  // In a damaged file, a format would only find values that nobody has written.
+  const { fields, only = [], as } = ignoring;
+  const isAsText = FORMATS.some(({ name }) => name === as);
+  const isPlain = damage !== null && fields.length + only.length === 0 && !isAsText;
+  const parts = { ...ignoring, fileNames: names, ...(isPlain && { as: "bytes" }) };
+  const findings = await judgeFiles(dumps, layout, parts, pace);
   const known = layout && { name: layout.main.name, sha256: await textSha256(layout.text) };
   const files = { expected: names[0], actual: names[1], layout: known };
   const report = reportOfFiles(findings, files, command);
-  const damage = report.verdict === "match" ? null : await damageOf(dumps);
-  if (damage !== null) {
+  if (damage !== null && report.verdict !== "match") {
     report.files?.notes.unshift(
       `${names[1]} is exactly ${names[0]} after this damage: ${damage.title}. ${damage.fix}`,
     );
@@ -42,6 +49,7 @@ async function damageOf([expected, actual]: TwoFiles): Promise<Bug | null> {
   if (Math.max(expected.length, actual.length / 4) > MOST_DAMAGED_BYTES || isText(expected)) {
     return null;
   }
+  if (areEqual(expected, actual)) return null;
   const { damageBetween } = await import("../diagnose/damage.ts");
   return damageBetween(expected, actual);
 }

@@ -1,4 +1,5 @@
 import { LIMITS } from "../base/limits.ts";
+import { FORMAT_NAMES } from "../formats/index.ts";
 import { TOLERANCE_FORMS } from "../formats/tolerance.ts";
 
 /**
@@ -50,11 +51,11 @@ const OPTIONS = {
   as: {
     kind: "text",
     label: "Read as",
-    expected: "json, csv, text or bytes",
+    expected: "a format, such as json or protobuf",
     forms: [
       [
         "FORMAT",
-        "reads both files as json, csv, text or bytes (default: recognised by their names and contents). A layout or a lab wins",
+        `reads both files as one of ${FORMAT_NAMES.join(", ")} (default: recognised by their names and contents). A layout or a lab wins`,
       ],
     ],
   },
@@ -65,12 +66,15 @@ const OPTIONS = {
     forms: [
       [
         "FIELD",
-        "this field of a layout, or member of JSON, may differ: units[2].x, or units[].x for all units. In files with a JSON text on each line, line[].x. In CSV, a column by its name. In CSV and other text, a line such as line[3]",
+        "this field of a layout, or member of JSON or of a binary format, may differ: units[2].x, or units[].x for all units. In files with a JSON text on each line, line[].x. In CSV, a column by its name. In CSV and other text, a line such as line[3]",
       ],
-      ["member order", "the members of JSON objects may stand in any order"],
+      [
+        "member order",
+        "the members of objects and maps, and the entries of archives, may stand in any order",
+      ],
       [
         "value spelling",
-        "the same value of JSON or CSV may be written in another way, such as 1.0 for 1",
+        "the same value may be written in another way: 1.0 for 1, another width, another compression, a default value of protobuf",
       ],
       ["line ends", "lines may end in LF or CR LF, and the last one in nothing"],
       ["text encoding", "a text may be UTF-8 or UTF-16, with or without a byte order mark"],

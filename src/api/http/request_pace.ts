@@ -34,6 +34,7 @@ const TRANSFER_MS = 10_000;
  * limit on waiting bounds what many such clients can cost.
  */
 export class RequestPace implements Pace {
+  readonly isServed = true;
   readonly pieces = new Pieces();
   readonly diagnosis_work: number | undefined;
   /** How many pieces of work have ended. */

@@ -6,14 +6,16 @@ import { areSavedAlike, type Contents, TEXT_ENCODING } from "../../formats/conte
 import type { Format, Opened, Reading, TwoTrees } from "../../formats/format.ts";
 import { type FormatRow, type Kind, kindOfFiles, TEXT_ROW } from "../../formats/index.ts";
 import { isMaskName } from "../../formats/lines/line_mask.ts";
-import { LINE_ENDS, shownForm } from "../../formats/lines/text_value.ts";
+import { shownForm } from "../../formats/lines/text_value.ts";
 import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
 import { nearPath } from "../../formats/near_path.ts";
-import { MEMBER_ORDER, VALUE_SPELLING } from "../../formats/selection.ts";
+import type { Rule, Selection } from "../../formats/selection.ts";
+import type { Tree } from "../../formats/tree.ts";
 import { diff } from "../differ.ts";
-import type { Diff, Difference, Found, Ignored } from "../difference.ts";
+import { type Diff, type Difference, type Found, type Ignored, withPaths } from "../difference.ts";
 import type { TwoFiles } from "./files_findings.ts";
 import {
+  FORMS,
   type FormatDiff,
   type FormatNote,
   type NamedParts,
@@ -24,9 +26,6 @@ import {
 import { LinePlaces } from "./line_places.ts";
 import { noticingVarying } from "./varying_parts.ts";
 import { WrongValues } from "./wrong_values.ts";
-
-/** Names for `--ignore` that no file needs to have. */
-const FORMS = [MEMBER_ORDER, VALUE_SPELLING, LINE_ENDS, TEXT_ENCODING];
 
 /** Two files that a format has read. */
 interface Read extends Opened {
@@ -171,24 +170,37 @@ async function linesOf(files: TwoFiles, contents: Contents, pieces: Pieces, pace
 
 /** Notes on the given names that do nothing in these files. Throws if that leaves `--only` nothing to compare. */
 function* unappliedNames({ trees, selection, row }: Read, given: Reading): Work<FormatNote[]> {
-  const isPath = ({ text }: { text: string }) =>
-    !FORMS.includes(text) && !(row.hasLines && isMaskName(text));
   if (row === TEXT_ROW) {
     const { ignored, only } = given.selection;
     const isApplied = (name: string) =>
       selection.ignored.some((one) => one.text === name && one.path);
     return [
       ...ignored
-        .filter((rule) => isPath(rule) && !isApplied(rule.text))
+        .filter((rule) => isPath(rule, true) && !isApplied(rule.text))
         .map(({ text }) => ({ why: "no-names", name: text }) as const),
       ...only.map(({ text }) => ({ why: "all-lines", name: text }) as const),
     ];
   }
-  const uncompared = yield* selection.uncompared(trees, given.pieces);
+  return yield* idleNames(trees, selection, row.hasLines, given.pieces);
+}
+
+/** Whether a name is meant as a path, and not as a form or as a part of lines. */
+function isPath({ text }: Rule, hasLines: boolean): boolean {
+  return !FORMS.includes(text) && !(hasLines && isMaskName(text));
+}
+
+/** Notes on the paths that neither tree has. Throws if that leaves `--only` nothing to compare. */
+export function* idleNames(
+  trees: readonly Tree[],
+  selection: Selection,
+  hasLines: boolean,
+  pieces: Pieces,
+): Work<FormatNote[]> {
+  const uncompared = yield* selection.uncompared(trees, pieces);
   if (uncompared.length > 0 && uncompared.length === selection.only.length) {
     throw new NothingCompared(uncompared.map(({ text }) => text));
   }
-  const absent = (yield* selection.absent(trees, given.pieces)).filter(isPath);
+  const absent = (yield* selection.absent(trees, pieces)).filter((one) => isPath(one, hasLines));
   return [...absent, ...uncompared].map((rule) => ({
     why: "not-found",
     name: rule.text,
@@ -213,7 +225,7 @@ function asShown(
   contents: Contents,
 ): Diff {
   const shown = (difference: Difference): Difference => {
-    const { path, others, offsets, holder, form, expected, actual, order } = difference;
+    const { offsets, holder, form, expected, actual, order } = difference;
     const [ours, theirs] = contents;
     const texts =
       row.hasLines && form !== null && expected && actual
@@ -225,23 +237,15 @@ function asShown(
         : null;
     return {
       ...difference,
-      path: shownPath(path),
       order:
         order?.of === "elements" && places?.moved
           ? { ...order, firstLine: places.moved.line }
           : order,
-      others: others.map(shownPath),
       offsets: [ours.inFile(offsets[0]), theirs.inFile(offsets[1])],
       holder: holder === null ? null : theirs.inFile(holder),
       expected: expected && { ...expected, text: texts?.[0] ?? expected.text },
       actual: actual && { ...actual, text: texts?.[1] ?? actual.text },
     };
   };
-  const { differences, floats, tolerated } = found;
-  return {
-    ...found,
-    differences: differences.map(shown),
-    floats: floats && { ...floats, path: shownPath(floats.path) },
-    tolerated: tolerated && { ...tolerated, path: shownPath(tolerated.path) },
-  };
+  return withPaths({ ...found, differences: found.differences.map(shown) }, shownPath);
 }

@@ -26,12 +26,20 @@ export async function compareRaw(
   const kind = kindOfFiles([expected, given], ignoring);
   const areTexts = kind.contents[0].encoding !== null;
   const text = isEqual ? null : await compareFormats([expected, given], kind, ignoring, pace);
+  // A part of a file has no binary format, and what is ignored in the lines of a text means nothing in one.
+  const isPlain = isEqual || kind.binary.length === 0 || ignoring.start || text?.ignored.length;
+  const { binary, doubts } = isPlain
+    ? { binary: null, doubts: [] }
+    : await import("../binary/compare_binary.ts").then(({ compareBinary }) =>
+        compareBinary([expected, given], kind.binary, ignoring, pace),
+      );
   // What may differ counts as equal.
-  const actual = text?.isSame ? expected : given;
-  const { prefix, suffix } = text?.isSame ? equalEnds(expected, actual) : ends;
+  const isSame = (binary ?? text)?.isSame === true;
+  const actual = isSame ? expected : given;
+  const { prefix, suffix } = isSame ? equalEnds(expected, actual) : ends;
   const line = areTexts ? expected.lastIndexOf(0x0a, Math.max(0, prefix - 1)) + 1 : prefix;
   // Changes of whole lines may reach into the equal ends.
-  const ofLines = text?.isSame ? null : text?.changes;
+  const ofLines = isSame ? null : text?.changes;
   const [earliest, latest] = [ofLines?.[0], ofLines?.at(-1)];
   const begin = Math.min(
     Math.max(line, prefix - LINE_BYTES),
@@ -64,7 +72,7 @@ export async function compareRaw(
       areTexts && first !== null
         ? { ...comparison, first: { ...first, actual: lineAt(theirs, first.field_offset) } }
         : comparison,
-    alignment: text?.isSame
+    alignment: isSame
       ? { skipped: "equal" }
       : text === null || !areTexts
         ? await paced(aligningFields(fields, ours, theirs, limits), pace)
@@ -82,6 +90,8 @@ export async function compareRaw(
     recurring:
       text === null && ignoring.start === undefined ? recurringBytes(expected, actual, ends) : null,
     text,
+    binary,
+    doubts,
     readings: null,
   };
 }

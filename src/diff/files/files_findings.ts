@@ -2,6 +2,7 @@ import type { Alignment, NoAlignment } from "../align/align.ts";
 import type { Change } from "../align/edit_script.ts";
 import type { IgnoredField } from "../align/layout_differences.ts";
 import type { ReorderedList } from "../align/layout_orders.ts";
+import type { BinaryFindings } from "../binary/binary_diff.ts";
 import type { Diff } from "../difference.ts";
 import type { Comparison } from "../stream/comparator.ts";
 import type { FormatDiff, NamedParts } from "./format_diff.ts";
@@ -42,7 +43,7 @@ export interface LayoutReading {
 }
 
 /** The findings about two files of any program. */
-export interface FilesFindings extends Omit<WrittenOtherwise, "moved"> {
+export interface FilesFindings extends Omit<WrittenOtherwise, "moved">, Partial<BinaryFindings> {
   readonly expected: GivenDump;
   readonly actual: GivenDump;
   /** How places are named: by the layout's fields, by lines, or by offsets. */
@@ -82,7 +83,7 @@ export interface FilesFindings extends Omit<WrittenOtherwise, "moved"> {
   readonly uncompared?: readonly string[];
   /** Lists whose elements were only compared by index, because they are too long for a server. */
   readonly by_index?: readonly string[];
-  /** How the files differ in their format; null if they are equal or have none, or with a layout. */
+  /** How the files differ in their format of text; null if they are equal or have none, or with a layout. */
   readonly text: FormatDiff | null;
   /** How the layout fits each file; null without a layout. */
   readonly readings: readonly [LayoutReading, LayoutReading] | null;

@@ -1,11 +1,23 @@
-import type { Contents } from "../../formats/contents.ts";
+import type { BinaryFormat } from "../../formats/binary/binary_format.ts";
+import { type Contents, TEXT_ENCODING } from "../../formats/contents.ts";
 import type { BrokenJson } from "../../formats/json/json_fault.ts";
-import { ruleOf, Selection } from "../../formats/selection.ts";
+import { LINE_ENDS } from "../../formats/lines/text_value.ts";
+import {
+  KEY_TYPES,
+  MEMBER_ORDER,
+  ruleOf,
+  Selection,
+  VALUE_SPELLING,
+} from "../../formats/selection.ts";
 import type { Tolerance } from "../../formats/tolerance.ts";
+import type { Fault } from "../../formats/tree.ts";
 import type { Change } from "../align/edit_script.ts";
 import type { Diff, Ignored } from "../difference.ts";
 import type { LinePlaces } from "./line_places.ts";
 import type { WrongValues } from "./wrong_values.ts";
+
+/** Names for `--ignore` that no file needs to have. */
+export const FORMS = [MEMBER_ORDER, VALUE_SPELLING, KEY_TYPES, LINE_ENDS, TEXT_ENCODING];
 
 /** How to compare files without a layout. Names are paths in their format, or forms. */
 export interface NamedParts {
@@ -16,7 +28,9 @@ export interface NamedParts {
   /** How far floats may be apart. */
   readonly tolerance?: Tolerance;
   /** The format that the user has named. */
-  readonly as?: string;
+  readonly as?: string | undefined;
+  /** Reads that format in place of its own reader, because it knows a schema. */
+  readonly reader?: BinaryFormat;
   /** Their endings may tell the format. */
   readonly fileNames?: readonly [expected: string, actual: string];
   /** The most differences to list; LIMITS.listed_elements by default. */
@@ -33,6 +47,10 @@ export function selectionOf({ fields, only = [], tolerance }: NamedParts): Selec
 export type FormatNote =
   /** The files aren't both of the format that the user has named. */
   | { readonly why: "other-format"; readonly name: string }
+  /** The magic or the file name promises a format, but neither file can be read in it. The fault is that of the expected one. */
+  | { readonly why: "unread"; readonly name: string; readonly fault: Fault }
+  /** Both files parse in these formats, but that may be chance. */
+  | { readonly why: "possible"; readonly names: readonly string[] }
   /** A name could not be applied, because plain text has none. */
   | { readonly why: "no-names"; readonly name: string }
   /** Everything was compared, because no part of plain text can be chosen. */

@@ -37,7 +37,10 @@ export async function judgeFiles(
       found = { ...found, text: found.text && { ...found.text, broken: text?.broken ?? null } };
     }
     const comparison = inGivenBytes(found.comparison, found.base - before, actual);
-    const named = (found.text?.ignored ?? []).map(({ name, reason }) => ({ path: name, reason }));
+    const named = ((found.binary?.diff ?? found.text)?.ignored ?? []).map(({ name, reason }) => ({
+      path: name,
+      reason,
+    }));
     const ignored = [...spans.differing, ...named];
     const isMixed = spans.differing.length > 0 && comparison.verdict !== "match";
     const notes = [...(found.text?.notes ?? []), ...(isMixed ? [{ why: "spans" } as const] : [])];

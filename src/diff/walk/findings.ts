@@ -4,16 +4,17 @@ import { kindOf, type Path, pathText } from "../../formats/path.ts";
 import type { Rule } from "../../formats/selection.ts";
 import type { Distance } from "../../formats/tolerance.ts";
 import { NONE, type Span, type Tree } from "../../formats/tree.ts";
-import type {
-  Diff,
-  Difference,
-  DiffOptions,
-  FloatSummary,
-  Found,
-  Ignored,
-  Order,
-  Side,
-  What,
+import {
+  type Diff,
+  type Difference,
+  type DiffOptions,
+  type FloatSummary,
+  type Found,
+  type Ignored,
+  type Order,
+  type Side,
+  type What,
+  withPaths,
 } from "../difference.ts";
 import type { EqualBytes } from "./equal_bytes.ts";
 import { type Place, pathOf } from "./place.ts";
@@ -79,7 +80,7 @@ export class Findings {
     const { what, place, form, piece } = finding;
     if (form === undefined && what !== "moved") this.wrong++;
     this.tell(finding, null);
-    const key = piece === "lead" ? `${form} of a name` : (form ?? what);
+    const key = piece === "lead" ? `${form} of a name` : form === undefined ? what : what + form;
     const groups = this.groupsFor(finding);
     const known = groups.get(key) as Group | undefined;
     if (known === undefined) groups.set(key, this.begin(finding));
@@ -88,6 +89,29 @@ export class Findings {
     if (what === "missing" || what === "added") {
       if (place.isElement && known.others.length < this.listed) known.others.push(pathOf(place));
     } else known.isUniform &&= this.hasSameBytes(known, finding);
+  }
+
+  /** Adds the diff of two packed files, which begin at `offsets`. */
+  include(given: Diff, place: Place, offsets: Difference["offsets"]): void {
+    const above = pathOf(place);
+    const inner = withPaths(given, (path) => [...above, ...path]);
+    this.total += inner.total;
+    this.wrong += inner.wrong;
+    this.isGivenUp ||= inner.isGivenUp;
+    for (const one of inner.differences) {
+      const isElement = !("name" in (one.path.at(-1) ?? {}));
+      const ranked = this.ranked[rankOf(one, isElement, one.follows)] as Difference[];
+      const innerOffsets = one.innerOffsets ?? one.offsets;
+      if (ranked.length < this.listed) ranked.push({ ...one, offsets, innerOffsets });
+    }
+    for (const one of inner.ignored) {
+      const count = one.count + (this.ignored.get(one.name)?.count ?? 0);
+      this.ignored.set(one.name, { ...one, count });
+    }
+    for (const which of ["floats", "tolerated"] as const) {
+      const { count = 0, most, path = [] } = inner[which] ?? {};
+      if (most !== undefined) this.addFloats(which, count, most, () => path);
+    }
   }
 
   /** `rule` is a rule of the selection, or the name of a form; null if the tree gave the reason. */
@@ -107,11 +131,20 @@ export class Findings {
 
   measure(distance: Distance, place: Place, which: "floats" | "tolerated"): void {
     if (!Number.isFinite(distance.absolute)) return;
-    const summary = this.floats[which] ?? { count: 0, most: distance, path: pathOf(place) };
+    this.addFloats(which, 1, distance, () => pathOf(place));
+  }
+
+  private addFloats(
+    which: "floats" | "tolerated",
+    count: number,
+    distance: Distance,
+    path: () => Path,
+  ): void {
+    const summary = this.floats[which] ?? { count: 0, most: distance, path: path() };
     this.floats[which] = summary;
-    summary.count++;
+    summary.count += count;
     const { relative, absolute, ulp } = summary.most;
-    if (distance.ulp > ulp) summary.path = pathOf(place);
+    if (distance.ulp > ulp) summary.path = path();
     summary.most = {
       relative: Math.max(relative, distance.relative),
       absolute: Math.max(absolute, distance.absolute),
@@ -155,13 +188,15 @@ export class Findings {
   }
 
   private begin(finding: Finding): Group {
-    const { what, place, one, other, form = null, piece = null } = finding;
+    const { what, place, one, other, form = null } = finding;
+    const isStyled = what === "respelled" && this.ours.styles !== undefined;
+    const piece = finding.piece ?? (isStyled ? ("style" as const) : null);
     const about = one === NONE ? this.theirs.about?.(other) : this.ours.about?.(one);
-    const follows = what === "changed" && about?.follows === true;
-    const ranked = this.ranked[rankOf(finding, follows)] as Difference[];
+    const follows = (what === "changed" && about?.follows === true) || about?.isMetadata === true;
+    const ranked = this.ranked[rankOf({ what, form }, place.isElement, follows)] as Difference[];
     this.total++;
     if (ranked.length === this.listed) return null;
-    const [expected, actual] = this.sidesOf(finding);
+    const [expected, actual] = isStyled ? this.stylesOf(finding) : this.sidesOf(finding);
     const group = {
       what,
       path: pathOf(place),
@@ -180,6 +215,21 @@ export class Findings {
     };
     ranked.push(group);
     return group;
+  }
+
+  private stylesOf({ one, other, spans, piece }: Finding): readonly [Side, Side] {
+    const spelled = (tree: Tree, node: number, span?: Span) => ({
+      node,
+      ...(span ?? { start: tree.start(node), end: tree.end(node) }),
+    });
+    const { ours, theirs } = this;
+    const [mine, their] = [spelled(ours, one, spans?.[0]), spelled(theirs, other, spans?.[1])];
+    const [text = "", otherText = ""] =
+      ours.styles?.(piece ?? "value", { ...mine, tree: ours }, { ...their, tree: theirs }) ?? [];
+    return [
+      { ...mine, text },
+      { ...their, text: otherText },
+    ];
   }
 
   private sidesOf({ one, other, spans }: Finding): readonly [Side | null, Side | null] {
@@ -250,10 +300,14 @@ export class Findings {
 }
 
 /** Additional members rarely matter, and forms change no value. */
-function rankOf({ what, place, form }: Finding, follows: boolean): number {
-  if (form !== undefined) return what === "moved" ? RANKS.memberOrder : RANKS.spelling;
+function rankOf(
+  { what, form }: Pick<Difference, "what" | "form">,
+  isElement: boolean,
+  follows: boolean,
+): number {
+  if (form !== null) return what === "moved" ? RANKS.memberOrder : RANKS.spelling;
   if (follows) return RANKS.follows;
-  return what === "added" && !place.isElement ? RANKS.addedMember : RANKS.wrong;
+  return what === "added" && !isElement ? RANKS.addedMember : RANKS.wrong;
 }
 
 function isInside({ actual }: Difference, { actual: outer }: Difference): boolean {

@@ -144,7 +144,8 @@ export class NodeHashes {
   }
 
   private isLeftOut(node: number, scope: Scope): boolean {
-    return reasonToDiffer(this.tree, node, scope) !== null;
+    const { tree } = this;
+    return reasonToDiffer(tree, node, scope) !== null || tree.about?.(node).isDefault === true;
   }
 
   /** Opens a node and returns true, or leaves its hash. */

@@ -3,7 +3,7 @@ import { excerpt, SHOWN_BYTES } from "../../base/text/excerpt.ts";
 import { quoted } from "../../base/text/quoted.ts";
 import { writeDecimal } from "../decimal.ts";
 import { VALUE_SPELLING } from "../selection.ts";
-import type { Piece, ValueSink } from "../tree.ts";
+import type { ValueSink } from "../tree.ts";
 import { LineMask } from "./line_mask.ts";
 
 /** Ignoring this name lets lines end in LF or CR LF, and the last one in nothing. */
@@ -70,7 +70,7 @@ export class TextValues {
 
 /** The part in which two pieces of text differ in a form; null if that is all of them. */
 export function shownForm(
-  { form, piece }: { readonly form: string | null; readonly piece: Piece | null },
+  { form, piece }: { readonly form: string | null; readonly piece: string | null },
   ...both: [Uint8Array, Uint8Array]
 ): readonly string[] | null {
   if (form === LINE_ENDS) return both.map(endInWords);

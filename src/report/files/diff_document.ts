@@ -30,6 +30,10 @@ export function differenceDocument(difference: Difference, before: number) {
     actual: difference.actual && (actual ?? null),
     expected_offset: before + offsets[0],
     actual_offset: before + offsets[1],
+    ...(difference.innerOffsets && {
+      expected_inner_offset: difference.innerOffsets[0],
+      actual_inner_offset: difference.innerOffsets[1],
+    }),
     form,
     count,
     others: difference.others.map(pathText),

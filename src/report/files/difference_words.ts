@@ -13,6 +13,7 @@ import { toldApart } from "./told_apart.ts";
 /** The sentences for the differences of every format. */
 
 const SHOWN_CHARACTERS = 60;
+const STYLE_CHARACTERS = 90;
 
 /** What to do if parts come in another order. Either file may be the unsorted one. */
 export const FROM_A_MAP = "; if they come from a hash map, sort them in both programs";
@@ -21,7 +22,8 @@ export const FROM_A_MAP = "; if they come from a hash map, sort them in both pro
 export function diffInWords({ differences }: Pick<Diff, "differences">): string[] {
   const [first, ...rest] = differences;
   // Forms are listed last, so nothing else differs.
-  if (first?.form != null && partOfLine(first) === null) {
+  // Whether an absent value is the default one depends on a schema.
+  if (first?.form != null && partOfLine(first) === null && first.expected && first.actual) {
     const subject = `the spelling of ${first.piece === "lead" ? "the name " : ""}${placeInWords(first.path)}`;
     const form = first.order ? orderInWords(first, false) : spellingInWords(first, subject);
     return [`the values are the same, but ${form}`, ...rest.map(differenceInWords)];
@@ -124,14 +126,18 @@ export function textsOf({
 }
 
 /** `is 0, expected 1`. Of long values the part that differs is shown. */
-function pairInWords(difference: Difference): string {
+function pairInWords(difference: Difference, most = SHOWN_CHARACTERS, verb = "is"): string {
   const [expected, actual] = textsOf(difference);
-  const [theirs, ours] = toldApart(partsThatDiffer(actual, expected, SHOWN_CHARACTERS));
-  return `is ${theirs}, expected ${ours}`;
+  const [theirs, ours] = toldApart(partsThatDiffer(actual, expected, most));
+  return `${verb} ${theirs}, expected ${ours}`;
 }
 
 function changeInWords(difference: Difference): string {
-  const { path, count, isUniform } = difference;
+  const { path, count, isUniform, piece, innerOffsets } = difference;
+  if (piece === "bytes") {
+    const content = pathText(path) || "the content";
+    return `from its byte ${innerOffsets?.[1]} on, ${content} ${pairInWords(difference, SHOWN_CHARACTERS, "has")}`;
+  }
   const pair = pairInWords(difference) + apartInWords(difference);
   const first = `${placeInWords(path)} ${pair}`;
   if (count === 1) return first;
@@ -163,6 +169,7 @@ function presenceInWords(difference: Difference): string {
   const isMissing = what === "missing";
   const presence = isMissing ? "missing" : "there, but not expected";
   const last = path.at(-1);
+  if (difference.form !== null) return defaultInWords(difference);
   if (last === undefined || "name" in last) {
     if (count === 1) return `${placeInWords(path)} is ${presence}`;
     const [member, among] = whereInWords(difference);
@@ -175,6 +182,14 @@ function presenceInWords(difference: Difference): string {
   return `${elements} are ${presence}; the first is ${pathText(path)}${value}`;
 }
 
+/** A member that one file leaves out, because it has its default value. */
+function defaultInWords(difference: Difference): string {
+  const { what, path, count } = difference;
+  const presence = what === "missing" ? "expected, but not written" : "written, but not expected";
+  const more = count === 1 ? "" : `, in ${whereInWords(difference)[1]}`;
+  return `${pathText(path)} = ${textsOf(difference).join("")} is ${presence}: a default value${more}`;
+}
+
 /** Names the elements after the first that only one file has; null if there are none. */
 export function othersInWords({ what, others, count }: Difference): [string] | null {
   if (others.length === 0) return null;
@@ -183,10 +198,13 @@ export function othersInWords({ what, others, count }: Difference): [string] | n
   return [`also ${what === "missing" ? "missing" : "not expected"}: ${paths}`];
 }
 
+/** A style is a way of writing in words, and needs no `subject`. */
 function spellingInWords(difference: Difference, subject: string): string {
   const [, among] = whereInWords(difference);
   const more = difference.count === 1 ? "" : `; the spelling differs in ${among}`;
-  return `${subject} ${pairInWords(difference)}${more}`;
+  if (difference.piece !== "style") return `${subject} ${pairInWords(difference)}${more}`;
+  const pair = pairInWords(difference, STYLE_CHARACTERS, "is written as");
+  return `${placeInWords(difference.path)} ${pair}${more}`;
 }
 
 function orderInWords(difference: Difference, isWhole: boolean): string {

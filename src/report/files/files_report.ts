@@ -6,6 +6,7 @@ import { ENGINE_VERSION, SCHEMA_VERSION } from "../../labs/version.ts";
 import { differences, divergence } from "../comparison_document.ts";
 import type { Report } from "../schema.ts";
 import { alignmentDocument, skippedDocument } from "./alignment_words.ts";
+import { binaryDocument, binaryNotes } from "./binary_words.ts";
 import { floatNotes } from "./difference_words.ts";
 import {
   causeInWords,
@@ -14,7 +15,7 @@ import {
   widthsDocument,
 } from "./files_cause_words.ts";
 import { formatPlace } from "./format_place.ts";
-import { formatDocument, formatNotes } from "./format_words.ts";
+import { formatDocument, formatNotes, noteInWords } from "./format_words.ts";
 import { layoutDocument } from "./layout_document.ts";
 import { offByOneInWords } from "./numbers_apart.ts";
 import { orderDocument } from "./order_words.ts";
@@ -37,7 +38,7 @@ export function reportOfFiles(
 ): Report {
   const { comparison, alignment, base, left_out, ignored, readings, cause, counted, text } =
     findings;
-  const { distances } = findings;
+  const { distances, binary, doubts = [] } = findings;
   const { name, sha256 } = layout ?? NO_LAYOUT;
   const aligned = alignmentDocument(alignment);
   const first = firstOf(findings);
@@ -82,7 +83,7 @@ export function reportOfFiles(
       },
       elements: elementsOf(findings, first),
       order: orderDocument(findings),
-      ...formatDocument(text, comparison.verdict),
+      ...(binary ? binaryDocument(binary) : formatDocument(text, comparison.verdict)),
       ...widthsDocument(findings),
       ...extraDocument(findings),
       ...layoutDocument(findings),
@@ -90,8 +91,8 @@ export function reportOfFiles(
       ignored_total: findings.ignored_total,
       is_misfit: isMisread(readings?.[0].unread ?? null, first),
       notes: [
-        ...formatNotes(text),
-        ...recurringNotes(findings),
+        ...(binary ? binaryNotes(binary) : [...formatNotes(text), ...recurringNotes(findings)]),
+        ...doubts.map(noteInWords),
         ...(distances ? floatNotes(distances) : []),
         ...(findings.ignores_nothing
           ? [
@@ -119,7 +120,7 @@ export function reportOfFiles(
       ],
     },
   } satisfies Report;
-  const hint = offByOneInWords(report, text);
+  const hint = binary ? null : offByOneInWords(report, text);
   return hint === null ? report : { ...report, files: { ...report.files, hint } };
 }
 

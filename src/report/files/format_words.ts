@@ -127,8 +127,12 @@ export function formatNotes(found: FormatDiff | null): string[] {
   ];
 }
 
-function noteInWords(note: FormatNote): string {
+export function noteInWords(note: FormatNote): string {
   switch (note.why) {
+    case "unread":
+      return `neither file can be read as ${note.name}; in the expected one, at byte ${note.fault.offset}: ${note.fault.message}`;
+    case "possible":
+      return `both files also parse as ${note.names.join(" and as ")}, which may be chance; to compare their values: --as ${note.names[0]}`;
     case "other-format":
       return `compared as text: at least one file can't be read as ${note.name}`;
     case "no-names":

@@ -1,0 +1,217 @@
+import { areEqual, firstDifference } from "../../base/bytes.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { type Pace, paced } from "../../base/pace.ts";
+import { Pieces, type Work } from "../../base/work.ts";
+import { type BinaryTree, faultOf, hexText, treesOf } from "../../formats/binary/binary_tree.ts";
+import { Broken, TooLarge } from "../../formats/binary/broken.ts";
+import { inflaterFor } from "../../formats/binary/inflate.ts";
+import type { Inflate, Packed } from "../../formats/binary/node_type.ts";
+import { type Candidate, kindOfFiles } from "../../formats/index.ts";
+import type { Path } from "../../formats/path.ts";
+import { diff } from "../differ.ts";
+import { type Diff, type Difference, NO_DIFF, type PackedPair, withPaths } from "../difference.ts";
+import { compareFormats, idleNames } from "../files/compare_formats.ts";
+import type { TwoFiles } from "../files/files_findings.ts";
+import type { FormatNote, NamedParts } from "../files/format_diff.ts";
+import type { BinaryDiff, BinaryFindings, FileFault } from "./binary_diff.ts";
+import { areWrappers, namesInside, selectionIn, withoutContent } from "./inner_names.ts";
+import { type Recognised, recognise } from "./recognise.ts";
+
+/** What the comparison of a packed file shares with that of the file around it. */
+interface Shared {
+  readonly pace: Pace | undefined;
+  readonly inflate: Inflate;
+  readonly depth: number;
+}
+
+const SIDES = ["expected", "actual"] as const;
+
+/** Compares two different files in a binary format, if they have one. Throws NothingCompared. */
+export async function compareBinary(
+  files: TwoFiles,
+  candidates: readonly Candidate[],
+  parts: NamedParts,
+  pace: Pace | undefined,
+  shared: Shared = { pace, inflate: inflaterFor(pace), depth: 0 },
+): Promise<BinaryFindings> {
+  const { read, possible, failed } = await recognise(files, candidates, parts.reader, pace);
+  const binary = read && (await new Comparison(read, parts, shared).run());
+  // If neither content unpacks, the magic may have been chance.
+  const wrapped = binary?.faults.filter(
+    ({ path, format, isLimit }) => path?.length === 0 && format === binary.format && !isLimit,
+  );
+  const isUnread = wrapped?.length === SIDES.length && binary?.sign !== "option";
+  if (binary !== null && !isUnread) return { binary, doubts: [] };
+  const [name, fault] = [binary?.format ?? failed?.name, wrapped?.[0] ?? failed?.files[0]?.fault];
+  const doubts: FormatNote[] = [
+    ...(name && fault ? [{ why: "unread", name, fault } as const] : []),
+    ...(possible.length > 0 ? [{ why: "possible", names: possible } as const] : []),
+  ];
+  return { binary: null, doubts };
+}
+
+class Comparison {
+  private readonly read: Recognised;
+  private readonly trees: readonly [BinaryTree, BinaryTree];
+  private readonly parts: NamedParts;
+  private readonly shared: Shared;
+  private readonly isWrapped: boolean;
+  private readonly faults: FileFault[];
+  private readonly notes = new Map<string, FormatNote>();
+  private readonly inner = new Set<string>();
+  private sameContent: number | null = null;
+
+  constructor(read: Recognised, parts: NamedParts, shared: Shared) {
+    this.read = read;
+    this.trees = treesOf(read.files) as [BinaryTree, BinaryTree];
+    this.parts = parts;
+    this.shared = shared;
+    this.isWrapped = areWrappers(this.trees);
+    this.faults = SIDES.flatMap((file, i) => {
+      const fault = this.trees[i]?.fault;
+      return fault ? [{ ...fault, file, format: read.name, path: null }] : [];
+    });
+  }
+
+  async run(): Promise<BinaryDiff> {
+    const { trees, parts, faults, read } = this;
+    const { pace } = this.shared;
+    const pieces = pace?.pieces ?? new Pieces();
+    const selection = selectionIn(trees, parts);
+    // Nobody knows which names follow a fault.
+    const idle =
+      faults.length > 0 ? [] : await paced(idleNames(trees, selection, true, pieces), pace);
+    // The differ can't wait for a promise, so it pauses until the packed files have been compared.
+    let waiting: Promise<void> | null = null;
+    const compare = (pair: PackedPair) => this.comparePacked(pair);
+    function* packed(pair: PackedPair): Work<Diff | null> {
+      let found: Diff | null = null;
+      waiting = compare(pair).then((result) => {
+        found = result;
+      });
+      yield;
+      return found;
+    }
+    const work = diff(...trees, selection, { listed: parts.listed, pieces, packed });
+    let step = work.next();
+    for (; !step.done; step = work.next()) {
+      await (waiting ?? pace?.pause());
+      waiting = null;
+    }
+    const found = withPaths(step.value, (path) => this.shown(path));
+    return {
+      format: read.name,
+      sign: read.sign,
+      inner: [...this.inner],
+      diff: found,
+      faults,
+      isSame: found.isSame && faults.length === 0 && found.ignored.length > 0,
+      sameContent: this.isWrapped ? this.sameContent : null,
+      notes: [
+        ...idle,
+        ...this.notes.values(),
+        ...(found.isGivenUp ? [{ why: "given-up" } as const] : []),
+      ],
+    };
+  }
+
+  private shown(path: Path): Path {
+    return this.isWrapped ? withoutContent(path) : path;
+  }
+
+  /** null if both unpack to the same bytes. */
+  private async comparePacked({ nodes, scope, path }: PackedPair): Promise<Diff | null> {
+    const { trees, parts, shared } = this;
+    const packed = trees.map((tree, i) => tree.packed(nodes[i] as number) as Packed);
+    const starts = trees.map((tree, i) => tree.start(nodes[i] as number));
+    const addFault = (fault: Omit<FileFault, "offset">) => {
+      const offset = starts[SIDES.indexOf(fault.file)] as number;
+      const whole = [...this.shown(path), ...(fault.path ?? [])];
+      if (this.faults.length < LIMITS.listed_elements)
+        this.faults.push({ ...fault, offset, path: whole });
+    };
+    const files: Uint8Array[] = [];
+    for (const [i, file] of SIDES.entries()) {
+      try {
+        if (shared.depth === LIMITS.nested_files) {
+          throw new TooLarge(
+            0,
+            `files are packed in each other more than ${LIMITS.nested_files} deep`,
+          );
+        }
+        files.push(await (packed[i] as Packed).unpack(shared.inflate));
+      } catch (error) {
+        if (!(error instanceof Broken)) throw error;
+        addFault({ ...faultOf(error, 0), file, format: this.read.name, path: null });
+        if (error instanceof TooLarge) break;
+      }
+    }
+    const [expected, actual] = files;
+    if (expected === undefined || actual === undefined) return NO_DIFF;
+    if (areEqual(expected, actual)) {
+      this.sameContent = actual.length;
+      return null;
+    }
+    const { givenAs, ...names } = namesInside(scope, parts);
+    const nameOf = (i: 0 | 1) =>
+      packed[i]?.fileName || (parts.fileNames?.[i] ?? "").replace(/\.[^./]*$/, "");
+    // A named format that isn't this one is that of the content.
+    const as = packed[0]?.as ?? (parts.as === this.read.name ? undefined : parts.as);
+    const inside = { ...parts, ...names, as, fileNames: [nameOf(0), nameOf(1)] as const };
+    const found = await this.compareUnpacked([expected, actual], inside, addFault);
+    return { ...found, ignored: found.ignored.map((one) => ({ ...one, name: givenAs(one.name) })) };
+  }
+
+  /** Compares two different files as if they had been given. */
+  private async compareUnpacked(
+    files: TwoFiles,
+    parts: NamedParts,
+    addFault: (fault: FileFault) => void,
+  ): Promise<Diff> {
+    const { pace, depth } = this.shared;
+    const kind = kindOfFiles(files, parts);
+    const text = await compareFormats(files, kind, parts, pace);
+    const { binary, doubts } = text?.ignored.length
+      ? { binary: null, doubts: [] }
+      : await compareBinary(files, kind.binary, parts, pace, { ...this.shared, depth: depth + 1 });
+    const found = binary ?? text;
+    // In an archive, a name that one entry lacks may be meant for another.
+    const notes = this.isWrapped ? [...doubts, ...(found?.notes ?? [])] : [];
+    for (const note of notes) this.notes.set(JSON.stringify(note), note);
+    if (found === null) return asBytes(files, NO_DIFF);
+    for (const name of [found.format, ...(binary?.inner ?? [])]) this.inner.add(name);
+    for (const fault of binary?.faults ?? []) addFault(fault);
+    const ignored = text !== null && binary === null ? text.ignored : found.diff.ignored;
+    const told = { ...found.diff, ignored: ignored.map((one) => ({ count: 1, ...one })) };
+    return found.isSame || told.total > 0 || binary?.faults.length ? told : asBytes(files, told);
+  }
+}
+
+/** Bytes of each file that a sentence shows. */
+const SHOWN_BYTES = 12;
+
+/** Adds the first different byte to a diff that has found nothing. */
+function asBytes([expected, actual]: TwoFiles, found: Diff): Diff {
+  const at = firstDifference(expected, actual);
+  const sideOf = (bytes: Uint8Array) => {
+    const text = hexText(bytes.subarray(at), 0, SHOWN_BYTES);
+    return { node: 0, start: at, end: bytes.length, text };
+  };
+  const difference: Difference = {
+    what: "changed",
+    path: [],
+    expected: sideOf(expected),
+    actual: sideOf(actual),
+    offsets: [at, at],
+    holder: null,
+    form: null,
+    follows: false,
+    count: 1,
+    isUniform: true,
+    others: [],
+    among: null,
+    order: null,
+    piece: "bytes",
+  };
+  return { ...found, isSame: false, differences: [difference], total: 1, wrong: 1 };
+}

@@ -1,0 +1,72 @@
+import { LIMITS } from "../../base/limits.ts";
+import type { Pace } from "../../base/pace.ts";
+import type { BinaryFormat } from "../../formats/binary/binary_format.ts";
+import { type ReadFile, readFile } from "../../formats/binary/binary_tree.ts";
+import { TOP } from "../../formats/binary/node_table.ts";
+import type { Candidate, Sign } from "../../formats/index.ts";
+
+/** Files that nothing but their parsing tells apart from chance need so many bits of evidence. docs/limits.md has the measured errors. */
+const SURE = 20;
+/** With fewer bits, the format isn't even suggested. */
+const POSSIBLE = 8;
+
+export interface Recognised {
+  readonly name: string;
+  readonly sign: Sign;
+  readonly files: readonly ReadFile[];
+}
+
+export interface Recognition {
+  /** null if the files have no format, or if it isn't sure. */
+  readonly read: Recognised | null;
+  /** Then these formats read all files to their ends. */
+  readonly possible: readonly string[];
+  /** A format that the magic or the name promised, but in which no file can be read. */
+  readonly failed: Recognised | null;
+}
+
+/** Reads one or two files in the first candidate that has a sign, or else in the only one that parses them. `given` replaces the named one's reader. */
+export async function recognise(
+  files: readonly Uint8Array[],
+  candidates: readonly Candidate[],
+  given?: BinaryFormat,
+  pace?: Pace,
+): Promise<Recognition> {
+  const mostNodes = pace?.isServed ? LIMITS.served_binary_values : LIMITS.binary_values;
+  const parsed: Recognised[] = [];
+  let failed: Recognised | null = null;
+  for (const { row, sign } of candidates) {
+    const format = (sign === "option" && given) || (await row.load());
+    await pace?.begin?.();
+    const known = format.prepare?.(files, mostNodes);
+    const read: ReadFile[] = [];
+    for (const bytes of files) {
+      // A reader doesn't pause: the limit on values keeps it short.
+      if (pace?.pieces.isFull(bytes.length)) await pace.pause();
+      read.push(readFile(format, bytes, known, mostNodes));
+      if (sign === "parsing" && !read.every(isWhole)) break;
+    }
+    const found = { name: row.name, sign, files: read };
+    if (sign === "parsing") {
+      if (read.every(isWhole)) parsed.push(found);
+    } else if (sign === "option" || read.some(({ fault }) => fault === null || fault.isLimit)) {
+      return { read: found, possible: [], failed: null };
+    } else failed ??= found;
+  }
+  const possible = parsed.filter((one) => evidenceOf(one) >= POSSIBLE);
+  const [only] = parsed;
+  if (only !== undefined && parsed.length === 1 && evidenceOf(only) >= SURE) {
+    return { read: only, possible: [], failed: null };
+  }
+  return { read: null, possible: possible.map(({ name }) => name), failed };
+}
+
+/** Nearly any bytes are a row of plain values, so those don't count. */
+function isWhole({ table, fault }: ReadFile): boolean {
+  return fault === null && table.parts(TOP).every((row) => table.type(row).shape !== undefined);
+}
+
+/** Two compared files are mostly alike, so the second one adds nothing. */
+function evidenceOf({ files }: Recognised): number {
+  return Math.min(...files.map(({ table }) => table.evidence));
+}

@@ -1,0 +1,233 @@
+import { areEqual } from "../../base/bytes.ts";
+import { hex } from "../../base/hex.ts";
+import { excerpt, SHOWN_BYTES } from "../../base/text/excerpt.ts";
+import { losslessText } from "../../base/text/lossless_text.ts";
+import { plural } from "../../base/text/plural.ts";
+import { KEY_TYPES, VALUE_SPELLING } from "../selection.ts";
+import type { About, Fault, Piece, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
+import type { BinaryFormat } from "./binary_format.ts";
+import { Broken, TooLarge } from "./broken.ts";
+import { Cursor } from "./cursor.ts";
+import { NodeTable, TOP } from "./node_table.ts";
+import type { Packed, Value } from "./node_type.ts";
+
+/** Keep the kinds of values apart. */
+const [A_WORD, A_TEXT, SOME_BYTES] = [-3, -4, -5];
+/** A record or list is shown with about so many characters. */
+const SHOWN_OF_PARTS = 120;
+
+export interface BinaryFault extends Fault {
+  readonly isLimit: boolean;
+}
+
+/** A file that a reader has read, up to its end or its fault. */
+export interface ReadFile {
+  readonly table: NodeTable;
+  readonly fault: BinaryFault | null;
+}
+
+export function readFile(
+  format: BinaryFormat,
+  bytes: Uint8Array,
+  known: unknown,
+  mostNodes: number,
+): ReadFile {
+  const table = new NodeTable(bytes, mostNodes);
+  let fault: BinaryFault | null = null;
+  try {
+    format.read(new Cursor(bytes), table, known);
+  } catch (error) {
+    if (!(error instanceof Broken)) throw error;
+    fault = faultOf(error, error.offset);
+  }
+  table.finish(fault?.offset ?? bytes.length);
+  return { table, fault };
+}
+
+export function faultOf(error: Broken, offset: number): BinaryFault {
+  return { offset, message: error.message, isLimit: error instanceof TooLarge };
+}
+
+/** If no file has several values at its top, the root is that value. Otherwise it is the list of them. */
+export function treesOf(files: readonly ReadFile[]): BinaryTree[] {
+  const isSingle = files.every(({ table }) => table.parts(TOP, 2).length === 1);
+  return files.map((file) => new BinaryTree(file, isSingle ? TOP + 1 : TOP));
+}
+
+/** The tree of any binary format. */
+export class BinaryTree implements Tree {
+  readonly bytes: Uint8Array;
+  readonly root: number;
+  readonly fault: BinaryFault | null;
+  /** What stands between parts follows from them and from the style. */
+  readonly hasFreeGaps = true;
+  private readonly table: NodeTable;
+
+  constructor({ table, fault }: ReadFile, root: number) {
+    this.bytes = table.bytes;
+    this.table = table;
+    this.fault = fault;
+    this.root = root;
+  }
+
+  shape(node: number): Shape {
+    return this.table.type(node).shape ?? "value";
+  }
+
+  start(node: number): number {
+    return this.table.start(node);
+  }
+
+  end(node: number): number {
+    return this.table.end(node);
+  }
+
+  parts(node: number): number[] {
+    return this.table.parts(node);
+  }
+
+  about(node: number): About {
+    return this.table.type(node);
+  }
+
+  lead(part: number): number {
+    return this.start(this.keyOf(part));
+  }
+
+  name(part: number): string {
+    const key = this.table.nameOf(part);
+    if (typeof key === "string") return key;
+    const value = this.table.valueOf(key);
+    return value instanceof Uint8Array && this.table.type(key).isText
+      ? losslessText(value)
+      : this.show(key);
+  }
+
+  /** null unless the node is a file in the file. */
+  packed(node: number): Packed | null {
+    const value = this.table.valueOf(node);
+    return isPacked(value) ? value : null;
+  }
+
+  isPacked(node: number): boolean {
+    return this.packed(node) !== null;
+  }
+
+  value(node: number, into: ValueSink): void {
+    const value = this.table.valueOf(node) as Value;
+    const { isText, float } = this.table.type(node);
+    if (value instanceof Uint8Array) {
+      into.add(isText ? A_TEXT : SOME_BYTES);
+      into.addBytes(value, 0, value.length);
+    } else if (isPacked(value)) {
+      into.addBytes(this.bytes, this.start(node), this.end(node));
+    } else if (typeof value === "number" && into.wantsNumbers) {
+      into.number(value, float ?? "integer");
+    } else {
+      if (typeof value === "string") into.add(A_WORD);
+      // All digits, so that a float is the same as the integer of its value.
+      const isWhole = typeof value === "number" && Number.isInteger(value) && value !== 0;
+      const text = isWhole && !Number.isSafeInteger(value) ? `${BigInt(value)}` : numberText(value);
+      for (let i = 0; i < text.length; i++) into.add(text.charCodeAt(i));
+    }
+  }
+
+  show(node: number, from = 0): string {
+    const { variant } = this.table.type(node);
+    const text = this.shape(node) === "value" ? this.showValue(node, from) : this.showParts(node);
+    return variant === undefined ? text : `${variant} ${text}`;
+  }
+
+  isReadAlike(node: number, other: this, otherNode: number): boolean {
+    const [one, two] = [this.table.type(node), other.table.type(otherNode)];
+    if (one.isScattered || two.isScattered) return false;
+    if (one.shape !== two.shape || one.style !== two.style || one.variant !== two.variant)
+      return false;
+    const [value, otherValue] = [this.table.valueOf(node), other.table.valueOf(otherNode)];
+    if (value instanceof Uint8Array && otherValue instanceof Uint8Array) {
+      return one.isText === two.isText && areEqual(value, otherValue);
+    }
+    if (isPacked(value) && isPacked(otherValue)) return value.check === otherValue.check;
+    return Object.is(value, otherValue);
+  }
+
+  spelling(piece: Piece, ours: Spelled, theirs: Spelled): readonly string[] {
+    if (piece !== "lead") return [VALUE_SPELLING];
+    const [one, other] = [ours, theirs].map((side) => shownKey(side));
+    return [one === other && !one?.endsWith("…") ? VALUE_SPELLING : KEY_TYPES];
+  }
+
+  styles(piece: Piece, ours: Spelled, theirs: Spelled): [string, string] {
+    const both = (tell: (side: Spelled) => string): [string, string] => [tell(ours), tell(theirs)];
+    if (piece === "value" && this.isPacked(ours.node)) {
+      const [one, other] = both(
+        ({ tree, node }) => `${tree.about?.(node).style} in ${tree.show(node)}`,
+      );
+      return [one === other ? "as many other bytes" : one, other];
+    }
+    const ways = [
+      ...(piece === "lead" ? [both(shownKey)] : []),
+      both(
+        ({ tree, node }) => tree.about?.(piece === "lead" ? keyOf(tree, node) : node).style ?? "",
+      ),
+    ];
+    return (
+      ways.find(([one, other]) => one !== other && one !== "" && other !== "") ??
+      both(({ tree, start, end }) => hexText(tree.bytes.subarray(start, end)))
+    );
+  }
+
+  /** The key that names a part, or else the part. */
+  keyOf(part: number): number {
+    const key = this.table.nameOf(part);
+    return typeof key === "string" ? part : key;
+  }
+
+  private showValue(node: number, from: number): string {
+    const value = this.table.valueOf(node) as Value;
+    if (isPacked(value)) return plural(this.end(node) - this.start(node), "byte");
+    if (!(value instanceof Uint8Array)) return numberText(value);
+    const skipped = Math.max(0, from - (this.end(node) - this.start(node) - value.length));
+    if (!this.table.type(node).isText) return hexText(value, skipped);
+    const text = excerpt(value, skipped);
+    const quoted = JSON.stringify(text);
+    return text.endsWith("…") && value.length > SHOWN_BYTES ? quoted.slice(0, -1) : quoted;
+  }
+
+  private showParts(node: number, room = SHOWN_OF_PARTS): string {
+    const isRecord = this.shape(node) === "record";
+    let text = "";
+    for (const part of this.table.parts(node, SHOWN_OF_PARTS)) {
+      if (text !== "") text += ", ";
+      if (text.length > room) break;
+      if (isRecord) text += `${this.name(part)}: `;
+      const isValue = this.shape(part) === "value";
+      text += isValue ? this.show(part) : this.showParts(part, room - text.length - 1);
+    }
+    const whole = isRecord ? `{${text}}` : `[${text}]`;
+    return text.length > room ? `${whole.slice(0, Math.max(1, room))}…` : whole;
+  }
+}
+
+function keyOf(tree: Tree, part: number): number {
+  return (tree as BinaryTree).keyOf(part);
+}
+
+function shownKey({ tree, node }: Spelled): string {
+  return tree.show(keyOf(tree, node));
+}
+
+function isPacked(value: Value | null): value is Packed {
+  return typeof value === "object" && value !== null && "unpack" in value;
+}
+
+function numberText(value: number | bigint | string): string {
+  return Object.is(value, -0) ? "-0" : String(value);
+}
+
+/** Bytes from `from` on, as `0x12ab`; `…` stands for what is cut off. */
+export function hexText(bytes: Uint8Array, from = 0, most = SHOWN_BYTES / 2): string {
+  if (bytes.length <= from) return from === 0 ? "no bytes" : "no more bytes";
+  const digits = hex(bytes.subarray(from, from + most));
+  return `${from > 0 ? "…" : "0x"}${digits}${from + most < bytes.length ? "…" : ""}`;
+}

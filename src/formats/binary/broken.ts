@@ -1,0 +1,12 @@
+/** The bytes don't fit the format, or exceed a limit. The message follows "can't be read from byte 12 on: ". */
+export class Broken extends Error {
+  readonly offset: number;
+
+  constructor(offset: number, message: string) {
+    super(message);
+    this.offset = offset;
+  }
+}
+
+/** The bytes may well be valid, but a limit was reached. */
+export class TooLarge extends Broken {}

@@ -1,0 +1,75 @@
+import { plural } from "../../base/text/plural.ts";
+import { Broken } from "./broken.ts";
+
+/** Reads bytes one after the other. It throws {@link Broken} instead of passing its end. */
+export class Cursor {
+  readonly bytes: Uint8Array;
+  at: number;
+  /** Lower it to read a part whose length is known. */
+  end: number;
+  private readonly view: DataView;
+
+  constructor(bytes: Uint8Array, at = 0, end = bytes.length) {
+    this.bytes = bytes;
+    this.at = at;
+    this.end = end;
+    this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  }
+
+  get isAtEnd(): boolean {
+    return this.at >= this.end;
+  }
+
+  /** Passes some bytes, and returns where they begin. */
+  skip(size: number | bigint): number {
+    const { at } = this;
+    const left = Math.max(0, this.end - at);
+    if (size > left) {
+      const holder = this.end === this.bytes.length ? "the file" : "the enclosing value";
+      const needed = size === 1 ? "another byte is" : `${size} bytes are`;
+      throw new Broken(at, `${needed} needed, but ${holder} has ${plural(left, "byte")} left`);
+    }
+    this.at += Number(size);
+    return at;
+  }
+
+  take(size: number | bigint): Uint8Array {
+    return this.bytes.subarray(this.skip(size), this.at);
+  }
+
+  byte(): number {
+    return this.bytes[this.skip(1)] as number;
+  }
+
+  /** An unsigned integer of up to 6 bytes. */
+  uint(size: number, isLittleEndian = false): number {
+    const start = this.skip(size);
+    let value = 0;
+    for (let i = 0; i < size; i++) {
+      value = 256 * value + (this.bytes[start + (isLittleEndian ? size - 1 - i : i)] as number);
+    }
+    return value;
+  }
+
+  /** An integer of 1, 2, 4 or 8 bytes. It is a bigint only if a number can't hold it. */
+  integer(size: number, isSigned: boolean, isLittleEndian = false): number | bigint {
+    if (size === 8) {
+      const value = this.view.getBigUint64(this.skip(8), isLittleEndian);
+      return narrowed(isSigned ? BigInt.asIntN(64, value) : value);
+    }
+    const value = this.uint(size, isLittleEndian);
+    return isSigned && value >= 2 ** (8 * size - 1) ? value - 2 ** (8 * size) : value;
+  }
+
+  float(size: 4 | 8, isLittleEndian = false): number {
+    const at = this.skip(size);
+    return size === 4
+      ? this.view.getFloat32(at, isLittleEndian)
+      : this.view.getFloat64(at, isLittleEndian);
+  }
+}
+
+/** A number, if one holds the value exactly. */
+export function narrowed(value: bigint): number | bigint {
+  return Number.isSafeInteger(Number(value)) ? Number(value) : value;
+}

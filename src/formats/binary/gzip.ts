@@ -1,0 +1,124 @@
+import { concatenated } from "../../base/bytes.ts";
+import type { BinaryFormat } from "./binary_format.ts";
+import { Broken, TooLarge } from "./broken.ts";
+import type { Cursor } from "./cursor.ts";
+import type { NodeTable } from "./node_table.ts";
+import { CONTENT, type Inflate, type NodeType } from "./node_type.ts";
+
+/** gzip (RFC 1952) and zlib (RFC 1950): a header, and the content with its checksum, which the decoder checks. */
+
+const RECORD: NodeType = { shape: "record" };
+const PLAIN: NodeType = { isMetadata: true };
+const TEXT: NodeType = { isMetadata: true, isText: true };
+const DEFLATE = 8;
+
+const [IS_TEXT, HAS_CHECKSUM, HAS_EXTRA, HAS_NAME, HAS_COMMENT, RESERVED] = [1, 2, 4, 8, 16, 0xe0];
+/** The codes of RFC 1952 that are still met, and the one that zlib writes on Apple's systems. */
+const SYSTEMS: Readonly<Record<number, string>> = {
+  0: "FAT",
+  3: "Unix",
+  7: "Macintosh",
+  10: "Windows",
+  11: "NTFS",
+  19: "macOS",
+  255: "unknown",
+};
+const GZIP_LEVELS: Readonly<Record<number, string>> = {
+  0: "deflate",
+  2: "deflate at the best level",
+  4: "deflate at the fastest level",
+};
+
+export const GZIP: BinaryFormat = {
+  read(input, out) {
+    if (input.uint(2) !== 0x1f8b) throw new Broken(0, "it doesn't begin with 1f 8b");
+    if (input.byte() !== DEFLATE) throw new Broken(2, "the method isn't deflate");
+    const flags = input.byte();
+    if (flags & RESERVED) throw new Broken(3, "a reserved flag is set");
+    out.open(RECORD, 0);
+    const style = flags & HAS_CHECKSUM ? "a header with a checksum" : "a header without a checksum";
+    out.member("gzip_header").open({ ...RECORD, style }, 0);
+    // Its byte has other flags too, so its span is empty.
+    out.member("is_text").value(PLAIN, 3, 3, String((flags & IS_TEXT) !== 0));
+    out.member("mtime").value(PLAIN, 4, 8, input.uint(4, true));
+    const [level, system] = [input.byte(), input.byte()];
+    const name = SYSTEMS[system];
+    out.member("os").value(PLAIN, 9, 10, name === undefined ? `${system}` : `${system} (${name})`);
+    if (flags & HAS_EXTRA) {
+      const extra = input.take(input.uint(2, true));
+      out.member("extra").value(PLAIN, 10, input.at, extra);
+    }
+    const fileName = flags & HAS_NAME ? readText(input, out, "name") : "";
+    if (flags & HAS_COMMENT) readText(input, out, "comment");
+    if (flags & HAS_CHECKSUM) input.skip(2);
+    out.close(input.at);
+    const method = GZIP_LEVELS[level] ?? `deflate with the extra flags ${level}`;
+    addContent(input, out, method, fileName, (inflate) => unpackMembers(input.bytes, inflate));
+  },
+};
+
+/** A text that ends in NUL. */
+function readText(input: Cursor, out: NodeTable, name: string): string {
+  const start = input.at;
+  while (input.byte() !== 0);
+  const text = input.bytes.subarray(start, input.at - 1);
+  out.member(name).value(TEXT, start, input.at, text);
+  return new TextDecoder().decode(text);
+}
+
+/** The decoder needs the header too, so the content counts as scattered. */
+function addContent(
+  { at, end }: Cursor,
+  out: NodeTable,
+  style: string,
+  fileName: string,
+  unpack: (inflate: Inflate) => Promise<Uint8Array>,
+): void {
+  out.member(CONTENT).value({ style, isScattered: true }, at, end, { fileName, unpack });
+  out.close(end);
+}
+
+/**
+ * A file may have several members, as after `cat a.gz b.gz`. The platform's decoder takes one, and doesn't say where it ends. So if the
+ * whole file fails, each place that looks like a header is tried as the end. Later headers count as a part of the compressed data.
+ */
+async function unpackMembers(bytes: Uint8Array, inflate: Inflate): Promise<Uint8Array> {
+  const members: Uint8Array[] = [];
+  const ends = [...headersIn(bytes), bytes.length];
+  let [start, fault]: [number, unknown] = [0, null];
+  for (const end of ends.length > 1 ? [bytes.length, ...ends] : ends) {
+    try {
+      members.push(await inflate(bytes.subarray(start, end), "gzip"));
+      start = end;
+    } catch (error) {
+      if (!(error instanceof Broken) || error instanceof TooLarge) throw error;
+      fault = error;
+    }
+    if (start === bytes.length)
+      return members.length === 1 ? (members[0] as Uint8Array) : concatenated(members);
+  }
+  throw fault;
+}
+
+function* headersIn(bytes: Uint8Array): Generator<number> {
+  for (let at = bytes.indexOf(0x1f, 1); at > 0; at = bytes.indexOf(0x1f, at + 1)) {
+    const isHeader = bytes[at + 1] === 0x8b && bytes[at + 2] === DEFLATE;
+    if (isHeader && ((bytes[at + 3] ?? RESERVED) & RESERVED) === 0) yield at;
+  }
+}
+
+const ZLIB_LEVELS = ["the fastest", "a fast", "the default", "the best"];
+const HAS_DICTIONARY = 0x20;
+
+export const ZLIB: BinaryFormat = {
+  read(input, out) {
+    const [method, flags] = [input.byte(), input.byte()];
+    if ((method & 0x8f) !== DEFLATE || (256 * method + flags) % 31 !== 0) {
+      throw new Broken(0, "the first two bytes are no header of zlib");
+    }
+    if (flags & HAS_DICTIONARY) throw new Broken(1, "it needs a dictionary");
+    out.open(RECORD, 0);
+    const style = `deflate at ${ZLIB_LEVELS[flags >> 6]} level with a window of ${256 << (method >> 4)} bytes`;
+    addContent(input, out, style, "", (inflate) => inflate(input.bytes, "deflate"));
+  },
+};

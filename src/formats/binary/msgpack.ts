@@ -1,0 +1,115 @@
+import type { BinaryFormat } from "./binary_format.ts";
+import { Broken } from "./broken.ts";
+import type { Cursor } from "./cursor.ts";
+import type { NodeTable } from "./node_table.ts";
+import type { NodeType } from "./node_type.ts";
+
+/** MessagePack, and streams of it. Styles have the names of its specification. */
+export const MSGPACK: BinaryFormat = {
+  read(input, out) {
+    do readItem(input, out);
+    while (!input.isAtEnd);
+  },
+};
+
+type Family = "word" | "uint" | "int" | "float" | "str" | "bin" | "ext" | "array" | "map";
+
+/** What a first byte says. */
+interface Head {
+  readonly family: Family;
+  /** The bytes of the number or length that follows; 0 if the first byte holds it. */
+  readonly size: number;
+  /** That number or length, or the word. */
+  readonly held: number | string;
+  readonly type: NodeType;
+}
+
+const TRAITS: Partial<Record<Family, NodeType>> = {
+  str: { isText: true },
+  array: { shape: "list" },
+  map: { shape: "record" },
+};
+/** Lists and maps in their shortest form have one style, so that another length is no other spelling. */
+const SHORTEST: Partial<Record<Family, NodeType>> = {
+  array: { shape: "list", style: "an array in its shortest form" },
+  map: { shape: "record", style: "a map in its shortest form" },
+};
+
+const HEADS: (Head | undefined)[] = [];
+
+function fixed(family: Family, first: number, held: readonly (number | string)[], style?: string) {
+  const type = { ...TRAITS[family], ...(style && { style }) };
+  for (const [i, one] of held.entries()) HEADS[first + i] = { family, size: 0, held: one, type };
+}
+
+function sized(family: Family, first: number, sizes: readonly number[]) {
+  for (const [i, size] of sizes.entries()) {
+    const float = family === "float" && ({ float: size === 4 ? "f4" : "f8" } as const);
+    const type = { ...TRAITS[family], ...float, style: `${family}${8 * size}` };
+    HEADS[first + i] = { family, size, held: 0, type };
+  }
+}
+
+const counting = (count: number, from = 0) => Array.from({ length: count }, (_, i) => from + i);
+
+fixed("uint", 0x00, counting(128), "fixint");
+fixed("map", 0x80, counting(16));
+fixed("array", 0x90, counting(16));
+fixed("str", 0xa0, counting(32), "fixstr");
+fixed("word", 0xc0, ["nil"]);
+fixed("word", 0xc2, ["false", "true"]);
+sized("bin", 0xc4, [1, 2, 4]);
+sized("ext", 0xc7, [1, 2, 4]);
+sized("float", 0xca, [4, 8]);
+sized("uint", 0xcc, [1, 2, 4, 8]);
+sized("int", 0xd0, [1, 2, 4, 8]);
+fixed("ext", 0xd4, [1, 2, 4, 8, 16], "fixext");
+sized("str", 0xd9, [1, 2, 4]);
+sized("array", 0xdc, [2, 4]);
+sized("map", 0xde, [2, 4]);
+fixed("int", 0xe0, counting(32, -32), "fixint");
+
+function readItem(input: Cursor, out: NodeTable): void {
+  const start = input.at;
+  const head = HEADS[input.byte()];
+  if (head === undefined) throw new Broken(start, "no value begins with 0xc1");
+  const { family, size, held, type } = head;
+  const number =
+    size === 0
+      ? held
+      : family === "float"
+        ? input.float(size as 4 | 8)
+        : input.integer(size, family === "int");
+  const length = number as number;
+  if (family === "array" || family === "map") {
+    const isShortest = size === 0 || length >= (size === 2 ? 16 : 2 ** 16);
+    out.open(isShortest ? (SHORTEST[family] as NodeType) : type, start);
+    for (let i = 0; i < length; i++) {
+      if (family === "map") out.key(() => readItem(input, out));
+      readItem(input, out);
+    }
+    out.close(input.at);
+  } else if (family === "ext") readExtension(input, out, start, type, length);
+  else {
+    const value = family === "str" || family === "bin" ? input.take(length) : number;
+    out.value(type, start, input.at, value);
+  }
+}
+
+const TIMESTAMP = -1;
+const TIMESTAMP_SIZES = [4, 8, 12];
+
+function readExtension(input: Cursor, out: NodeTable, start: number, type: NodeType, size: number) {
+  const code = input.integer(1, true);
+  if (code !== TIMESTAMP || !TIMESTAMP_SIZES.includes(size)) {
+    const data = input.take(size);
+    out.value({ ...type, variant: `ext ${code}` }, start, input.at, data);
+    return;
+  }
+  // With 8 bytes, 30 bits of nanoseconds stand before 34 bits of seconds.
+  const high = size === 4 ? 0 : input.uint(4);
+  const seconds = size === 12 ? input.integer(8, true) : (high & 3) * 2 ** 32 + input.uint(4);
+  const nanoseconds = size === 8 ? high >>> 2 : high;
+  const time = `timestamp ${seconds} s${nanoseconds === 0 ? "" : ` ${nanoseconds} ns`}`;
+  out.value({ style: `timestamp${8 * size}` }, start, input.at, time);
+}

@@ -1,0 +1,49 @@
+/** What nodes of one kind have in common. */
+export interface NodeType {
+  /** Absent for a value. */
+  readonly shape?: "record" | "list";
+  /**
+   * How it is written, where the format has a choice. It completes "is written as …": "float64", "a list of indefinite length". Lengths
+   * in their shortest form must give the same style, whatever they count.
+   */
+  readonly style?: string;
+  /** Nodes of different variants are different, whatever they hold. It is shown before them: "[0]". */
+  readonly variant?: string;
+  /** Its bytes are UTF-8. */
+  readonly isText?: true;
+  readonly float?: "f4" | "f8";
+  /** The member that names this list's elements. */
+  readonly key?: string;
+  /** The order of this list's elements means nothing, as in a map. `--ignore 'member order'` covers it. */
+  readonly isUnordered?: true;
+  /** It has the value that a reader assumes if it is absent, so writing it is a matter of spelling. */
+  readonly isDefault?: true;
+  /** Some of its parts lie outside its span, so equal bytes in the span prove nothing. */
+  readonly isScattered?: true;
+  /** It only says something about a content, such as its time or mode. Its difference is told after those of contents. */
+  readonly isMetadata?: true;
+}
+
+/** A string is a word that is shown as it is: `null`, `0644`, `1.2.840`. It must differ whenever the meaning does. */
+export type Value = number | bigint | string | Uint8Array | Packed;
+
+/** Unpacks with the platform's decoder, within the limits. Throws Broken. */
+export type Inflate = (
+  bytes: Uint8Array,
+  method: "gzip" | "deflate" | "deflate-raw",
+) => Promise<Uint8Array>;
+
+/** A file in the file. It is only unpacked if its bytes differ, and then compared in its own format. */
+export interface Packed {
+  /** May tell its format. */
+  readonly fileName: string;
+  /** Its format, if the outer one says it. */
+  readonly as?: string;
+  /** What else decides whether it unpacks, such as a checksum that is stored elsewhere. */
+  readonly check?: string;
+  /** Throws Broken; its offset doesn't matter. */
+  unpack(inflate: Inflate): Promise<Uint8Array> | Uint8Array;
+}
+
+/** The name of a packed member. At the top of a file, paths leave it out: `hp` in a.json.gz means what it does in a.json. */
+export const CONTENT = "content";

@@ -1,0 +1,76 @@
+import { plural } from "../../base/text/plural.ts";
+import type { BinaryDiff, FileFault } from "../../diff/binary/binary_diff.ts";
+import { pathText } from "../../formats/path.ts";
+import type { Report } from "../schema.ts";
+import { diffDocument } from "./diff_document.ts";
+import { differenceInWords, diffInWords, floatNotes, formNotes } from "./difference_words.ts";
+import { noteInWords } from "./format_words.ts";
+
+/** What a report says about two files of a binary format, around the sentences of their differences. */
+
+type Files = NonNullable<Report["files"]>;
+
+export function binaryDocument(found: BinaryDiff): Partial<Files> {
+  const { format, sign, inner, diff, faults, isSame } = found;
+  const read = {
+    format,
+    recognised_by: sign,
+    ...(inner.length > 0 && { inner_formats: [...inner] }),
+    ...(faults.length > 0 && { faults: faults.map(faultDocument) }),
+  };
+  if (isSame) return { ...read, finding: "everything that is compared agrees" };
+  return { ...read, ...diffDocument(diff, 0, binaryInWords(found)) };
+}
+
+/** A sentence for each fault and each difference. */
+export function binaryInWords({ diff, faults, sameContent, format }: BinaryDiff): string[] {
+  const each = diff.differences.map(differenceInWords);
+  // After a fault, nobody knows whether the values are the same.
+  if (faults.length > 0) return [...faults.map(faultInWords), ...each];
+  const [first, ...rest] = each;
+  if (first === undefined) return [`the bytes differ, but no value of ${format} does`];
+  if (sameContent === null) return diffInWords(diff);
+  return [`both unpack to the same ${plural(sameContent, "byte")}; ${first}`, ...rest];
+}
+
+function faultDocument({ file, format, offset, path, message, isLimit }: FileFault) {
+  return { file, format, offset, path: path && pathText(path), message, is_limit: isLimit };
+}
+
+function faultInWords({ file, format, offset, path, message, isLimit }: FileFault): string {
+  const whole = file === "expected" ? "the expected file" : "the file";
+  const subject = path === null ? whole : `${pathText(path) || "the content"} of ${whole}`;
+  const from = path === null ? ` from byte ${offset} on` : "";
+  return `${subject} ${isLimit ? "is too large to" : "can't"} be read as ${format}${from}: ${message}`;
+}
+
+export function binaryNotes({ diff, faults, notes }: BinaryDiff): string[] {
+  const forms = faults.length > 0 ? [] : formNotes(diff);
+  return [...forms, ...floatNotes(diff), ...notes.map(noteInWords)];
+}
+
+const SIGNS = {
+  option: "",
+  magic: ", by the first bytes",
+  name: ", by the file name",
+  parsing: ", the only format that reads both files to their ends",
+};
+
+/** How the files were read; null if not in a binary format. */
+export function readingInWords({
+  format,
+  recognised_by: sign,
+  inner_formats,
+}: Files): string | null {
+  if (sign === undefined) return null;
+  const inner = inner_formats === undefined ? "" : `; inside as ${inner_formats.join(", ")}`;
+  return `${format}${SIGNS[sign]}${inner}${sign === "option" ? "" : " (for plain bytes: --as bytes)"}`;
+}
+
+/** The byte of the actual file that the first sentence is about; null if the files weren't read in a binary format. */
+export function toldOffset(files: Report["files"]): number | null {
+  if (files?.recognised_by === undefined) return null;
+  const [fault] = files.faults ?? [];
+  if (fault !== undefined) return fault.file === "actual" ? fault.offset : null;
+  return files.differences?.[0]?.actual_offset ?? null;
+}

@@ -1,0 +1,131 @@
+import { encode } from "cbor2";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { LIMITS } from "../../../src/base/limits.ts";
+import { CBOR } from "../../../src/formats/binary/cbor.ts";
+import {
+  differencesOf,
+  expectEveryByteToCount,
+  readAs,
+  reportOn,
+  verdictOn,
+} from "../../support/binary.ts";
+import { anyValue, asRead } from "../../support/binary_values.ts";
+import { fromHex } from "../../support/hex.ts";
+
+const as = "cbor";
+
+test("reads what cbor2 writes", () => {
+  fc.assert(
+    fc.property(anyValue, (value) => {
+      expect(readAs(CBOR, encode(value)).values).toEqual([asRead(value, "null")]);
+    }),
+    { numRuns: 300 },
+  );
+});
+
+// From appendix A of RFC 8949.
+test.each([
+  ["1bffffffffffffffff", 18446744073709551615n],
+  ["c249010000000000000000", 18446744073709551616n],
+  ["3bffffffffffffffff", -18446744073709551616n],
+  ["c349010000000000000000", -18446744073709551617n],
+  ["3903e7", -1000],
+  ["f98000", -0],
+  ["f97bff", 65504],
+  ["f90001", 2 ** -24],
+  ["f9fc00", -Infinity],
+  ["f97e00", Number.NaN],
+  ["fa47c35000", 100000],
+  ["f7", "undefined"],
+  ["f8ff", "simple(255)"],
+  ["c11a514b67b0", new Map([["tag1", 1363896240]])],
+  ["62c3bc", "ü"],
+  ["a201020304", new Map(Object.entries({ 1: 2, 3: 4 }))],
+  ["5f42010243030405ff", fromHex("0102030405")],
+  ["7f657374726561646d696e67ff", "streaming"],
+  ["9f018202039f0405ffff", [1, [2, 3], [4, 5]]],
+  ["bf61610161629f0203ffff", new Map(Object.entries({ a: 1, b: [2, 3] }))],
+])("%s", (digits, value) => {
+  expect(readAs(CBOR, digits)).toMatchObject({ fault: null, values: [value] });
+});
+
+test.each([
+  ["82 01", 2, "another byte is needed, but the file has 0 bytes left"],
+  [
+    "81 5b ffffffffffffffff",
+    10,
+    "18446744073709551615 bytes are needed, but the file has 0 bytes left",
+  ],
+  ["82 01 ff", 2, "no value begins with 0xff"],
+  ["1c", 0, "no value begins with 0x1c"],
+  ["5f 61 61 ff", 1, "a piece of a string has another type"],
+  ["f8 14", 0, "a simple value below 32 has two bytes"],
+  ["81".repeat(1000), LIMITS.nested_values, "values are nested more than 200 deep"],
+])("the fault of %.20s", (digits, offset, message) => {
+  expect(readAs(CBOR, digits).fault).toMatchObject({ offset, message });
+});
+
+test.each([
+  ["81 1a3b9aca00", "81 fb41cdcd6500000000", "[0]", "uint32", "float64"],
+  ["81 05", "81 c24105", "[0]", "an integer in its first byte", "a bignum of 1 byte"],
+  ["9f 01 ff", "81 01", "", "a list of indefinite length", "a list of definite length"],
+  ["a1 6161 01", "b801 6161 01", "", "a map of definite length", "a map with its length in 1 byte"],
+  ["a1 01 02", "a1 1801 02", "1", "an integer in its first byte", "uint8"],
+  ["81 f97e00", "81 f97e01", "[0]", "0xf97e00", "0xf97e01"],
+])("%s and %s differ in spelling", async (one, other, path, expected, actual) => {
+  expect(await differencesOf(one, other, { as })).toEqual([
+    ["respelled", path, expected, actual, "value spelling"],
+  ]);
+  expect(await verdictOn(one, other, { as })).toBe("mismatch");
+  expect(await verdictOn(one, other, { as, ignore: ["value spelling"] })).toBe("match");
+});
+
+test.each([
+  ["a key of another type", "a1 01 02", "a1 6131 02"],
+  ["bytes for a text", "81 6161", "81 4161"],
+  ["another tag", "c1 01", "c0 01"],
+  ["a map for a tag", "c1 01", "a1 6474616731 01"],
+  ["minus zero", "81 00", "81 f98000"],
+  ["the next integer", "81 1b0020000000000001", "81 fb4340000000000000"],
+  ["another order of elements", "82 01 02", "82 02 01"],
+])("%s is no spelling", async (_, one, other) => {
+  const ignore = ["value spelling", "member order"];
+  expect(await verdictOn(one, other, { as, ignore })).toBe("mismatch");
+});
+
+test("an ignored order hides no style", async () => {
+  const files = ["a2 616101 616202", "bf 616202 616101 ff"];
+  expect(await verdictOn(...files, { as, ignore: ["member order"] })).toBe("mismatch");
+  expect(await verdictOn(...files, { as, ignore: ["member order", "value spelling"] })).toBe(
+    "match",
+  );
+});
+
+test("a length that follows from an ignored value isn't told", async () => {
+  const files = [encode({ a: [1], b: 2 }), encode({ a: new Array(30).fill(1), b: 2 })];
+  expect(await verdictOn(...files, { as, ignore: ["a"] })).toBe("match");
+});
+
+test("floats take a tolerance", async () => {
+  const files = [encode([0.1]), encode([0.1000001])];
+  expect(await verdictOn(...files, { as, tolerance: ["rel=1e-3"] })).toBe("match");
+  expect(await verdictOn(...files, { as, tolerance: ["rel=1e-9"] })).toBe("mismatch");
+});
+
+test("sentences", async () => {
+  const told = async (...files) => (await reportOn(...files, { as })).files.finding;
+  expect(await told("a1 6174 82 01 1a3b9aca00", "a1 6174 82 01 fb41cdcd6500000000")).toBe(
+    "the values are the same, but t[1] is written as float64, expected uint32",
+  );
+  expect(await told("82 01 02", "82 01 1c")).toBe(
+    "the file can't be read as cbor from byte 2 on: no value begins with 0x1c",
+  );
+});
+
+test("every byte counts", () =>
+  expectEveryByteToCount(
+    "bf 6161 9f 1801 c24105 f93c00 ff 01 d879 82 5f4101ff 78026869 f6 f5 ff",
+    { as },
+    [1, 8, 32, 128],
+  ));
