@@ -1,4 +1,4 @@
-import { ANY, type Path, pathText } from "./path.ts";
+import { ANY, isCertainElement, type Path, pathText } from "./path.ts";
 import type { Rule } from "./selection.ts";
 import type { Tree } from "./tree.ts";
 
@@ -13,6 +13,7 @@ export function nearPath(trees: readonly Tree[], { text, path }: Rule): string |
     const queue: [node: number, path: Path][] = [[tree.root, []]];
     for (const [node, at] of queue) {
       const isNear = wanted !== "" && `.${namesIn(at)}`.endsWith(`.${wanted}`);
+      // A path with all elements would hide more than one with a certain element asks for.
       if (isNear && pathText(at) !== text && !(path ?? []).some(isCertainElement))
         return pathText(at);
       const shape = tree.shape(node);
@@ -29,9 +30,4 @@ export function nearPath(trees: readonly Tree[], { text, path }: Rule): string |
 
 function namesIn(path: Path): string {
   return path.flatMap((step) => ("name" in step ? step.name : [])).join(".");
-}
-
-/** A path with all elements would hide more than such a step asks for. */
-function isCertainElement(step: Path[number]): boolean {
-  return "index" in step || "key" in step;
 }

@@ -22,6 +22,11 @@ export function kindOf(path: Path): Path {
   return path.map((step) => ("name" in step ? step : ANY));
 }
 
+/** Whether a step names one element, by its index or its key. */
+export function isCertainElement(step: Step): boolean {
+  return "index" in step || "key" in step;
+}
+
 export function isSameStep(one: Step, other: Step): boolean {
   return stepText(one, true) === stepText(other, true);
 }

@@ -1,5 +1,5 @@
 import { Pieces, type Work } from "../base/work.ts";
-import { isSameStep, type Path, readPath, type Step } from "./path.ts";
+import { isCertainElement, isSameStep, type Path, readPath, type Step } from "./path.ts";
 import type { Tolerance } from "./tolerance.ts";
 import { NONE, type Tree } from "./tree.ts";
 
@@ -75,7 +75,8 @@ export class Selection {
   }
 }
 
-function covers(outer: Path, inner: Path): boolean {
+/** Whether `inner` is `outer` or lies in it. */
+export function covers(outer: Path, inner: Path): boolean {
   return outer.every((step, i) => {
     const other = inner[i];
     return other !== undefined && ("any" in step ? !("name" in other) : isSameStep(step, other));
@@ -98,6 +99,8 @@ export class Scope {
   readonly choosesIndexes: boolean;
   /** Whether a rule names a repeat of a member, such as `hp (2nd)`. If not, nobody needs to count them. */
   readonly namesRepeats: boolean;
+  /** Whether a rule names a certain element, here or deeper. */
+  readonly namesElements: boolean;
   /** The rules that go on into this node. */
   readonly ignored: readonly Reached[];
   readonly only: readonly Reached[];
@@ -113,6 +116,7 @@ export class Scope {
     this.steps = [...ignored, ...only].map(({ rest }) => rest[0] as Step);
     this.choosesIndexes = only.some(({ rest }) => "index" in (rest[0] as Step));
     this.namesRepeats = this.steps.some((step) => "repeat" in step);
+    this.namesElements = [...ignored, ...only].some(({ rest }) => rest.some(isCertainElement));
   }
 
   /** A name without `(2nd)` stands for all its repeats. */
@@ -127,6 +131,11 @@ export class Scope {
   element(tree: Tree, list: number, i: number, part: number): Scope {
     if (this.steps.length === 0) return this;
     return this.follow((step) => fitsElement(step, tree, list, i, part));
+  }
+
+  /** The scope of the elements that no rule names by their index or key. */
+  anyElement(): Scope {
+    return this.steps.length === 0 ? this : this.follow((step) => "any" in step);
   }
 
   private follow(fits: (step: Step) => boolean): Scope {

@@ -4,7 +4,7 @@ import type { ByteSpan, Ignoring, TwoFiles } from "../diff/files/files_findings.
 import { type FormatNote, type NamedParts, selectionOf } from "../diff/files/format_diff.ts";
 import { FORMAT_NAMES, kindOfFiles } from "../formats/index.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
-import { unfitForOnly, unknownField } from "../formats/kaitai/naming/named_field.ts";
+import { unknownField } from "../formats/kaitai/naming/named_field.ts";
 import { readPath } from "../formats/path.ts";
 import { readTolerance, TOLERANCE_FORMS, type Tolerance } from "../formats/tolerance.ts";
 import type { Lab } from "../labs/lab.ts";
@@ -100,10 +100,7 @@ function nameFault(
   if (namedBy !== null && "field_map" in namedBy) {
     return `needs a layout: the fields of ${namedBy.id} can't be chosen by name; expected a layout${bytes}`;
   }
-  if (namedBy !== null) {
-    const fault = (option === "only" ? unfitForOnly : unknownField)(namedBy, text);
-    return fault && (keyFault(text) ?? fault);
-  }
+  if (namedBy !== null) return unknownField(namedBy, text);
   if (readPath(text) === null) return "is no name of a member; expected one such as line[].gas";
   if (hasFormat) return null;
   return `needs a layout: a file is binary and its format is unknown, so its parts have no names; expected a layout, a format for --as${bytes}`;
@@ -119,13 +116,6 @@ function rangeFault(option: Choice, text: string): string | null {
       ? "has no first byte"
       : "is no range of bytes";
   return `${fault}; expected FROM..TO, such as 16..23. TO may lie beyond the end of the file`;
-}
-
-/** The same for a path with a key, as reports show it: `units[id=7].hp`. */
-function keyFault(text: string): string | null {
-  const all = text.replaceAll(/\[[^\]=]+=("([^"\\]|\\.)*"|[^\]]*)\]/g, "[]");
-  if (all === text) return null;
-  return `chooses an element by its key, and keys can't be given; expected ${all} for all elements`;
 }
 
 /** A file, or some whole lines of one. */

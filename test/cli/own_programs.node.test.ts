@@ -178,13 +178,8 @@ test.each([
   ],
   [
     GAME,
-    ["--ignore", "units[id=1].hp", "--layout", layout],
-    "chooses an element by its key, and keys can't be given; expected units[].hp for all elements",
-  ],
-  [
-    GAME,
-    ["--only", "units[id=archer (1)]", "--layout", layout],
-    "chooses an element by its key, and keys can't be given; expected units[] for",
+    ["--ignore", "units[hq=1]", "--layout", layout],
+    "has a key that is no field of the layout; did you mean units[].hp",
   ],
   ["[1]", ["--tolerance", "1e-9"], "is no tolerance; expected rel=1e-9, abs=0.001 or ulp=4"],
   [GAME, ["--tolerance", "ulp=1"], "needs a layout: nothing says which bytes are floats"],
@@ -359,7 +354,6 @@ test.each([
   [["--ignore", "9..3"], "--ignore 9..3 ends before it begins"],
   [["--layout", layout, "--lab", "kv"], "--lab is given beside a layout"],
   [["--layout", layout, "--only", "x"], "--only x is no field of the layout"],
-  [["--layout", layout, "--only", "units[1].hp"], "--only units[1].hp has an index"],
   [
     ["--layout", layout, "--only", "units[].hp", "--ignore", "units"],
     "--only units[].hp is also ignored, so nothing would be compared",

@@ -1,7 +1,7 @@
 import type * as z from "zod";
 import { plural } from "../../base/text/plural.ts";
 import { goldenOf, type RecordedLab } from "../../diagnose/recorded/recorded_lab.ts";
-import { readDump } from "../../formats/kaitai/walk/read_fields.ts";
+import { readDump } from "../../formats/kaitai/read_dump.ts";
 import { recordedVersions } from "../../front_door/judge_recorded.ts";
 import type {
   LabDocument,

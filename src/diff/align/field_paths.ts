@@ -1,4 +1,5 @@
 import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import { type Path, pathText } from "../../formats/path.ts";
 
 /** A structure on the way to a field, by its number in each dump. `key` is the field that names it in a keyed list. */
 export interface Step {
@@ -12,9 +13,6 @@ export function pathOf(ours: ReadFields, way: readonly Step[], at: number): stri
   const around = way.map((step) => step.ours);
   return ours.path(at, around);
 }
-
-/** A key that is a text is cut to this length. */
-const KEY_CHARACTERS = 40;
 
 /** The path with keys instead of indexes: `docks[0].ships[name=b]`. `key` is the field that names the last part. */
 export function pathByKeys(
@@ -38,9 +36,15 @@ function nameByKey(fields: ReadFields, at: number, key: string | null): string {
 
 /** `name=b`; null if the element has no such field. */
 export function keyInPath(fields: ReadFields, at: number, key: string | null): string | null {
+  const step = keyStep(fields, at, key);
+  return step && pathText([step]).slice(1, -1);
+}
+
+/** The step to an element by its key; null if it has no such field. */
+export function keyStep(fields: ReadFields, at: number, key: string | null): Path[number] | null {
   const part = key === null ? -1 : partOf(fields, at, key);
-  if (part < 0) return null;
-  return `${key}=${fields.shownValues([part, fields.next(part)]).slice(0, KEY_CHARACTERS)}`;
+  if (key === null || part < 0) return null;
+  return { key, value: fields.shownCut([part, fields.next(part)]) };
 }
 
 /** The elements of keyed lists inside some structures, each with the structures around it and its key. */

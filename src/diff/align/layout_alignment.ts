@@ -175,7 +175,11 @@ function insertion(
 
 function isCopy(ours: ReadFields, one: number, theirs: ReadFields, other: number): boolean {
   const [kind, copied] = [ours.kind(one), theirs.kind(other)];
-  return kind === copied && kind.field?.repeat != null && haveSameBytes(ours, one, theirs, other);
+  return (
+    kind.origin === copied.origin &&
+    kind.field?.repeat != null &&
+    haveSameBytes(ours, one, theirs, other)
+  );
 }
 
 function siteOf(ours: ReadFields, way: readonly Step[], at: number): Site {
@@ -184,7 +188,7 @@ function siteOf(ours: ReadFields, way: readonly Step[], at: number): Site {
   return {
     path,
     kind: kind.leaf?.kind ?? kind.path,
-    total: ours.count(kind),
+    total: ours.count(kind.origin),
     field: path,
     node: null,
   };

@@ -76,6 +76,8 @@ export class LayoutDifferences {
   /** Those with another size, which shift what follows. */
   readonly shifts: Pick<LayoutDifference, "ours" | "theirs">[] = [];
   shiftsTotal = 0;
+  /** The elements that only one dump has, and that a rule leaves out by their index or key. */
+  readonly excused: LayoutDifference[] = [];
   /** Lists that are too long for a server to look for missing or moved elements. */
   readonly byIndex = new Set<string>();
   /** Differing elements of keyed lists. */
@@ -151,6 +153,13 @@ export class LayoutDifferences {
       this.kinds.set(kind, { count: fields, first_offset: of.start(at) >>> 3 });
     } else known.count += fields;
   }
+}
+
+/** The rows of some elements that only one dump has: ours, and theirs. */
+export function rowsOf(lone: readonly LayoutDifference[]): [Set<number>, Set<number>] {
+  const rows = (side: "ours" | "theirs") =>
+    new Set(lone.flatMap(({ [side]: [from, until] }) => (from < until ? from : [])));
+  return [rows("ours"), rows("theirs")];
 }
 
 function sizeOf(fields: ReadFields, [from, until]: FieldRange): number {

@@ -9,8 +9,9 @@ import {
 } from "../../formats/kaitai/expressions/text_units.ts";
 import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { LayoutField } from "../../formats/kaitai/layout/field_type.ts";
+import { readingDump } from "../../formats/kaitai/read_dump.ts";
 import type { FoundField } from "../../formats/kaitai/walk/found_field.ts";
-import { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
 import type { LayoutDifferences } from "../align/layout_differences.ts";
 import { countedTypes } from "./counted_types.ts";
@@ -143,7 +144,7 @@ export function* readingByCharacters(
       continue;
     }
     if (counts.size === 0 || !(yield* havingTexts(expected, texts))) continue;
-    const corrected = yield* ReadFields.of(kinds, written);
+    const corrected = yield* readingDump(kinds, written);
     if (corrected.fault === null) return { unit, counts, corrected };
   }
   return null;

@@ -3,7 +3,7 @@ import { Pieces, type Work } from "../../base/work.ts";
 import { UNITS_OF_A_FIELD } from "../../formats/dump/field_source.ts";
 import { DumpFault } from "../../formats/kaitai/expressions/dump_expressions.ts";
 import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
-import { reasonToDiffer } from "../../formats/kaitai/naming/ignored_fields.ts";
+import type { FoundField } from "../../formats/kaitai/walk/found_field.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
 import { countedTypes } from "./counted_types.ts";
@@ -14,11 +14,7 @@ import { guessPadding } from "./guess_padding.ts";
 import { guessTextEnds } from "./guess_text_ends.ts";
 
 /** Finds one mistake in how a longer or shorter dump is written. Returns null unless it explains every byte. */
-export function* findingWriting(
-  fields: ReadFields,
-  actual: Uint8Array,
-  ignored: readonly string[],
-): Work<FilesCause | null> {
+export function* findingWriting(fields: ReadFields, actual: Uint8Array): Work<FilesCause | null> {
   const { dump: expected, kinds } = fields;
   const pieces = new Pieces();
   const more = actual.length - expected.length;
@@ -36,8 +32,7 @@ export function* findingWriting(
     guesses.length = kept;
   };
   const walk = new DumpWalk(kinds.layout, expected);
-  const free = new Set(ignored);
-  let done = 0;
+  let [done, row] = [0, 0];
   try {
     while (guesses.length > 0 && walk.next()) {
       if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
@@ -46,7 +41,8 @@ export function* findingWriting(
       if (done < start) keep((guess) => guess.copies(done, start));
       // A bit field may begin in a byte that the last one covered.
       const from = Math.max(done, start);
-      const isFree = found.type.kind !== "bits" && reasonToDiffer(found, free) !== null;
+      while (row < fields.size - 1 && isBefore(fields, row, found)) row++;
+      const isFree = found.type.kind !== "bits" && fields.kind(row).ignored !== null;
       keep((guess) => guess.follows(found, from, isFree));
       done = Math.max(done, end);
     }
@@ -55,6 +51,15 @@ export function* findingWriting(
   }
   keep((guess) => guess.copies(done, expected.length));
   return guesses.map((guess) => guess.cause()).find((cause) => cause !== null) ?? null;
+}
+
+/** Whether a row comes before the one that has this field. Empty fields share their offset with the next one. */
+function isBefore(fields: ReadFields, row: number, { field, start }: FoundField): boolean {
+  const kind = fields.kind(row);
+  if (kind.leaf === null) return true;
+  return (
+    fields.start(row + 1) <= 8 * start && (kind.field !== field || fields.start(row) < 8 * start)
+  );
 }
 
 /** The fields (`units[].hp`) that `actual` writes in the opposite byte order; null unless that explains every mismatch. */

@@ -2,9 +2,8 @@ import { areEqual, countDifferences } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Work } from "../../base/work.ts";
 import { isText } from "../../formats/contents.ts";
-import { ANYWHERE, FieldKinds } from "../../formats/kaitai/layout/field_kinds.ts";
+import { FieldKinds } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
-import { fieldsBeside, isWithin } from "../../formats/kaitai/naming/named_field.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { haveSameUnread } from "../../formats/kaitai/walk/same_fields.ts";
 import type { Alignment, NoAlignment } from "../align/align.ts";
@@ -15,10 +14,11 @@ import { byteChanges, rangeOf } from "../align/layout_changes.ts";
 import type { IgnoredField, LayoutDifferences } from "../align/layout_differences.ts";
 import type { FilesCause } from "../causes/files_cause.ts";
 import type { Comparison } from "../stream/comparator.ts";
+import { confirmChosen, uncomparedIn } from "./chosen_fields.ts";
 import { BLOCK_BYTES } from "./equal_stretches.ts";
 import type { FilesFindings, Ignoring, LayoutReading, TwoFiles } from "./files_findings.ts";
 import type { FirstDifference } from "./first_wrong_field.ts";
-import { NothingCompared } from "./format_diff.ts";
+import { selectionOf } from "./format_diff.ts";
 import { comparingFields } from "./layout_diff.ts";
 import { readingBoth } from "./read_both.ts";
 import { resizedField } from "./resized_field.ts";
@@ -42,11 +42,9 @@ export function* comparingByLayout(
   limits: AlignmentLimits,
   blockBytes = BLOCK_BYTES,
 ): Work<Found> {
-  const beside = fieldsBeside(layout, ignoring.only ?? []);
-  const free = [...ignoring.fields, ...beside];
-  const kinds = new FieldKinds(layout, free);
-  const tolerance = ignoring.tolerance ?? null;
-  const read = yield* readingBoth(kinds, [expected, actual], tolerance, blockBytes);
+  const selection = selectionOf(ignoring);
+  const kinds = new FieldKinds(layout, selection);
+  const read = yield* readingBoth(kinds, [expected, actual], blockBytes);
   const { difference, differences, isFit } = read;
   const { ours, theirs } = differences;
   if (difference === null && kinds.hasIgnored && !haveSameUnread(ours, theirs)) {
@@ -58,8 +56,8 @@ export function* comparingByLayout(
     const found = yield* comparingByLayout([expected, actual], given, whole, nothing, limits);
     return { ...found, ignores_nothing: true };
   }
-  const uncompared = (ignoring.only ?? []).filter((name) => !isCompared(name, kinds));
-  if (difference === null) confirmChosen([ours, theirs], ignoring, uncompared);
+  const uncompared = yield* uncomparedIn([ours, theirs], selection);
+  if (difference === null) confirmChosen([ours, theirs], selection, uncompared);
   const first = difference && withWholeEnd(difference, differences);
   const left = differingLeftovers([ours, expected], [theirs, actual]);
   const shown = { ours: ours.in(expected), theirs: theirs.in(given) };
@@ -70,7 +68,7 @@ export function* comparingByLayout(
       ? yield* wrongInstance(layout, [expected, given], described.first)
       : null;
   const { first: divergence = null, wrong = null } = placed ?? described ?? {};
-  const explained = yield* explainingFiles(differences, isFit, free);
+  const explained = yield* explainingFiles(differences, isFit);
   const alignment: Alignment | NoAlignment =
     explained.widths !== null
       ? { skipped: "by-offset-is-as-good" }
@@ -106,35 +104,13 @@ export function* comparingByLayout(
     by_index: [...differences.byIndex],
     text: null,
     readings: [readingOf(ours), readingOf(theirs)],
-    ignored: [...differences.ignored.map((one) => withReason(one, beside)), ...left].slice(
-      0,
-      LIMITS.listed_ignored,
-    ),
+    ignored: [...differences.ignored, ...left].slice(0, LIMITS.listed_ignored),
     ignored_total: differences.ignoredTotal + left.length,
   };
   for (const one of [ours, theirs, explained.widths?.corrected, explained.counted?.corrected]) {
     one?.release();
   }
   return found;
-}
-
-/** Throws {@link NothingCompared} if the dumps only agree in the chosen fields because those weren't found. */
-function confirmChosen(
-  both: readonly ReadFields[],
-  { only = [], fields }: Ignoring,
-  uncompared: readonly string[],
-): void {
-  if (only.length === 0) return;
-  for (const [i, { wrongConstant }] of both.entries()) {
-    if (wrongConstant === null) continue;
-    const { path, offset, rule } = wrongConstant;
-    if (fields.some((name) => isWithin(path, name))) continue;
-    const file = i === 0 ? "expected" : "actual";
-    const why = `the layout doesn't fit the ${file} file: ${path} at byte ${offset} ${rule}`;
-    throw new NothingCompared(only, why);
-  }
-  if (uncompared.length < only.length) return;
-  throw new NothingCompared(only, `neither file has ${only.join(" or ")}, or it is ignored`);
 }
 
 /** An extra or missing end may begin with ignored fields. Their bytes count as extra or missing too. */
@@ -177,21 +153,6 @@ function* withoutMisread(
   const isInPlace = cause?.kind === "byte-order" || cause?.kind === "length";
   if (!isInPlace || ours.dump.length !== theirs.dump.length) return differences;
   return yield* comparingFields(ours, ours.in(theirs.written));
-}
-
-/** Whether either dump has a field of this name that may not differ. */
-function isCompared(name: string, { all }: FieldKinds): boolean {
-  // The paths of a very large tree are cut short.
-  const mayBe = (path: string) => isWithin(path, name) || path.startsWith(ANYWHERE);
-  return all.some((kind) => kind.leaf !== null && kind.ignored === null && mayBe(kind.path));
-}
-
-/** A field that is `beside` the chosen ones may differ because of --only. */
-function withReason(field: IgnoredField, beside: readonly string[]): IgnoredField {
-  const kind = field.path.replaceAll(/\[\d+\]/g, "[]").replace(/\[\]$/, "");
-  return field.reason === "--ignore" && beside.includes(kind)
-    ? { ...field, reason: "--only" }
-    : field;
 }
 
 /** With other `widths`, the `differences` are those of a corrected dump. `first` is a place in the real one, of `actualSize` bytes. */

@@ -1,7 +1,7 @@
 import { areEqual, firstDifference } from "../../base/bytes.ts";
 import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
-import type { LayoutDifference, LayoutDifferences } from "../align/layout_differences.ts";
+import { type LayoutDifferences, rowsOf } from "../align/layout_differences.ts";
 import type { Verdict } from "../stream/comparator.ts";
 
 /** Numbers of fields in both dumps. */
@@ -28,17 +28,19 @@ export interface FirstDifference {
  * The first difference of two dumps whose elements were compared by index; null if there is none. One that can be read to its end
  * differs from one that can't.
  */
-export function firstWrong({ ours, theirs, first }: LayoutDifferences): FirstDifference | null {
+export function firstWrong(found: LayoutDifferences): FirstDifference | null {
+  const { first, excused } = found;
+  const hidden = rowsOf(excused);
+  const [ours, theirs] = [found.ours.without(hidden[0]), found.theirs.without(hidden[1])];
   const both = { ours, theirs };
-  if (first !== null) return named(both, comparedAt(both, first));
-  const isAlike = (ours.fault === null) === (theirs.fault === null);
-  return isAlike ? null : named(both, { ours: ours.size, theirs: theirs.size });
-}
-
-/** The fields that the dumps have at a difference. One that lacks a field has a later one there. */
-function comparedAt(both: BothDumps, { what, ours, theirs }: LayoutDifference): FieldPair {
-  if (what === "different") return { ours: ours[0], theirs: theirs[0] };
-  return { ours: nextCompared(both.ours, ours[0]), theirs: nextCompared(both.theirs, theirs[0]) };
+  if (first === null) {
+    const isAlike = (ours.fault === null) === (theirs.fault === null);
+    return isAlike ? null : named(both, { ours: ours.size, theirs: theirs.size });
+  }
+  const [[i], [j]] = [first.ours, first.theirs];
+  if (first.what === "different") return named(both, { ours: i, theirs: j });
+  // A dump that lacks a field has a later one there.
+  return named(both, { ours: nextCompared(ours, i), theirs: nextCompared(theirs, j) });
 }
 
 /** The first field from `from` on that is compared, or the outermost structure that begins on the way and has it. */
@@ -184,7 +186,7 @@ function orderInStructure(ours: ReadFields, i: number, theirs: ReadFields, j: nu
 
 /** The first field in a structure that is compared, or the field itself. */
 function firstLeaf(fields: ReadFields, from: number): number {
-  return fields.kind(from).isUnused ? from : fields.firstCompared(from);
+  return fields.kind(from).leaf === null ? fields.firstCompared(from) : from;
 }
 
 /** How many bytes at the beginning of two fields are equal. */

@@ -6,34 +6,33 @@ import { LayoutTree } from "../../formats/kaitai/layout_tree.ts";
 import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { areComparable, haveSameBytes } from "../../formats/kaitai/walk/same_fields.ts";
 import { Selection } from "../../formats/selection.ts";
-import type { Tolerance } from "../../formats/tolerance.ts";
 import { NONE } from "../../formats/tree.ts";
 import { partOf, type Step } from "../align/field_paths.ts";
 import {
   type LayoutDifference,
   LayoutDifferences,
   type MovedList,
+  rowsOf,
 } from "../align/layout_differences.ts";
 import { diff } from "../differ.ts";
 import type { Found } from "../difference.ts";
 import type { Place } from "../walk/place.ts";
 
 /** Compares two dumps of one layout. */
-export function* comparingFields(
-  ours: ReadFields,
-  theirs: ReadFields,
-  tolerance: Tolerance | null = null,
-): Work<LayoutDifferences> {
-  return yield* new LayoutDiff(ours, theirs, tolerance).run(false);
+export function* comparingFields(ours: ReadFields, theirs: ReadFields): Work<LayoutDifferences> {
+  return yield* new LayoutDiff(ours, theirs, []).run(false);
 }
 
-/** The same with elements paired by their indexes. It ends soon after the first difference, so it only has all if there is none. */
+/**
+ * The same with elements paired by their indexes, as if their lists lacked the `excused` ones. It ends soon after the first difference,
+ * so it only has all if there is none.
+ */
 export function* comparingInOrder(
   ours: ReadFields,
   theirs: ReadFields,
-  tolerance: Tolerance | null = null,
+  excused: readonly LayoutDifference[] = [],
 ): Work<LayoutDifferences> {
-  return yield* new LayoutDiff(ours, theirs, tolerance).run(true);
+  return yield* new LayoutDiff(ours, theirs, excused).run(true);
 }
 
 /** Fields that only one dump has. */
@@ -43,36 +42,40 @@ type Lone = LayoutDifference & { readonly list: Place | null };
 class LayoutDiff {
   private readonly ours: LayoutTree;
   private readonly theirs: LayoutTree;
-  private readonly selection: Selection;
+  private readonly namesElements: boolean;
   private readonly found: LayoutDifferences;
   /** Missing or added elements, which the next one may continue. */
   private lone: Lone | null = null;
   /** The lists in another order, by their places. */
   private readonly moved = new Map<Place, MovedList>();
-  /** The last structure that differs as a whole. Nothing is told of its parts. */
+  /** The last structure that differs or is ignored as a whole. Nothing is told of its parts. */
   private replaced: Place | null = null;
 
-  constructor(ours: ReadFields, theirs: ReadFields, tolerance: Tolerance | null) {
-    this.ours = new LayoutTree(ours);
-    this.theirs = new LayoutTree(theirs);
-    this.selection = new Selection([], [], tolerance);
+  constructor(ours: ReadFields, theirs: ReadFields, excused: readonly LayoutDifference[]) {
+    const hidden = rowsOf(excused);
+    this.ours = new LayoutTree(ours, hidden[0]);
+    this.theirs = new LayoutTree(theirs, hidden[1]);
     this.found = new LayoutDifferences(ours, theirs);
+    this.namesElements = ours.kinds.selection.root.namesElements;
+    for (const one of excused) this.excuse(one);
   }
 
-  *run(isByIndex: boolean): Work<LayoutDifferences> {
+  *run(isInOrder: boolean): Work<LayoutDifferences> {
     const { ours, theirs, found } = this;
     // A server has no memory to search long lists for other explanations.
     const isServed = ours.fields.kinds.layout.most_steps !== undefined;
-    const work = diff(ours, theirs, this.selection, {
+    // The kinds of the fields already say what the selection leaves out.
+    const { only, tolerance } = ours.fields.kinds.selection;
+    const work = diff(ours, theirs, new Selection([], [], tolerance), {
       listed: 0,
       each: (one) => this.take(one),
-      isByIndex,
+      isByIndex: isInOrder || only.some(({ path }) => path?.some((step) => "index" in step)),
       // Each structure may be in a list.
       mostDepth: 2 * LIMITS.layout_levels + 3,
       ...(isServed && { mostPaired: LIMITS.waiting_elements }),
     });
     let step = work.next();
-    for (; !step.done && !(isByIndex && found.first !== null); step = work.next()) yield;
+    for (; !step.done && !(isInOrder && found.first !== null); step = work.next()) yield;
     this.flush();
     if (step.done) found.distances = { floats: step.value.floats, tolerated: step.value.tolerated };
     for (const tree of [ours, theirs]) tree.release();
@@ -85,13 +88,36 @@ class LayoutDiff {
     const isLone = expected === NONE || actual === NONE;
     if (!isLone || this.lone?.list !== place.above || this.lone.what !== what) this.flush();
     this.noteByIndex(place);
-    if (isLone) this.takeLone(found);
+    const leftOut = this.namesElements ? this.leftOutAround(place) : null;
+    if (leftOut !== null) {
+      this.flush();
+      this.replaced = leftOut;
+      const [one, other] = [this.ours.rows(leftOut.one), this.theirs.rows(leftOut.other)];
+      this.found.ignore(this.wayTo(leftOut), one, other);
+    } else if (isLone) this.takeLone(found);
     else if (what === "moved" && this.ours.shape(expected) === "list") this.takeOrder(found);
     else if (what === "moved") {
       // The cases of a switch have the same names in another order.
       this.replaced = place;
       this.replace(place);
     } else this.takePair(place, ignoredBy);
+  }
+
+  /** The outermost place at or around this one that a rule for certain elements leaves out in both dumps; null if there is none. */
+  private leftOutAround(place: Place): Place | null {
+    const { ours, theirs } = this.found;
+    let found: Place | null = null;
+    for (let at = place; at.above !== null; at = at.above) {
+      if (at.one === NONE || at.other === NONE) continue;
+      const [one, other] = [this.ours.rows(at.one), this.theirs.rows(at.other)];
+      const [kind, otherKind] = [ours.kind(one[0]), theirs.kind(other[0])];
+      if (kind.origin === kind || otherKind.origin === otherKind) continue;
+      // Of a list, the first element may be left out alone.
+      if (at.one < 0 && (at !== place || hasCompared(ours, one) || hasCompared(theirs, other)))
+        continue;
+      found = at;
+    }
+    return found;
   }
 
   private takePair(place: Place, ignoredBy: string | null): void {
@@ -131,25 +157,37 @@ class LayoutDiff {
     const above = place.above as Place;
     const [tree, node] = isMissing ? [this.ours, expected] : [this.theirs, actual];
     const [lacking, around] = isMissing ? [this.theirs, above.other] : [this.ours, above.one];
-    const rows = tree.rows(node);
     const at = after === NONE ? lacking.rows(around)[1] : lacking.rows(after)[0];
     const side = isMissing ? "ours" : "theirs";
-    const { lone } = this;
-    if (lone !== null && lone[side][1] === rows[0]) {
-      this.lone = { ...lone, [side]: [lone[side][0], rows[1]] };
-      return;
+    const key = node < 0 ? uniqueKey(tree, node) : place.key;
+    // A rule may leave out some elements of a list that one dump lacks.
+    const nodes = node < 0 && this.namesElements ? Array.from(tree.parts(node)) : [node];
+    for (const one of nodes) {
+      const rows = tree.rows(one);
+      const isExcused = one >= 0 && tree.fields.kind(one).isOptional;
+      const { lone } = this;
+      if (!isExcused && lone !== null && lone[side][1] === rows[0]) {
+        this.lone = { ...lone, [side]: [lone[side][0], rows[1]] };
+        continue;
+      }
+      this.flush();
+      const difference: LayoutDifference = {
+        what: isMissing ? "missing" : "added",
+        way: this.wayTo(place),
+        ours: isMissing ? rows : [at, at],
+        theirs: isMissing ? [at, at] : rows,
+        key,
+        before: isMissing ? -1 : this.lastField(before),
+      };
+      if (isExcused) this.excuse(difference);
+      else this.lone = { ...difference, list: above };
     }
-    this.flush();
-    this.lone = {
-      what: isMissing ? "missing" : "added",
-      way: this.wayTo(place),
-      ours: isMissing ? rows : [at, at],
-      theirs: isMissing ? [at, at] : rows,
-      key: node < 0 ? uniqueKey(tree, node) : place.key,
-      before: isMissing ? -1 : this.lastField(before),
-      list: above,
-    };
     if (!place.isElement) this.flush();
+  }
+
+  private excuse(lone: LayoutDifference): void {
+    this.found.excused.push(lone);
+    this.found.ignore(lone.way, lone.ours, lone.theirs);
   }
 
   private flush(): void {

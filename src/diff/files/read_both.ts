@@ -2,9 +2,10 @@ import { areEqual } from "../../base/bytes.ts";
 import { finished, type Work } from "../../base/work.ts";
 import { FieldKinds } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
+import { readingDump } from "../../formats/kaitai/read_dump.ts";
 import { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { haveSameUnread } from "../../formats/kaitai/walk/same_fields.ts";
-import type { Tolerance } from "../../formats/tolerance.ts";
+import { isCertainElement } from "../../formats/path.ts";
 import type { LayoutDifferences } from "../align/layout_differences.ts";
 import { equalStretches } from "./equal_stretches.ts";
 import type { TwoFiles } from "./files_findings.ts";
@@ -27,20 +28,26 @@ interface ReadBoth {
 export function* readingBoth(
   kinds: FieldKinds,
   files: TwoFiles,
-  tolerance: Tolerance | null,
   blockBytes: number,
 ): Work<ReadBoth> {
   // A server bounds its time by the steps of one reading.
   const isServed = kinds.layout.most_steps !== undefined;
-  for (let equal = isServed ? [] : equalStretches(files, blockBytes); ; equal = []) {
-    const ours = (yield* ReadFields.of(kinds, files[0], equal[0])).withoutLeftovers();
-    const theirs = (yield* ReadFields.of(kinds, files[1], equal[1])).withoutLeftovers();
+  // The element that --only names must be found.
+  const isChosen = kinds.selection.only.some(({ path }) => path?.some(isCertainElement));
+  for (let equal = isServed || isChosen ? [] : equalStretches(files, blockBytes); ; equal = []) {
+    const ours = (yield* readingDump(kinds, files[0], equal[0])).withoutLeftovers();
+    const theirs = (yield* readingDump(kinds, files[1], equal[1])).withoutLeftovers();
     const isWhole = ours.skipped.length + theirs.skipped.length === 0;
     const isFit = fitsAlike(ours, theirs);
     if (isWhole || (isFit && haveSameRuns(ours, theirs))) {
-      const inOrder = yield* comparingInOrder(ours, theirs, tolerance);
-      const difference = firstWrong(inOrder);
-      const differences = difference ? yield* comparingFields(ours, theirs, tolerance) : inOrder;
+      let inOrder = yield* comparingInOrder(ours, theirs);
+      let difference = firstWrong(inOrder);
+      const paired = difference && (yield* comparingFields(ours, theirs));
+      if (isFit && paired !== null && paired.excused.length > 0) {
+        inOrder = yield* comparingInOrder(ours, theirs, paired.excused);
+        difference = firstWrong(inOrder);
+      }
+      const differences = (difference && paired) ?? inOrder;
       const isEnough =
         isWhole ||
         (isInStep(inOrder, difference) &&

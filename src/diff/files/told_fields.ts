@@ -1,7 +1,7 @@
 import { followingFields } from "../../formats/kaitai/layout/following_fields.ts";
 import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import type { Path } from "../../formats/path.ts";
-import { partOf } from "../align/field_paths.ts";
+import { keyStep } from "../align/field_paths.ts";
 import type { LayoutDifference, LayoutDifferences } from "../align/layout_differences.ts";
 import type { Difference, Side } from "../difference.ts";
 import { listedValues } from "../stream/block_parts.ts";
@@ -77,8 +77,5 @@ function sideOf(fields: ReadFields, [node, until]: FieldRange): Side | null {
 function stepsTo(fields: ReadFields, at: number, key: string | null): Path {
   const { field } = fields.kind(at);
   const [name, index] = [field?.id ?? fields.name(at), fields.index(at)];
-  if (index < 0) return [{ name }];
-  const part = key === null ? -1 : partOf(fields, at, key);
-  if (key === null || part < 0) return [{ name }, { index }];
-  return [{ name }, { key, value: fields.shownValues([part, fields.next(part)]) }];
+  return index < 0 ? [{ name }] : [{ name }, keyStep(fields, at, key) ?? { index }];
 }

@@ -94,11 +94,10 @@ export function* needingAllFields(differences: LayoutDifferences): Work<boolean>
   );
 }
 
-/** Finds out how a program wrote a differing file. `ignored` has additional fields that may differ. */
+/** Finds out how a program wrote a differing file. */
 export function* explainingFiles(
   differences: LayoutDifferences,
   isFit: boolean,
-  ignored: readonly string[],
 ): Work<WrittenOtherwise> {
   const { ours, theirs, total, moved } = differences;
   if (isFit && total + moved.length === 0) return NOTHING;
@@ -112,7 +111,7 @@ export function* explainingFiles(
         ? yield* findingCharacters(ours, actual)
         : null
       : // Bytes that seem to be behind the end of a text may be anything if the fields are shifted.
-        yield* findingWriting(ours, theirs.written, ignored);
+        yield* findingWriting(ours, theirs.written);
   if (cause !== null && !isPaddingInPart(cause, ours)) return { ...NOTHING, cause };
   const widths = yield* findingWidths(differences);
   if (widths !== null) return { ...NOTHING, widths };

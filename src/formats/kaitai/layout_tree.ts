@@ -21,9 +21,14 @@ export class LayoutTree implements Tree {
   /** By the ids of kinds. */
   private readonly abouts: About[] = [];
   private readonly view: DataView;
+  /** The last list whose indexes were asked for. */
+  private indexed: { readonly list: number; readonly parts: ArrayLike<number> } | null = null;
+  private readonly hidden: ReadonlySet<number>;
 
-  constructor(fields: ReadFields) {
+  /** Lists are without the `hidden` elements. */
+  constructor(fields: ReadFields, hidden: ReadonlySet<number> = new Set()) {
     const { dump } = fields;
+    this.hidden = hidden;
     this.fields = fields;
     this.bytes = dump;
     this.listEnds = new Uint32Array(fields.size);
@@ -53,11 +58,11 @@ export class LayoutTree implements Tree {
   }
 
   parts(node: number): ArrayLike<number> {
-    const { fields } = this;
+    const { fields, hidden } = this;
     if (node < 0) {
       const elements = fields.neighbours(this.rows(node));
-      const isRead = (row: number) => !fields.kind(row).isSkipped;
-      return fields.skipped.length === 0 ? elements : elements.filter(isRead);
+      const isPart = (row: number) => !fields.kind(row).isSkipped && !hidden.has(row);
+      return fields.skipped.length + hidden.size === 0 ? elements : elements.filter(isPart);
     }
     const parts: number[] = [];
     for (let row = node + 1, end = fields.next(node); row < end; ) {
@@ -89,19 +94,22 @@ export class LayoutTree implements Tree {
   }
 
   show(node: number): string {
-    return this.fields.shownValues(this.rows(node));
+    return this.fields.shownCut(this.rows(node));
   }
 
+  /** Rules for certain elements don't show here, so elements are paired as in the report that named them. */
   about(node: number): About {
-    const kind = this.fields.kind(this.firstRow(node));
+    const kind = this.fields.kind(this.firstRow(node)).origin;
     if (node < 0) return aboutList(kind);
     this.abouts[kind.id] ??= aboutKind(kind);
     return this.abouts[kind.id] as About;
   }
 
   index(list: number, i: number): number {
-    const { fields } = this;
-    return fields.skipped.length === 0 ? i : fields.index(this.parts(list)[i] as number);
+    const { fields, hidden } = this;
+    if (fields.skipped.length + hidden.size === 0) return i;
+    if (this.indexed?.list !== list) this.indexed = { list, parts: this.parts(list) };
+    return fields.index(this.indexed.parts[i] as number);
   }
 
   /** The only gaps are skipped elements. */

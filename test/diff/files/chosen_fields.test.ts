@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
 import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
 import { fromHex } from "../../support/hex.ts";
@@ -42,4 +42,49 @@ types:
   const { comparison, wrong } = await judged(text, "000100", "010100", ["body.hp"]);
   expect(comparison).toMatchObject({ verdict: "mismatch", first: { path: "body.hp", offset: 1 } });
   expect(wrong).toMatchObject({ expected: "1", actual: "256" });
+});
+
+const listOf = (more: string) => `
+seq: [{id: u, type: e, repeat: eos${more}}]
+types: {e: {seq: [{id: id, type: u1}, {id: hp, type: u1}]}}`;
+const UNITS = "0105" + "0706" + "0807" + "0908";
+
+describe.each([", -assay-key: id", ""])("a path names an element%s", (key) => {
+  test.each([
+    ["0105" + "0807" + "0908", [], ["u[id=7]"], null],
+    ["0105" + "0807" + "0908", [], ["u[1]"], null],
+    ["0105" + "0807" + "0908", [], ["u[id=7].hp"], "u[1].id"],
+    ["0105" + "0807" + "0900", [], ["u[id=7]"], "u[3].hp"],
+    ["0105" + "0800" + "0908", [], ["u[id=7]", "u[id=8].hp"], null],
+    ["0105" + "0807", [], ["u[id=7]"], "u[3].id"],
+    ["0105" + "0303" + "0706" + "0807" + "0908", [], ["u[id=3]"], null],
+    ["0105" + "0700" + "0807" + "0908", [], ["u[id=7].hp"], null],
+    ["0105" + "0700" + "0807" + "0908", [], ["u[id=8].hp"], "u[1].hp"],
+    ["0105" + "0606" + "0807" + "0908", [], ["u[id=7]"], key ? "u[2].id" : "u[1].id"],
+    ["0807" + "0900", ["u[id=8].hp"], [], null],
+    ["0800" + "0908", ["u[id=8].hp"], [], "u[2].hp"],
+    ["0100" + "0706" + "0800", ["u[1].hp"], [], null],
+  ])("%s, only %j, ignoring %j: %s", async (actual, only, ignored, first) => {
+    const { comparison } = await judged(listOf(key), UNITS, actual, only, ignored);
+    expect(comparison.first?.path ?? null).toBe(first);
+  });
+});
+
+test("an ignored element that is missing is listed", async () => {
+  const { ignored } = await judged(listOf(""), UNITS, "010508070908", [], ["u[id=7]"]);
+  expect(ignored).toEqual([{ path: "u[1]", reason: "--ignore" }]);
+});
+
+test("a key that no element has gives no match", async () => {
+  await expect(judged(listOf(""), "0105", "0106", ["u[id=2].hp"])).rejects.toThrow("neither file");
+});
+
+test("a key with a bracket and a quote can be given back", async () => {
+  const text = `
+seq: [{id: u, type: e, repeat: eos, -assay-key: id}]
+types: {e: {seq: [{id: id, type: strz, encoding: ASCII}, {id: hp, type: u1}]}}`;
+  const files = ["5d220001" + "610001", "5d220002" + "610001"] as const;
+  const { keyed } = await judged(text, ...files, []);
+  const { comparison } = await judged(text, ...files, [], [keyed?.differences[0]?.path]);
+  expect(comparison.verdict).toBe("match");
 });

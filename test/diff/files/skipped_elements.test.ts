@@ -53,7 +53,7 @@ test.each([
   ["a missing ship", SHIPS.toSpliced(100, 1)],
 ])("for %s, most elements aren't read", (_, ships) => {
   const files = [EXPECTED, dumpOf(ships)] as const;
-  const { differences } = finished(readingBoth(new FieldKinds(layout), files, null, 64));
+  const { differences } = finished(readingBoth(new FieldKinds(layout), files, 64));
   expect(differences.ours.size).toBeLessThan(300);
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { LayoutFields } from "../../../src/formats/kaitai/layout/layout_fields.ts";
 import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
-import { readDump } from "../../../src/formats/kaitai/walk/read_fields.ts";
+import { readDump } from "../../../src/formats/kaitai/read_dump.ts";
 
 const LAYOUT = `
 meta: {id: t, endian: le, encoding: UTF-8}

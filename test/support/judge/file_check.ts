@@ -36,7 +36,7 @@ export interface Pair {
 
 let known: { readonly text: string; readonly layout: LayoutFile } | null = null;
 
-function layoutFile(layout: Layout): LayoutFile {
+export function layoutFile(layout: Layout): LayoutFile {
   const text = layoutText(layout);
   if (known?.text !== text) known = { text, layout: readLayout("t.ksy", text, () => null) };
   return known.layout;

@@ -17,6 +17,7 @@ import { makeLayout } from "./make_layout.ts";
 import { makeValues } from "./make_values.ts";
 import { type Layout, layoutText } from "./model.ts";
 import { type ChosenPair, checkOptions, chooseOptions, optionsOf } from "./option_check.ts";
+import { checkPaths, choosePath, type KeyedPair } from "./path_check.ts";
 import { readValues } from "./read_values.ts";
 import { checkTables, makeTables, type TablePair } from "./table_check.ts";
 import { writeValues } from "./write_values.ts";
@@ -45,7 +46,7 @@ function namesIn(choices: Choices, layout: Layout, file: Uint8Array): string[] {
 
 const DUMPS: Subject<Pair> = {
   name: "dumps",
-  share: 0.6,
+  share: 0.52,
   make(choices) {
     const layout = makeLayout(choices);
     const values = makeValues(choices, layout.main);
@@ -66,6 +67,14 @@ const DUMPS: Subject<Pair> = {
     const more = ignored.map((field) => ` --ignore '${field}'`).join("");
     return `${layoutText(layout)}a.bin ${a}\nb.bin ${b}${more}`;
   },
+};
+
+const PATHS: Subject<KeyedPair> = {
+  name: "paths",
+  share: 0.08,
+  make: (choices) => choosePath(choices, DUMPS.make(choices)),
+  check: checkPaths,
+  shown: (pair) => `${DUMPS.shown(pair)}; the path is ${pair.path}`,
 };
 
 const STYLES: readonly JsonStyle[] = ["compact", "spaced", "indented"];
@@ -141,6 +150,7 @@ const FOLDERS: Subject<FolderPair> = {
 
 export const SUBJECTS = [
   DUMPS,
+  PATHS,
   JSON_TEXTS,
   JSON_OPTIONS,
   TEXTS,

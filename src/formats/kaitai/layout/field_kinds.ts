@@ -1,8 +1,10 @@
 import { hex } from "../../../base/hex.ts";
 import { unnamedLeaf } from "../../dump/unnamed_bytes.ts";
 import { type Leaf, plainLeaf } from "../../dump/walk.ts";
-import { pathIn, type ReadStruct } from "../expressions/layout_value.ts";
-import { isInValue } from "../naming/named_field.ts";
+import { isCertainElement, kindOf } from "../../path.ts";
+import { type Scope, Selection, THE_REST, WHOLE } from "../../selection.ts";
+import type { ReadStruct } from "../expressions/layout_value.ts";
+import { isInValue, withKeys } from "../naming/named_field.ts";
 import { shownFound } from "../naming/shown_field.ts";
 import { fieldIn } from "../walk/field_in_bytes.ts";
 import type { FoundField, PlainType } from "../walk/found_field.ts";
@@ -49,6 +51,12 @@ export class FieldKind {
   readonly ignored: string | null;
   /** The layout's hint at the cause of a mismatch: its own, or that of the nearest structure around it. */
   readonly culprit: string | null;
+  /** The selection as it applies to all fields of this kind. */
+  scope: Scope = WHOLE;
+  /** If a rule leaves these fields out by the index or key of an element, the kind that they have without it; else the kind itself. */
+  origin: FieldKind = this;
+  /** Whether it is elements that one dump may lack anywhere in their list, because such a rule leaves them out. */
+  isOptional = false;
   /** null for structures. */
   leaf: LayoutLeaf | null = null;
   /** The kind that came after it in a dump the last time. */
@@ -98,6 +106,11 @@ export class FieldKind {
   }
 }
 
+/** The option that leaves out all of a scope; null if none does. */
+export function optionOf({ leftOutBy }: Scope): string | null {
+  return leftOutBy === null ? null : leftOutBy === THE_REST ? "--only" : "--ignore";
+}
+
 /** Whether it is a field that must be equal. Unused bits don't count. */
 export function isComparedLeaf({ leaf, ignored, isUnused }: FieldKind): boolean {
   return leaf !== null && ignored === null && !isUnused;
@@ -119,6 +132,8 @@ const SKIPPED: PlainType = { ...UNREAD };
 /** The kinds of fields in some dumps of one layout. */
 export class FieldKinds {
   readonly layout: LayoutFile;
+  /** What is compared, apart from what the layout ignores. */
+  readonly selection: Selection;
   /** Whether structures that stand for one value are read as one field. Not if a part of one may differ. */
   readonly hasValues: boolean;
   readonly all: FieldKind[] = [];
@@ -133,21 +148,19 @@ export class FieldKinds {
   ];
   private readonly anywhere = new Map<LayoutField, FieldKind[]>();
   private readonly skippedKinds = new Map<FieldKind, FieldKind>();
-  private readonly ignoredNames: ReadonlySet<string>;
-  /** The last parts of names that have indexes: only for these fields it matters which element they are in. */
-  private readonly indexedIds: ReadonlySet<string>;
+  private readonly leftOutKinds = new Map<string, FieldKind>();
 
-  /** `ignoredNames` may differ, in addition to what the layout ignores: `units[2].x`, or `units[].x` for all units. */
-  constructor(layout: LayoutFile, ignoredNames: readonly string[] = []) {
+  constructor(layout: LayoutFile, selection = new Selection()) {
     this.layout = layout;
-    this.hasValues = !ignoredNames.some((name) => isInValue(layout, name));
-    this.ignoredNames = new Set(ignoredNames);
-    this.indexedIds = new Set(
-      ignoredNames
-        .filter((name) => /\[\d/.test(name))
-        .map((name) => /(\w*)(\[\d*\])?$/.exec(name)?.[1] ?? ""),
-    );
+    this.selection = withKeys(layout, selection);
+    const { ignored, only } = this.selection;
+    this.hasValues = ![...ignored, ...only].some((rule) => isInValue(layout, rule));
     this.main = this.add(null, null, layout.main, null, false);
+    // An element's key is only known after it was read. Until then, every element may be compared.
+    this.main.scope = new Selection(
+      ignored.filter(({ path }) => !path?.some(isCertainElement)),
+      only.map(({ text, path }) => ({ text, path: path && kindOf(path) })),
+    ).root;
     this.unnamed = this.add(this.main, null, UNREAD, null, false);
     this.unnamed.leaf = this.leaves[0];
     this.last = this.main;
@@ -155,7 +168,8 @@ export class FieldKinds {
 
   /** Whether any field may differ. */
   get hasIgnored(): boolean {
-    return this.layout.hasIgnored || this.ignoredNames.size > 0;
+    const { ignored, only } = this.selection;
+    return this.layout.hasIgnored || ignored.length + only.length > 0;
   }
 
   /** The kind of a field, or of one element, inside the structure `holder`, which is of the kind `outer`. */
@@ -164,7 +178,6 @@ export class FieldKinds {
     field: LayoutField,
     type: PlainType | LayoutType,
     holder: ReadStruct,
-    index: number,
   ): FieldKind {
     // Mostly the same kind follows as the last time.
     const likely = this.last.following;
@@ -172,13 +185,12 @@ export class FieldKinds {
       likely !== null &&
       likely.outer === outer &&
       likely.field === field &&
-      likely.type === type &&
-      this.indexedIds.size === 0
+      likely.type === type
     ) {
       this.last = likely;
       return likely;
     }
-    const found = this.find(outer, field, type, holder, index);
+    const found = this.find(outer, field, type, holder);
     this.last.following = found;
     this.last = found;
     return found;
@@ -189,21 +201,24 @@ export class FieldKinds {
     field: LayoutField,
     type: PlainType | LayoutType,
     holder: ReadStruct,
-    index: number,
   ): FieldKind {
+    const known = outer.inner.get(field) ?? [];
+    for (const kind of known) if (kind.type === type) return kind;
+    const whole = outer.scope.member(field.id);
+    const scope = field.repeat === null ? whole : whole.anyElement();
     const ignored =
       outer.ignored ??
       (this.layout.hasIgnored ? field.ignored : null) ??
-      this.givenReason(outer, field, holder, index) ??
+      optionOf(scope) ??
       ("label" in type && type.label === "nothing" ? IS_NOTHING : null);
-    const isSame = (kind: FieldKind) => kind.type === type && kind.ignored === ignored;
-    const known = outer.inner.get(field) ?? [];
-    for (const kind of known) if (kind.type === type && kind.ignored === ignored) return kind;
+    const isSame = (kind: FieldKind) =>
+      kind.type === type && kind.ignored === ignored && kind.scope === scope;
     const isAnywhere = this.all.length >= MOST_KINDS;
     const others = isAnywhere ? (this.anywhere.get(field) ?? []) : [];
     let kind = others.find(isSame);
     if (kind === undefined) {
       kind = this.add(outer, field, type, ignored, isAnywhere);
+      kind.scope = scope;
       if (!("fields" in type)) kind.leaf = this.leafOf(kind, type, holder);
       if (isAnywhere) this.anywhere.set(field, [...others, kind]);
     }
@@ -238,23 +253,19 @@ export class FieldKinds {
     return kind;
   }
 
-  /** Whether the user said that a field may differ. */
-  private givenReason(
-    outer: FieldKind,
-    { id, repeat }: LayoutField,
-    holder: ReadStruct,
-    index: number,
-  ): string | null {
-    const { ignoredNames } = this;
-    if (ignoredNames.size === 0) return null;
-    const path = outer.path === "" ? id : `${outer.path}.${id}`;
-    let isGiven = ignoredNames.has(path) || (repeat !== null && ignoredNames.has(`${path}[]`));
-    if (!isGiven && (this.indexedIds.has(id) || path.startsWith(ANYWHERE))) {
-      isGiven = [pathIn(holder, id, index), pathIn(holder, id, -1)].some(
-        (one) => ignoredNames.has(one) || ignoredNames.has(one.replaceAll(/\[\d+\]/g, "[]")),
-      );
-    }
-    return isGiven ? "--ignore" : null;
+  /** The kind of those fields of `origin` that `option` leaves out in certain elements. */
+  leftOut(origin: FieldKind, option: string, isOptional: boolean): FieldKind {
+    const { id, outer, field, type, path, leaf } = origin;
+    const key = `${id} ${option} ${isOptional}`;
+    const known = this.leftOutKinds.get(key);
+    if (known !== undefined) return known;
+    const kind = this.add(outer, field, type, option, path.startsWith(ANYWHERE));
+    kind.origin = origin;
+    kind.isOptional = isOptional;
+    kind.leaf = leaf && { ...leaf, index: this.leaves.length };
+    if (kind.leaf !== null) this.leaves.push(kind.leaf);
+    this.leftOutKinds.set(key, kind);
+    return kind;
   }
 
   private add(

@@ -1,4 +1,6 @@
 import { didYouMean } from "../../../base/text/near_names.ts";
+import { kindOf, type Path, pathText, readPath, type Step } from "../../path.ts";
+import { type Rule, Selection } from "../../selection.ts";
 import type { FieldType, LayoutField, LayoutType } from "../layout/field_type.ts";
 import type { LayoutNames } from "../layout/layout_names.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
@@ -7,77 +9,73 @@ import { withUnused } from "../layout/unused_bits.ts";
 /** How many names a mistyped one is compared with. */
 const MOST_NAMES = 2000;
 
-/** What is wrong with the name of a field, `units[2].hp` or `units[].hp`; null if the layout has such a field. */
+/** A field that a path goes through or ends in. A switch may give one name to several. */
+interface Passed {
+  /** The steps up to the field, or up to its element. */
+  readonly path: Path;
+  readonly field: LayoutField;
+  readonly within: LayoutType;
+}
+
+/** What is wrong with the name of a field, such as `units[].hp` or `units[id=7]`; null if the layout has such a field. */
 export function unknownField(layout: LayoutFile, name: string): string | null {
-  const hasIndex = /\[\d+\]/.test(name);
-  if (!(hasIndex && name.includes("[]")) && typesAlong(layout, name) !== null) return null;
-  const remedy = didYouMean(name, namesIn(layout), "expected a name that the report shows");
-  return `is no field of the layout; ${remedy}`;
+  const path = readPath(name) ?? [];
+  const keys = path.flatMap((step, i) => ("key" in step ? [keyPath(path, i, step.key)] : []));
+  const unknown = [path, ...keys].find((one) => fieldsAlong(layout, one) === null);
+  if (unknown === undefined) return null;
+  const text = unknown === path ? name : pathText(kindOf(unknown));
+  const remedy = didYouMean(text, namesIn(layout), "expected a name that the report shows");
+  return `${unknown === path ? "is" : "has a key that is"} no field of the layout; ${remedy}`;
 }
 
-/** Says why `only` can't take this name; null if it can. */
-export function unfitForOnly(layout: LayoutFile, name: string): string | null {
-  const remedy = "has an index; expected [] for all elements";
-  return /\[\d/.test(name) ? remedy : unknownField(layout, name);
+/** The path of the member `key` in the element that step `i` leads to. */
+function keyPath(path: Path, i: number, key: string): Path {
+  return [...path.slice(0, i + 1), { name: key }];
 }
 
-/** The fields and structures that neither hold one of the `chosen` fields nor are inside one. The keys of lists on the way are needed. */
-export function fieldsBeside({ main, names }: LayoutFile, chosen: readonly string[]): string[] {
-  const beside: string[] = [];
-  const add = (types: Iterable<LayoutType>, prefix: string, keys: readonly unknown[]): void => {
-    const fields = [...types].flatMap((type) =>
-      withUnused(type.fields).map((field) => ({ field, type })),
-    );
-    // The cases of a switch may share a name.
-    for (const [id, all] of Map.groupBy(fields, ({ field }) => field.id)) {
-      const forms = [`${prefix}${id}`, `${prefix}${id}[]`];
-      if (keys.includes(id) || forms.some((form) => chosen.includes(form))) continue;
-      const ways = forms.filter((form) => chosen.some((name) => name.startsWith(`${form}.`)));
-      if (ways.length === 0) beside.push(`${prefix}${id}`);
-      for (const way of ways) {
-        const inner = all.flatMap(({ field, type }) => typesOf(field.type, field, type, names));
-        add(
-          new Set(inner),
-          `${way}.`,
-          all.map(({ field }) => field.key),
-        );
-      }
-    }
-  };
-  if (chosen.length > 0) add([main], "", []);
-  return beside;
+/** The selection, with the keys of the elements around what `--only` chooses: they say which elements belong together. */
+export function withKeys(layout: LayoutFile, { ignored, only, tolerance }: Selection): Selection {
+  const keys = only.flatMap(({ text, path }) =>
+    (fieldsAlong(layout, path ?? []) ?? []).flatMap(({ path: way, field }) => {
+      const step = way.at(-1) as Step;
+      const names = "name" in step ? [] : [field.key, "key" in step ? step.key : null];
+      return names.flatMap((name) => (name === null ? [] : { text, path: [...way, { name }] }));
+    }),
+  );
+  return new Selection(ignored, [...only, ...keys], tolerance);
 }
 
-/** Whether a name is that of a field inside a structure that stands for one value: `length.groups[0].bits`. */
-export function isInValue(layout: LayoutFile, name: string): boolean {
-  const types = typesAlong(layout, name) ?? [];
-  return types.some(({ shown }) => shown !== null);
+/** Whether a rule names a field inside a structure that stands for one value: `length.groups[0].bits`. */
+export function isInValue(layout: LayoutFile, { path }: Rule): boolean {
+  const passed = fieldsAlong(layout, path ?? []) ?? [];
+  return passed.some(({ within }) => within !== layout.main && within.shown !== null);
 }
 
-/** The types of the structures that a name goes through; null if there is no such field. */
-function typesAlong({ main, names }: LayoutFile, name: string): readonly LayoutType[] | null {
-  const passed: LayoutType[] = [];
+/** null if the layout has no such field. */
+function fieldsAlong({ main, names }: LayoutFile, path: Path): Passed[] | null {
+  const passed: Passed[] = [];
   let types = [main];
-  const parts = name.split(".");
-  for (const [i, part] of parts.entries()) {
-    const [, id, index] = /^(\w+)(\[\d*\])?$/.exec(part) ?? [];
-    const isLast = i === parts.length - 1;
-    // The last part may name a whole list: `units`.
-    const fits = ({ repeat }: LayoutField) =>
-      index === undefined ? repeat === null || isLast : repeat !== null;
-    const found = types.flatMap((type) =>
-      withUnused(type.fields)
-        .filter((field) => field.id === id && fits(field))
-        .map((field) => ({ field, type })),
+  for (let i = 0; i < path.length; i++) {
+    const [step, next] = [path[i] as Step, path[i + 1]];
+    if (!("name" in step) || step.repeat !== undefined) return null;
+    const isElement = next !== undefined && !("name" in next);
+    if (isElement) i++;
+    // The last step may name a whole list: `units`.
+    const fits = ({ id, repeat }: LayoutField) =>
+      id === step.name && (next === undefined || isElement === (repeat !== null));
+    const found = types.flatMap((within) =>
+      withUnused(within.fields)
+        .filter(fits)
+        .map((field) => ({ path: path.slice(0, i + 1), field, within })),
     );
     if (found.length === 0) return null;
-    if (i > 0) passed.push(...types);
+    passed.push(...found);
     // Many cases of a switch may have the same type, at each level.
     types = [
-      ...new Set(found.flatMap(({ field, type }) => typesOf(field.type, field, type, names))),
+      ...new Set(found.flatMap(({ field, within }) => typesOf(field.type, field, within, names))),
     ];
   }
-  return passed;
+  return passed.length === 0 ? null : passed;
 }
 
 /** The structures that a field may hold. */
@@ -108,10 +106,4 @@ function namesIn({ main, names }: LayoutFile): string[] {
   };
   add(main, "", []);
   return found;
-}
-
-/** Whether `name` is `outer` or a part of it. `units[].hp` and `units[2]` are within `units` and `units[]`. */
-export function isWithin(name: string, outer: string): boolean {
-  const forms = [name, name.replaceAll(/\[\d+\]/g, "[]")];
-  return forms.some((form) => form.startsWith(outer) && /^($|[.[])/.test(form.slice(outer.length)));
 }

@@ -1,5 +1,5 @@
 import { enlarged, releaseLarge } from "../../../base/memory.ts";
-import { finished, type Work } from "../../../base/work.ts";
+import type { Work } from "../../../base/work.ts";
 import { unnamedPath } from "../../dump/unnamed_bytes.ts";
 import { decodeValue } from "../../dump/value.ts";
 import type { Span } from "../../tree.ts";
@@ -7,13 +7,12 @@ import { DumpFault } from "../expressions/dump_expressions.ts";
 import type { LayoutValue, ReadStruct } from "../expressions/layout_value.ts";
 import {
   type FieldKind,
-  FieldKinds,
+  type FieldKinds,
   isComparedLeaf,
   type LayoutLeaf,
   leafFrom,
 } from "../layout/field_kinds.ts";
 import { type FieldExtent, type LayoutField, mayHaveLeftover } from "../layout/field_type.ts";
-import type { LayoutFile } from "../layout/read_layout.ts";
 import { unusedAfter, unusedType } from "../layout/unused_bits.ts";
 import type { FoundField } from "./found_field.ts";
 import { SkippedElements, type SkippedRun } from "./skipped_elements.ts";
@@ -42,6 +41,7 @@ export interface Leftover {
 const MOST_LEFTOVERS = 1000;
 
 const SHOWN_VALUES = 40;
+const SHOWN_CHARACTERS = 256;
 const FIRST_SIZE = 1024;
 /** Marks the ids of structures. */
 const STRUCT = 1 << 30;
@@ -135,6 +135,28 @@ export class ReadFields {
     return Object.assign(Object.create(ReadFields.prototype), { ...this, dump });
   }
 
+  /** The same fields, with the indexes that they would have if their lists lacked these elements. */
+  without(elements: ReadonlySet<number>): ReadFields {
+    if (elements.size === 0) return this;
+    const indexes = this.indexes.slice(0, this.size);
+    for (const first of elements) {
+      // An earlier element of the same list has done it.
+      if (indexes[first] !== this.index(first)) continue;
+      const { field } = this.kind(first);
+      let [at, index] = [first, this.index(first)];
+      for (; at < this.size && this.kind(at).field === field; at = this.next(at)) {
+        if (this.index(at) < index) break;
+        indexes[at] = elements.has(at) ? index : index++;
+      }
+    }
+    return Object.assign(this.in(this.dump), { indexes });
+  }
+
+  /** Gives a field another kind with the same type. */
+  relabel(at: number, kind: FieldKind): void {
+    this.kindIds[at] = kind.id | ((this.kindIds[at] as number) & STRUCT);
+  }
+
   /** The same fields without leftovers, so that only values are compared. */
   withoutLeftovers(): ReadFields {
     return this.padded === null ? this : this.in(this.padded);
@@ -193,7 +215,7 @@ export class ReadFields {
     return this.dump.subarray(this.start(from) >>> 3, (this.start(until) + 7) >>> 3);
   }
 
-  /** How many fields or structures of a kind there are. */
+  /** How many fields or structures were read as this kind. */
   count({ id }: FieldKind): number {
     return this.counts[id] ?? 0;
   }
@@ -225,6 +247,12 @@ export class ReadFields {
       if (leaf !== null && (!isUnused || at === from)) values.push(this.shown(at));
     }
     return values.join(",");
+  }
+
+  /** The same, but cut if it is long. Paths show a key so. */
+  shownCut(range: FieldRange): string {
+    const text = this.shownValues(range);
+    return text.length > SHOWN_CHARACTERS ? `${text.slice(0, SHOWN_CHARACTERS)}…` : text;
   }
 
   /** The numbers of some neighbours, such as the elements of a list. */
@@ -290,7 +318,7 @@ export class ReadFields {
     this.skipTo(found.start);
     const { kind } = this.enter(holder);
     const start = type.kind === "bits" ? found.firstBit : 8 * found.start;
-    const at = this.add(this.kinds.of(kind, field, type, holder, index), index, start);
+    const at = this.add(this.kinds.of(kind, field, type, holder), index, start);
     if (field.ignoredLeftover !== null && "extent" in type && mayHaveLeftover(type)) {
       this.addLeftover(at, found, type.extent);
     }
@@ -386,7 +414,7 @@ export class ReadFields {
       const outer = open.at(-1) as OpenStruct;
       const { field, type, index } = struct;
       const holder = struct.holder as ReadStruct;
-      const kind = kinds.of(outer.kind, field as LayoutField, type, holder, index);
+      const kind = kinds.of(outer.kind, field as LayoutField, type, holder);
       open.push({ struct, kind, at: this.add(kind, index, 0) });
     }
     return open.at(-1) as OpenStruct;
@@ -419,15 +447,6 @@ export class ReadFields {
     const { kind: outer } = this.open.at(-1) as OpenStruct;
     const unused = unusedAfter(field as LayoutField);
     const bits = unusedType(-this.endBit & 7, "isLittleEndian" in type && type.isLittleEndian);
-    this.add(this.kinds.of(outer, unused, bits, this.holder as ReadStruct, -1), -1, this.endBit);
+    this.add(this.kinds.of(outer, unused, bits, this.holder as ReadStruct), -1, this.endBit);
   }
-}
-
-/** Reads a dump alone, without pauses. `free` names fields that may differ. */
-export function readDump(
-  layout: LayoutFile,
-  dump: Uint8Array,
-  free: readonly string[] = [],
-): ReadFields {
-  return finished(ReadFields.of(new FieldKinds(layout, free), dump));
 }

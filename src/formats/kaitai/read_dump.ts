@@ -1,0 +1,59 @@
+import { finished, Pieces, type Work } from "../../base/work.ts";
+import { type Scope, type Selection, WHOLE } from "../selection.ts";
+import type { Span } from "../tree.ts";
+import { FieldKinds, optionOf } from "./layout/field_kinds.ts";
+import type { LayoutFile } from "./layout/read_layout.ts";
+import { LayoutTree } from "./layout_tree.ts";
+import { ReadFields } from "./walk/read_fields.ts";
+
+/** Reads a dump alone, without pauses. */
+export function readDump(layout: LayoutFile, dump: Uint8Array, selection?: Selection): ReadFields {
+  return finished(readingDump(new FieldKinds(layout, selection), dump));
+}
+
+/** Reads a dump as {@link ReadFields.of} does, and then applies the rules that name certain elements. */
+export function* readingDump(
+  kinds: FieldKinds,
+  dump: Uint8Array,
+  equal: readonly Span[] = [],
+): Work<ReadFields> {
+  const fields = yield* ReadFields.of(kinds, dump, equal);
+  const { root } = kinds.selection;
+  if (!root.namesElements) return fields;
+  const tree = new LayoutTree(fields);
+  yield* selecting(tree, tree.root, root, new Pieces());
+  tree.release();
+  return fields;
+}
+
+/** Showing a key takes as long as this many units of work. */
+const UNITS_OF_A_PART = 8;
+
+/** Gives the parts of a node that its scope leaves out kinds that say so. */
+function* selecting(tree: LayoutTree, node: number, scope: Scope, pieces: Pieces): Work<void> {
+  const isList = tree.shape(node) === "list";
+  const parts = tree.parts(node);
+  for (let i = 0; i < parts.length; i++) {
+    if (pieces.isFull(UNITS_OF_A_PART)) yield;
+    const part = parts[i] as number;
+    const inner = isList ? scope.element(tree, node, i, part) : scope.member(tree.name(part));
+    const option = optionOf(inner);
+    // An index that --only chooses stays that index, whatever is missing before it.
+    if (option !== null) leaveOut(tree, part, option, isList && !scope.choosesIndexes);
+    else if (inner !== WHOLE && tree.shape(part) !== "value") {
+      yield* selecting(tree, part, inner, pieces);
+    }
+  }
+}
+
+function leaveOut(tree: LayoutTree, node: number, option: string, isOptional: boolean): void {
+  const { fields } = tree;
+  const [from, until] = tree.rows(node);
+  for (let at = from; at < until; at++) {
+    const kind = fields.kind(at);
+    // Nobody knows which fields are in bytes that weren't read.
+    const isKnown = kind.field !== null && !kind.isSkipped && !fields.isUnread(at);
+    if (!isKnown || kind.ignored !== null) continue;
+    fields.relabel(at, fields.kinds.leftOut(kind, option, isOptional && at === from));
+  }
+}

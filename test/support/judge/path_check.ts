@@ -1,0 +1,85 @@
+import { NothingCompared } from "../../../src/diff/files/format_diff.ts";
+import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
+import { unknownField } from "../../../src/formats/kaitai/naming/named_field.ts";
+import type { Report } from "../../../src/report/schema.ts";
+import type { Choices } from "./choices.ts";
+import { Doubts, examined, type Falsehood } from "./examined.ts";
+import { layoutFile, type Pair } from "./file_check.ts";
+import { placesIn } from "./named_elements.ts";
+import { type Leaf, type Reading, readValues } from "./read_values.ts";
+import { isIn, rightAnswer } from "./right_answer.ts";
+
+/** Two dumps, and a path that names an element by its key. */
+export interface KeyedPair extends Pair {
+  /** null if the dumps have no list of structures with a whole number. */
+  readonly path: string | null;
+}
+
+export function choosePath(choices: Choices, pair: Pair): KeyedPair {
+  const { leaves } = readValues(pair.layout, choices.pick(pair.files));
+  const keys = leaves.filter(
+    ({ kind, path, ignored }) =>
+      kind?.is === "whole" && ignored === null && /\]\.\w+$/.test(path ?? ""),
+  );
+  if (keys.length === 0) return { ...pair, ignored: [], path: null };
+  const key = choices.pick(keys);
+  const [, list, index, name] = /^(.*)(\[\d+\])\.(\w+)$/.exec(key.path ?? "") ?? [];
+  const parts = leaves.flatMap(({ path }) => (path?.startsWith(`${list}${index}.`) ? path : []));
+  const rest = choices.below(2) === 0 ? "" : choices.pick(parts).slice(`${list}${index}`.length);
+  return {
+    ...pair,
+    ignored: [],
+    path: `${list}[${name}=${key.value}]${rest.replace(/\[\d+\]$/, "")}`,
+  };
+}
+
+/** Gives back the paths that a report prints, and holds the verdicts with a keyed path against the values. */
+export async function checkPaths(pair: KeyedPair): Promise<Falsehood[]> {
+  const { files, path } = pair;
+  const layout = layoutFile(pair.layout);
+  const { report, line } = await examined(files, layout);
+  const doubts = new Doubts(line, "a path stands for its fields");
+  const printed = printedIn(report);
+  for (const one of printed) doubts.check("refused path", unknownField(layout, one) === null, one);
+  const readings = files.map((file) => readValues(pair.layout, file));
+  if (readings.some(({ fault }) => fault !== null)) return doubts.wrong;
+  // An index may be another one in the other file.
+  const keyed = printed.find((one) => one.includes("=") && !/\[\d/.test(one));
+  if (keyed !== undefined && !keyed.endsWith(`.${/\[(\w+)=[^[]*$/.exec(keyed)?.[1]}`)) {
+    const again = await examined(files, layout, [keyed]);
+    doubts.check("ignored path is told", !printedIn(again.report).includes(keyed), keyed);
+  }
+  if (path === null) return doubts.wrong;
+  const [ours = [], theirs = []] = readings.map((reading) => placesIn(reading, path));
+  const isNamed = (leaf: Leaf, places: readonly string[]) =>
+    places.some((place) => isIn(leaf.path ?? leaf.around ?? "", place));
+  const agree = (isChosen: boolean) => {
+    const [one, other] = [ours, theirs].map((places, i) =>
+      valuesOf(readings[i] as Reading, (leaf) => isNamed(leaf, places) === isChosen),
+    );
+    return one === other;
+  };
+  const isMatch = (await examined(files, layout, [path])).report.verdict === "match";
+  const right = rightAnswer(pair.layout, files, ours);
+  if (`${ours}` === `${theirs}` && right.first === null) doubts.check("no match", isMatch, path);
+  else if (isMatch && !right.isSameElsewhere) doubts.check("match", agree(false), path);
+  const only = await judgeFiles(files, layout, { fields: [], only: [path], spans: [] }).catch(
+    (error) => (error instanceof NothingCompared ? null : Promise.reject(error)),
+  );
+  if (only?.comparison.verdict === "match") doubts.check("match with --only", agree(true), path);
+  return doubts.wrong;
+}
+
+/** Bytes without a name have no path. */
+function printedIn({ files }: Report): string[] {
+  const told = [...(files?.differences ?? []), ...(files?.elements?.differences ?? [])];
+  return told.map(({ path }) => path).filter((path) => !path.includes("@"));
+}
+
+/** The compared fields in their order, without their indexes. */
+function valuesOf({ leaves }: Reading, isWanted: (leaf: Leaf) => boolean): string {
+  return leaves
+    .filter((leaf) => leaf.ignored === null && !leaf.isUnused && isWanted(leaf))
+    .map(({ path, raw }) => `${path?.replaceAll(/\[\d+\]/g, "[]")}=${raw}`)
+    .join(" ");
+}
