@@ -93,6 +93,8 @@ export interface Diff {
   readonly total: number;
   /** The number of places at which a value is wrong, missing or added. */
   readonly wrong: number;
+  /** How many of `total` are about an order or a form, and so have no place in `wrong`. */
+  readonly otherwise: number;
   readonly ignored: readonly Ignored[];
   /** The floats that count as different; null if there are none. */
   readonly floats: FloatSummary | null;
@@ -107,6 +109,7 @@ export const NO_DIFF: Diff = {
   differences: [],
   total: 0,
   wrong: 0,
+  otherwise: 0,
   ignored: [],
   floats: null,
   tolerated: null,

@@ -163,6 +163,7 @@ class BlockComparer {
         // The block may end in the middle of what follows.
         besides: [],
         besides_total: 0,
+        unlisted: 0,
         ignored: [...this.ignored].map(([field, reason]) => ({ field, reason })),
         ignored_total: this.ignored.size,
         notes: [...notes, ...report.files.notes],

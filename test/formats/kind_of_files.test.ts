@@ -62,6 +62,8 @@ test("another encoding has the files' own bytes, and is told after wrong values"
     field: "encoding",
     expected_bytes: "c3a9",
     actual_bytes: "fffe",
+    type: "hex",
+    actual_value: "fffe",
   });
   expect(files?.differences).toMatchObject([
     { path: "line[2]", expected_offset: 3, actual_offset: 6 },

@@ -48,7 +48,13 @@ test.each([
 
 test("the first divergence is the first line that differs in anything", async () => {
   const { first_divergence } = await reportOn(TEXT, CRLF.replace("3", "4"));
-  expect(first_divergence).toMatchObject({ field: "line 1", offset: 6, actual_value: "tick 1" });
+  expect(first_divergence).toMatchObject({
+    field: "line 1",
+    offset: 6,
+    expected_value: "tick 1\\x0a",
+    actual_value: "tick 1\\x0d\\x0a",
+    actual_bytes: "7469636b20310d0a",
+  });
 });
 
 test("ignored line ends hide nothing else", async () => {

@@ -4,7 +4,9 @@ import { readLayout } from "../../src/formats/kaitai/layout/read_layout.ts";
 import { diffCommand } from "../../src/front_door/diff_command.ts";
 import { filesSentence } from "../../src/report/exam/verdict_text.ts";
 import { reportOfFiles } from "../../src/report/files/files_report.ts";
+import { shownBesides } from "../../src/report/files/format_words.ts";
 import { renderText } from "../../src/report/text.ts";
+import { reportOn } from "../support/differences.ts";
 
 /** Three ships, each with a u16 and a name of four letters. */
 const RIGHT = Uint8Array.from(
@@ -110,4 +112,50 @@ test.each([
   const printed = renderText(reportOfFiles(findings, names, "assay diff a.bin b.bin"));
   if (hint === null) expect(printed).not.toContain("hint");
   else expect(printed).toContain(`hint      ${hint}`);
+});
+
+const steps = (count: number, more = 0) =>
+  Array.from({ length: count }, (_, pc) => `{"pc":${pc},"gas":${100 + pc + more}}\n`).join("");
+
+test.each([
+  ["a member that differs in each line", steps(9, 100), 8, []],
+  ["missing lines", steps(6), 2, ["also missing: line[8], line[9]"]],
+  ["another spelling in each line", steps(9).replaceAll("}", ".0}"), 0, []],
+])("besides_total counts values, not sentences: %s", async (_, actual, total, shown) => {
+  const { files } = await reportOn(steps(9), actual);
+  expect([files?.besides_total, shownBesides(files, 4)]).toEqual([total, shown]);
+});
+
+test("a saved report without `unlisted` tells how many differences it leaves out", async () => {
+  const { files } = await reportOn("a\n", "b\n");
+  const saved = { ...files, besides: ["x", "y"], besides_total: 5, unlisted: undefined };
+  expect(shownBesides(saved, 1)).toEqual(["x", "and 4 more"]);
+});
+
+test.each([
+  ["no byte has moved", "a 1\nb 2\n", "a 1\nb 3\n", "by-offset-is-as-good"],
+  ["a line is longer", "a 1\nb 2\n", "a 11\nb 2\n", null],
+  [
+    "values recur in other lines",
+    '{"a":[\n1,\n22,\n3],\n"b":[\n22,\n1,\n3]}',
+    '{"a":[\n22,\n22,\n3],\n"b":[\n1,\n1,\n3]}',
+    null,
+  ],
+])("the alignment of texts if %s", async (_, expected, actual, skipped) => {
+  const { alignment, alignment_skipped } = await reportOn(expected, actual);
+  expect([alignment === null, alignment_skipped]).toEqual([skipped !== null, skipped]);
+});
+
+test("a list without a key is among the reordered ones if only its order differs", async () => {
+  const text =
+    "seq: [{ id: ships, type: ship, repeat: eos }]\ntypes: { ship: { seq: [{ id: hull, type: u2le }, { id: name, size: 4 }] } }";
+  const actual = Uint8Array.of(
+    ...RIGHT.subarray(12),
+    ...RIGHT.subarray(6, 12),
+    ...RIGHT.subarray(0, 6),
+  );
+  const layout = readLayout("fleet.ksy", text, () => null);
+  const findings = await judgeFiles([RIGHT, actual], layout, { fields: [], spans: [] });
+  const { files } = reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
+  expect(files?.elements).toMatchObject({ total: 0, reordered: ["ships"] });
 });

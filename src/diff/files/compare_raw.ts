@@ -1,12 +1,21 @@
 import { type Pace, paced } from "../../base/pace.ts";
 import { countLines } from "../../base/text/given_text.ts";
+import type { Work } from "../../base/work.ts";
 import { kindOfFiles } from "../../formats/index.ts";
-import { aligningBy, aligningFields, alignmentLimits } from "../align/align.ts";
-import { endOf, equalEnds } from "../align/edit_script.ts";
+import {
+  type Alignment,
+  aligningBy,
+  aligningFields,
+  alignmentLimits,
+  type NoAlignment,
+} from "../align/align.ts";
+import { type Change, endOf, equalEnds } from "../align/edit_script.ts";
+import type { Alignable } from "../align/reading.ts";
 import { Comparator, type Comparison } from "../stream/comparator.ts";
 import { lineAt, RawFields } from "../stream/raw_fields.ts";
 import { compareFormats } from "./compare_formats.ts";
 import type { Compared, Ignoring, TwoFiles } from "./files_findings.ts";
+import type { FormatDiff } from "./format_diff.ts";
 import { movedBytes } from "./moved_bytes.ts";
 import { recurringBytes } from "./recurring_bytes.ts";
 
@@ -62,7 +71,12 @@ export async function compareRaw(
     expected_offset: change.expected_offset - base,
     actual_offset: change.actual_offset - base,
   }));
-  const limits = alignmentLimits(pace?.diagnosis_work);
+  const aligning = aligningRaw(
+    text,
+    changes,
+    { map: fields, expected: ours, actual: theirs },
+    pace,
+  );
   return {
     read_as: areTexts ? "text" : "bytes",
     base: start.offset + base,
@@ -72,13 +86,8 @@ export async function compareRaw(
       areTexts && first !== null
         ? { ...comparison, first: { ...first, actual: lineAt(theirs, first.field_offset) } }
         : comparison,
-    alignment: isSame
-      ? { skipped: "equal" }
-      : text === null || !areTexts
-        ? await paced(aligningFields(fields, ours, theirs, limits), pace)
-        : changes === undefined || ours.length === 0
-          ? { skipped: "too-different" }
-          : await paced(aligningBy(changes, fields, ours, theirs), pace),
+    alignment: isSame ? { skipped: "equal" } : await paced(aligning, pace),
+    changes: changes ?? null,
     wrong: null,
     cause: null,
     keyed: null,
@@ -94,6 +103,27 @@ export async function compareRaw(
     doubts,
     readings: null,
   };
+}
+
+/** Takes the `changes` of lines if there are any. Otherwise it searches the bytes, unless the format has found another order. */
+function* aligningRaw(
+  text: FormatDiff | null,
+  changes: readonly Change[] | undefined,
+  { map, expected, actual }: Pick<Alignable, "map" | "expected" | "actual">,
+  pace: Pace | undefined,
+): Work<Alignment | NoAlignment> {
+  const search = aligningFields(map, expected, actual, alignmentLimits(pace?.diagnosis_work));
+  if (changes === undefined) {
+    const isOrder = text?.diff.differences.some(({ order }) => order !== null);
+    return isOrder ? { skipped: "too-different" } : yield* search;
+  }
+  if (expected.length === 0) return { skipped: "too-different" };
+  // No line has moved, but bytes may have within their lines.
+  if (changes.every((one) => one.expected_size === one.actual_size)) {
+    const found = yield* search;
+    if ("skipped" in found && found.skipped === "by-offset-is-as-good") return found;
+  }
+  return yield* aligningBy(changes, map, expected, actual);
 }
 
 /** How many bytes are compared between two looks at whether others wait. */

@@ -54,7 +54,7 @@ export interface FilesFindings extends Omit<WrittenOtherwise, "moved">, Partial<
   readonly left_out: number;
   readonly comparison: Comparison;
   readonly alignment: Alignment | NoAlignment;
-  /** All bytes that differ by the layout, ignored ones too: put into the expected file, they give the actual one. */
+  /** All bytes that differ by the layout or by lines, ignored ones too: put into the expected file, they give the actual one. */
   readonly changes?: readonly Change[] | null;
   /** The first wrong field as the layout reads it; null without a layout, and where no field has a name. */
   readonly wrong: WrongField | null;

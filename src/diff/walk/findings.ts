@@ -53,6 +53,7 @@ export class Findings {
   wrong = 0;
   isGivenUp = false;
   private total = 0;
+  private otherwise = 0;
   private readonly ranked: Difference[][] = Object.values(RANKS).map(() => []);
   private readonly ignored = new Map<unknown, Writable<Ignored>>();
   private readonly floats: Record<"floats" | "tolerated", Writable<FloatSummary> | null> = {
@@ -97,6 +98,7 @@ export class Findings {
     const inner = withPaths(given, (path) => [...above, ...path]);
     this.total += inner.total;
     this.wrong += inner.wrong;
+    this.otherwise += inner.otherwise;
     this.isGivenUp ||= inner.isGivenUp;
     for (const one of inner.differences) {
       const isElement = !("name" in (one.path.at(-1) ?? {}));
@@ -153,7 +155,7 @@ export class Findings {
   }
 
   result(isRestSame: boolean, rules: readonly Rule[]): Diff {
-    const { total, wrong, isGivenUp } = this;
+    const { total, wrong, otherwise, isGivenUp } = this;
     const differences = this.ranked.flat().slice(0, this.listed);
     const [first, second] = differences;
     // A wrong member of an element may be the reason for another order.
@@ -165,7 +167,7 @@ export class Findings {
     const keys = new Set([...rules.flatMap((rule) => [rule, rule.text]), ...this.ignored.keys()]);
     const ignored = [...keys].flatMap((key) => this.ignored.get(key) ?? []);
     const isSame = total === 0 && isRestSame;
-    return { isSame, differences, total, wrong, ignored, ...this.floats, isGivenUp };
+    return { isSame, differences, total, wrong, otherwise, ignored, ...this.floats, isGivenUp };
   }
 
   /** A node with its text. */
@@ -195,6 +197,7 @@ export class Findings {
     const follows = (what === "changed" && about?.follows === true) || about?.isMetadata === true;
     const ranked = this.ranked[rankOf({ what, form }, place.isElement, follows)] as Difference[];
     this.total++;
+    if (form !== null || what === "moved") this.otherwise++;
     if (ranked.length === this.listed) return null;
     const [expected, actual] = isStyled ? this.stylesOf(finding) : this.sidesOf(finding);
     const group = {

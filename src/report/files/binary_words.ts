@@ -19,7 +19,7 @@ export function binaryDocument(found: BinaryDiff): Partial<Files> {
     ...(faults.length > 0 && { faults: faults.map(faultDocument) }),
   };
   if (isSame) return { ...read, finding: "everything that is compared agrees" };
-  return { ...read, ...diffDocument(diff, 0, binaryInWords(found)) };
+  return { ...read, ...diffDocument(diff, 0, binaryInWords(found), faults.length) };
 }
 
 /** A sentence for each fault and each difference. */

@@ -5,17 +5,22 @@ import { diffInWords, isAllLines, placeInWords, textsOf } from "./difference_wor
 
 type Files = NonNullable<Report["files"]>;
 
-/** The members of a report that tell a diff, in words and as data. `before` bytes of the files come before the compared ones. */
+/**
+ * The members of a report that tell a diff, in words and as data. `before` bytes of the files come before the compared ones.
+ * `more` of the `told` sentences are not about the diff.
+ */
 export function diffDocument(
   diff: Diff,
   before = 0,
   told = diffInWords(diff),
-): Pick<Files, "finding" | "besides" | "besides_total" | "differences" | "floats"> {
+  more = 0,
+): Pick<Files, "finding" | "besides" | "besides_total" | "differences" | "unlisted" | "floats"> {
   const [finding, ...besides] = told;
-  const unlisted = diff.total - diff.differences.length;
+  const besides_total = Math.max(0, diff.wrong + diff.otherwise + more - 1);
   return {
-    ...(finding !== undefined && { finding, besides, besides_total: besides.length + unlisted }),
+    ...(finding !== undefined && { finding, besides, besides_total }),
     differences: diff.differences.map((one) => differenceDocument(one, before)),
+    unlisted: diff.total - diff.differences.length,
     ...(diff.floats !== null && { floats: floatsDocument(diff.floats) }),
   };
 }

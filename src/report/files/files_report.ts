@@ -14,7 +14,7 @@ import {
   differenceInWords,
   widthsDocument,
 } from "./files_cause_words.ts";
-import { formatPlace } from "./format_place.ts";
+import { encodingPlace, formatPlace } from "./format_place.ts";
 import { formatDocument, formatNotes, noteInWords } from "./format_words.ts";
 import { layoutDocument } from "./layout_document.ts";
 import { offByOneInWords } from "./numbers_apart.ts";
@@ -167,10 +167,13 @@ function recurringNotes({ recurring, moved, ignored }: FilesFindings): string[] 
 }
 
 function elementsOf(
-  { keyed }: FilesFindings,
+  { keyed, cause }: FilesFindings,
   first: Report["first_divergence"],
 ): NonNullable<Report["files"]>["elements"] {
-  if (keyed === null || keyed.total + keyed.reordered.length === 0) return null;
+  if (keyed === null || keyed.total + keyed.reordered.length === 0) {
+    if (cause?.kind !== "element-order") return null;
+    return { total: 0, first: null, differences: [], reordered: [...cause.fields] };
+  }
   return {
     total: keyed.total,
     first: first && firstOfKeyed(keyed, first),
@@ -215,6 +218,9 @@ function firstOf({ comparison, base, wrong, text }: FilesFindings): Report["firs
     context: first.context.map((one) => ({ ...one, offset: one.offset + base })),
   };
   if (wrong !== null) return { ...moved, type: wrong.type };
+  if (text?.hasOtherEncoding && text.contents[0].encoding !== text.contents[1].encoding) {
+    return { ...moved, ...encodingPlace(text.contents) };
+  }
   const place = text && formatPlace(text, comparison.verdict, offset);
   if (place !== null) return { ...moved, ...place };
   const isSame = first.type !== null && first.expected_value === first.actual_value;

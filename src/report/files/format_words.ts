@@ -37,7 +37,12 @@ export function formatDocument(
     ...diffInWords(toldOf(found)),
     ...(hasOtherEncoding ? [encodingInWords(...contents)] : []),
   ];
-  return { format, ...diffDocument(diff, start?.offset, told), ...varyingDocument(found) };
+  const more = Number(broken !== null) + Number(hasOtherEncoding);
+  return {
+    format,
+    ...diffDocument(diff, start?.offset, told, more),
+    ...varyingDocument(found),
+  };
 }
 
 /** The differences as sentences tell them. Lines that follow each other need no list, and counts in a part of a file mean nothing. */
@@ -92,9 +97,10 @@ function partsInWords(names: readonly string[]): string {
 }
 
 /** The first `most` of the other differences, and how many more there are. */
-export function shownBesides({ besides = [], besides_total = 0 }: Files, most: number): string[] {
+export function shownBesides(files: Files, most: number): string[] {
+  const { besides = [], besides_total = 0, unlisted = besides_total - besides.length } = files;
   const shown = besides.slice(0, most);
-  const hidden = besides_total - shown.length;
+  const hidden = besides.length - shown.length + unlisted;
   return hidden > 0 ? [...shown, `and ${hidden} more`] : shown;
 }
 
