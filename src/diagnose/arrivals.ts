@@ -1,6 +1,8 @@
 import { areEqual, concatenated } from "../base/bytes.ts";
 import { LIMITS } from "../base/limits.ts";
 import { encodingOf, GivenText } from "../base/text/given_text.ts";
+import type { Encoding } from "../formats/pasted/encodings.ts";
+import { bytesIn } from "../formats/pasted/read_pasted.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import {
   BASE64,
@@ -11,7 +13,6 @@ import {
   REENCODED,
   TEXT_MODE,
 } from "./arrival_bugs.ts";
-import { bytesInBase64, bytesInHex } from "./printed_bytes.ts";
 
 /** Recognises damage in transport by the received bytes, without knowing the right dump. */
 
@@ -30,6 +31,17 @@ const REPLACEMENT = "\ufffd";
 const BYTE_ORDER_MARK = "\ufeff";
 /** Plain hex digits. The bug `hex-text` (transports.ts) covers these. */
 const PLAIN_HEX = /^[0-9a-f\n]*$/;
+
+/** The lines that certutil writes around base64. */
+const PEM_MARKS = /^-----[^\n]*-----\s*$/gm;
+/** A text of fewer bytes may be a word. */
+const LEAST_PRINTED_BYTES = 8;
+
+/** The dump that a text stands for; null if it isn't in that encoding. */
+export function printedBytes(text: string, encoding: Encoding): Uint8Array | null {
+  const bytes = bytesIn(text, encoding, LIMITS.diagnosed_dump_bytes);
+  return bytes !== null && bytes.length >= LEAST_PRINTED_BYTES ? bytes : null;
+}
 
 /** The kinds of damage that are possible for these bytes. */
 export async function waysOf(arrived: Uint8Array): Promise<Arrival[]> {
@@ -51,8 +63,8 @@ export async function waysOf(arrived: Uint8Array): Promise<Arrival[]> {
   if (!isWide && !hasCharactersBeyondAscii(arrived) && arrived.includes(NUL)) return ways;
   const { text, isUnicode } = new GivenText(arrived);
   if (!isUnicode) return ways;
-  undone(BASE64, bytesInBase64(text));
-  if (!PLAIN_HEX.test(text)) undone(HEX_LISTING, bytesInHex(text));
+  undone(BASE64, printedBytes(text.replace(PEM_MARKS, ""), "base64"));
+  if (!PLAIN_HEX.test(text)) undone(HEX_LISTING, printedBytes(text, "hex"));
   const given = { text, isWide };
   const printed = isWide ? asPrinted(text) : null;
   ways.push({ bug: POWERSHELL, isOf: (dump) => isPrinted(given, dump), undone: printed });

@@ -12,8 +12,7 @@ import type { Lab, Run } from "../labs/lab.ts";
 import { type LabEntry, labBegunIn, loadLabs, type Registry } from "../labs/lab_entry.ts";
 import { type BugVariant, bugsOf, variantsOf } from "../labs/parts/bug.ts";
 import { isKnownToPass, type SuiteScenario } from "../labs/parts/suite.ts";
-import { waysOf } from "./arrivals.ts";
-import { bytesInHex } from "./printed_bytes.ts";
+import { printedBytes, waysOf } from "./arrivals.ts";
 import { isPossible, lacksMost, type ShownValue, shownIn } from "./shown_parameters.ts";
 
 const PIECE_BYTES = 4;
@@ -161,7 +160,7 @@ export async function recogniseHash(
 async function sentAs(arrived: Uint8Array): Promise<Uint8Array[]> {
   if (arrived.length > LIMITS.diagnosed_dump_bytes) return [];
   const undone = (await waysOf(arrived)).flatMap((way) => way.undone ?? []);
-  const inHex = bytesInHex(new GivenText(arrived).text);
+  const inHex = printedBytes(new GivenText(arrived).text, "hex");
   return inHex === null ? undone : [...undone, inHex];
 }
 

@@ -5,6 +5,7 @@ import { type FormatNote, type NamedParts, selectionOf } from "../diff/files/for
 import { FORMAT_NAMES, kindOfFiles } from "../formats/index.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import { unknownField } from "../formats/kaitai/naming/named_field.ts";
+import { ENCODINGS, splitAs } from "../formats/pasted/encodings.ts";
 import { readPath } from "../formats/path.ts";
 import { readTolerance, TOLERANCE_FORMS, type Tolerance } from "../formats/tolerance.ts";
 import type { Lab } from "../labs/lab.ts";
@@ -26,10 +27,8 @@ export function ignoringOf(
   namedBy: LayoutFile | Lab | null,
   hasFormat = true,
 ): Ignoring {
-  if (as !== undefined && !FORMAT_NAMES.includes(as)) {
-    throw new OptionError("as", as, `is no format; expected one of ${FORMAT_NAMES.join(", ")}`);
-  }
-  const format = as === undefined ? {} : { as };
+  const named = formatIn(as);
+  const format = named === undefined ? {} : { as: named };
   const fields: string[] = [];
   const spans: ByteSpan[] = [];
   for (const text of ignore) {
@@ -51,6 +50,14 @@ export function ignoringOf(
   }
   const bounds = tolerance.length > 0 && { tolerance: toleranceOf(tolerance, namedBy, hasFormat) };
   return { fields, only, spans, ...bounds, ...format };
+}
+
+/** The format that `as` names, if any, without an encoding. Throws an OptionError. */
+export function formatIn(as: string | undefined): string | undefined {
+  const { format } = splitAs(as);
+  if (format === undefined || FORMAT_NAMES.includes(format)) return format;
+  const expected = `one of ${FORMAT_NAMES.join(", ")}, or an encoding: ${ENCODINGS.join(", ")}`;
+  throw new OptionError("as", as ?? null, `is no format; expected ${expected}`);
 }
 
 /** Whether the options need files whose parts have names and types. */

@@ -1,23 +1,24 @@
 import { LIMITS } from "../base/limits.ts";
 import { type Pace, paced } from "../base/pace.ts";
-import { type GivenFindings, labOfDumps, labsApart } from "../diagnose/judge/judge_dumps.ts";
-import type { FilesFindings, Ignoring } from "../diff/files/files_findings.ts";
+import { labOfDumps, labsApart } from "../diagnose/judge/judge_dumps.ts";
+import type { Ignoring } from "../diff/files/files_findings.ts";
 import { NothingCompared } from "../diff/files/format_diff.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
+import { mayBePasted } from "../formats/pasted/first_look.ts";
 import type { Lab } from "../labs/lab.ts";
-import { findLabIn, type LabEntry, type Registry } from "../labs/lab_entry.ts";
+import { findLabIn, type Registry } from "../labs/lab_entry.ts";
+import { decodingInWords } from "../report/files/pasted_words.ts";
 import type { Report } from "../report/schema.ts";
-import { haveFormat, ignoringOf, needsFormat, OnlyNames } from "./chosen_names.ts";
+import { formatIn, haveFormat, ignoringOf, needsFormat, OnlyNames } from "./chosen_names.ts";
 import { compareBytes } from "./compare_bytes.ts";
 import type { LongText } from "./compare_long.ts";
 import { type CompareOptions, listItems, type OptionFile, optionsFrom } from "./compare_options.ts";
+import type { ComparedPair } from "./compared_pair.ts";
+import { type DecodedFile, decodedFiles, isDecoding, type NamedFile } from "./decoded_files.ts";
 import { diffCommand } from "./diff_command.ts";
 import { OptionError } from "./option_error.ts";
 
-export interface NamedFile {
-  readonly name: string;
-  readonly bytes: Uint8Array;
-}
+export type { NamedFile };
 
 /** What the front end brings to a comparison. Options are what the user brings. */
 export interface CompareContext {
@@ -35,21 +36,6 @@ export interface CompareContext {
   /** Ignored names that the files can't have are dropped, not refused: the front end shows which. */
   readonly isLenient?: boolean;
 }
-
-/** A report with its findings, for a front end that draws the files. */
-export type ComparedPair = {
-  readonly report: Report;
-  /** The names that were ignored: all given ones, unless the context `isLenient`. */
-  readonly ignored: readonly string[];
-} & (
-  | { readonly lab: null; readonly findings: FilesFindings }
-  | {
-      readonly lab: Lab;
-      readonly findings: GivenFindings;
-      /** The labs of the files, if they aren't the same. */
-      readonly apart: readonly LabEntry[] | null;
-    }
-);
 
 /** Compares two files. A difference is a verdict. Throws a Problem for an option that can't be used. */
 export async function compare(
@@ -69,6 +55,8 @@ export class Comparer {
   readonly layout: LayoutFile | null;
   private readonly lab: Lab | null;
   private readonly options: CompareOptions;
+  /** The format that the user has named. */
+  private readonly format: string | undefined;
   private readonly context: CompareContext;
   private readonly only: OnlyNames;
 
@@ -96,6 +84,7 @@ export class Comparer {
     lab: Lab | null,
   ) {
     this.options = options;
+    this.format = formatIn(options.as);
     this.context = context;
     this.layout = layout;
     this.lab = lab;
@@ -105,32 +94,65 @@ export class Comparer {
   /** The lab that names the fields of these files; null if a layout does, or if they are from another program. */
   async labOf(dumps: readonly Uint8Array[]): Promise<Lab | null> {
     if (this.layout !== null) return null;
-    if (this.lab !== null || this.options.as !== undefined) return this.lab;
+    if (this.lab !== null || this.format !== undefined) return this.lab;
     return labOfDumps(this.context.registry, dumps);
   }
 
   async compare(a: NamedFile, b: NamedFile, pace = this.context.pace): Promise<ComparedPair> {
+    const files = await decodedFiles([a, b], this.options.as, pace);
+    const compared = await this.compareDecoded(...files, pace);
+    const { report } = compared;
+    if (files.some(({ form }) => form !== null)) {
+      const isSwapped = compared.lab !== null && compared.findings.swapped !== null;
+      noteDecoding(report, isSwapped ? files.toReversed() : files);
+    } else if (this.options.as === undefined) await this.hintAtBytes(compared, [a, b], pace);
+    return compared;
+  }
+
+  /** Says what two different files would show if they were decoded. */
+  private async hintAtBytes(compared: ComparedPair, given: readonly NamedFile[], pace?: Pace) {
+    const { verdict, files } = compared.report;
+    if (compared.lab !== null || compared.damage !== null || this.layout !== null) return;
+    if (verdict === "match" || files === undefined || files.recognised_by !== undefined) return;
+    if (
+      !mayBePasted(
+        given.map(({ bytes }) => bytes),
+        files.read_as === "text",
+      )
+    )
+      return;
+    const { pastedHint } = await import("./pasted_hint.ts");
+    const plain = new Comparer({}, this.context, null, null);
+    Object.assign(files, await pastedHint(given, (a, b) => plain.compareDecoded(a, b, pace)));
+  }
+
+  private async compareDecoded(a: Compared, b: Compared, pace?: Pace): Promise<ComparedPair> {
     const { context, layout } = this;
+    const wordOf = (file: Compared) => file.argument ?? file.name;
     const names = [a.name, b.name] as const;
     const dumps = [a.bytes, b.bytes] as const;
     const lab = await this.labOf(dumps);
     const isAsked = lab === null && layout === null && needsFormat(this.options);
     const hasFormat =
-      !isAsked || (await haveFormat(dumps, { as: this.options.as, fileNames: names }, pace));
+      !isAsked || (await haveFormat(dumps, { as: this.format, fileNames: names }, pace));
     const ignore = this.options.ignore?.filter(
       (name) => !context.isLenient || this.canIgnore(name, lab, hasFormat),
     );
     const options = { ...this.options, ignore };
     if (lab === null) {
-      const command = diffCommand(names, options, context.assay);
+      const command = diffCommand([a, b].map(wordOf), options, context.assay);
       const files = { names, dumps, layout, ignoring: this.ignoring(options, hasFormat), command };
       const found = await compareBytes(files, pace).catch(refuseNothing);
       await this.only.take(found.report, [a], pace, found.findings.binary?.notes);
       return { ...found, lab, ignored: ignore ?? [] };
     }
     const { spans } = ignoringOf(options, lab);
-    const commandFor = (ordered: readonly string[]) =>
-      diffCommand(ordered, { ...options, lab: lab.id }, context.assay);
+    const commandFor = (isSwapped: boolean) =>
+      diffCommand(
+        (isSwapped ? [b, a] : [a, b]).map(wordOf),
+        { ...options, lab: lab.id },
+        context.assay,
+      );
     const isOrdered = context.isUnordered !== true;
     const { compareInLab } = await import("./compare_in_lab.ts");
     const found = await compareInLab(lab, { names, dumps, spans, isOrdered, commandFor }, pace);
@@ -155,7 +177,7 @@ export class Comparer {
 
   /** Whether the options let texts be compared that are too long for memory. */
   get takesLongTexts(): boolean {
-    return this.layout === null && this.lab === null;
+    return this.layout === null && this.lab === null && !isDecoding(this.options.as);
   }
 
   /** Compares two texts of any length, up to the first difference. */
@@ -180,6 +202,21 @@ export class Comparer {
     const listed = options.details ? LIMITS.listed_details : this.context.listed;
     const ignoring = ignoringOf(options, this.layout, hasFormat);
     return listed === undefined ? ignoring : { ...ignoring, listed };
+  }
+}
+
+type Compared = Omit<DecodedFile, "form">;
+
+/** Says how the expected and the actual file were decoded. A report on dumps of a lab has no `files`. */
+function noteDecoding(report: Report, files: readonly DecodedFile[]): void {
+  const [expected = null, actual = null] = files.map(({ form }) => form);
+  if (report.files !== undefined) report.files.decoded_from = { expected, actual };
+  else {
+    const how = decodingInWords(
+      files.map(({ name }) => name),
+      { expected, actual },
+    );
+    report.notes = [...(report.notes ?? []), `decoded ${how}`];
   }
 }
 

@@ -8,6 +8,7 @@ import { FORMATS } from "../formats/index.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
+import { damageInWords } from "../report/files/pasted_words.ts";
 
 interface ComparedBytes {
   readonly names: readonly [a: string, b: string];
@@ -35,10 +36,10 @@ export async function compareBytes(
   const report = reportOfFiles(findings, files, command);
   if (damage !== null && report.verdict !== "match") {
     report.files?.notes.unshift(
-      `${names[1]} is exactly ${names[0]} after this damage: ${damage.title}. ${damage.fix}`,
+      `${names[1]} is exactly ${names[0]} after this damage: ${damageInWords(damage)}`,
     );
   }
-  return { findings, report };
+  return { findings, report, damage };
 }
 
 /** Each kind of damage takes a copy of the dump. */

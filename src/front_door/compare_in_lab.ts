@@ -15,8 +15,8 @@ interface LabDumps {
   readonly spans: readonly ByteSpan[];
   /** If it is false, a known correct dump is the expected side, even if it is the second. */
   readonly isOrdered: boolean;
-  /** The command that compares these two files. */
-  commandFor(names: readonly string[]): string;
+  /** The command that compares these two files, in this order or in the other. */
+  commandFor(isSwapped: boolean): string;
 }
 
 /** Compares two dumps of a lab, by the names of its fields. Throws a Problem if neither is such a dump. */
@@ -35,7 +35,7 @@ export async function compareInLab(
   const { swapped } = whole;
   const [expected, actual] = swapped === null ? [a, b] : [b, a];
   const { findings, ignored } = await apartFrom(spans, whole, pace);
-  const report = reportOfGiven(findings, await versionsOf(lab), commandFor([expected, actual]));
+  const report = reportOfGiven(findings, await versionsOf(lab), commandFor(swapped !== null));
   if (swapped !== null && "fault" in swapped) {
     report.notes = [
       `${a} does not read as a dump of ${lab.id} (${swapped.fault}); ${b} is the expected side`,

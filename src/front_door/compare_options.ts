@@ -57,6 +57,10 @@ const OPTIONS = {
         "FORMAT",
         `reads both files as one of ${FORMAT_NAMES.join(", ")} (default: recognised by their names and contents). A layout or a lab wins`,
       ],
+      [
+        "ENCODING",
+        "hex, base64 or numbers: compares the bytes that the texts stand for. A binary format does that too. A format may follow: base64,json",
+      ],
     ],
   },
   ignore: {

@@ -1,5 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
 import type { BinaryDiff, FileFault } from "../../diff/binary/binary_diff.ts";
+import { ENCODINGS } from "../../formats/pasted/encodings.ts";
 import { pathText } from "../../formats/path.ts";
 import type { Report } from "../schema.ts";
 import { diffDocument } from "./diff_document.ts";
@@ -61,10 +62,15 @@ export function readingInWords({
   format,
   recognised_by: sign,
   inner_formats,
+  decoded_from,
 }: Files): string | null {
   if (sign === undefined) return null;
   const inner = inner_formats === undefined ? "" : `; inside as ${inner_formats.join(", ")}`;
-  return `${format}${SIGNS[sign]}${inner}${sign === "option" ? "" : " (for plain bytes: --as bytes)"}`;
+  // Without an encoding before it, `bytes` would mean those of the texts.
+  const forms = Object.values(decoded_from ?? {});
+  const encoding = ENCODINGS.find((name) => forms.some((form) => form?.startsWith(name)));
+  const plain = decoded_from === undefined ? "--as bytes" : `--as ${encoding ?? "numbers"},bytes`;
+  return `${format}${SIGNS[sign]}${inner}${sign === "option" ? "" : ` (for plain bytes: ${plain})`}`;
 }
 
 /** The byte of the actual file that the first sentence is about; null if the files weren't read in a binary format. */

@@ -1,0 +1,67 @@
+import { LIMITS } from "../base/limits.ts";
+import { utf8Bytes } from "../base/utf8_bytes.ts";
+import { BASE64, BASE64_PREFIX } from "../formats/pasted/base64.ts";
+import { splitAs } from "../formats/pasted/encodings.ts";
+import { hasShare } from "../formats/pasted/form.ts";
+import { formOf, readPasted } from "../formats/pasted/read_pasted.ts";
+import { isDecoding, type NamedFile } from "../front_door/decoded_files.ts";
+import { shorten } from "../report/words/visible.ts";
+import { UsageError } from "./usage.ts";
+
+/** Tells bytes on the command line from the mistyped name of a file. */
+
+/** How much a word looks like bytes: no name does, some names do, or it is more likely a name. */
+type Look = "bytes" | "either" | "name";
+
+const NAME_CHARACTERS = 20;
+
+/** The pasted text for each argument that names no file, and null for the others. Throws a UsageError for a likely name. */
+export function pastedArguments(
+  words: readonly (string | null)[],
+  as: string | undefined,
+): (NamedFile | null)[] {
+  const looks = words.map((word) => (word === null ? null : lookOf(word, as)));
+  // Beside a file, a doubtful word is a file too.
+  const isMeant = looks.includes("bytes") || (isDecoding(as) && !looks.includes(null));
+  const isRefused = (look: Look | null) => look === "name" || (look === "either" && !isMeant);
+  const refused = words[looks.findIndex(isRefused)];
+  if (refused != null)
+    throw new UsageError(`${shorten(refused, 200)}: no such file${adviceOn(refused)}`);
+  const names = words.map((word) =>
+    shorten(word?.trim().replace(/\s+/g, " ") ?? "", NAME_CHARACTERS),
+  );
+  const areAlike = names[0] === names[1] && words[0] !== words[1];
+  return words.map((word, i) => {
+    const name = areAlike ? `argument ${i + 1}` : (names[i] as string);
+    return word === null ? null : { name, bytes: utf8Bytes(word), isPasted: true };
+  });
+}
+
+function lookOf(word: string, as: string | undefined): Look {
+  const { encoding } = splitAs(as);
+  const form = formOf(word, encoding);
+  if (form === null) return "name";
+  if (BASE64_PREFIX.test(word) || /^(0x|\\x|b?["'])/i.test(word)) return "bytes";
+  if (form === BASE64) {
+    if (word.endsWith("=") || word.includes("\n")) return "bytes";
+    // Base64 changes its case at every other letter, and the words of a name don't.
+    const hasWords = hasShare(word, /[A-Za-z][a-z]{2,}/g, 3, 5);
+    const hasCases = /[A-Z]/.test(word) && (/[a-z]/.test(word) || encoding === "base64");
+    return hasCases && !hasWords && !/\.\w/.test(word) ? "either" : "name";
+  }
+  if (/[[{(<\\\n]/.test(word)) return "bytes";
+  // An ending, a folder, or a letter after f.
+  if (/\.\w|\//.test(word) || (word.length < 8 && /[g-z_]/i.test(word))) return "name";
+  if (/^[\d-]+$/.test(word) || /[g-z_]/i.test(word)) return "either";
+  if (/[\s,:]/.test(word) || word.length >= (/\d/.test(word) ? 6 : 8)) return "bytes";
+  return /\d/.test(word) ? "either" : "name";
+}
+
+/** How to write a word that would decode, so that it is no name. */
+function adviceOn(word: string): string {
+  if (/^([0-9a-f]{2})+$/i.test(word)) return `; for bytes in hex, write 0x${shorten(word, 40)}`;
+  const isBase64 =
+    /^[\w+-]+[A-Z][\w+-]*$/.test(word) &&
+    readPasted(word, BASE64, LIMITS.body_bytes) instanceof Uint8Array;
+  return isBase64 ? `; for bytes in base64, write base64:${shorten(word, 40)}` : "";
+}

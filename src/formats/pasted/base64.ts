@@ -1,0 +1,75 @@
+import {
+  blanked,
+  type Form,
+  hasShare,
+  headOf,
+  isOneWord,
+  Misprint,
+  SPACE,
+  skip,
+  unexpected,
+  unquoted,
+} from "./form.ts";
+
+/** A data URL, or the prefix that tells base64 from hex digits and from a file's name. */
+export const BASE64_PREFIX = /^\s*(data:[^,\s]*;base64,|base64:)/;
+const DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+/** A shorter text with a fault is some other word. */
+const LEAST_FAULTY = 16;
+
+/** Base64 of either alphabet (RFC 4648), with or without padding and line breaks. */
+export const BASE64: Form = {
+  name: "base64",
+  encodings: ["base64"],
+  fits(text) {
+    const inner = unquoted(text);
+    if (BASE64_PREFIX.test(inner)) return true;
+    const head = headOf(inner).replace(/\s/g, "");
+    if (!isOneWord(inner) || head.startsWith("-----")) return false;
+    if (head.length >= LEAST_FAULTY) return hasShare(head, /[\w+/=-]/g, 15, 16);
+    const isCut = head !== inner.trim();
+    return /^[\w+/-]+=+$/.test(head) || (/^[\w+/-]+$/.test(head) && !isCut && endsOnByte(head));
+  },
+  read(given) {
+    const text = blanked(unquoted(given), BASE64_PREFIX);
+    const pem = text.indexOf("-----BEGIN ");
+    if (pem >= 0) throw new Misprint(pem, "this is PEM; expected base64 alone, or --as pem");
+    const end = skip(/[\w+/\s-]*/y, text, 0);
+    const after = skip(SPACE, text, skip(/=?\s*=?/y, text, end));
+    if (after < text.length) {
+      throw unexpected(
+        text,
+        after,
+        after > end ? "the end, after the padding" : "a digit of base64",
+      );
+    }
+    const [plain, urlSafe] = [text.search(/[+/]/), text.search(/[-_]/)];
+    if (plain >= 0 && urlSafe >= 0) {
+      throw unexpected(text, Math.max(plain, urlSafe), "either + and /, or - and _");
+    }
+    const digits = text.slice(0, end).replace(/\s+/g, "");
+    const padding = text.slice(end).replace(/\s+/g, "");
+    if (!endsOnByte(digits) || (padding !== "" && (digits.length + padding.length) % 4 !== 0)) {
+      const last = Math.max(0, text.trimEnd().length - 1);
+      throw new Misprint(
+        last,
+        "the base64 ends in the middle of a byte; a digit may be lost or wrong",
+      );
+    }
+    const characters = atob(inPlainAlphabet(digits));
+    const bytes = new Uint8Array(characters.length);
+    for (let i = 0; i < bytes.length; i++) bytes[i] = characters.charCodeAt(i);
+    return bytes;
+  },
+};
+
+function inPlainAlphabet(digits: string): string {
+  return digits.replaceAll("-", "+").replaceAll("_", "/");
+}
+
+/** Encoders fill the last digit with zeros. Other bits there would be dropped, so different texts would give the same bytes. */
+function endsOnByte(digits: string): boolean {
+  const spareBits = (6 * digits.length) % 8;
+  const last = DIGITS.indexOf(inPlainAlphabet(digits.slice(-1)));
+  return spareBits < 6 && last % (1 << spareBits) === 0;
+}

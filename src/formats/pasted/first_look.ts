@@ -1,0 +1,41 @@
+import { LIMITS } from "../../base/limits.ts";
+import { encodingOf } from "../../base/text/given_text.ts";
+import { isText } from "../contents.ts";
+
+/** A look at the first bytes of two files, so that the readers only load for texts that may be printed bytes. */
+
+const HEAD_BYTES = 256;
+
+/** How the forms begin: a row of digits, a word of base64, a listing, a list or a literal. */
+const BEGINNINGS = [
+  /^[\da-fx\\,: -]+([\r\n]|$)/i,
+  /^[\w+/-]{3,}=*([\r\n]|$)/,
+  /^0{4,}:? /,
+  /^(vec!|&)?[[{]\s*(-?\d|[a-f]{1,2}\b|[a-f]\d\b)/i,
+  /^(\[\d*\]\w+\{|<Buffer |Uint8Array\(|(bytearray\()?b["'])/,
+];
+
+/** Texts that would decode, but are nearly always what they look like. */
+const EVERYDAY = [
+  // A word
+  /^[a-z_-]{1,32}\d*$/i,
+  // Decimal numbers, dates and times
+  /^(?!0\d)[\d\s,:-]*$/,
+  // A list in JSON
+  /^\[\s*-?\d+\s*(,[\d\s,-]*\]?|\])$/,
+];
+const HASH = /^([0-9a-f]{32}|[0-9a-f]{40}|[0-9a-f]{64}|[0-9a-f]{128})(?=\s|$)/i;
+
+/** Unless they `areTexts`, one file may be binary. */
+export function mayBePasted(files: readonly Uint8Array[], areTexts: boolean): boolean {
+  if (files.some(({ length }) => length > LIMITS.hinted_text_bytes)) return false;
+  const texts = areTexts ? files : files.filter(isText);
+  if (texts.length === 0) return false;
+  const heads = texts.map((bytes) =>
+    new TextDecoder(encodingOf(bytes)).decode(bytes.subarray(0, HEAD_BYTES)).trim(),
+  );
+  if (!heads.every((head) => BEGINNINGS.some((pattern) => pattern.test(head)))) return false;
+  if (EVERYDAY.some((pattern) => heads.every((head) => pattern.test(head)))) return false;
+  const [one, other] = heads.map((head) => HASH.exec(head)?.[0].length);
+  return one === undefined || one !== other;
+}

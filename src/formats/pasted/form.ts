@@ -1,0 +1,90 @@
+import type { Encoding } from "./encodings.ts";
+
+/** One way in which programs print bytes. */
+export interface Form {
+  /** As reports name it. */
+  readonly name: string;
+  /** The values of `--as` that mean it, the nearest first. */
+  readonly encodings: readonly [Encoding, ...Encoding[]];
+  /** Whether a text is meant to have this form, even if it has a fault. `named` is the encoding that the user has given. */
+  fits(text: string, named?: Encoding): boolean;
+  /** Throws a {@link Misprint}. Only a listing can stand for more bytes than it has characters, and at most for `mostBytes`. */
+  read(text: string, mostBytes: number): Uint8Array;
+}
+
+/** Why a text can't be decoded. `at` is an index into it. */
+export class Misprint extends Error {
+  readonly at: number;
+
+  constructor(at: number, message: string) {
+    super(message);
+    this.at = at;
+  }
+}
+
+/** The first characters of a text decide on its form. */
+const HEAD_CHARACTERS = 1024;
+
+/** How printers and people mark what they have left out. */
+const CUT = /\.{2,}|…/;
+
+/** The beginning of a text, up to a mark for a cut. */
+export function headOf(text: string): string {
+  const [head = ""] = text.trimStart().slice(0, HEAD_CHARACTERS).split(CUT);
+  return head.trimEnd();
+}
+
+/** The fault for whatever stands at `at`, where `expected` should. */
+export function unexpected(text: string, at: number, expected: string): Misprint {
+  const [rest = ""] = text.slice(at, at + 24).split(/[\r\n>\]]/);
+  if (rest.search(CUT) === 0 || rest.search(CUT) === 1) {
+    return new Misprint(at, `bytes are left out ("${rest.trim()}"); expected all of them`);
+  }
+  const code = text.codePointAt(at);
+  const found =
+    code === undefined ? "the text ends" : `found ${JSON.stringify(String.fromCodePoint(code))}`;
+  return new Misprint(at, `${found}; expected ${expected}`);
+}
+
+/** The match of a sticky pattern at an index. */
+export function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | null {
+  pattern.lastIndex = at;
+  return pattern.exec(text);
+}
+
+/** The index after what a sticky pattern matches at `at`. */
+export function skip(pattern: RegExp, text: string, at: number): number {
+  return at + (matchAt(pattern, text, at)?.[0].length ?? 0);
+}
+
+export const SPACE = /\s*/y;
+
+/** Replaces the first match with spaces, so that all else keeps its place. */
+export function blanked(text: string, pattern: RegExp): string {
+  return text.replace(pattern, (found) => " ".repeat(found.length));
+}
+
+/** Blanks the quotes around a text, with the `b` that Python prints before the result of `b64encode`. */
+export function unquoted(text: string): string {
+  const [opening = "", quote] = /^\s*b?(["'`])/.exec(text) ?? [];
+  const end = text.trimEnd().length - 1;
+  if (end < opening.length || text[end] !== quote) return text;
+  return " ".repeat(opening.length) + text.slice(opening.length, end);
+}
+
+/** Narrower rows are a list of words or numbers. */
+const LEAST_WRAPPED_WIDTH = 16;
+
+/** Whether a text is one word, which may be broken into rows of one width. */
+export function isOneWord(text: string): boolean {
+  const [first = "", ...rest] = headOf(text).split(/\s+/);
+  const isFull = (row: string) => row.length === first.length;
+  return (
+    rest.length === 0 || (first.length >= LEAST_WRAPPED_WIDTH && rest.slice(0, -1).every(isFull))
+  );
+}
+
+/** Whether a global pattern matches at least `parts` in `whole` characters of a text. */
+export function hasShare(text: string, pattern: RegExp, parts: number, whole: number): boolean {
+  return (text.match(pattern)?.join("").length ?? 0) * whole >= text.length * parts;
+}

@@ -1,0 +1,81 @@
+import { BASE64_PREFIX } from "./base64.ts";
+import {
+  blanked,
+  type Form,
+  hasShare,
+  headOf,
+  isOneWord,
+  Misprint,
+  matchAt,
+  skip,
+  unexpected,
+  unquoted,
+} from "./form.ts";
+
+const NODE_BUFFER = /^\s*<Buffer\b/;
+const SEPARATORS = /[\s,:]*/y;
+const GROUP = /(0x|\\x)?([0-9a-f]+)/iy;
+
+/** Hex digits in groups of whole bytes: `0a0408`, `0A 04`, `0a:04`, `0A-04`, `0xa, 0x4`, `\x0a\x04`, `<Buffer 0a 04>`. */
+export const HEX_DIGITS: Form = {
+  name: "hex",
+  encodings: ["hex"],
+  fits(text, named) {
+    const head = headOf(unquoted(text));
+    if (head.endsWith("=") || BASE64_PREFIX.test(head)) return false;
+    const digits = head.replace(/\b0x|\\x|[\s,:]|\b-\b/gi, "");
+    if (digits === "") return false;
+    // Five of eight hex digits are decimal ones, but hardly one of six digits of base64.
+    const isEvident =
+      /^(0x|\\x)[0-9a-f]{1,2}\b|^0x[0-9a-f]{4}/i.test(head) ||
+      (hasShare(digits, /\d/g, 1, 3) &&
+        hasShare(digits, /[0-9a-f]/gi, isOneWord(head) ? 9 : 8, 12));
+    if (named === "base64" && isOneWord(head)) return isEvident && digits.length >= 6;
+    // A short word such as `faded` has no odd digit: it is no hex at all.
+    const isWord = digits.length % 2 === 1 && digits.length < 8;
+    return isEvident || (/^[0-9a-f]+$/i.test(digits) && !isWord);
+  },
+  read: (text) => readGroups(unquoted(text)),
+};
+
+/** What Node prints for a Buffer. It leaves out all after the first 50 bytes. */
+export const BUFFER: Form = {
+  name: "hex",
+  encodings: ["hex", "numbers"],
+  fits: (text) => NODE_BUFFER.test(text),
+  read(text) {
+    const inner = blanked(text.trimEnd(), NODE_BUFFER);
+    const bytes = readGroups(inner.replace(/>$/, ""));
+    if (!inner.endsWith(">")) throw unexpected(inner, inner.length, '">"');
+    return bytes;
+  },
+};
+
+function readGroups(text: string): Uint8Array {
+  const bytes = new Uint8Array((text.length + 1) >> 1);
+  // A terminal may break a long row in the middle of a byte.
+  const isWrapped = isOneWord(text);
+  let nibbles = 0;
+  let at = skip(SEPARATORS, text, 0);
+  while (at < text.length) {
+    const [, prefix = "", found] = matchAt(GROUP, text, at) ?? [];
+    if (found === undefined) throw unexpected(text, at, "a hex digit");
+    const start = at + prefix.length;
+    // In `0x0a0x04`, the last 0 begins the next group.
+    const isJoined = prefix !== "" && found.endsWith("0") && text[start + found.length] === "x";
+    const end = start + found.length - Number(isJoined);
+    if (prefix !== "" && end - start === 1) nibbles++;
+    for (let i = start; i < end; i++, nibbles++) {
+      const code = text.charCodeAt(i);
+      const value = (code & 0xf) + (code > 0x39 ? 9 : 0);
+      bytes[nibbles >> 1] = ((bytes[nibbles >> 1] as number) << 4) | value;
+    }
+    const next = text[end] === "-" ? end + 1 : skip(SEPARATORS, text, end);
+    if (nibbles % 2 === 1 && !(isWrapped && next < text.length && /\s/.test(text[end] ?? ""))) {
+      if (next === end && end < text.length) throw unexpected(text, end, "a hex digit");
+      throw new Misprint(end - 1, "an odd number of hex digits ends here; expected two for a byte");
+    }
+    at = next;
+  }
+  return bytes.slice(0, nibbles >> 1);
+}

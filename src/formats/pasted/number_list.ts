@@ -1,0 +1,114 @@
+import type { Encoding } from "./encodings.ts";
+import { type Form, headOf, Misprint, matchAt, SPACE, skip, unexpected } from "./form.ts";
+
+/** What may stand before the bracket of a list. */
+const TYPES = [
+  // Go
+  /\[\d*\](?:byte|u?int8)(?=\{)/,
+  // Rust
+  /vec!|&/,
+  // Java
+  /new byte\[\]/,
+  // Node
+  /(?:Uint8Array|Int8Array|Buffer)\((?<count>\d+)\)(?: \[Uint8Array\])?/,
+  // Python, Node
+  /(?<call>bytes|bytearray|Buffer\.from|new Uint8Array)\(/,
+];
+const OPENING = new RegExp(
+  `^\\s*(?:(?:${TYPES.map(({ source }) => source).join("|")})\\s*)?(?<bracket>[[{(])`,
+);
+const CLOSING: Readonly<Record<string, string>> = { "[": "]", "{": "}", "(": ")" };
+/** Java casts its bytes, and Rust may name their type. */
+const NUMBER = /(?:\(byte\) ?)?(-?)(0x)?([0-9a-f]+)(?:_?[ui]8)?(?![\w]|\.\d)/iy;
+const SEPARATOR = /\s*,?\s*/y;
+
+/** Whether a text is decimal numbers without brackets. `10 20` and `100` are only if the user says so. */
+function isBareList(head: string, named?: Encoding): boolean {
+  const numbers = head.split(/[\s,]+/).filter((number) => number !== "");
+  if (!numbers.every((number) => /^(0|-?[1-9]\d{0,2})$/.test(number))) return false;
+  if (named === "numbers" || named === "hex") return named === "numbers";
+  return numbers.length > 1 && numbers.some((number) => !/^\d\d$/.test(number));
+}
+
+/** What follows the opening bracket of a list of numbers; null if the text is none. */
+function insideOf(text: string): string | null {
+  const [opening] = OPENING.exec(text) ?? [];
+  if (opening === undefined) return null;
+  const inside = text.slice(opening.length).trimStart();
+  return /^[\]})]/.test(inside) || matchAt(NUMBER, inside, 0) ? inside : null;
+}
+
+/** Whether the numbers may be hex without `0x`, as Rust's `{:x?}` prints them. */
+function mayBeHex(inside: string): boolean {
+  return !/-|\w{3}/.test(headOf(inside));
+}
+
+/** Decimal numbers from -128 to 255, or hex ones with `0x`: `[10 4]`, `[10, -4]`, `[]byte{0xa, 0x4}`, `10, 4`. */
+export const NUMBERS: Form = {
+  name: "numbers",
+  encodings: ["numbers"],
+  fits(text, named) {
+    const inside = insideOf(text);
+    if (inside === null) return isBareList(headOf(text), named);
+    return !(mayBeHex(inside) && /\b(0\d|\d?[a-f]|[a-f][\da-f])\b/i.test(inside));
+  },
+  read: (text) => readList(text, 10),
+};
+
+/** A list of which each number says that it is hex. */
+export const PREFIXED_NUMBERS: Form = {
+  ...NUMBERS,
+  encodings: ["numbers", "hex"],
+  fits: (text) => /^(\(byte\) ?)?0x/i.test(insideOf(text) ?? ""),
+};
+
+/** `[a, 4]`, `[0a 04]`. A list with neither a letter nor a leading zero is decimal, unless the user names hex. */
+export const HEX_NUMBERS: Form = {
+  name: "hex numbers",
+  encodings: ["hex", "numbers"],
+  fits(text) {
+    const inside = insideOf(text);
+    return inside !== null && mayBeHex(inside);
+  },
+  read: (text) => readList(text, 16),
+};
+
+function readList(text: string, radix: 10 | 16): Uint8Array {
+  const opening = OPENING.exec(text);
+  const { bracket = "", call, count } = opening?.groups ?? {};
+  const closing = (CLOSING[bracket] ?? "") + (call === undefined ? "" : ")");
+  const bytes = new Uint8Array((text.length + 1) >> 1);
+  let [size, least, most] = [0, 0, 0];
+  let at = skip(SPACE, text, opening?.[0].length ?? 0);
+  while (at < text.length && text[at] !== closing[0]) {
+    const [whole, sign, prefix, digits = ""] = matchAt(NUMBER, text, at) ?? [];
+    if (whole === undefined) throw unexpected(text, at, "a whole number");
+    const shown = whole.slice(0, 24);
+    const isDecimal = radix === 10 && prefix === undefined;
+    if (isDecimal && !/^(0|[1-9]\d*)$/.test(digits)) {
+      throw new Misprint(at, `found ${shown}; expected a decimal number, or 0x before a hex one`);
+    }
+    const value = Number.parseInt(sign + digits, isDecimal ? 10 : 16);
+    if (value < -128 || value > 255) {
+      throw new Misprint(at, `${shown} is no byte; expected 0 to 255, or -128 to 127`);
+    }
+    if (isDecimal) [least, most] = [Math.min(least, value), Math.max(most, value)];
+    if (least < 0 && most > 127) {
+      throw new Misprint(
+        at,
+        `the list has both ${least} and ${most}; expected 0 to 255, or -128 to 127`,
+      );
+    }
+    bytes[size++] = value;
+    const next = skip(SEPARATOR, text, at + whole.length);
+    if (text[next] === "-" && next === at + whole.length) throw unexpected(text, next, "a comma");
+    at = next;
+  }
+  if (!text.startsWith(closing, at)) throw unexpected(text, at, `"${closing}"`);
+  const end = skip(/\s*[;,]?\s*/y, text, at + closing.length);
+  if (end < text.length) throw unexpected(text, end, "the end, after the list");
+  if (count !== undefined && Number(count) !== size) {
+    throw new Misprint(at, `the list ends after ${size} numbers; expected ${count}`);
+  }
+  return bytes.slice(0, size);
+}

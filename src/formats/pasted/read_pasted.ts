@@ -1,0 +1,93 @@
+import { hex } from "../../base/hex.ts";
+import { GivenText } from "../../base/text/given_text.ts";
+import { contentsOf } from "../contents.ts";
+import { BASE64 } from "./base64.ts";
+import type { Encoding } from "./encodings.ts";
+import { type Form, Misprint } from "./form.ts";
+import { BUFFER, HEX_DIGITS } from "./hex_digits.ts";
+import { HEX_LISTING } from "./hex_listing.ts";
+import { HEX_NUMBERS, NUMBERS, PREFIXED_NUMBERS } from "./number_list.ts";
+import { STRING_LITERAL } from "./string_literal.ts";
+
+/** Bytes that were printed as text, as people paste them into bug reports. */
+
+/** A text has the first form that fits it. */
+const FORMS: readonly Form[] = [
+  HEX_LISTING,
+  BUFFER,
+  STRING_LITERAL,
+  PREFIXED_NUMBERS,
+  NUMBERS,
+  HEX_NUMBERS,
+  HEX_DIGITS,
+  BASE64,
+];
+
+const PLAINEST: Readonly<Record<Encoding, Form>> = {
+  hex: HEX_DIGITS,
+  base64: BASE64,
+  numbers: NUMBERS,
+};
+
+/** The form of a text by its own looks; null if it has none. */
+export function formOf(text: string, named?: Encoding): Form | null {
+  return FORMS.find((form) => form.fits(text, named)) ?? null;
+}
+
+/** The forms of the texts that are compared. If the user has named an encoding, one text has it; another may evidently have its own. */
+export function formsOf(texts: readonly (string | null)[], named?: Encoding): (Form | null)[] {
+  const areHexLists =
+    named === "hex" && texts.every((text) => text === null || HEX_NUMBERS.fits(text));
+  const own = texts.map((text) => {
+    if (text === null) return null;
+    return areHexLists ? HEX_NUMBERS : formOf(text, named);
+  });
+  if (named === undefined) return own;
+  const isMet = own.some((form) => form?.encodings.includes(named));
+  return own.map((form, i) => (texts[i] === null ? null : (isMet && form) || PLAINEST[named]));
+}
+
+/** Where and why a text can't be decoded. Lines and columns count from 1. */
+export interface PasteFault {
+  readonly line: number;
+  readonly column: number;
+  readonly message: string;
+}
+
+/** Decodes a text. A listing may repeat its rows up to `mostBytes`. */
+export function readPasted(text: string, form: Form, mostBytes: number): Uint8Array | PasteFault {
+  try {
+    return form.read(text, mostBytes);
+  } catch (error) {
+    if (!(error instanceof Misprint)) throw error;
+    const before = text.slice(0, error.at);
+    const line = before.length - before.replaceAll("\n", "").length + 1;
+    return { line, column: error.at - before.lastIndexOf("\n"), message: error.message };
+  }
+}
+
+/** The bytes of a text in a form that the encoding means; null if it has no such form, or a fault. */
+export function bytesIn(text: string, encoding: Encoding, mostBytes: number): Uint8Array | null {
+  const form = formOf(text, encoding);
+  const read = form?.encodings[0] === encoding ? readPasted(text, form, mostBytes) : null;
+  return read instanceof Uint8Array ? read : null;
+}
+
+/** The text of a file, however it was saved; null if the file is binary or empty. */
+export function textIn(bytes: Uint8Array): string | null {
+  if (bytes.length === 0 || contentsOf([bytes, bytes])[0].encoding === null) return null;
+  const { text, isUnicode } = new GivenText(bytes);
+  return isUnicode ? text : null;
+}
+
+/** One line that gives the same `bytes` as a text, under the same `--as`, and that is neither an option nor like a file's name. */
+export function inOneLine(text: string, form: Form, bytes: Uint8Array): string {
+  const line = text.trim().replace(/\s+/g, " ");
+  if (form === BASE64)
+    return `base64:${btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""))}`;
+  if (bytes.length === 0) return "b''";
+  if (form === HEX_DIGITS || form === HEX_LISTING) return `0x${hex(bytes)}`;
+  if (form === STRING_LITERAL)
+    return /[^ -~]/.test(text.trim()) ? `b'${hex(bytes).replace(/../g, "\\x$&")}'` : text.trim();
+  return /^[-\d]/.test(line) ? `[${line}]` : line;
+}

@@ -1,0 +1,88 @@
+import { Problem } from "../base/errors.ts";
+import { LIMITS } from "../base/limits.ts";
+import type { Pace } from "../base/pace.ts";
+import { BINARY_FORMATS } from "../formats/index.ts";
+import { splitAs } from "../formats/pasted/encodings.ts";
+
+export interface NamedFile {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+  /** The user has pasted it in place of a file, so it is decoded whatever `as` is. */
+  readonly isPasted?: boolean;
+}
+
+/** A file as it is compared. */
+export interface DecodedFile {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+  /** How the bytes were written as text; null if they are the file's own. */
+  readonly form: string | null;
+  /** For a pasted text, the argument that gives the same bytes on a command line. */
+  readonly argument?: string;
+}
+
+/** Whether `as` asks to decode files that are hex, base64 or lists of numbers. */
+export function isDecoding(as: string | undefined): boolean {
+  return splitAs(as).encoding !== undefined || BINARY_FORMATS.some(({ name }) => name === as);
+}
+
+/**
+ * The bytes that one or two files stand for under `as`. An encoding decodes every text, and a binary format those that have a form.
+ * Throws a Problem with an item for each text that has a fault; its parameter is `expected` for the first file, else `actual`.
+ */
+export async function decodedFiles<const Files extends readonly NamedFile[]>(
+  files: Files,
+  as: string | undefined,
+  pace?: Pace,
+): Promise<{ readonly [I in keyof Files]: DecodedFile }> {
+  const isAsked = isDecoding(as);
+  const decoded =
+    isAsked || files.some(({ isPasted }) => isPasted)
+      ? await decode(files, as, pace)
+      : files.map(undecoded);
+  return decoded as { readonly [I in keyof Files]: DecodedFile };
+}
+
+function undecoded({ name, bytes }: NamedFile): DecodedFile {
+  return { name, bytes, form: null };
+}
+
+async function decode(files: readonly NamedFile[], as: string | undefined, pace: Pace | undefined) {
+  const reader = await import("../formats/pasted/read_pasted.ts");
+  const { encoding } = splitAs(as);
+  const mostBytes = pace?.isServed ? LIMITS.served_unpacked_bytes : LIMITS.body_bytes;
+  const texts = files.map(({ bytes, isPasted }) => {
+    if (isPasted) return new TextDecoder().decode(bytes);
+    const text = isDecoding(as) ? reader.textIn(bytes) : null;
+    // A protobuf message with a hash in its first field begins with 0a and a length, which looks like white space or a digit.
+    return encoding === undefined && text?.startsWith("\n") && !text.endsWith("\n") ? null : text;
+  });
+  const forms = reader.formsOf(texts, encoding);
+  const decoded: DecodedFile[] = [];
+  const faults: { parameter: string; detail: string }[] = [];
+  for (const [i, file] of files.entries()) {
+    const [text, form] = [texts[i] ?? "", forms[i] ?? null];
+    const { name, isPasted } = file;
+    const refuse = (fault: string) =>
+      faults.push({ parameter: i === 0 ? "expected" : "actual", detail: `${name} ${fault}` });
+    if (form === null) {
+      if (isPasted) refuse("can't be read as bytes; expected hex, base64 or a list of numbers");
+      decoded.push(undecoded(file));
+      continue;
+    }
+    if (pace?.pieces.isFull(text.length)) await pace.pause();
+    const bytes = reader.readPasted(text, form, mostBytes);
+    if (bytes instanceof Uint8Array) {
+      const argument = isPasted && { argument: reader.inOneLine(text, form, bytes) };
+      decoded.push({ name, bytes, form: form.name, ...argument });
+      continue;
+    }
+    const { line, column, message } = bytes;
+    const own = reader.formOf(text);
+    const other = own !== null && own !== form && reader.readPasted(text, own, mostBytes);
+    const advice = other instanceof Uint8Array ? `. It reads with --as ${own?.encodings[0]}` : "";
+    refuse(`can't be read as ${form.name}: line ${line}, column ${column}: ${message}${advice}`);
+  }
+  if (faults.length > 0) throw new Problem("invalid-parameters", faults);
+  return decoded;
+}

@@ -1,0 +1,70 @@
+import { LIMITS } from "../base/limits.ts";
+import { ENCODINGS } from "../formats/pasted/encodings.ts";
+import type { Form } from "../formats/pasted/form.ts";
+import { formOf, readPasted, textIn } from "../formats/pasted/read_pasted.ts";
+import { type BytesShown, pastedHintInWords } from "../report/files/pasted_words.ts";
+import type { ComparedPair } from "./compared_pair.ts";
+import type { NamedFile } from "./decoded_files.ts";
+
+type Compare = (a: NamedFile, b: NamedFile) => Promise<ComparedPair>;
+
+/** What two files would show if their texts were decoded; null if they can't be, or if they may as well be something else. */
+export async function pastedHint(
+  files: readonly NamedFile[],
+  compare: Compare,
+): Promise<{ readonly hint: string; readonly suggested_as: string } | null> {
+  const [a, b] = files.map(decodedAlone);
+  if (!a || !b) return null;
+  const forms = [a, b].flatMap(({ form }) => form ?? []);
+  const as = ENCODINGS.find((encoding) => forms.some((form) => form.encodings[0] === encoding));
+  if (as === undefined) return null;
+  const shown = shownBy(await compare(a, b));
+  if (shown.kind === "nothing" && !a.isEvident && !b.isEvident) return null;
+  const hint = pastedHintInWords(
+    forms.map(({ name }) => name),
+    as,
+    shown,
+  );
+  return { hint, suggested_as: as };
+}
+
+/** Null for a text that can't be decoded. */
+function decodedAlone(file: NamedFile) {
+  const text = textIn(file.bytes);
+  if (text === null)
+    return file.bytes.length === 0 ? null : { ...file, form: null, isEvident: false };
+  const form = formOf(text);
+  const bytes = form && readPasted(text, form, LIMITS.hinted_text_bytes);
+  if (form === null || !(bytes instanceof Uint8Array)) return null;
+  return { ...file, bytes, form, isEvident: isEvident(text.trim(), form, bytes.length) };
+}
+
+/** MD5, SHA-1, and the sizes of SHA-2. */
+const HASH_BYTES = [16, 20, 28, 32, 48, 64];
+/** A word of up to so many bytes may be a number, a checksum or an id. */
+const NUMBER_BYTES = 8;
+
+/** Whether a text is hardly anything but printed bytes. */
+function isEvident(text: string, form: Form, size: number): boolean {
+  if (!/\s/.test(text) && (size <= NUMBER_BYTES || HASH_BYTES.includes(size))) return false;
+  if (form.name === "base64") return /[A-Z]/.test(text) && /\d.*\d|[+=]/s.test(text);
+  // A column or a row of numbers.
+  if (/^\w{3,19}([\s,]+\w+)*$/.test(text.slice(0, 64).trimEnd()) && text.includes("\n"))
+    return false;
+  return form.name !== "hex" || /[a-fx]|\b0\d\b/i.test(text);
+}
+
+function shownBy(compared: ComparedPair): BytesShown {
+  const { report } = compared;
+  if (report.verdict === "match") return { kind: "same", size: report.expected.size_bytes };
+  if (compared.lab !== null) return { kind: "format", format: `dumps of ${report.lab}`, report };
+  if (compared.damage !== null) return { kind: "damage", damage: compared.damage };
+  const { format, recognised_by: sign } = report.files ?? {};
+  if (format !== undefined && (sign !== undefined || format !== "text")) {
+    return { kind: "format", format, report };
+  }
+  const possible = compared.findings.doubts?.flatMap((one) =>
+    one.why === "possible" ? one.names : [],
+  );
+  return { kind: "nothing", possible: possible ?? [] };
+}

@@ -1,0 +1,59 @@
+import { plural } from "../../base/text/plural.ts";
+import type { Bug } from "../../labs/parts/bug.ts";
+import { wrongInFiles } from "../exam/verdict_text.ts";
+import type { Report } from "../schema.ts";
+import { toldOffset } from "./binary_words.ts";
+
+/** What a report says about bytes that were written as text, and about damage on the way. */
+
+type Files = NonNullable<Report["files"]>;
+
+/** How two files were decoded. A form is null for a file that was compared as it is. */
+export function decodingInWords(
+  names: readonly string[],
+  { expected, actual }: NonNullable<Files["decoded_from"]>,
+): string {
+  const each = [expected, actual].flatMap((form, i) => (form ? `${names[i]} from ${form}` : []));
+  const what = expected === actual ? `both from ${expected}` : each.join(", ");
+  return `${what}; offsets count the decoded bytes`;
+}
+
+/** The same for a report; null if neither file was decoded. */
+export function decodedInWords({ expected, actual, decoded_from: forms }: Files): string | null {
+  return forms === undefined ? null : decodingInWords([expected, actual], forms);
+}
+
+export function damageInWords({ title, description, cause, fix }: Bug): string {
+  return `${title}. ${description} Usual cause: ${cause.charAt(0).toLowerCase()}${cause.slice(1)} ${fix}`;
+}
+
+/** What a comparison of the decoded bytes finds. */
+export type BytesShown =
+  | { readonly kind: "same"; readonly size: number }
+  | { readonly kind: "damage"; readonly damage: Bug }
+  | { readonly kind: "format"; readonly format: string; readonly report: Report }
+  | { readonly kind: "nothing"; readonly possible: readonly string[] };
+
+/** The hint for files that were compared as they are, although their texts have these forms. */
+export function pastedHintInWords(forms: readonly string[], as: string, shown: BytesShown): string {
+  const looks = [...new Set(forms)].join(" and ");
+  switch (shown.kind) {
+    case "same":
+      return `decoded with --as ${as}, both are the same ${plural(shown.size, "byte")}`;
+    case "damage":
+      return `decoded with --as ${as}, the bytes differ only by this damage: ${damageInWords(shown.damage)}`;
+    case "format":
+      return `decoded with --as ${as}, they are ${shown.format}; ${firstInWords(shown.report)}`;
+    case "nothing": {
+      const [format] = shown.possible;
+      const values = format === undefined ? "" : `, or --as ${format}, which reads both`;
+      return `the text looks like ${looks}; to compare the bytes that it stands for: --as ${as}${values}`;
+    }
+  }
+}
+
+function firstInWords(report: Report): string {
+  const first = report.first_divergence;
+  if (first === null) return "they differ";
+  return `byte ${toldOffset(report.files) ?? first.offset}: ${wrongInFiles(report, first)}`;
+}
