@@ -7,7 +7,7 @@ import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import { mayBePasted } from "../formats/pasted/first_look.ts";
 import type { Lab } from "../labs/lab.ts";
 import { findLabIn, type Registry } from "../labs/lab_entry.ts";
-import { decodingInWords } from "../report/files/pasted_words.ts";
+import { decodingInWords } from "../report/files/files_summary.ts";
 import type { Report } from "../report/schema.ts";
 import { formatIn, haveFormat, ignoringOf, needsFormat, OnlyNames } from "./chosen_names.ts";
 import { compareBytes } from "./compare_bytes.ts";

@@ -174,7 +174,7 @@ test.each([
   [
     GAME,
     ["--only", "x"],
-    "needs a layout: a file is binary, so its parts have no names; expected a layout\n",
+    "needs a layout: a file is binary and its format is unknown, so its parts have no names; expected a layout, a format for --as\n",
   ],
   [
     GAME,

@@ -4,7 +4,7 @@ import { readLayout } from "../../src/formats/kaitai/layout/read_layout.ts";
 import { diffCommand } from "../../src/front_door/diff_command.ts";
 import { filesSentence } from "../../src/report/exam/verdict_text.ts";
 import { reportOfFiles } from "../../src/report/files/files_report.ts";
-import { shownBesides } from "../../src/report/files/format_words.ts";
+import { shownBesides } from "../../src/report/files/files_summary.ts";
 import { renderText } from "../../src/report/text.ts";
 import { reportOn } from "../support/differences.ts";
 

@@ -163,7 +163,7 @@ test.each<[string, readonly Part[], string]>([
   [
     "a field has no layout",
     [...BOTH, ["ignore", "saved_at"]],
-    '400 ignore is "saved_at", which needs a layout: a file is binary, so its parts have no names; expected a layout, or bytes such as 16..23',
+    '400 ignore is "saved_at", which needs a layout: a file is binary and its format is unknown, so its parts have no names; expected a layout, a format for --as, or bytes such as 16..23',
   ],
   [
     "nothing has a name",

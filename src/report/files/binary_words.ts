@@ -1,6 +1,5 @@
 import { plural } from "../../base/text/plural.ts";
 import type { BinaryDiff, FileFault } from "../../diff/binary/binary_diff.ts";
-import { ENCODINGS } from "../../formats/pasted/encodings.ts";
 import { pathText } from "../../formats/path.ts";
 import type { Report } from "../schema.ts";
 import { diffDocument } from "./diff_document.ts";
@@ -48,35 +47,4 @@ function faultInWords({ file, format, offset, path, message, isLimit }: FileFaul
 export function binaryNotes({ diff, faults, notes }: BinaryDiff): string[] {
   const forms = faults.length > 0 ? [] : formNotes(diff);
   return [...forms, ...floatNotes(diff), ...notes.map(noteInWords)];
-}
-
-const SIGNS = {
-  option: "",
-  magic: ", by the first bytes",
-  name: ", by the file name",
-  parsing: ", the only format that reads both files to their ends",
-};
-
-/** How the files were read; null if not in a binary format. */
-export function readingInWords({
-  format,
-  recognised_by: sign,
-  inner_formats,
-  decoded_from,
-}: Files): string | null {
-  if (sign === undefined) return null;
-  const inner = inner_formats === undefined ? "" : `; inside as ${inner_formats.join(", ")}`;
-  // Without an encoding before it, `bytes` would mean those of the texts.
-  const forms = Object.values(decoded_from ?? {});
-  const encoding = ENCODINGS.find((name) => forms.some((form) => form?.startsWith(name)));
-  const plain = decoded_from === undefined ? "--as bytes" : `--as ${encoding ?? "numbers"},bytes`;
-  return `${format}${SIGNS[sign]}${inner}${sign === "option" ? "" : ` (for plain bytes: ${plain})`}`;
-}
-
-/** The byte of the actual file that the first sentence is about; null if the files weren't read in a binary format. */
-export function toldOffset(files: Report["files"]): number | null {
-  if (files?.recognised_by === undefined) return null;
-  const [fault] = files.faults ?? [];
-  if (fault !== undefined) return fault.file === "actual" ? fault.offset : null;
-  return files.differences?.[0]?.actual_offset ?? null;
 }

@@ -80,30 +80,6 @@ function varyingDocument(found: FormatDiff): Pick<Files, "varying"> {
   };
 }
 
-/** Where to look if parts of lines vary; null if none do. */
-export function varyingInWords({ files }: Pick<Report, "files">): string | null {
-  if (files?.varying === undefined) return null;
-  const { names, lines, first_other_line: line } = files.varying;
-  const parts = partsInWords(names);
-  if (line !== null) return `Apart from ${parts}, the first difference is in line ${line}.`;
-  return lines === null
-    ? `The ${parts} differ.`
-    : `Apart from ${parts}, the compared lines are the same.`;
-}
-
-/** Names for --ignore in a sentence: `timestamps and pid= values`. */
-function partsInWords(names: readonly string[]): string {
-  return names.map((name) => (name.endsWith("=") ? `${name} values` : name)).join(" and ");
-}
-
-/** The first `most` of the other differences, and how many more there are. */
-export function shownBesides(files: Files, most: number): string[] {
-  const { besides = [], besides_total = 0, unlisted = besides_total - besides.length } = files;
-  const shown = besides.slice(0, most);
-  const hidden = besides.length - shown.length + unlisted;
-  return hidden > 0 ? [...shown, `and ${hidden} more`] : shown;
-}
-
 function brokenInWords({ file, found, before, line, column }: BrokenJson): string {
   const invalid = `the ${file === "expected" ? "expected file" : "file"} is not valid JSON`;
   if (found === null) return `${invalid}: it ends too early`;

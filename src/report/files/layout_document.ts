@@ -21,12 +21,6 @@ export function layoutDocument({ told, resized, distances }: FilesFindings): Tol
   };
 }
 
-/** The difference that the first line tells in place of a size, count, offset or checksum; null if it tells the first wrong field. */
-export function leadingDifference(files: Report["files"]) {
-  const isLed = files?.read_as === "layout" && files.besides !== undefined;
-  return (isLed && files.differences?.[0]) || null;
-}
-
 function fieldInWords(difference: Difference): string {
   const [expected, actual] = [difference.expected, difference.actual].map(
     (side) => side && side.end - side.start,

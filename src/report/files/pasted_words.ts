@@ -2,26 +2,9 @@ import { plural } from "../../base/text/plural.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { wrongInFiles } from "../exam/verdict_text.ts";
 import type { Report } from "../schema.ts";
-import { toldOffset } from "./binary_words.ts";
+import { toldOffset } from "./files_summary.ts";
 
 /** What a report says about bytes that were written as text, and about damage on the way. */
-
-type Files = NonNullable<Report["files"]>;
-
-/** How two files were decoded. A form is null for a file that was compared as it is. */
-export function decodingInWords(
-  names: readonly string[],
-  { expected, actual }: NonNullable<Files["decoded_from"]>,
-): string {
-  const each = [expected, actual].flatMap((form, i) => (form ? `${names[i]} from ${form}` : []));
-  const what = expected === actual ? `both from ${expected}` : each.join(", ");
-  return `${what}; offsets count the decoded bytes`;
-}
-
-/** The same for a report; null if neither file was decoded. */
-export function decodedInWords({ expected, actual, decoded_from: forms }: Files): string | null {
-  return forms === undefined ? null : decodingInWords([expected, actual], forms);
-}
 
 export function damageInWords({ title, description, cause, fix }: Bug): string {
   return `${title}. ${description} Usual cause: ${cause.charAt(0).toLowerCase()}${cause.slice(1)} ${fix}`;

@@ -3,7 +3,7 @@ import type { KeyedDifference } from "../../../src/diff/align/keyed_differences.
 import type { FilesFindings } from "../../../src/diff/files/files_findings.ts";
 import type { LayoutFile } from "../../../src/formats/kaitai/layout/read_layout.ts";
 import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
-import { leadingDifference } from "../../../src/report/files/layout_document.ts";
+import { leadingDifference } from "../../../src/report/files/files_summary.ts";
 import type { Report } from "../../../src/report/schema.ts";
 import { isCausedBy, isWritten } from "./applied_cause.ts";
 import { withType } from "./change_values.ts";
