@@ -51,6 +51,9 @@ interface Paired {
   readonly theirs: Pick<Elements, "parts" | "from" | "size">;
   readonly partners: Int32Array;
   readonly isMoved: boolean;
+  /** Where parts that a file lacks at its end would stand. Each is looked up once: a tree may have to scan its last part for that. */
+  ourEnd?: number | null;
+  theirEnd?: number | null;
   /** The place and scope of our part `i` and their part `j`. One index may be -1. */
   locate(i: number, j: number): Pick<Pair, "place" | "scope">;
 }
@@ -228,6 +231,8 @@ class Differ {
       isByIndex,
     );
     const [ours, theirs] = lists;
+    // Listing the elements may have visited each of them.
+    if (this.pieces.isFull((ours.parts.length + theirs.parts.length) >>> 3)) yield;
     const isTooLong = !isByIndex && lists.some(({ size }) => size > this.mostPaired);
     const { partners, isMoved, isGivenUp, key } =
       isByIndex || isTooLong ? pairedByIndex(lists) : yield* this.pairElements(lists, scope);
@@ -336,10 +341,12 @@ class Differ {
     const [has, lacks] = isMissing ? [paired.ours, paired.theirs] : [paired.theirs, paired.ours];
     const around = isMissing ? whole.other : whole.one;
     const after = lacks.parts[lacks.from + next];
-    // Nobody knows what follows a fault.
-    if (after === undefined && lacking.end(around) >= (lacking.fault?.offset ?? Infinity)) return;
-    const last = lacks.parts[lacks.parts.length - 1];
-    const end = last === undefined ? lacking.start(around) : lacking.end(last);
+    const side = isMissing ? "theirEnd" : "ourEnd";
+    if (after === undefined && paired[side] === undefined) {
+      paired[side] = endOfParts(lacking, around, lacks.parts);
+    }
+    const at = after === undefined ? paired[side] : leadOf(lacking, after);
+    if (at == null) return;
     const node = has.parts[has.from + Math.max(i, j)] as number;
     const { place, scope } = paired.locate(i, j);
     const finding: Finding = {
@@ -348,7 +355,7 @@ class Differ {
       other: isMissing ? NONE : node,
       place,
       holder: isMissing && !place.isElement ? Math.floor(lacking.start(around)) : null,
-      at: after === undefined ? end : leadOf(lacking, after),
+      at,
       beside: [lacks.parts[lacks.from + next - 1] ?? NONE, after ?? NONE],
     };
     const reason = reasonToDiffer(tree, node, scope);
@@ -485,6 +492,13 @@ function spanOf(tree: Tree, node: number): Span {
 
 function leadOf(tree: Tree, part: number): number {
   return tree.lead?.(part) ?? tree.start(part);
+}
+
+/** Where another part would stand. null after a fault: nobody knows what follows it. */
+function endOfParts(tree: Tree, whole: number, parts: ArrayLike<number>): number | null {
+  if (tree.end(whole) >= (tree.fault?.offset ?? Infinity)) return null;
+  const last = parts[parts.length - 1];
+  return last === undefined ? tree.start(whole) : tree.end(last);
 }
 
 function gapBefore(tree: Tree, whole: number, parts: ArrayLike<number>, i: number): Span {

@@ -1,5 +1,6 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { finished } from "../../src/base/work.ts";
+import { diff } from "../../src/diff/differ.ts";
 import { nearPath } from "../../src/formats/near_path.ts";
 import { pathText } from "../../src/formats/path.ts";
 import { ruleOf } from "../../src/formats/selection.ts";
@@ -42,6 +43,14 @@ test.each([
   ["[1,1,1]", "[1,1]", "missing [2]"],
 ])("equal bytes at the ends of %s and %s cut no element in two", (expected, actual, difference) => {
   expect(found(expected, actual)).toEqual([difference]);
+});
+
+test("the end of a long last element isn't sought again for each added one", () => {
+  const long = "x".repeat(1000);
+  const [ours, theirs] = jsonTrees(json([long]), json([long, ...Array(500).fill(1)])).trees;
+  const end = vi.spyOn(ours, "end");
+  expect(finished(diff(ours, theirs)).differences).toMatchObject([{ what: "added", count: 500 }]);
+  expect(end.mock.calls.length).toBeLessThan(50);
 });
 
 test("wrong values come first, then added members, spellings and the order of members", () => {
