@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
-import type { Work } from "../../base/work.ts";
+import { Pieces, type Work } from "../../base/work.ts";
 import type { FieldMap } from "../../formats/dump/field_map.ts";
-import type { FieldSource } from "../../formats/dump/field_source.ts";
+import { type FieldSource, UNITS_OF_A_FIELD } from "../../formats/dump/field_source.ts";
 import { isReadable } from "../../formats/dump/fields.ts";
 import type { AlignmentLimits, Change } from "./edit_script.ts";
 import { type Edit, type EditPattern, recurring } from "./edits.ts";
@@ -75,7 +75,7 @@ export function* aligningFields(
     isReadable: isOfLayout,
   });
   if (typeof interpretation === "string") return { skipped: interpretation };
-  return alignmentOf(interpretation, map, expected, actual);
+  return yield* alignmentOf(interpretation, map, expected, actual);
 }
 
 /** The alignment that consists of changes found by other means. They must turn the expected dump into the actual one. */
@@ -86,15 +86,15 @@ export function* aligningBy(
   actual: Uint8Array,
 ): Work<Alignment> {
   const reading = yield* readChanges({ map, expected, actual }, found, true);
-  return alignmentOf({ ...reading, order: null }, map, expected, actual);
+  return yield* alignmentOf({ ...reading, order: null }, map, expected, actual);
 }
 
-function alignmentOf(
+function* alignmentOf(
   { table, order, changes, edits, patterns }: Interpretation,
   map: FieldSource,
   expected: Uint8Array,
   actual: Uint8Array,
-): Alignment {
+): Work<Alignment> {
   let removed = 0;
   let inserted = 0;
   for (const { expected_size, actual_size } of changes) {
@@ -114,7 +114,7 @@ function alignmentOf(
     unaligned_expected_bytes: removed,
     unaligned_actual_bytes: inserted,
     root_fields: roots.reduce((sum, { first, last }) => sum + last - first + 1, 0),
-    knock_on_fields: countShifted(map, expected, actual, roots),
+    knock_on_fields: yield* countShifted(map, expected, actual, roots),
   };
 }
 
@@ -136,16 +136,18 @@ interface FieldRange {
 }
 
 /** How many fields outside of `roots` are at another offset in the submission. `roots` must be in order. */
-function countShifted(
+function* countShifted(
   map: FieldSource,
   expected: Uint8Array,
   actual: Uint8Array,
   roots: readonly FieldRange[],
-): number {
+): Work<number> {
+  const pieces = new Pieces();
   let shifted = 0;
   let [root, field] = [0, 0];
   const cursor = map.cursor(expected);
   while (cursor.next()) {
+    if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
     while (root < roots.length && (roots[root] as FieldRange).last < field) root++;
     const isRoot = root < roots.length && (roots[root] as FieldRange).first <= field;
     if (!isRoot && !isAtOffset(expected, actual, cursor.offset, cursor.size)) shifted++;

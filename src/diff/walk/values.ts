@@ -23,7 +23,7 @@ class Meaning implements ValueSink {
   }
 
   add(unit: number): void {
-    if (this.size + 5 > this.units.length) this.units = enlarged(this.units, 2 * this.units.length);
+    this.reserve(5);
     const isByte = unit >= 0 && unit < WIDE;
     this.units[this.size++] = isByte ? unit : WIDE;
     if (!isByte)
@@ -31,11 +31,15 @@ class Meaning implements ValueSink {
   }
 
   addBytes(bytes: Uint8Array, start: number, end: number): void {
-    const needed = this.size + end - start + 5;
-    if (needed > this.units.length) {
-      this.units = enlarged(this.units, Math.max(needed, 2 * this.units.length));
+    for (let at = start; at < end; at++) {
+      this.reserve(end - at);
+      // A value may have megabytes, and reading it can't pause, so plain bytes are copied without a call for each.
+      const { units } = this;
+      let { size } = this;
+      while (at < end && bytes[at] !== WIDE) units[size++] = bytes[at++] as number;
+      this.size = size;
+      if (at < end) this.add(WIDE);
     }
-    for (let at = start; at < end; at++) this.add(bytes[at] as number);
   }
 
   number(value: number, type: NumberType): void {
@@ -48,6 +52,12 @@ class Meaning implements ValueSink {
     if (this.size !== other.size) return false;
     for (let i = 0; i < this.size; i++) if (this.units[i] !== other.units[i]) return false;
     return true;
+  }
+
+  private reserve(count: number): void {
+    const { units, size } = this;
+    if (size + count <= units.length) return;
+    this.units = enlarged(units, Math.max(size + count, 2 * units.length));
   }
 }
 

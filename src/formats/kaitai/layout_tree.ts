@@ -7,6 +7,9 @@ import type { FieldRange, ReadFields } from "./walk/read_fields.ts";
 /** The node of the list whose first element is this row, and back. Nodes from 0 on are rows, and -1 is no node. */
 const flipped = (number: number) => -2 - number;
 
+/** Keeps bits apart from the bytes that follow them in a value. */
+const A_BIT = 256;
+
 /**
  * The fields of a dump as a tree. What can't be read is one more value, so the tree has no fault. Skipped elements are left out of their
  * lists: the other dump has the same.
@@ -83,8 +86,12 @@ export class LayoutTree implements Tree {
     const { fields, view } = this;
     const { type } = fields.kind(node);
     const [start, end] = [fields.start(node), fields.start(node + 1)];
-    if (((start | end) & 7) !== 0 || ("kind" in type && type.kind === "bits")) {
+    if ((end & 7) !== 0 || ("kind" in type && type.kind === "bits")) {
       for (let bit = start; bit < end; bit++) into.add(fields.bit(node, bit));
+    } else if ((start & 7) !== 0) {
+      // What can't be read may begin inside a byte, and have megabytes.
+      for (let bit = start; (bit & 7) !== 0; bit++) into.add(A_BIT + fields.bit(node, bit));
+      into.addBytes(this.bytes, Math.ceil(start / 8), end / 8);
     } else if (!("bytes" in type)) into.addBytes(this.bytes, start / 8, end / 8);
     else if (type.kind === "float" && into.wantsNumbers) {
       if (type.bytes === 4) into.number(view.getFloat32(start / 8, type.isLittleEndian), "f4");
