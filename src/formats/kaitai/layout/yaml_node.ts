@@ -105,14 +105,16 @@ class Converter {
     const start = event.type === EVENT_ID.SCALAR ? event.valueStart : event.start;
     const place = { file: this.file, line: start < 0 ? line : this.lineAt(start) };
     this.add(1, level, place);
+    // Members that are spread into an object take more memory, and a layout may have 200,000 nodes.
+    const { file, line: own } = place;
     if (event.type === EVENT_ID.SCALAR) {
       const isQuoted = event.style !== SCALAR_STYLE.PLAIN;
-      return { kind: "text", text: getScalarValue(this.text, event), isQuoted, ...place };
+      return { kind: "text", text: getScalarValue(this.text, event), isQuoted, file, line: own };
     }
     if (event.type === EVENT_ID.SEQUENCE) {
       const items: YamlNode[] = [];
       while (!this.ends()) items.push(this.node(place.line, level + 1));
-      return { kind: "list", items, ...place };
+      return { kind: "list", items, file, line: own };
     }
     const entries = new Map<string, YamlNode>();
     while (!this.ends()) {
@@ -125,7 +127,7 @@ class Converter {
       if (entries.has(name.text)) refuse(name, `${name.text} is given twice; expected it once`);
       entries.set(name.text, this.node(name.line, level + 1));
     }
-    return { kind: "map", entries, ...place };
+    return { kind: "map", entries, file, line: own };
   }
 
   /** In `{doc: Trees, grown}`, the parser takes `grown` for a key without a value. */
