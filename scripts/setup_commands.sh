@@ -10,10 +10,11 @@ is_built() { ! changed "$built" "${sources[@]}"; }
 build() {
   local sum
   sum=$(contents "${sources[@]}")
-  if [ -x "$own" ]; then
+  # Tests may be running a fresh bundle, so it stays.
+  if [ -x "$own" ] && untouched "$bundle" "${bundled[@]}"; then
     "$own" -e 'import("./src/build/build_mutants.ts").then(({ buildMutants }) => buildMutants())'
   else
-    node scripts/support/build_commands.js
+    "$node" scripts/support/build_commands.js
   fi && mkdir -p "$(dirname "$built")" && printf '%s' "$sum" >"$built"
 }
 

@@ -10,6 +10,7 @@ import {
   renameSync,
   rmSync,
   symlinkSync,
+  utimesSync,
   writeFileSync,
 } from "node:fs";
 import { createRequire } from "node:module";
@@ -27,6 +28,7 @@ const NAMES = ["js-yaml", "marked", "rolldown", "zod"];
 /** Only the oracle needs them. It isn't started from here. */
 const ELSEWHERE = ["miniflare", "vite", "wrangler"];
 
+const begun = new Date();
 if (!hasAll) install();
 const require = createRequire(join(hasAll ? ROOT : PACKAGES, "package.json"));
 const load = (name) => import(pathToFileURL(require.resolve(name)).href);
@@ -39,6 +41,8 @@ await buildMutants();
 
 const fresh = `${COMMANDS}.${process.pid}`;
 await bundle("src/cli/start.js", fresh, ELSEWHERE, { codeSplitting: COMMAND_CHUNKS });
+// bin/assay takes the bundle for stale if a source is newer, also one that was edited during this build.
+utimesSync(join(fresh, "start.js"), begun, begun);
 rmSync(COMMANDS, { recursive: true, force: true });
 renameSync(fresh, COMMANDS);
 

@@ -188,7 +188,8 @@ const START_GOAL = 4;
  * faster than the files. The other columns are for the larger files. With a word, only shapes whose names have it.
  */
 export function diffRows(word = ""): void {
-  // After a change of the source, the first start builds the command, and would be measured too.
+  // After a change of the source, the command would build or run without its bundle.
+  spawnSync(process.execPath, [join(ROOT, "scripts/support/build_commands.js")]);
   spawnSync(join(ROOT, "bin/assay"), ["--version"]);
   const [few, many] = MEGABYTES.map((size) => size * 1_000_000) as [number, number];
   const parse = withFiles(JSON_RECORDS, many, (paths) =>

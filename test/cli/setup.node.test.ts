@@ -91,3 +91,16 @@ test("what was built counts until the contents of a source change, whatever the 
   }
   expect(seen).toEqual(["yes", "no", "no", "yes", "no", "yes"]);
 });
+
+test("a bundle only counts while no source is newer", async () => {
+  const folder = temporaryFolder();
+  const script = `. ${ROOT}/scripts/support/changed.sh; cd ${folder}; untouched bundle source`;
+  const now = Date.now() / 1000;
+  const codeAt = async (name: string, time: number) => {
+    utimesSync(write(folder, name, ""), time, time);
+    return (await run("bash", ["-c", script])).code;
+  };
+  expect(await codeAt("source", now - 99)).toBe(1);
+  expect(await codeAt("bundle", now - 50)).toBe(0);
+  expect(await codeAt("source", now - 9)).toBe(1);
+});
