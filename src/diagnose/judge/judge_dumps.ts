@@ -1,7 +1,12 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type Pace, paced } from "../../base/pace.ts";
 import { sha256Hex } from "../../base/sha256.ts";
-import type { Alignment, NoAlignment } from "../../diff/align/align.ts";
+import {
+  type Alignment,
+  aligningDumps,
+  alignmentLimits,
+  type NoAlignment,
+} from "../../diff/align/align.ts";
 import type { GivenDump } from "../../diff/files/files_findings.ts";
 import { Comparator, type Comparison } from "../../diff/stream/comparator.ts";
 import { readingFault } from "../../formats/dump/fields.ts";
@@ -68,7 +73,6 @@ export async function judgeDumps(
   const comparator = new Comparator(lab.field_map, expected.bytes);
   comparator.push(actual.bytes);
   const comparison = comparator.finish();
-  const { aligningDumps, alignmentLimits } = await import("../../diff/align/align.ts");
   const limits = alignmentLimits(pace?.diagnosis_work);
   return {
     lab,
