@@ -1,18 +1,60 @@
 /** From this length on, comparing four bytes at a time pays for the views. */
 const LONG = 1024;
 
-function viewOf({ buffer, byteOffset, length }: Uint8Array): DataView {
+export function viewOf({ buffer, byteOffset, length }: Uint8Array): DataView {
   return new DataView(buffer, byteOffset, length);
+}
+
+/** How many bytes are equal from `i` in one view and `j` in the other; at most `most`. */
+export function equalAfter(
+  one: DataView,
+  i: number,
+  other: DataView,
+  j: number,
+  most: number,
+): number {
+  let size = 4 * equalWords(one, i, other, j, 4, most >> 2);
+  while (size < most && one.getUint8(i + size) === other.getUint8(j + size)) size++;
+  return size;
+}
+
+/** The same for the bytes before `i` and `j`. */
+export function equalBefore(
+  one: DataView,
+  i: number,
+  other: DataView,
+  j: number,
+  most: number,
+): number {
+  let size = 4 * equalWords(one, i - 4, other, j - 4, -4, most >> 2);
+  while (size < most && one.getUint8(i - size - 1) === other.getUint8(j - size - 1)) size++;
+  return size;
+}
+
+/** V8 makes this loop three times as fast if it is alone in its function. */
+function equalWords(
+  one: DataView,
+  i: number,
+  other: DataView,
+  j: number,
+  step: number,
+  most: number,
+): number {
+  let count = 0;
+  for (
+    let at = 0;
+    count < most && one.getInt32(i + at, true) === other.getInt32(j + at, true);
+    at += step
+  )
+    count++;
+  return count;
 }
 
 /** The first index at which two byte sequences differ. If one is a prefix of the other, the length of the shorter. */
 export function firstDifference(a: Uint8Array, b: Uint8Array): number {
   const common = Math.min(a.length, b.length);
+  if (common >= LONG) return equalAfter(viewOf(a), 0, viewOf(b), 0, common);
   let i = 0;
-  if (common >= LONG) {
-    const [one, other] = [viewOf(a), viewOf(b)];
-    while (i + 4 <= common && one.getInt32(i, true) === other.getInt32(i, true)) i += 4;
-  }
   while (i < common && a[i] === b[i]) i++;
   return i;
 }

@@ -1,4 +1,4 @@
-import { areEqual } from "../base/bytes.ts";
+import { areEqual, viewOf } from "../base/bytes.ts";
 import { charactersOf, ENCODING_BYTES, encodingOf, hasUtf8Mark } from "../base/text/given_text.ts";
 
 /** Ignoring this name lets two texts be saved in different ways. */
@@ -106,7 +106,7 @@ const CLEAN_BYTES = 8000;
 /** Whether bytes are text in UTF-8 or in an encoding of single bytes. Logs with colours are. */
 export function isText(bytes: Uint8Array): boolean {
   let [seldom, foreign] = [0, 0];
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const view = viewOf(bytes);
   for (let at = nextControl(view, 0); at < bytes.length; at = nextControl(view, at + 1)) {
     const byte = bytes[at] as number;
     const isColour = byte === ESCAPE && bytes[at + 1] === 0x5b;
@@ -122,12 +122,17 @@ export function isText(bytes: Uint8Array): boolean {
 
 function nextControl(view: DataView, from: number): number {
   const end = view.byteLength;
+  let at = afterPlainWords(view, from, end);
+  while (at < end && view.getUint8(at) >= 0x20) at++;
+  return at;
+}
+
+/** Four bytes at a time: subtracting 0x20 sets a high bit that was clear only if a byte is smaller. */
+function afterPlainWords(view: DataView, from: number, end: number): number {
   let at = from;
-  // Four bytes at a time: subtracting 0x20 sets a high bit that was clear only if a byte is smaller.
   for (; at + 4 <= end; at += 4) {
     const word = view.getInt32(at, true);
     if (((word - 0x20202020) & ~word & 0x80808080) !== 0) break;
   }
-  while (at < end && view.getUint8(at) >= 0x20) at++;
   return at;
 }

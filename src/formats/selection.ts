@@ -176,6 +176,7 @@ function fitsElement(step: Step, tree: Tree, list: number, i: number, part: numb
 /** The first part of this name; NONE if there is none, or if the node is no record. */
 export function memberOf(tree: Tree, node: number, name: string): number {
   if (tree.shape(node) !== "record") return NONE;
+  if (tree.partNamed !== undefined) return tree.partNamed(node, name);
   const parts = tree.parts(node);
   for (let i = 0; i < parts.length; i++) {
     if (tree.name(parts[i] as number) === name) return parts[i] as number;

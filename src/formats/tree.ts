@@ -38,6 +38,8 @@ export interface Tree {
   parts(node: number): ArrayLike<number>;
   /** The name of a part of a record. A record may have a name twice. */
   name(part: number): string;
+  /** The first part of a record with this name, or NONE. It is for trees that find a key sooner than all {@link parts}. */
+  partNamed?(record: number, name: string): number;
   /** Writes what a value means. Two values are the same exactly if they write the same, however they are spelled. */
   value(node: number, into: ValueSink): void;
   /** Any node on one line, for a report. A long one is cut and ends in `…`; the differ then asks for it from its byte `from` on. */

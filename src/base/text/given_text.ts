@@ -1,3 +1,4 @@
+import { viewOf } from "../bytes.ts";
 import { utf8Length } from "../utf8_bytes.ts";
 import { isSilent } from "./line_cells.ts";
 
@@ -104,15 +105,21 @@ const LINE_FEED = 0x0a;
 export function countLines(bytes: Uint8Array, from = 0, until = bytes.length): number {
   let [lines, at] = [0, from];
   // Four bytes at a time: `indexOf` would take longer for short lines.
-  if (until - from >= 1024) {
-    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-    for (const last = Math.min(until, bytes.length) - 4; at <= last; at += 4) {
-      // A line feed becomes a zero byte, and that alone keeps its high bit clear.
-      const word = view.getInt32(at, true) ^ 0x0a0a0a0a;
-      const feeds = ~(((word & 0x7f7f7f7f) + 0x7f7f7f7f) | word) & 0x80808080;
-      lines += Math.imul(feeds >>> 7, 0x01010101) >>> 24;
-    }
+  if (Math.min(until, bytes.length) - from >= 1024) {
+    at += (Math.min(until, bytes.length) - from) & ~3;
+    lines = feedsInWords(viewOf(bytes), from, at);
   }
   for (; at < until; at++) if (bytes[at] === LINE_FEED) lines++;
   return lines;
+}
+
+function feedsInWords(view: DataView, from: number, until: number): number {
+  let count = 0;
+  for (let at = from; at < until; at += 4) {
+    // A line feed becomes a zero byte, and that alone keeps its high bit clear.
+    const word = view.getInt32(at, true) ^ 0x0a0a0a0a;
+    const feeds = ~(((word & 0x7f7f7f7f) + 0x7f7f7f7f) | word) & 0x80808080;
+    count += Math.imul(feeds >>> 7, 0x01010101) >>> 24;
+  }
+  return count;
 }

@@ -1,4 +1,4 @@
-import { firstDifference } from "../../base/bytes.ts";
+import { equalBefore, firstDifference, viewOf } from "../../base/bytes.ts";
 import type { Work } from "../../base/work.ts";
 import { type Costs, GAP_BYTE_COST, type Meter, STEP, searchingWay } from "./wavefront.ts";
 
@@ -24,14 +24,8 @@ export interface EqualEnds {
 export function equalEnds(expected: Uint8Array, actual: Uint8Array): EqualEnds {
   const shorter = Math.min(expected.length, actual.length);
   const prefix = firstDifference(expected, actual);
-  const [end, actualEnd] = [expected.length, actual.length];
-  let suffix = 0;
-  while (
-    suffix < shorter - prefix &&
-    expected[end - 1 - suffix] === actual[actualEnd - 1 - suffix]
-  ) {
-    suffix++;
-  }
+  const [ours, theirs] = [viewOf(expected), viewOf(actual)];
+  const suffix = equalBefore(ours, expected.length, theirs, actual.length, shorter - prefix);
   return { prefix, suffix };
 }
 

@@ -1,3 +1,4 @@
+import { LIMITS } from "../../base/limits.ts";
 import { type Pace, paced } from "../../base/pace.ts";
 import { countLines } from "../../base/text/given_text.ts";
 import type { Work } from "../../base/work.ts";
@@ -113,13 +114,16 @@ function* aligningRaw(
   pace: Pace | undefined,
 ): Work<Alignment | NoAlignment> {
   const search = aligningFields(map, expected, actual, alignmentLimits(pace?.diagnosis_work));
+  if (text === null) return yield* search;
+  // The format has told the differences, so a long search would add little.
+  const isShort = Math.max(expected.length, actual.length) <= LIMITS.ordered_bytes;
   if (changes === undefined) {
-    const isOrder = text?.diff.differences.some(({ order }) => order !== null);
-    return isOrder ? { skipped: "too-different" } : yield* search;
+    const isOrder = text.diff.differences.some(({ order }) => order !== null);
+    return isShort && !isOrder ? yield* search : { skipped: "too-different" };
   }
   if (expected.length === 0) return { skipped: "too-different" };
   // No line has moved, but bytes may have within their lines.
-  if (changes.every((one) => one.expected_size === one.actual_size)) {
+  if (isShort && changes.every((one) => one.expected_size === one.actual_size)) {
     const found = yield* search;
     if ("skipped" in found && found.skipped === "by-offset-is-as-good") return found;
   }

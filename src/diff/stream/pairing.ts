@@ -1,3 +1,4 @@
+import { releaseLarge } from "../../base/memory.ts";
 import { firstOf } from "../../base/search.ts";
 import { Pieces, type Work } from "../../base/work.ts";
 import { type Gap, searchEdits, trimmed } from "./edit_search.ts";
@@ -36,7 +37,7 @@ export function* pairItems(
     end: theirs.length,
   });
   const [size, otherSize] = [whole.until - whole.from, whole.end - whole.start];
-  if (size === 0 || otherSize === 0) return paired(ours, theirs, [whole], false);
+  if (size === 0 || otherSize === 0) return byPlace(ours, theirs, whole);
   // Each step looks at every item once or twice.
   const units = (size + otherSize) >>> 4;
   if (pieces.isFull(units)) yield;
@@ -45,15 +46,22 @@ export function* pairItems(
   const changes = Math.max(size, otherSize) - common;
   if (pieces.isFull(units)) yield;
   if (changes === 0 || mayDiffer) {
-    const moved = common - longestRise(same).length;
+    const moved = isRising(same) ? 0 : common - longestRise(same).length;
     if (moved > changes) return movedItems(ours, theirs, whole, same);
   }
+  releaseLarge(same);
   if (pieces.isFull(units)) yield;
   const edits = searchEdits(ours, theirs, whole, MOST_EDITS);
   if (pieces.isFull(units)) yield;
-  const found = edits ?? (yield* betweenAnchors(ours, theirs, whole, distinct, pieces));
-  const isShorter = SAVING * costOf(found) <= costByPlace(ours, theirs, whole);
-  return paired(ours, theirs, isShorter ? found : [whole], edits === null && isShorter);
+  const found = new AroundGaps(ours, theirs);
+  if (edits === null) yield* betweenAnchors(ours, theirs, whole, distinct, found, pieces);
+  else for (const gap of edits) found.add(gap);
+  const partners = found.finish();
+  if (SAVING * found.cost <= costByPlace(ours, theirs, whole)) {
+    return { partners, isMoved: false, isGivenUp: edits === null };
+  }
+  releaseLarge(partners);
+  return byPlace(ours, theirs, whole);
 }
 
 /** Searches for edits between the items that both sequences have exactly once. */
@@ -62,9 +70,9 @@ function* betweenAnchors(
   theirs: Int32Array,
   whole: Gap,
   distinct: number,
+  found: AroundGaps,
   pieces: Pieces,
-): Work<Gap[]> {
-  const found: Gap[] = [];
+): Work<void> {
   let { from, start } = whole;
   const anchors = anchorsIn(ours, theirs, whole, distinct);
   for (let at = 0; at <= anchors.length; at += 2) {
@@ -73,17 +81,19 @@ function* betweenAnchors(
         ? [anchors[at] as number, anchors[at + 1] as number]
         : [whole.until, whole.end];
     const gap = trimmed(ours, theirs, { from, until, start, end });
-    if (gap.from < gap.until || gap.start < gap.end) {
-      found.push(...(searchEdits(ours, theirs, gap, MOST_BETWEEN) ?? [gap]));
-    }
+    // Most gaps are empty, or one changed item.
+    const isSmall = gap.until - gap.from <= 1 && gap.end - gap.start <= 1;
+    const edits = isSmall ? null : searchEdits(ours, theirs, gap, MOST_BETWEEN);
+    if (edits === null) found.add(gap);
+    else for (const edit of edits) found.add(edit);
     [from, start] = [until + 1, end + 1];
     if (pieces.isFull(1)) yield;
   }
-  return found;
+  releaseLarge(anchors);
 }
 
 /** Items that both have exactly once, in the same order: their indexes in ours and theirs, in turn. */
-function anchorsIn(ours: Int32Array, theirs: Int32Array, gap: Gap, distinct: number): number[] {
+function anchorsIn(ours: Int32Array, theirs: Int32Array, gap: Gap, distinct: number): Int32Array {
   const [count, otherCount] = [new Uint8Array(distinct), new Uint8Array(distinct)];
   const place = new Int32Array(distinct);
   for (let i = gap.from; i < gap.until; i++) {
@@ -100,7 +110,14 @@ function anchorsIn(ours: Int32Array, theirs: Int32Array, gap: Gap, distinct: num
     const item = ours[i] as number;
     if (count[item] === 1 && otherCount[item] === 1) partners[i - gap.from] = place[item] as number;
   }
-  return longestRise(partners).flatMap((i) => [gap.from + i, partners[i] as number]);
+  const rise = longestRise(partners);
+  const anchors = new Int32Array(2 * rise.length);
+  rise.forEach((i, at) => {
+    anchors[2 * at] = gap.from + i;
+    anchors[2 * at + 1] = partners[i] as number;
+  });
+  releaseLarge(count, otherCount, place, partners, rise);
+  return anchors;
 }
 
 /** For each item of ours between the equal ends the same one in theirs: the first with the first, and so on. */
@@ -117,32 +134,38 @@ export function occurrences(
     next[j - gap.start] = first[item] as number;
     first[item] = j;
   }
-  return ours.subarray(gap.from, gap.until).map((item) => {
+  const same = ours.subarray(gap.from, gap.until).map((item) => {
     const partner = first[item] as number;
     if (partner >= 0) first[item] = next[partner - gap.start] as number;
     return partner;
   });
+  releaseLarge(first, next);
+  return same;
 }
 
 /** The indexes of a longest increasing subsequence. Skips negative numbers. */
-function longestRise(numbers: Int32Array): number[] {
+function longestRise(numbers: Int32Array): Int32Array {
   /** By length: the index of the lowest last number, and for each index the one before it. */
-  const ends: number[] = [];
+  const ends = new Int32Array(numbers.length);
   const before = new Int32Array(numbers.length);
-  for (const [i, number] of numbers.entries()) {
+  let length = 0;
+  for (let i = 0; i < numbers.length; i++) {
+    const number = numbers[i] as number;
     if (number < 0) continue;
-    const low = firstOf(ends.length, (at) => (numbers[ends[at] as number] as number) >= number);
+    const isAbove = (at: number) => (numbers[ends[at] as number] as number) >= number;
+    // Most numbers continue the longest one.
+    const low = length > 0 && isAbove(length - 1) ? firstOf(length, isAbove) : length++;
     before[i] = low === 0 ? -1 : (ends[low - 1] as number);
     ends[low] = i;
   }
-  const rise: number[] = [];
-  for (let i = ends.at(-1) ?? -1; i >= 0; i = before[i] as number) rise.push(i);
-  return rise.reverse();
+  for (let at = length - 1; at > 0; at--) ends[at - 1] = before[ends[at] as number] as number;
+  releaseLarge(before);
+  return ends.subarray(0, length);
 }
 
 /** Pairs the same items wherever they stand, and what is left in order. */
 function movedItems(ours: Int32Array, theirs: Int32Array, whole: Gap, same: Int32Array): Pairing {
-  const { partners } = paired(ours, theirs, [whole], false);
+  const { partners } = byPlace(ours, theirs, whole);
   partners.set(same, whole.from);
   const taken = new Uint8Array(theirs.length);
   for (const partner of partners) if (partner >= 0) taken[partner] = 1;
@@ -191,32 +214,45 @@ export function* differingPairs(
   }
 }
 
-/** Pairs what lies between the gaps, and within a gap as many items as both have. */
-function paired(
-  ours: Int32Array,
-  theirs: Int32Array,
-  gaps: readonly Gap[],
-  isGivenUp: boolean,
-): Pairing {
-  const partners = new Int32Array(ours.length).fill(-1);
-  const pair = (i: number, j: number, count: number): void => {
-    for (let k = 0; k < count; k++) partners[i + k] = j + k;
-  };
-  let [i, j] = [0, 0];
-  for (const { from, until, start, end } of gaps) {
-    pair(i, j, from - i);
-    pair(from, start, Math.min(until - from, end - start));
-    [i, j] = [until, end];
+/** Pairs what lies between gaps, and within a gap as many items as both have. It keeps no gap: there may be millions. */
+class AroundGaps {
+  /** How many items the gaps have, on the side that has more. */
+  cost = 0;
+  private readonly partners: Int32Array;
+  private readonly otherSize: number;
+  /** Where the last gap ends. */
+  private until = 0;
+  private end = 0;
+
+  constructor(ours: Int32Array, theirs: Int32Array) {
+    this.partners = new Int32Array(ours.length).fill(-1);
+    this.otherSize = theirs.length;
   }
-  pair(i, j, Math.min(ours.length - i, theirs.length - j));
-  return { partners, isMoved: false, isGivenUp };
+
+  /** Gaps must come in their order. */
+  add({ from, until, start, end }: Gap): void {
+    this.pair(this.until, this.end, from - this.until);
+    this.pair(from, start, Math.min(until - from, end - start));
+    this.cost += Math.max(until - from, end - start);
+    this.until = until;
+    this.end = end;
+  }
+
+  finish(): Int32Array {
+    const { partners, until, end } = this;
+    this.pair(until, end, Math.min(partners.length - until, this.otherSize - end));
+    return partners;
+  }
+
+  private pair(i: number, j: number, count: number): void {
+    for (let k = 0; k < count; k++) this.partners[i + k] = j + k;
+  }
 }
 
-function costOf(gaps: readonly Gap[]): number {
-  return gaps.reduce(
-    (sum, { from, until, start, end }) => sum + Math.max(until - from, end - start),
-    0,
-  );
+function byPlace(ours: Int32Array, theirs: Int32Array, gap: Gap): Pairing {
+  const around = new AroundGaps(ours, theirs);
+  around.add(gap);
+  return { partners: around.finish(), isMoved: false, isGivenUp: false };
 }
 
 function costByPlace(ours: Int32Array, theirs: Int32Array, gap: Gap): number {

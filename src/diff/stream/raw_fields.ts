@@ -20,8 +20,13 @@ export class RawFields implements FieldSource {
   constructor(expected: Uint8Array, actual: Uint8Array, base: number, linesBefore: number | null) {
     this.actual = actual;
     this.isText = linesBefore !== null;
-    const numberAt = (offset: number) =>
-      (linesBefore ?? 0) + 1 + countLines(expected.subarray(0, offset));
+    // Counting goes on from the last offset: a report names many lines of a file that may be long.
+    let [counted, number] = [0, (linesBefore ?? 0) + 1];
+    const numberAt = (offset: number) => {
+      number += countLines(expected, counted, offset) - countLines(expected, offset, counted);
+      counted = offset;
+      return number;
+    };
     this.leaves = [
       linesBefore === null
         ? unnamedLeaf(0, base)
@@ -43,9 +48,8 @@ export function lineAt(bytes: Uint8Array, start: number): Uint8Array {
 
 function lineEnd(bytes: Uint8Array, start: number): number {
   const limit = Math.min(bytes.length, start + LINE_BYTES);
-  // Not `indexOf` on all bytes: it would search a long line to its end for each of its parts.
-  const end = bytes.subarray(start, limit).indexOf(LINE_FEED);
-  return end < 0 ? limit : start + end + 1;
+  for (let at = start; at < limit; at++) if (bytes[at] === LINE_FEED) return at + 1;
+  return limit;
 }
 
 /** The end of a run of equal bytes, or of different bytes within a row. */

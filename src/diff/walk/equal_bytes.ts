@@ -1,3 +1,5 @@
+import { equalAfter, equalBefore, viewOf } from "../../base/bytes.ts";
+
 /** A shorter run is compared again rather than remembered. */
 const LONG_RUN = 4096;
 
@@ -16,8 +18,8 @@ export class EqualBytes {
   private behind: Run = { from: 0, until: 0, shift: 0 };
 
   constructor(ours: Uint8Array, theirs: Uint8Array) {
-    this.ours = new DataView(ours.buffer, ours.byteOffset, ours.length);
-    this.theirs = new DataView(theirs.buffer, theirs.byteOffset, theirs.length);
+    this.ours = viewOf(ours);
+    this.theirs = viewOf(theirs);
   }
 
   /** How many bytes are equal from our byte `i` and their byte `j` on; at most `most`. */
@@ -25,11 +27,7 @@ export class EqualBytes {
     const { ours, theirs, ahead } = this;
     const isKnown = j - i === ahead.shift && ahead.from <= i && i < ahead.until;
     const known = isKnown ? Math.min(most, ahead.until - i) : 0;
-    let size = known;
-    while (size + 4 <= most && ours.getInt32(i + size, true) === theirs.getInt32(j + size, true)) {
-      size += 4;
-    }
-    while (size < most && ours.getUint8(i + size) === theirs.getUint8(j + size)) size++;
+    const size = known + equalAfter(ours, i + known, theirs, j + known, most - known);
     if (size - known > LONG_RUN) this.ahead = { from: i, until: i + size, shift: j - i };
     return size;
   }
@@ -39,14 +37,7 @@ export class EqualBytes {
     const { ours, theirs, behind } = this;
     const isKnown = j - i === behind.shift && behind.from < i && i <= behind.until;
     const known = isKnown ? Math.min(most, i - behind.from) : 0;
-    let size = known;
-    while (
-      size + 4 <= most &&
-      ours.getInt32(i - size - 4, true) === theirs.getInt32(j - size - 4, true)
-    ) {
-      size += 4;
-    }
-    while (size < most && ours.getUint8(i - size - 1) === theirs.getUint8(j - size - 1)) size++;
+    const size = known + equalBefore(ours, i - known, theirs, j - known, most - known);
     if (size - known > LONG_RUN) this.behind = { from: i - size, until: i, shift: j - i };
     return size;
   }

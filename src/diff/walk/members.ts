@@ -6,7 +6,7 @@ import { Numbering } from "../stream/numbering.ts";
 import { occurrences } from "../stream/pairing.ts";
 import { Hash, reasonToDiffer } from "./node_hashes.ts";
 
-/** Up to this index, looking at all earlier names is quicker than a table. */
+/** Among so few names, looking at all is quicker than a table. */
 const FEW = 32;
 const UNITS_OF_A_NAME = 4;
 const HASH = new Hash();
@@ -70,6 +70,10 @@ export class Members {
     }
     if (from < size) partners.fill(-1, from);
     if (from === size || from === otherSize) return partners;
+    if (Math.max(size, otherSize) - from <= FEW) {
+      this.pairFew(others, from, partners);
+      return partners;
+    }
     const numbering = new Numbering();
     const ours = yield* this.numbered(from, numbering, pieces);
     const theirs = yield* others.numbered(from, numbering, pieces);
@@ -83,6 +87,17 @@ export class Members {
     }
     releaseLarge(ours, theirs, same);
     return partners;
+  }
+
+  private pairFew(others: Members, from: number, partners: Int32Array): void {
+    const free: (string | null)[] = [];
+    for (let j = from; j < others.parts.length; j++) free.push(others.name(j));
+    for (let i = from; i < partners.length; i++) {
+      const at = free.indexOf(this.name(i));
+      if (at < 0) continue;
+      partners[i] = from + at;
+      free[at] = null;
+    }
   }
 
   private *numbered(from: number, numbering: Numbering, pieces: Pieces): Work<Int32Array> {

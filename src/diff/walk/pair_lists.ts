@@ -88,7 +88,8 @@ export class ListPairer {
     for (let i = 0; i < parts.length && names.length < MOST_KEYS; i++) {
       if (tree.shape(parts[i] as number) === "value") names.push(tree.name(parts[i] as number));
     }
-    return names;
+    const [, theirs] = this.lists;
+    return names.filter((name) => memberOf(theirs.tree, elementAt(theirs, 0), name) !== NONE);
   }
 
   /** Whether a member tells the first elements apart, and is the same in both lists at every index. This needs no large table. */

@@ -34,6 +34,8 @@ export function isOpening(byte: number | undefined): boolean {
 }
 
 export function afterSpace(bytes: Uint8Array, from: number): number {
+  // Mostly there is none, and V8 prepares each loop anew.
+  if ((bytes[from] as number) > 0x20) return from;
   let at = from;
   while (at < bytes.length && isSpace(bytes[at] as number)) at++;
   return at;

@@ -4,7 +4,15 @@ import { countLines } from "../../base/text/given_text.ts";
 import { losslessText } from "../../base/text/lossless_text.ts";
 import { writeDecimal } from "../decimal.ts";
 import { VALUE_SPELLING } from "../selection.ts";
-import type { About, Piece, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
+import {
+  type About,
+  NONE,
+  type Piece,
+  type Shape,
+  type Spelled,
+  type Tree,
+  type ValueSink,
+} from "../tree.ts";
 import { onOneLine } from "./json_line.ts";
 import {
   afterSpace,
@@ -95,13 +103,22 @@ export class JsonTree implements Tree {
     const parts: number[] = [];
     let at = afterSpace(bytes, node + 1);
     while (bytes[at] !== CLOSE_ARRAY && bytes[at] !== CLOSE_OBJECT) {
-      if (isObject) at = afterSpace(bytes, afterSpace(bytes, afterString(bytes, at)) + 1);
+      if (isObject) at = afterName(bytes, at);
       parts.push(at);
-      at = afterSpace(bytes, this.end(at));
-      if (bytes[at] === COMMA) at = afterSpace(bytes, at + 1);
+      at = this.afterPart(at);
     }
     this.remember(node, at + 1);
     return parts;
+  }
+
+  partNamed(record: number, name: string): number {
+    if (record === FILE) return name === LINE ? LINES : NONE;
+    const { bytes } = this;
+    for (let at = afterSpace(bytes, record + 1); bytes[at] === QUOTE; at = this.afterPart(at)) {
+      at = afterName(bytes, at);
+      if (this.name(at) === name) return at;
+    }
+    return NONE;
   }
 
   lead(part: number): number {
@@ -179,6 +196,13 @@ export class JsonTree implements Tree {
     return piece === "lead" && areEqual(nameOf(ours), nameOf(theirs)) ? NO_FORMS : [VALUE_SPELLING];
   }
 
+  /** Where the next element or name begins, or the bracket that closes. */
+  private afterPart(part: number): number {
+    const { bytes } = this;
+    const at = afterSpace(bytes, this.end(part));
+    return bytes[at] === COMMA ? afterSpace(bytes, at + 1) : at;
+  }
+
   private isText(node: number): boolean {
     return this.scan.others.size > 0 && this.scan.others.has(node);
   }
@@ -239,6 +263,11 @@ export class JsonTree implements Tree {
     while (bytes[at] !== QUOTE || bytes[at - 1] === BACKSLASH) at--;
     return at;
   }
+}
+
+/** Where the value begins whose name begins at `start`. */
+function afterName(bytes: Uint8Array, start: number): number {
+  return afterSpace(bytes, afterSpace(bytes, afterString(bytes, start)) + 1);
 }
 
 interface Name {

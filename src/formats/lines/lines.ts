@@ -1,3 +1,4 @@
+import { firstOf } from "../../base/search.ts";
 import { countLines } from "../../base/text/given_text.ts";
 import type { Work } from "../../base/work.ts";
 import type { Format, Reading } from "../format.ts";
@@ -9,6 +10,8 @@ const [ROOT, LIST] = [-2, -3];
 const ABOUT: About = { mustBeThere: true, areDistinctive: true };
 /** The search for line ends may pause after this many bytes. */
 const PIECE_BYTES = 1 << 16;
+/** Up to this size, reading a line finds its end sooner than searching the starts. */
+const SHORT_LINE = 128;
 
 /** Any text, as the list `line`. Only a certain line can be ignored, and nothing can be chosen. */
 export const LINES: Format = {
@@ -76,8 +79,13 @@ class LineTree implements Tree {
   }
 
   end(node: number): number {
-    const { bytes } = this;
-    return node < 0 ? bytes.length : bytes.indexOf(LINE_FEED, node) + 1 || bytes.length;
+    const { bytes, starts } = this;
+    if (node < 0) return bytes.length;
+    for (let at = node; at < node + SHORT_LINE && at < bytes.length; at++) {
+      if (bytes[at] === LINE_FEED) return at + 1;
+    }
+    // The end of one long line may be asked for each line that the other file has after it.
+    return starts[firstOf(starts.length, (i) => (starts[i] as number) > node)] ?? bytes.length;
   }
 
   parts(node: number): ArrayLike<number> {
