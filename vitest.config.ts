@@ -21,6 +21,7 @@ const IN_WORKERD = [
   "test/labs/kernel/splitmix64.test.ts",
   "test/formats/dump/numbers.test.ts",
   "test/formats/binary/gzip.test.ts",
+  "test/formats/binary/pem.test.ts",
   "test/base/hash_text.test.ts",
   "test/base/text/*.test.ts",
   "test/api/http/json_body.test.ts",

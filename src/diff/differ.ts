@@ -261,7 +261,8 @@ class Differ {
       return { place, scope: isOurs ? scopeOf(ours, i) : inner };
     };
     const paired = { ours, theirs, partners, isMoved, locate };
-    const order = isMoved ? this.addOrder(pair, paired, "elements", key) : null;
+    const of = this.ours.about?.(pair.one).hasEntries ? "entries" : "elements";
+    const order = isMoved ? this.addOrder(pair, paired, of, key) : null;
     yield* this.compareParts(pair, paired, order);
     releaseLarge(partners);
   }
@@ -496,7 +497,8 @@ function leadOf(tree: Tree, part: number): number {
 
 /** Where another part would stand. null after a fault: nobody knows what follows it. */
 function endOfParts(tree: Tree, whole: number, parts: ArrayLike<number>): number | null {
-  if (tree.end(whole) >= (tree.fault?.offset ?? Infinity)) return null;
+  const { fault } = tree;
+  if (fault && (tree.end(whole) >= fault.offset || tree.about?.(whole).isScattered)) return null;
   const last = parts[parts.length - 1];
   return last === undefined ? tree.start(whole) : tree.end(last);
 }
@@ -511,7 +513,8 @@ function gapBefore(tree: Tree, whole: number, parts: ArrayLike<number>, i: numbe
 function stepTo({ tree, list, parts, from }: Elements, i: number, key: string | null): Step {
   if (key === null || tree.about?.(list).isNumbered)
     return { index: tree.index?.(list, from + i) ?? from + i };
-  return { key, value: tree.show(memberOf(tree, parts[from + i] as number, key)) };
+  const value = tree.show(memberOf(tree, parts[from + i] as number, key));
+  return tree.about?.(list).hasEntries ? { key, value, isEntry: true } : { key, value };
 }
 
 /** The first two parts that stand in the same place and aren't partners. Only parts that both files have count. */

@@ -32,6 +32,8 @@ export interface Difference {
   readonly follows: boolean;
   /** The number of places, this one included. */
   readonly count: number;
+  /** Whether it only says something about a packed file, as its time does. */
+  readonly isMetadata?: true;
   /** Whether all these places have the same two values. */
   readonly isUniform: boolean;
   /** Of missing or added elements: the paths of the next ones, as many as are listed. */
@@ -50,7 +52,7 @@ export interface Difference {
 }
 
 export interface Order {
-  readonly of: "members" | "elements";
+  readonly of: "members" | "elements" | "entries";
   /** How many the actual file has. */
   readonly count: number;
   /** The number of the first line that has moved, in a text or table. */

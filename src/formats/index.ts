@@ -72,6 +72,33 @@ export const BINARY_FORMATS: readonly BinaryRow[] = [
     load: () => import("./binary/msgpack.ts").then(({ MSGPACK }) => MSGPACK),
   },
   {
+    name: "der",
+    endings: /\.(der|ber|cer|crt|crl|csr|p7[bcms]|p8|pk8|p12|pfx|ts[qr])$/i,
+    trial: /^30/,
+    load: () => import("./binary/der.ts").then(({ DER }) => DER),
+  },
+  {
+    name: "tar",
+    // "ustar" at byte 257.
+    magic: /^.{514}7573746172/,
+    endings: /\.tar$/i,
+    load: () => import("./binary/tar.ts").then(({ TAR }) => TAR),
+  },
+  {
+    name: "zip",
+    magic: /^504b(0304|0506)/,
+    endings: /\.(zip|[jw]ar|apk|whl)$/i,
+    load: () => import("./binary/zip.ts").then(({ ZIP }) => ZIP),
+  },
+  {
+    name: "pem",
+    // A line begins with "-----BEGIN ", but doesn't go on with "PGP". Only text comes before it.
+    magic: /^((0[9ad]|[^01].)*0a)?(2d){5}424547494e20(?!504750)/,
+    isText: true,
+    isWrapper: true,
+    load: () => import("./binary/pem.ts").then(({ PEM }) => PEM),
+  },
+  {
     name: "gzip",
     magic: /^1f8b08/,
     isWrapper: true,

@@ -3,8 +3,8 @@ export type Step =
   /** `repeat` counts the earlier parts of the same name. */
   | { readonly name: string; readonly repeat?: number }
   | { readonly index: number }
-  /** The element whose member `key` is shown as `value`. */
-  | { readonly key: string; readonly value: string }
+  /** The element whose member `key` is shown as `value`. It may be an entry of an archive. */
+  | { readonly key: string; readonly value: string; readonly isEntry?: true }
   | typeof ANY;
 
 /** Every element of a list. */
@@ -47,7 +47,12 @@ function stepText(step: Step, isFirst: boolean): string {
   }
   const { name, repeat = 0 } = step;
   const text = PLAIN_NAME.test(name) ? (isFirst ? name : `.${name}`) : `[${JSON.stringify(name)}]`;
-  return repeat === 0 ? text : `${text} (${["2nd", "3rd"][repeat - 1] ?? `${repeat + 1}th`})`;
+  return repeat === 0 ? text : `${text} (${ordinal(repeat + 1)})`;
+}
+
+/** `2nd`, `3rd`, `4th`. */
+export function ordinal(number: number): string {
+  return ["2nd", "3rd"][number - 2] ?? `${number}th`;
 }
 
 const REPEAT = String.raw` \((?<repeat>\d+)(?:nd|rd|th)\)`;

@@ -97,6 +97,10 @@ export interface About {
   readonly style?: string;
   /** The order of this list's elements is a form, as that of members is. */
   readonly isUnordered?: true;
+  /** This list's elements are the entries of an archive, and sentences call them so. */
+  readonly hasEntries?: true;
+  /** Some of its parts lie outside its span. In a broken file, they may lie after the fault. */
+  readonly isScattered?: true;
   /** An absent member has this value too, so writing it is a matter of spelling. */
   readonly isDefault?: true;
   /** The member that names this list's elements, even if it is ignored. Without it, the differ looks for one. */

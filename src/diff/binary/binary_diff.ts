@@ -25,6 +25,8 @@ export interface BinaryDiff {
   readonly isSame: boolean;
   /** If the files are wrappers around equal contents, the size of those; otherwise null. */
   readonly sameContent: number | null;
+  /** Whether they are archives, packed or not, whose entries have the same names and contents. */
+  readonly hasSameEntries: boolean;
   readonly notes: readonly FormatNote[];
 }
 

@@ -8,13 +8,28 @@ import { inflaterFor } from "../../formats/binary/inflate.ts";
 import type { Inflate, Packed } from "../../formats/binary/node_type.ts";
 import { type Candidate, kindOfFiles } from "../../formats/index.ts";
 import type { Path } from "../../formats/path.ts";
+import type { Selection } from "../../formats/selection.ts";
+import { NONE } from "../../formats/tree.ts";
 import { diff } from "../differ.ts";
-import { type Diff, type Difference, NO_DIFF, type PackedPair, withPaths } from "../difference.ts";
+import {
+  type Diff,
+  type Difference,
+  type Found,
+  NO_DIFF,
+  type PackedPair,
+  withPaths,
+} from "../difference.ts";
 import { compareFormats, idleNames } from "../files/compare_formats.ts";
 import type { TwoFiles } from "../files/files_findings.ts";
-import type { FormatNote, NamedParts } from "../files/format_diff.ts";
+import { type FormatNote, isAboutLines, type NamedParts } from "../files/format_diff.ts";
 import type { BinaryDiff, BinaryFindings, FileFault } from "./binary_diff.ts";
-import { areWrappers, namesInside, selectionIn, withoutContent } from "./inner_names.ts";
+import {
+  namesInside,
+  namesOfMembers,
+  selectionIn,
+  withoutContent,
+  wrappedIn,
+} from "./inner_names.ts";
 import { type Recognised, recognise } from "./recognise.ts";
 
 /** What the comparison of a packed file shares with that of the file around it. */
@@ -22,6 +37,8 @@ interface Shared {
   readonly pace: Pace | undefined;
   readonly inflate: Inflate;
   readonly depth: number;
+  /** The members of entries that are ignored in an archive around the file. */
+  readonly ofEntries: readonly string[];
 }
 
 const SIDES = ["expected", "actual"] as const;
@@ -32,7 +49,7 @@ export async function compareBinary(
   candidates: readonly Candidate[],
   parts: NamedParts,
   pace: Pace | undefined,
-  shared: Shared = { pace, inflate: inflaterFor(pace), depth: 0 },
+  shared: Shared = { pace, inflate: inflaterFor(pace), depth: 0, ofEntries: [] },
 ): Promise<BinaryFindings> {
   const { read, possible, failed } = await recognise(files, candidates, parts.reader, pace);
   const binary = read && (await new Comparison(read, parts, shared).run());
@@ -55,18 +72,24 @@ class Comparison {
   private readonly trees: readonly [BinaryTree, BinaryTree];
   private readonly parts: NamedParts;
   private readonly shared: Shared;
-  private readonly isWrapped: boolean;
+  private readonly wrapped: ReturnType<typeof wrappedIn>;
+  private readonly selection: Selection;
   private readonly faults: FileFault[];
   private readonly notes = new Map<string, FormatNote>();
   private readonly inner = new Set<string>();
   private sameContent: number | null = null;
+  private hasSameEntries: boolean;
 
   constructor(read: Recognised, parts: NamedParts, shared: Shared) {
     this.read = read;
     this.trees = treesOf(read.files) as [BinaryTree, BinaryTree];
     this.parts = parts;
-    this.shared = shared;
-    this.isWrapped = areWrappers(this.trees);
+    this.wrapped = wrappedIn(this.trees);
+    const isArchive = this.wrapped === "entries";
+    const fields = [...new Set([...parts.fields, ...(isArchive ? shared.ofEntries : [])])];
+    this.selection = selectionIn(this.trees, { ...parts, fields });
+    this.shared = isArchive ? { ...shared, ofEntries: namesOfMembers(this.selection) } : shared;
+    this.hasSameEntries = isArchive;
     this.faults = SIDES.flatMap((file, i) => {
       const fault = this.trees[i]?.fault;
       return fault ? [{ ...fault, file, format: read.name, path: null }] : [];
@@ -74,10 +97,9 @@ class Comparison {
   }
 
   async run(): Promise<BinaryDiff> {
-    const { trees, parts, faults, read } = this;
+    const { trees, parts, faults, read, selection } = this;
     const { pace } = this.shared;
     const pieces = pace?.pieces ?? new Pieces();
-    const selection = selectionIn(trees, parts);
     // Nobody knows which names follow a fault.
     const idle =
       faults.length > 0 ? [] : await paced(idleNames(trees, selection, true, pieces), pace);
@@ -92,7 +114,13 @@ class Comparison {
       yield;
       return found;
     }
-    const work = diff(...trees, selection, { listed: parts.listed, pieces, packed });
+    // What is ignored may differ too.
+    const each = ({ form, expected, actual }: Found) => {
+      const about = expected === NONE ? trees[1].about(actual) : trees[0].about(expected);
+      if (form === null && !about.isMetadata) this.hasSameEntries = false;
+    };
+    const options = { listed: parts.listed, pieces, packed, ...(this.hasSameEntries && { each }) };
+    const work = diff(...trees, selection, options);
     let step = work.next();
     for (; !step.done; step = work.next()) {
       await (waiting ?? pace?.pause());
@@ -106,7 +134,8 @@ class Comparison {
       diff: found,
       faults,
       isSame: found.isSame && faults.length === 0 && found.ignored.length > 0,
-      sameContent: this.isWrapped ? this.sameContent : null,
+      sameContent: this.wrapped === "file" ? this.sameContent : null,
+      hasSameEntries: this.hasSameEntries,
       notes: [
         ...idle,
         ...this.notes.values(),
@@ -116,7 +145,7 @@ class Comparison {
   }
 
   private shown(path: Path): Path {
-    return this.isWrapped ? withoutContent(path) : path;
+    return this.wrapped === null ? path : withoutContent(path);
   }
 
   /** null if both unpack to the same bytes. */
@@ -171,13 +200,14 @@ class Comparison {
     const { pace, depth } = this.shared;
     const kind = kindOfFiles(files, parts);
     const text = await compareFormats(files, kind, parts, pace);
-    const { binary, doubts } = text?.ignored.length
+    const { binary, doubts } = isAboutLines(text, parts)
       ? { binary: null, doubts: [] }
       : await compareBinary(files, kind.binary, parts, pace, { ...this.shared, depth: depth + 1 });
     const found = binary ?? text;
     // In an archive, a name that one entry lacks may be meant for another.
-    const notes = this.isWrapped ? [...doubts, ...(found?.notes ?? [])] : [];
+    const notes = this.wrapped === "file" ? [...doubts, ...(found?.notes ?? [])] : [];
     for (const note of notes) this.notes.set(JSON.stringify(note), note);
+    this.hasSameEntries = this.wrapped === "file" && binary?.hasSameEntries === true;
     if (found === null) return asBytes(files, NO_DIFF);
     for (const name of [found.format, ...(binary?.inner ?? [])]) this.inner.add(name);
     for (const fault of binary?.faults ?? []) addFault(fault);

@@ -1,7 +1,7 @@
 import type { BinaryTree } from "../../formats/binary/binary_tree.ts";
 import { CONTENT } from "../../formats/binary/node_type.ts";
 import { isMaskName } from "../../formats/lines/line_mask.ts";
-import { ANY, type Path, pathText, readPath } from "../../formats/path.ts";
+import { ANY, type Path, pathText, readPath, type Step } from "../../formats/path.ts";
 import {
   memberOf,
   type Reached,
@@ -14,32 +14,62 @@ import { FORMS, type NamedParts, selectionOf } from "../files/format_diff.ts";
 
 /** How the names that users give reach the nodes of binary trees, and the files packed in them. */
 
-/** Whether the files only wrap another one, as gzip does. Then paths leave out the step to it. */
-export function areWrappers(trees: readonly BinaryTree[]): boolean {
-  return trees.every((tree) => {
-    const content = memberOf(tree, tree.root, CONTENT);
-    return content !== NONE && tree.isPacked(content);
-  });
+/** What the files wrap: another file, as gzip does, or the entries of an archive. Paths leave out the step to it. */
+export function wrappedIn(trees: readonly BinaryTree[]): "file" | "entries" | null {
+  const allHave = (fits: (tree: BinaryTree, content: number) => unknown) =>
+    trees.every((tree) => {
+      const content = memberOf(tree, tree.root, CONTENT);
+      return content !== NONE && fits(tree, content);
+    });
+  if (allHave((tree, content) => tree.isPacked(content))) return "file";
+  return allHave((tree, content) => tree.about(content).hasEntries) ? "entries" : null;
 }
 
-/** A name that a wrapper doesn't have belongs to its content. In a list, such as an archive, a name stands for that member of all elements. */
+/** A name that a wrapper doesn't have belongs to its content. In a list, a name stands for that member of all elements. */
 export function selectionIn(trees: readonly BinaryTree[], parts: NamedParts): Selection {
   const { ignored, only, tolerance } = selectionOf(parts);
-  const isWrapped = areWrappers(trees);
+  const wrapped = wrappedIn(trees);
   const areLists = trees.every((tree) => tree.shape(tree.root) === "list");
   const placed = (rule: Rule): Rule => {
+    const entry = wrapped === "entries" ? entryNamed(trees, rule.text) : null;
+    if (entry !== null) return { ...rule, path: [{ name: CONTENT }, entry] };
     const [first] = rule.path ?? [];
     if (rule.path === null || first === undefined) return rule;
     const name = "name" in first ? first.name : null;
-    if (!isWrapped)
+    if (wrapped === null)
       return areLists && name !== null ? { ...rule, path: [ANY, ...rule.path] } : rule;
     const isOwn =
       name !== null &&
       name !== CONTENT &&
       trees.some((tree) => memberOf(tree, tree.root, name) !== NONE);
-    return isOwn ? rule : { ...rule, path: [{ name: CONTENT }, ...rule.path] };
+    const each = wrapped === "entries" && name !== null ? [ANY] : [];
+    return isOwn ? rule : { ...rule, path: [{ name: CONTENT }, ...each, ...rule.path] };
   };
   return new Selection(ignored.map(placed), only.map(placed), tolerance);
+}
+
+/** `README` is short for `[name="README"]`, unless entries have a member of that name. */
+function entryNamed(trees: readonly BinaryTree[], text: string): Step | null {
+  const value = JSON.stringify(text);
+  let step: Step | null = null;
+  for (const tree of trees) {
+    const list = memberOf(tree, tree.root, CONTENT);
+    const { key = "" } = tree.about(list);
+    for (const entry of tree.parts(list)) {
+      if (memberOf(tree, entry, text) !== NONE) return null;
+      if (tree.show(memberOf(tree, entry, key)) === value) step = { key, value };
+    }
+  }
+  return step;
+}
+
+/** The ignored names of members, such as `time`. They hold for the entries of archives in an archive too, but not for its other files. */
+export function namesOfMembers({ ignored }: Selection): string[] {
+  return ignored
+    .filter(
+      ({ text, path }) => readPath(text)?.length === 1 && path?.[1] === ANY && path.length === 3,
+    )
+    .map(({ text }) => text);
 }
 
 export function withoutContent(path: Path): Path {

@@ -16,7 +16,7 @@ import { Comparator, type Comparison } from "../stream/comparator.ts";
 import { lineAt, RawFields } from "../stream/raw_fields.ts";
 import { compareFormats } from "./compare_formats.ts";
 import type { Compared, Ignoring, TwoFiles } from "./files_findings.ts";
-import type { FormatDiff } from "./format_diff.ts";
+import { type FormatDiff, isAboutLines } from "./format_diff.ts";
 import { movedBytes } from "./moved_bytes.ts";
 import { recurringBytes } from "./recurring_bytes.ts";
 
@@ -36,8 +36,9 @@ export async function compareRaw(
   const kind = kindOfFiles([expected, given], ignoring);
   const areTexts = kind.contents[0].encoding !== null;
   const text = isEqual ? null : await compareFormats([expected, given], kind, ignoring, pace);
-  // A part of a file has no binary format, and what is ignored in the lines of a text means nothing in one.
-  const isPlain = isEqual || kind.binary.length === 0 || ignoring.start || text?.ignored.length;
+  // A part of a file has no binary format.
+  const isPlain =
+    isEqual || kind.binary.length === 0 || ignoring.start || isAboutLines(text, ignoring);
   const { binary, doubts } = isPlain
     ? { binary: null, doubts: [] }
     : await import("../binary/compare_binary.ts").then(({ compareBinary }) =>

@@ -43,6 +43,12 @@ export function selectionOf({ fields, only = [], tolerance }: NamedParts): Selec
   return new Selection(fields.map(ruleOf), only.map(ruleOf), tolerance);
 }
 
+/** Whether the user's names are about the lines of two texts. They would mean nothing in a binary format of those, such as PEM. */
+export function isAboutLines(text: FormatDiff | null, { fields, only = [] }: NamedParts): boolean {
+  const namesLines = [...fields, ...only].some((name) => /^line(\[|$)/.test(name));
+  return text !== null && (text.ignored.length > 0 || namesLines);
+}
+
 /** Why less was compared, or more, than the files and the options let expect. */
 export type FormatNote =
   /** The files aren't both of the format that the user has named. */

@@ -209,6 +209,7 @@ export class Findings {
       holder: finding.holder ?? null,
       form,
       follows,
+      ...(about?.isMetadata && { isMetadata: about.isMetadata }),
       count: 1,
       isUniform: true,
       others: [],

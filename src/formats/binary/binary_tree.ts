@@ -115,7 +115,9 @@ export class BinaryTree implements Tree {
 
   value(node: number, into: ValueSink): void {
     const value = this.table.valueOf(node) as Value;
-    const { isText, float } = this.table.type(node);
+    const { isText, float, variant = "" } = this.table.type(node);
+    // So that elements are paired with those of their variant.
+    for (let i = 0; i < variant.length; i++) into.add(variant.charCodeAt(i));
     if (value instanceof Uint8Array) {
       into.add(isText ? A_TEXT : SOME_BYTES);
       into.addBytes(value, 0, value.length);
@@ -152,6 +154,9 @@ export class BinaryTree implements Tree {
   }
 
   spelling(piece: Piece, ours: Spelled, theirs: Spelled): readonly string[] {
+    // A part of the style may stand after a fault.
+    const isPartlyRead = this.isPacked(ours.node) || this.about(ours.node).isScattered;
+    if (isPartlyRead && (this.fault ?? theirs.tree.fault) !== null) return [];
     if (piece !== "lead") return [VALUE_SPELLING];
     const [one, other] = [ours, theirs].map((side) => shownKey(side));
     return [one === other && !one?.endsWith("…") ? VALUE_SPELLING : KEY_TYPES];
@@ -159,18 +164,18 @@ export class BinaryTree implements Tree {
 
   styles(piece: Piece, ours: Spelled, theirs: Spelled): [string, string] {
     const both = (tell: (side: Spelled) => string): [string, string] => [tell(ours), tell(theirs)];
-    if (piece === "value" && this.isPacked(ours.node)) {
-      const [one, other] = both(
-        ({ tree, node }) => `${tree.about?.(node).style} in ${tree.show(node)}`,
-      );
-      return [one === other ? "as many other bytes" : one, other];
-    }
-    const ways = [
-      ...(piece === "lead" ? [both(shownKey)] : []),
+    const styles = withoutCommonPhrases(
       both(
         ({ tree, node }) => tree.about?.(piece === "lead" ? keyOf(tree, node) : node).style ?? "",
       ),
-    ];
+    );
+    if (piece === "value" && this.isPacked(ours.node)) {
+      const [one = "", other = ""] = both(({ tree, node }) => tree.show(node)).map((size, i) =>
+        (styles[i] as string).replace(/(?=, |$)/, ` in ${size}`),
+      );
+      return [one, one === other ? "as many other bytes" : other];
+    }
+    const ways = [...(piece === "lead" ? [both(shownKey)] : []), styles];
     return (
       ways.find(([one, other]) => one !== other && one !== "" && other !== "") ??
       both(({ tree, start, end }) => hexText(tree.bytes.subarray(start, end)))
@@ -187,7 +192,10 @@ export class BinaryTree implements Tree {
     const value = this.table.valueOf(node) as Value;
     if (isPacked(value)) return plural(this.end(node) - this.start(node), "byte");
     if (!(value instanceof Uint8Array)) return numberText(value);
-    const skipped = Math.max(0, from - (this.end(node) - this.start(node) - value.length));
+    const skipped = Math.max(
+      0,
+      from - Math.max(0, this.end(node) - this.start(node) - value.length),
+    );
     if (!this.table.type(node).isText) return hexText(value, skipped);
     const text = excerpt(value, skipped);
     const quoted = JSON.stringify(text);
@@ -207,6 +215,16 @@ export class BinaryTree implements Tree {
     const whole = isRecord ? `{${text}}` : `[${text}]`;
     return text.length > room ? `${whole.slice(0, Math.max(1, room))}…` : whole;
   }
+}
+
+/** The first phrase stays, because it says what the others are about. */
+function withoutCommonPhrases([one, other]: [string, string]): [string, string] {
+  const without = (style: string, common: Set<string>) =>
+    style
+      .split(", ")
+      .filter((phrase, i) => i === 0 || !common.has(phrase))
+      .join(", ");
+  return [without(one, new Set(other.split(", "))), without(other, new Set(one.split(", ")))];
 }
 
 function keyOf(tree: Tree, part: number): number {

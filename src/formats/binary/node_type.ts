@@ -4,7 +4,8 @@ export interface NodeType {
   readonly shape?: "record" | "list";
   /**
    * How it is written, where the format has a choice. It completes "is written as …": "float64", "a list of indefinite length". Lengths
-   * in their shortest form must give the same style, whatever they count.
+   * in their shortest form must give the same style, whatever they count. Of its phrases between commas, a report leaves out those that
+   * both files have.
    */
   readonly style?: string;
   /** Nodes of different variants are different, whatever they hold. It is shown before them: "[0]". */
@@ -16,6 +17,8 @@ export interface NodeType {
   readonly key?: string;
   /** The order of this list's elements means nothing, as in a map. `--ignore 'member order'` covers it. */
   readonly isUnordered?: true;
+  /** This list is the content of an archive. */
+  readonly hasEntries?: true;
   /** It has the value that a reader assumes if it is absent, so writing it is a matter of spelling. */
   readonly isDefault?: true;
   /** Some of its parts lie outside its span, so equal bytes in the span prove nothing. */

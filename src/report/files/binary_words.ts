@@ -23,12 +23,14 @@ export function binaryDocument(found: BinaryDiff): Partial<Files> {
 }
 
 /** A sentence for each fault and each difference. */
-export function binaryInWords({ diff, faults, sameContent, format }: BinaryDiff): string[] {
+export function binaryInWords(found: BinaryDiff): string[] {
+  const { diff, faults, sameContent, hasSameEntries, format } = found;
   const each = diff.differences.map(differenceInWords);
   // After a fault, nobody knows whether the values are the same.
   if (faults.length > 0) return [...faults.map(faultInWords), ...each];
   const [first, ...rest] = each;
   if (first === undefined) return [`the bytes differ, but no value of ${format} does`];
+  if (hasSameEntries) return [`the contents are the same; ${first}`, ...rest];
   if (sameContent === null) return diffInWords(diff);
   return [`both unpack to the same ${plural(sameContent, "byte")}; ${first}`, ...rest];
 }

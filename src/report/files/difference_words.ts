@@ -3,7 +3,7 @@ import type { Diff, Difference, FloatSummary } from "../../diff/difference.ts";
 import { isMaskName } from "../../formats/lines/line_mask.ts";
 import { LINE_ENDS } from "../../formats/lines/text_value.ts";
 import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
-import { kindOf, type Path, pathText } from "../../formats/path.ts";
+import { kindOf, type Path, pathText, type Step } from "../../formats/path.ts";
 import { MEMBER_ORDER, VALUE_SPELLING } from "../../formats/selection.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
 import { shorten } from "../words/visible.ts";
@@ -37,7 +37,9 @@ export function diffInWords({ differences }: Pick<Diff, "differences">): string[
 
 /** What recurs is told once: `hp is missing in all 62 lines`. */
 export function differenceInWords(difference: Difference): string {
-  const place = placeInWords(difference.path);
+  const { path, form, isMetadata } = difference;
+  if (isMetadata && form === null && isEntry(path.at(-2))) return metadataInWords(difference);
+  const place = placeInWords(path);
   switch (difference.what) {
     case "moved":
       return orderInWords(difference, difference.order?.isWhole === true);
@@ -146,6 +148,35 @@ function changeInWords(difference: Difference): string {
   return isUniform ? `${member} ${pair}, in ${among}` : `${first}; ${member} differs in ${among}`;
 }
 
+/** `README has mode 0664, expected 0644`. */
+function metadataInWords(difference: Difference): string {
+  const { path, count } = difference;
+  const [member, among] = whereInWords(difference);
+  const entry = pathText(path.slice(0, -1));
+  // Options take a plain name in place of its path.
+  const name = /^\[name="([\w./@+-]+)"\]$/.exec(entry)?.[1] ?? entry;
+  const [expected, actual] = firstPhrases(textsOf(difference));
+  const [theirs, ours] = toldApart(partsThatDiffer(actual, expected, STYLE_CHARACTERS));
+  const what = pathText(path.slice(-1));
+  const has = actual === "" ? `no ${what}` : `${what} ${theirs}`;
+  const more = count === 1 ? "" : `; ${member} differs in ${among}`;
+  return `${name} has ${has}, expected ${expected === "" ? "none" : ours}${more}`;
+}
+
+/** A value may list several things, such as three times. Its first one and the first that differs say enough. */
+function firstPhrases(texts: readonly [string, string]): [string, string] {
+  const [one = [], other = []] = texts.map((text) =>
+    /^["…]/.test(text) ? [text] : text.split(", "),
+  );
+  const at = [...one, ""].findIndex((phrase, i) => phrase !== other[i]);
+  const shown = (all: string[]) => all.filter((_, i) => i === 0 || i === at).join(", ");
+  return [shown(one), shown(other)];
+}
+
+function isEntry(step: Step | undefined): boolean {
+  return step !== undefined && "isEntry" in step;
+}
+
 /** What explains two numbers, or two lines that differ in one number. */
 export function apartInWords(difference: Difference): string {
   const isLine = isAllLines(difference.path.slice(0, -1));
@@ -178,7 +209,7 @@ function presenceInWords(difference: Difference): string {
   // If a key names the element, that says enough.
   const value = "key" in last ? "" : `: ${shorten(textsOf(difference).join(""), SHOWN_CHARACTERS)}`;
   if (count === 1) return `${pathText(path)} is ${presence}${value}`;
-  const elements = elementsOf(path.slice(0, -1), count);
+  const elements = elementsOf(path, count);
   return `${elements} are ${presence}; the first is ${pathText(path)}${value}`;
 }
 
@@ -217,7 +248,7 @@ function orderInWords(difference: Difference, isWhole: boolean): string {
     return `${lines} in another order${from}`;
   }
   const place = placeInWords(path);
-  const same = `${place} has the same ${plural(count, of.slice(0, -1))}`;
+  const same = `${place} has the same ${plural(count, of.slice(0, -1), of)}`;
   return `${isWhole ? same : `the ${of} of ${place} are`} in another order`;
 }
 
@@ -227,12 +258,16 @@ export function whereInWords({ path, count, among }: Difference): [member: strin
   const member = pathText(path.slice(list + 1));
   if (among === null) return [member && pathText(kindOf(path)), plural(count, "place")];
   const shared = among.hasAdded ? " that both files have" : "";
-  const all = elementsOf(path.slice(0, list), among.elements) + shared;
+  const all = elementsOf(path.slice(0, list + 1), among.elements) + shared;
   return [member, count === among.elements ? `all ${all}` : `${count} of ${all}`];
 }
 
-/** `62 lines`, or `3 elements of units`. */
-function elementsOf(list: Path, count: number): string {
+/** `62 lines`, or `3 elements of units`, by the path of one of them. */
+function elementsOf(element: Path, count: number): string {
+  const list = element.slice(0, -1);
   if (isAllLines(list)) return plural(count, "line");
-  return `${plural(count, "element")}${list.length === 0 ? "" : ` of ${pathText(kindOf(list))}`}`;
+  const elements = isEntry(element.at(-1))
+    ? plural(count, "entry", "entries")
+    : plural(count, "element");
+  return `${elements}${list.length === 0 ? "" : ` of ${pathText(kindOf(list))}`}`;
 }

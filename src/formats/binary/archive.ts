@@ -1,0 +1,87 @@
+import { losslessText } from "../../base/text/lossless_text.ts";
+import { ordinal } from "../path.ts";
+import type { NodeTable } from "./node_table.ts";
+import { CONTENT, type NodeType } from "./node_type.ts";
+
+/** What zip and tar share. An archive is a wrapper whose content is the list of its entries; its own members follow that list. */
+
+export const ARCHIVE: NodeType = { shape: "record", isScattered: true };
+const ENTRIES: NodeType = { shape: "list", key: "name", isUnordered: true, hasEntries: true };
+export const METADATA: NodeType = { isMetadata: true };
+export const METADATA_TEXT: NodeType = { isMetadata: true, isText: true };
+
+/** Adds the entries of one archive. */
+export class Entries {
+  private readonly out: NodeTable;
+  private readonly counts = new Map<string, number>();
+
+  /** Opens the archive and its list. */
+  constructor(out: NodeTable) {
+    this.out = out;
+    out.open(ARCHIVE, 0);
+    out.member(CONTENT).open(ENTRIES, 0);
+  }
+
+  /** Opens an entry, and returns its name. The last entry of a name replaces the others, so those are paired in their order. */
+  open(type: NodeType, start: number, name: Uint8Array, style = ""): string {
+    const text = losslessText(name);
+    const count = (this.counts.get(text) ?? 0) + 1;
+    this.counts.set(text, count);
+    const value = count === 1 ? name : `${escaped(name)} (${ordinal(count)})`;
+    this.out.open(type, start);
+    this.out.member("name").value({ isText: true, style }, start, start, value);
+    return text;
+  }
+
+  /** Adds a member unless it is empty. Its span is empty, because its bytes may stand in several places. */
+  describe(name: string, at: number, value: string | Uint8Array, type = METADATA): void {
+    if (value.length > 0) this.out.member(name).value(type, at, at, value);
+  }
+}
+
+/** Joins the parts of a style or value that apply. */
+export function phrases(all: readonly (string | false)[]): string {
+  return all.filter(Boolean).join(", ");
+}
+
+/** A text as a part of a word. */
+export function escaped(text: Uint8Array): string {
+  return JSON.stringify(losslessText(text)).slice(1, -1);
+}
+
+/** `0644`. */
+export function modeText(mode: number | bigint): string {
+  return mode.toString(8).padStart(4, "0");
+}
+
+/** Seconds since 1970, and the digits after their point, as `2020-01-01 12:00:00.5 UTC`. */
+export function timeText(seconds: number | bigint, digits = ""): string {
+  const fraction = digits.replace(/0+$/, "").replace(/^./, ".$&");
+  if (seconds > FAR_SECONDS || seconds < -FAR_SECONDS) return `${seconds}${fraction} s`;
+  const days = Math.floor(Number(seconds) / DAY);
+  const rest = Number(seconds) - DAY * days;
+  const clock = [rest / 3600, (rest / 60) % 60, rest % 60].map(twoDigits).join(":");
+  return `${dateText(days)} ${clock}${fraction} UTC`;
+}
+
+const DAY = 86_400;
+/** Some 30,000 years. */
+const FAR_SECONDS = 1e12;
+
+/** The Gregorian date so many days after 1970-01-01. */
+function dateText(days: number): string {
+  // Years are counted from March, so that a leap day is their last.
+  const since = days + 719_468;
+  const startOf = (year: number) =>
+    365 * year + Math.floor(year / 4) - Math.floor(year / 100) + Math.floor(year / 400);
+  const guess = Math.floor((400 * since) / startOf(400)) + 1;
+  const year = [guess, guess - 1].find((one) => startOf(one) <= since) ?? guess - 2;
+  // From March on, each five months have 153 days.
+  const month = Math.floor((5 * (since - startOf(year)) + 2) / 153);
+  const day = since - startOf(year) - Math.floor((153 * month + 2) / 5) + 1;
+  return `${month < 10 ? year : year + 1}-${twoDigits(((month + 2) % 12) + 1)}-${twoDigits(day)}`;
+}
+
+export function twoDigits(number: number): string {
+  return String(Math.floor(number)).padStart(2, "0");
+}

@@ -1,0 +1,209 @@
+import { concatenated } from "../../base/bytes.ts";
+import { plural } from "../../base/text/plural.ts";
+import type { BinaryFormat } from "./binary_format.ts";
+import { Broken, TooLarge } from "./broken.ts";
+import { Cursor } from "./cursor.ts";
+import { TYPE_NAMES, valueOfType } from "./der_values.ts";
+import type { NodeTable } from "./node_table.ts";
+
+/**
+ * ASN.1 in DER, and in the other forms that BER allows (X.690). It needs to know whether any file has a string in pieces: nodes can't
+ * lie across pieces, so then DER inside strings stays bytes in all files.
+ */
+export const DER: BinaryFormat<boolean> = {
+  prepare: (files) => files.some(hasPieces),
+  read(input, out, staysBytes) {
+    // Its dashes would be read as a tag and a length.
+    if (input.bytes[0] === 0x2d && input.bytes[1] === 0x2d)
+      throw new Broken(0, "it begins like PEM");
+    do readItem(input, out, !staysBytes);
+    while (!input.isAtEnd);
+    out.evidence += FITTING_LENGTH;
+  },
+};
+
+const [INTEGER, BIT_STRING, OCTET_STRING, SEQUENCE, SET] = [2, 3, 4, 16, 17];
+const [CONSTRUCTED, LONG_TAG, INDEFINITE] = [0x20, 0x1f, 0x80];
+const CLASSES = ["UNIVERSAL ", "APPLICATION ", "", "PRIVATE "];
+/** Bits of evidence. */
+const [FITTING_LENGTH, KNOWN_TAG] = [7, 3];
+
+interface Head {
+  readonly start: number;
+  /** The number of a universal type that we know; otherwise -1. */
+  readonly type: number;
+  /** `INTEGER`, `[0]`. */
+  readonly name: string;
+  readonly isConstructed: boolean;
+  /** null if it is indefinite. */
+  readonly size: number | null;
+  /** How the length is written; empty for its shortest form. */
+  readonly form: string;
+}
+
+function readHead(input: Cursor): Head {
+  const start = input.at;
+  const first = input.byte();
+  if (first === 0) throw new Broken(start, "no value begins with 0x00");
+  const number = (first & LONG_TAG) === LONG_TAG ? readLongTag(input, start) : first & LONG_TAG;
+  const known = first >> 6 === 0 ? TYPE_NAMES[number] : undefined;
+  const isConstructed = (first & CONSTRUCTED) !== 0;
+  const [type, name] = known ? [number, known] : [-1, `[${CLASSES[first >> 6]}${number}]`];
+  const length = input.byte();
+  if (length < INDEFINITE) return { start, type, name, isConstructed, size: length, form: "" };
+  if (length === INDEFINITE) {
+    if (!isConstructed) throw new Broken(start, "a primitive value has an indefinite length");
+    return { start, type, name, isConstructed, size: null, form: " of indefinite length" };
+  }
+  const digits = input.take(length - INDEFINITE);
+  const size = digits.reduce((sum, byte) => 256 * sum + byte, 0);
+  if (!Number.isSafeInteger(size)) throw new Broken(start, "the length is larger than any file");
+  const isShortest = size >= INDEFINITE && digits[0] !== 0;
+  const form = isShortest ? "" : ` with its length in ${1 + digits.length} bytes`;
+  return { start, type, name, isConstructed, size, form };
+}
+
+function readLongTag(input: Cursor, start: number): number {
+  let number = 0;
+  for (let byte = 0x80; byte & 0x80; ) {
+    byte = input.byte();
+    number = 128 * number + (byte & 0x7f);
+    if (number === 0 || number > 2 ** 32) throw new Broken(start, "the tag is no valid number");
+  }
+  if (number < LONG_TAG) throw new Broken(start, "a small tag has several bytes");
+  return number;
+}
+
+function isInPieces({ type, isConstructed }: Head): boolean {
+  return (
+    isConstructed && (type === BIT_STRING || type === OCTET_STRING || type === 12 || type > SET)
+  );
+}
+
+/** Passes all heads in the order of the file. */
+function hasPieces(bytes: Uint8Array): boolean {
+  try {
+    for (const input = new Cursor(bytes); !input.isAtEnd; ) {
+      if (takesEnd(input)) continue;
+      const head = readHead(input);
+      if (isInPieces(head)) return true;
+      if (!head.isConstructed) input.skip(head.size as number);
+    }
+  } catch (error) {
+    if (!(error instanceof Broken)) throw error;
+  }
+  return false;
+}
+
+/** Two zeros end a value of indefinite length. */
+function takesEnd(input: Cursor): boolean {
+  const isEnd = input.bytes[input.at] === 0 && input.bytes[input.at + 1] === 0;
+  if (isEnd) input.skip(2);
+  return isEnd;
+}
+
+function readItem(input: Cursor, out: NodeTable, looksInside: boolean): void {
+  const head = readHead(input);
+  const { start, type, name, size, form } = head;
+  if (type >= 0) out.evidence += KNOWN_TAG;
+  if (head.isConstructed && !isInPieces(head)) {
+    const style = `${withArticle(name)}${form || " of definite length"}`;
+    const variant = type === SEQUENCE ? {} : { variant: name };
+    out.open(
+      { shape: "list", style, ...variant, ...(type === SET && { isUnordered: true }) },
+      start,
+    );
+    readParts(input, size, () => readItem(input, out, looksInside));
+    out.close(input.at);
+    if (size !== 0) out.evidence += FITTING_LENGTH;
+    return;
+  }
+  const content = head.isConstructed ? readPieces(input, head) : input.take(size as number);
+  if (looksInside && readsInside(input, out, head, content)) return;
+  const { value, spelling = "", ...about } = valueOfType(type, name, content);
+  const style = `${withArticle(name)}${spelling}${head.isConstructed ? " in pieces" : ""}${form}`;
+  out.value({ ...about, style }, start, input.at, value);
+}
+
+/** A value that is cut off is read up to the end of the file, to find all that is right before it. */
+function readParts(input: Cursor, size: number | null, readPart: () => void): void {
+  if (size === null) {
+    while (!takesEnd(input)) readPart();
+    return;
+  }
+  const { at, end, bytes } = input;
+  if (at + size > end && end < bytes.length) input.skip(size);
+  input.end = Math.min(end, at + size);
+  while (!input.isAtEnd) readPart();
+  const lacking = at + size - input.end;
+  if (lacking > 0) throw new Broken(input.at, `the file ends ${plural(lacking, "byte")} too early`);
+  input.end = end;
+}
+
+/** BER's constructed strings mostly have one level, and OpenSSL stops after five. */
+const NESTED_PIECES = 8;
+
+/** The content that the string would have in one piece. Each piece of a BIT STRING begins with the number of its unused bits. */
+function readPieces(input: Cursor, whole: Head): Uint8Array {
+  const isBits = whole.type === BIT_STRING;
+  // Copies instead of a view for each piece, of which there may be millions.
+  const blocks: Uint8Array[] = [];
+  let [pieces, unused] = [[] as Uint8Array[], 0];
+  const readPiece = (depth: number) => {
+    const { start, type, isConstructed, size } = readHead(input);
+    const isValid = (type === whole.type || (!isBits && type === OCTET_STRING)) && unused === 0;
+    if (!isValid || (isBits && size === 0 && !isConstructed))
+      throw new Broken(start, "no piece of the string is there");
+    if (depth > NESTED_PIECES)
+      throw new TooLarge(start, `pieces are nested more than ${NESTED_PIECES} deep`);
+    if (isConstructed) return readParts(input, size, () => readPiece(depth + 1));
+    if (isBits) unused = input.byte();
+    pieces.push(input.take((size as number) - Number(isBits)));
+    if (pieces.length < 1024) return;
+    blocks.push(concatenated(pieces));
+    pieces = [];
+  };
+  readParts(input, whole.size, () => readPiece(1));
+  return concatenated([...(isBits ? [Uint8Array.of(unused)] : []), ...blocks, ...pieces]);
+}
+
+/** The first bytes of what strings usually hold. A point of a curve begins with 4, so a BIT STRING has fewer. */
+const INSIDE_BITS = [INTEGER, CONSTRUCTED | SEQUENCE];
+const INSIDE_OCTETS = [
+  ...INSIDE_BITS,
+  BIT_STRING,
+  OCTET_STRING,
+  5,
+  6,
+  12,
+  19,
+  22,
+  CONSTRUCTED | SET,
+];
+
+/** A string that holds exactly one value, as keys and extensions do, is a list of it. No byte is read twice: a failure leaves bytes. */
+function readsInside(outer: Cursor, out: NodeTable, head: Head, content: Uint8Array): boolean {
+  const skipped = head.type === BIT_STRING ? 1 : 0;
+  const isLikely =
+    head.type === OCTET_STRING
+      ? INSIDE_OCTETS.includes(content[0] ?? 0)
+      : skipped === 1 && content[0] === 0 && INSIDE_BITS.includes(content[1] ?? 0);
+  if (!isLikely || head.isConstructed) return false;
+  const input = new Cursor(outer.bytes, outer.at - content.length + skipped, outer.at);
+  const takeBack = out.mark();
+  try {
+    const style = `${withArticle(head.name)}${head.form}`;
+    out.open({ shape: "list", variant: head.name, style }, head.start);
+    readItem(input, out, true);
+    out.close(input.at);
+    if (input.isAtEnd) return true;
+  } catch (error) {
+    if (!(error instanceof Broken) || error instanceof TooLarge) throw error;
+  }
+  takeBack();
+  return false;
+}
+
+function withArticle(name: string): string {
+  return `${/^[EIO]/.test(name) ? "an" : "a"} ${name}`;
+}

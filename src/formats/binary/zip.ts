@@ -1,0 +1,221 @@
+import { areEqual } from "../../base/bytes.ts";
+import { crc32 } from "../../base/crc32.ts";
+import { plural } from "../../base/text/plural.ts";
+import { ARCHIVE, Entries, escaped, METADATA_TEXT, phrases } from "./archive.ts";
+import type { BinaryFormat } from "./binary_format.ts";
+import { Broken } from "./broken.ts";
+import { Cursor } from "./cursor.ts";
+import type { NodeTable } from "./node_table.ts";
+import { CONTENT, type NodeType, type Packed } from "./node_type.ts";
+import { attributesOf, metadataOf } from "./zip_metadata.ts";
+import {
+  CENTRAL,
+  DESCRIPTOR,
+  type Directory,
+  findDirectory,
+  type Header,
+  hasNumbers,
+  LOCAL,
+  readHeader,
+} from "./zip_records.ts";
+
+/** zip, and with it jar, docx and the like. An entry has two headers: a local one before its content, and one in the central directory. */
+export const ZIP: BinaryFormat = {
+  read(input, out) {
+    const entries = new Entries(out);
+    const directory = findDirectory(input.bytes);
+    if (directory === null) readWithoutDirectory(input, out, entries);
+    else readByDirectory(input, out, entries, directory);
+  },
+};
+
+const ENTRY: NodeType = { shape: "record", isScattered: true };
+const [STORED, DEFLATE] = [0, 8];
+const [IS_ENCRYPTED, LEVEL, HAS_DESCRIPTOR, IS_UTF8] = [0x1, 0x6, 0x8, 0x800];
+const LEVELS = ["", " at the best level", " at a fast level", " at the fastest level"];
+const METHODS: Readonly<Record<number, string>> = {
+  [STORED]: "stored",
+  [DEFLATE]: "deflate",
+  9: "deflate64",
+  12: "bzip2",
+  14: "LZMA",
+  93: "zstd",
+  95: "xz",
+  99: "AES",
+};
+const SYSTEMS: Readonly<Record<number, string>> = { 0: "FAT", 3: "Unix", 10: "NTFS", 19: "macOS" };
+
+function readByDirectory(input: Cursor, out: NodeTable, entries: Entries, directory: Directory) {
+  const { bytes } = input;
+  const { start, end, count, shift, comment, commentEnd } = directory;
+  const listed: Header[] = [];
+  for (const list = new Cursor(bytes, start, end); !list.isAtEnd; ) {
+    listed.push(readHeader(list, CENTRAL));
+  }
+  // Some writers let the count overflow.
+  if (count !== listed.length && count !== listed.length % 0x10000) {
+    throw new Broken(end, `the end record counts ${count} entries, the directory ${listed.length}`);
+  }
+  const sorted = listed.toSorted((one, other) => one.offset - other.offset);
+  const startOf = (header?: Header) => (header === undefined ? start : shift + header.offset);
+  for (const [i, central] of sorted.entries()) {
+    // Entries that share their bytes could unpack to any size.
+    if (startOf(central) < input.at) throw new Broken(central.start, "two entries overlap");
+    input.at = startOf(central);
+    addEntry(input, out, entries, readHeader(input, LOCAL), central);
+    const { at } = input;
+    if (at > start) throw new Broken(central.start, "the entry overlaps the directory");
+    if (i + 1 < sorted.length) {
+      entries.describe("bytes_after", at, bytes.subarray(at, startOf(sorted[i + 1])));
+    }
+    out.close(at);
+  }
+  out.close(bytes.length);
+  const last = sorted.length === 0 ? start : input.at;
+  entries.describe("bytes_before_archive", 0, bytes.subarray(0, startOf(sorted[0])));
+  entries.describe("bytes_before_directory", last, bytes.subarray(last, start));
+  out
+    .member("archive_comment")
+    .value(METADATA_TEXT, commentEnd - comment.length, commentEnd, comment);
+  entries.describe("bytes_after_archive", commentEnd, bytes.subarray(commentEnd));
+  const places = new Map(sorted.map((header, i) => [header, i]));
+  const isSorted = listed.every((header, i) => header === sorted[i]);
+  const order =
+    !isSorted && `a directory in the order ${listed.map((one) => places.get(one)).join(" ")}`;
+  out.close(bytes.length, { ...ARCHIVE, style: phrases([directory.style, order]) });
+}
+
+/** A file that is cut off still has its first local headers. */
+function readWithoutDirectory(input: Cursor, out: NodeTable, entries: Entries): never {
+  while (hasNumbers(input.bytes, input.at, [LOCAL, 4])) {
+    const local = readHeader(input, LOCAL);
+    const sizes = local.flags & HAS_DESCRIPTOR ? findDescriptor(input) : {};
+    addEntry(input, out, entries, local, { ...local, ...sizes });
+    out.close(input.at);
+  }
+  throw new Broken(input.at, "the central directory is missing, cut off or damaged");
+}
+
+/** The first data descriptor that counts the bytes before it. */
+function findDescriptor({ bytes, at }: Cursor): Partial<Header> {
+  for (let end = bytes.indexOf(0x50, at); end >= 0; end = bytes.indexOf(0x50, end + 1)) {
+    const packedSize = end - at;
+    if (!hasNumbers(bytes, end, [DESCRIPTOR, 4]) || !hasNumbers(bytes, end + 8, [packedSize, 4]))
+      continue;
+    const input = new Cursor(bytes, end + 4);
+    const [checksum, , size] = [input.uint(4, true), input.skip(4), input.uint(4, true)];
+    // In zip64, those were the high bytes of the packed size.
+    const isWide = size === 0 && checksum !== 0;
+    return { checksum, packedSize, size: isWide ? input.uint(4, true) : size };
+  }
+  throw new Broken(at, "the content of an entry has no end");
+}
+
+/** Leaves the entry open. Without a directory, `central` is the local header with the right sizes. */
+function addEntry(input: Cursor, out: NodeTable, entries: Entries, local: Header, central: Header) {
+  const start = input.at;
+  const data = input.take(central.packedSize);
+  const end = input.at;
+  const isListed = central.start !== local.start;
+  const descriptor = local.flags & HAS_DESCRIPTOR ? readDescriptor(input, central) : false;
+  const [here, there, usual] = [metadataOf(local), metadataOf(central), metadataOf(local, true)];
+  const both = (topic: keyof typeof here) =>
+    phrases([
+      here[topic],
+      isListed && there[topic] !== usual[topic] && `in the directory ${there[topic] || "none"}`,
+    ]);
+  const fileName = entries.open(ENTRY, local.start, central.name);
+  const { flags, method, checksum, size } = central;
+  const methodName = METHODS[method] ?? `method ${method}`;
+  const otherFlags = flags & ~(IS_ENCRYPTED | LEVEL | HAS_DESCRIPTOR | IS_UTF8);
+  const style = phrases([
+    `${methodName}${LEVELS[(flags & LEVEL) >> 1]}`,
+    descriptor,
+    ((local.flags ^ flags) & HAS_DESCRIPTOR) !== 0 && "a data descriptor by one header only",
+    descriptor !== false && NUMBERS.some((one) => local[one] !== 0) && filledNumbers(local),
+    (flags & IS_UTF8) !== 0 && "a name in UTF-8",
+    otherFlags !== 0 && `the flags 0x${otherFlags.toString(16)}`,
+    central.internal !== 0 && (central.internal === 1 ? "as text" : `as type ${central.internal}`),
+    both("style"),
+    `for version ${(central.version / 10).toFixed(1)}`,
+    local.version !== central.version && `locally for ${(local.version / 10).toFixed(1)}`,
+    `by version ${(central.madeBy / 10).toFixed(1)}`,
+  ]);
+  if (flags & IS_ENCRYPTED || (method !== STORED && method !== DEFLATE)) {
+    const variant = flags & IS_ENCRYPTED ? `encrypted ${methodName}` : methodName;
+    out.member(CONTENT).value({ style, variant }, start, end, data);
+    // Nothing checks these.
+    entries.describe("size", central.start, `${size}`);
+    entries.describe("checksum", central.start, `0x${checksum.toString(16)}`);
+  } else out.member(CONTENT).value({ style }, start, end, packed(fileName, data, central));
+  const extraAt = local.start + 30 + local.name.length;
+  entries.describe("time", local.start + 10, both("time"));
+  entries.describe("owner", extraAt, both("owner"));
+  entries.describe("extra", extraAt, both("extra"));
+  entries.describe("local_header", local.start, deviations(local, central));
+  if (!isListed) return;
+  const { type, mode } = attributesOf(central);
+  entries.describe("type", central.start + 41, type);
+  entries.describe("mode", central.start + 40, mode);
+  entries.describe("system", central.start + 5, SYSTEMS[central.system] ?? `${central.system}`);
+  entries.describe("comment", central.start + 32, central.comment, METADATA_TEXT);
+}
+
+/** With a data descriptor, a local header may have 0 for each of these. */
+const NUMBERS = ["checksum", "packedSize", "size"] as const;
+
+function filledNumbers(local: Header): string {
+  return `a local ${NUMBERS.filter((one) => local[one] !== 0)
+    .map(inWords)
+    .join(" and ")}`;
+}
+
+function inWords(field: string): string {
+  return field.replace("Size", " size");
+}
+
+/** Where the local header contradicts the directory. */
+function deviations(local: Header, central: Header): string {
+  const isLeftOut = (one: (typeof NUMBERS)[number]) => local.flags & HAS_DESCRIPTOR && !local[one];
+  const fields = ["method", ...NUMBERS.filter((one) => !isLeftOut(one))] as const;
+  return phrases([
+    !areEqual(local.name, central.name) && `name "${escaped(local.name)}"`,
+    ((local.flags ^ central.flags) & ~HAS_DESCRIPTOR) !== 0 &&
+      `flags ${local.flags} for ${central.flags}`,
+    ...fields.map(
+      (one) => local[one] !== central[one] && `${inWords(one)} ${local[one]} for ${central[one]}`,
+    ),
+  ]);
+}
+
+/** Passes the checksum and sizes after a content, and says which of four forms they have. */
+function readDescriptor(input: Cursor, { checksum, packedSize, size }: Header): string {
+  const { bytes, at } = input;
+  for (const skipped of hasNumbers(bytes, at, [DESCRIPTOR, 4]) ? [4, 0] : [0]) {
+    for (const width of [8, 4]) {
+      if (!hasNumbers(bytes, at + skipped, [checksum, 4], [packedSize, width], [size, width]))
+        continue;
+      input.skip(skipped + 4 + 2 * width);
+      return `a data descriptor${width === 8 ? " of zip64" : ""}${skipped ? "" : " without a signature"}`;
+    }
+  }
+  throw new Broken(at, "the data descriptor has another checksum or size than the directory");
+}
+
+function packed(fileName: string, data: Uint8Array, { method, checksum, size }: Header): Packed {
+  return {
+    fileName,
+    check: `${checksum} ${size}`,
+    async unpack(inflate) {
+      const content = method === STORED ? data : await inflate(data, "deflate-raw");
+      if (content.length !== size) {
+        throw new Broken(
+          0,
+          `it has ${plural(content.length, "byte")}, but its header says ${size}`,
+        );
+      }
+      if (crc32(content) !== checksum) throw new Broken(0, "its checksum is wrong");
+      return content;
+    },
+  };
+}
