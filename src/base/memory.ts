@@ -25,7 +25,7 @@ export function enlarged<C extends Column>(column: C, length: number): C {
   return larger;
 }
 
-type Column = Uint8Array | Int32Array | Uint32Array;
+type Column = Uint8Array | Uint16Array | Int32Array | Uint32Array;
 
 /**
  * Returns the column with at least twice the room, and room for at least `room` elements. New elements are 0, and the old

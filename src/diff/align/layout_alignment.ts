@@ -2,6 +2,7 @@ import { concatenated, countDifferences } from "../../base/bytes.ts";
 import { Pieces, type Work } from "../../base/work.ts";
 import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
 import { LayoutFields } from "../../formats/kaitai/layout/layout_fields.ts";
+import type { SkippedRun } from "../../formats/kaitai/walk/quick_elements.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { haveSameBytes } from "../../formats/kaitai/walk/same_fields.ts";
 import { type Alignment, aligningFields, type NoAlignment } from "./align.ts";
@@ -60,7 +61,12 @@ function countFields(
   changes: readonly Change[],
 ): Pick<Alignment, "root_fields" | "knock_on_fields"> {
   let [root_fields, knock_on_fields, next, shift] = [0, 0, 0, 0];
-  const skipped = new Map(ours.skipped.map(({ row, leaves }) => [row, leaves]));
+  const leavesIn = ({ counts }: SkippedRun) =>
+    ours.kinds.all.reduce(
+      (sum, kind) => sum + (isComparedLeaf(kind) ? (counts[kind.id] ?? 0) : 0),
+      0,
+    );
+  const skipped = new Map(ours.skipped.map(({ row, run }) => [row, leavesIn(run)]));
   for (let at = 0; at < ours.size; at++) {
     if (!isComparedLeaf(ours.kind(at))) continue;
     const [start, end] = [ours.start(at) >>> 3, (ours.start(at + 1) + 7) >>> 3];

@@ -6,6 +6,7 @@ import { readingDump } from "../../formats/kaitai/read_dump.ts";
 import { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { haveSameUnread } from "../../formats/kaitai/walk/same_fields.ts";
 import { isCertainElement } from "../../formats/path.ts";
+import type { Span } from "../../formats/tree.ts";
 import type { LayoutDifferences } from "../align/layout_differences.ts";
 import { equalStretches } from "./equal_stretches.ts";
 import type { TwoFiles } from "./files_findings.ts";
@@ -34,12 +35,18 @@ export function* readingBoth(
   const isServed = kinds.layout.most_steps !== undefined;
   // The element that --only names must be found.
   const isChosen = kinds.selection.only.some(({ path }) => path?.some(isCertainElement));
-  for (let equal = isServed || isChosen ? [] : equalStretches(files, blockBytes); ; equal = []) {
-    const ours = (yield* readingDump(kinds, files[0], equal[0])).withoutLeftovers();
-    const theirs = (yield* readingDump(kinds, files[1], equal[1])).withoutLeftovers();
-    const isWhole = ours.skipped.length + theirs.skipped.length === 0;
+  const none: [Span[], Span[]] = [[], []];
+  for (
+    let equal = isServed || isChosen ? none : equalStretches(files, blockBytes);
+    ;
+    equal = none
+  ) {
+    const ours = (yield* readingDump(kinds, files[0], { stretches: equal[0] })).withoutLeftovers();
+    const same = { stretches: equal[1], runs: ours.skipped.map(({ run }) => run) };
+    const theirs = (yield* readingDump(kinds, files[1], same)).withoutLeftovers();
+    const isWhole = ours.skipped.length === 0;
     const isFit = fitsAlike(ours, theirs);
-    if (isWhole || (isFit && haveSameRuns(ours, theirs))) {
+    if (isWhole || (isFit && ours.skipped.length === theirs.skipped.length)) {
       let inOrder = yield* comparingInOrder(ours, theirs);
       let difference = firstWrong(inOrder);
       const paired = difference && (yield* comparingFields(ours, theirs));
@@ -57,18 +64,6 @@ export function* readingBoth(
     }
     for (const fields of [ours, theirs]) fields.release();
   }
-}
-
-/** Whether both dumps have skipped the same bytes, as the same kinds of elements. */
-function haveSameRuns(ours: ReadFields, theirs: ReadFields): boolean {
-  return (
-    ours.skipped.length === theirs.skipped.length &&
-    ours.skipped.every(({ row, stretch, start, end }, i) => {
-      const other = theirs.skipped[i];
-      const isAlike = other?.stretch === stretch && other.start === start && other.end === end;
-      return isAlike && ours.kind(row) === theirs.kind(other.row);
-    })
-  );
 }
 
 /** Whether the elements that were skipped before the first difference have the same places in both dumps, and don't include it. */

@@ -1,9 +1,9 @@
 import { finished, Pieces, type Work } from "../../base/work.ts";
 import { type Scope, type Selection, WHOLE } from "../selection.ts";
-import type { Span } from "../tree.ts";
 import { FieldKinds, optionOf } from "./layout/field_kinds.ts";
 import type { LayoutFile } from "./layout/read_layout.ts";
 import { LayoutTree } from "./layout_tree.ts";
+import type { EqualParts } from "./walk/quick_elements.ts";
 import { ReadFields } from "./walk/read_fields.ts";
 
 /** Reads a dump alone, without pauses. */
@@ -15,7 +15,7 @@ export function readDump(layout: LayoutFile, dump: Uint8Array, selection?: Selec
 export function* readingDump(
   kinds: FieldKinds,
   dump: Uint8Array,
-  equal: readonly Span[] = [],
+  equal?: EqualParts,
 ): Work<ReadFields> {
   const fields = yield* ReadFields.of(kinds, dump, equal);
   const { root } = kinds.selection;

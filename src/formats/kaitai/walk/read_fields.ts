@@ -1,8 +1,7 @@
-import { enlarged, releaseLarge } from "../../../base/memory.ts";
+import { releaseLarge } from "../../../base/memory.ts";
 import type { Work } from "../../../base/work.ts";
 import { unnamedPath } from "../../dump/unnamed_bytes.ts";
 import { decodeValue } from "../../dump/value.ts";
-import type { Span } from "../../tree.ts";
 import { DumpFault } from "../expressions/dump_expressions.ts";
 import type { LayoutValue, ReadStruct } from "../expressions/layout_value.ts";
 import {
@@ -14,8 +13,11 @@ import {
 } from "../layout/field_kinds.ts";
 import { type FieldExtent, type LayoutField, mayHaveLeftover } from "../layout/field_type.ts";
 import { unusedAfter, unusedType } from "../layout/unused_bits.ts";
+import { BATCH } from "./element_reader.ts";
+import { FieldRows } from "./field_rows.ts";
 import type { FoundField } from "./found_field.ts";
-import { SkippedElements, type SkippedRun } from "./skipped_elements.ts";
+import { type EqualParts, QuickElements, type SkippedRun } from "./quick_elements.ts";
+import { alignToByte } from "./read_bits.ts";
 import { DumpWalk, type LayoutBreach } from "./walk_dump.ts";
 import type { WalkFrame } from "./walk_frame.ts";
 
@@ -42,21 +44,16 @@ const MOST_LEFTOVERS = 1000;
 
 const SHOWN_VALUES = 40;
 const SHOWN_CHARACTERS = 256;
-const FIRST_SIZE = 1024;
-/** Marks the ids of structures. */
-const STRUCT = 1 << 30;
 
 /**
  * The fields and structures of a dump, numbered from 0 in its order: a structure comes before its parts. They cover the dump up to
- * byte `end`, because unused bits and bytes without a name are fields too. Twelve bytes for each, since a dump may have millions.
- * Positions are in bits.
+ * byte `end`, because unused bits and bytes without a name are fields too. Positions are in bits.
  */
 export class ReadFields {
   readonly dump: Uint8Array;
   /** The same with all leftovers. If the layout doesn't fit, these may be anything. */
   readonly written: Uint8Array;
   readonly kinds: FieldKinds;
-  size = 0;
   private end = 0;
   /** Why it can't be read any further; null if it was read to its end. */
   fault: string | null = null;
@@ -69,41 +66,44 @@ export class ReadFields {
   /** The first leftovers that aren't padding. */
   readonly leftovers: Leftover[] = [];
   /** The elements that weren't read; none if the dump was read in full. */
-  skipped: readonly SkippedRun[] = [];
+  readonly skipped: { readonly row: number; readonly run: SkippedRun }[] = [];
   /** The dump with padding in their places; null if there are none. */
   private padded: Uint8Array | null = null;
 
-  private kindIds = new Uint32Array(FIRST_SIZE);
-  private indexes = new Int32Array(FIRST_SIZE);
-  /** Where a field starts; for a structure, the number after its last part. */
-  private places = new Uint32Array(FIRST_SIZE);
+  private readonly rows: FieldRows;
+  /** For {@link without}: how many elements are left out before each one in its list. */
+  private readonly gone: Int32Array | null = null;
   private endBit = 0;
   /** The structure that has the last field. */
   private holder: ReadStruct | null = null;
   private readonly counts: number[] = [];
-  private kindsSeen = 0;
   private readonly open: OpenStruct[] = [];
 
   private constructor(kinds: FieldKinds, dump: Uint8Array) {
     this.dump = dump;
     this.written = dump;
     this.kinds = kinds;
+    this.rows = new FieldRows(kinds.all);
     const { main } = kinds;
     this.open.push({ struct: null, kind: main, at: this.add(main, -1, 0) });
   }
 
   /**
    * Reads a dump, with pauses. Two dumps can only be compared if they have the same `kinds`. Elements of lists may be skipped in the
-   * `equal` stretches.
+   * `equal` parts.
    */
-  static *of(kinds: FieldKinds, dump: Uint8Array, equal: readonly Span[] = []): Work<ReadFields> {
+  static *of(
+    kinds: FieldKinds,
+    dump: Uint8Array,
+    equal: EqualParts = { stretches: [] },
+  ): Work<ReadFields> {
     const fields = new ReadFields(kinds, dump);
     const walk = new DumpWalk(kinds.layout, dump);
     if (kinds.hasValues) walk.withValues();
-    if (equal.length > 0) {
-      const skipper = new SkippedElements(dump, equal);
-      fields.skipped = skipper.runs;
-      walk.withSkipping((frame, list) => fields.skip(skipper, frame, list));
+    // A server bounds its time by the steps of the walk.
+    if (kinds.layout.most_steps === undefined) {
+      const quick = new QuickElements(dump, kinds, walk.expressions, equal);
+      walk.withSkipping((frame, list) => fields.takeElements(quick, frame, list));
     }
     try {
       for (let reached = walk.step(); reached !== "end"; reached = walk.step()) {
@@ -120,13 +120,17 @@ export class ReadFields {
     fields.unnamed_end = dump.length - fields.end;
     if (fields.fault === null) fields.skipTo(dump.length);
     while (fields.open.length > 0) fields.leave();
-    fields.places[fields.size] = 8 * dump.length;
+    fields.rows.finish(8 * dump.length);
     return fields;
+  }
+
+  get size(): number {
+    return this.rows.size;
   }
 
   /** Frees the memory of these fields, and of those made from them by `in` or `withoutLeftovers`. */
   release(): void {
-    releaseLarge(this.kindIds, this.indexes, this.places);
+    this.rows.release();
     if (this.padded !== null) releaseLarge(this.padded);
   }
 
@@ -138,23 +142,25 @@ export class ReadFields {
   /** The same fields, with the indexes that they would have if their lists lacked these elements. */
   without(elements: ReadonlySet<number>): ReadFields {
     if (elements.size === 0) return this;
-    const indexes = this.indexes.slice(0, this.size);
+    const gone = new Int32Array(this.size);
     for (const first of elements) {
       // An earlier element of the same list has done it.
-      if (indexes[first] !== this.index(first)) continue;
+      if (gone[first] !== 0) continue;
       const { field } = this.kind(first);
-      let [at, index] = [first, this.index(first)];
-      for (; at < this.size && this.kind(at).field === field; at = this.next(at)) {
-        if (this.index(at) < index) break;
-        indexes[at] = elements.has(at) ? index : index++;
-      }
+      const isInList = (at: number) => at < this.size && this.kind(at).field === field;
+      let [at, count] = [first, 0];
+      do {
+        gone[at] = count;
+        if (elements.has(at)) count++;
+        at = this.next(at);
+      } while (isInList(at));
     }
-    return Object.assign(this.in(this.dump), { indexes });
+    return Object.assign(this.in(this.dump), { gone });
   }
 
-  /** Gives a field another kind with the same type. */
+  /** Gives a field another kind with the same origin. */
   relabel(at: number, kind: FieldKind): void {
-    this.kindIds[at] = kind.id | ((this.kindIds[at] as number) & STRUCT);
+    this.rows.setKind(at, kind);
   }
 
   /** The same fields without leftovers, so that only values are compared. */
@@ -177,21 +183,17 @@ export class ReadFields {
   }
 
   kind(at: number): FieldKind {
-    return this.kinds.all[(this.kindIds[at] as number) & ~STRUCT] as FieldKind;
-  }
-
-  private isStruct(at: number): boolean {
-    return ((this.kindIds[at] as number) & STRUCT) !== 0;
+    return this.rows.kind(at);
   }
 
   /** The index in a list; -1 outside of lists. */
   index(at: number): number {
-    return this.indexes[at] as number;
+    return this.rows.index(at) - (this.gone?.[at] ?? 0);
   }
 
   /** The number after its last part. */
   next(at: number): number {
-    return this.isStruct(at) ? (this.places[at] as number) : at + 1;
+    return this.rows.next(at);
   }
 
   /** The first field from `from` on that must be equal; `until` if there is none before that. */
@@ -205,9 +207,7 @@ export class ReadFields {
 
   /** Its first bit. At `size`, where the last field ends. */
   start(at: number): number {
-    let first = at;
-    while (first < this.size && this.isStruct(first)) first++;
-    return this.places[first] as number;
+    return this.rows.start(at);
   }
 
   /** The bytes from the field `from` up to the field `until`; a bit field's first byte may belong to others too. */
@@ -327,20 +327,39 @@ export class ReadFields {
     this.endBit = type.kind === "bits" ? start + type.bits : 8 * found.end;
   }
 
-  /** Adds the next elements of a list as one row, if they can be skipped. */
-  private skip(skipper: SkippedElements, frame: WalkFrame, list: LayoutField): boolean {
-    const { struct, io, element: index } = frame;
-    if (!skipper.isInStretch(frame) || this.endBit !== 8 * io.at) return false;
+  /** Adds the next elements of a list without the walk, and moves the frame past them. Returns the number of their rows. */
+  private takeElements(quick: QuickElements, frame: WalkFrame, list: LayoutField): number {
+    const { struct, io } = frame;
     const holder = this.open[struct.depth];
-    if (holder === undefined || (struct.depth > 0 && holder.struct !== struct)) return false;
-    const [element, other] = holder.kind.inner.get(list) ?? [];
-    if (element === undefined || other !== undefined) return false;
-    if (!skipper.skip(frame, element, this.size, this.kindsSeen, this.counts)) return false;
+    if (holder === undefined || (struct.depth > 0 && holder.struct !== struct)) return 0;
+    const found = quick.next(frame, holder.kind, list);
+    if (found === null) return 0;
+    this.skipTo(io.at);
     this.enter(struct);
-    this.add(this.kinds.skipped(element), index, this.endBit);
+    const before = this.size;
+    if ("rows" in found) this.addBatch(found.rows);
+    else this.addRun(found, frame.element);
+    alignToByte(io);
+    io.at = "rows" in found ? found.end : io.at + found.end - found.start;
+    frame.element += found.count;
     this.end = io.at;
     this.endBit = 8 * io.at;
-    return true;
+    return this.size - before;
+  }
+
+  private addBatch(size: number): void {
+    const { ids, indexes, starts, sizes } = BATCH;
+    for (let i = 0; i < size; i++) {
+      const kind = this.kinds.all[ids[i] as number] as FieldKind;
+      const at = this.add(kind, indexes[i] as number, starts[i] as number);
+      if (kind.leaf === null) this.rows.close(at, at + (sizes[i] as number));
+    }
+  }
+
+  private addRun(run: SkippedRun, index: number): void {
+    this.skipped.push({ row: this.add(this.kinds.skipped(run.element), index, this.endBit), run });
+    for (const [id, count] of run.counts.entries())
+      this.counts[id] = (this.counts[id] ?? 0) + count;
   }
 
   private addLeftover(
@@ -381,22 +400,9 @@ export class ReadFields {
     if (part !== null) this.skipTo(part.io.end);
   }
 
-  private add(kind: FieldKind, index: number, place: number): number {
-    const at = this.size++;
-    if (this.size === this.places.length) this.grow();
-    if (this.count(kind) === 0) this.kindsSeen++;
+  private add(kind: FieldKind, index: number, bit: number): number {
     this.counts[kind.id] = this.count(kind) + 1;
-    this.kindIds[at] = kind.leaf === null ? kind.id | STRUCT : kind.id;
-    this.indexes[at] = index;
-    this.places[at] = place;
-    return at;
-  }
-
-  private grow(): void {
-    const size = 2 * this.places.length;
-    this.kindIds = enlarged(this.kindIds, size);
-    this.indexes = enlarged(this.indexes, size);
-    this.places = enlarged(this.places, size);
+    return this.rows.add(kind, index, bit);
   }
 
   /** Ends the structures that `holder` isn't in, and begins those that it is in. */
@@ -415,14 +421,14 @@ export class ReadFields {
       const { field, type, index } = struct;
       const holder = struct.holder as ReadStruct;
       const kind = kinds.of(outer.kind, field as LayoutField, type, holder);
-      open.push({ struct, kind, at: this.add(kind, index, 0) });
+      open.push({ struct, kind, at: this.add(kind, index, this.endBit) });
     }
     return open.at(-1) as OpenStruct;
   }
 
   private leave(): void {
     const struct = this.open.pop();
-    if (struct !== undefined) this.places[struct.at] = this.size;
+    if (struct !== undefined) this.rows.close(struct.at, this.size);
   }
 
   /** Adds the bits and bytes before byte `offset` that no field has. They belong to the structure whose size includes them. */

@@ -24,13 +24,15 @@ export interface LayoutBreach {
   readonly rule: string;
 }
 
-/** May move a frame past the next elements of its list; returns whether it did. */
-type Skip = (frame: WalkFrame, list: LayoutField) => boolean;
+/** May move a frame past the next elements of its list. Returns how many fields it has read for that; 0 if the frame stays. */
+type Skip = (frame: WalkFrame, list: LayoutField) => number;
 
 /** How many breaches are kept. */
 const LISTED_BREACHES = 10;
 /** Units for each field of a structure, though its condition may be false or its list empty. */
 const ENTERED_UNITS = 4;
+/** Units for a field that is read in a batch. */
+const QUICK_UNITS = 4;
 
 /** Reads a dump field by field. Bytes that the layout doesn't describe are skipped. */
 export class DumpWalk {
@@ -39,6 +41,7 @@ export class DumpWalk {
   readonly breaches: LayoutBreach[] = [];
   /** The first constant with other bytes, such as a magic number, unless the layout ignores it. */
   wrongConstant: LayoutBreach | null = null;
+  readonly expressions: DumpExpressions;
 
   /** The structures around the current field, the innermost at `depth`. Frames beyond it are reused. */
   private readonly frames: WalkFrame[];
@@ -49,7 +52,6 @@ export class DumpWalk {
 
   private readonly layout: LayoutFile;
   private readonly dump: Uint8Array;
-  private readonly expressions: DumpExpressions;
   private readonly plain: PlainReader;
   private readonly effort: Effort;
   private readonly structs: StructReader;
@@ -202,7 +204,9 @@ export class DumpWalk {
 
   private isSkipping(frame: WalkFrame, field: LayoutField): boolean {
     if (this.skip === null || frame.element === 0 || frame.isKept || this.asides > 0) return false;
-    return field.repeat?.kind !== "until" && this.skip(frame, field);
+    const fields = field.repeat?.kind === "until" ? 0 : this.skip(frame, field);
+    this.effort.spend(fields * QUICK_UNITS);
+    return fields > 0;
   }
 
   /** Begins a field; false if its condition doesn't hold. */

@@ -1,0 +1,319 @@
+import type { DumpExpressions } from "../expressions/dump_expressions.ts";
+import type { LayoutValue, ReadStruct } from "../expressions/layout_value.ts";
+import type { Expression } from "../expressions/parse_expression.ts";
+import type { FieldKind } from "../layout/field_kinds.ts";
+import type { FieldType, LayoutField, LayoutType, ValidRule } from "../layout/field_type.ts";
+import { mainOf } from "../layout/layout_names.ts";
+import { type Input, KnownResults, keyAt, namesIn } from "./known_results.ts";
+
+/** How the bytes of a kind of fields are passed. */
+export type Form = "fixed" | "bits" | "constant" | "sized" | "terminated" | "rest" | "struct";
+
+/** A size or count; undefined or negative if only the walk can tell. */
+export interface Amount {
+  get(): number | undefined;
+}
+
+/** A field with one of its types. All plans have all members, so that the reader's code stays quick. */
+export interface TypePlan {
+  readonly form: Form;
+  readonly kind: FieldKind;
+  /** Of "fixed", its bytes; of "bits", its bits; of "terminated", the last byte. */
+  readonly number: number;
+  readonly isLittleEndian: boolean;
+  /** Of "sized", and of a structure with a size of its own. */
+  readonly size: Amount | null;
+  /** Of "struct". */
+  readonly parts: readonly FieldPlan[];
+}
+
+/** A field of a structure in an element, or the element's own field. */
+export class FieldPlan implements Input {
+  readonly field: LayoutField;
+  /** The kind of its structure. */
+  readonly outer: FieldKind;
+  readonly isOfBits: boolean;
+  /** The plan of a field without condition, list, switch or rule, once it is known. */
+  simple: TypePlan | null = null;
+  condition: KnownResults<boolean> | null = null;
+  count: Amount | null = null;
+  /** Gives the type that a switch chooses. */
+  choice: KnownResults<FieldType | null> | null = null;
+  valid: KnownResults<boolean> | null = null;
+  /** null for a type that only the walk can read. */
+  readonly types = new Map<FieldType | null, TypePlan | null>();
+  /** The field whose structure has it; null for the element's own field. */
+  readonly around: FieldPlan | null;
+  /** How many structures of the element are around it. */
+  readonly level: number;
+  /** All fields of its structure, and how many come before it. */
+  private readonly siblings: ReadonlyMap<string, FieldPlan>;
+  private readonly place: number;
+
+  /** Whether an expression needs its value. Then the reader leaves it in the following members. */
+  isNeeded = false;
+  /** Its bits as a number; null if its condition is false, undefined if it is too long. */
+  key: number | null | undefined = null;
+  kind: FieldKind | null = null;
+  start = 0;
+  end = 0;
+
+  /** `siblings` has the earlier fields so far. */
+  constructor(
+    field: LayoutField,
+    outer: FieldKind,
+    around: FieldPlan | null,
+    siblings: ReadonlyMap<string, FieldPlan>,
+  ) {
+    this.field = field;
+    this.outer = outer;
+    this.around = around;
+    this.level = around === null ? 0 : around.level + 1;
+    this.siblings = siblings;
+    this.place = siblings.size;
+    this.isOfBits = field.type.kind === "bits";
+  }
+
+  /** An earlier field of the same structure. */
+  earlier(name = ""): FieldPlan | undefined {
+    const found = this.siblings.get(name);
+    return found !== undefined && found.place < this.place ? found : undefined;
+  }
+}
+
+/** A value from outside the list. It stays the same while the list is read. */
+interface OuterValue {
+  /** From the structure that has the list. */
+  readonly names: readonly string[];
+  key: unknown;
+}
+
+/** Deeper structures are for the walk: a type may contain itself. */
+export const MOST_LEVELS = 8;
+
+/** Thrown while planning a field that only the walk can read. */
+class Unplanned {}
+
+/**
+ * Plans how to pass the elements of one list, from the kinds of fields that the walk has found. An expression may use earlier fields of
+ * its own structure, and single values from outside the list. The walk's evaluator gives all results.
+ */
+export class ElementPlans {
+  /** null if only the walk can read the elements. */
+  readonly element: FieldPlan | null;
+  readonly outerValues: OuterValue[] = [];
+  /** Whether a text may have bytes after its terminator that the layout lets differ. */
+  hasLeftovers = false;
+  private holder: ReadStruct;
+  private readonly dump: Uint8Array;
+  private readonly expressions: DumpExpressions;
+  private readonly typeOf: (type: FieldType, plan: FieldPlan) => LayoutType | null;
+
+  /** `typeOf` gives the structure that a type names; null if the walk reads it as one value. */
+  constructor(
+    dump: Uint8Array,
+    expressions: DumpExpressions,
+    typeOf: ElementPlans["typeOf"],
+    [holder, outer, list]: readonly [ReadStruct, FieldKind, LayoutField],
+  ) {
+    this.dump = dump;
+    this.expressions = expressions;
+    this.typeOf = typeOf;
+    this.holder = holder;
+    const element = new FieldPlan(list, outer, null, new Map());
+    this.element = element.isOfBits ? null : planned(() => this.withRules(element));
+  }
+
+  /** Takes the structure whose list is read next. */
+  enter(holder: ReadStruct): void {
+    this.holder = holder;
+    for (const value of this.outerValues) value.key = keyAt(holder, value.names);
+  }
+
+  /** null if only the walk can read this type, or if it must find its kind first. */
+  ofType(plan: FieldPlan, type: FieldType | null): TypePlan | null {
+    const known = plan.types.get(type);
+    if (known !== undefined) return known;
+    const { field, outer, condition, choice, valid } = plan;
+    const read = type?.kind === "own" ? this.typeOf(type, plan) : type;
+    const isIt = (one: FieldKind) =>
+      type === null ? one.leaf?.label === "nothing" : one.type === read;
+    const kind = outer.inner.get(field)?.find(isIt);
+    if (kind === undefined) return null;
+    const made = planned(() => this.typePlan(plan, kind, type));
+    plan.types.set(type, made);
+    if (field.repeat === null && (condition ?? choice ?? valid) === null) plan.simple = made;
+    return made;
+  }
+
+  private typePlan(plan: FieldPlan, kind: FieldKind, type: FieldType | null): TypePlan {
+    const made = (form: Form, more: Partial<TypePlan> = {}): TypePlan => {
+      const { number = 0, isLittleEndian = false, size = null, parts = [] } = more;
+      return { form, kind, number, isLittleEndian, size, parts };
+    };
+    if (type === null) return made("fixed");
+    if (type.kind === "contents") return made("constant");
+    if (type.kind === "switch") throw new Unplanned();
+    if (type.kind === "bits" || "bytes" in type) {
+      const { isLittleEndian } = type;
+      if (type.kind === "bits") return made("bits", { isLittleEndian, number: type.bits });
+      return made("fixed", { isLittleEndian, number: type.bytes });
+    }
+    const rule = type.extent?.size ?? null;
+    const size = rule && this.amount(plan, rule);
+    if (type.kind === "own") {
+      const { extent, parent } = type;
+      const isBare = extent === null || (size && (extent.terminator ?? extent.pad) === null);
+      if (!isBare || parent !== null) throw new Unplanned();
+      return made("struct", { size, parts: this.partsOf(plan, kind) });
+    }
+    this.hasLeftovers ||= plan.field.ignoredLeftover !== null;
+    const { isToEnd, terminator, consume } = type.extent;
+    if (size !== null || isToEnd) return made(size === null ? "rest" : "sized", { size });
+    if (terminator?.length !== 1 || !consume) throw new Unplanned();
+    return made("terminated", { number: terminator[0] as number });
+  }
+
+  private partsOf(around: FieldPlan, kind: FieldKind): FieldPlan[] {
+    const type = kind.type as LayoutType;
+    if (type.params.length > 0 || around.level === MOST_LEVELS) throw new Unplanned();
+    const earlier = new Map<string, FieldPlan>();
+    return type.fields.map((field) => {
+      const plan = this.withRules(new FieldPlan(field, kind, around, earlier));
+      const { condition, repeat } = field;
+      if (repeat?.kind === "until") throw new Unplanned();
+      if (repeat?.kind === "count") plan.count = this.amount(plan, repeat.rule);
+      plan.condition =
+        condition &&
+        this.results(plan, [condition], (self) => this.expressions.holds(condition, self, field));
+      earlier.set(field.id, plan);
+      return plan;
+    });
+  }
+
+  /** Adds the rules that hold for each element of a field. */
+  private withRules(plan: FieldPlan): FieldPlan {
+    const { expressions } = this;
+    const { field } = plan;
+    const { type, valid } = field;
+    const types =
+      type.kind === "switch" ? [type.other, ...type.cases.map(([, one]) => one)] : [type];
+    // A size is planned with its type, when the fields that it needs were passed already.
+    const sizes = types.flatMap((one) => (one && "extent" in one && one.extent?.size) || []);
+    for (const [name] of sizes.flatMap(namesIn)) {
+      const earlier = plan.earlier(name);
+      if (earlier !== undefined) earlier.isNeeded = true;
+    }
+    if (type.kind === "switch") {
+      if (types.some((one) => one?.kind === "bits" || one?.kind === "switch"))
+        throw new Unplanned();
+      const rules = [type.on, ...type.cases.map(([key]) => key)];
+      plan.choice = this.results(plan, rules, (self) => expressions.chosen(type, self, field, -1));
+    }
+    if (valid.length === 0) return plan;
+    const isValid = (self: ReadStruct) => expressions.isValid(self, field, -1, this.valueOf(plan));
+    plan.valid = this.results(plan, valid.flatMap(rulesOf), isValid, [needed(plan)]);
+    return plan;
+  }
+
+  private amount(plan: FieldPlan, rule: Expression): Amount {
+    if (rule.kind === "value" && typeof rule.value === "number") {
+      return new Constant(rule.value);
+    }
+    const named = rule.kind === "name" ? plan.earlier(rule.name) : undefined;
+    const type = named?.field.enum === null ? named.field.type : null;
+    if (named && type?.kind === "integer" && !type.isSigned) return new Length(needed(named));
+    return this.results(plan, [rule], (self) => this.expressions.number(rule, self, plan.field));
+  }
+
+  /** `own` has the field itself if the rules may call it `_`. */
+  private results<Result>(
+    plan: FieldPlan,
+    rules: readonly Expression[],
+    evaluate: (self: ReadStruct) => Result,
+    own: readonly FieldPlan[] = [],
+  ): KnownResults<Result> {
+    const fields = new Set(own);
+    const outer = new Set<Input>();
+    for (const names of rules.flatMap(namesIn)) {
+      const [name = ""] = names;
+      const earlier = plan.earlier(name);
+      if (earlier !== undefined) fields.add(needed(earlier));
+      else if (name !== "_" || own.length === 0) outer.add(this.outerValue(plan, names));
+    }
+    const type = plan.outer.type as LayoutType;
+    return new KnownResults([...fields, ...outer], () => {
+      const { holder } = this;
+      if (plan.level === 0) return evaluate(holder);
+      const values = new Map([...fields].map((one) => [one.field.id, this.valueOf(one)]));
+      return evaluate({ ...holder, type, values, parent: holder, root: holder.root ?? holder });
+    });
+  }
+
+  private outerValue(plan: FieldPlan, given: readonly string[]): OuterValue {
+    const { level } = plan;
+    const isParent = level === 1 && given[0] === "_parent";
+    const names = isParent ? given.slice(1) : given;
+    // An imported type has another root.
+    let isRoot = given[0] === "_root";
+    for (let at: FieldPlan | null = plan; at !== null; at = at.around) {
+      isRoot &&= mainOf(at.outer.type as LayoutType) === mainOf(this.holder.type);
+    }
+    const value = { names, key: keyAt(this.holder, names) };
+    if (!(level === 0 || isParent || isRoot) || value.key === undefined) throw new Unplanned();
+    this.outerValues.push(value);
+    return value;
+  }
+
+  private valueOf({ key, kind, start, end }: FieldPlan): LayoutValue {
+    if (key === null) return null;
+    const bytes = this.dump.subarray(start >>> 3, (end + 7) >>> 3);
+    return kind?.leaf?.read(bytes, start & 7)?.value() ?? null;
+  }
+}
+
+class Constant implements Amount {
+  private readonly value: number;
+
+  constructor(value: number) {
+    this.value = value;
+  }
+
+  get(): number {
+    return this.value;
+  }
+}
+
+/** The value of an earlier unsigned field. */
+class Length implements Amount {
+  private readonly plan: FieldPlan;
+
+  constructor(plan: FieldPlan) {
+    this.plan = plan;
+  }
+
+  get(): number | undefined {
+    return this.plan.key ?? undefined;
+  }
+}
+
+function planned<Plan>(make: () => Plan): Plan | null {
+  try {
+    return make();
+  } catch (error) {
+    if (error instanceof Unplanned) return null;
+    throw error;
+  }
+}
+
+/** Only single fields of one plain type can be inputs. */
+function needed(plan: FieldPlan): FieldPlan {
+  const { type, repeat } = plan.field;
+  if (type.kind === "own" || type.kind === "switch" || repeat !== null) throw new Unplanned();
+  plan.isNeeded = true;
+  return plan;
+}
+
+function rulesOf(valid: ValidRule): readonly Expression[] {
+  return "rule" in valid ? [valid.rule] : "rules" in valid ? valid.rules : [];
+}

@@ -1,0 +1,223 @@
+import type { FieldKind } from "../layout/field_kinds.ts";
+import { unusedAfter, unusedType } from "../layout/unused_bits.ts";
+import type { ElementPlans, FieldPlan, TypePlan } from "./element_plan.ts";
+
+/** Stands for an element that the walk must read: it has something new or unusual, or it breaks a rule. */
+const UNKNOWN = -1;
+
+/** A batch has at most this many rows. */
+const MOST_ROWS = 8192;
+/** A field of up to this many bits has a key. */
+const KEY_BITS = 48;
+
+/** The rows of the last batch. They are used before the next one is read, so all readers share them. */
+export const BATCH = {
+  ids: new Uint32Array(MOST_ROWS),
+  indexes: new Int32Array(MOST_ROWS),
+  /** The first bit of a field or structure. */
+  starts: new Uint32Array(MOST_ROWS),
+  /** The number of rows of a structure. */
+  sizes: new Uint32Array(MOST_ROWS),
+};
+
+/** Elements in {@link BATCH}. */
+export interface Batch {
+  readonly count: number;
+  readonly rows: number;
+  /** The byte after them. */
+  readonly end: number;
+}
+
+/**
+ * Reads the elements of a list as the walk would, several times as fast: it makes no structures and no values. It gives up on an element
+ * rather than explain a fault. Positions are in bits.
+ */
+export class ElementReader {
+  private readonly dump: Uint8Array;
+  private readonly plans: ElementPlans;
+  private readonly unnamed: FieldKind;
+  private rows = 0;
+  /** The last bit field. */
+  private bits: TypePlan | null = null;
+  /** Whether a structure has ended inside a byte. Its rest counts as unused, which is wrong if a bit field follows. */
+  private isInByte = false;
+  /** Whether the current limit is the end of a structure with a size. */
+  private isSized = false;
+
+  constructor(dump: Uint8Array, plans: ElementPlans, unnamed: FieldKind) {
+    this.dump = dump;
+    this.plans = plans;
+    this.unnamed = unnamed;
+  }
+
+  /**
+   * Reads at most `most` elements from byte `start` on that end by byte `end`; the first has this `index`. The last one is left to the
+   * walk, which then is in the state that it would have reached alone.
+   */
+  read(start: number, end: number, index: number, most: number, isInByte: boolean): Batch {
+    const { element } = this.plans;
+    this.rows = 0;
+    this.isInByte = isInByte;
+    this.isSized = false;
+    let [at, count, last, lastRow] = [8 * start, 0, 8 * start, 0];
+    while (element !== null && count < most) {
+      const { rows } = this;
+      const next = this.readElement(element, index + count, at, 8 * end);
+      // Empty elements are for the walk, which bounds their number.
+      if (next <= at) break;
+      last = at;
+      lastRow = rows;
+      at = next;
+      count++;
+    }
+    return { count: Math.max(0, count - 1), rows: lastRow, end: last / 8 };
+  }
+
+  private readField(plan: FieldPlan, start: number, end: number): number {
+    const { condition, count, field } = plan;
+    const isThere = condition === null || condition.get();
+    if (isThere !== true) {
+      plan.key = null;
+      return isThere === false ? start : UNKNOWN;
+    }
+    if (field.repeat === null) return this.readElement(plan, -1, start, end);
+    const size = count === null ? Infinity : (count.get() ?? UNKNOWN);
+    if (size < 0 || (count === null && !this.isSized)) return UNKNOWN;
+    let at = start;
+    for (let index = 0; index < size; index++) {
+      if (count === null && at === end) return this.isInByte ? UNKNOWN : at;
+      const next = this.readElement(plan, index, at, end);
+      if (next <= at) return UNKNOWN;
+      at = next;
+    }
+    return at;
+  }
+
+  private readElement(plan: FieldPlan, index: number, start: number, end: number): number {
+    const chosen = plan.choice === null ? plan.field.type : plan.choice.get();
+    const type = chosen === undefined ? null : this.plans.ofType(plan, chosen);
+    if (type === null) return UNKNOWN;
+    const next = this.readType(plan, type, index, start, end);
+    return next === UNKNOWN || plan.valid === null || plan.valid.get() === true ? next : UNKNOWN;
+  }
+
+  private readType(
+    plan: FieldPlan,
+    type: TypePlan,
+    index: number,
+    start: number,
+    end: number,
+  ): number {
+    const row = this.rows;
+    if (!this.add(type.kind, index, start)) return UNKNOWN;
+    if (type.form === "struct") {
+      const next =
+        type.size === null ? this.readParts(type, start, end) : this.readSized(type, start, end);
+      // A structure without fields has no row.
+      if (this.rows === row + 1) this.rows = row;
+      BATCH.sizes[row] = this.rows - row;
+      return next;
+    }
+    const next = type.form === "fixed" ? start + 8 * type.number : this.endOf(type, start, end);
+    if (next < start || next > end) return UNKNOWN;
+    this.isInByte = false;
+    if (plan.isNeeded) this.keep(plan, type, start, next);
+    return next;
+  }
+
+  private readParts({ kind, parts }: TypePlan, start: number, end: number): number {
+    let at = start;
+    for (let i = 0; i < parts.length && at !== UNKNOWN; i++) {
+      const part = parts[i] as FieldPlan;
+      if ((at & 7) !== 0 && !part.isOfBits) at = this.addUnused(kind, at);
+      if (at === UNKNOWN) break;
+      const { simple } = part;
+      at =
+        simple === null ? this.readField(part, at, end) : this.readType(part, simple, -1, at, end);
+    }
+    if (at === UNKNOWN || (at & 7) === 0) return at;
+    this.isInByte = true;
+    return this.addUnused(kind, at);
+  }
+
+  private readSized(type: TypePlan, start: number, end: number): number {
+    const next = start + 8 * (type.size?.get() ?? UNKNOWN);
+    if (next < start || next > end || this.isInByte) return UNKNOWN;
+    const { isSized, rows } = this;
+    this.isSized = true;
+    const at = this.readParts(type, start, next);
+    this.isSized = isSized;
+    this.isInByte = false;
+    if (at === UNKNOWN || this.rows === rows) return UNKNOWN;
+    return at === next || this.add(this.unnamed, -1, at) ? next : UNKNOWN;
+  }
+
+  private endOf(type: TypePlan, start: number, end: number): number {
+    const { dump } = this;
+    switch (type.form) {
+      case "sized":
+        return start + 8 * (type.size?.get() ?? UNKNOWN);
+      case "terminated":
+        for (let at = start >>> 3; 8 * at < end; at++)
+          if (dump[at] === type.number) return 8 * at + 8;
+        return UNKNOWN;
+      case "bits": {
+        const isTurned = (start & 7) !== 0 && this.bits?.isLittleEndian !== type.isLittleEndian;
+        this.bits = type;
+        return this.isInByte || isTurned ? UNKNOWN : start + type.number;
+      }
+      case "constant": {
+        const { expected } = type.kind.type as { readonly expected: Uint8Array };
+        const at = start >>> 3;
+        for (let i = 0; i < expected.length; i++) if (dump[at + i] !== expected[i]) return UNKNOWN;
+        return start + 8 * expected.length;
+      }
+      default:
+        return this.isSized ? end : UNKNOWN;
+    }
+  }
+
+  /** Leaves a field in its plan, for expressions. */
+  private keep(plan: FieldPlan, type: TypePlan, start: number, end: number): void {
+    const { dump } = this;
+    const { form, isLittleEndian } = type;
+    plan.kind = type.kind;
+    plan.start = start;
+    plan.end = end;
+    // A leading 1 tells values of different lengths apart.
+    let key = form === "fixed" ? 0 : 1;
+    if (form === "bits") {
+      for (let bit = start; bit < end; bit++) {
+        key =
+          2 * key + (((dump[bit >>> 3] as number) >> (isLittleEndian ? bit & 7 : ~bit & 7)) & 1);
+      }
+    } else if (isLittleEndian) {
+      for (let at = (end >>> 3) - 1; 8 * at >= start; at--) key = 256 * key + (dump[at] as number);
+    } else {
+      for (let at = start >>> 3; 8 * at < end && key < 2 ** KEY_BITS; at++) {
+        key = 256 * key + (dump[at] as number);
+      }
+    }
+    plan.key = key < 2 ** KEY_BITS ? key : undefined;
+  }
+
+  /** Adds the rest of the byte after a bit field, and returns its end. */
+  private addUnused(outer: FieldKind, at: number): number {
+    const { kind, isLittleEndian } = this.bits as TypePlan;
+    const type = unusedType(-at & 7, isLittleEndian);
+    const kinds = kind.field && outer.inner.get(unusedAfter(kind.field));
+    const unused = kinds?.find((one) => one.type === type);
+    return unused !== undefined && this.add(unused, -1, at) ? at + (-at & 7) : UNKNOWN;
+  }
+
+  /** Returns false if the batch is full. */
+  private add({ id }: FieldKind, index: number, start: number): boolean {
+    const row = this.rows;
+    if (row === MOST_ROWS) return false;
+    BATCH.ids[row] = id;
+    BATCH.indexes[row] = index;
+    BATCH.starts[row] = start;
+    this.rows++;
+    return true;
+  }
+}

@@ -1,0 +1,123 @@
+import { enlarged, releaseLarge } from "../../../base/memory.ts";
+import { firstOf } from "../../../base/search.ts";
+import type { FieldKind } from "../layout/field_kinds.ts";
+
+const FIRST_SIZE = 1024;
+/** The rows of a block, 16, count their places from one base. */
+const BLOCK_BITS = 4;
+/** Stands for a distance that doesn't fit its column. */
+const FAR = 0xffff;
+
+/** Where the upper bits of the indexes change among the rows of one kind, and to what. */
+interface UpperBits {
+  readonly rows: number[];
+  readonly values: number[];
+}
+
+/**
+ * The table of a dump's fields and structures: each row has a kind, an index and a place. A dump may have many millions, so a row takes
+ * four bytes. Numbers are stored as their distances from a near one.
+ */
+export class FieldRows {
+  size = 0;
+  private readonly kinds: readonly FieldKind[];
+  private ids: Uint8Array | Uint32Array = new Uint8Array(FIRST_SIZE);
+  /** The lowest byte of the index plus 1. */
+  private indexes = new Uint8Array(FIRST_SIZE);
+  /** By the ids of kinds. */
+  private readonly uppers: (UpperBits | undefined)[] = [];
+  /** Of a field, its first bit after the base of its block. Of a structure, its number of rows. */
+  private distances = new Uint16Array(FIRST_SIZE);
+  private bases = new Uint32Array(FIRST_SIZE >> BLOCK_BITS);
+  private readonly far = new Map<number, number>();
+  /** Where the last field ends. */
+  private endBit = 0;
+
+  constructor(kinds: readonly FieldKind[]) {
+    this.kinds = kinds;
+  }
+
+  kind(at: number): FieldKind {
+    return this.kinds[this.ids[at] as number] as FieldKind;
+  }
+
+  index(at: number): number {
+    const low = (this.indexes[at] as number) - 1;
+    const upper = this.uppers[this.kind(at).origin.id];
+    if (upper === undefined) return low;
+    const { rows, values } = upper;
+    return (values[firstOf(rows.length, (i) => (rows[i] as number) > at) - 1] ?? 0) + low;
+  }
+
+  next(at: number): number {
+    return at + (this.kind(at).leaf === null ? this.distance(at) : 1);
+  }
+
+  start(at: number): number {
+    for (let first = at; first < this.size; first++) {
+      if (this.kind(first).leaf === null) continue;
+      return (this.bases[first >> BLOCK_BITS] as number) + this.distance(first);
+    }
+    return this.endBit;
+  }
+
+  /** Returns the number of the row. A structure must get its size by {@link close}. */
+  add(kind: FieldKind, index: number, bit: number): number {
+    const at = this.size++;
+    if (this.size === this.ids.length) this.grow();
+    this.setKind(at, kind);
+    this.indexes[at] = index + 1;
+    if (index >= 0) this.setUpper(at, kind, (index + 1) & ~0xff);
+    if (at % (1 << BLOCK_BITS) === 0) this.bases[at >> BLOCK_BITS] = bit;
+    this.setDistance(at, bit - (this.bases[at >> BLOCK_BITS] as number));
+    return at;
+  }
+
+  /** Says that a structure ends before row `next`. */
+  close(at: number, next: number): void {
+    this.setDistance(at, next - at);
+  }
+
+  finish(endBit: number): void {
+    this.endBit = endBit;
+  }
+
+  /** Another kind must have the same origin. */
+  setKind(at: number, { id }: FieldKind): void {
+    if (id > 0xff && this.ids instanceof Uint8Array) this.ids = Uint32Array.from(this.ids);
+    this.ids[at] = id;
+  }
+
+  release(): void {
+    releaseLarge(this.ids, this.indexes, this.distances, this.bases);
+  }
+
+  private distance(at: number): number {
+    const distance = this.distances[at] as number;
+    return distance === FAR ? (this.far.get(at) as number) : distance;
+  }
+
+  private setDistance(at: number, distance: number): void {
+    const isNear = distance >= 0 && distance < FAR;
+    this.distances[at] = isNear ? distance : FAR;
+    if (!isNear) this.far.set(at, distance);
+  }
+
+  private setUpper(at: number, { id }: FieldKind, value: number): void {
+    const upper = this.uppers[id];
+    if (value === (upper === undefined ? 0 : upper.values[upper.values.length - 1])) return;
+    if (upper === undefined) this.uppers[id] = { rows: [at], values: [value] };
+    else {
+      upper.rows.push(at);
+      upper.values.push(value);
+    }
+  }
+
+  private grow(): void {
+    const size = 2 * this.ids.length;
+    this.ids = enlarged(this.ids, size);
+    this.indexes = enlarged(this.indexes, size);
+    this.distances = enlarged(this.distances, size);
+    this.bases = enlarged(this.bases, size >> BLOCK_BITS);
+  }
+}

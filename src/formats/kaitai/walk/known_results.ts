@@ -1,0 +1,100 @@
+import { DumpFault } from "../expressions/dump_expressions.ts";
+import { EnumValue, type LayoutValue, type ReadStruct } from "../expressions/layout_value.ts";
+import type { Expression } from "../expressions/parse_expression.ts";
+
+/** Something that an expression depends on. */
+export interface Input {
+  /** Equal keys mean equal values. undefined if the value has no such key. */
+  readonly key: unknown;
+}
+
+/** An expression keeps this many results. With more, its inputs hardly repeat. */
+const MOST_RESULTS = 1024;
+
+/** Remembers what an expression gave for the values of its inputs. Most depend on a tag or a flag, which has few values. */
+export class KnownResults<Result> {
+  private readonly inputs: readonly Input[];
+  private readonly evaluate: () => Result;
+  /** One level for each input. The last one has the result under null. */
+  private readonly known = new Map<unknown, unknown>();
+  private size = 0;
+
+  constructor(inputs: readonly Input[], evaluate: () => Result) {
+    this.inputs = inputs;
+    this.evaluate = evaluate;
+  }
+
+  /** undefined if the expression has an error. */
+  get(): Result | undefined {
+    let level: Map<unknown, unknown> | undefined = this.known;
+    for (const { key } of this.inputs) level = level?.get(key) as typeof level;
+    const known = level?.get(null) as Result | undefined;
+    return known === undefined ? this.find() : known;
+  }
+
+  private find(): Result | undefined {
+    try {
+      const result = this.evaluate();
+      if (this.size < MOST_RESULTS) this.keep(result);
+      return result;
+    } catch (error) {
+      if (error instanceof DumpFault) return undefined;
+      throw error;
+    }
+  }
+
+  private keep(result: Result): void {
+    let level = this.known;
+    for (const { key } of this.inputs) {
+      if (key === undefined) return;
+      if (!level.has(key)) level.set(key, new Map());
+      level = level.get(key) as typeof level;
+    }
+    level.set(null, result);
+    this.size++;
+  }
+}
+
+/** The names in an expression, each with the members that follow it: `_root.header.version`. */
+export function namesIn(rule: Expression): string[][] {
+  switch (rule.kind) {
+    case "name":
+      return [[rule.name]];
+    case "member": {
+      const of = namesIn(rule.of);
+      const names = isName(rule.of) ? [[...(of[0] ?? []), rule.name], ...of.slice(1)] : of;
+      return [...names, ...rule.given.flatMap(namesIn)];
+    }
+    case "list":
+      return rule.items.flatMap(namesIn);
+    case "joined":
+      return rule.parts.flatMap(namesIn);
+    case "unary":
+    case "cast":
+      return namesIn(rule.of);
+    case "binary":
+      return [rule.left, rule.right].flatMap(namesIn);
+    case "choice":
+      return [rule.condition, rule.yes, rule.no].flatMap(namesIn);
+    case "index":
+      return [rule.of, rule.index].flatMap(namesIn);
+    default:
+      return [];
+  }
+}
+
+function isName(rule: Expression): boolean {
+  return rule.kind === "name" || (rule.kind === "member" && isName(rule.of));
+}
+
+/** The key of a value that was read before, by its names from a structure on; undefined unless it is a number, a text or a flag. */
+export function keyAt(struct: ReadStruct, names: readonly string[]): unknown {
+  let value: LayoutValue | undefined = { struct };
+  for (const name of names) {
+    if (value === null || typeof value !== "object" || !("struct" in value)) break;
+    const at: ReadStruct = value.struct;
+    value = name === "_root" ? { struct: at.root ?? at } : at.values.get(name);
+  }
+  if (value instanceof EnumValue) return value.value;
+  return value !== null && typeof value === "object" ? undefined : value;
+}

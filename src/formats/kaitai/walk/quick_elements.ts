@@ -1,0 +1,162 @@
+import { LIMITS } from "../../../base/limits.ts";
+import type { Span } from "../../tree.ts";
+import type { DumpExpressions } from "../expressions/dump_expressions.ts";
+import type { FieldKind, FieldKinds } from "../layout/field_kinds.ts";
+import type { FieldType, LayoutField, LayoutType } from "../layout/field_type.ts";
+import { ElementPlans, type FieldPlan, MOST_LEVELS } from "./element_plan.ts";
+import { BATCH, type Batch, ElementReader } from "./element_reader.ts";
+import { keyAt } from "./known_results.ts";
+import type { WalkFrame } from "./walk_frame.ts";
+
+/** Elements of a list that weren't read. They are one row among the fields of their dump. */
+export interface SkippedRun {
+  /** The index of the equal stretch that has them, and their bytes counted from its start. */
+  readonly stretch: number;
+  readonly start: number;
+  readonly end: number;
+  readonly element: FieldKind;
+  readonly count: number;
+  /** How many fields and structures of each kind they have, by the ids of the kinds. */
+  readonly counts: readonly number[];
+  /** What their reading depends on, beside their bytes. */
+  readonly outerValues: readonly { readonly names: readonly string[]; readonly key: unknown }[];
+  readonly isInByte: boolean;
+}
+
+/** The parts of a dump that the other dump has too. */
+export interface EqualParts {
+  readonly stretches: readonly Span[];
+  /** What the other dump has skipped, if it was read first. This one then skips the same or nothing. */
+  readonly runs?: readonly SkippedRun[];
+}
+
+interface List {
+  readonly plans: ElementPlans;
+  readonly reader: ElementReader;
+  /** How often in a row the reader has given up, and how many elements the walk reads before it is asked again. */
+  failures: number;
+  waiting: number;
+}
+
+const MOST_WAITING = 64;
+
+/**
+ * Takes the elements of lists from the walk: it skips them where the other dump has the same bytes, and reads them in batches elsewhere.
+ * One element on each side of a skipped run is still read, so that a difference has its neighbours.
+ */
+export class QuickElements {
+  private readonly dump: Uint8Array;
+  private readonly kinds: FieldKinds;
+  private readonly expressions: DumpExpressions;
+  private readonly equal: EqualParts;
+  /** The first stretch and the first of the other dump's runs that the walk hasn't passed. */
+  private stretch = 0;
+  private run = 0;
+  /** By the first kind of their elements. */
+  private readonly lists = new Map<FieldKind, List>();
+
+  constructor(
+    dump: Uint8Array,
+    kinds: FieldKinds,
+    expressions: DumpExpressions,
+    equal: EqualParts,
+  ) {
+    this.dump = dump;
+    this.kinds = kinds;
+    this.expressions = expressions;
+    this.equal = equal;
+  }
+
+  /** The next elements of a list, in a structure of the kind `outer`; null if the walk must read the next one. */
+  next(frame: WalkFrame, outer: FieldKind, field: LayoutField): SkippedRun | Batch | null {
+    const { io, struct } = frame;
+    const element = outer.inner.get(field)?.[0];
+    if (element === undefined || struct.depth + MOST_LEVELS >= LIMITS.layout_levels) return null;
+    const most = field.repeat?.kind === "count" ? frame.count - frame.element : Infinity;
+    const equal = this.nextEqual(io.at);
+    const isEqual = equal.start <= io.at;
+    if (isEqual && this.equal.runs !== undefined) return this.sameRun(frame, element, most);
+    if (most < 2 || (isEqual && frame.start < equal.start)) return null;
+    const list = this.lists.get(element) ?? this.planned(frame, outer, element);
+    if (list.waiting-- > 0) return null;
+    const { plans, reader } = list;
+    plans.enter(struct);
+    if (plans.outerValues.some(({ key }) => key === undefined)) return null;
+    const end = Math.min(io.end, isEqual ? equal.end : equal.start);
+    const found = isEqual
+      ? this.skipped(list, frame, element, end, most)
+      : reader.read(io.at, end, frame.element, most, io.bitsLeft > 0);
+    // Only the walk notes leftovers.
+    const isRead = found.count > 0 && (isEqual || !plans.hasLeftovers);
+    list.failures = isRead ? 0 : list.failures + 1;
+    list.waiting = Math.min(list.failures >> 2, MOST_WAITING);
+    return isRead ? found : null;
+  }
+
+  /** The bytes around or after `at` that may be skipped. */
+  private nextEqual(at: number): Span {
+    const { stretches, runs } = this.equal;
+    if (runs === undefined) {
+      while ((stretches[this.stretch]?.end ?? Infinity) <= at) this.stretch++;
+      return stretches[this.stretch] ?? NOWHERE;
+    }
+    for (let run = runs[this.run]; run !== undefined; run = runs[++this.run]) {
+      const base = (stretches[run.stretch] as Span).start;
+      if (base + run.start >= at) return { start: base + run.start, end: base + run.end };
+    }
+    return NOWHERE;
+  }
+
+  /** The other dump's run that begins here, if it would be read in the same way. */
+  private sameRun({ io, struct }: WalkFrame, element: FieldKind, most: number): SkippedRun | null {
+    const run = this.equal.runs?.[this.run] as SkippedRun;
+    const isSame =
+      run.element === element &&
+      run.isInByte === io.bitsLeft > 0 &&
+      run.outerValues.every(({ names, key }) => keyAt(struct, names) === key);
+    return isSame && run.count < most && io.at + run.end - run.start < io.end ? run : null;
+  }
+
+  private skipped(
+    { plans, reader }: List,
+    { io }: WalkFrame,
+    element: FieldKind,
+    end: number,
+    most: number,
+  ): SkippedRun {
+    const counts = this.kinds.all.map(() => 0);
+    const isInByte = io.bitsLeft > 0;
+    let [at, count] = [io.at, 0];
+    for (;;) {
+      // A later batch begins with an element that was passed before.
+      const batch = reader.read(at, end, 0, most - count, isInByte && count === 0);
+      if (batch.count === 0) break;
+      const { ids } = BATCH;
+      for (let row = 0; row < batch.rows; row++) (counts[ids[row] as number] as number)++;
+      at = batch.end;
+      count += batch.count;
+    }
+    const { stretch } = this;
+    const base = (this.equal.stretches[stretch] as Span).start;
+    const outerValues = plans.outerValues.map((value) => ({ ...value }));
+    const bytes = { stretch, start: io.at - base, end: at - base };
+    return { ...bytes, element, count, counts, outerValues, isInByte };
+  }
+
+  private planned({ struct }: WalkFrame, outer: FieldKind, element: FieldKind): List {
+    const { dump, kinds } = this;
+    const typeOf = (type: FieldType, plan: FieldPlan) => {
+      if (type.kind !== "own") return null;
+      const own = kinds.layout.names.typeOf(type.path, plan.outer.type as LayoutType, plan.field);
+      return kinds.hasValues && own.shown !== null ? null : own;
+    };
+    const place = [struct, outer, element.field as LayoutField] as const;
+    const plans = new ElementPlans(dump, this.expressions, typeOf, place);
+    const reader = new ElementReader(dump, plans, kinds.unnamed);
+    const list = { plans, reader, failures: 0, waiting: 0 };
+    this.lists.set(element, list);
+    return list;
+  }
+}
+
+const NOWHERE: Span = { start: Infinity, end: Infinity };
