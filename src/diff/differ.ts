@@ -21,7 +21,7 @@ import { type Finding, Findings } from "./walk/findings.ts";
 import { Members } from "./walk/members.ts";
 import { NodeHashes, reasonToDiffer } from "./walk/node_hashes.ts";
 import { ListPairer, type ListPairing, pairedByIndex } from "./walk/pair_lists.ts";
-import { Kind, type Place, pathOf } from "./walk/place.ts";
+import { Kind, memberPlace, type Place, pathOf } from "./walk/place.ts";
 import { Values } from "./walk/values.ts";
 
 /** What differs deeper is told as one value: the stack has no room for more. */
@@ -101,14 +101,14 @@ class Differ {
       step: () => ANY,
     };
     const root = { one: ours.root, other: theirs.root, place, scope: this.selection.root };
-    if (!this.haveSameBytes(root.one, root.other)) yield* this.compare(root);
+    if (!this.haveSameBytes(root.one, root.other)) yield* this.compare(root) ?? [];
     const unread = ({ bytes, fault }: Tree) => bytes.subarray(fault?.offset ?? bytes.length);
     const isRestSame = !ours.fault === !theirs.fault && areEqual(unread(ours), unread(theirs));
     return this.findings.result(isRestSame, this.selection.ignored);
   }
 
-  /** Compares two nodes whose bytes differ. */
-  private *compare(given: Pair): Work<void> {
+  /** Compares two nodes whose bytes differ. Returns the work that is left, if any: a generator for each value would be slow. */
+  private compare(given: Pair): Work<void> | null {
     const { ours, theirs } = this;
     const { one, other, place, scope } = given;
     const reason = reasonToDiffer(theirs, other, scope);
@@ -116,7 +116,7 @@ class Differ {
       // Bit fields share their bytes with others.
       const isSame = !this.areWholeBytes(given) && ours.show(one) === theirs.show(other);
       if (!isSame) this.ignore({ what: "changed", one, other, place }, reason, scope);
-      return;
+      return null;
     }
     const pair = scope.leftOutBy === null ? given : { ...given, scope: WHOLE };
     const shape = ours.shape(one);
@@ -125,13 +125,13 @@ class Differ {
     if (isAlike && shape !== "value") this.compareStyles(pair);
     const { packed } = this.options;
     if (packed !== undefined && ours.isPacked?.(one) && theirs.isPacked?.(other)) {
-      const inner = yield* packed({ nodes: [one, other], path: pathOf(place), scope: pair.scope });
-      this.addPacked(pair, inner);
-    } else if (isAlike && shape === "value") this.compareValues(pair);
+      return this.comparePacked(pair, packed);
+    }
+    if (isAlike && shape === "value") this.compareValues(pair);
     else if (!isAlike || place.depth === this.mostDepth) {
       this.findings.add({ what: "changed", one, other, place });
-    } else if (shape === "record") yield* this.compareRecords(pair);
-    else yield* this.compareLists(pair);
+    } else return shape === "record" ? this.compareRecords(pair) : this.compareLists(pair);
+    return null;
   }
 
   /** `isRespelled` says that the bytes differ for no other reason, whatever the styles are. */
@@ -143,8 +143,10 @@ class Differ {
     else this.compareSpelling("value", pair, spanOf(ours, one), spanOf(theirs, other));
   }
 
-  /** `inner` is null if both unpack to the same bytes. */
-  private addPacked(pair: Pair, inner: Diff | null): void {
+  private *comparePacked(pair: Pair, packed: NonNullable<DiffOptions["packed"]>): Work<void> {
+    const { one, other, place, scope } = pair;
+    // null if both unpack to the same bytes.
+    const inner = yield* packed({ nodes: [one, other], path: pathOf(place), scope });
     const [mine, their] = [spanOf(this.ours, pair.one), spanOf(this.theirs, pair.other)];
     if (inner !== null) this.findings.include(inner, pair.place, [mine.start, their.start]);
     const isRepacked =
@@ -176,38 +178,33 @@ class Differ {
     this.compareSpelling("value", pair, spanOf(ours, one), spanOf(theirs, other), excused);
   }
 
-  private *compareRecords(pair: Pair): Work<void> {
-    const { place: above, scope } = pair;
-    const [ours, theirs] = [new Members(this.ours, pair.one), new Members(this.theirs, pair.other)];
+  private compareRecords(pair: Pair): Work<void> | null {
+    const changed = this.ours.changedParts?.(pair.one, this.theirs, pair.other) ?? null;
+    if (changed !== null) return this.compareChanged(pair, changed, 0);
+    const ours = new Members(this.ours, pair.one);
+    const theirs = new Members(this.theirs, pair.other);
+    const partners = ours.partnersInPlace(theirs);
+    if (partners === null) return this.compareOtherMembers(pair, ours, theirs);
+    return this.compareParts(pair, pairedMembers(pair, ours, theirs, partners, false), null);
+  }
+
+  /** Compares the pairs of parts in `changed` from index `from` on. */
+  private compareChanged(whole: Pair, changed: readonly number[], from: number): Work<void> | null {
+    for (let i = from; i < changed.length; i += 2) {
+      const one = changed[i] as number;
+      const other = changed[i + 1] as number;
+      const name = this.ours.name(one);
+      const place = memberPlace(whole.place, name, noRepeat, one, other);
+      const rest = this.compare({ one, other, place, scope: whole.scope.member(name) });
+      if (rest !== null) return inTurn(rest, () => this.compareChanged(whole, changed, i + 2));
+    }
+    return null;
+  }
+
+  private *compareOtherMembers(pair: Pair, ours: Members, theirs: Members): Work<void> {
+    const { scope } = pair;
     const partners = yield* ours.partnersIn(theirs, this.pieces);
-    const paired: Paired = {
-      ours: { parts: ours.parts, from: 0, size: ours.parts.length },
-      theirs: { parts: theirs.parts, from: 0, size: theirs.parts.length },
-      partners,
-      isMoved: !isRising(partners),
-      locate: (i, j) => {
-        const [members, at] = j < 0 ? [ours, i] : [theirs, j];
-        const name = members.name(at);
-        const step = (): Step => {
-          const repeat = members.repeat(at);
-          return repeat === 0 ? { name } : { name, repeat };
-        };
-        const kind = above.kind.member(name, () => members.repeat(at));
-        const [one, other] = [ours.parts[i] ?? NONE, theirs.parts[j] ?? NONE];
-        const place = {
-          kind,
-          above,
-          depth: above.depth + 1,
-          isElement: false,
-          one,
-          other,
-          key: null,
-          isTooLong: false,
-          step,
-        };
-        return { place, scope: members.scope(at, scope) };
-      },
-    };
+    const paired = pairedMembers(pair, ours, theirs, partners, !isRising(partners));
     const counted = paired.isMoved && (yield* ours.compared(partners, scope, this.pieces));
     const isTold = counted && !scope.isOnly && !isRising(counted);
     const order = isTold
@@ -243,14 +240,13 @@ class Differ {
       scope.element(tree, list, from + i, parts[from + i] as number);
     const locate = (i: number, j: number) => {
       const step = () => (j < 0 ? stepTo(ours, i, key) : stepTo(theirs, j, key));
-      const [one, other] = [i < 0 ? NONE : elementAt(ours, i), j < 0 ? NONE : elementAt(theirs, j)];
       const place = {
         kind,
         above,
         depth: above.depth + 1,
         isElement: true,
-        one,
-        other,
+        one: i < 0 ? NONE : elementAt(ours, i),
+        other: j < 0 ? NONE : elementAt(theirs, j),
         key,
         isTooLong,
         step,
@@ -318,7 +314,8 @@ class Differ {
       const pair = { one, other, place, scope };
       const before = findings.wrong;
       if (pieces.isFull(8)) yield;
-      if (!isSame) yield* this.compare(pair);
+      const rest = isSame ? null : this.compare(pair);
+      if (rest !== null) yield* rest;
       // A lead may hold a length, which only follows from a wrong value.
       if (!isLeadSame && findings.wrong === before) this.compareLead(pair);
     }
@@ -481,14 +478,42 @@ class Differ {
 
   private areWholeBytes({ one, other }: Pair): boolean {
     const { ours, theirs } = this;
-    return [ours.start(one), ours.end(one), theirs.start(other), theirs.end(other)].every(
-      Number.isInteger,
-    );
+    return isOfBytes(ours, one) && isOfBytes(theirs, other);
   }
+}
+
+function* inTurn(first: Work<void>, then: () => Work<void> | null): Work<void> {
+  yield* first;
+  yield* then() ?? [];
+}
+
+const noRepeat = () => 0;
+
+function pairedMembers(
+  { place: above, scope }: Pair,
+  ours: Members,
+  theirs: Members,
+  partners: Int32Array,
+  isMoved: boolean,
+): Paired {
+  const locate = (i: number, j: number) => {
+    const members = j < 0 ? ours : theirs;
+    const at = j < 0 ? i : j;
+    const one = i < 0 ? NONE : (ours.parts[i] as number);
+    const other = j < 0 ? NONE : (theirs.parts[j] as number);
+    const place = memberPlace(above, members.name(at), () => members.repeat(at), one, other);
+    return { place, scope: members.scope(at, scope) };
+  };
+  const all = ({ parts }: Members) => ({ parts, from: 0, size: parts.length });
+  return { ours: all(ours), theirs: all(theirs), partners, isMoved, locate };
 }
 
 function spanOf(tree: Tree, node: number): Span {
   return { start: tree.start(node), end: tree.end(node) };
+}
+
+function isOfBytes(tree: Tree, node: number): boolean {
+  return Number.isInteger(tree.start(node)) && Number.isInteger(tree.end(node));
 }
 
 function leadOf(tree: Tree, part: number): number {

@@ -50,6 +50,11 @@ export interface Tree {
   index?(list: number, i: number): number;
   /** Whether two nodes with equal bytes also have the same parts and types. The default is true; in a layout, earlier fields decide. */
   isReadAlike?(node: number, other: this, otherNode: number): boolean;
+  /**
+   * Saves the differ from pairing the parts of two records. If both have the same few names in the same order, none twice, and no gaps
+   * or leads, it may give the parts that aren't equal and read alike: ours, theirs, ours and so on. Otherwise null.
+   */
+  changedParts?(record: number, other: this, otherRecord: number): readonly number[] | null;
   /** Where the name or tag that introduces a part begins, if it stands before {@link start}. */
   lead?(part: number): number;
   /**

@@ -67,7 +67,7 @@ function countFields(
       0,
     );
   const skipped = new Map(ours.skipped.map(({ row, run }) => [row, leavesIn(run)]));
-  for (let at = 0; at < ours.size; at++) {
+  for (let at = 0; at < ours.size && changes.length > 0; at++) {
     if (!isComparedLeaf(ours.kind(at))) continue;
     const [start, end] = [ours.start(at) >>> 3, (ours.start(at + 1) + 7) >>> 3];
     for (let change = changes[next]; change && endOf(change) <= start; change = changes[++next]) {

@@ -1,8 +1,9 @@
-import { countDifferences } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
+import type { Leaf } from "../../formats/dump/walk.ts";
 import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import { differingBytes } from "../../formats/kaitai/walk/same_fields.ts";
 import type { Diff } from "../difference.ts";
 import { areBlocks, differingRuns } from "../stream/block_parts.ts";
 import { keyedElementsIn, type Step } from "./field_paths.ts";
@@ -27,8 +28,9 @@ export interface MovedList {
   readonly theirs: FieldRange;
   /** The field by which the elements were paired; null if by their whole values. */
   readonly key: string | null;
-  /** Our elements in the order of the actual dump, by their numbers; empty if some differ. */
+  /** The indexes of our elements in the order of the actual dump, from index `from` on. It only holds if they are the same. */
   readonly order: Uint32Array;
+  readonly from: number;
   /** How many differences came before. If there were none, and no other order, this one is the first. */
   readonly before: number;
   /** Whether the elements themselves are the same. */
@@ -95,14 +97,9 @@ export class LayoutDifferences {
 
   add(difference: LayoutDifference): void {
     const { what, way, ours, theirs, key } = difference;
-    if (++this.total <= MOST_KEPT) this.kept.push({ ...difference, way: [...way] });
-    if (what === "different") {
-      const [expected, actual] = [this.ours.bytes(ours[0]), this.theirs.bytes(theirs[0])];
-      const areParts = areBlocks(this.ours.leaf(ours[0]), expected, actual);
-      let fields = areParts ? 0 : 1;
-      if (areParts) for (const _ of differingRuns(expected, actual)) fields++;
-      this.count(this.ours, ours[0], countDifferences(expected, actual), fields);
-    } else if (what === "missing") this.countAll(this.ours, ours);
+    if (++this.total <= MOST_KEPT) this.kept.push(difference);
+    if (what === "different") this.countChanged(ours[0], theirs[0]);
+    else if (what === "missing") this.countAll(this.ours, ours);
     else this.countAll(this.theirs, theirs);
     const element = way.find((step) => step.key !== null)?.ours ?? -1;
     if (element >= 0 && element !== this.lastKeyed) this.keyedTotal++;
@@ -120,7 +117,8 @@ export class LayoutDifferences {
   ignore(way: readonly Step[], ours: FieldRange, theirs: FieldRange, reason?: string): void {
     // Nobody knows what differs in a part that can't be read.
     if (this.ours.isUnread(ours[1] - 1) || this.theirs.isUnread(theirs[1] - 1)) return;
-    const [size, other] = [sizeOf(this.ours, ours), sizeOf(this.theirs, theirs)];
+    const size = sizeOf(this.ours, ours);
+    const other = sizeOf(this.theirs, theirs);
     if (size + other === 0) return;
     this.ignoredTotal++;
     if (this.ignoredSpans.length < MOST_IGNORED) this.ignoredSpans.push({ ours, theirs });
@@ -135,6 +133,17 @@ export class LayoutDifferences {
       path: fields.path(at, around),
       reason: reason ?? fields.kind(inside).ignored ?? "",
     });
+  }
+
+  private countChanged(i: number, j: number): void {
+    const { ours, theirs } = this;
+    const leaf = ours.kind(i).leaf as Leaf;
+    let fields = 1;
+    if (leaf.type === "hex" && areBlocks(leaf, ours.bytes(i), theirs.bytes(j))) {
+      fields = 0;
+      for (const _ of differingRuns(ours.bytes(i), theirs.bytes(j))) fields++;
+    }
+    this.count(ours, i, differingBytes(ours, i, theirs, j), fields);
   }
 
   private countAll(fields: ReadFields, [from, until]: FieldRange): void {
@@ -162,6 +171,6 @@ export function rowsOf(lone: readonly LayoutDifference[]): [Set<number>, Set<num
   return [rows("ours"), rows("theirs")];
 }
 
-function sizeOf(fields: ReadFields, [from, until]: FieldRange): number {
-  return fields.start(until) - fields.start(from);
+function sizeOf(fields: ReadFields, range: FieldRange): number {
+  return fields.start(range[1]) - fields.start(range[0]);
 }

@@ -31,14 +31,33 @@ export interface ReorderedList {
 /** Fewer elements than this are sorted by nearly any field. That doesn't matter if the layout names the key. */
 const TELLING_ELEMENTS = 4;
 
-/** The list in another order that is the first difference of two dumps; null if something else is. */
-export function* findingReordered(differences: LayoutDifferences): Work<ReorderedList | null> {
+/** What the lists in another order explain: all differences as their `cause`, and the first one as the list that has `moved`. */
+export function* findingOrders(
+  differences: LayoutDifferences,
+): Work<{ readonly cause: FilesCause | null; readonly moved: ReorderedList | null }> {
+  const { ours, moved, total } = differences;
+  const [first] = moved;
+  if (first === undefined) return { cause: null, moved: null };
+  const field = fieldOf(ours, first);
+  const isAll = total === 0 && moved.every((list) => fieldOf(ours, list) === field);
+  const sorted = isAll ? yield* sortingKey(ours, field, [0, ours.size], first.key) : null;
+  const cause = sorted && (yield* findingOrder(differences, field, sorted));
+  const elements = ours.kinds.all.filter((kind) => kind.field === field);
+  const isAlone = elements.reduce((sum, kind) => sum + ours.count(kind), 0) === sorted?.longest;
+  return { cause, moved: yield* findingReordered(differences, isAlone ? sorted : null) };
+}
+
+/** null if the first difference is no order. `known` says how its list is sorted, if that was found before. */
+function* findingReordered(
+  differences: LayoutDifferences,
+  known: SortedBy | null,
+): Work<ReorderedList | null> {
   const { ours, moved } = differences;
   const [first] = moved.toSorted((a, b) => a.ours[0] - b.ours[0]);
   if (first === undefined || first.before > 0) return null;
   const field = fieldOf(ours, first);
   const count = ours.neighbours(first.ours).length;
-  const { key, orders } = yield* sortingKey(ours, field, first.ours, first.key);
+  const { key, orders } = known ?? (yield* sortingKey(ours, field, first.ours, first.key));
   const isTelling = field.key !== null || count >= TELLING_ELEMENTS;
   const isSorted = isTelling && /^(numbers|UTF-8)$/.test(orders[0] ?? "");
   const path = pathOfList(ours, first);
@@ -85,15 +104,12 @@ function* directionOf(fields: ReadFields, [from, until]: FieldRange, id: string)
   return direction;
 }
 
-/** The order of one kind of list as the cause of all differences; null if anything else differs. */
-export function* findingOrder(differences: LayoutDifferences): Work<FilesCause | null> {
-  const { ours, theirs, moved, total } = differences;
-  const [first] = moved;
-  if (first === undefined || total > 0) return null;
-  const field = fieldOf(ours, first);
-  if (moved.some((list) => fieldOf(ours, list) !== field)) return null;
-  const all = [0, ours.size] as const;
-  const { key, orders, longest } = yield* sortingKey(ours, field, all, first.key);
+/** The order of one kind of list as the cause of all differences. */
+function* findingOrder(
+  { theirs }: LayoutDifferences,
+  field: LayoutField,
+  { key, orders, longest }: SortedBy,
+): Work<FilesCause> {
   const isTelling = field.key !== null || longest >= TELLING_ELEMENTS;
   const [order = null] = isTelling ? orders : [];
   const found = order && (yield* ordersBy(theirs, field, [0, theirs.size], key)).orders;
@@ -154,21 +170,23 @@ function* ordersBy(
   const pieces = new Pieces();
   const test = new OrderTest();
   const seen = new Set<unknown>();
-  let longest = 0;
+  let [longest, index, next] = [0, 0, -1];
   for (let at = from; at < until; at++) {
     if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
     if (fields.kind(at).field !== list) continue;
     const part = key === null ? at : partOf(fields, at, key);
     const value = part < 0 ? null : keyOf(fields.value(part));
     if (value === null) return { key, orders: [], longest, isUnique: false };
-    const index = fields.index(at);
+    index = at === next ? index + 1 : fields.index(at);
+    next = fields.next(at);
     if (index === 0) {
       test.add(null);
       seen.clear();
     }
-    if (seen.has(value)) return { key, orders: [], longest, isUnique: false };
-    if (seen.size < LIMITS.waiting_elements) seen.add(value);
     test.add(value);
+    // No key is repeated as long as an order holds.
+    if (test.isUnsorted && seen.has(value)) return { key, orders: [], longest, isUnique: false };
+    if (seen.size < LIMITS.waiting_elements) seen.add(value);
     longest = Math.max(longest, index + 1);
   }
   return { key, orders: test.orders, longest, isUnique: true };
@@ -180,16 +198,14 @@ export function reorderingsIn({ ours, moved }: LayoutDifferences): Reordering[] 
   const kinds = Map.groupBy(same, ({ ours: [from] }) => ours.kind(from).path);
   return [...kinds.values()].map((all) => {
     const first = all[0] as MovedList;
-    const elements = [...ours.neighbours(first.ours)];
-    const middle = first.order.map((element) => ours.index(element));
-    const start = middle.reduce((least, place) => Math.min(least, place), elements.length);
-    const order = [...elements.keys()];
-    for (const [i, place] of middle.entries()) order[start + i] = place;
+    const elements = ours.neighbours(first.ours);
+    const order = elements.map((_, i) => i);
+    order.set(first.order, first.from);
     return {
       kind: ours.kind(first.ours[0]).path.replace(/\[\]$/, ""),
       path: pathOfList(ours, first),
       order,
-      names: elements.length > LIMITS.waiting_elements ? null : namesOf(ours, elements),
+      names: elements.length > LIMITS.waiting_elements ? null : namesOf(ours, [...elements]),
       places: all.length,
     };
   });

@@ -10,7 +10,7 @@ export interface Reordering {
   readonly kind: string;
   readonly path: string;
   /** The indexes of the expected elements, in the submission's order. */
-  readonly order: readonly number[];
+  readonly order: readonly number[] | Uint32Array;
   /** The first field that differs between all elements, to name them by; null if there is none. */
   readonly names: ElementNames | null;
   /** How many repeats of this kind are in another order. The others aren't listed. */

@@ -104,9 +104,16 @@ export class OrderTest {
     this.last = key;
     if (key === null) return;
     this.left ??= typeof key === "string" ? TEXTS : NUMBERS;
-    // Not `>= 0`: NaN breaks the order, too.
-    const isBroken = ({ compare }: NamedOrder) => last !== null && !(compare(last, key) < 0);
-    if (this.left.some(isBroken)) this.left = this.left.filter((order) => !isBroken(order));
+    if (last === null) return;
+    for (const order of this.left) {
+      // Not `>= 0`: NaN breaks the order, too.
+      if (!(order.compare(last, key) < 0)) this.left = this.left.filter((one) => one !== order);
+    }
+  }
+
+  /** Whether no order holds any more. */
+  get isUnsorted(): boolean {
+    return this.left?.length === 0;
   }
 
   get orders(): readonly OrderName[] {

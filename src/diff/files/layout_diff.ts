@@ -122,9 +122,12 @@ class LayoutDiff {
 
   private takePair(place: Place, ignoredBy: string | null): void {
     const { ours, theirs } = this.found;
-    const [one, other] = [this.ours.rows(place.one), this.theirs.rows(place.other)];
-    const [[i], [j]] = [one, other];
-    const [kind, otherKind] = [ours.kind(i), theirs.kind(j)];
+    const one = this.ours.rows(place.one);
+    const other = this.theirs.rows(place.other);
+    const i = one[0];
+    const j = other[0];
+    const kind = ours.kind(i);
+    const otherKind = theirs.kind(j);
     const areLists = place.one < 0 || place.other < 0;
     const isAlike = !areLists && areComparable(ours, i, theirs, j);
     if (kind.isUnused && otherKind.isUnused && !isAlike) return;
@@ -134,9 +137,10 @@ class LayoutDiff {
       return;
     }
     // One field may be ignored at only one of its indexes. Then it is compared.
-    const reasons = [kind.ignored, otherKind.ignored];
-    const isIgnoredOnce = kind.field === otherKind.field && !reasons.includes(IS_NOTHING);
-    const areCompared = isIgnoredOnce || reasons.every((reason) => reason === null);
+    const isNothing = kind.ignored === IS_NOTHING || otherKind.ignored === IS_NOTHING;
+    const areCompared =
+      (kind.field === otherKind.field && !isNothing) ||
+      (kind.ignored ?? otherKind.ignored) === null;
     if (!isAlike || !areCompared || kind.leaf === null) this.replace(place);
     else if (!haveSameBytes(ours, i, theirs, j)) {
       const { key } = place;
@@ -179,8 +183,10 @@ class LayoutDiff {
         key,
         before: isMissing ? -1 : this.lastField(before),
       };
-      if (isExcused) this.excuse(difference);
-      else this.lone = { ...difference, list: above };
+      if (isExcused) {
+        this.excuse(difference);
+        this.markChanged(above);
+      } else this.lone = { ...difference, list: above };
     }
     if (!place.isElement) this.flush();
   }
@@ -199,12 +205,13 @@ class LayoutDiff {
 
   private takeOrder({ place, expected, actual, partners, from, key }: Found): void {
     const [ours, theirs] = [this.ours.rows(expected), this.theirs.rows(actual)];
-    const elements = this.ours.parts(expected);
     const order = new Uint32Array(partners?.length ?? 0);
-    for (const [i, j] of partners?.entries() ?? []) order[j] = elements[from + i] as number;
+    partners?.forEach((j, i) => {
+      order[j] = from + i;
+    });
     this.markChanged(place);
     const list = {
-      ...{ way: this.wayTo(place), ours, theirs, order, before: this.found.total },
+      ...{ way: this.wayTo(place), ours, theirs, order, from, before: this.found.total },
       ...{ key, isSame: true, isKeyed: key !== null && key === this.ours.about(expected).key },
     };
     this.moved.set(place, list);

@@ -3,7 +3,7 @@ import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { type KeyedDifferences, keyedDifferences } from "../align/keyed_differences.ts";
 import type { LayoutDifferences } from "../align/layout_differences.ts";
-import { findingOrder, findingReordered, type ReorderedList } from "../align/layout_orders.ts";
+import { findingOrders, type ReorderedList } from "../align/layout_orders.ts";
 import {
   type CountedLengths,
   findingCharacters,
@@ -123,7 +123,9 @@ export function* explainingFiles(
     return { ...NOTHING, counted, keyed: keyedDifferences(corrected) };
   }
   if (!isFit) return NOTHING;
-  const order = yield* findingOrder(differences);
-  const first = yield* findingReordered(differences);
-  return { ...NOTHING, cause: order, moved: first, keyed: keyedDifferences(differences) };
+  return {
+    ...NOTHING,
+    ...(yield* findingOrders(differences)),
+    keyed: keyedDifferences(differences),
+  };
 }

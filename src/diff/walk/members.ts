@@ -10,6 +10,10 @@ import { Hash, reasonToDiffer } from "./node_hashes.ts";
 const FEW = 32;
 const UNITS_OF_A_NAME = 4;
 const HASH = new Hash();
+/** 0, 1, 2 and so on, by their number. */
+const IN_PLACE = Array.from({ length: FEW + 1 }, (_, size) =>
+  new Int32Array(size).map((_, i) => i),
+);
 
 /** The parts of a record. No name is kept, because a record may have millions. */
 export class Members {
@@ -57,6 +61,14 @@ export class Members {
       if (pieces.isFull(UNITS_OF_A_NAME)) yield;
     }
     return counted;
+  }
+
+  /** What {@link partnersIn} gives if both have a few members with the same names in the same order, as most do; else null. */
+  partnersInPlace(others: Members): Int32Array | null {
+    const { length } = this.parts;
+    if (length > FEW || length !== others.parts.length) return null;
+    for (let i = 0; i < length; i++) if (this.name(i) !== others.name(i)) return null;
+    return IN_PLACE[length] as Int32Array;
   }
 
   /** For each member the other one of the same name, or -1. Of repeated names, the first belongs to the first. */

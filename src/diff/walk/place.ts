@@ -57,6 +57,27 @@ export interface Place {
   step(): Step;
 }
 
+/** The place of a member. `repeat` counts the earlier ones of the same name. */
+export function memberPlace(
+  above: Place,
+  name: string,
+  repeat: () => number,
+  one: number,
+  other: number,
+): Place {
+  return {
+    kind: above.kind.member(name, repeat),
+    above,
+    depth: above.depth + 1,
+    isElement: false,
+    one,
+    other,
+    key: null,
+    isTooLong: false,
+    step: () => (repeat() === 0 ? { name } : { name, repeat: repeat() }),
+  };
+}
+
 export function pathOf(place: Place): Path {
   const steps: Step[] = [];
   for (let at = place; at.above !== null; at = at.above) steps.push(at.step());

@@ -75,7 +75,8 @@ export class Values {
 
   areSame(node: number, otherNode: number): boolean {
     const { one, other } = this;
-    this.read(node, otherNode, false);
+    one.read(this.ours, node, false);
+    other.read(this.theirs, otherNode, false);
     return (
       one.hasSameUnits(other) && one.numbers.every((value, i) => Object.is(value, other.numbers[i]))
     );
@@ -84,7 +85,9 @@ export class Values {
   /** How far apart the floats are that differ in two values; null if anything else differs, or if they have no floats. */
   distances(node: number, otherNode: number): Distance[] | null {
     const { one, other } = this;
-    this.read(node, otherNode, true);
+    one.read(this.ours, node, true);
+    if (one.numbers.length === 0) return null;
+    other.read(this.theirs, otherNode, true);
     if (!one.hasSameUnits(other)) return null;
     const distances: Distance[] = [];
     let hasFloat = false;
@@ -97,10 +100,5 @@ export class Values {
       distances.push(distanceOf(value, otherValue, type));
     }
     return hasFloat ? distances : null;
-  }
-
-  private read(node: number, otherNode: number, wantsNumbers: boolean): void {
-    this.one.read(this.ours, node, wantsNumbers);
-    this.other.read(this.theirs, otherNode, wantsNumbers);
   }
 }

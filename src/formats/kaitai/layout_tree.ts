@@ -1,14 +1,16 @@
 import { releaseLarge } from "../../base/memory.ts";
-import { VALUE_SPELLING } from "../selection.ts";
-import type { About, Piece, Shape, Tree, ValueSink } from "../tree.ts";
+import { type About, NONE, type Shape, type Tree, type ValueSink } from "../tree.ts";
 import type { FieldKind } from "./layout/field_kinds.ts";
 import type { FieldRange, ReadFields } from "./walk/read_fields.ts";
+import { haveSameBytes } from "./walk/same_fields.ts";
 
 /** The node of the list whose first element is this row, and back. Nodes from 0 on are rows, and -1 is no node. */
 const flipped = (number: number) => -2 - number;
 
 /** Keeps bits apart from the bytes that follow them in a value. */
 const A_BIT = 256;
+/** The differ compares the changed parts of a record without a pause. */
+const FEW_ROWS = 128;
 
 /**
  * The fields of a dump as a tree. What can't be read is one more value, so the tree has no fault. Skipped elements are left out of their
@@ -19,6 +21,8 @@ export class LayoutTree implements Tree {
   readonly bytes: Uint8Array;
   readonly root = 0;
   readonly fault = null;
+  /** The only gaps are elements that are skipped or hidden. */
+  readonly hasFreeGaps = true;
   /** For the first row of each list that was met, the row after the list. */
   private readonly listEnds: Uint32Array;
   /** By the ids of kinds. */
@@ -69,13 +73,49 @@ export class LayoutTree implements Tree {
     }
     const parts: number[] = [];
     for (let row = node + 1, end = fields.next(node); row < end; ) {
-      const [first, { field, isList }] = [row, fields.kind(row)];
+      const first = row;
+      const { field, isList } = fields.kind(row);
       do row = fields.next(row);
       while (isList && row < end && fields.kind(row).field === field);
       if (isList) this.listEnds[first] = row;
       parts.push(isList ? flipped(first) : first);
     }
     return parts;
+  }
+
+  partNamed(record: number, name: string): number {
+    const { fields } = this;
+    for (let row = record + 1, end = fields.next(record); row < end; row = fields.next(row)) {
+      if (this.name(row) !== name) continue;
+      if (!fields.kind(row).isList) return row;
+      // That finds where the list ends.
+      this.parts(record);
+      return flipped(row);
+    }
+    return NONE;
+  }
+
+  /** Only for records with single values and structures, of the same kinds in both dumps. */
+  changedParts(record: number, other: LayoutTree, otherRecord: number): number[] | null {
+    const { fields } = this;
+    const others = other.fields;
+    const end = fields.next(record);
+    const shift = otherRecord - record;
+    if (end - record > FEW_ROWS || others.next(otherRecord) - shift !== end) return null;
+    const changed: number[] = [];
+    for (let row = record + 1; row < end; row = fields.next(row)) {
+      const kind = fields.kind(row);
+      if (kind !== others.kind(row + shift) || kind.isList || kind.field === null) return null;
+      const isStruct = kind.leaf === null;
+      // Only its fields know in which order a structure has the bits of a shared byte.
+      if (isStruct && !(this.isOfBytes(row) && other.isOfBytes(row + shift))) return null;
+      if (isStruct && fields.next(row) + shift !== others.next(row + shift)) return null;
+      const isSame =
+        haveSameBytes(fields, row, others, row + shift) &&
+        (!isStruct || this.isReadAlike(row, other, row + shift));
+      if (!isSame) changed.push(row, row + shift);
+    }
+    return changed;
   }
 
   name(part: number): string {
@@ -85,7 +125,8 @@ export class LayoutTree implements Tree {
   value(node: number, into: ValueSink): void {
     const { fields, view } = this;
     const { type } = fields.kind(node);
-    const [start, end] = [fields.start(node), fields.start(node + 1)];
+    const start = fields.start(node);
+    const end = fields.start(node + 1);
     if ((end & 7) !== 0 || ("kind" in type && type.kind === "bits")) {
       for (let bit = start; bit < end; bit++) into.add(fields.bit(node, bit));
     } else if ((start & 7) !== 0) {
@@ -119,23 +160,16 @@ export class LayoutTree implements Tree {
     return fields.index(this.indexed.parts[i] as number);
   }
 
-  /** The only gaps are skipped elements. */
-  spelling(piece: Piece): readonly string[] {
-    return piece === "value" ? [VALUE_SPELLING] : [];
+  isReadAlike(node: number, other: LayoutTree, otherNode: number): boolean {
+    const from = this.firstRow(node);
+    const otherFrom = other.firstRow(otherNode);
+    const count = this.rowAfter(node) - from;
+    const isAsLong = other.rowAfter(otherNode) - otherFrom === count;
+    return isAsLong && this.fields.areReadAlike(from, other.fields, otherFrom, count);
   }
 
-  isReadAlike(node: number, other: LayoutTree, otherNode: number): boolean {
-    const [{ fields }, others] = [this, other.fields];
-    const [from, otherFrom] = [this.firstRow(node), other.firstRow(otherNode)];
-    const count = this.rowAfter(node) - from;
-    if (other.rowAfter(otherNode) - otherFrom !== count) return false;
-    const shift = others.start(otherFrom) - fields.start(from);
-    for (let i = from, j = otherFrom; i < from + count; i++, j++) {
-      const [kind, otherKind] = [fields.kind(i), others.kind(j)];
-      if (kind.type !== otherKind.type || kind.field !== otherKind.field) return false;
-      if (kind.leaf !== null && others.start(j) - fields.start(i) !== shift) return false;
-    }
-    return true;
+  private isOfBytes(node: number): boolean {
+    return Number.isInteger(this.start(node)) && Number.isInteger(this.end(node));
   }
 
   private firstRow(node: number): number {

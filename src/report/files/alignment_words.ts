@@ -223,11 +223,12 @@ function reorderingDocument(found: Reordering): AlignmentDocument["reordered"][n
   const first = order.findIndex((index, i) => index !== i);
   const from = Math.max(0, Math.min(first - 2, count - SHOWN_ELEMENTS));
   const until = from + SHOWN_ELEMENTS;
+  const shown = Array.from(order.slice(from, until));
   const list = (indexes: readonly number[]) => {
-    const shownNames = indexes.slice(from, until).map((index) => nameOf(names, index));
+    const shownNames = indexes.map((index) => nameOf(names, index));
     return `${from > 0 ? "… " : ""}${shownNames.join(", ")}${until < count ? " …" : ""}`;
   };
-  const orders = `expected ${list([...order.keys()])}, found ${list(order)}`;
+  const orders = `expected ${list(shown.map((_, i) => from + i))}, found ${list(shown)}`;
   return {
     repeat: kind,
     count,

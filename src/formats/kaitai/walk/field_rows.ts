@@ -7,6 +7,9 @@ const FIRST_SIZE = 1024;
 const BLOCK_BITS = 4;
 /** Stands for a distance that doesn't fit its column. */
 const FAR = 0xffff;
+/** The bits of an index that its row has, and the mark of a structure beside them. */
+const LOW_BITS = 0x7f;
+const STRUCT = 0x80;
 
 /** Where the upper bits of the indexes change among the rows of one kind, and to what. */
 interface UpperBits {
@@ -22,7 +25,7 @@ export class FieldRows {
   size = 0;
   private readonly kinds: readonly FieldKind[];
   private ids: Uint8Array | Uint32Array = new Uint8Array(FIRST_SIZE);
-  /** The lowest byte of the index plus 1. */
+  /** The low bits of the index plus 1, and STRUCT. */
   private indexes = new Uint8Array(FIRST_SIZE);
   /** By the ids of kinds. */
   private readonly uppers: (UpperBits | undefined)[] = [];
@@ -42,7 +45,7 @@ export class FieldRows {
   }
 
   index(at: number): number {
-    const low = (this.indexes[at] as number) - 1;
+    const low = ((this.indexes[at] as number) & LOW_BITS) - 1;
     const upper = this.uppers[this.kind(at).origin.id];
     if (upper === undefined) return low;
     const { rows, values } = upper;
@@ -50,12 +53,12 @@ export class FieldRows {
   }
 
   next(at: number): number {
-    return at + (this.kind(at).leaf === null ? this.distance(at) : 1);
+    return at + (this.isStruct(at) ? this.distance(at) : 1);
   }
 
   start(at: number): number {
     for (let first = at; first < this.size; first++) {
-      if (this.kind(first).leaf === null) continue;
+      if (this.isStruct(first)) continue;
       return (this.bases[first >> BLOCK_BITS] as number) + this.distance(first);
     }
     return this.endBit;
@@ -66,8 +69,8 @@ export class FieldRows {
     const at = this.size++;
     if (this.size === this.ids.length) this.grow();
     this.setKind(at, kind);
-    this.indexes[at] = index + 1;
-    if (index >= 0) this.setUpper(at, kind, (index + 1) & ~0xff);
+    this.indexes[at] = ((index + 1) & LOW_BITS) | (kind.leaf === null ? STRUCT : 0);
+    if (index >= 0) this.setUpper(at, kind, (index + 1) & ~LOW_BITS);
     if (at % (1 << BLOCK_BITS) === 0) this.bases[at >> BLOCK_BITS] = bit;
     this.setDistance(at, bit - (this.bases[at >> BLOCK_BITS] as number));
     return at;
@@ -90,6 +93,10 @@ export class FieldRows {
 
   release(): void {
     releaseLarge(this.ids, this.indexes, this.distances, this.bases);
+  }
+
+  private isStruct(at: number): boolean {
+    return (this.indexes[at] as number) >= STRUCT;
   }
 
   private distance(at: number): number {

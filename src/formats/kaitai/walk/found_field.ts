@@ -118,7 +118,7 @@ export class FoundField {
   }
 }
 
-function readWhole(
+export function readWhole(
   { bytes, isSigned, isLittleEndian }: Extract<FieldType, { kind: "integer" | "float" }>,
   view: DataView,
   at: number,

@@ -1,3 +1,4 @@
+import { viewOf } from "../../../base/bytes.ts";
 import { releaseLarge } from "../../../base/memory.ts";
 import type { Work } from "../../../base/work.ts";
 import { unnamedPath } from "../../dump/unnamed_bytes.ts";
@@ -15,7 +16,7 @@ import { type FieldExtent, type LayoutField, mayHaveLeftover } from "../layout/f
 import { unusedAfter, unusedType } from "../layout/unused_bits.ts";
 import { BATCH } from "./element_reader.ts";
 import { FieldRows } from "./field_rows.ts";
-import type { FoundField } from "./found_field.ts";
+import { type FoundField, readWhole } from "./found_field.ts";
 import { type EqualParts, QuickElements, type SkippedRun } from "./quick_elements.ts";
 import { alignToByte } from "./read_bits.ts";
 import { DumpWalk, type LayoutBreach } from "./walk_dump.ts";
@@ -70,6 +71,7 @@ export class ReadFields {
   /** The dump with padding in their places; null if there are none. */
   private padded: Uint8Array | null = null;
 
+  private readonly view: DataView;
   private readonly rows: FieldRows;
   /** For {@link without}: how many elements are left out before each one in its list. */
   private readonly gone: Int32Array | null = null;
@@ -82,6 +84,7 @@ export class ReadFields {
   private constructor(kinds: FieldKinds, dump: Uint8Array) {
     this.dump = dump;
     this.written = dump;
+    this.view = viewOf(dump);
     this.kinds = kinds;
     this.rows = new FieldRows(kinds.all);
     const { main } = kinds;
@@ -136,7 +139,11 @@ export class ReadFields {
 
   /** The same fields in another dump of the same size. */
   in(dump: Uint8Array): ReadFields {
-    return Object.assign(Object.create(ReadFields.prototype), { ...this, dump });
+    return Object.assign(Object.create(ReadFields.prototype), {
+      ...this,
+      dump,
+      view: viewOf(dump),
+    });
   }
 
   /** The same fields, with the indexes that they would have if their lists lacked these elements. */
@@ -226,6 +233,11 @@ export class ReadFields {
 
   /** The value of a field; null if it has none. */
   value(at: number): LayoutValue {
+    const { type, field } = this.kind(at);
+    // Most keys are plain numbers, and all keys of a list are read to find its order.
+    if ("bytes" in type && type.kind === "integer" && field?.enum === null) {
+      return readWhole(type, this.view, this.start(at) >>> 3);
+    }
     return (
       this.leaf(at)
         .read(this.bytes(at), this.start(at) & 7)
@@ -302,6 +314,18 @@ export class ReadFields {
       found = at;
     }
     return found;
+  }
+
+  /** Whether `count` rows have the same types and relative places as some of another dump. */
+  areReadAlike(from: number, others: ReadFields, otherFrom: number, count: number): boolean {
+    const shift = count === 1 ? 0 : others.start(otherFrom) - this.start(from);
+    for (let i = from, j = otherFrom; i < from + count; i++, j++) {
+      const kind = this.kind(i);
+      const other = others.kind(j);
+      if (kind !== other && (kind.type !== other.type || kind.field !== other.field)) return false;
+      if (i > from && kind.leaf !== null && others.start(j) - this.start(i) !== shift) return false;
+    }
+    return true;
   }
 
   /** One bit of a field. Bits are counted in the order in which the field's type reads them. */

@@ -4,14 +4,16 @@ import type { ReadFields } from "./read_fields.ts";
 
 /** Whether two fields or structures are of one kind. Unused bits must have the same width; otherwise the fields before them differ. */
 export function areComparable(ours: ReadFields, i: number, theirs: ReadFields, j: number): boolean {
-  const [kind, other] = [ours.kind(i), theirs.kind(j)];
+  const kind = ours.kind(i);
+  const other = theirs.kind(j);
   if (kind.same !== other.same || (kind.leaf === null) !== (other.leaf === null)) return false;
   return !kind.isUnused || kind.type === other.type;
 }
 
 /** Whether an ignored field gives two numbers opposite byte orders, and so other values. */
 function areReversed(ours: ReadFields, i: number, theirs: ReadFields, j: number): boolean {
-  const [{ type }, { type: other }] = [ours.kind(i), theirs.kind(j)];
+  const { type } = ours.kind(i);
+  const { type: other } = theirs.kind(j);
   if (type === other || !("bytes" in type && "bytes" in other)) return false;
   return type.isLittleEndian !== other.isLittleEndian && ours.shown(i) !== theirs.shown(j);
 }
@@ -19,7 +21,8 @@ function areReversed(ours: ReadFields, i: number, theirs: ReadFields, j: number)
 /** Whether two fields have the same bytes, or the same bits, and these mean the same. */
 export function haveSameBytes(ours: ReadFields, i: number, theirs: ReadFields, j: number): boolean {
   if (ours.kinds.hasIgnored && areReversed(ours, i, theirs, j)) return false;
-  const [start, other] = [ours.start(i), theirs.start(j)];
+  const start = ours.start(i);
+  const other = theirs.start(j);
   const size = ours.start(ours.next(i)) - start;
   if (theirs.start(theirs.next(j)) - other !== size) return false;
   if (((start | other | size) & 7) !== 0) {
@@ -28,11 +31,23 @@ export function haveSameBytes(ours: ReadFields, i: number, theirs: ReadFields, j
     }
     return true;
   }
-  const [from, otherFrom, bytes] = [start >>> 3, other >>> 3, size >>> 3];
-  for (let at = 0; at < bytes; at++) {
-    if (ours.dump[from + at] !== theirs.dump[otherFrom + at]) return false;
+  for (let at = 0; at < size >>> 3; at++) {
+    if (ours.dump[(start >>> 3) + at] !== theirs.dump[(other >>> 3) + at]) return false;
   }
   return true;
+}
+
+/** How many bytes of two fields differ. Those that only one has differ. */
+export function differingBytes(ours: ReadFields, i: number, theirs: ReadFields, j: number): number {
+  const start = ours.start(i) >>> 3;
+  const other = theirs.start(j) >>> 3;
+  const size = ((ours.start(i + 1) + 7) >>> 3) - start;
+  const otherSize = ((theirs.start(j + 1) + 7) >>> 3) - other;
+  let count = Math.max(size, otherSize) - Math.min(size, otherSize);
+  for (let at = 0; at < size && at < otherSize; at++) {
+    if (ours.dump[start + at] !== theirs.dump[other + at]) count++;
+  }
+  return count;
 }
 
 /**
