@@ -9,7 +9,9 @@ export function listOf(path: string): string | null {
 
 /** `ships[id=7]` as `ships[3]`, where this file has it; once for each such element. */
 export function placesIn({ leaves, fault }: Reading, path: string): string[] {
-  const [, list, key, value, rest = ""] = /^(.*?)\[(\w+)=([^\]]*)\](.*)$/.exec(path) ?? [];
+  const [, list, key, quoted, plain, rest = ""] =
+    /^(.*?)\[(\w+)=(?:=("(?:[^"\\]|\\.)*")|([^\]]*))\](.*)$/.exec(path) ?? [];
+  const value: string | undefined = quoted === undefined ? plain : JSON.parse(quoted);
   const elements =
     list === undefined
       ? [path]
