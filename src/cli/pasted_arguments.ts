@@ -61,7 +61,8 @@ function lookOf(word: string, as: string | undefined): Look {
 function adviceOn(word: string): string {
   if (/^([0-9a-f]{2})+$/i.test(word)) return `; for bytes in hex, write 0x${shorten(word, 40)}`;
   const isBase64 =
-    /^[\w+-]+[A-Z][\w+-]*$/.test(word) &&
+    /^[\w+-]+$/.test(word) &&
+    /.[A-Z]/.test(word) &&
     readPasted(word, BASE64, LIMITS.body_bytes) instanceof Uint8Array;
   return isBase64 ? `; for bytes in base64, write base64:${shorten(word, 40)}` : "";
 }

@@ -1,5 +1,6 @@
 import { LIMITS } from "../base/limits.ts";
 import { FORMAT_NAMES } from "../formats/index.ts";
+import { ENCODINGS } from "../formats/pasted/encodings.ts";
 import { TOLERANCE_FORMS } from "../formats/tolerance.ts";
 
 /**
@@ -32,6 +33,8 @@ type Declaration = {
   readonly expected: string;
   /** Each form of its value, and what that does. */
   readonly forms: readonly (readonly [value: string, meaning: string])[];
+  /** Values that a control offers. */
+  readonly choices?: readonly string[];
   /** It only says how much of the result is listed, so rerun commands and the web UI leave it out. */
   readonly isOfOutput?: true;
 } & (
@@ -52,6 +55,7 @@ const OPTIONS = {
     kind: "text",
     label: "Read as",
     expected: "a format, such as json or protobuf",
+    choices: [...FORMAT_NAMES, ...ENCODINGS],
     forms: [
       [
         "FORMAT",

@@ -30,6 +30,8 @@ interface Head extends LinkedOptions {
   /** The version of this format. */
   readonly assay: 1;
   readonly files: readonly (readonly [name: string, size: number] | null)[];
+  /** Whether each file is a pasted text. Absent if neither is. */
+  readonly pasted?: readonly boolean[];
   readonly layouts: readonly (readonly [name: string, size: number])[];
   /** Whether the second file is stored as its XOR with the first: mostly zeros, which compress well. */
   readonly is_second_xored: boolean;
@@ -41,11 +43,13 @@ export async function packFiles({ files, layouts, ...rules }: FileSet): Promise<
   if ((a?.bytes.length ?? 0) + (b?.bytes.length ?? 0) > LIMITS.shown_dump_bytes) return null;
   const texts = layouts.map(({ name, text }) => ({ name, bytes: utf8Bytes(text) }));
   const sized = ({ name, bytes }: GivenFile) => [name, bytes.length] as const;
+  const pasted = files.map((file) => file?.isPasted === true);
   const packed = await Promise.all(
     [true, false].map(async (is_second_xored) => {
       const head: Head = {
         assay: 1,
         files: files.map((file) => file && sized(file)),
+        ...(pasted.includes(true) && { pasted }),
         layouts: texts.map(sized),
         ...rules,
         is_second_xored,
@@ -77,7 +81,9 @@ export async function unpackFiles(text: string): Promise<FileSet> {
     at += size;
     return { name: String(name), bytes };
   };
-  const [a = null, second = null] = head.files.map((file) => file && take(file));
+  const [a = null, second = null] = head.files.map(
+    (file, i) => file && { ...take(file), ...(head.pasted?.[i] === true && { isPasted: true }) },
+  );
   const isXored = second !== null && head.is_second_xored;
   const b = isXored ? { ...second, bytes: xored(second.bytes, a?.bytes) } : second;
   const layouts = head.layouts.map((layout) => {

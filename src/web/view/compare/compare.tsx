@@ -13,6 +13,7 @@ import { FileButton, FilesButton, useDrop, Veil } from "../parts/drop.tsx";
 import type { ViewProps } from "../parts/props.ts";
 import { TwoFiles } from "../verify/welcome.tsx";
 import { ComparedResult } from "./compare_result.tsx";
+import { FileSlot } from "./file_slot.tsx";
 import { FolderList, type Folders, foldersIn } from "./folders.tsx";
 import { LayoutButtons, LayoutEditor } from "./layout_editor.tsx";
 import { readGiven, readNamedText, useFiles } from "./linked_files.ts";
@@ -50,7 +51,10 @@ export function CompareView(view: ViewProps) {
     }
   }, []);
   const isOver = useDrop(take);
-  const isEmpty = set === NO_FILES && folders === null;
+  const isEmpty = a === null && b === null && set.layouts.length === 0 && folders === null;
+  // Pasted texts stay in their place, so that the user can go on typing.
+  const hasPasted = set.files.some((file) => file?.isPasted);
+  const hasSlots = folders === null && (a === null || b === null || hasPasted);
   const clear = () => {
     setFolders(null);
     put(() => NO_FILES);
@@ -66,8 +70,10 @@ export function CompareView(view: ViewProps) {
   const fault = held.fault ?? jobFault;
   return (
     <div class="compare">
-      <h1 class={a !== null && b !== null ? "unseen" : undefined}>Compare two files</h1>
-      {isEmpty && (
+      <h1 class={a !== null && b !== null && !hasPasted ? "unseen" : undefined}>
+        Compare two files
+      </h1>
+      {(isEmpty || hasPasted) && (
         <p class="about">
           Two dumps, saves or logs of any program that should be the same: see where they first
           differ. They stay in your browser.
@@ -75,16 +81,48 @@ export function CompareView(view: ViewProps) {
       )}
       {folders !== null && <FolderList {...{ folders, layouts, put }} />}
       <div class="intake">
-        {a !== null && b !== null ? (
+        {hasSlots && (
+          <div class="slots">
+            {([0, 1] as const).map((side) => (
+              <FileSlot
+                key={side}
+                side={side}
+                file={set.files[side]}
+                isPrimary={set.files.indexOf(null) === side}
+                // The engine gets a single file as the first.
+                fault={(set.files[side] && compared?.paste_faults?.[a === null ? 0 : side]) ?? null}
+                onFile={(file) => take([file], side)}
+                onPaste={(file) =>
+                  put((before) =>
+                    withFiles(
+                      before,
+                      side === 0 ? file : before.files[0],
+                      side === 1 ? file : before.files[1],
+                    ),
+                  )
+                }
+              />
+            ))}
+          </div>
+        )}
+        {a !== null && b !== null && (
           <details class="pair asked">
             <summary>
-              A <b>{a.name}</b> and B <b>{b.name}</b>, {sizesInWords(a, b)}{" "}
-              <span class="link">change</span>
+              {!hasPasted && (
+                <>
+                  A <b>{a.name}</b> and B <b>{b.name}</b>, {sizesInWords(a, b)}{" "}
+                </>
+              )}
+              <span class="link">{hasPasted ? "Options" : "change"}</span>
             </summary>
             <span class="actions">
-              <FileButton onFile={(file) => take([file], 0)}>Replace A…</FileButton>
-              <FileButton onFile={(file) => take([file], 1)}>Replace B…</FileButton>
-              <button type="button" onClick={() => put((before) => ({ ...before, files: [b, a] }))}>
+              {!hasPasted && (
+                <>
+                  <FileButton onFile={(file) => take([file], 0)}>Replace A…</FileButton>
+                  <FileButton onFile={(file) => take([file], 1)}>Replace B…</FileButton>
+                </>
+              )}
+              <button type="button" onClick={() => put((before) => withFiles(before, b, a))}>
                 Swap A and B
               </button>
               <button type="button" onClick={clear}>
@@ -93,16 +131,8 @@ export function CompareView(view: ViewProps) {
             </span>
             <OptionControls {...held} />
           </details>
-        ) : (
-          folders === null && (
-            <div class="slots">
-              {([0, 1] as const).map((side) => (
-                <Slot key={side} {...{ set, side }} onFile={(file) => take([file], side)} />
-              ))}
-            </div>
-          )
         )}
-        {(layouts.length > 0 || compared?.read_as === "bytes") && (
+        {(layouts.length > 0 || (compared?.read_as === "bytes" && !compared.paste_faults)) && (
           <div class="actions">
             {(layouts.length === 0 || edited !== null || editing.fault !== undefined) && (
               <FilesButton onFiles={(files) => take(files)}>
@@ -128,32 +158,11 @@ export function CompareView(view: ViewProps) {
       {isOver && <Veil>Drop two files or folders, and a layout if you have one</Veil>}
       {isEmpty && <TwoFiles onClick={() => put(exampleFiles)} />}
       {a !== null && b !== null && (compared === null || percent !== null) && jobFault === null && (
-        <Progress {...view} {...{ a, b, percent }} />
+        <Progress {...view} {...{ a, b, percent }} isDecoded={hasPasted || set.as !== undefined} />
       )}
       <ComparedResult {...{ view, held, compared }}>
         <LayoutEditor {...editing} />
       </ComparedResult>
-    </div>
-  );
-}
-
-/** The place for one of the two files. */
-function Slot({ set, side, onFile }: { set: FileSet; side: 0 | 1; onFile(file: File): void }) {
-  const file = set.files[side];
-  const name = side === 0 ? "A" : "B";
-  return (
-    <div class={`slot${file === null ? "" : " filled"}`}>
-      <p>
-        <b>{name}</b> <span class="hint">{side === 0 ? "the right one" : "the one to check"}</span>
-        {file !== null && (
-          <span class="file-name">
-            {file.name}, {file.bytes.length} bytes
-          </span>
-        )}
-      </p>
-      <FileButton isPrimary={set.files.indexOf(null) === side} onFile={onFile}>
-        {file === null ? `Choose file ${name}…` : `Replace ${name}…`}
-      </FileButton>
     </div>
   );
 }
@@ -163,11 +172,12 @@ function Progress({
   a,
   b,
   percent,
+  isDecoded,
   state,
   change,
-}: ViewProps & { a: GivenFile; b: GivenFile; percent: number | null }) {
+}: ViewProps & { a: GivenFile; b: GivenFile; percent: number | null; isDecoded: boolean }) {
   const at = useMemo(() => firstDifference(a.bytes, b.bytes) ?? -1, [a, b]);
-  const isShown = percent === null && at >= 0;
+  const isShown = percent === null && at >= 0 && !isDecoded;
   const isLarge = Math.max(a.bytes.length, b.bytes.length) > LIMITS.shown_dump_bytes;
   const sides = useMemo(
     () => isLarge && isShown && sidesAround(at, a.bytes, b.bytes, null),
@@ -223,7 +233,7 @@ function useCompared(set: FileSet): Compared {
     const isLarge = second !== null && first.bytes.length > LARGE && set.layouts.length > 0;
     let [isWanted, isDone] = [true, false];
     const compare = async () => {
-      const plain = isLarge ? await ask("compare", { files, layouts: [] }) : null;
+      const plain = isLarge ? await ask("compare", { files, layouts: [], as: set.as }) : null;
       if (!isWanted) return;
       const tell = (percent: number) => {
         if (isWanted && isLarge) setFound({ of: set, compared: plain, percent, fault: null });
@@ -270,6 +280,13 @@ function withGiven(before: FileSet, given: readonly GivenFile[], side: 0 | 1 | n
   if (second !== undefined) return { files: [first, second], layouts: before.layouts };
   const isFirst = (side ?? (a === null ? 0 : 1)) === 0;
   return { ...before, files: isFirst ? [first, b] : [a, first] };
+}
+
+/** Sets both files. A pasted text is named after its place. */
+function withFiles(before: FileSet, a: GivenFile | null, b: GivenFile | null): FileSet {
+  const named = (file: GivenFile | null, name: string) =>
+    file?.isPasted ? { ...file, name } : file;
+  return { ...before, files: [named(a, "A"), named(b, "B")] };
 }
 
 function sizesInWords(a: GivenFile, b: GivenFile): string {

@@ -1,0 +1,83 @@
+import { useEffect, useMemo, useState } from "preact/hooks";
+import { utf8Bytes } from "../../../base/utf8_bytes.ts";
+import type { GivenFile } from "../../engine/protocol.ts";
+import { FileButton } from "../parts/drop.tsx";
+
+interface SlotProps {
+  readonly side: 0 | 1;
+  readonly file: GivenFile | null;
+  readonly isPrimary: boolean;
+  /** Why its text can't be decoded. */
+  readonly fault: string | null;
+  onFile(file: File): void;
+  /** Null if the field was emptied. */
+  onPaste(file: GivenFile | null): void;
+}
+
+/** The place for one of the two files, with a field for its bytes as text. */
+export function FileSlot({ side, file, isPrimary, fault, onFile, onPaste }: SlotProps) {
+  const letter = side === 0 ? "A" : "B";
+  const faultId = `paste-fault-${letter}`;
+  const chosen = file?.isPasted ? null : file;
+  return (
+    <div class={`slot${file === null ? "" : " filled"}`}>
+      <p>
+        <b>{letter}</b>{" "}
+        <span class="hint">{side === 0 ? "the right one" : "the one to check"}</span>
+        {chosen !== null && (
+          <span class="file-name">
+            {chosen.name}, {chosen.bytes.length} bytes
+          </span>
+        )}
+      </p>
+      <FileButton {...{ isPrimary, onFile }}>
+        {chosen === null ? `Choose file ${letter}…` : `Replace ${letter}…`}
+      </FileButton>
+      {chosen === null && (
+        <PasteField {...{ letter, file, onPaste }} faultId={fault === null ? undefined : faultId} />
+      )}
+      {fault !== null && (
+        <p id={faultId} class="fault" role="alert">
+          {fault}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Milliseconds after the last key, so that half a byte is no error yet. */
+const PAUSE = 300;
+
+function PasteField({
+  letter,
+  file,
+  faultId,
+  onPaste,
+}: Pick<SlotProps, "file" | "onPaste"> & { letter: string; faultId: string | undefined }) {
+  const text = useMemo(() => new TextDecoder().decode(file?.bytes), [file]);
+  /** What the user has typed since the text was last taken. */
+  const [draft, setDraft] = useState<string | null>(null);
+  useEffect(() => {
+    if (draft === null) return;
+    const timer = setTimeout(() => {
+      setDraft(null);
+      const pasted = { name: letter, bytes: utf8Bytes(draft), isPasted: true };
+      onPaste(draft.trim() === "" ? null : pasted);
+    }, PAUSE);
+    return () => clearTimeout(timer);
+  }, [draft]);
+  return (
+    <textarea
+      aria-label={`Paste ${letter} as hex, base64 or a list of numbers`}
+      aria-invalid={faultId !== undefined}
+      aria-describedby={faultId}
+      placeholder="or paste hex, base64 or a list of numbers"
+      rows={3}
+      autocomplete="off"
+      autocapitalize="off"
+      spellcheck={false}
+      value={draft ?? text}
+      onInput={({ currentTarget }) => setDraft(currentTarget.value)}
+    />
+  );
+}
