@@ -18,8 +18,8 @@ const OPENING = new RegExp(
   `^\\s*(?:(?:${TYPES.map(({ source }) => source).join("|")})\\s*)?(?<bracket>[[{(])`,
 );
 const CLOSING: Readonly<Record<string, string>> = { "[": "]", "{": "}", "(": ")" };
-/** Java casts its bytes, and Rust may name their type. */
-const NUMBER = /(?:\(byte\) ?)?(-?)(0x)?([0-9a-f]+)(?:_?[ui]8)?(?![\w]|\.\d)/iy;
+/** Java casts its bytes, Python's `hex` quotes them, and Rust may name their type. */
+const NUMBER = /(?:\(byte\) ?|'(?=0x))?(-?)(0x)?([0-9a-f]+)(?:_?[ui]8|')?(?!\w|\.\d)/iy;
 const SEPARATOR = /\s*,?\s*/y;
 
 /** Whether a text is decimal numbers without brackets. `10 20` and `100` are only if the user says so. */
@@ -59,7 +59,7 @@ export const NUMBERS: Form = {
 export const PREFIXED_NUMBERS: Form = {
   ...NUMBERS,
   encodings: ["numbers", "hex"],
-  fits: (text) => /^(\(byte\) ?)?0x/i.test(insideOf(text) ?? ""),
+  fits: (text) => /^(\(byte\) ?|')?0x/i.test(insideOf(text) ?? ""),
 };
 
 /** `[a, 4]`, `[0a 04]`. A list with neither a letter nor a leading zero is decimal, unless the user names hex. */

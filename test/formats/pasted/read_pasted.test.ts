@@ -47,6 +47,7 @@ test.each([
   ["numbers", "new byte[] {10, 4, (byte) 0xff}"],
   ["numbers", "bytes([10, 4, 255])"],
   ["numbers", "Uint8Array(3) [ 10, 4, 255 ]"],
+  ["numbers", "['0xa', '0x4', '0xff']"],
   ["numbers", "10,4,255"],
   ["hex numbers", "[a, 4, ff]"],
   ["hex numbers", "[0a 04 ff]"],
