@@ -114,13 +114,8 @@ export class Comparer {
     const { verdict, files } = compared.report;
     if (compared.lab !== null || compared.damage !== null || this.layout !== null) return;
     if (verdict === "match" || files === undefined || files.recognised_by !== undefined) return;
-    if (
-      !mayBePasted(
-        given.map(({ bytes }) => bytes),
-        files.read_as === "text",
-      )
-    )
-      return;
+    const dumps = given.map(({ bytes }) => bytes);
+    if (!mayBePasted(dumps, files.read_as === "text")) return;
     const { pastedHint } = await import("./pasted_hint.ts");
     const plain = new Comparer({}, this.context, null, null);
     Object.assign(files, await pastedHint(given, (a, b) => plain.compareDecoded(a, b, pace)));

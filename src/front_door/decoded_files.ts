@@ -66,7 +66,9 @@ async function decode(files: readonly NamedFile[], as: string | undefined, pace:
     const refuse = (fault: string) =>
       faults.push({ parameter: i === 0 ? "expected" : "actual", detail: `${name} ${fault}` });
     if (form === null) {
-      if (isPasted) refuse("can't be read as bytes; expected hex, base64 or a list of numbers");
+      // PEM is a format, whose reader takes the text.
+      const isRefused = isPasted && !text.includes("-----BEGIN ");
+      if (isRefused) refuse("can't be read as bytes; expected hex, base64 or a list of numbers");
       decoded.push(undecoded(file));
       continue;
     }

@@ -264,3 +264,26 @@ test("a link keeps what is ignored", async () => {
   const set = { ...NO_FILES, ignore: ["u[].t"] };
   expect(await unpackFiles((await packFiles(set)) ?? "")).toEqual(set);
 });
+
+test("pasted PEM is compared as it is, and other text is refused beside its field", async () => {
+  const pasted = (name: string, text: string) => ({
+    name,
+    bytes: new TextEncoder().encode(text),
+    isPasted: true,
+  });
+  const pem = (name: string, body: string) =>
+    pasted(name, `-----BEGIN KEY-----\n${body}\n-----END KEY-----\n`);
+  const { report } = await comparedFiles({
+    files: [pem("A", "MAMCAQE="), pem("B", "MAMCAQI=")],
+    layouts: [],
+  });
+  expect(report?.files?.format).toBe("pem");
+  const refused = await comparedFiles({
+    files: [pasted("A", "0a"), pasted("B", "no bytes")],
+    layouts: [],
+  });
+  expect(refused.paste_faults).toEqual([
+    null,
+    "B can't be read as bytes; expected hex, base64 or a list of numbers",
+  ]);
+});
