@@ -9,12 +9,6 @@ import { letterOf } from "../labs/parts/mutant_table.ts";
 import { isKnownToPass, SURVIVES, type SuiteScenario } from "../labs/parts/suite.ts";
 import type { Hypothesis } from "./hypotheses.ts";
 
-/** A possible bug, with the names of the wrong runs that it may lead to (changed_scenario.ts). */
-export interface Cause {
-  readonly title: string;
-  readonly names: readonly string[];
-}
-
 /** A cause as the variants that a program with it may have. A cause outside the program has none, and changes no other dump. */
 export type Rival = readonly Hypothesis[];
 

@@ -29,7 +29,7 @@ export async function judgeProgram(
 
 /** Adds to a program's diagnosis what its first finding does in the first scenario that the program fails. */
 export async function withEffectsIn<D extends Diagnosis>(
-  { cases }: Evidence,
+  { cases }: Pick<Evidence, "cases">,
   diagnosis: D,
   pace?: Pace,
 ): Promise<D> {

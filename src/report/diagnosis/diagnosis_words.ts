@@ -57,7 +57,7 @@ export function findingDocument(lab: Lab, finding: Finding, program?: string): F
   };
 }
 
-function effectsDocument(
+export function effectsDocument(
   lab: Lab,
   { scenario, departure, harm }: NonNullable<Finding["effects"]>,
 ): Pick<FindingDocument, "departure" | "harm"> {

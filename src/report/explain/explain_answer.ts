@@ -8,9 +8,9 @@ export function answerOfExplain(found: ExplainAnswer, report: ExplainReport | nu
   const { status, explanations, explanations_total, closest, seen } = found;
   const isOnly = explanations_total === 1;
   const evidence = `This gives everything your program printed in ${plural(seen.scenarios, "scenario")}`;
-  const causes = explanations.map(({ certainty, changes }) => ({
+  const causes = explanations.map(({ certainty, changes, departure, harm }) => ({
     ...causeOfSet(changes),
-    ...{ certainty, isOnly, evidence },
+    ...{ certainty, isOnly, evidence, departure, harm },
   }));
   const partial = closest && {
     ...causeOfSet(closest.changes),

@@ -9,7 +9,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { changeInWords } from "../diagnosis/change_words.ts";
-import { changeDocument, leftOutDocument } from "../diagnosis/diagnosis_words.ts";
+import { changeDocument, effectsDocument, leftOutDocument } from "../diagnosis/diagnosis_words.ts";
 import { EMPTY_STATE, fragmentOf, subjectOf } from "../page_url.ts";
 import { accountDocument } from "../runs/trace_schema.ts";
 import type { ExplainAnswer, ExplainedChange } from "./explain_schema.ts";
@@ -122,6 +122,7 @@ function explanationsOf(found: ProgramExplanation): Answered[] {
             certainty: finding.certainty as Answered["certainty"],
             foretold: index === 0 && foretold !== null ? { ...foretold } : { runs: 0, wrong: 0 },
             changes: [ofFinding(found, finding)],
+            ...(finding.effects && effectsDocument(found.lab, finding.effects)),
           },
         ]
       : [],
