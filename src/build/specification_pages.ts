@@ -169,12 +169,15 @@ function rendered(
   return { title: title?.markup.replace(/<[^>]*>/g, "") ?? "", headings, markup };
 }
 
-/** Gives each rule and step an anchor. A rule's anchor is at its first step, unless its heading has the same one. */
+/** Gives each rule and step an anchor. A rule's anchor is at the next step, unless its heading has the same one. */
 function addAnchors(tokens: readonly Token[]): void {
-  for (const { id, heading, steps } of writtenRules("page", tokens)) {
+  const rules = [...writtenRules("page", tokens)];
+  for (const [i, { id, heading, steps }] of rules.entries()) {
     const anchorOf = (rule: RuleId) => `<span id="${rule.split("#")[1]}"></span>`;
     for (const step of steps) step.prepend(anchorOf(step.id));
-    if (id !== `page#${anchorOfHeading(heading)}`) steps[0]?.prepend(anchorOf(id));
+    // A section may consist of procedures alone.
+    const first = steps[0] ?? rules[i + 1]?.steps[0];
+    if (id !== `page#${anchorOfHeading(heading)}`) first?.prepend(anchorOf(id));
   }
 }
 

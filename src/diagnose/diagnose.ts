@@ -3,6 +3,7 @@ import { HASH_OF_NOTHING } from "../base/hash_text.ts";
 import { LIMITS } from "../base/limits.ts";
 import { type Pace, paced } from "../base/pace.ts";
 import { unitsOfDump, type Work } from "../base/work.ts";
+import type { Comparison } from "../diff/stream/comparator.ts";
 import type { Expected } from "../labs/expected.ts";
 import type { Lab, RunbookRow } from "../labs/lab.ts";
 import { labBegunIn, loadLabs, type Registry } from "../labs/lab_entry.ts";
@@ -13,7 +14,7 @@ import { type Arrival, printedByPowerShell, waysOf } from "./arrivals.ts";
 import { Budget, type LeftOut } from "./budget.ts";
 import { bestScenario } from "./causes_apart.ts";
 import { type ChangeClass, classesOf, failedBy, inWords, sharedOf } from "./classes.ts";
-import type { DifferenceShape } from "./difference_shape.ts";
+import { type DifferenceShape, impossibleNumber } from "./difference_shape.ts";
 import type { Diagnosis, Finding, NextObservation, Support } from "./findings.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { recognise } from "./recognise.ts";
@@ -48,6 +49,8 @@ export interface Mismatch {
   readonly row: RunbookRow | null;
   /** A pattern in the differences, if there is one. */
   readonly shape: DifferenceShape | null;
+  /** Where the dump differs, if it was compared. */
+  readonly comparison?: Comparison | null;
 }
 
 export interface DiagnosisOptions {
@@ -116,10 +119,13 @@ class Diagnosing {
     this.triesChanges = triesChanges;
     this.budget = new Budget(pace?.diagnosis_work);
     this.expected = expected;
-    const { bytes } = mismatch;
-    this.arrived = bytes;
-    const isLarge = bytes !== null && bytes.length > LIMITS.diagnosed_dump_bytes;
-    this.mismatch = isLarge ? { ...mismatch, bytes: null } : mismatch;
+    const { comparison } = mismatch;
+    this.arrived = mismatch.bytes;
+    const isLarge = (mismatch.bytes?.length ?? 0) > LIMITS.diagnosed_dump_bytes;
+    const bytes = isLarge ? null : mismatch.bytes;
+    const impossible =
+      bytes && comparison && impossibleNumber(this.lab.field_map, comparison, bytes);
+    this.mismatch = { ...mismatch, bytes, shape: impossible ?? mismatch.shape };
     this.registry = registry;
     this.suspects = suspects;
   }
@@ -144,7 +150,7 @@ class Diagnosing {
     );
     const findings = await this.reproduced(classes, trial);
     if (this.isUnexplained) {
-      if (trial !== null && !this.isOnlyOrder) findings.push(...(await this.consistent()));
+      if (trial !== null && !this.isOnlyShape) findings.push(...(await this.consistent()));
       const wrapped = this.wrapped();
       findings.push(...(wrapped.length > 0 ? wrapped : this.likely()));
     }
@@ -205,10 +211,10 @@ class Diagnosing {
     );
   }
 
-  /** Whether another order explains every difference. Then a bug that explains only a part would mislead. */
-  private get isOnlyOrder(): boolean {
+  /** Whether another order or one impossible number explains every difference. Then a bug that explains only a part would mislead. */
+  private get isOnlyShape(): boolean {
     const { shape } = this.mismatch;
-    return shape?.kind === "other-order" && shape.isAll;
+    return shape?.kind === "impossible" || (shape?.kind === "other-order" && shape.isAll);
   }
 
   private get isUnexplained(): boolean {
@@ -459,7 +465,7 @@ class Diagnosing {
     return [
       ...(shape === null ? [] : [{ ...likely, support: { kind: "shape", shape } as const }]),
       // If a byte is damaged or an element is moved, the first wrong field means nothing.
-      ...(row === null || shape?.kind === "damaged-byte" || this.isOnlyOrder
+      ...(row === null || shape?.kind === "damaged-byte" || this.isOnlyShape
         ? []
         : [{ ...likely, support: { kind: "runbook", row } as const }]),
     ];

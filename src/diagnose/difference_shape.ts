@@ -2,6 +2,7 @@ import { hex } from "../base/hex.ts";
 import type { Alignment } from "../diff/align/align.ts";
 import type { Comparison } from "../diff/stream/comparator.ts";
 import type { FieldMap, Leaf } from "../formats/dump/field_map.ts";
+import { readingFault } from "../formats/dump/fields.ts";
 import { type IntegerType, isIntegerType, readInteger } from "../formats/dump/numbers.ts";
 import { isTextType } from "../formats/dump/value.ts";
 import type { KindDifferences, RunbookRow, Scenario } from "../labs/lab.ts";
@@ -17,6 +18,13 @@ export type DifferenceShape =
       readonly flag: string;
       readonly expected: number;
       readonly actual: number;
+    }
+  /** The dump can't be read with its first wrong number, such as a count, but can with the right one. */
+  | {
+      readonly kind: "impossible";
+      readonly field: string;
+      readonly expected: string;
+      readonly actual: string;
     }
   /** Only one byte differs, and the value is unlikely to come from a wrong rule. `bits` are the differing bits. */
   | { readonly kind: "damaged-byte"; readonly offset: number; readonly bits: number }
@@ -56,6 +64,23 @@ export function otherParameter(
   const scenario = listed?.id ?? null;
   const { flag } = parameter;
   return { kind: "other-parameter", scenario, parameter: name, flag, expected, actual };
+}
+
+/** Returns null unless the first wrong number alone makes the dump unreadable. */
+export function impossibleNumber(
+  map: FieldMap,
+  { first }: Comparison,
+  dump: Uint8Array,
+): DifferenceShape | null {
+  if (first?.leaf == null || first.actual.length !== first.leaf.size) return null;
+  const { type } = first.leaf;
+  if (!isIntegerType(type) || readingFault(map, dump) === null) return null;
+  const fixed = Uint8Array.from(dump);
+  fixed.set(first.expected, first.field_offset);
+  if (readingFault(map, fixed) !== null) return null;
+  const shown = (bytes: Uint8Array): string => String(readInteger(type, viewOf(bytes), 0));
+  const [expected, actual] = [shown(first.expected), shown(first.actual)];
+  return { kind: "impossible", field: first.path, expected, actual };
 }
 
 /** Returns null unless a list is in another order. */

@@ -1,5 +1,6 @@
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
 import { capital, withoutStop } from "../labs/parts/narration.ts";
+import { type RuleId, ruleOfSection } from "../labs/parts/rule_id.ts";
 import { isOfOwnFiles, isOnlyHint } from "./diagnosis/field_hint.ts";
 import { bugOf, isOnlyCause, likelyIn } from "./diagnosis/findings.ts";
 import type { Fault, QuotedRule } from "./explain/explain_schema.ts";
@@ -31,6 +32,8 @@ export interface Cause {
   readonly isOnly: boolean;
   /** The id of the known bug, or those of several that fit only together. */
   readonly bug: string | null;
+  /** The rule that a mutation breaks. The specification itself marks those of known bugs (diagnose/rules/rule_table.ts). */
+  readonly rule: RuleId | null;
   readonly kind: FindingDocument["kind"];
   readonly title: string;
   /** What the program does differently; null if the title says it all. */
@@ -49,15 +52,15 @@ export interface Cause {
 export interface Next {
   readonly text: string;
   readonly command: string | null;
-  /** In the web UI: the button that saves dumps.sh, or opens the event log that came with the dump. */
-  readonly button?: "script" | "events";
+  /** The scenario to run, if that is the step. */
+  readonly scenario?: string;
 }
 
 export const NO_ANSWER: Answer = { wrong: null, rule: null, causes: [], seen: null, next: null };
 
 /** A cause that was seen in the output, with nothing more to say than its title. */
 export function plainCause(id: string, title: string, certainty: Certainty = "likely"): Cause {
-  const rest = { bug: null, kind: null, explanation: null, evidence: null, fix: null };
+  const rest = { bug: null, rule: null, kind: null, explanation: null, evidence: null, fix: null };
   return { id, certainty, isOnly: true, title: withoutStop(title), findings: [], ...rest };
 }
 
@@ -69,6 +72,7 @@ export function causeOf(finding: FindingDocument, isOnly = false): Cause {
     certainty,
     isOnly,
     bug: bugOf(finding),
+    rule: finding.bug === null ? ruleOfSection(finding.changes[0]?.section ?? "") : null,
     kind,
     title: withoutStop(title),
     explanation: withoutStop(explanation) === withoutStop(title) ? null : explanation,
@@ -126,34 +130,21 @@ export function isOfWriting({ causes }: Pick<Answer, "causes">): boolean {
   return causes.length > 0 && causes.every(isWriting);
 }
 
-/**
- * The answer on a dump or a hash, without the next step, which depends on who asks. `isImpossible`: the first wrong number
- * contradicts the rest of the dump.
- */
-export function answerOf(report: Report, isImpossible = false): Answer {
+/** The answer on a dump or a hash, without the next step, which depends on who asks. */
+export function answerOf(report: Report): Answer {
   if (report.verdict === "match") return NO_ANSWER;
   const what = report.actual.size_bytes === null ? "this hash" : "this dump";
   const seen = report.diagnosis === null ? null : what;
-  return { ...NO_ANSWER, seen, causes: causesOfDump(report, isImpossible) };
+  return { ...NO_ANSWER, seen, causes: causesOfDump(report) };
 }
 
-function causesOfDump(report: Report, isImpossible: boolean): Cause[] {
+function causesOfDump(report: Report): Cause[] {
   const { diagnosis, first_divergence: first } = report;
   const closest = closestCauses(diagnosis);
   if (first === null || isExplained({ causes: closest })) return closest;
   const ofFiles = causeOfFiles(report);
   if (ofFiles !== null) return [plainCause("files", ofFiles, "reproduces")];
   if (isOfOwnFiles(report)) return [];
-  if (isImpossible) {
-    const { field, actual_value, expected_value } = first;
-    const cause = {
-      ...plainCause("impossible", `This ${field} is impossible`),
-      kind: "encoding" as const,
-      evidence: `With ${actual_value}, the dump can't be read. With ${expected_value}, it can`,
-      fix: `The line that writes ${field}, and whether the file was changed afterwards.`,
-    };
-    return [cause];
-  }
   const { shapes, culprit } = likelyIn(report);
   // A lab's row only says what a field usually means. The rows that all labs share look at the bytes.
   const isSeen = culprit !== null && !isOnlyHint(culprit);
@@ -164,9 +155,8 @@ function causesOfDump(report: Report, isImpossible: boolean): Cause[] {
   ];
 }
 
-/** The sections of the specification that the causes break, as far as their findings say. */
-export function sectionsOf({ causes }: Pick<Answer, "causes">): (string | null)[] {
-  return causes.map(({ bug, findings }) =>
-    bug ? null : (findings[0]?.changes[0]?.section ?? null),
-  );
+/** The causes for a summary: the known bugs, or else the likeliest one. */
+export function foremost(causes: readonly Cause[]): Cause[] {
+  const known = causes.filter(({ bug }) => bug !== null);
+  return known.length > 0 ? known : causes.slice(0, 1);
 }

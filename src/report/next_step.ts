@@ -53,30 +53,36 @@ export function decidingScenario(diagnosis: DiagnosisDocument | null): string | 
   return diagnosis?.decided_by ?? diagnosis?.told_apart_by[0] ?? null;
 }
 
-export function fixInWords({ causes: [first] }: Pick<Answer, "causes">): string {
+function said(text: string): Next {
+  return { text, command: null };
+}
+
+export const CHECK_COMMAND = said("Check that this is the command that wrote the file.");
+export const FIX_FOUNDATION = said("Fix this first: all other rules build on it.");
+
+function fixOf({ causes: [first] }: Answer): string {
   return first !== undefined && isSure(first) ? "Fix it" : "If your code has this bug, fix it";
 }
 
-/** The next step in a text report, whose own commands show whether its reader has `assay` or only curl. */
-export function nextOfDump(report: Report, answer: Answer): Next | null {
-  const said = (text: string): Next => ({ text, command: null });
+/** The next step after a dump or a hash. Outside the web UI, the report's commands show whether its reader has `assay` or only curl. */
+export function nextOfDump(report: Report, answer: Answer, isWeb = false): Next | null {
   switch (needOf(report, answer)) {
     case null:
       return nextOfMatch(report);
     case "fix":
       // The program is right then, and the cause's own fix is all there is to do.
       if (answer.causes[0]?.kind === "transport") return null;
-      return said(`${fixInWords(answer)}, and check the new dump.`);
+      return said(`${fixOf(answer)}, and check the new dump.`);
     case "dump":
       return said("Submit the dump itself to see the first wrong field.");
     case "dump-alone":
       return said("Write the dump alone: all other output belongs on standard error.");
     case "scenario":
-      return said(runToTellApart(decidingScenario(report.diagnosis) ?? ""));
+      return tellApart(report.diagnosis);
     case "command":
-      return said("Check that this is the command that wrote the file.");
+      return CHECK_COMMAND;
     case "step":
-      return nextOfRun(report);
+      return nextOfRun(report, isWeb);
   }
 }
 
@@ -88,32 +94,78 @@ export function nextOfMatch({
   if (unseen === null || unseen.next === null) return null;
   const { bugs, next } = unseen;
   const text = `Run scenario ${next.scenario} too: it catches ${next.sees} of the ${plural(bugs.length, "known bug")} that ${scenario} lets pass.`;
-  return { text, command: null };
+  return { ...said(text), scenario: next.scenario };
+}
+
+function tellApart(diagnosis: DiagnosisDocument | null): Next | null {
+  const scenario = decidingScenario(diagnosis);
+  return scenario === null ? null : { ...said(runToTellApart(scenario)), scenario };
 }
 
 /** Looks into the run. The state after one tick often comes from a bisection, so that would be no step forward. */
-function nextOfRun(report: Report): Next | null {
+function nextOfRun(report: Report, isWeb: boolean): Next | null {
   const { lab, scenario, after, reproduce } = report;
   const { command, curl, assay } = reproduce;
   if (command === undefined) return null;
-  const text = `Find the first wrong ${stepNameOf(report)}:`;
+  if (isWeb) return dropDigests(command, stepNameOf(report));
   if (curl !== null) {
     const post = curl
       .replace("@dump.bin", "@-")
       .replace("/verify?", "/digests/verify?")
       .replace(/&after=\d+/, "");
-    return { text, command: `${command} --digests | ${post}` };
+    return { text: `${findStep(stepNameOf(report))}:`, command: `${command} --digests | ${post}` };
   }
-  const called = assay?.split(" verify --lab ")[0] ?? "assay";
+  const examined = { assay: assay?.split(" verify --lab ")[0], lab, program: programIn(command) };
   const run = scenario === null ? givenParameters(report) : [["scenario", scenario] as const];
-  const program = shellWord(command.split(" --")[0] ?? command);
-  const options = `--lab ${lab} ${parameterOptions(run)} --program ${program}`;
-  return after === null
-    ? { text, command: `${called} bisect ${options}` }
-    : { text: "Look for the rule that it breaks:", command: `${called} explain ${options}` };
+  return after === null ? bisect(examined, run, stepNameOf(report)) : explain(examined, run);
 }
 
-/** The answer on digests, or on a whole exam. `hasAssay` is false for somebody who may have only curl. */
+function findStep(stepName: string): string {
+  return `Find the first wrong ${stepName}`;
+}
+
+/** The web UI can't run a program, so it asks for the digests of a run. */
+export function dropDigests(command: string, stepName: string): Next {
+  const text = `${findStep(stepName)}. Run this, and drop the file here:`;
+  return { text, command: `${command} --digests > digests.txt` };
+}
+
+/** A program of a lab, and how Assay is called. */
+interface Examined {
+  readonly assay?: string | undefined;
+  readonly lab: string;
+  readonly program: string;
+}
+
+type Options = Parameters<typeof parameterOptions>[0];
+
+function programIn(command: string): string {
+  return command.split(" --")[0] ?? command;
+}
+
+function commandOf(name: string, { assay = "assay", lab, program }: Examined, options: Options) {
+  return `${assay} ${name} ${parameterOptions([["lab", lab], ...options])} --program ${shellWord(program)}`;
+}
+
+export function bisect(examined: Examined, run: Options, stepName: string): Next {
+  return { text: `${findStep(stepName)}:`, command: commandOf("bisect", examined, run) };
+}
+
+export function explain(examined: Examined, run: Options = []): Next {
+  const text = "Look for the cause, in a minute or two:";
+  return { text, command: commandOf("explain", examined, run) };
+}
+
+export function examineAll(text: string, examined: Examined): Next {
+  return { text, command: `${commandOf("exam", examined, [])} --suite thorough` };
+}
+
+export function lookForRareBugs(examined: Examined): Next {
+  const command = `${commandOf("random", examined, [])} --count 1000`;
+  return { text: "Look for rare bugs in random scenarios:", command };
+}
+
+/** The answer on some states, or on a whole exam. `hasAssay` is false for somebody who may have only curl or the web UI. */
 export function answerOfDiagnosis(
   diagnosis: DiagnosisDocument | null,
   seen: string,
@@ -121,8 +173,35 @@ export function answerOfDiagnosis(
 ): Answer {
   if (diagnosis === null) return NO_ANSWER;
   const answer = { ...NO_ANSWER, seen, causes: closestCauses(diagnosis) };
-  const text = isExplained(answer) ? moreEvidence(diagnosis, answer, hasAssay) : null;
-  return { ...answer, next: text === null ? null : { text, command: null } };
+  return isExplained(answer)
+    ? { ...answer, next: moreEvidence(diagnosis, answer, hasAssay) }
+    : answer;
+}
+
+/** What a report on digests or on an event log has in common. */
+interface Listed {
+  readonly lab: string;
+  readonly diagnosis: DiagnosisDocument | null;
+  readonly reproduce: { readonly program: string; readonly curl: string | null };
+}
+
+/** The same on digests or an event log. They have a next step without a cause too. */
+export function answerOfListing(
+  { lab, diagnosis, reproduce }: Listed,
+  of: "digests" | "events",
+  hasAssay = reproduce.curl === null,
+): Answer {
+  const answer = answerOfDiagnosis(diagnosis, `these ${of}`, hasAssay);
+  if (diagnosis === null || isExplained(answer)) return answer;
+  if (answer.causes.length > 0) {
+    return {
+      ...answer,
+      next: said(`${fixOf(answer)} and check again. Another bug may then show.`),
+    };
+  }
+  if (hasAssay) return { ...answer, next: explain({ lab, program: programIn(reproduce.program) }) };
+  const next = said("Submit the program's --events to see the first wrong event and its rule.");
+  return of === "digests" ? { ...answer, next } : answer;
 }
 
 /** What would leave fewer causes, or prove the only one; null if it just has to be fixed. */
@@ -131,9 +210,10 @@ function moreEvidence(diagnosis: DiagnosisDocument, answer: Answer, hasAssay: bo
   const [first] = answer.causes;
   const isDone = first !== undefined && isSure(first) && next?.ask !== "events";
   if (isDone || isOfWriting(answer)) return null;
-  const scenario = decidingScenario(diagnosis);
-  if (scenario !== null) return runToTellApart(scenario);
-  if (hasAssay || next === null) return next?.why ?? null;
-  if (next.ask === "listing") return "Post the program's --digests to find the first wrong step.";
-  return next.ask === "fresh" ? null : next.why;
+  const apart = tellApart(diagnosis);
+  if (apart !== null || next === null) return apart;
+  if (hasAssay) return said(next.why);
+  if (next.ask === "listing")
+    return said("Submit the program's --digests to find the first wrong step.");
+  return next.ask === "fresh" ? null : said(next.why);
 }

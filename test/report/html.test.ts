@@ -77,7 +77,7 @@ describe("a report as one HTML file", () => {
       return read(htmlOfReport({ ...mismatch, diagnosis, reproduce }, "zab/D")).links;
     };
     const page = "https://assay.example/#verify?lab=zab&scenario=D";
-    const rule = "https://assay.example/specification/zab#node-state";
+    const rule = "https://assay.example/specification/zab#Node-state";
     expect(linksWith(page)).toEqual([page, rule]);
     expect(linksWith("https://other.example/login#verify?lab=zab")).toEqual([]);
     expect(linksWith(null)).toEqual([]);

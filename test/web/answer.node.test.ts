@@ -82,7 +82,7 @@ test("a dump that fits two scenarios offers both, and no candidate cause is a fa
   const page = await open();
   await dropFile(page, "dump.bin", dumpOf("K02", "vote-by-length"));
   await page.getByText("Scenario K02 is a guess").waitFor();
-  await page.getByText("a candidate with many stale entries can win").waitFor();
+  await page.getByText(/^With this bug, scenario K02 differs from tick 1275 on/).waitFor();
   await page.getByText(/^Node \d sends RequestVoteReply to node 0 and grants/).waitFor();
   expect(await page.locator("a.way").getAttribute("href")).toContain("tick=1275");
   const harm = await page
@@ -106,7 +106,8 @@ test("a dump that fits two scenarios offers both, and no candidate cause is a fa
     expect.stringMatching(/^T17/),
   ]);
   await confirm(page, "T17");
-  await page.getByText("The first cause only changes how the state is written").waitFor();
+  await page.getByText("Checked as Raft, scenario T17").waitFor();
+  await page.locator(".why[aria-busy=false]").waitFor();
   for (const text of await sharedBy(page)) expect(text).not.toContain("guess");
 });
 
@@ -116,11 +117,9 @@ test("the page, its text and its report agree", {
   const page = await open("#verify?lab=raft&scenario=K02");
   await dropFile(page, "dump.bin", dumpOf("K02", "commit-any-term"));
   await page.locator("a.way").waitFor();
-  const parts = ".finding h3 b:visible, .next-step p";
+  const parts = ".finding h3 b:visible, .next-step p:not(.hint)";
   const said = await page.locator(".result").locator(parts).allTextContents();
-  expect(await page.locator("#replay").textContent()).toBe(
-    "How the first cause would give your dump",
-  );
+  expect(await page.locator("#replay").textContent()).toBe("What this cause does to the run");
   // Without unfolding anything: one cause, its way to the wrong value, one step, and the bytes.
   expect(await page.locator(".finding h3:visible").allTextContents()).toEqual([
     "likely Entries of earlier terms wrongly commit by counting",
@@ -247,14 +246,14 @@ test("a program with several bugs gets the nearest scenario, the right tick and 
   // B has more nodes.
   expect(await list.locator("[value=B]").count()).toBe(0);
   await confirm(page, "A");
-  await page.locator(".next-step").getByText("--events > listing.txt").waitFor();
+  await page.locator(".next-step").getByText("--digests > digests.txt").waitFor();
   await page.getByText(`Runbook: Published row "a node's current_term"`).waitFor();
   expect(await page.getByText("splitmix64").isVisible()).toBe(false);
   await dropFile(page, "digests.txt", await listingOf(wrong));
   await page.getByRole("heading", { name: "in part The quorum is one too small" }).waitFor();
   await page.getByText("Another bug may then show.").waitFor();
-  await page.getByText("Node 1's election timer runs out.", { exact: true }).waitFor();
-  await page.getByRole("row", { name: "nodes[1].current_term 0 1" }).waitFor();
+  await page.getByText("node 1's election timer runs out", { exact: true }).waitFor();
+  await page.getByText("nodes[1].current_term: 0 -> 1").waitFor();
   expect(await violations(page)).toEqual([]);
   for (const text of await sharedBy(page)) expect(text).toContain("in part: The quorum is one");
 });

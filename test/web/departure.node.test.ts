@@ -196,7 +196,7 @@ describe("from the verdict to the run", () => {
     const tick = Number((await way.textContent())?.match(/\d+/)?.[0]);
     // The verdict says what happens there.
     expect(await page.locator(".replay", { has: way }).textContent()).toMatch(
-      new RegExp(`cause would give your dump.*Tick ${tick}.*[Nn]ode 0`),
+      new RegExp(`cause does to the run.*Tick ${tick}.*[Nn]ode 0`),
     );
     await way.click();
     await page.getByRole("heading", { name: `The bug first shows in tick ${tick}` }).waitFor();

@@ -8,8 +8,7 @@ import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { answerOf, causeOf, causesOf, NO_ANSWER } from "../../src/report/answer.ts";
 import { causeBlocks, surenessOf } from "../../src/report/blocks.ts";
-import { nextAction } from "../../src/report/diagnosis/dump_answer.ts";
-import { decidingScenario } from "../../src/report/next_step.ts";
+import { decidingScenario, needOf, nextOfDump } from "../../src/report/next_step.ts";
 import type { FindingDocument } from "../../src/report/schema.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
 import { dumpWith } from "../support/bugs.ts";
@@ -49,37 +48,33 @@ test.each([
   });
 });
 
-test("the step after a fix is to run the same again: one scenario, or all that came together", async () => {
-  const submission = { dump: Uint8Array.of(1), sha256: null };
-  const { report } = await HANDLERS.verify({ subject, submission, origin: null });
-  const known = finding({ bug: "a-bug" });
-  const why = (isOnly: boolean) => ({ ...NO_ANSWER, causes: [causeOf(known, isOnly)] });
-  expect(nextAction(report, why(true), "raftctl")).toEqual({
-    text: "Fix it, and check the new dump.",
-    command: `${scenario.command} --dump > dump.bin`,
+test("the next step follows from the causes", async () => {
+  const dump = await HANDLERS.example({ subject });
+  const { report } = await HANDLERS.verify({
+    subject,
+    submission: { dump, sha256: null },
+    origin: null,
   });
-  expect(nextAction(report, why(false), "raftctl", { events: null })).toEqual({
-    text: "If your code has this bug, fix it. Then save new dumps, and drop them.",
-    command: "sh dumps.sh ./raftctl",
+  const answerWith = (bugs: string[], isOnly: boolean) => ({
+    ...NO_ANSWER,
+    causes: bugs.map((bug) => causeOf(finding({ bug }), isOnly)),
   });
+  const textWith = (isOnly: boolean) => nextOfDump(report, answerWith(["a-bug"], isOnly))?.text;
+  expect(textWith(true)).toBe("Fix it, and check the new dump.");
+  expect(textWith(false)).toBe("If your code has this bug, fix it, and check the new dump.");
+  // No scenario tells these apart.
+  expect(needOf(report, answerWith(["one", "other"], false))).toBe("step");
 });
 
-test("the step after an unexplained hash is to send the dump of the same run", async () => {
+test("the step after an unexplained hash is to send the dump", async () => {
   const submission = { dump: null, sha256: "0".repeat(64) };
   const { report } = await HANDLERS.verify({ subject, submission, origin: null });
-  expect(nextAction(report, answerOf(report), "raftctl")).toEqual({
-    text: expect.stringMatching(/^Run the same command with --dump, and drop the file/),
-    command: `${scenario.command} --dump > dump.bin`,
-  });
+  expect(needOf(report, answerOf(report))).toBe("dump");
 });
 
-test("no listing is promised to narrow down causes that no scenario tells apart", async () => {
-  const dump = await HANDLERS.example({ subject });
-  const submission = { dump, sha256: null };
-  const { report } = await HANDLERS.verify({ subject, submission, origin: null });
-  const causes = ["one", "other"].map((bug) => causeOf(finding({ bug })));
-  const { text } = nextAction(report, { ...NO_ANSWER, causes }, "raftctl");
-  expect(text).toMatch(/^To look for a wrong event /);
+test("a mutation has the id of its rule", () => {
+  const changes = [{ id: "x", section: 'raft.md, "AppendReply{term, ok, match, n}"' }];
+  expect(causeOf(finding({ changes })).rule).toBe("raft#AppendReply");
 });
 
 test("mutations that break one rule are one cause, whatever their titles", () => {

@@ -50,7 +50,7 @@ describe("a dropped listing of events", () => {
       .getByText("node 2 sends NewEpoch to node 0, but with epoch 2 instead of 1")
       .waitFor();
     await page.locator(".why[aria-busy=false]").waitFor();
-    await page.getByText("The raw lines, and the state before").click();
+    await page.getByText("The wrong lines, and the right run there").click();
     await expect.poll(() => textOf(row(page, "expected"))).toContain('NewEpoch {"epoch":1,');
     await expect.poll(() => textOf(row(page, "actual"))).toContain('NewEpoch {"epoch":2,');
     await expect.poll(() => textOf(row(page, "wrong"))).toBe("contents.epoch is 2, expected 1");

@@ -65,7 +65,7 @@ test("they leave the one cause that gives them all, and a link keeps it", {
     expect.stringContaining("Entries of earlier terms"),
   ]);
   await page.getByText("This gives exactly your 5 dumps.").waitFor();
-  await page.locator(".next-step").getByText("sh dumps.sh ./raftctl").waitFor();
+  await page.locator(".next-step").getByText("Fix it, and check the new dump.").waitFor();
   expect(await violations(page)).toEqual([]);
   await show(page, "K03");
   await page.getByText("Checked as Raft, scenario K03").waitFor();
@@ -80,7 +80,7 @@ function eventsOf(id: string, isWrong = false): Buffer {
   return Buffer.from(isWrong ? events.replace('"term":1', '"term":7') : events);
 }
 
-test("the smallest wrong dump comes first; without a cause, its events are the next step", {
+test("the smallest wrong dump comes first; without a cause, its events are offered", {
   tags: "deep",
 }, async () => {
   const page = await open();
@@ -97,12 +97,12 @@ test("the smallest wrong dump comes first; without a cause, its events are the n
   await page.getByRole("button", { name: "Check this run's events" }).click();
   await listing.waitFor();
   await show(page, "A");
-  await page.locator(".next-step").getByText("--events > listing.txt").waitFor();
+  await page.locator(".next-step").getByText("--digests > digests.txt").waitFor();
   await show(page, "E");
   await page.getByText("Checked as Raft, scenario E").waitFor();
   await page.getByRole("button", { name: "Check this run's events" }).click();
-  await page.getByText(/Your events are right/).waitFor();
-  expect(await page.locator(".next-step").textContent()).toContain("--digests > listing.txt");
+  await page.getByRole("heading", { name: /Your listing: all/ }).waitFor();
+  expect(await page.locator(".next-step").textContent()).toContain("--digests > digests.txt");
 });
 
 test("right dumps get no match if the events that came with them are wrong", async () => {

@@ -26,12 +26,12 @@ describe("a listing of digests", () => {
   }
 
   test("names the known bug that gives all of its lines", async () => {
-    const { causes } = await told(await withBug("quorum-minus-one"), 300);
+    const { causes } = (await told(await withBug("quorum-minus-one"), 300)).answer;
     expect(causes.map(({ id }) => id)).toContain("quorum-minus-one");
   });
 
   test("has a known bug as a partial cause only if that gives the first wrong line", async () => {
-    const { causes } = await told(await withBug("quorum-minus-one"), 250);
+    const { causes } = (await told(await withBug("quorum-minus-one"), 250)).answer;
     expect(causes).toMatchObject([
       {
         bug: "quorum-minus-one",
@@ -39,13 +39,17 @@ describe("a listing of digests", () => {
         evidence: expect.stringContaining("before tick 250"),
       },
     ]);
-    expect((await told(right, 250)).causes).toEqual([]);
+    expect((await told(right, 250)).answer).toMatchObject({
+      causes: [],
+      next: { text: "Submit the program's --events to see the first wrong event and its rule." },
+    });
   });
 
   test("tells the events of its first wrong step", async () => {
-    const { right: step } = await told(right, 239, { ...subject });
-    expect(step?.events.map(({ sentence }) => sentence).join()).toContain("Node 1 is elected");
-    expect(step?.events[0]?.section).toContain("RequestVoteReply");
+    const { blocks } = await told(right, 239, { ...subject });
+    expect(blocks.find(({ label }) => label === "tick")?.lines.join()).toContain(
+      "node 1 is elected",
+    );
   });
 });
 
@@ -55,7 +59,7 @@ describe("a listing of events", () => {
     toldEventListing({ subject, listing: utf8Bytes(text), diagnoses: true });
 
   test("names the known bug that gives all of its lines", async () => {
-    const { causes } = await told(linesOf(await withBug("noop-always")));
+    const { causes } = (await told(linesOf(await withBug("noop-always")))).answer;
     expect(causes[0]?.findings[0]).toMatchObject({
       bug: "noop-always",
       evidence: "gives every line of your listing",
@@ -67,7 +71,7 @@ describe("a listing of events", () => {
     const changes = (await (await mutantsOf(findLab("raft")))?.inWords()) ?? [];
     const { id } = changes.find(({ sentence }) => sentence.includes("`id` is left out of `seed"));
     const text = linesOf(await withBug(id));
-    const { causes } = await told(text);
+    const { causes } = (await told(text)).answer;
     expect(causes[0]?.title).toBe("The election timer runs out in the wrong tick");
     for (const name of causes.flatMap(({ findings }) => findings.map(runnableIn))) {
       expect(linesOf(await withBug(name))).toBe(text);
@@ -77,7 +81,7 @@ describe("a listing of events", () => {
   test("has only a partial cause if a later line is missing", async () => {
     const lines = linesOf(await withBug("noop-always")).split(/(?<=\n)/);
     const at = lines.findIndex((line) => JSON.parse(line).tick > 280);
-    const { causes } = await told(lines.toSpliced(at, 1).join(""));
+    const { causes } = (await told(lines.toSpliced(at, 1).join(""))).answer;
     expect(causes).toMatchObject([{ bug: "noop-always", certainty: "consistent" }]);
     expect(causes[0]?.evidence).toContain(`before tick ${JSON.parse(lines[at]).tick},`);
   });
@@ -85,9 +89,9 @@ describe("a listing of events", () => {
   test("has no cause if no change gives its first wrong line, and none if it only ends early", async () => {
     const text = linesOf(right);
     const wrong = await told(text.replace('"last_index":0', '"last_index":77'));
-    expect(wrong).toMatchObject({ causes: [] });
+    expect(wrong.answer.causes).toEqual([]);
     const cut = await told(text.slice(0, text.indexOf("\n", 500) + 1));
-    expect(cut).toMatchObject({ verdict: "truncated", causes: [] });
+    expect(cut).toMatchObject({ verdict: "truncated", answer: { causes: [] } });
   });
 });
 

@@ -10,11 +10,12 @@ import type { Lab } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { idInLab, type Suite, versionWith } from "../../labs/parts/suite.ts";
 import { suiteSha256, versionsOf } from "../../labs/version.ts";
+import { causesOf } from "../../report/answer.ts";
+import { causeSuffix } from "../../report/blocks.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import { concludingLines, conclusionOf, diagnosisUnder } from "../../report/exam/conclusion.ts";
 import { conclusionSchema, scoreSchema } from "../../report/exam/exam.ts";
 import { scoreDocument } from "../../report/exam/score.ts";
-import { causeSuffix } from "../../report/exam/summary.ts";
 import { diagnosisSchema, sha256Schema, versionsSchema } from "../../report/schema.ts";
 import { labelled } from "../../report/words/labelled.ts";
 import { parseJson, pointerTo } from "../http/json_body.ts";
@@ -167,7 +168,7 @@ function renderScored(
     ...scenarios.map(({ id, verdict, expected, actual, diagnosis }) => {
       const isListing = verdict === "failed" && actual === expected;
       const what = isListing ? ": the final dump is right, but an earlier state is wrong" : "";
-      return `${id}  ${verdict}${what}${causeSuffix({ diagnosis })}`;
+      return `${id}  ${verdict}${what}${causeSuffix(causesOf(diagnosis))}`;
     }),
     ...concludingLines({ score, conclusion }),
     ...(newer.length === 0

@@ -5,9 +5,9 @@ import type { DigestList, RightDump } from "../../labs/any_lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import { isListingFailure } from "../../report/exam/summary.ts";
 import { renderText } from "../../report/text.ts";
-import { indentedParagraphs, labelled, type Paint } from "../../report/words/labelled.ts";
+import { block, textOf } from "../../report/words/block.ts";
+import { labelled, type Paint } from "../../report/words/labelled.ts";
 import { folderCommand } from "../../report/words/local_commands.ts";
-import { visible } from "../../report/words/visible.ts";
 import { ProgramInFolder } from "../exam/exam_in_folder.ts";
 import { type FolderLine, folderOf, ignoresNothing } from "../lab_folder/folder_line.ts";
 import { judgeInFolder } from "../lab_folder/folder_report.ts";
@@ -203,8 +203,8 @@ class StepsOfReference implements SteppedCase {
     const { only = [], line = null } = difference ?? {};
     const ignoring = { ...asked.ignoring, only };
     const report = await judgeInFolder({ ...asked, ignoring }, program, one, right, dump);
-    const before = line === null ? [] : linesBefore(dump, line).map(visible);
-    const more = indentedParagraphs([labelled("before", ...before)]);
+    const before = line === null ? [] : linesBefore(dump, line);
+    const more = textOf([[block("before", ...before)]]);
     return wrongState(program.dumpCommand(one, step), note, report, more);
   }
 

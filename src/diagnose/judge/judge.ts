@@ -136,7 +136,7 @@ async function diagnosed(
   registry: Registry,
   pace: Pace | undefined,
 ): Promise<Findings> {
-  const { expected, submission, verdict, alignment, row, shape } = findings;
+  const { expected, submission, verdict, alignment, row, shape, comparison } = findings;
   if (verdict === "match") return { ...findings, stage };
   const { diagnose } = await import("../diagnose.ts");
   const { kind, sha256 } = submission;
@@ -149,6 +149,7 @@ async function diagnosed(
     // The runbook explains wrong fields. If bytes were only shifted, it would mislead.
     row: isUnaligned || isReadable(expected.scenario.lab.field_map, bytes) ? row : null,
     shape,
+    comparison,
   };
   const isWhole = stage === "diagnosis";
   const found = await diagnose(expected, mismatch, registry, { pace, changes: isWhole });

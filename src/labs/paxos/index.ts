@@ -1,6 +1,5 @@
 import suites from "../../../data/paxos/suites.json" with { type: "json" };
 import { clusterLab } from "../cluster/cluster_lab.ts";
-import { clusterOutcome } from "../cluster/cluster_outcome.ts";
 import { commandsIn } from "../cluster/cluster_parameters.ts";
 import { publishedScenarios } from "../cluster/published_scenarios.ts";
 import { defineLab } from "../define.ts";
@@ -64,7 +63,6 @@ export const paxos = defineLab({
   misreadings,
   invariants,
   dump_invariants: dumpInvariants,
-  outcome: clusterOutcome("learned", ["learned value", "learned values"]),
   not_pinned: [
     "Delays and the order of messages. Other delays, FIFO links or broadcasts in descending order give the same hashes.",
     "A change of leader. In all six scenarios, the first candidate leads to the end, or nobody leads.",

@@ -36,16 +36,21 @@ export function diagnosisDocument(
   };
 }
 
+/** The evidence for a known bug that gives every state of a program, but not its events. */
+export const SIMILAR =
+  "gives the same states, but other messages. Your bug is similar, not the same";
+
 export function findingDocument(lab: Lab, finding: Finding, program?: string): FindingDocument {
   const { certainty, bugs, changes, changes_total, support, confirm } = finding;
   const broken = bugs.length < 2 ? brokenId(lab, changes) : null;
+  const isSimilar = certainty === "consistent" && support.kind === "evidence";
   return {
     certainty,
     bug: bugs[0]?.id ?? null,
     with: bugs[1]?.id ?? null,
     detail: null,
     ...wordsOf(lab, finding, program),
-    evidence: supportInWords(lab, support),
+    evidence: isSimilar ? SIMILAR : supportInWords(lab, support),
     gives: givenBy(support),
     runbook: support.kind === "runbook" ? support.row.id : null,
     breaks: bugs.length < 2 ? brokenBy(lab, changes) : null,
@@ -178,6 +183,13 @@ function shapeInWords(shape: DifferenceShape): Omit<FindingWords, "kind"> & Part
             : `Sort ${list} by ${key.name}, ${how}, before you write the dump. A hash map has an order of its own.`,
       };
     }
+    case "impossible":
+      return {
+        kind: "encoding",
+        title: `This ${shape.field} is impossible`,
+        explanation: `With ${shape.actual}, the dump can't be read. With ${shape.expected}, it can.`,
+        fix: `Check the line that writes ${shape.field}, and whether the file was changed afterwards.`,
+      };
     case "damaged-byte": {
       const bits = shape.bits === 1 ? "one bit" : `${shape.bits} bits`;
       return {

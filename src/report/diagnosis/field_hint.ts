@@ -1,7 +1,7 @@
-import { dumpingLine } from "../../labs/parts/dumping_line.ts";
 import { sharedRows } from "../../labs/parts/runbook.ts";
 import type { Report } from "../schema.ts";
 import { visible } from "../words/visible.ts";
+import { isReproduced } from "./findings.ts";
 
 type Culprit = NonNullable<Report["first_divergence"]>["culprit"];
 
@@ -11,13 +11,6 @@ type Culprit = NonNullable<Report["first_divergence"]>["culprit"];
  */
 export function isOnlyHint(culprit: Culprit): boolean {
   return culprit !== null && !sharedRows.some(({ id }) => id === culprit.id);
-}
-
-/** The command that would give the expected dump. If the user ran another one, the program may be right. */
-export function askedCommand({ reproduce, after }: Pick<Report, "reproduce" | "after">): string {
-  return reproduce.command === undefined
-    ? reproduce.program
-    : dumpingLine(reproduce.command, after);
 }
 
 type Placed = Pick<Report, "first_divergence" | "files" | "versions">;
@@ -53,11 +46,11 @@ function nameOf({ source, where }: NonNullable<Culprit>): string {
   return `${source === "published" ? "Published" : "Assay's"} row "${where}"`;
 }
 
-/** What the user's own layout or the lab's runbook says of the first wrong field. */
-export function hintsInWords(report: Placed): string[] {
+/** What the user's own layout or the lab's runbook says of the first wrong field. Beside a known cause, rows are only named. */
+export function hintsInWords(report: Report): string[] {
+  const isKnown = report.diagnosis !== null && isReproduced(report.diagnosis);
   const culprit = report.first_divergence?.culprit ?? null;
-  if (culprit === null) return [];
-  if (report.files !== undefined) return [`hint: ${visible(culprit.text)}`];
-  const cause = isOnlyHint(culprit) ? [] : [`likely: ${visible(culprit.text)}`];
-  return [...cause, ...runbookNote(report)];
+  if (culprit === null || report.files === undefined || isKnown)
+    return runbookNote(report, isKnown);
+  return [`hint: ${visible(culprit.text)}`];
 }

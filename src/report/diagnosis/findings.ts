@@ -4,12 +4,17 @@ import type { DiagnosisDocument, FindingDocument, Report } from "../schema.ts";
 /** Questions about the findings of a diagnosis. */
 
 /** The right state after another step. The steps next to the right one are tried first, and others only if none of these fits. */
-const WRONG_STEP = "wrong-step";
+export const WRONG_STEP = "wrong-step";
 const NEIGHBOURS = 3;
 
 /** Whether a known bug or a single change explains everything that was seen. */
 export function isReproduced({ findings }: DiagnosisDocument): boolean {
   return findings[0] !== undefined && isReproducing(findings[0]);
+}
+
+/** The known bugs and single changes that explain the whole submission. */
+export function reproducingFindings(report: Pick<Report, "diagnosis"> | null): FindingDocument[] {
+  return (report?.diagnosis?.findings ?? []).filter(isReproducing);
 }
 
 /**
@@ -48,11 +53,6 @@ export function bugOf({ bug, with: other }: Pick<FindingDocument, "bug" | "with"
   return other === null ? bug : `${bug} with ${other}`;
 }
 
-/** The id of a finding's bug or change. */
-export function nameOf(finding: FindingDocument): string {
-  return bugOf(finding) ?? finding.changes[0]?.id ?? finding.title;
-}
-
 /** Whether the program's dump was right before it was damaged on its way. */
 export function isDamagedOnly({ kind, with: other, gives }: FindingDocument): boolean {
   return kind === "transport" && other === null && gives === "dump";
@@ -72,15 +72,4 @@ function nameIn({ kind, bug, with: other, changes: [first] }: FindingDocument): 
   if (bug !== null) return other === null ? bug : `${bug}+${other}`;
   if (first === undefined) return null;
   return first.of === "simulation" ? first.id : `${first.of}:${first.id}`;
-}
-
-/** A finding in a few words, for formats with one line for a case: its known bugs, or what a mutation breaks. */
-export function briefNameOf(finding: FindingDocument): string {
-  const {
-    title,
-    changes: [first],
-  } = finding;
-  if (first === undefined) return bugOf(finding) ?? title;
-  const place = first.section === null ? title : `${title} (${first.section})`;
-  return bugOf(finding) ?? (first.of === "simulation" ? place : first.sentence);
 }

@@ -1,4 +1,4 @@
-import { type RuleId, readReference } from "../../labs/parts/rule_id.ts";
+import type { RuleId } from "../../labs/parts/rule_id.ts";
 
 /** The folder where the specification is served: as pages, and as plain text with `.txt` at the end. */
 export const SPECIFICATION = "/specification";
@@ -13,13 +13,9 @@ export function anchorOfHeading(title: string): string {
     .replaceAll(" ", "-");
 }
 
-/**
- * The address of a page such as `kernel`, or of a section or procedure in it: an id of a lab, `kernel`, and the title as the
- * specification writes it.
- */
-export function specificationOf(name: string, section: string | null = null): string {
-  const anchor = section === null ? "" : `#${encodeURIComponent(anchorOfHeading(section))}`;
-  return `${SPECIFICATION}/${name}${anchor}`;
+/** The address of a page: the id of a lab, or `kernel`. */
+export function specificationOf(name: string): string {
+  return `${SPECIFICATION}/${name}`;
 }
 
 /** The address of a rule or a step. */
@@ -27,19 +23,9 @@ export function ruleAddress(id: RuleId): string {
   return `${SPECIFICATION}/${id}`;
 }
 
-/** The address of a section such as `LAB.md, "Node state"`; null for anything else. */
-export function sectionAddress(reference: string | null): string | null {
-  const named = readReference(reference ?? "");
-  return named && specificationOf(named.page, named.section);
-}
-
-/** The whole addresses of sections. `link` is any address of the oracle; without one there are none. */
-export function sectionAddresses(
-  sections: readonly (string | null)[],
-  link: string | null,
-): string[] {
+/** The whole addresses of rules. `link` is any address of the oracle; without one there are none. */
+export function ruleAddresses(rules: readonly (RuleId | null)[], link: string | null): string[] {
   const origin = /https?:\/\/[^/']+/.exec(link ?? "")?.[0];
   if (origin === undefined) return [];
-  const addresses = [...new Set(sections)].flatMap((one) => sectionAddress(one) ?? []);
-  return addresses.map((address) => origin + address);
+  return [...new Set(rules)].flatMap((id) => (id === null ? [] : origin + ruleAddress(id)));
 }

@@ -17,11 +17,12 @@ import { listed } from "../../labs/parts/narration.ts";
 import type { QuotedRule } from "../explain/explain_schema.ts";
 import { toldOf } from "../files/alignment_words.ts";
 import { eventInShort } from "../runs/event_words.ts";
-import { type EventDifferenceDocument, ruleOf, toldRows } from "../runs/events_report.ts";
+import { type EventDifferenceDocument, eventBlocks, ruleOf } from "../runs/events_report.ts";
 import { eventCauseInWords, foundationInWords, timerInWords } from "../runs/events_words.ts";
 import type { Report } from "../schema.ts";
 import { wrongWidthIn } from "../sentence.ts";
-import { rowLine } from "../words/labelled.ts";
+import { type Block, block } from "../words/block.ts";
+import { labelled } from "../words/labelled.ts";
 import { shownValue } from "../words/shown_value.ts";
 import { inShort, type RuleInputs, wordsIn } from "./rule_values.ts";
 
@@ -55,7 +56,7 @@ export function eventFault(
   areStatesRight = false,
   interval: Interval | null = null,
 ): FaultInWords {
-  const rows = toldRows(lab, first);
+  const rows = eventBlocks(lab, first);
   const { kind, cause, timer, foundation } = first;
   const section = ruleOf(first);
   const rule = ruleOfEvent(lab, first, areStatesRight, interval);
@@ -67,8 +68,8 @@ export function eventFault(
       confirmed: null,
       section,
       rule,
-      lines: rows.wrong.map(rowLine),
-      around: rows.around.map(rowLine),
+      lines: storedLines(rows.wrong),
+      around: storedLines(rows.around),
       inputs: null,
       is_foundation: true,
     };
@@ -88,10 +89,15 @@ export function eventFault(
         : sentenceOf(lab, { ...first, timer: { ...timer, is_certain: true } }),
     section,
     rule,
-    lines: rows.wrong.map(rowLine),
-    around: rows.around.map(rowLine),
+    lines: storedLines(rows.wrong),
+    around: storedLines(rows.around),
     inputs: timer === null ? inputsOf(first, wrong) : null,
   };
+}
+
+/** Blocks as the lines of a report's JSON. They are made visible when they are printed. */
+function storedLines(blocks: readonly Block[]): string[] {
+  return blocks.flatMap(({ label, lines }) => labelled(label, ...lines));
 }
 
 function runningIn({ paths }: Suspect): string[] {
@@ -228,11 +234,11 @@ export function stateFault(
     confirmed: null,
     section: null,
     rule,
-    lines: [
-      { label: "expected", text: side(expected, first.expected_bytes) },
-      { label: "actual", text: side(actual, first.actual_bytes) },
-      ...edits.map((text, i) => ({ label: i === 0 ? "looks like" : "", text })),
-    ].map(rowLine),
+    lines: storedLines([
+      block("expected", side(expected, first.expected_bytes)),
+      block("actual", side(actual, first.actual_bytes)),
+      block("looks like", ...edits),
+    ]),
     around: [],
     inputs:
       before === null || timer !== null

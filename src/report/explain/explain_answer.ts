@@ -1,5 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
 import { withoutStop } from "../../labs/parts/narration.ts";
+import { ruleOfSection } from "../../labs/parts/rule_id.ts";
 import { type Answer, type Cause, NO_ANSWER } from "../answer.ts";
 import type { ExplainAnswer, ExplainedChange, ExplainReport } from "./explain_schema.ts";
 
@@ -38,6 +39,7 @@ function causeOfSet(
   return {
     id: changes.map(({ bug, changes: [first] }) => bug ?? first?.id).join("+"),
     bug: bugs.includes(null) ? null : bugs.join(" with "),
+    rule: bugs[0] === null ? ruleOfSection(changes[0]?.section ?? "") : null,
     kind: isOfLayout ? "encoding" : "protocol",
     title,
     explanation: withoutStop(explanation) === title ? null : explanation,

@@ -9,7 +9,12 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { changeInWords } from "../diagnosis/change_words.ts";
-import { changeDocument, effectsDocument, leftOutDocument } from "../diagnosis/diagnosis_words.ts";
+import {
+  changeDocument,
+  effectsDocument,
+  leftOutDocument,
+  SIMILAR,
+} from "../diagnosis/diagnosis_words.ts";
 import { EMPTY_STATE, fragmentOf, subjectOf } from "../page_url.ts";
 import { accountDocument } from "../runs/trace_schema.ts";
 import type { ExplainAnswer, ExplainedChange } from "./explain_schema.ts";
@@ -197,7 +202,7 @@ function similarDocument(found: ProgramExplanation): ExplainAnswer["closest"] {
       finding === undefined
         ? (set?.members ?? []).map((one) => ofMember(found, one))
         : [ofFinding(found, finding)],
-    sentence: "Gives the same states, but other messages. Yours is similar, not the same.",
+    sentence: `This ${SIMILAR}.`,
     has_other_events: true,
   };
 }

@@ -4,6 +4,8 @@ import type { Recognised } from "../../diagnose/recognise.ts";
 import type { ShownValue } from "../../diagnose/shown_parameters.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { listed, named, spanned } from "../../labs/parts/narration.ts";
+import { WRONG_STEP } from "../diagnosis/findings.ts";
+import type { GuessedScenario } from "../page_url.ts";
 import type { Report } from "../schema.ts";
 
 /** `5 nodes and at least 30 proposals` */
@@ -21,6 +23,11 @@ export function alsoFitsInWords(others: readonly string[]): string {
   return `A bug gives the same dump in scenario${others.length === 1 ? "" : "s"} ${listed(others)} too.`;
 }
 
+export function guessInWords({ id, others }: GuessedScenario): string {
+  const guess = `Scenario ${id} is a guess. This result holds only if you ran it.`;
+  return others.length === 0 ? guess : `${guess} ${alsoFitsInWords(others)}`;
+}
+
 /** The flags of a run: `--seed SEED --nodes 5`. Users must fill in the values that the dump doesn't show for certain. */
 export function shownFlags({ lab, shown }: Pick<Recognised, "lab" | "shown">): string {
   return Object.entries(lab.parameters)
@@ -31,9 +38,6 @@ export function shownFlags({ lab, shown }: Pick<Recognised, "lab" | "shown">): s
     })
     .join(" ");
 }
-
-/** The bug that a dump has the right state of another step. It may as well be from another run. */
-const WRONG_STEP = "wrong-step";
 
 /**
  * Whether a known cause explains the submission in the guessed scenario. If the dump breaks no rule, a single change isn't enough,
@@ -50,6 +54,7 @@ export function isExplained({ violations, alignment, differences, diagnosis }: R
     (finding) =>
       isReproducing(finding) &&
       (isImpossible || finding.bug !== null) &&
+      // The right state of another step may as well be from another run.
       finding.bug !== WRONG_STEP,
   );
 }

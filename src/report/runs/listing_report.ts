@@ -6,13 +6,13 @@ import type { StepRange } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
-import { isExplained, sectionsOf } from "../answer.ts";
+import { type Answer, isExplained } from "../answer.ts";
 import { blocksOf } from "../blocks.ts";
 import { queryOf } from "../build.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
-import { sectionAddresses } from "../diagnosis/specification_address.ts";
+import { ruleAddresses } from "../diagnosis/specification_address.ts";
 import { triedInWords } from "../diagnosis/tried_words.ts";
-import { answerOfDiagnosis } from "../next_step.ts";
+import { answerOfListing } from "../next_step.ts";
 import {
   diagnosisSchema,
   schemaVersion,
@@ -21,8 +21,7 @@ import {
   subjectFields,
   versionsSchema,
 } from "../schema.ts";
-import { asDetails, block, textOf } from "../words/block.ts";
-import { indentedParagraphs, labelled, rowLine, type ToldRow } from "../words/labelled.ts";
+import { asDetails, type Block, block, textOf } from "../words/block.ts";
 import { versionsInWords } from "../words/versions_words.ts";
 import { accountDocument, accountSchema } from "./trace_schema.ts";
 import { accountLines, subjectDocument, subjectInWords } from "./trace_words.ts";
@@ -163,20 +162,25 @@ export function renderListingReport(
   scenario: Scenario,
   report: ListingReport,
   isDetailed = false,
+  answer = answerOfListing(report, "digests"),
 ): string {
+  const head = `${report.verdict.toUpperCase()}  ${subjectInWords(report)}: ${listingVerdict(scenario.lab, report)}\n`;
+  return head + textOf(listingBlocks(scenario, report, answer), { isDetailed });
+}
+
+/** The paragraphs below the verdict. */
+export function listingBlocks(
+  scenario: Scenario,
+  report: ListingReport,
+  answer: Answer,
+): Block[][] {
   const { lab } = scenario;
-  const { verdict, listing, first_divergence: first, account, diagnosis, reproduce } = report;
-  const head = `${verdict.toUpperCase()}  ${subjectInWords(report)}: ${answerOf(lab, report)}\n`;
-  if (verdict === "match") return head;
-  const answer = answerOfDiagnosis(diagnosis, "these digests", reproduce.curl === null);
-  const place = (first === null ? [] : rowsOfPlace(lab, listing, first)).map(({ label, text }) => ({
-    ...block(label, text),
-    isDetail: label === "expected" || label === "actual",
-  }));
+  const { verdict, account, diagnosis, reproduce } = report;
+  if (verdict === "match") return [];
   const step = account === null ? [] : accountLines(lab, account as StepSummary);
-  const groups = [
+  return [
     [
-      ...place,
+      ...placeBlocks(lab, report),
       ...blocksOf(answer),
       block("next", partAdvice(scenario, report)),
       block("rerun", reproduce.program, reproduce.curl),
@@ -187,26 +191,28 @@ export function renderListingReport(
       block("lines", extentInWords(lab, report)),
       block("tried", diagnosis && triedInWords(diagnosis)),
       block("versions", versionsInWords(report.versions)),
-      block("rules", ...sectionAddresses(sectionsOf(answer), reproduce.curl)),
+      block(
+        "rules",
+        ...ruleAddresses(
+          answer.causes.map(({ rule }) => rule),
+          reproduce.curl,
+        ),
+      ),
     ]),
   ];
-  return head + textOf(groups, { isDetailed });
 }
 
 /** The same for a lab with recorded digests, of whose run nothing else is known. */
 export function recordedListingText(report: ListingReport): string {
-  const { verdict, lab, scenario, listing, first_divergence: first, reproduce } = report;
+  const { verdict, lab, scenario, reproduce } = report;
   const words = { step_name: "step" };
-  const place = first === null ? [] : rowsOfPlace(words, listing, first).map(rowLine);
-  const rest =
-    verdict === "match"
-      ? ""
-      : indentedParagraphs([labelled("rerun", reproduce.program, reproduce.curl), place]);
-  return `${verdict.toUpperCase()}  ${lab} ${scenario}: ${answerOf(words, report)}\n${rest}`;
+  const groups = [[block("rerun", reproduce.program, reproduce.curl)], placeBlocks(words, report)];
+  const below = verdict === "match" ? "" : textOf(groups, { isDetailed: true });
+  return `${verdict.toUpperCase()}  ${lab} ${scenario}: ${listingVerdict(words, report)}\n${below}`;
 }
 
 /** The first wrong line; without one, how much of the run the listing shows. */
-function answerOf(
+export function listingVerdict(
   { step_name }: Pick<Lab, "step_name">,
   { verdict, listing, first_divergence: first }: ListingReport,
 ): string {
@@ -243,41 +249,21 @@ function extentInWords({ step_name }: Lab, { listing, steps }: ListingReport): s
   return `${plural(lines, "line")}, ${step_name}s ${first_step} .. ${last_step} of 0 .. ${steps - 1}${apart}${extra}`;
 }
 
-/** What is told of the first wrong line. */
-function rowsOfPlace(
+/** What is known of the first wrong line. */
+function placeBlocks(
   { step_name }: Pick<Lab, "step_name">,
-  { lines }: ListingReport["listing"],
-  place: NonNullable<ListingReport["first_divergence"]>,
-): ToldRow[] {
-  const { last_agreeing_step: before, agrees_again, shift, differing_lines, step: at } = place;
+  { listing, first_divergence: first }: ListingReport,
+): Block[] {
+  if (first === null) return [];
+  const { last_agreeing_step: before, agrees_again, shift, differing_lines, step: at } = first;
   const again = agrees_again === null ? "" : `; ${step_name} ${agrees_again} is right again`;
-  const range = `${(before ?? -1) + 1} .. ${at}`;
+  const where = `the first wrong ${step_name} is one of ${(before ?? -1) + 1} .. ${at}: send all their lines to see which`;
   return [
-    ...(shift === null ? [] : [{ label: "shifted", text: shiftInWords(shift, step_name) }]),
-    ...(place.is_exact
-      ? []
-      : [
-          {
-            label: "where",
-            text: `the first wrong ${step_name} is one of ${range}: send all their lines to see which`,
-          },
-        ]),
-    { label: "wrong", text: `${differing_lines} of ${plural(lines, "line")}${again}` },
-    { label: "expected", text: place.expected_sha256 },
-    { label: "actual", text: place.actual_sha256 },
+    block("shifted", shift && shiftInWords(shift, step_name)),
+    block("where", first.is_exact ? null : where),
+    block("wrong", `${differing_lines} of ${plural(listing.lines, "line")}${again}`),
+    ...asDetails([block("expected", first.expected_sha256), block("actual", first.actual_sha256)]),
   ];
-}
-
-/** The verdict on a listing as a sentence, with rows of details: for the page. */
-export function listingTold(
-  { lab }: Scenario,
-  report: ListingReport,
-): { readonly sentence: string; readonly rows: readonly ToldRow[] } {
-  const { listing, first_divergence: first } = report;
-  return {
-    sentence: `Your listing: ${answerOf(lab, report)}.`,
-    rows: first === null ? [] : rowsOfPlace(lab, listing, first),
-  };
 }
 
 /** Explains lines that are right for a step `steps` away from their own. */

@@ -1,22 +1,10 @@
-/** A line with a label. Further lines for the same label have an empty one. */
-export interface ToldRow {
-  readonly label: string;
-  readonly text: string;
-  /** Whether the text names a section of the specification. */
-  readonly isSection?: boolean;
-}
-
 const LABEL_WIDTH = 10;
 
 /** `cause     a line`, with more lines below it. Those that are null are left out. */
 export function labelled(label: string, ...lines: readonly (string | null)[]): string[] {
   return lines
     .filter((text) => text !== null)
-    .map((text, i) => rowLine({ label: i === 0 ? label : "", text }));
-}
-
-export function rowLine({ label, text }: ToldRow): string {
-  return `${label.padEnd(LABEL_WIDTH)}${text}`;
+    .map((text, i) => `${(i === 0 ? label : "").padEnd(LABEL_WIDTH)}${text}`);
 }
 
 export function indented(lines: readonly string[]): string[] {
@@ -27,11 +15,6 @@ export function indented(lines: readonly string[]): string[] {
 export function paragraphs(blocks: readonly (readonly string[])[]): string {
   const shown = blocks.filter((block) => block.length > 0);
   return shown.map((block) => `${block.join("\n")}\n`).join("\n");
-}
-
-/** The same, indented. */
-export function indentedParagraphs(blocks: readonly (readonly string[])[]): string {
-  return paragraphs(blocks.map(indented));
 }
 
 /** Gives a part of a text the look of its meaning. A terminal has colours for them. */

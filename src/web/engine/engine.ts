@@ -1,7 +1,6 @@
 import { countDifferences } from "../../base/bytes.ts";
 import { type Findings, judge, type Stage } from "../../diagnose/judge/judge.ts";
 import { submissionOf } from "../../diagnose/judge/submission.ts";
-import { endsEarly, readingFault } from "../../formats/dump/fields.ts";
 import { expected as expectedDump } from "../../front_door/expected.ts";
 import { type Expected, runOf } from "../../labs/expected.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
@@ -10,7 +9,6 @@ import { recipientsIn } from "../../labs/parts/recipients.ts";
 import { REGISTRY, SHOWN_FIRST } from "../../labs/registry.ts";
 import type { Subject } from "../../report/page_url.ts";
 import { runInWords } from "../../report/runs/asked_run.ts";
-import { outcomeInWords } from "../../report/runs/outcome_words.ts";
 import type { Report } from "../../report/schema.ts";
 import type { About, Explained, Submitted, Suspected, Tell, Verified } from "./protocol.ts";
 import { labOf, scenarioOfRun, scenarioOfSubject } from "./subject.ts";
@@ -57,22 +55,6 @@ function withoutSureCause(report: Report): Report {
   return { ...report, diagnosis: { ...diagnosis, shared } };
 }
 
-/** Whether a dump can't be read with its first wrong number, but can with the right one. */
-function hasImpossibleNumber(
-  { first_divergence: first, verdict }: Report,
-  { scenario, dump: right }: Expected,
-  dump: Uint8Array | null,
-): boolean {
-  const map = scenario.lab.field_map;
-  if (verdict !== "mismatch" || first === null || dump === null) return false;
-  const [start, end] = [first.field_offset, first.field_offset + first.expected_bytes.length / 2];
-  const isNumber = /^[ui]\d/.test(first.type ?? "") && end <= dump.length;
-  if (!isNumber || readingFault(map, dump) === null) return false;
-  const mended = Uint8Array.from(dump);
-  mended.set(right.subarray(start, end), start);
-  return readingFault(map, mended) === null;
-}
-
 /** A handler that is loaded with its first job. */
 function loaded<G, R>(load: () => Promise<(given: G, tell: Tell) => R>) {
   return async (given: G, tell: Tell = () => {}) => (await load())(given, tell);
@@ -96,10 +78,7 @@ export const HANDLERS = {
     const map = expected.scenario.lab.field_map;
     const sides = sidesOf(map, expected.dump, given.submission.dump, alignment);
     const run = runInWords(expected.scenario);
-    const isImpossible = hasImpossibleNumber(report, expected, given.submission.dump);
-    const isCut = given.submission.dump !== null && endsEarly(map, given.submission.dump);
-    const outcome = outcomeInWords(expected.scenario.lab, expected.dump, given.submission.dump);
-    return { report, run, isImpossible, isCut, outcome, sides, expected: expected.dump };
+    return { report, run, sides, expected: expected.dump };
   },
 
   /** The report on the same submission with its diagnosis. `beside` has the dumps that came with it, as a link names them. */

@@ -1,25 +1,27 @@
 import { comparisonBy } from "../../diagnose/digests/feed.ts";
 import { wholeRun } from "../../diagnose/digests/listing_comparator.ts";
-import { CauseFollower } from "../../diagnose/events/event_cause.ts";
 import { EventComparator } from "../../diagnose/events/event_comparator.ts";
-import { eventRecord } from "../../diagnose/events/event_lines.ts";
 import { judgeEvents } from "../../diagnose/judge/judge_events.ts";
 import { judgeListing } from "../../diagnose/judge/judge_listing.ts";
-import type { Lab } from "../../labs/lab.ts";
-import type { StepSummary } from "../../labs/trace/account.ts";
 import { versionsOf } from "../../labs/version.ts";
-import { closestCauses } from "../../report/answer.ts";
+import { NO_ANSWER } from "../../report/answer.ts";
 import { eventFault } from "../../report/exam/fault_words.ts";
+import { answerOfListing } from "../../report/next_step.ts";
 import { runInWords } from "../../report/runs/asked_run.ts";
-import { eventInWords } from "../../report/runs/event_words.ts";
-import { eventsReport, eventsTold, renderEventsReport } from "../../report/runs/events_report.ts";
 import {
+  eventsBlocks,
+  eventsReport,
+  eventsVerdict,
+  renderEventsReport,
+} from "../../report/runs/events_report.ts";
+import {
+  listingBlocks,
   listingReport,
-  listingTold,
+  listingVerdict,
   renderListingReport,
 } from "../../report/runs/listing_report.ts";
 import { shownRule } from "../model/shown_rule.ts";
-import type { About, RightStep, ToldListing } from "./protocol.ts";
+import type { About, ToldListing } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
 /** The files are on the user's own machine, so their size is the only limit. */
@@ -49,19 +51,19 @@ export async function toldEventListing({
   const tick = first?.tick ?? null;
   // A listing that only ends early or goes on has no wrong event.
   const fault = first && verdict === "mismatch" ? eventFault(scenario.lab, first) : null;
+  const answer = answerOfListing(report, "events", false);
   return {
-    ...{
-      verdict,
-      tick,
-      run: runInWords(scenario),
-      report: renderEventsReport(scenario, report, true),
-    },
-    ...eventsTold(scenario, report),
+    verdict,
+    tick,
+    answer,
+    run: runInWords(scenario),
+    sentence: `Your listing${first?.actual ? "," : ":"} ${eventsVerdict(scenario.lab, report)}.`,
+    blocks: eventsBlocks(scenario.lab, report, NO_ANSWER).flat(),
+    report: renderEventsReport(scenario, report, true, answer),
     fault: fault && {
       sentence: fault.sentence,
       rules: fault.rule.paths.flatMap((path) => shownRule(path) ?? []),
     },
-    causes: closestCauses(report.diagnosis),
   };
 }
 
@@ -75,36 +77,19 @@ export async function toldDigests({ subject, listing, diagnoses }: Listed): Prom
     options,
   );
   const report = listingReport(findings, await versionsOf(scenario.lab), null);
-  const { verdict, first_divergence: first, diagnosis } = report;
+  const { verdict, first_divergence: first } = report;
   // If only the numbers of the lines differ, no step is wrong.
   const tick = first === null || first.shift?.cause === "numbering" ? null : first.step;
+  const answer = answerOfListing(report, "digests", false);
   return {
-    ...{
-      verdict,
-      tick,
-      run: runInWords(scenario),
-      report: renderListingReport(scenario, report, true),
-    },
-    ...listingTold(scenario, report),
-    causes: closestCauses(diagnosis),
-    right: findings.account && rightStep(scenario.lab, findings.account),
+    verdict,
+    tick,
+    answer,
+    run: runInWords(scenario),
+    sentence: `Your listing: ${listingVerdict(scenario.lab, report)}.`,
+    blocks: listingBlocks(scenario, report, NO_ANSWER).flat(),
+    report: renderListingReport(scenario, report, true, answer),
   };
-}
-
-/** More events are in Explore. */
-const TOLD_EVENTS = 4;
-
-function rightStep(
-  lab: Lab,
-  { events, events_total, changes, changes_total }: StepSummary,
-): RightStep {
-  const follower = new CauseFollower(lab);
-  const shown = events.slice(0, TOLD_EVENTS).map((event) => {
-    const record = eventRecord(lab, event);
-    follower.follow(record);
-    return { sentence: eventInWords(lab, event), section: follower.ruleAt(record).section };
-  });
-  return { events: shown, more_events: events_total - shown.length, changes, changes_total };
 }
 
 export async function areEventsRight({

@@ -104,6 +104,17 @@ describe("what explains a program", () => {
     expect(first_wrong?.rules.map(({ section }) => section)).toContain('kv.md, "Operations"');
   });
 
+  test("comes with the step from which its run differs, in JSON and in text", async () => {
+    const found = last(await conversation(kv, having("gap-refused")));
+    const answer = explainAnswer(found, await versionsOf(kv), null);
+    const { scenario, step, sentences } = answer.explanations[0]?.departure ?? {};
+    expect({ scenario, step }).toEqual({
+      scenario: answer.first_wrong?.scenario,
+      step: answer.first_wrong?.step,
+    });
+    expect(renderAnswerText(kv, answer)).toContain(`\n  effect    ${sentences[0]}\n`);
+  });
+
   test("is two bugs if no single one fits", { tags: "deep" }, async () => {
     const { several, diagnosis } = last(
       await conversation(kv, having("draws-on-demand", "no-commit-count")),

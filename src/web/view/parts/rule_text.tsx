@@ -1,5 +1,6 @@
 import { type ComponentChildren, toChildArray } from "preact";
-import { sectionAddress } from "../../../report/diagnosis/specification_address.ts";
+import { ruleOfSection } from "../../../labs/parts/rule_id.ts";
+import { ruleAddress } from "../../../report/diagnosis/specification_address.ts";
 
 /** Keeps values such as `cmd-0` on one line: browsers break after a hyphen. */
 export function unbroken(children: ComponentChildren): ComponentChildren {
@@ -19,8 +20,9 @@ export function RuleText({ children: text }: { children: string }) {
 
 /** A link to a section such as `raft.md, "on_tick"`. It opens a new tab, because leaving this page would lose the dropped dump. */
 export function SectionLink({ section }: { section: string }) {
+  const rule = ruleOfSection(section);
   return (
-    <a href={sectionAddress(section) ?? undefined} target="_blank" rel="noreferrer">
+    <a href={rule === null ? undefined : ruleAddress(rule)} target="_blank" rel="noreferrer">
       {section}
     </a>
   );

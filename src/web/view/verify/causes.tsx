@@ -2,12 +2,10 @@ import { plural } from "../../../base/text/plural.ts";
 import { capital } from "../../../labs/parts/narration.ts";
 import type { Answer, Cause } from "../../../report/answer.ts";
 import { causeBlocks, notFoundInWords, surenessOf } from "../../../report/blocks.ts";
-import { type Block, block, shownBlocks } from "../../../report/words/block.ts";
+import { type Block, shownBlocks } from "../../../report/words/block.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { ReadRule } from "../parts/read_rule.tsx";
 import { RuleText } from "../parts/rule_text.tsx";
-
-const UNKNOWN = "Your program may have several bugs, or one that Assay doesn't know.";
 
 /** Why a dump or a listing is wrong: the likeliest cause, and one folded line for all others. */
 export function Causes({
@@ -23,10 +21,7 @@ export function Causes({
   return (
     <section class="causes" aria-label="Why">
       {first === undefined && !isWorking && seen !== null && (
-        <>
-          <h3>{capital(notFoundInWords(seen))}.</h3>
-          <p>{UNKNOWN}</p>
-        </>
+        <h3>{capital(notFoundInWords(seen))}.</h3>
       )}
       {first !== undefined && <CauseToCheck key={first.id} cause={first} lab={lab} />}
       {others.length > 0 && (
@@ -54,10 +49,7 @@ export function CauseToCheck({
 }) {
   const { title, bug, certainty, findings } = cause;
   const [finding] = findings;
-  const effect = lab?.effects[bug ?? ""];
-  // The replay below shows what the cause does to the run.
-  const own = causeBlocks({ ...cause, departure: undefined });
-  const blocks = shownBlocks([...own, ...(effect ? [block(...effect)] : [])], true);
+  const blocks = shownBlocks(causeBlocks(cause), true);
   const edits = bug === null ? editsOf(cause) : [];
   return (
     <div class={`finding ${certainty}`}>

@@ -7,22 +7,22 @@ import { BothSides } from "../explore/both_sides.tsx";
 export function Replay({
   lab,
   subject,
-  heading,
   departure,
 }: {
   lab: LabSummary;
   subject: Subject;
-  heading: string;
   departure: Departure;
 }) {
-  const { parting: shown, harm, bug } = departure;
+  const { parting: shown, harm, bug, kind } = departure;
   if (shown === null) return null;
   const linkTo = (of: Subject, tick: number) =>
     fragmentOf({ ...EMPTY_STATE, tab: "explore", subject: { ...of, after: null }, bug, tick });
   return (
     <section class="replay" aria-labelledby="replay">
       <div class="bar">
-        <h3 id="replay">{heading}</h3>
+        <h3 id="replay">
+          {kind === "scenario" ? "Where that run differs" : "What this cause does to the run"}
+        </h3>
         <a class="way button primary" href={linkTo(subject, shown.step)}>
           See both runs in {lab.step_name} {shown.step}
         </a>

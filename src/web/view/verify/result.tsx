@@ -2,10 +2,9 @@ import type { ComponentChild } from "preact";
 import { hex, hexOffset } from "../../../base/hex.ts";
 import { plural } from "../../../base/text/plural.ts";
 import { decodeValue } from "../../../formats/dump/value.ts";
-import { answerOf, isExplained } from "../../../report/answer.ts";
-import { afterMatch } from "../../../report/diagnosis/dump_answer.ts";
 import { isDamagedOnly } from "../../../report/diagnosis/findings.ts";
 import { triedInWords } from "../../../report/diagnosis/tried_words.ts";
+import { lookForRareBugs, nextOfMatch } from "../../../report/next_step.ts";
 import { linkedValue } from "../../../report/page_link.ts";
 import type { LinkedFinding, Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
@@ -17,21 +16,19 @@ import { endOf, fieldAt, leafOf, pathOf, startOf } from "../../model/dump_fields
 import { DumpBrowser } from "../bytes/browser.tsx";
 import { DownloadButton } from "../parts/copy.tsx";
 import { Background } from "../parts/share.tsx";
-import { Causes } from "./causes.tsx";
-import { ENDS_EARLY } from "./intake.tsx";
-import { CauseReplay, type Diagnosed, Next, NextStep } from "./next_step.tsx";
+import { NextStep } from "./next_step.tsx";
 import { Alignment, Runbook, Verdict, Violations } from "./report.tsx";
+import { WhyWrong } from "./why_wrong.tsx";
 
 /** The answer: right or wrong, the first wrong field, why, and what to do next. */
 export function ResultHead({
-  verified: { report, run, isImpossible, isCut, outcome, sides, expected },
+  verified: { report, run, sides, expected },
   subject,
   lab,
   elsewhere,
   finding,
   isDiagnosing,
   question,
-  together,
   ofSet,
   isAllRight,
   onEvents,
@@ -47,8 +44,8 @@ export function ResultHead({
   isDiagnosing: boolean;
   /** Asks about the scenario if it is a guess; else null. */
   question: ComponentChild;
-  together: Diagnosed["together"];
-  onEvents(): void;
+  /** Opens the event log that came with the dump; null if none did. */
+  onEvents: (() => void) | null;
   /** Says whether the causes also give the dumps that came with this one. */
   ofSet: string | null;
   /** Whether the dumps of all listed scenarios came together, and are right. */
@@ -58,10 +55,7 @@ export function ResultHead({
   children: ComponentChild;
 }) {
   const wrong = wasDamaged(report) ? null : wrongFieldIn(report);
-  const answer = answerOf(report, isImpossible);
-  const isUnreadable = isImpossible && !isExplained(answer);
-  const isDone = !isDiagnosing && !isUnreadable;
-  const diagnosed = { report, subject, lab, elsewhere, together };
+  const random = lookForRareBugs({ lab: lab.id, program: `./${lab.program}` });
   return (
     <>
       {finding !== null && report.verdict === "mismatch" ? (
@@ -77,31 +71,21 @@ export function ResultHead({
           )}
         </Verdict>
       )}
-      <div class="note meaning">
-        {outcome !== null && <p>{outcome}</p>}
-        {isCut && !isDiagnosing && !isImpossible && !isExplained(answer) && <b>{ENDS_EARLY}</b>}
-        {question}
-      </div>
+      <div class="note meaning">{question}</div>
       {report.verdict === "match" ? (
         <>
           <p class="note">
             This is the dump of{" "}
             {subject.scenario === null ? "your run" : `scenario ${subject.scenario}`}: {run}.
           </p>
-          <Next action={afterMatch(lab, isAllRight)} lab={lab} />
+          <NextStep next={isAllRight ? random : (nextOfMatch(report) ?? random)} lab={lab} />
         </>
       ) : (
-        <>
-          <div class="why" aria-busy={isDiagnosing}>
-            <div>
-              <Runbook report={report} />
-              <Causes answer={answer} lab={lab} isWorking={isDiagnosing && !isUnreadable} />
-              {ofSet !== null && <p class="hint">{ofSet}</p>}
-            </div>
-            <div>{isDone && <NextStep {...diagnosed} {...{ onSubject, onEvents }} />}</div>
-          </div>
-          {isDone && <CauseReplay {...diagnosed} />}
-        </>
+        <WhyWrong
+          {...{ report, subject, lab, elsewhere, isDiagnosing, ofSet, onSubject, onEvents }}
+        >
+          <Runbook report={report} />
+        </WhyWrong>
       )}
       {children}
     </>

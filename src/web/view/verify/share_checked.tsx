@@ -1,8 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { LIMITS } from "../../../base/limits.ts";
-import { answerOf, isExplained, NO_ANSWER } from "../../../report/answer.ts";
-import { blocksOf, nextBlocks, whyBlocks } from "../../../report/blocks.ts";
-import { circumstanceBlocks, scenarioAsKnown } from "../../../report/diagnosis/dump_answer.ts";
+import { ruleOfSection } from "../../../labs/parts/rule_id.ts";
+import { blocksOf } from "../../../report/blocks.ts";
 import { renderVerdict } from "../../../report/exam/verdict_text.ts";
 import { linkedFinding, pageUrl } from "../../../report/page_link.ts";
 import {
@@ -12,15 +11,14 @@ import {
   type PageState,
   type Subject,
 } from "../../../report/page_url.ts";
+import { guessInWords } from "../../../report/runs/asked_run.ts";
 import type { Report } from "../../../report/schema.ts";
-import { parametersInWords, reportBlocks } from "../../../report/text.ts";
+import { parametersInWords, reportBlocks, wholeAnswerOf } from "../../../report/text.ts";
 import { type Block, block, textOf } from "../../../report/words/block.ts";
 import type { Explained, HeldListing, ToldListing, Verified } from "../../engine/protocol.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
 import type { HeldDump } from "../parts/props.ts";
-import { ruleOfCause } from "../parts/read_rule.tsx";
 import { Share, withLink } from "../parts/share.tsx";
-import { type Diagnosed, nextOf } from "./next_step.tsx";
 
 /** How many characters of the parameters a file name may have. */
 const NAME_LENGTH = 60;
@@ -57,56 +55,52 @@ export function linkOfChecked(
 
 export function ShareDump({
   held,
-  verified: { report, sides, expected, isImpossible },
-  lab: summary,
+  verified: { report, sides, expected },
   link,
   explained,
-  together,
   children,
   ...checked
-}: Checked &
-  Pick<Diagnosed, "lab" | "together"> & {
-    held: HeldDump | null;
-    verified: Verified;
-    link: string;
-    /** The report after the search for causes. */
-    explained: Promise<Explained>;
-    /** More buttons. */
-    children?: ComponentChildren;
-  }) {
+}: Checked & {
+  held: HeldDump | null;
+  verified: Verified;
+  link: string;
+  /** The report after the search for causes. */
+  explained: Promise<Explained>;
+  /** More buttons. */
+  children?: ComponentChildren;
+}) {
   const holds = heldInWords(held, checked);
   const { lab, scenario } = report;
   const run = scenario ?? parametersInWords(report);
   const guess = guessIn(checked.state);
-  const named = scenarioAsKnown(scenario, guess);
-  const complete = async () => withLink((await explained).report, link);
-  const circumstances = async () => ({ guess, ofSet: (await explained).ofSet });
-  const answerTo = async (found: Report) => {
-    const [{ subject }, { elsewhere }] = [checked, await explained];
-    if (subject === null || found.verdict === "match") return null;
-    return shownBlocks({ report: found, subject, lab: summary, elsewhere, together }, isImpossible);
+  const named = guess === null ? scenario : `${guess.id} (guessed)`;
+  const complete = async () => {
+    const { report: found, ofSet } = await explained;
+    const beside = [guessBlock(checked.state), block("dumps", ofSet)];
+    return { found: withLink(found, link), answer: wholeAnswerOf(found, true), beside };
   };
   const text = async () => {
-    const found = await complete();
-    const answer = await answerTo(found);
-    const groups =
-      answer === null ? reportBlocks(found) : [answer, ...reportBlocks(found, NO_ANSWER)];
-    const below = textOf([circumstanceBlocks(await circumstances()), ...groups]);
+    const { found, answer, beside } = await complete();
+    const below = textOf([beside, ...reportBlocks(found, answer)]);
     return renderVerdict({ ...found, scenario: named }) + below;
   };
   const html = async () => {
-    const [found, { htmlOfReport }, { savedDumps }] = await Promise.all([
-      complete(),
-      import("../../../report/formats/html.ts"),
-      import("../../model/saved_dumps.ts"),
-    ]);
+    const [{ found, answer, beside }, { htmlOfReport }, { savedDumps }, { quoteOfCause }] =
+      await Promise.all([
+        complete(),
+        import("../../../report/formats/html.ts"),
+        import("../../model/saved_dumps.ts"),
+        import("../../../report/diagnosis/rule_quote.ts"),
+      ]);
     const files = [
       { name: "expected.bin", bytes: expected },
       ...(held === null ? [] : [{ name: held.name, bytes: held.dump }]),
     ];
     const title = named === null ? `${lab}, ${run}` : `${lab}/${named}`;
-    const dumps = savedDumps(files, sides, await answerTo(found));
-    return htmlOfReport(found, title, dumps, await circumstances());
+    const finding = answer.causes[0]?.findings[0];
+    const rule = finding === undefined ? null : quoteOfCause(lab, finding);
+    const dumps = savedDumps(files, sides, [...beside, ...blocksOf({ ...answer, rule })]);
+    return htmlOfReport({ ...found, scenario: named }, title, dumps);
   };
   return (
     <Share
@@ -122,18 +116,9 @@ export function ShareDump({
   );
 }
 
-/** All that the page says below the verdict. */
-async function shownBlocks(all: Diagnosed, isImpossible: boolean): Promise<Block[]> {
-  const answer = answerOf(all.report, isImpossible);
-  if (isImpossible && !isExplained(answer)) return whyBlocks(answer);
-  const finding = answer.causes[0]?.findings[0];
-  const rule = finding && (await ruleOfCause(all.lab.id, finding));
-  const quote = rule?.paragraphs.map(({ text }) => text) ?? [];
-  return [
-    ...whyBlocks(answer),
-    { ...block("rule", rule?.section, rule?.lead, ...quote), isDetail: true },
-    ...nextBlocks(nextOf(all)),
-  ];
+function guessBlock(state: PageState): Block {
+  const guess = guessIn(state);
+  return block("scenario", guess && guessInWords(guess));
 }
 
 /** What the link holds; null until that is known. */
@@ -145,17 +130,12 @@ function heldInWords(held: HeldDump | null, { state, isTooLarge }: Checked): str
 
 export function ShareListing({
   listing,
-  told: { verdict, sentence, report, rows, causes },
+  told: { verdict, sentence, report, blocks, answer },
   ...checked
 }: Checked & { listing: HeldListing; told: ToldListing }) {
   const { subject, state, isTooLarge } = checked;
   const guess = guessIn(state);
-  // The report on digests has its causes already.
-  const isListed = listing.of === "events" || !isExplained({ causes });
-  const beside = textOf([
-    circumstanceBlocks({ guess, ofSet: null }),
-    isListed ? blocksOf({ ...NO_ANSWER, causes }) : [],
-  ]);
+  const beside = textOf([[guessBlock(state)]]);
   const below = report.indexOf("\n") + 1;
   const text = report.slice(0, below) + beside + report.slice(below);
   const { files } = state;
@@ -163,9 +143,9 @@ export function ShareListing({
   const html = async () => {
     const { htmlOfListing } = await import("../../../report/formats/html.ts");
     const page = IS_LOCAL ? null : link;
-    const ofEvent = rows.filter((row) => row.isSection).map((row) => row.text);
-    const sections = [...ofEvent, causes[0]?.findings[0]?.changes[0]?.section ?? null];
-    return htmlOfListing({ verdict, sentence, text, page, sections }, listing.name);
+    const ofEvent = blocks.find(({ label }) => label === "rule")?.lines[0] ?? "";
+    const rules = [ruleOfSection(ofEvent), answer.causes[0]?.rule ?? null];
+    return htmlOfListing({ verdict, sentence, text, page, rules }, listing.name);
   };
   return (
     <Share

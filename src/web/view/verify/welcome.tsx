@@ -89,16 +89,29 @@ export function Welcome({
           </p>
           <Hashes {...{ lab, Copy }} />
           {curl("for a hash", "", `labs/${lab.id}/expected?scenario=${lab.scenarios[0]?.id}&`)}
-          <p class="hint">
-            To check every scenario,{" "}
-            <button type="button" class="link" onClick={onScript}>
-              save dumps.sh
-            </button>
-            , run <code>sh dumps.sh ./{lab.program}</code> and drop the folder.
-          </p>
+          <AllScenarios {...{ lab, onScript }} />
         </section>
       </div>
     </div>
+  );
+}
+
+/** Offers the script that writes the dumps of all scenarios. */
+export function AllScenarios({
+  lab,
+  onScript,
+}: {
+  lab: Pick<FirstLab, "program">;
+  onScript(): void;
+}) {
+  return (
+    <p class="hint">
+      To check every scenario,{" "}
+      <button type="button" class="link" onClick={onScript}>
+        save dumps.sh
+      </button>
+      , run <code>sh dumps.sh ./{lab.program}</code> and drop the folder.
+    </p>
   );
 }
 

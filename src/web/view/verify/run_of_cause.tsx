@@ -1,0 +1,20 @@
+import { useState } from "preact/hooks";
+import type { Given } from "../../engine/client.ts";
+import type { LabSummary } from "../../engine/protocol.ts";
+import { useSettled } from "../explore/explore_hooks.ts";
+import { useLoaded } from "../parts/lazy.ts";
+
+const loadReplay = () => import("./replay.tsx");
+
+/** Shows the run with a cause beside the right one, once both are compared. Shows nothing if they are the same. */
+export function RunOfCause({ lab, asked }: { lab: LabSummary; asked: Given<"departure"> }) {
+  const [unloaded, setUnloaded] = useState<string | null>(null);
+  const { result, fault } = useSettled("departure", asked);
+  const Loaded = useLoaded(true, loadReplay, setUnloaded);
+  const failed = fault ?? unloaded;
+  if (failed !== null) return <p class="hint">Assay can't replay this cause ({failed}).</p>;
+  if (result === null || Loaded === null) {
+    return <p class="replay hint working">Comparing both runs…</p>;
+  }
+  return <Loaded.Replay lab={lab} subject={asked.subject} departure={result} />;
+}
