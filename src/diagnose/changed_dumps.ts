@@ -5,13 +5,10 @@ import { sha256Hex } from "../base/sha256.ts";
 import { unitsOfDump } from "../base/work.ts";
 import { type Expected, workOf } from "../labs/expected.ts";
 import type { Run } from "../labs/lab.ts";
-import { DEARER, isEnded } from "../labs/mutations/run.ts";
 import type { LeftOut } from "./budget.ts";
-import { LEAST_RUNS, limitedBy } from "./changed_runs.ts";
+import { LEAST_RUNS } from "./changed_runs.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
-
-/** The assumed work of a run that fails within a step, for example in an endless loop. */
-const UNITS_OF_A_FAILURE = 10_000;
+import { dumpOfHypothesis } from "./hypothesis_dump.ts";
 
 /** The dump that a change gives, and the work that it took. */
 interface Made {
@@ -20,8 +17,6 @@ interface Made {
   readonly work: number;
   readonly bytes: number;
 }
-
-const NOTHING: Made = { sha256: null, work: 0, bytes: 0 };
 
 /** The single changes that give a submission, the likeliest first. */
 interface Giving {
@@ -83,42 +78,17 @@ export class ChangedDumps {
   }
 
   private async make(change: Hypothesis, right: Run, pace: Pace | undefined): Promise<Made> {
-    const { part } = change;
-    if (part.of === "layout") return this.hashed(right.dump(part.change), 0, pace);
-    const { scenario } = this.expected;
-    await change.prepare?.(scenario, pace);
-    let run: Run | null = null;
-    let counted = 0;
-    const isPieceFull = (besides = 0): boolean => {
-      const spent = run === null ? 0 : workOf(run);
-      const units = DEARER * (spent - counted) + besides;
-      counted = spent;
-      return pace?.pieces.isFull(units) === true;
-    };
-    try {
-      // With many changes, a cluster never settles and sends dozens of times as many messages. Changes with a known result are rare, so they may.
-      const isKnown = this.tabled !== null && change.tabled(this.tabled) === "d";
-      const options = limitedBy(workOf(right), 1);
-      const limits = isKnown ? { message_limit: LIMITS.changed_work } : options;
-      run = change.start(scenario, limits);
-      if (run === null) return NOTHING;
-      const until = scenario.after === null ? run.steps : scenario.after + 1;
-      while (run.step_index < until) {
-        run.step();
-        if (isPieceFull()) await pace?.pause();
-      }
-      return await this.hashed(run.dump(), workOf(run), pace);
-    } catch (error) {
-      if (!isEnded(error)) throw error;
-      // Several failing runs may follow each other.
-      if (isPieceFull(UNITS_OF_A_FAILURE)) await pace?.pause();
-      return run === null ? NOTHING : { ...NOTHING, work: workOf(run) };
-    } finally {
-      run?.release?.();
-    }
-  }
-
-  private async hashed(dump: Uint8Array, work: number, pace: Pace | undefined): Promise<Made> {
+    // With many changes, a cluster never settles and sends dozens of times as many messages. Changes with a known result are rare, so they may.
+    const isKnown = this.tabled !== null && change.tabled(this.tabled) === "d";
+    const limits = isKnown ? { message_limit: LIMITS.changed_work } : undefined;
+    const { dump, work } = await dumpOfHypothesis(
+      change,
+      this.expected.scenario,
+      right,
+      pace,
+      limits,
+    );
+    if (dump === null) return { sha256: null, work, bytes: 0 };
     const bytes = dump.length;
     if (pace?.pieces.isFull(unitsOfDump(bytes))) await pace.pause();
     const sha256 = await sha256Hex(dump);

@@ -4,11 +4,11 @@ import { type Pace, paced } from "../base/pace.ts";
 import { unitsOfDump } from "../base/work.ts";
 import { scenarioOfSuite } from "../labs/define.ts";
 import { running, workOf } from "../labs/expected.ts";
-import type { Lab, Run, Scenario } from "../labs/lab.ts";
-import { DEARER, isEnded } from "../labs/mutations/run.ts";
+import type { Lab, Scenario } from "../labs/lab.ts";
+import { DEARER } from "../labs/mutations/run.ts";
 import { isKnownToPass, type SuiteScenario } from "../labs/parts/suite.ts";
-import { limitedBy } from "./changed_runs.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
+import { dumpOfHypothesis } from "./hypothesis_dump.ts";
 
 /**
  * The scenarios in which a known bug or a single change gives exactly a wrong dump. The budget may run out, so put the likeliest
@@ -63,45 +63,17 @@ class Search {
       this.left -= workOf(right);
       for (const one of hypotheses) {
         if (this.left <= 0) return false;
-        const dump = await this.dumpOf(one, scenario, right);
+        const { dump, work } = await dumpOfHypothesis(one, scenario, right, this.pace);
+        this.left -= one.part.of === "simulation" ? DEARER * work : work;
         if (dump === null) continue;
         if (areEqual(dump, this.dump)) return true;
-        if (this.spend(unitsOfDump(dump.length))) await this.pace?.pause();
+        const units = unitsOfDump(dump.length);
+        this.left -= units;
+        if (this.pace?.pieces.isFull(units)) await this.pace.pause();
       }
       return false;
     } finally {
       right.release?.();
     }
-  }
-
-  /** Null if the run would be right, or doesn't end. */
-  private async dumpOf(one: Hypothesis, scenario: Scenario, right: Run) {
-    const { part } = one;
-    if (part.of === "layout") return right.dump(part.change);
-    if (part.of === "encoding") return right.dump(part.reading);
-    await one.prepare?.(scenario, this.pace);
-    let run: Run | null = null;
-    try {
-      run = one.start(scenario, limitedBy(workOf(right), 1));
-      if (run === null) return null;
-      while (run.step_index < run.steps) {
-        const before = workOf(run);
-        run.step();
-        const units = (workOf(run) - before) * (part.of === "simulation" ? DEARER : 1);
-        if (this.spend(units)) await this.pace?.pause();
-      }
-      return run.dump();
-    } catch (error) {
-      if (isEnded(error)) return null;
-      throw error;
-    } finally {
-      run?.release?.();
-    }
-  }
-
-  /** Returns whether a pause is due. */
-  private spend(units: number): boolean {
-    this.left -= units;
-    return this.pace?.pieces.isFull(units) === true;
   }
 }

@@ -6,6 +6,7 @@ import { bugOf, isOnlyCause, likelyIn } from "./diagnosis/findings.ts";
 import type { Fault, QuotedRule } from "./explain/explain_schema.ts";
 import { causeOfFiles } from "./files/files_cause_words.ts";
 import type { DiagnosisDocument, FindingDocument, Report } from "./schema.ts";
+import { wrongWidthIn } from "./sentence.ts";
 
 /**
  * Why a program is wrong, as data; blocks.ts words it. It is made from the JSON of a report, so a saved report and one of a remote
@@ -148,10 +149,15 @@ function causesOfDump(report: Report): Cause[] {
   const { shapes, culprit } = likelyIn(report);
   // A lab's row only says what a field usually means. The rows that all labs share look at the bytes.
   const isSeen = culprit !== null && !isOnlyHint(culprit);
-  return [
+  const causes = [
     ...shapes.map((one) => causeOf(one)),
     ...closest,
     ...(isSeen ? [plainCause(culprit.id, culprit.text)] : []),
+  ];
+  const width = causes.length === 0 && diagnosis !== null ? wrongWidthIn(report) : null;
+  if (width === null) return causes;
+  return [
+    { ...plainCause("width", `${width.field} is written with another width`), kind: "encoding" },
   ];
 }
 

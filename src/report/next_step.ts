@@ -42,7 +42,9 @@ export function needOf(report: Report, answer: Answer): Need | null {
   const isStray = !isExplained(answer) && !files?.elements && !files?.finding;
   if (verdict === "trailing-bytes" && isOfLab && isStray) return "dump-alone";
   if (!/^(published|computed)$/.test(provenance)) return null;
-  if (isSingle || isOfWriting(answer)) return "fix";
+  // A mistake in writing spoils every state, so it comes first even if there are other bugs.
+  const isMiswritten = !isExplained(answer) && causes[0]?.kind === "encoding";
+  if (isSingle || isOfWriting(answer) || isMiswritten) return "fix";
   if (isExplained(answer) && decidingScenario(diagnosis) !== null) return "scenario";
   const isOtherRun = first?.field_offset === 0 || causes[0]?.id === "other-parameter";
   return isOtherRun ? "command" : "step";

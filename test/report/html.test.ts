@@ -54,7 +54,7 @@ describe("a report as one HTML file", () => {
     const html = htmlOfReport(mismatch, "zab/D");
     for (const part of [
       "MISMATCH: Your dump first differs at byte 33 (0x21)",
-      "nodes[0].last_committed.epoch (u32le, node 0)",
+      "node 0, last_committed.epoch is 0, expected 1",
       mismatch.expected.sha256,
       mismatch.actual.sha256,
       "propose-no-try-commit",
@@ -62,8 +62,7 @@ describe("a report as one HTML file", () => {
     ]) {
       expect(html).toContain(part);
     }
-    const marked = [...html.matchAll(/<mark>(..)<\/mark>/g)].map(([, byte]) => byte);
-    expect(marked.length).toBeGreaterThan(1);
+    expect(html).toMatch(/00000020 +- 00 01 .*\+ 00 00 .* \^\^/);
   });
 
   test("links the rule of a cause to its section, where it has the oracle's address", () => {

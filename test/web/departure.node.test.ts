@@ -91,7 +91,7 @@ describe("from the verdict to the run", () => {
     expect(await page.locator(".differing").allTextContents()).toEqual(
       [24, 25].map((count) => `Node 1: commit_index ${count}`),
     );
-    await page.getByText("Why it is unsafe: A committed entry can be overwritten").waitFor();
+    await page.getByText("Entries of earlier terms wrongly commit by counting.").waitFor();
     const entry = ".entry[data-change=differs]";
     expect(await page.locator(entry).allTextContents()).toEqual([
       "cmd-24term 1pending",

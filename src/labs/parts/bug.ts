@@ -1,5 +1,4 @@
 import type { ByteChange, Layout } from "../../formats/dump/layout.ts";
-import { capital } from "./narration.ts";
 
 /** The description of a bug. */
 export interface BugText {
@@ -151,9 +150,4 @@ export function misreadingOf<T extends Misreading>(all: readonly T[], id: string
   const found = all.find((one) => one.id === id);
   if (found === undefined) throw new Error(`there is no misreading ${id}`);
   return found;
-}
-
-/** What harm a bug does, with a label for it. */
-export function harmOf({ effect, unsafe }: Bug): readonly [label: string, text: string] {
-  return unsafe === undefined ? ["Why it matters", effect] : ["Why it is unsafe", capital(unsafe)];
 }

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { finished, type Work } from "../../base/work.ts";
+import type { Work } from "../../base/work.ts";
 import type { StateKind } from "../digests/search.ts";
 import { advance } from "../expected.ts";
 import type { DigestPart, Run, Scenario } from "../lab.ts";
@@ -45,11 +45,6 @@ function* accountIn(run: Run, scenario: Scenario, step: number, of: StateKind): 
     changes: changes.listed,
     changes_total: changes.total,
   };
-}
-
-/** Like {@link accounting}, without pauses. */
-export function accountOf(scenario: Scenario, step: number, of: StateKind): StepSummary {
-  return finished(accounting(scenario, step, of));
 }
 
 function partsOf(run: Run, of: StateKind): readonly DigestPart[] {

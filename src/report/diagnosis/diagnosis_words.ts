@@ -142,6 +142,15 @@ function wordsOf(lab: Lab, { bugs, changes, support }: Finding, program?: string
     };
   }
   if (support.kind === "shape") return { kind: null, ...shapeInWords(support.shape) };
+  return causeWords(lab, { bugs, changes }, program);
+}
+
+/** The words for known bugs, or else for changes that do the same. */
+export function causeWords(
+  lab: Lab,
+  { bugs, changes }: Pick<Finding, "bugs" | "changes">,
+  program?: string,
+): FindingWords {
   const [own] = changes;
   if (bugs.length > 0 || own === undefined) {
     const of = (text: (bug: Bug) => string, between = " Also: "): string =>

@@ -3,13 +3,12 @@ import { plural } from "../../base/text/plural.ts";
 import type { FirstWrong, ProgramExplanation, Question } from "../../diagnose/explain/explain.ts";
 import type { Finding } from "../../diagnose/findings.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
-import type { Hypothesis, SingleChange } from "../../diagnose/hypotheses.ts";
+import type { Hypothesis } from "../../diagnose/hypotheses.ts";
 import type { Closest } from "../../diagnose/several.ts";
-import type { Lab, Scenario } from "../../labs/lab.ts";
-import type { Bug } from "../../labs/parts/bug.ts";
+import type { Scenario } from "../../labs/lab.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
-import { changeInWords } from "../diagnosis/change_words.ts";
 import {
+  causeWords,
   changeDocument,
   effectsDocument,
   leftOutDocument,
@@ -126,7 +125,7 @@ function explanationsOf(found: ProgramExplanation): Answered[] {
           {
             certainty: finding.certainty as Answered["certainty"],
             foretold: index === 0 && foretold !== null ? { ...foretold } : { runs: 0, wrong: 0 },
-            changes: [ofFinding(found, finding)],
+            changes: [explainedChange(found, finding)],
             ...(finding.effects && effectsDocument(found.lab, finding.effects)),
           },
         ]
@@ -137,57 +136,26 @@ function explanationsOf(found: ProgramExplanation): Answered[] {
     .map(({ certainty, foretold, members }) => ({
       certainty: certainty as Answered["certainty"],
       foretold: { ...foretold },
-      changes: members.map((one) => ofMember(found, one)),
+      changes: members.map((one) => explainedChange(found, one)),
     }));
   return [...singles, ...sets];
 }
 
-function ofFinding(
-  found: ProgramExplanation,
-  { bugs: [bug], changes, changes_total }: Finding,
+function explainedChange(
+  { lab, named }: ProgramExplanation,
+  one: Finding | Hypothesis,
 ): ExplainedChange {
-  return bug === undefined
-    ? ofChange(found.lab, changes, changes_total)
-    : ofBug(found, bug, changes, changes_total);
-}
-
-function ofMember(
-  found: ProgramExplanation,
-  { id, bugs: [bug], changes }: Hypothesis,
-): ExplainedChange {
-  const own = found.words.get(id)?.changes ?? [];
-  return bug === undefined ? ofChange(found.lab, own, changes) : ofBug(found, bug, own, own.length);
-}
-
-function ofChange(lab: Lab, changes: readonly SingleChange[], total: number): ExplainedChange {
-  const own = changes[0] as SingleChange;
-  const { title, sentence, fix } = changeInWords(lab, own);
+  const { bugs = [], changes = [], changes_total = 0 } = named.get(one) ?? {};
+  const { title, explanation, fix } = causeWords(lab, { bugs, changes });
+  const ruled = bugs.length === 0 ? changes[0] : changes.find(({ section }) => section !== null);
   return {
-    bug: null,
+    bug: bugs[0]?.id ?? null,
     title,
-    explanation: sentence,
+    explanation,
     fix,
-    section: own.section,
+    section: ruled?.section ?? null,
     changes: changes.map(changeDocument),
-    changes_total: total,
-  };
-}
-
-function ofBug(
-  { sections }: ProgramExplanation,
-  { id, title, description, fix }: Bug,
-  own: readonly SingleChange[],
-  total: number,
-): ExplainedChange {
-  const same = own.length > 0 ? own : (sections.get(id) ?? []);
-  return {
-    bug: id,
-    title,
-    explanation: description,
-    fix,
-    section: same.find(({ section }) => section !== null)?.section ?? null,
-    changes: same.map(changeDocument),
-    changes_total: Math.max(total, same.length),
+    changes_total,
   };
 }
 
@@ -200,8 +168,8 @@ function similarDocument(found: ProgramExplanation): ExplainAnswer["closest"] {
   return {
     changes:
       finding === undefined
-        ? (set?.members ?? []).map((one) => ofMember(found, one))
-        : [ofFinding(found, finding)],
+        ? (set?.members ?? []).map((one) => explainedChange(found, one))
+        : [explainedChange(found, finding)],
     sentence: `This ${SIMILAR}.`,
     has_other_events: true,
   };
@@ -219,7 +187,7 @@ function closestDocument(
       ? `${name} stays wrong`
       : `${name} is explained up to ${step_name} ${step - 1} (${agreeing} of ${total} states)`;
   return {
-    changes: members.map((one) => ofMember(found, one)),
+    changes: members.map((one) => explainedChange(found, one)),
     sentence: `Explains ${given} of ${plural(of, "failing scenario")}; ${there}.`,
     has_other_events: false,
   };

@@ -11,7 +11,7 @@ h1{font-size:1.4rem}h2{font-size:1.15rem;margin-top:2rem}h3{font-size:1rem}
 a{overflow-wrap:anywhere}
 code,pre{font-family:ui-monospace,monospace;font-size:.87em;overflow-wrap:anywhere}
 pre{white-space:pre-wrap;margin:4px 0}
-.told span{display:block;min-height:.8em;padding-left:10ch;text-indent:-10ch}
+.told{margin:1em 0}.told span{display:block;min-height:.8em;padding-left:10ch;text-indent:-10ch}
 table{border-collapse:collapse;font-size:.9em}
 th,td{text-align:left;vertical-align:top;padding:3px 14px 3px 0;border-bottom:1px solid light-dark(#d1d9e0,#30363d);overflow-wrap:anywhere}
 th[scope=row]{min-width:7.5em}
@@ -64,10 +64,7 @@ ${parts.filter((part) => part !== "").join("\n")}
 }
 
 /** `rows` are markup; `heads` too. */
-export function table(heads: readonly string[] | null, rows: readonly string[]): string {
-  const head =
-    heads === null
-      ? ""
-      : `<thead><tr>${heads.map((text) => `<th scope="col">${text}</th>`).join("")}</tr></thead>`;
+export function table(heads: readonly string[], rows: readonly string[]): string {
+  const head = `<thead><tr>${heads.map((text) => `<th scope="col">${text}</th>`).join("")}</tr></thead>`;
   return `<table>${head}<tbody>\n${rows.join("\n")}\n</tbody></table>`;
 }

@@ -1,6 +1,5 @@
 import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { bugsOf, harmOf } from "../../labs/parts/bug.ts";
 import {
   failingOf,
   isKnownTo,
@@ -30,8 +29,6 @@ export function labSummary(lab: Lab) {
     scenarios: [...ownScenarios(lab.suites)].flatMap(([suite, own]) =>
       scenariosOf(lab, suite, own),
     ),
-    /** What the known protocol bugs lead to, by id. */
-    effects: Object.fromEntries(bugsOf(lab.bugs, "protocol").map((bug) => [bug.id, harmOf(bug)])),
   };
 }
 

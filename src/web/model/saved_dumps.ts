@@ -19,10 +19,10 @@ const ROWS = 1_000;
 export function savedDumps(
   files: readonly GivenFile[],
   sides: Sides | null,
-  answer: SavedDumps["answer"] = null,
+  notes: SavedDumps["notes"] = [],
 ): SavedDumps {
   const small = files.filter(({ bytes }) => bytes.length <= LIMITS.shown_dump_bytes);
-  const given = { answer, files: small };
+  const given = { notes, files: small };
   if (sides?.actual == null) return { ...given, fields: [], more_fields: 0, rows: [] };
   const places = differencesOf(sides);
   const shown = hasNames(sides.fields) ? places.slice(0, ROWS) : [];

@@ -58,10 +58,9 @@ export function DepartureHead({
 }) {
   const { bug, title, explanation } = departure;
   const id = bug.replace(/:\d+$/, "");
-  const effect = lab.effects[id];
   // Only the names of known bugs have a variant.
   const isKnown = /^[\w-]+:\d+(\+|$)/.test(bug);
-  const words = effect ? `${title}. ${effect.join(": ")}` : explanation;
+  const words = isKnown ? `${title}.` : explanation;
   const { step_name } = lab;
   // The rule that Verify shows for a known bug, else that of the first wrong event.
   const { key, result: marked } = useAnswer(bug, () =>
@@ -95,7 +94,7 @@ export function DepartureHead({
           What the bug does, and its rule {isKnown && <code>{bug.replace(/:0(?=$|\+)/g, "")}</code>}
         </summary>
         <p>
-          {effect && <RuleText>{explanation}</RuleText>}{" "}
+          {isKnown && <RuleText>{explanation}</RuleText>}{" "}
           {rule !== null && (
             <>
               Rule: <SectionLink section={rule} />.{" "}

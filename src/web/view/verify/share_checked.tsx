@@ -1,7 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { LIMITS } from "../../../base/limits.ts";
 import { ruleOfSection } from "../../../labs/parts/rule_id.ts";
-import { blocksOf } from "../../../report/blocks.ts";
 import { renderVerdict } from "../../../report/exam/verdict_text.ts";
 import { linkedFinding, pageUrl } from "../../../report/page_link.ts";
 import {
@@ -99,8 +98,8 @@ export function ShareDump({
     const title = named === null ? `${lab}, ${run}` : `${lab}/${named}`;
     const finding = answer.causes[0]?.findings[0];
     const rule = finding === undefined ? null : quoteOfCause(lab, finding);
-    const dumps = savedDumps(files, sides, [...beside, ...blocksOf({ ...answer, rule })]);
-    return htmlOfReport({ ...found, scenario: named }, title, dumps);
+    const dumps = savedDumps(files, sides, beside);
+    return htmlOfReport({ ...found, scenario: named }, title, dumps, { ...answer, rule });
   };
   return (
     <Share

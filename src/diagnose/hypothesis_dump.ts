@@ -1,0 +1,50 @@
+import type { Pace } from "../base/pace.ts";
+import { workOf } from "../labs/expected.ts";
+import type { Run, Scenario } from "../labs/lab.ts";
+import { DEARER, isEnded } from "../labs/mutations/run.ts";
+import { type ChangedRunOptions, limitedBy } from "./changed_runs.ts";
+import type { Hypothesis } from "./hypotheses.ts";
+
+/** The assumed work of a run that fails within a step, for example in an endless loop. */
+const UNITS_OF_A_FAILURE = 10_000;
+
+/**
+ * The dump that a hypothesis gives in a scenario, and the work of its run. The dump is null if the run would be right, or doesn't end.
+ * `right` is the right run at its end: a mistake in writing needs no other.
+ */
+export async function dumpOfHypothesis(
+  one: Hypothesis,
+  scenario: Scenario,
+  right: Run,
+  pace: Pace | undefined,
+  limits: ChangedRunOptions = limitedBy(workOf(right), 1),
+): Promise<{ readonly dump: Uint8Array | null; readonly work: number }> {
+  const { part } = one;
+  if (part.of === "layout") return { dump: right.dump(part.change), work: 0 };
+  if (part.of === "encoding") return { dump: right.dump(part.reading), work: 0 };
+  await one.prepare?.(scenario, pace);
+  let run: Run | null = null;
+  let work = 0;
+  const isPieceFull = (besides = 0): boolean => {
+    const before = work;
+    work = run === null ? 0 : workOf(run);
+    return pace?.pieces.isFull(DEARER * (work - before) + besides) === true;
+  };
+  try {
+    run = one.start(scenario, limits);
+    if (run === null) return { dump: null, work };
+    const until = scenario.after === null ? run.steps : scenario.after + 1;
+    while (run.step_index < until) {
+      run.step();
+      if (isPieceFull()) await pace?.pause();
+    }
+    return { dump: run.dump(), work };
+  } catch (error) {
+    if (!isEnded(error)) throw error;
+    // Several failing runs may follow each other.
+    if (isPieceFull(UNITS_OF_A_FAILURE)) await pace?.pause();
+    return { dump: null, work };
+  } finally {
+    run?.release?.();
+  }
+}
