@@ -4,6 +4,7 @@ import { LIMITS } from "../base/limits.ts";
 import { type Pace, paced } from "../base/pace.ts";
 import { unitsOfDump, type Work } from "../base/work.ts";
 import type { Comparison } from "../diff/stream/comparator.ts";
+import { readingFault } from "../formats/dump/fields.ts";
 import type { Expected } from "../labs/expected.ts";
 import type { Lab, RunbookRow } from "../labs/lab.ts";
 import { labBegunIn, loadLabs, type Registry } from "../labs/lab_entry.ts";
@@ -154,7 +155,10 @@ class Diagnosing {
       const wrapped = this.wrapped();
       findings.push(...(wrapped.length > 0 ? wrapped : this.likely()));
     }
-    return this.concluded(findings, classes);
+    const diagnosis = await this.concluded(findings, classes);
+    const { bytes } = this.mismatch;
+    const unreadable = this.isUnexplained && bytes && readingFault(this.lab.field_map, bytes);
+    return unreadable ? { ...diagnosis, unreadable } : diagnosis;
   }
 
   private async concluded(

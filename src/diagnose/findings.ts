@@ -119,6 +119,8 @@ export interface Diagnosis {
     readonly steps: number;
   };
   readonly left_out: readonly LeftOut[];
+  /** Why a dump that nothing explains can't be read; absent if it can. */
+  readonly unreadable?: string;
 }
 
 /** The correct predictions that a proof needs: in this many fresh scenarios, and of these in this many where the program is wrong. */

@@ -6,7 +6,6 @@ import { bugOf, isOnlyCause, likelyIn } from "./diagnosis/findings.ts";
 import type { Fault, QuotedRule } from "./explain/explain_schema.ts";
 import { causeOfFiles } from "./files/files_cause_words.ts";
 import type { DiagnosisDocument, FindingDocument, Report } from "./schema.ts";
-import { wrongWidthIn } from "./sentence.ts";
 
 /**
  * Why a program is wrong, as data; blocks.ts words it. It is made from the JSON of a report, so a saved report and one of a remote
@@ -154,11 +153,16 @@ function causesOfDump(report: Report): Cause[] {
     ...closest,
     ...(isSeen ? [plainCause(culprit.id, culprit.text)] : []),
   ];
-  const width = causes.length === 0 && diagnosis !== null ? wrongWidthIn(report) : null;
-  if (width === null) return causes;
-  return [
-    { ...plainCause("width", `${width.field} is written with another width`), kind: "encoding" },
-  ];
+  // A dump whose very first field is wrong may be another file altogether.
+  const isOpen = causes.length === 0 && report.verdict === "mismatch" && first.field_offset > 0;
+  if (!isOpen || diagnosis?.unreadable === undefined) return causes;
+  const unreadable = {
+    ...plainCause("unreadable", "The dump is written wrongly, or was damaged"),
+    kind: "encoding" as const,
+    evidence: `It can't be read: ${diagnosis.unreadable}`,
+    fix: "Check the widths and the order of the fields at the first wrong byte.",
+  };
+  return [unreadable];
 }
 
 /** The causes for a summary: the known bugs, or else the likeliest one. */

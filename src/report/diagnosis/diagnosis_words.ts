@@ -33,6 +33,7 @@ export function diagnosisDocument(
     },
     tried: { ...tried },
     left_out: left_out.map(leftOutDocument),
+    ...(diagnosis.unreadable !== undefined && { unreadable: diagnosis.unreadable }),
   };
 }
 
