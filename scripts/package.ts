@@ -19,6 +19,7 @@ import { dirname, join } from "node:path";
 import { build, type Plugin } from "vite";
 import { toJSONSchema } from "zod";
 import { PAGE as BUILT_PAGE, buildPage } from "../src/build/build_page.ts";
+import { PROTO_PARSER_ALONE } from "../src/build/proto_parser_alone.ts";
 import { bundle, compatibility, ROOT } from "../src/cli/oracles/local_oracle.ts";
 import { PAGE, SETTINGS, WORKER } from "../src/cli/packaged/local_oracle.ts";
 import { reportSchema } from "../src/report/schema.ts";
@@ -59,13 +60,15 @@ async function buildCommands(): Promise<void> {
     configFile: false,
     logLevel: "warn",
     publicDir: false,
-    plugins: [standIns],
+    plugins: [standIns, PROTO_PARSER_ALONE],
     ssr: { noExternal: true, external: ["miniflare"] },
     build: {
       ssr: true,
       outDir: DIST,
       target: "node22",
       minify: "oxc",
+      // The licences of bundled libraries ask for their notices.
+      license: { fileName: "LICENSES.md" },
       rolldownOptions: {
         input: { assay: join(SRC, "cli/start.js"), library: join(SRC, "library.ts") },
         output: {

@@ -52,6 +52,9 @@ const SECTIONS: Readonly<Record<string, Bounded>> = {
     layout_files: "a layout and its imports",
     layout_levels: "nested structures, such as a linked list",
     layout_steps: "fields read from a dump, plus 16 for each byte",
+    proto_files: "a `.proto` file and its imports; over HTTP, the limits of a layout apply",
+    proto_fields: "fields of one message; several long messages share it",
+    served_proto_fields: "the same over HTTP",
     waiting_elements: "elements of a list in which another order is looked for",
   },
 };

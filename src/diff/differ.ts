@@ -137,7 +137,12 @@ class Differ {
   /** `isRespelled` says that the bytes differ for no other reason, whatever the styles are. */
   private compareStyles(pair: Pair, isRespelled = false): void {
     const { ours, theirs } = this;
-    const { one, other, scope } = pair;
+    const { one, other, place, scope } = pair;
+    if (ours.about?.(one).interleaving !== theirs.about?.(other).interleaving) {
+      const finding = { what: "respelled", one, other, place, form: MEMBER_ORDER } as const;
+      if (scope.isOnly) this.findings.ignore(finding, "--only", THE_REST);
+      else this.addForm(finding);
+    }
     if (!isRespelled && ours.about?.(one).style === theirs.about?.(other).style) return;
     if (scope.isOnly) this.findings.ignore({ ...pair, what: "respelled" }, "--only", THE_REST);
     else this.compareSpelling("value", pair, spanOf(ours, one), spanOf(theirs, other));

@@ -72,6 +72,13 @@ export const BINARY_FORMATS: readonly BinaryRow[] = [
     load: () => import("./binary/msgpack.ts").then(({ MSGPACK }) => MSGPACK),
   },
   {
+    name: "protobuf",
+    endings: /\.(pb|binpb|protobuf)$/i,
+    // The tag of a field from 1 to 127.
+    trial: /^(0[89abd]|[1-7][0-3589abd]|[89a-f][0-3589abd]0[1-7])/,
+    load: () => import("./binary/protobuf.ts").then(({ PROTOBUF }) => PROTOBUF),
+  },
+  {
     name: "der",
     endings: /\.(der|ber|cer|crt|crl|csr|p7[bcms]|p8|pk8|p12|pfx|ts[qr])$/i,
     trial: /^30/,

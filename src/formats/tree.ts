@@ -63,7 +63,7 @@ export interface Tree {
    */
   spelling?(piece: Piece, ours: Spelled, theirs: Spelled): readonly string[];
   /** Says how two pieces that mean the same are written, such as "float64" and "uint32". The default is their text. */
-  styles?(piece: Piece, ours: Spelled, theirs: Spelled): readonly [string, string];
+  styles?(piece: Piece, ours: Spelled, theirs: Spelled, form?: string): readonly [string, string];
   /** Whether a value is a file in the file. The differ leaves it to its caller, and paths lead into it. */
   isPacked?(node: number): boolean;
 }
@@ -100,6 +100,8 @@ export interface About {
   readonly variant?: string;
   /** How a record or list is written. Another style is another spelling. */
   readonly style?: string;
+  /** Where other members stand between this list's elements. It belongs to the order of members. */
+  readonly interleaving?: string;
   /** The order of this list's elements is a form, as that of members is. */
   readonly isUnordered?: true;
   /** This list's elements are the entries of an archive, and sentences call them so. */

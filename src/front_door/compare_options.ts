@@ -67,6 +67,21 @@ const OPTIONS = {
       ],
     ],
   },
+  proto: {
+    kind: "file",
+    fileName: "schema.proto",
+    label: "Protobuf schema",
+    expected: "a schema, such as order.proto",
+    forms: [
+      ["FILE.proto", "reads both files as protobuf, with the names and types of this schema"],
+    ],
+  },
+  message: {
+    kind: "text",
+    label: "Protobuf message",
+    expected: "a message, such as shop.Order",
+    forms: [["NAME", "the message of the schema that the files hold (default: its only one)"]],
+  },
   ignore: {
     kind: "list",
     label: "Ignore",

@@ -40,6 +40,22 @@ async function diff(a: Uint8Array | string, b: Uint8Array | string, ...options: 
   return { code, first: all.split("\n")[0], all, stderr };
 }
 
+test("--proto finds imports from a root above the file, also by two paths", async () => {
+  mkdirSync(join(folder, "farm/v1"), { recursive: true });
+  const proto = (name: string, text: string) =>
+    write(folder, `farm/v1/${name}.proto`, `syntax = "proto3"; package farm; ${text}`);
+  proto("tree", "message Tree { sint32 growth = 1; }");
+  proto("row", 'import "tree.proto"; message Row { Tree tree = 1; }');
+  const main = proto(
+    "orchard",
+    'import "farm/v1/row.proto"; import "farm/v1/tree.proto"; message Orchard { Row row = 1; }',
+  );
+  const [a, b] = [3, 5].map((growth) => Uint8Array.of(0x0a, 4, 0x0a, 2, 8, growth));
+  const { first, all } = await diff(a, b, "--proto", main);
+  expect(first).toBe("MISMATCH  b.bin, byte 4: row.tree.growth is -3, expected -2");
+  expect(all).toContain("--proto farm/v1/orchard.proto");
+});
+
 /** GAME with `size` bytes at `at` replaced. */
 function changed(at: number, size: number, ...bytes: number[]): Buffer {
   return Buffer.concat([GAME.subarray(0, at), Buffer.from(bytes), GAME.subarray(at + size)]);

@@ -42,6 +42,29 @@ async function openCompare(): Promise<Page> {
 }
 
 describe("two files", () => {
+  test("are read by a chosen .proto file and message, which the link holds", async () => {
+    const page = await openCompare();
+    await dropFiles(page, { "a.bin": Uint8Array.of(8, 3), "b.bin": Uint8Array.of(8, 5) });
+    await page.locator("details.pair summary").click();
+    const buffer = Buffer.from(
+      'syntax = "proto3"; message A {} message Tree { sint64 growth = 1; }',
+    );
+    await page
+      .getByLabel("Protobuf schema…")
+      .setInputFiles({ name: "tree.proto", mimeType: "text/plain", buffer });
+    await expect.poll(() => textOf(page.getByRole("alert"))).toContain("expected one of A, Tree");
+    const before = page.url();
+    await page.getByLabel("Protobuf message").fill("Tree");
+    await page.keyboard.press("Enter");
+    const sentence = "MISMATCH b.bin, byte 0: growth is -3, expected -2";
+    await said(page, sentence);
+    await expect.poll(() => page.url()).not.toBe(before);
+    await page.reload();
+    await said(page, sentence);
+    await page.locator("details.pair summary").click();
+    await page.getByRole("button", { name: "Remove tree.proto" }).waitFor();
+  });
+
   test("are compared by the layout dropped with them; the link holds them, and no server gets them", async () => {
     const page = await openCompare();
     const requests: string[] = [];

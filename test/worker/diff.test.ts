@@ -60,6 +60,20 @@ describe("two dumps", () => {
     expect([same.status, (await same.json<Report>()).verdict]).toEqual([200, "match"]);
   });
 
+  test("are compared by a .proto file with its imports", async () => {
+    const main = 'syntax = "proto3"; import "farm/tree.proto"; message Orchard { Tree tree = 1; }';
+    const parts: Part[] = [
+      ["expected", Uint8Array.of(0x0a, 2, 8, 3), "a.bin"],
+      ["actual", Uint8Array.of(0x0a, 2, 8, 5), "b.bin"],
+      ["proto", main, "orchard.proto"],
+      ["proto", 'syntax = "proto3"; message Tree { sint64 growth = 1; }', "tree.proto"],
+    ];
+    const { files, reproduce } = await (await send(parts)).json<Report>();
+    expect(files?.differences).toMatchObject([{ path: "tree.growth", actual: "-3" }]);
+    expect(reproduce.curl).toContain("-F proto=@orchard.proto -F proto=@tree.proto");
+    expect(await problemOf(await send([...parts, ["message", "Bush"]]))).toMatch(/^400 message is/);
+  });
+
   test("are compared by field with a layout in any encoding", async () => {
     const wide = new Uint8Array([0xff, 0xfe, ...[...LAYOUT].flatMap((c) => [c.charCodeAt(0), 0])]);
     for (const text of [LAYOUT, wide]) {
@@ -138,7 +152,7 @@ test.each<[string, readonly Part[], string]>([
   [
     "a part is unknown",
     [...BOTH, ["labs", "zab"]],
-    "400 labs is not known; expected one of expected, actual, layout, as, ignore, only, tolerance, lab, details",
+    "400 labs is not known; expected one of expected, actual, layout, as, proto, message, ignore, only, tolerance, lab, details",
   ],
   [
     "a parameter is a part",

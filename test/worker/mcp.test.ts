@@ -58,6 +58,13 @@ describe("an MCP client", () => {
     expect(lab.parameters.map(({ name }: { name: string }) => name)).toContain("ops");
   });
 
+  test("can compare protobuf by a schema", async () => {
+    const dumps = { expected_base64: btoa("\x08\x02"), actual_base64: btoa("\x08\x03") };
+    const proto = 'syntax = "proto3"; message A {} message B { sint32 n = 1; }';
+    const { text } = await use("diff", { ...dumps, proto, message: "B", format: "json" });
+    expect(JSON.parse(text).files.differences).toMatchObject([{ path: "n", actual: "-2" }]);
+  });
+
   test("can compare two dumps of any program", async () => {
     const dumps = { expected_base64: btoa("\x01\x02"), actual_base64: btoa("\x01\x03") };
     const layout = "meta: {id: x}\nseq: [{id: a, type: u1}, {id: b, type: u1}]";

@@ -26,7 +26,8 @@ export async function reportOnTwo(
   // Comparing equal dumps takes no memory, and so little time that nobody should wait for a turn.
   if (!areEqual(a, b)) pace.weigh(HELD_BY_A_BYTE * (a.length + b.length));
   await pace.begin();
-  await pace.beginReading((options.layout ?? []).map(({ text }) => text).join(""));
+  const { layout = [], proto = [] } = options;
+  await pace.beginReading([...layout, ...proto].map(({ text }) => text).join(""));
   const [nameOfA, nameOfB] = namesOf(form);
   const [expected, actual] = [
     { name: nameOfA, bytes: a },

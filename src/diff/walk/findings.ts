@@ -221,7 +221,7 @@ export class Findings {
     return group;
   }
 
-  private stylesOf({ one, other, spans, piece }: Finding): readonly [Side, Side] {
+  private stylesOf({ one, other, spans, piece, form }: Finding): readonly [Side, Side] {
     const spelled = (tree: Tree, node: number, span?: Span) => ({
       node,
       ...(span ?? { start: tree.start(node), end: tree.end(node) }),
@@ -229,7 +229,8 @@ export class Findings {
     const { ours, theirs } = this;
     const [mine, their] = [spelled(ours, one, spans?.[0]), spelled(theirs, other, spans?.[1])];
     const [text = "", otherText = ""] =
-      ours.styles?.(piece ?? "value", { ...mine, tree: ours }, { ...their, tree: theirs }) ?? [];
+      ours.styles?.(piece ?? "value", { ...mine, tree: ours }, { ...their, tree: theirs }, form) ??
+      [];
     return [
       { ...mine, text },
       { ...their, text: otherText },

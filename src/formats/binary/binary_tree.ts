@@ -3,7 +3,7 @@ import { hex } from "../../base/hex.ts";
 import { excerpt, SHOWN_BYTES } from "../../base/text/excerpt.ts";
 import { losslessText } from "../../base/text/lossless_text.ts";
 import { plural } from "../../base/text/plural.ts";
-import { KEY_TYPES, VALUE_SPELLING } from "../selection.ts";
+import { KEY_TYPES, MEMBER_ORDER, VALUE_SPELLING } from "../selection.ts";
 import type { About, Fault, Piece, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { Broken, TooLarge } from "./broken.ts";
@@ -162,8 +162,11 @@ export class BinaryTree implements Tree {
     return [one === other && !one?.endsWith("…") ? VALUE_SPELLING : KEY_TYPES];
   }
 
-  styles(piece: Piece, ours: Spelled, theirs: Spelled): [string, string] {
+  styles(piece: Piece, ours: Spelled, theirs: Spelled, form?: string): [string, string] {
     const both = (tell: (side: Spelled) => string): [string, string] => [tell(ours), tell(theirs)];
+    if (form === MEMBER_ORDER) {
+      return both(({ tree, node }) => tree.about?.(node).interleaving ?? "a list in one piece");
+    }
     const styles = withoutCommonPhrases(
       both(
         ({ tree, node }) => tree.about?.(piece === "lead" ? keyOf(tree, node) : node).style ?? "",

@@ -8,6 +8,8 @@ export interface NodeType {
    * both files have.
    */
   readonly style?: string;
+  /** Where other members stand between this list's elements. It completes "is written as …", and `--ignore 'member order'` covers it. */
+  readonly interleaving?: string;
   /** Nodes of different variants are different, whatever they hold. It is shown before them: "[0]". */
   readonly variant?: string;
   /** Its bytes are UTF-8. */

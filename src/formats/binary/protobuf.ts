@@ -1,0 +1,183 @@
+import type { BinaryFormat } from "./binary_format.ts";
+import { Broken, TooLarge } from "./broken.ts";
+import type { NodeTable } from "./node_table.ts";
+import type { NodeType } from "./node_type.ts";
+import { type Guess, guessSchema } from "./protobuf/guess_schema.ts";
+import { fieldOf, hasKeyTwice, type Member, membersOf } from "./protobuf/members.ts";
+import { type Field, KINDS, type Message } from "./protobuf/schema.ts";
+import { LEN, VARINT, Wire, type WireFault, type WireRecord } from "./protobuf/wire.ts";
+
+type Known = Guess & { readonly mostNodes: number };
+
+/** The wire format of Protocol Buffers, read as `declared`. Without that, the schema is guessed and numbers name the fields. */
+export function protobufBy(declared?: Message): BinaryFormat<Known> {
+  return {
+    prepare(files, mostNodes) {
+      const schema = declared ? { message: declared, evidence: 0 } : guessSchema(files, mostNodes);
+      return { ...schema, mostNodes };
+    },
+    read({ bytes }, out, { message, evidence, mostNodes }) {
+      const reader = new Reader(new Wire(bytes), out, mostNodes);
+      out.evidence += evidence;
+      out.open(KINDS.message.type, 0);
+      const fault = reader.readFields(message, { from: 0, until: bytes.length }, false);
+      if (fault !== null) throw errorOf(fault);
+      out.close(bytes.length);
+    },
+  };
+}
+
+export const PROTOBUF = protobufBy();
+
+const UNPACKED: NodeType = { shape: "list", style: "an unpacked list" };
+
+/** "element" is one of a list. "explicit" stands beside other records of its field, so even a zero has an effect. */
+type Role = "member" | "element" | "explicit";
+
+class Reader {
+  private readonly wire: Wire;
+  private readonly out: NodeTable;
+  private readonly mostNodes: number;
+
+  constructor(wire: Wire, out: NodeTable, mostNodes: number) {
+    this.wire = wire;
+    this.out = out;
+    this.mostNodes = mostNodes;
+  }
+
+  /** Adds the members of a message, up to its fault. */
+  readFields(
+    message: Message,
+    payload: Pick<WireRecord, "from" | "until">,
+    isMerged: boolean,
+  ): WireFault | null {
+    const { members, fault } = membersOf(this.wire, message, payload, this.mostNodes);
+    for (const member of members) {
+      const { field, fate, starts } = member;
+      this.out.member(fate === "overwritten" ? `overwritten-${field.name}` : field.name);
+      if (field.isRepeated) this.readList(message, member);
+      else {
+        const role = isMerged || fate !== null ? "explicit" : "member";
+        this.readRecord(field, this.wire.recordAt(starts[0] as number) as WireRecord, role);
+      }
+    }
+    return fault;
+  }
+
+  private readList(message: Message, member: Member): void {
+    const { wire, out } = this;
+    const { starts, after } = member;
+    out.open(UNPACKED, starts[0] as number);
+    const packs: string[] = [];
+    const breaks: string[] = [];
+    let [count, end, padding] = [0, 0, ""];
+    for (const start of starts) {
+      const record = wire.recordAt(start) as WireRecord;
+      const field = fieldOf(wire, message, record);
+      const first = count;
+      if (after?.has(start)) breaks.push(`[${first}] after ${after.get(start)}`);
+      if (field.kind.read !== undefined && (record.tag & 7) === LEN) {
+        count += this.readPacked(field, record);
+        padding = this.paddingOf(record);
+        packs.push(`${count - first} packed at [${first}]${padding}`);
+      } else {
+        this.readRecord(field, record, "element");
+        count++;
+      }
+      end = record.end;
+    }
+    const packed =
+      starts.length === 1 ? `a packed list${padding}` : `a list of ${packs.join(", ")}`;
+    out.close(end, {
+      ...UNPACKED,
+      ...(packs.length > 0 && { style: packed }),
+      ...(breaks.length > 0 && { interleaving: `a list with ${breaks.join(", ")}` }),
+      ...(count === 0 && { isDefault: true }),
+      ...(member.field.isMap && !hasKeyTwice(wire, member) && { key: "key", isUnordered: true }),
+    });
+  }
+
+  /** Returns the number of elements. */
+  private readPacked(field: Field, { from: first, until: limit }: WireRecord): number {
+    let count = 0;
+    for (let from = first; from < limit; count++) {
+      const { wireType } = field.kind;
+      const until = this.wire.scalarEnd(wireType, from, limit);
+      if (until < 0) throw new Broken(from, `an element of ${field.name} is no whole number`);
+      const record = { tag: wireType, start: from, tagEnd: from, from, until, end: until };
+      this.readRecord(field, record, "element");
+      from = until;
+    }
+    return count;
+  }
+
+  private readRecord(field: Field, record: WireRecord, role: Role): void {
+    const { wire, out } = this;
+    const { start, from, until, end } = record;
+    if (field.message !== undefined) {
+      this.readMessage(field, field.message, record, role);
+      return;
+    }
+    const number = field.kind.read?.(wire, from, until);
+    const isEmpty = number === undefined ? from === until : Object.is(number, 0);
+    const type = this.typeOf(field, record, isEmpty && role === "member", number);
+    const value = field.words?.get(number as number) ?? number ?? wire.bytes.subarray(from, until);
+    // Without its tag, a number has the same bytes in a packed list and in an unpacked one.
+    out.value(type, role === "element" && number !== undefined ? from : start, end, value);
+    // A row of equal bytes is a list too.
+    if (role === "element" && !type.isText && end - from > 1) out.evidence--;
+  }
+
+  private readMessage(field: Field, message: Message, record: WireRecord, role: Role): void {
+    const { wire, out } = this;
+    const { start, from, until, end } = record;
+    if (field.isGuessed && wire.isText(from, until) && wire.each(from, until, () => {}) !== null) {
+      this.readRecord({ name: field.name, kind: KINDS.string }, record, role);
+      return;
+    }
+    out.open(this.typeOf(field, record, from === until && role === "member"), start);
+    const fault = this.readFields(message, record, role === "explicit");
+    if (fault !== null) {
+      if (!field.isGuessed) throw errorOf(fault);
+      const rest = wire.bytes.subarray(fault.offset, until);
+      out.member("unreadable").value(KINDS.bytes.type, fault.offset, until, rest);
+    }
+    out.close(end);
+  }
+
+  private typeOf(
+    field: Field,
+    record: WireRecord,
+    isEmpty: boolean,
+    number?: number | bigint,
+  ): NodeType {
+    const { kind, showsKind } = field;
+    const padding = this.paddingOf(record);
+    const isDefault = isEmpty && field.isImplicit;
+    // The standard extends the sign to 64 bits, but some encoders stop at 32.
+    const isNegative = kind === KINDS.int32 && (number as number) < 0;
+    if (padding === "" && !isDefault && !isNegative && !showsKind) return kind.type;
+    const noun = isNegative ? `a negative int32 in ${record.until - record.from} bytes` : kind.noun;
+    return {
+      ...kind.type,
+      ...((padding !== "" || isNegative) && { style: noun + padding }),
+      ...(isDefault && { isDefault }),
+      ...(showsKind && { variant: kind.name }),
+    };
+  }
+
+  /** Names the varints of a record that are longer than they need to be: " with its length padded to 4 bytes". */
+  private paddingOf({ tag, start, tagEnd, from, until, end }: WireRecord): string {
+    const padded = (name: string, first: number, last: number) =>
+      this.wire.isPadded(first, last) ? ` and its ${name} padded to ${last - first} bytes` : "";
+    const all =
+      padded("tag", start, tagEnd) +
+      padded("length", tagEnd, from) +
+      ((tag & 7) === VARINT ? padded("value", from, until) : padded("end tag", until, end));
+    return all.replace("and", "with");
+  }
+}
+
+function errorOf({ offset, message, isLimit }: WireFault): Broken {
+  return isLimit ? new TooLarge(offset, message) : new Broken(offset, message);
+}

@@ -1,0 +1,138 @@
+import protobuf, { type FieldBase, type ReflectionObject, type Type } from "protobufjs";
+import { type Definitions, ProtoError } from "./proto_files.ts";
+import { type Field, KINDS, type Kind, type Message } from "./schema.ts";
+import { LEN, tagOf } from "./wire.ts";
+
+const BOOL = new Map([
+  [0, "false"],
+  [1, "true"],
+]);
+const SCALARS = new Map(Object.entries(KINDS).filter(([, { type }]) => type.shape === undefined));
+
+/** All messages that the files declare, each before those nested in it. */
+export function messagesIn({ root }: Definitions): Type[] {
+  return within(root).filter((one) => one instanceof protobuf.Type);
+}
+
+/** `shop.Order` */
+export function fullNameOf({ fullName }: ReflectionObject): string {
+  return fullName.slice(1);
+}
+
+/** The schema of a message and of all that it holds. Throws a ProtoError if one of their types is lacking. */
+export function declaredSchema(top: Type, definitions: Definitions): Message {
+  return new SchemaBuilder(definitions).build(top);
+}
+
+class SchemaBuilder {
+  private readonly lacking: readonly string[];
+  private readonly extensions: ReadonlyMap<unknown, FieldBase[]>;
+  private readonly messages = new Map<Type, Map<number, Field>>();
+  private readonly enums = new Map<unknown, Field["words"] & {}>();
+
+  constructor({ root, lacking }: Definitions) {
+    this.lacking = lacking;
+    const extensions = within(root).filter((one) => one instanceof protobuf.Field);
+    this.extensions = Map.groupBy(extensions, (one) => resolve(one.extend ?? "", one));
+  }
+
+  build(top: Type): Message {
+    const message = this.messageOf(top);
+    // The loop also visits the messages that it adds.
+    for (const [type, fields] of this.messages) {
+      for (const declared of [...type.fieldsArray, ...(this.extensions.get(type) ?? [])]) {
+        const field = this.fieldOf(declared);
+        fields.set(tagOf(declared.id, field.kind.wireType), field);
+        // Parsers take a repeated number packed or not, whatever is declared.
+        if (field.isRepeated && field.kind.read) fields.set(tagOf(declared.id, LEN), field);
+      }
+    }
+    return message;
+  }
+
+  private messageOf(type: Type): Message {
+    if (!this.messages.has(type)) this.messages.set(type, new Map());
+    return this.messages.get(type) as Message;
+  }
+
+  private fieldOf(declared: FieldBase): Field {
+    const isExtension = declared.extend !== undefined;
+    // The library's own files have their names in camel case.
+    const name = isExtension ? `(${fullNameOf(declared)})` : (declared.protoName ?? declared.name);
+    const type = this.typeOf(declared.type, declared);
+    if (declared instanceof protobuf.MapField) {
+      const parts = [
+        { name: "key", ...this.typeOf(declared.keyType, declared) },
+        { name: "value", ...type },
+      ].map(
+        (part, i) =>
+          [
+            tagOf(i + 1, part.kind.wireType),
+            { ...part, slot: part.name, isImplicit: true },
+          ] as const,
+      );
+      return { name, kind: KINDS.message, message: new Map(parts), isRepeated: true, isMap: true };
+    }
+    const { repeated, hasPresence, delimited, partOf } = declared as protobuf.Field;
+    return {
+      name,
+      ...type,
+      ...(delimited && { kind: KINDS.group }),
+      isRepeated: repeated,
+      isImplicit: !hasPresence && !isExtension && type.message === undefined,
+      slot: partOf?.name ?? name,
+    };
+  }
+
+  private typeOf(name: string, declared: FieldBase): Pick<Field, "kind" | "message" | "words"> {
+    if (name === "bool") return { kind: KINDS.bool, words: BOOL };
+    if (SCALARS.has(name)) return { kind: SCALARS.get(name) as Kind };
+    const found = resolve(name, declared);
+    if (found === null) throw this.unknownType(name, declared);
+    // The library needs it to tell a group.
+    declared.resolvedType = found;
+    if (found instanceof protobuf.Type)
+      return { kind: KINDS.message, message: this.messageOf(found) };
+    // Of several names for one number, the first one counts.
+    const words =
+      this.enums.get(found) ??
+      new Map(
+        Object.entries(found.values)
+          .reverse()
+          .map(([word, number]) => [number, word]),
+      );
+    this.enums.set(found, words);
+    return { kind: KINDS.int32, words };
+  }
+
+  private unknownType(name: string, declared: FieldBase): ProtoError {
+    const { lacking } = this;
+    const reason =
+      lacking.length === 0
+        ? ""
+        : `; no file was found for the import of ${lacking.slice(0, 5).join(", ")}`;
+    return new ProtoError(
+      `${declared.filename}: ${fullNameOf(declared)} has the type ${name}, which no file declares${reason}`,
+    );
+  }
+}
+
+/** Finds a type as protoc does: in the innermost scope around `user` that has the name. */
+function resolve(name: string, user: ReflectionObject): Type | protobuf.Enum | null {
+  const steps = name.split(".").filter((step) => step !== "");
+  for (
+    let scope: ReflectionObject | null = name.startsWith(".") ? user.root : user.parent;
+    scope;
+    scope = scope.parent
+  ) {
+    let found: ReflectionObject | null = scope;
+    for (const step of steps) found = found instanceof protobuf.Namespace ? found.get(step) : null;
+    if (found instanceof protobuf.Type || found instanceof protobuf.Enum) return found;
+  }
+  return null;
+}
+
+function within(scope: ReflectionObject): ReflectionObject[] {
+  if (!(scope instanceof protobuf.Namespace)) return [];
+  return scope.nestedArray.flatMap((one) => [one, ...within(one)]);
+}

@@ -1,0 +1,232 @@
+import { LIMITS } from "../../../base/limits.ts";
+import { TooLarge } from "../broken.ts";
+import { type Field, KINDS, type Kind, type Message } from "./schema.ts";
+import { GROUP, I32, I64, LEN, tagOf, VARINT, Wire } from "./wire.ts";
+
+export interface Guess {
+  readonly message: Message;
+  /** Bits against chance, from the numbers of the fields and from lengths that fit. */
+  readonly evidence: number;
+}
+
+/** Guesses one schema for all files, so that a field has the same path and type in each. */
+export function guessSchema(files: readonly Uint8Array[], mostNodes: number): Guess {
+  const whole = new Payloads(files.map((bytes) => new Wire(bytes)));
+  for (const [file, { length }] of files.entries()) whole.add(file, 0, length);
+  const guesser = new Guesser(files.length * mostNodes);
+  const message = guesser.message(whole, 0);
+  return { message, evidence: guesser.evidence };
+}
+
+type Test = (wire: Wire, from: number, until: number) => boolean;
+
+/** The payloads of one tag at one path, in all files. */
+class Payloads {
+  readonly wires: readonly Wire[];
+  /** A file, a start and an end for each. There may be millions. */
+  private readonly places: number[] = [];
+
+  constructor(wires: readonly Wire[]) {
+    this.wires = wires;
+  }
+
+  get size(): number {
+    return this.places.length / 3;
+  }
+
+  /** Files are added in their order. */
+  get isInAllFiles(): boolean {
+    return this.places[0] === 0 && this.places.at(-3) === this.wires.length - 1;
+  }
+
+  add(file: number, from: number, until: number): void {
+    this.places.push(file, from, until);
+  }
+
+  each(visit: (wire: Wire, from: number, until: number, file: number) => void): void {
+    const { places, wires } = this;
+    for (let i = 0; i < places.length; i += 3) {
+      const file = places[i] as number;
+      visit(wires[file] as Wire, places[i + 1] as number, places[i + 2] as number, file);
+    }
+  }
+
+  count(test: Test): number {
+    let count = 0;
+    this.each((wire, from, until) => {
+      if (test(wire, from, until)) count++;
+    });
+    return count;
+  }
+
+  every(test: Test): boolean {
+    return this.count(test) === this.size;
+  }
+}
+
+/** What the files have under one field number. */
+interface Seen {
+  readonly byWireType: Map<number, Payloads>;
+  isRepeated: boolean;
+  /** Counts the message in which it was last seen. */
+  lastIn: number;
+}
+
+/** Deeper payloads stay bytes. Each level may be a list and a record. */
+const MOST_DEPTH = LIMITS.nested_values / 2 - 2;
+
+/** Bits of evidence. A random byte is the tag of one of two given numbers in one case of 32, and a given length in one of 256. */
+const BITS = {
+  nextNumber: 4,
+  smallNumber: 1,
+  largeNumber: -4,
+  otherWireType: -4,
+  fittingLength: 5,
+};
+
+class Guesser {
+  /** The last record ends with the file. */
+  evidence = 3;
+  private recordsLeft: number;
+
+  constructor(mostRecords: number) {
+    this.recordsLeft = mostRecords;
+  }
+
+  message(payloads: Payloads, depth: number): Message {
+    const message = new Map<number, Field>();
+    let previous = 0;
+    for (const [number, seen] of [...this.fieldsIn(payloads)].sort(([a], [b]) => a - b)) {
+      const { byWireType } = seen;
+      const packed = packedWireType(seen);
+      if (packed !== null) byWireType.delete(LEN);
+      const isMixed = byWireType.size > 1;
+      for (const [wireType, ofTag] of byWireType) {
+        const kind = kindOf(wireType, ofTag, depth);
+        const isRecord = kind.type.shape === "record";
+        const field: Field = {
+          name: String(number),
+          kind,
+          isRepeated: seen.isRepeated || packed !== null,
+          isImplicit: !isRecord,
+          showsKind: isMixed && kind.read !== undefined,
+          isGuessed: true,
+          ...(isRecord && { message: this.message(ofTag, depth + 1) }),
+        };
+        message.set(tagOf(number, wireType), field);
+        if (packed !== null) message.set(tagOf(number, LEN), field);
+        const fits = isRecord || (kind === KINDS.string && ofTag.count(isLongText) > 0);
+        const bits = bitsOfNumber(number, previous) + (fits ? BITS.fittingLength : 0);
+        // Two unrelated files would add up their luck.
+        const share = ofTag.isInAllFiles || packed !== null ? 1 : 1 / 2;
+        this.evidence += isMixed ? BITS.otherWireType : bits * share;
+      }
+      previous = number;
+    }
+    return message;
+  }
+
+  private fieldsIn(payloads: Payloads): Map<number, Seen> {
+    const fields = new Map<number, Seen>();
+    let count = 0;
+    try {
+      payloads.each((wire, start, end, file) => {
+        count++;
+        wire.each(start, end, ({ tag, from, until }) => {
+          if (--this.recordsLeft < 0) throw ENOUGH;
+          const seen = fields.get(tag >>> 3) ?? {
+            byWireType: new Map(),
+            isRepeated: false,
+            lastIn: 0,
+          };
+          if (seen.lastIn === 0) fields.set(tag >>> 3, seen);
+          seen.isRepeated ||= seen.lastIn === count;
+          seen.lastIn = count;
+          if (!seen.byWireType.has(tag & 7))
+            seen.byWireType.set(tag & 7, new Payloads(payloads.wires));
+          seen.byWireType.get(tag & 7).add(file, from, until);
+        });
+      });
+    } catch (error) {
+      // The reader will reach the same limit, and name it.
+      if (error !== ENOUGH) throw error;
+    }
+    return fields;
+  }
+}
+
+const ENOUGH = new TooLarge(0, "too many records");
+
+function bitsOfNumber(number: number, previous: number): number {
+  if (number - previous <= 2) return BITS.nextNumber;
+  return number < 16 ? BITS.smallNumber : BITS.largeNumber;
+}
+
+/** The wire type of the numbers that are packed in some places and not in others; null if there are none. */
+function packedWireType({ byWireType, isRepeated }: Seen): number | null {
+  const wireType = [VARINT, I32, I64].find((one) => byWireType.has(one));
+  if (wireType === undefined || byWireType.size !== 2) return null;
+  const isPacked = byWireType.get(LEN)?.every((wire, from, until) => {
+    let at = from;
+    // Any ASCII text is a row of varints, so several numbers need a field that repeats.
+    do at = wire.scalarEnd(wireType, at, until);
+    while (isRepeated && at >= 0 && at < until);
+    return at === until || (isRepeated && from === until);
+  });
+  return isPacked ? wireType : null;
+}
+
+function kindOf(wireType: number, payloads: Payloads, depth: number): Kind {
+  if (wireType === GROUP) return KINDS.group;
+  if (wireType === VARINT) return areInt32(payloads) ? KINDS.int32 : KINDS.int64;
+  if (wireType === I32) return areFloats(payloads, KINDS.float, 1e10) ? KINDS.float : KINDS.fixed32;
+  if (wireType === I64)
+    return areFloats(payloads, KINDS.double, 1e30) ? KINDS.double : KINDS.fixed64;
+  const filled = payloads.count((_, from, until) => from < until);
+  const texts = payloads.count(
+    (wire, from, until) => from < until && isPlainText(wire, from, until),
+  );
+  if (texts < filled && depth < MOST_DEPTH) {
+    // A few broken messages must not hide the others, but a hash that parses by chance must not turn all hashes into messages.
+    if (payloads.every(isMessage) || 2 * payloads.count(isUsualMessage) >= filled)
+      return KINDS.message;
+  }
+  return 2 * texts >= filled ? KINDS.string : KINDS.bytes;
+}
+
+/** Whether all fit 32 bits, and one is negative in 10 bytes. Then one in 5 bytes is negative too. */
+function areInt32(payloads: Payloads): boolean {
+  const isNegative: Test = (wire, from, until) =>
+    until - from === 10 && wire.varint(from, until) >= 2n ** 64n - 2n ** 31n;
+  const negative = payloads.count(isNegative);
+  const isSmall: Test = (wire, from, until) => wire.varint(from, until) < 2 ** 32;
+  return negative > 0 && negative + payloads.count(isSmall) === payloads.size;
+}
+
+/** The bits of counters and times are floats of absurd sizes, and so are those of most hashes. */
+function areFloats(payloads: Payloads, { read }: Kind, largest: number): boolean {
+  let lead = 0;
+  payloads.each((wire, from, until) => {
+    const value = read?.(wire, from, until) as number;
+    const size = Math.max(value, -value);
+    if (size > 0 && size < Infinity) lead += size < largest && size > 1 / largest ? 1 : -1;
+  });
+  return lead > 0;
+}
+
+const isLongText: Test = (_, from, until) => until - from >= 4;
+
+const isMessage: Test = (wire, from, until) => wire.each(from, until, () => {}) === null;
+
+/** Many short texts parse as messages, and stay texts. But the tag of a text in field 1 is a line feed, with which few texts begin. */
+const isPlainText: Test = (wire, from, until) =>
+  wire.isText(from, until) && !(wire.bytes[from] === tagOf(1, LEN) && isMessage(wire, from, until));
+
+/** It begins with one of the first fields, and has no number that needs a tag of three bytes. */
+const isUsualMessage: Test = (wire, from, until) => {
+  let isUsual = from < until && (wire.bytes[from] as number) < tagOf(8, 0);
+  const fault = wire.each(from, until, ({ start, tagEnd }) => {
+    isUsual &&= tagEnd - start < 3;
+  });
+  return isUsual && fault === null && !isPlainText(wire, from, until);
+};

@@ -1,0 +1,97 @@
+import { TooLarge } from "../broken.ts";
+import { type Field, KINDS, type Message } from "./schema.ts";
+import { GROUP, I32, I64, VARINT, type Wire, type WireFault, type WireRecord } from "./wire.ts";
+
+/** A record of a message, or all records of a repeated field. */
+export interface Member {
+  readonly field: Field;
+  /** Where its records begin. */
+  readonly starts: number[];
+  /** The records of its name so far, its own included. */
+  records: number;
+  /** Of a list that other fields interrupt: what precedes each record with which it goes on, by that record's start. */
+  after: Map<number, string> | null;
+  /** A later record replaces it, or it is one of several messages that parsers merge. */
+  fate: "overwritten" | "merged" | "overwrites" | null;
+}
+
+/** The members of a message in the order in which they begin, up to its fault. */
+export function membersOf(
+  wire: Wire,
+  message: Message,
+  { from, until }: Pick<WireRecord, "from" | "until">,
+  mostNodes: number,
+): { members: Member[]; fault: WireFault | null } {
+  const members: Member[] = [];
+  const lastOf = new Map<string, Member>();
+  let previous: Member | undefined;
+  let count = 0;
+  const fault = wire.each(from, until, (record) => {
+    const { start } = record;
+    if (++count > mostNodes) throw new TooLarge(start, `it has more than ${mostNodes} values`);
+    const field = fieldOf(wire, message, record);
+    let member = lastOf.get(field.name);
+    if (member === undefined || !field.isRepeated) {
+      member = { field, starts: [], records: member?.records ?? 0, after: null, fate: null };
+      members.push(member);
+      lastOf.set(field.name, member);
+    } else if (previous !== undefined && member !== previous) {
+      member.after ??= new Map();
+      const which = previous.records > 1 ? `record ${previous.records} of ` : "";
+      member.after.set(start, `${which}field ${previous.field.name}`);
+    }
+    member.records++;
+    member.starts.push(start);
+    previous = member;
+  });
+  settleFates(members);
+  return { members, fault };
+}
+
+/** The last value of a field or oneof counts. Only messages of the same field are merged instead. */
+function settleFates(members: readonly Member[]): void {
+  const nextIn = new Map<string, Member>();
+  for (let i = members.length - 1; i >= 0; i--) {
+    const member = members[i] as Member;
+    const { slot, isRepeated, message } = member.field;
+    if (slot === undefined || isRepeated) continue;
+    const next = nextIn.get(slot);
+    nextIn.set(slot, member);
+    if (next === undefined) continue;
+    const isMerged =
+      message !== undefined && next.field === member.field && next.fate !== "overwritten";
+    member.fate = isMerged ? "merged" : "overwritten";
+    next.fate ??= isMerged ? "merged" : "overwrites";
+  }
+}
+
+const NO_FIELDS: Message = new Map();
+
+/** A record whose tag the schema lacks is an unknown field, as for every parser. Its number names it. */
+export function fieldOf(wire: Wire, message: Message, { tag, from, until }: WireRecord): Field {
+  const known = message.get(tag);
+  if (known !== undefined) return known;
+  const [name, wireType] = [String(tag >>> 3), tag & 7];
+  if (wireType === GROUP) return { name, kind: KINDS.group, message: NO_FIELDS };
+  if (wireType === VARINT) return { name, kind: KINDS.int64 };
+  if (wireType === I32) return { name, kind: KINDS.fixed32, showsKind: true };
+  if (wireType === I64) return { name, kind: KINDS.fixed64, showsKind: true };
+  return { name, kind: wire.isText(from, until) ? KINDS.string : KINDS.bytes };
+}
+
+/** Whether two entries of a map have the same key. The last one counts then, so their order matters. */
+export function hasKeyTwice(wire: Wire, { field, starts }: Member): boolean {
+  const keys = new Set<string>();
+  for (const start of starts) {
+    const entry = wire.recordAt(start) as WireRecord;
+    let key = "";
+    wire.each(entry.from, entry.until, ({ tag, from, until }) => {
+      const kind = tag >>> 3 === 1 ? field.message?.get(tag)?.kind : undefined;
+      // Zero gives the same as an absent key.
+      if (kind)
+        key = String((kind.read?.(wire, from, until) ?? wire.bytes.subarray(from, until)) || "");
+    });
+    keys.add(key);
+  }
+  return keys.size < starts.length;
+}

@@ -1,0 +1,103 @@
+import type { Type } from "protobufjs";
+import { Problem } from "../base/errors.ts";
+import { LIMITS } from "../base/limits.ts";
+import type { Work } from "../base/work.ts";
+import type { BinaryFormat } from "../formats/binary/binary_format.ts";
+import {
+  declaredSchema,
+  fullNameOf,
+  messagesIn,
+} from "../formats/binary/protobuf/declared_schema.ts";
+import {
+  checkSize,
+  importsOf,
+  ProtoError,
+  type ProtoFile,
+  parseWithImports,
+} from "../formats/binary/protobuf/proto_files.ts";
+import { protobufBy } from "../formats/binary/protobuf.ts";
+import type { OptionFile } from "./compare_options.ts";
+import { OptionError } from "./option_error.ts";
+
+export interface GivenProto {
+  readonly reader: BinaryFormat;
+  /** The file that imports the others. */
+  readonly main: OptionFile;
+}
+
+/** An error lists so many messages. */
+const LISTED = 20;
+
+/** Reads a .proto file with its imports, for files that hold the message `name`. Throws a Problem that names the wrong file or name. */
+export function* givenProto(
+  files: readonly OptionFile[],
+  name: string | undefined,
+  mostFields: number = LIMITS.proto_fields,
+): Work<GivenProto> {
+  try {
+    for (const file of files) checkSize(file, mostFields);
+    const main = yield* mainOf(files);
+    const definitions = yield* parseWithImports(main, (path, from) => {
+      if (main.open === undefined) return fileAt(path, from, files);
+      // Imports begin at a root, which is the main file's folder or one above it.
+      const found = main.open(`/${path}`, from.name) ?? main.open(path, from.name);
+      if (found !== null) checkSize(found, mostFields);
+      return found;
+    });
+    const message = chosen(messagesIn(definitions), main, name);
+    return { reader: protobufBy(declaredSchema(message, definitions)), main };
+  } catch (error) {
+    if (!(error instanceof ProtoError)) throw error;
+    throw new Problem("invalid-parameters", [{ parameter: "proto", detail: error.message }]);
+  }
+}
+
+function* mainOf(files: readonly OptionFile[]): Work<OptionFile> {
+  if (new Set(files.map(({ name }) => name)).size < files.length) {
+    throw new ProtoError(
+      "two .proto files have the same name; expected the paths by which they are imported",
+    );
+  }
+  const unimported = new Set<ProtoFile | null>(files);
+  for (const file of files.length > 1 ? files : []) {
+    for (const path of importsOf(file)) unimported.delete(fileAt(path, file, files));
+    yield;
+  }
+  const [main, other] = files.filter((file) => unimported.has(file));
+  if (main !== undefined && other === undefined) return main;
+  const fault = other
+    ? `neither ${main?.name} nor ${other.name} is imported`
+    : "the .proto files import each other";
+  throw new ProtoError(`${fault}; expected one file and those that it imports`);
+}
+
+/** The given file that an import means. Browsers and curl send names without their folders. */
+function fileAt(path: string, from: ProtoFile, files: readonly OptionFile[]): OptionFile | null {
+  const others = files.filter((file) => file !== from);
+  return (
+    others.find(({ name }) => name === path) ??
+    others.find(({ name }) => name.endsWith(`/${path}`) || path.endsWith(`/${name}`)) ??
+    null
+  );
+}
+
+/** A name may leave out its package and outer messages, if only one message ends so. */
+function chosen(all: readonly Type[], main: ProtoFile, name: string | undefined): Type {
+  const own = all.filter(({ filename }) => filename === main.name);
+  const messages = new Set<unknown>(all);
+  const ending = `.${name?.replace(/^\./, "")}`;
+  const fitting =
+    name === undefined
+      ? own.filter(({ parent }) => !messages.has(parent))
+      : all.filter(({ fullName }) => fullName.endsWith(ending));
+  const found =
+    fitting.length === 1 ? fitting[0] : fitting.find(({ fullName }) => fullName === ending);
+  if (found !== undefined) return found;
+  const listed = [fitting, own, all].find(({ length }) => length > 0);
+  if (listed === undefined) throw new ProtoError(`${main.name} declares no message`);
+  const more = listed.length > LISTED ? ` and ${listed.length - LISTED} more` : "";
+  const expected = `expected one of ${listed.slice(0, LISTED).map(fullNameOf).join(", ")}${more}`;
+  if (name === undefined) throw new OptionError("message", null, `is missing; ${expected}`);
+  const fault = fitting.length > 0 ? "fits several messages" : `is no message of ${main.name}`;
+  throw new OptionError("message", name, `${fault}; ${expected}`);
+}
