@@ -53,6 +53,18 @@ test("the end of a long last element isn't sought again for each added one", () 
   expect(end.mock.calls.length).toBeLessThan(50);
 });
 
+test("a path counts the earlier members of the same name, also in a long record", () => {
+  const record = (value: (i: number) => number) =>
+    `{${Array.from({ length: 100 }, (_, i) => `"k${i % 40}":${value(i)}`).join()}}`;
+  const actual = record((i) => Number([35, 41, 99].includes(i)));
+  expect(
+    jsonDiff(
+      record(() => 0),
+      actual,
+    ).differences.map(({ path }) => path),
+  ).toEqual([[{ name: "k35" }], [{ name: "k1", repeat: 1 }], [{ name: "k19", repeat: 2 }]]);
+});
+
 test("wrong values come first, then added members, spellings and the order of members", () => {
   expect(found('{"a":1,"b":1,"v":1}', '{"b":1.0,"a":1,"x":0,"v":2}')).toEqual([
     "changed v",

@@ -19,7 +19,7 @@ const IN_PLACE = Array.from({ length: FEW + 1 }, (_, size) =>
 export class Members {
   readonly tree: Tree;
   readonly parts: ArrayLike<number>;
-  private repeats: Int32Array | null = null;
+  private repeats: Repeats | null = null;
 
   constructor(tree: Tree, node: number) {
     this.tree = tree;
@@ -38,13 +38,10 @@ export class Members {
       for (let before = 0; before < i; before++) if (this.name(before) === name) count++;
       return count;
     }
-    if (this.repeats === null) {
-      const numbering = new Numbering();
-      const counts = new Int32Array(this.parts.length);
-      this.repeats = counts.map((_, at) => (counts[this.numberOf(at, numbering)] as number)++);
-      numbering.release();
-    }
-    return this.repeats[i] as number;
+    this.repeats ??= new Repeats(this.parts.length);
+    // This can't pause, so it reads no more names than it needs.
+    while (this.repeats.size <= i) this.repeats.add(this.name(this.repeats.size));
+    return this.repeats.before[i] as number;
   }
 
   scope(i: number, around: Scope): Scope {
@@ -115,14 +112,33 @@ export class Members {
   private *numbered(from: number, numbering: Numbering, pieces: Pieces): Work<Int32Array> {
     const numbers = new Int32Array(this.parts.length);
     for (let i = from; i < numbers.length; i++) {
-      numbers[i] = this.numberOf(i, numbering);
+      numbers[i] = numberOf(this.name(i), numbering);
       if (pieces.isFull(UNITS_OF_A_NAME)) yield;
     }
     return numbers;
   }
+}
 
-  private numberOf(i: number, numbering: Numbering): number {
-    HASH.ofText(this.name(i));
-    return numbering.numberOf(HASH.high, HASH.low);
+/** For the first `size` members of a record, how often the same name came before. */
+class Repeats {
+  size = 0;
+  readonly before: Int32Array;
+  /** By the numbers of names. */
+  private readonly counts: Int32Array;
+  private readonly numbering = new Numbering();
+
+  constructor(members: number) {
+    this.before = new Int32Array(members);
+    this.counts = new Int32Array(members);
   }
+
+  add(name: string): void {
+    this.before[this.size++] = (this.counts[numberOf(name, this.numbering)] as number)++;
+    if (this.size === this.before.length) this.numbering.release();
+  }
+}
+
+function numberOf(name: string, numbering: Numbering): number {
+  HASH.ofText(name);
+  return numbering.numberOf(HASH.high, HASH.low);
 }
