@@ -15,7 +15,8 @@ import { Broken } from "./broken.ts";
 import type { Cursor } from "./cursor.ts";
 import type { NodeTable } from "./node_table.ts";
 import { CONTENT } from "./node_type.ts";
-import { BLOCK, type Header, isZero, paxRecords, readData, readHeader } from "./tar_header.ts";
+import { ExtendedHeader, IS_TIME } from "./tar_extensions.ts";
+import { BLOCK, type Header, isAtEnd, readData } from "./tar_header.ts";
 
 /** Most writers fill up the file to a multiple of this. */
 const RECORD = 20 * BLOCK;
@@ -41,10 +42,6 @@ export const TAR: BinaryFormat<boolean> = {
   },
 };
 
-function isAtEnd({ bytes, at }: Cursor): boolean {
-  return isZero(bytes.subarray(at, at + BLOCK));
-}
-
 const TYPES: Readonly<Record<string, string>> = {
   "\0": "file",
   0: "file",
@@ -55,160 +52,104 @@ const TYPES: Readonly<Record<string, string>> = {
   5: "directory",
   6: "FIFO",
 };
-/** Headers that describe the next one. GNU's long names are read as the PAX records of the same meaning. */
-const EXTENSIONS: Readonly<Record<string, { readonly kind: string; readonly key?: string }>> = {
-  x: { kind: "a PAX header" },
-  g: { kind: "a global PAX header" },
-  L: { kind: "a long name", key: "path" },
-  K: { kind: "a long link", key: "linkpath" },
-};
-const IS_TIME = /^(global_)?([acm]time|LIBARCHIVE\.creationtime)$/;
-const EVENTS: Readonly<Record<string, string>> = { atime: "accessed", ctime: "changed" };
-
-interface Field {
-  readonly key: string;
-  readonly value: Uint8Array;
-  readonly at: number;
-}
-
-interface Extension {
-  readonly header: Header;
-  readonly fields: readonly Field[];
-  readonly style: string;
-}
-
-function readExtension(input: Cursor, header: Header): Extension {
-  const { kind, key } = EXTENSIONS[header.type] ?? {};
-  const { start, data, padding } = readData(input, header.size);
-  const hasEnd = data.at(-1) === 0;
-  const scope = header.type === "g" ? "global_" : "";
-  const fields =
-    key === undefined
-      ? paxRecords(data, start).map((one) => ({ ...one, key: scope + escaped(one.key) }))
-      : [{ key, value: hasEnd ? data.subarray(0, -1) : data, at: start }];
-  const { name, prefix, link, device, mode, gnuTimes } = header;
-  const keys = fields.map((one) => one.key).filter((one) => !IS_TIME.test(one));
-  const texts = [prefix, name, link].map((text) => `"${escaped(text)}"`).join(" ");
-  const habits = [header.style, texts, device, ...gnuTimes, mode === 0, hasEnd, padding];
-  const named = key === undefined && keys.length > 0 ? ` with ${keys.join(" ")}` : "";
-  return {
-    header,
-    fields,
-    style: `${kind}${named}, (${habits.join("; ").replaceAll(", ", "; ")})`,
-  };
-}
 
 function readEntry(input: Cursor, out: NodeTable, entries: Entries): void {
   const start = input.at;
-  const extensions: Extension[] = [];
-  let header = readHeader(input);
-  while (header.type in EXTENSIONS) {
-    const { at } = input;
-    const extension = readExtension(input, header);
-    // In an empty archive, a global header has no entry to describe, and stands for itself.
-    if (header.type === "g" && isAtEnd(input)) {
-      input.at = at;
-      break;
-    }
-    extensions.push(extension);
-    header = readHeader(input);
-  }
-  const fields = new Set(extensions.flatMap((one) => one.fields));
-  const keys = [...fields].map(({ key }) => key);
-  /** The last field of a key counts. Those that are never taken become members of their own. */
-  const take = (key: string) => {
-    const field = [...fields].findLast((one) => one.key === key);
-    if (field !== undefined) fields.delete(field);
-    return field?.value;
-  };
-  const takeText = (key: string) => {
-    const value = take(key);
-    return value && escaped(value);
-  };
-  /** How a member is written, so that to ignore it also ignores that. Some writers repeat its value in the extensions' headers. */
-  const styleOf = (isExtended: boolean, textOf: (one: Header) => string, usual = /^$/) =>
-    phrases([
-      isExtended ? `an extension to ${textOf(header)}` : "a field of the header",
-      ...extensions.map(
-        ({ header: one }, i) => !usual.test(textOf(one)) && `${textOf(one)} in extension ${i + 1}`,
-      ),
-    ]);
-
-  const size = takeText("size");
-  if (size !== undefined && !/^\d{1,15}$/.test(size))
+  const extended = new ExtendedHeader(input);
+  const { header } = extended;
+  const size = extended.takeText("size");
+  if (size !== undefined && !/^0*\d{1,15}$/.test(size))
     throw new Broken(start, "the size is no number");
   const hasData = !/[1-6]/.test(header.type);
-  const content = readData(input, hasData ? Number(size ?? header.size) : 0);
-  const isOfTimes = ({ fields }: Extension) =>
-    fields.length > 0 && fields.every(({ key }) => IS_TIME.test(key));
+  const { start: from, data, padding } = readData(input, hasData ? Number(size ?? header.size) : 0);
   const style = phrases([
     header.style,
-    ...extensions.map((one) => !isOfTimes(one) && one.style),
+    ...extended.stylesOf("entry"),
     header.type === "\0" && "NUL as its type",
-    (size !== undefined || (!hasData && header.size !== 0)) && `the sizes ${header.size} ${size}`,
-    content.padding,
+    size !== undefined && `the size ${size} in an extension`,
+    (size !== undefined || !hasData) && header.size !== 0 && `the unused size ${header.size}`,
+    padding,
   ]);
-  const { prefix, name } = header;
-  const path = take("GNU.sparse.name") ?? take("path");
-  const whole = prefix.length === 0 ? name : concatenated([prefix, Uint8Array.of(0x2f), name]);
-  const split = prefix.length > 0 && `a prefix of ${plural(prefix.length, "byte")}`;
-  const nameStyle = phrases([
-    path ? `an extension to "${escaped(whole)}"` : "a field of the header",
-    split,
-  ]);
-  const fileName = entries.open({ shape: "record", style }, start, path ?? whole, nameStyle);
-  const { data } = content;
-  const packed = { fileName, unpack: () => data };
-  out
-    .member(CONTENT)
-    .value({ style: "stored" }, content.start, content.start + data.length, packed);
-
-  const add = (member: string, offset: number, value: string, style?: string) =>
-    entries.describe(
-      member,
-      header.start + offset,
-      value,
-      style ? { ...METADATA, style } : METADATA,
-    );
-  add("type", 156, TYPES[header.type] ?? JSON.stringify(header.type));
-  const modeOf = ({ mode }: Header) => modeText(mode);
-  add("mode", 100, modeOf(header), styleOf(false, modeOf, /^0000$|^0644$/));
-
-  const owner = OWNER_KEYS.map(takeText);
-  const isOwnerExtended = owner.some((one) => one !== undefined);
-  add("owner", 108, ownerText(header, owner), styleOf(isOwnerExtended, ownerText, /^0:0$/));
-
-  const mtime = takeText("mtime");
-  const times = [...fields].filter(({ key }) => IS_TIME.test(key));
-  for (const field of times) fields.delete(field);
-  const time = phrases([
-    mtime === undefined ? timeText(header.time) : paxTime(mtime),
-    ...header.gnuTimes.map(
-      (one, i) => one !== 0 && `${i ? "changed" : "accessed"} ${timeText(one)}`,
-    ),
-    ...times.map(({ key, value }) => `${EVENTS[key] ?? key} ${paxTime(escaped(value))}`).sort(),
-  ]);
-  const timeStyle = phrases([
-    styleOf(mtime !== undefined, (one) => timeText(one.time), /^1970-01-01 00:00:00 /),
-    keys.some((key) => IS_TIME.test(key)) && `the records ${keys.join(" ")}`,
-    [mtime ?? "", ...times.map(({ value }) => escaped(value))].join(" ").trim(),
-    ...extensions.map((one) => isOfTimes(one) && one.style),
-  ]);
-  add("time", 136, time, timeStyle);
-
-  const link = take("linkpath");
-  const linkStyle = link ? `an extension to "${escaped(header.link)}"` : "a field of the header";
-  const target = link ?? header.link;
-  if (link || target.length > 0) add("link", 157, `"${escaped(target)}"`, linkStyle);
-  if (header.device !== "0:0") add("device", 329, header.device);
+  const fileName = entries.open({ shape: "record", style }, start, ...nameOf(extended));
+  out.member(CONTENT).value(STORED, from, from + data.length, { fileName, unpack: () => data });
+  for (const [name, offset, read] of MEMBERS) {
+    const [value, style = ""] = read(extended);
+    entries.describe(name, header.start + offset, value, { ...METADATA, style });
+  }
   entries.describe("sparse_map", header.start, header.sparseMap, {});
-  for (const { key, value, at } of fields) {
+  for (const { key, value, at } of extended.records) {
     out.member(key.startsWith("global_") ? key : `pax_${key}`).value(METADATA_TEXT, at, at, value);
   }
   out.close(input.at);
 }
 
-const OWNER_KEYS = ["uid", "gid", "uname", "gname"];
+const STORED = { style: "stored" };
+
+/** A member has its own style, so that whoever ignores the member also ignores how it is written. */
+type Written = readonly [value: string, style?: string];
+
+/** The name of each member, where the header has it, and how to read it. */
+const MEMBERS: readonly [string, number, (extended: ExtendedHeader) => Written][] = [
+  ["type", 156, ({ header: { type } }) => [TYPES[type] ?? JSON.stringify(type)]],
+  ["mode", 100, modeOf],
+  ["owner", 108, ownerOf],
+  ["time", 136, timeOf],
+  ["link", 157, linkOf],
+  ["device", 329, ({ header: { device } }) => [device === "0:0" ? "" : device]],
+];
+
+function nameOf(extended: ExtendedHeader): [name: Uint8Array, style: string] {
+  const { prefix, name } = extended.header;
+  const path = extended.take("GNU.sparse.name") ?? extended.take("path");
+  const whole = prefix.length === 0 ? name : concatenated([prefix, Uint8Array.of(0x2f), name]);
+  const split = prefix.length > 0 && `a prefix of ${plural(prefix.length, "byte")}`;
+  return [path ?? whole, phrases([textStyle(path, whole), split])];
+}
+
+function linkOf(extended: ExtendedHeader): Written {
+  const [path, { link }] = [extended.take("linkpath"), extended.header];
+  return [path || link.length > 0 ? `"${escaped(path ?? link)}"` : "", textStyle(path, link)];
+}
+
+function textStyle(extension: Uint8Array | undefined, field: Uint8Array): string {
+  return extension ? `an extension to "${escaped(field)}"` : "a field of the header";
+}
+
+function modeOf(extended: ExtendedHeader): Written {
+  const textOf = ({ mode }: Header) => modeText(mode);
+  return [textOf(extended.header), extended.styleOf(false, textOf, /^(0000|0644)$/)];
+}
+
+function ownerOf(extended: ExtendedHeader): Written {
+  const given = ["uid", "gid", "uname", "gname"].map((key) => extended.takeText(key));
+  const isExtended = given.some((one) => one !== undefined);
+  return [ownerText(extended.header, given), extended.styleOf(isExtended, ownerText, /^0:0$/)];
+}
+
+const EVENTS = new Map([
+  ["atime", "accessed"],
+  ["ctime", "changed"],
+]);
+
+function timeOf(extended: ExtendedHeader): Written {
+  const { header, keys } = extended;
+  const mtime = extended.takeText("mtime");
+  const others = extended.takeTimes().map(({ key, value }) => ({ key, text: escaped(value) }));
+  const value = phrases([
+    mtime === undefined ? timeText(header.time) : paxTime(mtime),
+    ...header.gnuTimes.map(
+      (time, i) => time !== 0 && `${i ? "changed" : "accessed"} ${timeText(time)}`,
+    ),
+    ...others.map(({ key, text }) => `${EVENTS.get(key) ?? key} ${paxTime(text)}`).sort(),
+  ]);
+  const style = phrases([
+    extended.styleOf(mtime !== undefined, ({ time }) => timeText(time), /^1970-01-01 00:00:00 /),
+    keys.some((key) => IS_TIME.test(key)) && `the records ${keys.join(" ")}`,
+    [mtime ?? "", ...others.map(({ text }) => text)].join(" ").trim(),
+    ...extended.stylesOf("time"),
+  ]);
+  return [value, style];
+}
 
 /** `1000:100 (ada:users)`. `given` replaces the header's fields. */
 function ownerText(header: Header, given: readonly (string | undefined)[] = []): string {

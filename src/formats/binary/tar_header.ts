@@ -97,7 +97,12 @@ function sumOf(block: Uint8Array | Int8Array): number {
   return sum;
 }
 
-export function isZero(bytes: Uint8Array): boolean {
+/** Whether the next block ends the archive, or the file has none. */
+export function isAtEnd({ bytes, at }: Cursor): boolean {
+  return isZero(bytes.subarray(at, at + BLOCK));
+}
+
+function isZero(bytes: Uint8Array): boolean {
   for (let i = 0; i < bytes.length; i++) if (bytes[i] !== 0) return false;
   return true;
 }
@@ -109,33 +114,4 @@ export function readData(input: Cursor, size: number | bigint) {
   const data = input.take(size);
   const padding = input.take(-data.length & (BLOCK - 1));
   return { start, data, padding: !isZero(padding) && `the padding 0x${hex(padding)}` };
-}
-
-/** A keyword and its value, which replace or add to a field of the next header. */
-export interface PaxRecord {
-  readonly key: Uint8Array;
-  readonly value: Uint8Array;
-  readonly at: number;
-}
-
-/** Each record is `LENGTH KEY=VALUE\n`, and its length counts all of it. `start` is where the data begins in the file. */
-export function paxRecords(data: Uint8Array, start: number): PaxRecord[] {
-  const records: PaxRecord[] = [];
-  for (let at = 0; at < data.length; ) {
-    const digits = /^[1-9]\d*(?= )/.exec(String.fromCharCode(...data.subarray(at, at + 12)))?.[0];
-    const record = data.subarray(at, at + Number(digits));
-    const equals = record.indexOf(0x3d);
-    if (
-      digits === undefined ||
-      record.length < Number(digits) ||
-      equals < 0 ||
-      record.at(-1) !== 0x0a
-    ) {
-      throw new Broken(start + at, "no PAX record is there");
-    }
-    const key = record.subarray(digits.length + 1, equals);
-    records.push({ key, value: record.subarray(equals + 1, -1), at: start + at });
-    at += record.length;
-  }
-  return records;
 }

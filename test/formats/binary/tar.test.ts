@@ -110,6 +110,7 @@ test("ustar, PAX and GNU spell the same long name", async () => {
 });
 
 test.each([
+  [{ size: "00000000007" }, [`size=${"0".repeat(24)}`], { content: Buffer.alloc(0) }],
   [{ type: "2", link: "b" }, [], { type: "symlink", link: '"b"' }],
   [
     { type: "3", major: "0000001", minor: "0000003" },

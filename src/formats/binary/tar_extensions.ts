@@ -1,0 +1,138 @@
+import { escaped, phrases } from "./archive.ts";
+import { Broken } from "./broken.ts";
+import type { Cursor } from "./cursor.ts";
+import { type Header, isAtEnd, readData, readHeader } from "./tar_header.ts";
+
+/** Headers that describe the next one. GNU's long names are read as the PAX records of the same meaning. */
+const KINDS: Readonly<Record<string, { readonly kind: string; readonly key?: string }>> = {
+  x: { kind: "a PAX header" },
+  g: { kind: "a global PAX header" },
+  L: { kind: "a long name", key: "path" },
+  K: { kind: "a long link", key: "linkpath" },
+};
+export const IS_TIME = /^(global_)?([acm]time|LIBARCHIVE\.creationtime)$/;
+
+/** It replaces a field of the header, or adds one. The keys of a global header begin with `global_`. */
+export interface PaxRecord {
+  readonly key: string;
+  readonly value: Uint8Array;
+  readonly at: number;
+}
+
+interface Extension {
+  readonly header: Header;
+  readonly records: readonly PaxRecord[];
+  /** All that neither its records nor {@link ExtendedHeader.styleOf} tell. */
+  readonly style: string;
+}
+
+/** The header of an entry, with the extensions before it. */
+export class ExtendedHeader {
+  readonly header: Header;
+  /** Of all records, in their order. */
+  readonly keys: readonly string[];
+  /** Those that nobody has taken yet. */
+  records: readonly PaxRecord[];
+  private readonly extensions: Extension[] = [];
+
+  constructor(input: Cursor) {
+    let header = readHeader(input);
+    while (header.type in KINDS) {
+      const { at } = input;
+      const extension = readExtension(input, header);
+      // In an empty archive, a global header has no entry to describe, and stands for itself.
+      if (header.type === "g" && isAtEnd(input)) {
+        input.at = at;
+        break;
+      }
+      this.extensions.push(extension);
+      header = readHeader(input);
+    }
+    this.header = header;
+    this.records = this.extensions.flatMap(({ records }) => records);
+    this.keys = this.records.map(({ key }) => key);
+  }
+
+  /** The last record of a key counts. */
+  take(key: string): Uint8Array | undefined {
+    const found = this.records.findLast((one) => one.key === key);
+    this.records = this.records.filter((one) => one !== found);
+    return found?.value;
+  }
+
+  takeText(key: string): string | undefined {
+    const value = this.take(key);
+    return value && escaped(value);
+  }
+
+  takeTimes(): PaxRecord[] {
+    const times = this.records.filter(({ key }) => IS_TIME.test(key));
+    this.records = this.records.filter(({ key }) => !IS_TIME.test(key));
+    return times;
+  }
+
+  /** How a field is written. Some writers repeat it in the extensions' own headers, where others have a `usual` text. */
+  styleOf(isExtended: boolean, textOf: (one: Header) => string, usual: RegExp): string {
+    const texts = this.extensions.map(({ header }) => textOf(header));
+    return phrases([
+      isExtended ? `an extension to ${textOf(this.header)}` : "a field of the header",
+      ...texts.map((text, i) => !usual.test(text) && `${text} in extension ${i + 1}`),
+    ]);
+  }
+
+  /** An extension that only has times is a way to write the time, so `--ignore time` covers it. */
+  stylesOf(owner: "time" | "entry"): string[] {
+    const isOfTime = ({ records }: Extension) =>
+      records.length > 0 && records.every(({ key }) => IS_TIME.test(key));
+    const chosen = this.extensions.filter((one) => isOfTime(one) === (owner === "time"));
+    return chosen.map(({ style }) => style);
+  }
+}
+
+function readExtension(input: Cursor, header: Header): Extension {
+  const { kind, key } = KINDS[header.type] ?? {};
+  const { start, data, padding } = readData(input, header.size);
+  const hasEnd = data.at(-1) === 0;
+  const records =
+    key === undefined
+      ? paxRecords(data, start, header.type === "g" ? "global_" : "")
+      : [{ key, value: hasEnd ? data.subarray(0, -1) : data, at: start }];
+  const keys = records.map((one) => one.key).filter((one) => !IS_TIME.test(one));
+  const { name, prefix, link, device, mode, gnuTimes } = header;
+  const habits = phrases([
+    header.style,
+    prefix.length > 0 && `the prefix "${escaped(prefix)}"`,
+    link.length > 0 && `the link "${escaped(link)}"`,
+    device !== "0:0" && `the device ${device}`,
+    gnuTimes.some((time) => time !== 0) && `the times ${gnuTimes.join(" ")}`,
+    mode === 0 && "no mode",
+    key === undefined ? keys.length > 0 && `the records ${keys.join(" ")}` : !hasEnd && "no NUL",
+    padding,
+  ]);
+  // One phrase, which a report shows whole or not at all.
+  return {
+    header,
+    records,
+    style: `${kind} "${escaped(name)}" (${habits.replaceAll(", ", "; ")})`,
+  };
+}
+
+const [EQUALS, LINE_FEED] = [0x3d, 0x0a];
+
+/** Each record is `LENGTH KEY=VALUE\n`, and its length counts all of it. `start` is where the data begins in the file. */
+function paxRecords(data: Uint8Array, start: number, scope: string): PaxRecord[] {
+  const records: PaxRecord[] = [];
+  for (let at = 0; at < data.length; ) {
+    const head = String.fromCharCode(...data.subarray(at, at + 12));
+    const [digits = ""] = /^[1-9]\d*(?= )/.exec(head) ?? [];
+    const record = data.subarray(at, at + Number(digits));
+    const equals = record.indexOf(EQUALS);
+    if (record.length < Number(digits) || equals < 0 || record.at(-1) !== LINE_FEED) {
+      throw new Broken(start + at, "no PAX record is there");
+    }
+    const key = scope + escaped(record.subarray(digits.length + 1, equals));
+    records.push({ key, value: record.subarray(equals + 1, -1), at: start + at });
+    at += record.length;
+  }
+  return records;
+}
