@@ -257,9 +257,17 @@ class LayoutDiff {
   private wayTo(place: Place): Step[] {
     const way: Step[] = [];
     for (let at = place.above; at !== null; at = at.above) {
-      if (at.one >= 0) way.push({ ours: at.one, theirs: at.other, key: at.key });
+      if (at.one >= 0) way.push({ ours: at.one, theirs: at.other, key: this.keyOf(at) });
     }
     return way.reverse();
+  }
+
+  /** The key that names an element in both dumps. One that the differ has found may itself be what is wrong. */
+  private keyOf({ key, one, other }: Place): string | null {
+    const { ours, theirs } = this.found;
+    if (key === null || key === ours.kind(one).field?.key) return key;
+    const [i, j] = [partOf(ours, one, key), partOf(theirs, other, key)];
+    return i >= 0 && j >= 0 && haveSameBytes(ours, i, theirs, j) ? key : null;
   }
 
   /** The row of one of our fields, or of the last element of a list; -1 for no node. Unused bits stand for their bit field. */

@@ -75,6 +75,8 @@ interface Open {
   /** The part that is being hashed, and its name. */
   index: number;
   name: string;
+  /** How many of its elements may be absent. */
+  optional: number;
   high: number;
   low: number;
 }
@@ -134,8 +136,9 @@ export class NodeHashes {
       if (!this.isLeftOut(part, scope)) {
         if (top.isRecord && open.length === 1 && this.isCounted?.(top.name) === false) continue;
         if (!this.enter(part, scope)) this.addPart(top);
-      } else if (!top.isRecord) {
-        // An element that is left out still has its place.
+      } else if (!top.isRecord && tree.about?.(part).mayDiffer !== undefined) top.optional++;
+      else if (!top.isRecord) {
+        // An element that the selection leaves out still has its place.
         this.leave(1, 1);
         this.addPart(top);
       }
@@ -167,7 +170,17 @@ export class NodeHashes {
     }
     const isRecord = shape === "record";
     const parts = tree.parts(node);
-    this.open.push({ node, isRecord, parts, scope, index: -1, name: "", high: +isRecord, low: 7 });
+    this.open.push({
+      node,
+      isRecord,
+      parts,
+      scope,
+      index: -1,
+      name: "",
+      optional: 0,
+      high: +isRecord,
+      low: 7,
+    });
     return true;
   }
 
@@ -176,6 +189,8 @@ export class NodeHashes {
     const { tree, open } = this;
     open.pop();
     this.leave(spread(top.high + 2), spread(top.low));
+    // If all elements may be absent, so may their list.
+    if (top.optional > 0 && top.optional === top.parts.length) return;
     if (!this.isFiltered()) {
       const { high, low } = this;
       if (tree.end(node) - tree.start(node) >= KEPT_BYTES)

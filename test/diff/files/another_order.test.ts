@@ -153,3 +153,28 @@ describe("with keyed elements, the first difference is only in the first line", 
     expect(await told(dumpOf(SHIPS), dumpOf(ships), keyed)).toEqual(lines);
   });
 });
+
+async function reportBy(text: string, expected: readonly number[], actual: readonly number[]) {
+  const files = [Uint8Array.from(expected), Uint8Array.from(actual)] as const;
+  const read = readLayout("t.ksy", text, () => null);
+  const findings = await judgeFiles(files, read, { fields: [], spans: [] });
+  return reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
+}
+
+test("elements that differ only in the length of an ignored list have no order", async () => {
+  const text = `
+seq: [{id: bags, type: bag, repeat: expr, repeat-expr: 2}, {id: hp, type: u1}]
+types:
+  bag:
+    seq:
+      - {id: num_items, type: u1, -assay-ignore: varies}
+      - {id: items, type: u1, repeat: expr, repeat-expr: num_items, -assay-ignore: varies}`;
+  const { files, first_divergence } = await reportBy(text, [0, 1, 1, 5], [1, 1, 0, 6]);
+  expect([files?.order, first_divergence?.field]).toEqual([null, "hp"]);
+});
+
+test("an element whose key is wrong is named by its index", async () => {
+  const text = "seq: [{id: u, type: e, repeat: eos}]\ntypes: {e: {seq: [{id: id, type: u1}]}}";
+  const { files } = await reportBy(text, [0, 255, 128, 1, 7], [254, 1, 3, 7, 2]);
+  expect(files?.differences?.[0]).toMatchObject({ what: "changed", path: "u[0].id" });
+});

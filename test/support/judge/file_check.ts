@@ -20,7 +20,7 @@ import {
   leafNamed,
   unnamedIn,
 } from "./named_elements.ts";
-import { type Leaf, type Reading, readValues, withoutLeftovers } from "./read_values.ts";
+import { LEFTOVER, type Leaf, type Reading, readValues, withoutLeftovers } from "./read_values.ts";
 import { isIn, type RightAnswer, rightAnswer, type WrongField } from "./right_answer.ts";
 import { isShownAs, isUnclear } from "./shown_value.ts";
 import { isLonger, isPlace, isTrue } from "./true_statement.ts";
@@ -77,7 +77,9 @@ export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
     const { path, sizes } = findings.resized;
     const { start = 0, end = 0 } = leafNamed(right.expected, path) ?? {};
     const rests = files.map((file, i) => String(file.subarray(start + (sizes[i] as number))));
-    const isRight = path === first.path && end - start === sizes[0];
+    // The ignored bytes after a terminator are a leaf of their own.
+    const rest = right.expected.leaves.find((one) => one.start === end && one.ignored === LEFTOVER);
+    const isRight = path === first.path && (rest?.end ?? end) - start === sizes[0];
     doubts.check("resized field", isRight && rests[0] === rests[1], line);
     doubts.check("fields that only moved", report.differences?.groups.length === 1, line);
     return doubts.wrong;

@@ -38,7 +38,7 @@ export interface Reading {
 }
 
 /** Why bytes behind the end of a text may differ. */
-const LEFTOVER = "behind the end";
+export const LEFTOVER = "behind the end";
 
 /** The file with zeros in these places. */
 export function withoutLeftovers({ leaves }: Reading, file: Uint8Array): Uint8Array {

@@ -87,7 +87,9 @@ export function isPlace(
   );
   const from = isOther ? (before?.end ?? 0) : first.from;
   // An element after the expected end may begin with ignored fields.
-  const skipped = leaves.filter(({ start }) => offset <= start && start < right);
+  const skipped = leaves.filter(
+    ({ start, end }) => offset <= start && start < Math.min(end, right),
+  );
   const isWhole = skipped[0]?.start === offset && skipped.every(({ ignored }) => ignored !== null);
   if (expected === null && isWhole) return true;
   if (actual?.kind?.is === "bits") return actual.start <= offset && offset < actual.end;
