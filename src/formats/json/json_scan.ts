@@ -188,6 +188,16 @@ export class JsonScan {
     this.starts[this.count++] = start;
   }
 
+  /** The starts from index `from` on, of a value of `size` bytes. If that is most of the file, they may be too many to copy. */
+  private takeStarts(from: number, size: number): Int32Array {
+    const { starts, count } = this;
+    if (2 * size <= this.bytes.length || 2 * (count - from) <= starts.length) {
+      return starts.slice(from, count);
+    }
+    this.starts = starts.slice(0, from + 1);
+    return starts.subarray(from, count);
+  }
+
   private enter(start: number): boolean {
     if (this.depth >= TREE_LEVELS) {
       if (this.depth === TREE_LEVELS) this.deep.add(start);
@@ -209,7 +219,7 @@ export class JsonScan {
     const firstPart = open[row + 1] as number;
     let skipped = open[row + 2] as number;
     if (end - start - (this.depth < TOP_LEVELS ? 0 : skipped) >= KEPT_BYTES) {
-      this.kept.set(start, { end, parts: this.starts.slice(firstPart, this.count) });
+      this.kept.set(start, { end, parts: this.takeStarts(firstPart, end - start) });
       skipped = end - start;
     }
     if (row > 0) (open[row - 1] as number) += skipped;
