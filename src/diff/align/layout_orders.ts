@@ -56,7 +56,7 @@ function* findingReordered(
   const [first] = moved.toSorted((a, b) => a.ours[0] - b.ours[0]);
   if (first === undefined || first.before > 0) return null;
   const field = fieldOf(ours, first);
-  const count = ours.neighbours(first.ours).length;
+  const count = ours.neighbourCount(first.ours);
   const { key, orders } = known ?? (yield* sortingKey(ours, field, first.ours, first.key));
   const isTelling = field.key !== null || count >= TELLING_ELEMENTS;
   const isSorted = isTelling && /^(numbers|UTF-8)$/.test(orders[0] ?? "");
@@ -198,14 +198,16 @@ export function reorderingsIn({ ours, moved }: LayoutDifferences): Reordering[] 
   const kinds = Map.groupBy(same, ({ ours: [from] }) => ours.kind(from).path);
   return [...kinds.values()].map((all) => {
     const first = all[0] as MovedList;
-    const elements = ours.neighbours(first.ours);
-    const order = elements.map((_, i) => i);
+    const count = ours.neighbourCount(first.ours);
+    const order = new Uint32Array(count);
+    for (let i = 0; i < count; i++) order[i] = i;
     order.set(first.order, first.from);
     return {
       kind: ours.kind(first.ours[0]).path.replace(/\[\]$/, ""),
       path: pathOfList(ours, first),
       order,
-      names: elements.length > LIMITS.waiting_elements ? null : namesOf(ours, [...elements]),
+      names:
+        count > LIMITS.waiting_elements ? null : namesOf(ours, [...ours.neighbours(first.ours)]),
       places: all.length,
     };
   });

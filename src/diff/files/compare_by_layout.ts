@@ -138,7 +138,7 @@ function extraFields({
   // A list without a count also reads a printed line as elements.
   const isPrinted = field?.repeat?.kind === "to-end" && bytes.at(-1) === 0x0a && isText(bytes);
   if (field === null || isPrinted) return null;
-  return { path: theirs.path(end.theirs[0]), count: theirs.neighbours(end.theirs).length };
+  return { path: theirs.path(end.theirs[0]), count: theirs.neighbourCount(end.theirs) };
 }
 
 /**

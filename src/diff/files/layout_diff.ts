@@ -142,7 +142,7 @@ class LayoutDiff {
       (kind.field === otherKind.field && !isNothing) ||
       (kind.ignored ?? otherKind.ignored) === null;
     if (!isAlike || !areCompared || kind.leaf === null) this.replace(place);
-    else if (!haveSameBytes(ours, i, theirs, j)) {
+    else if (kind === otherKind || !haveSameBytes(ours, i, theirs, j)) {
       const { key } = place;
       this.add({ what: "different", way, ours: one, theirs: other, key, before: -1 }, place);
     }

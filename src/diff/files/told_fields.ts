@@ -53,7 +53,7 @@ function differenceOf(
     holder: null,
     form: null,
     follows,
-    count: fields.neighbours(ranges[side]).length,
+    count: fields.neighbourCount(ranges[side]),
     isUniform: true,
     others: [],
     among: null,

@@ -25,7 +25,8 @@ const MOST_KEYS = 4;
 const SAMPLE = 1000;
 
 export function pairedByIndex([ours, theirs]: TwoLists, key: string | null = null): ListPairing {
-  const partners = new Int32Array(ours.size).map((_, i) => (i < theirs.size ? i : -1));
+  const partners = new Int32Array(ours.size);
+  for (let i = 0; i < ours.size; i++) partners[i] = i < theirs.size ? i : -1;
   return { partners, isMoved: false, isGivenUp: false, key };
 }
 

@@ -1,6 +1,7 @@
 import { releaseLarge } from "../../base/memory.ts";
 import { type About, NONE, type Shape, type Tree, type ValueSink } from "../tree.ts";
 import type { FieldKind } from "./layout/field_kinds.ts";
+import type { PlainType } from "./walk/found_field.ts";
 import type { FieldRange, ReadFields } from "./walk/read_fields.ts";
 import { haveSameBytes } from "./walk/same_fields.ts";
 
@@ -11,6 +12,8 @@ const flipped = (number: number) => -2 - number;
 const A_BIT = 256;
 /** The differ compares the changed parts of a record without a pause. */
 const FEW_ROWS = 128;
+/** The elements of a longer list are kept. */
+const LONG_LIST = 256;
 
 /**
  * The fields of a dump as a tree. What can't be read is one more value, so the tree has no fault. Skipped elements are left out of their
@@ -28,8 +31,8 @@ export class LayoutTree implements Tree {
   /** By the ids of kinds. */
   private readonly abouts: About[] = [];
   private readonly view: DataView;
-  /** The last list whose indexes were asked for. */
-  private indexed: { readonly list: number; readonly parts: ArrayLike<number> } | null = null;
+  /** The elements of long lists, so that they are found once and freed. */
+  private readonly longLists = new Map<number, Uint32Array>();
   private readonly hidden: ReadonlySet<number>;
 
   /** Lists are without the `hidden` elements. */
@@ -44,6 +47,7 @@ export class LayoutTree implements Tree {
 
   release(): void {
     releaseLarge(this.listEnds);
+    for (const elements of this.longLists.values()) releaseLarge(elements);
   }
 
   /** The rows of a node. */
@@ -65,12 +69,8 @@ export class LayoutTree implements Tree {
   }
 
   parts(node: number): ArrayLike<number> {
-    const { fields, hidden } = this;
-    if (node < 0) {
-      const elements = fields.neighbours(this.rows(node));
-      const isPart = (row: number) => !fields.kind(row).isSkipped && !hidden.has(row);
-      return fields.skipped.length + hidden.size === 0 ? elements : elements.filter(isPart);
-    }
+    if (node < 0) return this.longLists.get(node) ?? this.elements(node);
+    const { fields } = this;
     const parts: number[] = [];
     for (let row = node + 1, end = fields.next(node); row < end; ) {
       const first = row;
@@ -124,20 +124,21 @@ export class LayoutTree implements Tree {
 
   value(node: number, into: ValueSink): void {
     const { fields, view } = this;
-    const { type } = fields.kind(node);
+    const type = fields.kind(node).type as PlainType;
     const start = fields.start(node);
     const end = fields.start(node + 1);
-    if ((end & 7) !== 0 || ("kind" in type && type.kind === "bits")) {
+    if ((end & 7) !== 0 || type.kind === "bits") {
       for (let bit = start; bit < end; bit++) into.add(fields.bit(node, bit));
     } else if ((start & 7) !== 0) {
       // What can't be read may begin inside a byte, and have megabytes.
       for (let bit = start; (bit & 7) !== 0; bit++) into.add(A_BIT + fields.bit(node, bit));
       into.addBytes(this.bytes, Math.ceil(start / 8), end / 8);
-    } else if (!("bytes" in type)) into.addBytes(this.bytes, start / 8, end / 8);
-    else if (type.kind === "float" && into.wantsNumbers) {
+    } else if (type.kind !== "integer" && type.kind !== "float") {
+      into.addBytes(this.bytes, start >>> 3, end >>> 3);
+    } else if (type.kind === "float" && into.wantsNumbers) {
       if (type.bytes === 4) into.number(view.getFloat32(start / 8, type.isLittleEndian), "f4");
       else into.number(view.getFloat64(start / 8, type.isLittleEndian), "f8");
-    } else if (type.isLittleEndian) into.addBytes(this.bytes, start / 8, end / 8);
+    } else if (type.isLittleEndian) into.addBytes(this.bytes, start >>> 3, end >>> 3);
     else for (let at = end / 8 - 1; at >= start / 8; at--) into.add(view.getUint8(at));
   }
 
@@ -156,8 +157,7 @@ export class LayoutTree implements Tree {
   index(list: number, i: number): number {
     const { fields, hidden } = this;
     if (fields.skipped.length + hidden.size === 0) return i;
-    if (this.indexed?.list !== list) this.indexed = { list, parts: this.parts(list) };
-    return fields.index(this.indexed.parts[i] as number);
+    return fields.index(this.parts(list)[i] as number);
   }
 
   isReadAlike(node: number, other: LayoutTree, otherNode: number): boolean {
@@ -166,6 +166,15 @@ export class LayoutTree implements Tree {
     const count = this.rowAfter(node) - from;
     const isAsLong = other.rowAfter(otherNode) - otherFrom === count;
     return isAsLong && this.fields.areReadAlike(from, other.fields, otherFrom, count);
+  }
+
+  private elements(list: number): Uint32Array {
+    const { fields, hidden } = this;
+    const all = fields.neighbours(this.rows(list));
+    const isPart = (row: number) => !fields.kind(row).isSkipped && !hidden.has(row);
+    const elements = fields.skipped.length + hidden.size === 0 ? all : all.filter(isPart);
+    if (elements.length > LONG_LIST) this.longLists.set(list, elements);
+    return elements;
   }
 
   private isOfBytes(node: number): boolean {

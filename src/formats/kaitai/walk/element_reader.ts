@@ -1,6 +1,7 @@
 import type { FieldKind } from "../layout/field_kinds.ts";
 import { unusedAfter, unusedType } from "../layout/unused_bits.ts";
 import type { ElementPlans, FieldPlan, TypePlan } from "./element_plan.ts";
+import type { BatchRows } from "./field_rows.ts";
 
 /** Stands for an element that the walk must read: it has something new or unusual, or it breaks a rule. */
 const UNKNOWN = -1;
@@ -11,14 +12,18 @@ const MOST_ROWS = 8192;
 const KEY_BITS = 48;
 
 /** The rows of the last batch. They are used before the next one is read, so all readers share them. */
-export const BATCH = {
+export const BATCH: BatchRows = {
   ids: new Uint32Array(MOST_ROWS),
   indexes: new Int32Array(MOST_ROWS),
-  /** The first bit of a field or structure. */
   starts: new Uint32Array(MOST_ROWS),
-  /** The number of rows of a structure. */
   sizes: new Uint32Array(MOST_ROWS),
 };
+
+/** Adds the first rows of {@link BATCH} to the numbers of their kinds. `counts` must have all kinds. */
+export function countRows(rows: number, counts: number[]): void {
+  const { ids } = BATCH;
+  for (let row = 0; row < rows; row++) (counts[ids[row] as number] as number)++;
+}
 
 /** Elements in {@link BATCH}. */
 export interface Batch {

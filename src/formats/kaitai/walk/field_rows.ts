@@ -17,6 +17,17 @@ interface UpperBits {
   readonly values: number[];
 }
 
+/** Rows in plain columns. */
+export interface BatchRows {
+  /** Of their kinds. */
+  readonly ids: Uint32Array;
+  readonly indexes: Int32Array;
+  /** The first bit of a field or structure. */
+  readonly starts: Uint32Array;
+  /** The number of rows of a structure. */
+  readonly sizes: Uint32Array;
+}
+
 /**
  * The table of a dump's fields and structures: each row has a kind, an index and a place. A dump may have many millions, so a row takes
  * four bytes. Numbers are stored as their distances from a near one.
@@ -66,14 +77,23 @@ export class FieldRows {
 
   /** Returns the number of the row. A structure must get its size by {@link close}. */
   add(kind: FieldKind, index: number, bit: number): number {
+    this.makeRoom(1);
     const at = this.size++;
-    if (this.size === this.ids.length) this.grow();
-    this.setKind(at, kind);
-    this.indexes[at] = ((index + 1) & LOW_BITS) | (kind.leaf === null ? STRUCT : 0);
-    if (index >= 0) this.setUpper(at, kind, (index + 1) & ~LOW_BITS);
-    if (at % (1 << BLOCK_BITS) === 0) this.bases[at >> BLOCK_BITS] = bit;
-    this.setDistance(at, bit - (this.bases[at >> BLOCK_BITS] as number));
+    this.ids[at] = kind.id;
+    this.write(at, kind, index, bit, 0);
     return at;
+  }
+
+  /** Adds the first `count` rows of a batch. */
+  addAll({ ids, indexes, starts, sizes }: BatchRows, count: number): void {
+    this.makeRoom(count);
+    const { size, kinds } = this;
+    this.ids.set(ids.subarray(0, count), size);
+    for (let i = 0; i < count; i++) {
+      const kind = kinds[ids[i] as number] as FieldKind;
+      this.write(size + i, kind, indexes[i] as number, starts[i] as number, sizes[i] as number);
+    }
+    this.size += count;
   }
 
   /** Says that a structure ends before row `next`. */
@@ -87,12 +107,21 @@ export class FieldRows {
 
   /** Another kind must have the same origin. */
   setKind(at: number, { id }: FieldKind): void {
-    if (id > 0xff && this.ids instanceof Uint8Array) this.ids = Uint32Array.from(this.ids);
+    this.makeRoom(0);
     this.ids[at] = id;
   }
 
   release(): void {
     releaseLarge(this.ids, this.indexes, this.distances, this.bases);
+  }
+
+  private write(at: number, kind: FieldKind, index: number, bit: number, rows: number): void {
+    const isStruct = kind.leaf === null;
+    const block = at >> BLOCK_BITS;
+    this.indexes[at] = ((index + 1) & LOW_BITS) | (isStruct ? STRUCT : 0);
+    if (index >= 0) this.setUpper(at, kind, (index + 1) & ~LOW_BITS);
+    if (at === block << BLOCK_BITS) this.bases[block] = bit;
+    this.setDistance(at, isStruct ? rows : bit - (this.bases[block] as number));
   }
 
   private isStruct(at: number): boolean {
@@ -120,8 +149,14 @@ export class FieldRows {
     }
   }
 
-  private grow(): void {
-    const size = 2 * this.ids.length;
+  /** Makes room for more rows, and for the ids of all kinds. */
+  private makeRoom(rows: number): void {
+    if (this.kinds.length > 0x100 && this.ids instanceof Uint8Array) {
+      this.ids = new Uint32Array(this.ids);
+    }
+    let size = this.ids.length;
+    if (this.size + rows <= size) return;
+    while (size < this.size + rows) size *= 2;
     this.ids = enlarged(this.ids, size);
     this.indexes = enlarged(this.indexes, size);
     this.distances = enlarged(this.distances, size);

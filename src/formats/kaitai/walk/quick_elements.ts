@@ -4,7 +4,7 @@ import type { DumpExpressions } from "../expressions/dump_expressions.ts";
 import type { FieldKind, FieldKinds } from "../layout/field_kinds.ts";
 import type { FieldType, LayoutField, LayoutType } from "../layout/field_type.ts";
 import { ElementPlans, type FieldPlan, MOST_LEVELS } from "./element_plan.ts";
-import { BATCH, type Batch, ElementReader } from "./element_reader.ts";
+import { type Batch, countRows, ElementReader } from "./element_reader.ts";
 import { keyAt } from "./known_results.ts";
 import type { WalkFrame } from "./walk_frame.ts";
 
@@ -131,8 +131,7 @@ export class QuickElements {
       // A later batch begins with an element that was passed before.
       const batch = reader.read(at, end, 0, most - count, isInByte && count === 0);
       if (batch.count === 0) break;
-      const { ids } = BATCH;
-      for (let row = 0; row < batch.rows; row++) (counts[ids[row] as number] as number)++;
+      countRows(batch.rows, counts);
       at = batch.end;
       count += batch.count;
     }

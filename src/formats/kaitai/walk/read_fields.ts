@@ -14,7 +14,7 @@ import {
 } from "../layout/field_kinds.ts";
 import { type FieldExtent, type LayoutField, mayHaveLeftover } from "../layout/field_type.ts";
 import { unusedAfter, unusedType } from "../layout/unused_bits.ts";
-import { BATCH } from "./element_reader.ts";
+import { BATCH, countRows } from "./element_reader.ts";
 import { FieldRows } from "./field_rows.ts";
 import { type FoundField, readWhole } from "./found_field.ts";
 import { type EqualParts, QuickElements, type SkippedRun } from "./quick_elements.ts";
@@ -269,11 +269,15 @@ export class ReadFields {
 
   /** The numbers of some neighbours, such as the elements of a list. */
   neighbours([from, until]: FieldRange): Uint32Array {
-    let count = 0;
-    for (let at = from; at < until; at = this.next(at)) count++;
-    const all = new Uint32Array(count);
+    const all = new Uint32Array(this.neighbourCount([from, until]));
     for (let [at, i] = [from, 0]; at < until; at = this.next(at)) all[i++] = at;
     return all;
+  }
+
+  neighbourCount([from, until]: FieldRange): number {
+    let count = 0;
+    for (let at = from; at < until; at = this.next(at)) count++;
+    return count;
   }
 
   /** `units[3]`, the name of a field or structure in the structure around it. */
@@ -372,18 +376,14 @@ export class ReadFields {
   }
 
   private addBatch(size: number): void {
-    const { ids, indexes, starts, sizes } = BATCH;
-    for (let i = 0; i < size; i++) {
-      const kind = this.kinds.all[ids[i] as number] as FieldKind;
-      const at = this.add(kind, indexes[i] as number, starts[i] as number);
-      if (kind.leaf === null) this.rows.close(at, at + (sizes[i] as number));
-    }
+    this.addCount(this.kinds.all.length - 1, 0);
+    countRows(size, this.counts);
+    this.rows.addAll(BATCH, size);
   }
 
   private addRun(run: SkippedRun, index: number): void {
     this.skipped.push({ row: this.add(this.kinds.skipped(run.element), index, this.endBit), run });
-    for (const [id, count] of run.counts.entries())
-      this.counts[id] = (this.counts[id] ?? 0) + count;
+    for (const [id, count] of run.counts.entries()) this.addCount(id, count);
   }
 
   private addLeftover(
@@ -424,8 +424,14 @@ export class ReadFields {
     if (part !== null) this.skipTo(part.io.end);
   }
 
+  /** All lower ids get a count too. */
+  private addCount(id: number, count: number): void {
+    while (this.counts.length <= id) this.counts.push(0);
+    (this.counts[id] as number) += count;
+  }
+
   private add(kind: FieldKind, index: number, bit: number): number {
-    this.counts[kind.id] = this.count(kind) + 1;
+    this.addCount(kind.id, 1);
     return this.rows.add(kind, index, bit);
   }
 

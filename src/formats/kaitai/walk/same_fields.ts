@@ -14,13 +14,14 @@ export function areComparable(ours: ReadFields, i: number, theirs: ReadFields, j
 function areReversed(ours: ReadFields, i: number, theirs: ReadFields, j: number): boolean {
   const { type } = ours.kind(i);
   const { type: other } = theirs.kind(j);
-  if (type === other || !("bytes" in type && "bytes" in other)) return false;
+  if (type === other || !ours.kinds.hasIgnored || !("bytes" in type && "bytes" in other))
+    return false;
   return type.isLittleEndian !== other.isLittleEndian && ours.shown(i) !== theirs.shown(j);
 }
 
 /** Whether two fields have the same bytes, or the same bits, and these mean the same. */
 export function haveSameBytes(ours: ReadFields, i: number, theirs: ReadFields, j: number): boolean {
-  if (ours.kinds.hasIgnored && areReversed(ours, i, theirs, j)) return false;
+  if (areReversed(ours, i, theirs, j)) return false;
   const start = ours.start(i);
   const other = theirs.start(j);
   const size = ours.start(ours.next(i)) - start;
