@@ -39,6 +39,7 @@ export function mayBeMiscounted({ ours, kept, total, kinds }: LayoutDifferences)
     const { type } = ours.kind(at);
     if (!("encoding" in type && "extent" in type) || type.extent.size?.kind !== "name")
       return false;
+    if (isAscii(ours, at, type.encoding)) return false;
     const [text, { length }] = [String(ours.value(at)), ours.bytes(at)];
     return COUNTED_UNITS.some((unit) => unitsIn(text, unit) !== length);
   };
@@ -47,7 +48,18 @@ export function mayBeMiscounted({ ours, kept, total, kinds }: LayoutDifferences)
   }
   // Of the other differences, only the kinds are known. A switch may choose a text.
   const mayBeText = ({ field }: FieldKind) => /^(text|switch)$/.test(field?.type.kind ?? "");
-  return total > kept.length && [...kinds.keys()].some(mayBeText);
+  if (total === kept.length || ![...kinds.keys()].some(mayBeText)) return false;
+  for (let at = 0; at < ours.size; at++) if (isLonger(at)) return true;
+  return false;
+}
+
+/** Whether a text has one byte for each character. This is seen without decoding it. */
+function isAscii(fields: ReadFields, at: number, encoding: string): boolean {
+  if (encoding !== "UTF-8" && encoding !== "ASCII") return false;
+  for (let i = fields.start(at) >>> 3, end = fields.start(at + 1) >>> 3; i < end; i++) {
+    if ((fields.dump[i] as number) > 0x7f) return false;
+  }
+  return true;
 }
 
 /** Whether a field gives the size of a text. */

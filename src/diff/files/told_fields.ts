@@ -24,9 +24,13 @@ export function toldFields(found: LayoutDifferences, most: number): ToldFields {
   const follows = (one: LayoutDifference) =>
     one.what === "different" && isFollowing(ours.kind(one.ours[0]));
   const [results, causes] = [kept.filter(follows), kept.filter((one) => !follows(one))];
-  const isReordered = causes.length > 0 && moved.length === 0 && causes[0] !== kept[0];
+  // Without an alignment, nothing else says that a lost or added element has shifted the first wrong field.
+  const isShifted = total > kept.length && kept[0]?.what !== "different";
+  const isReordered =
+    causes.length > 0 && moved.length === 0 && (causes[0] !== kept[0] || isShifted);
   // The first wrong field stays in the list.
-  const listed = [...causes.slice(0, isReordered ? most - 1 : most), ...results].slice(0, most);
+  const room = isReordered && results.length > 0 ? most - 1 : most;
+  const listed = [...causes.slice(0, room), ...results].slice(0, most);
   const differences = listed.map((one) => differenceOf(found, one, follows(one)));
   return { differences, total, isReordered };
 }

@@ -70,3 +70,15 @@ test("fields that only moved aren't wrong", async () => {
   });
   expect(differences.groups.map(({ kind }) => kind)).toEqual(["key"]);
 });
+
+test("a missing element is told first, also among more than are aligned", async () => {
+  const text = `
+seq: [{id: u, type: e, repeat: eos, -assay-key: id}]
+types: {e: {seq: [{id: id, type: u2le}]}}`;
+  const ids = Uint16Array.from({ length: 8400 }, (_, i) => i);
+  const files = [ids, ids.filter((id) => id % 2 === 1)].map(({ buffer }) => new Uint8Array(buffer));
+  const layout = readLayout("t.ksy", text, () => null);
+  const { told } = await judgeFiles(files, layout, { fields: [], spans: [] });
+  expect(told).toMatchObject({ isReordered: true, total: 4200 });
+  expect(told.differences[0]).toMatchObject({ what: "missing", offsets: [0, 0] });
+});

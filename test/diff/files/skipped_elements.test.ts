@@ -78,3 +78,30 @@ test("skipping equal elements changes no finding", () => {
     { numRuns: 60 },
   );
 });
+
+const VERSIONED = `
+meta: {id: t, endian: le}
+seq: [{id: version, type: u1, -assay-ignore: any}, {id: items, type: item, repeat: eos}]
+types:
+  item:
+    seq:
+      - {id: is_rare, type: b1}
+      - {id: level, type: b4, valid: {max: 9}}
+      - {id: old, type: u1, if: _root.version == 1 and is_rare}
+      - {id: new, type: u1, if: _root.version != 1 and is_rare}
+      - {id: hp, type: {switch-on: level, cases: {0: u1, 1: u2}}}`;
+
+test.each([
+  ["are skipped", 1, true, "items[201].hp"],
+  ["are read if an earlier field gives their bytes another meaning", 2, false, "items[100].old"],
+])("elements with conditions, switches and bit fields %s", (_, version, isSkipped, path) => {
+  const items = Array.from({ length: 202 }, (_, i) => (i === 100 ? [0x80, 5, 5] : [0, 5]));
+  const files = [
+    Uint8Array.from([1, ...items.flat()]),
+    Uint8Array.from([version, ...items.with(-1, [0, 6]).flat()]),
+  ] as const;
+  const kinds = new FieldKinds(readLayout("t.ksy", VERSIONED, () => null));
+  const { difference, differences } = finished(readingBoth(kinds, files, 16));
+  expect(differences.ours.size < 300).toBe(isSkipped);
+  expect(differences.ours.path(difference.ours)).toBe(path);
+});
