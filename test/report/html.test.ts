@@ -55,6 +55,7 @@ describe("a report as one HTML file", () => {
     for (const part of [
       "MISMATCH: Your dump first differs at byte 33 (0x21)",
       "node 0, last_committed.epoch is 0, expected 1",
+      "lab zab, scenario D",
       mismatch.expected.sha256,
       mismatch.actual.sha256,
       "propose-no-try-commit",

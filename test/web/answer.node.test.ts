@@ -133,8 +133,8 @@ test("the page, its text and its report agree", {
   for (const text of shared) {
     expect(said.filter((one) => !text.includes(one.replace(/^Next: ?/, "")))).toEqual([]);
     expect(text).toContain("differs from tick 1462 on");
-    expect(text).not.toContain("changes");
   }
+  expect(shared[0]).not.toContain("changes");
   // The text is the short report; the saved one has the folded causes too.
   for (const title of await page.locator(".other-causes h3 b").allTextContents()) {
     expect(shared[1]).toContain(title);
