@@ -63,6 +63,13 @@ describe("two files", () => {
     await said(page, sentence);
     await page.locator("details.pair summary").click();
     await page.getByRole("button", { name: "Remove tree.proto" }).waitFor();
+    const other = bytes('syntax = "proto3"; message Tree { int32 age = 1; }');
+    await dropFiles(page, {
+      "c.bin": Uint8Array.of(8, 3),
+      "d.bin": Uint8Array.of(8, 4),
+      "age.proto": other,
+    });
+    await said(page, "MISMATCH d.bin, byte 0: age is 4, expected 3");
   });
 
   test("are compared by the layout dropped with them; the link holds them, and no server gets them", async () => {

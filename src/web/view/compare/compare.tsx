@@ -21,6 +21,7 @@ import { OptionControls } from "./option_controls.tsx";
 import { RecordedDumps } from "./recorded_dumps.tsx";
 
 const LAYOUT = /\.ksy$/i;
+const PROTO = /\.proto$/i;
 
 /** Compares two files of any program, or all files of two folders. */
 export function CompareView(view: ViewProps) {
@@ -33,19 +34,25 @@ export function CompareView(view: ViewProps) {
   const take = useCallback(async (dropped: readonly File[], side: 0 | 1 | null = null) => {
     try {
       const isLayout = ({ name }: File) => side === null && LAYOUT.test(name);
-      const files = dropped.filter((file) => !isLayout(file));
-      const two = foldersIn(files);
+      const others = dropped.filter((file) => !isLayout(file));
+      const two = foldersIn(others);
+      // Two .proto files by themselves are compared.
+      const protos =
+        two === null && others.length > 2 ? others.filter(({ name }) => PROTO.test(name)) : [];
+      const files = others.filter((file) => !protos.includes(file));
       if (two === null && files.length > 2) {
         throw new Error(`${files.length} files at once; expected two, and their layout`);
       }
-      const [given, layouts] = await Promise.all([
+      const [given, layouts, proto] = await Promise.all([
         Promise.all((two === null ? files : []).map(readGiven)),
         Promise.all(dropped.filter(isLayout).map(readNamedText)),
+        Promise.all(protos.map(readNamedText)),
       ]);
       if (files.length > 0) setFolders(two);
-      put((before) =>
-        withLayouts(two === null ? withGiven(before, given, side) : NO_FILES, layouts),
-      );
+      put((before) => ({
+        ...withLayouts(two === null ? withGiven(before, given, side) : NO_FILES, layouts),
+        ...(proto.length > 0 && { proto }),
+      }));
     } catch (error) {
       setFault((error as Error).message);
     }
