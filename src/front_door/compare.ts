@@ -5,7 +5,6 @@ import type { Ignoring } from "../diff/files/files_findings.ts";
 import { NothingCompared } from "../diff/files/format_diff.ts";
 import type { BinaryFormat } from "../formats/binary/binary_format.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
-import { splitAs } from "../formats/pasted/encodings.ts";
 import { mayBePasted } from "../formats/pasted/first_look.ts";
 import type { Lab } from "../labs/lab.ts";
 import { findLabIn, type Registry } from "../labs/lab_entry.ts";
@@ -18,8 +17,8 @@ import { type CompareOptions, listItems, type OptionFile, optionsFrom } from "./
 import type { ComparedPair } from "./compared_pair.ts";
 import { type DecodedFile, decodedFiles, isDecoding, type NamedFile } from "./decoded_files.ts";
 import { diffCommand } from "./diff_command.ts";
-import type { GivenProto } from "./given_proto.ts";
 import { OptionError } from "./option_error.ts";
+import { withProto } from "./with_proto.ts";
 
 export type { NamedFile };
 
@@ -74,17 +73,13 @@ export class Comparer {
     if (options.lab !== undefined && options.layout?.length) {
       throw new OptionError("lab", null, "is given beside a layout; expected one or the other");
     }
-    const proto = await protoIn(options, pace);
+    const { options: implied, reader } = await withProto(options, pace);
     const lab = options.lab === undefined ? null : await findLabIn(registry, options.lab).load();
     const read = await layoutIn(options.layout ?? [], pace);
     const layout = read && layoutSteps !== undefined ? { ...read, most_steps: layoutSteps } : read;
     // A command only names the main layout, and finds the imports itself.
     const main = options.layout?.filter(({ name }) => name === layout?.main.file);
-    const { encoding } = splitAs(options.as);
-    const as = encoding === undefined ? PROTOBUF : `${encoding},${PROTOBUF}`;
-    const implied = proto && { as, proto: [proto.main] };
-    const used = { ...options, layout: main, ...implied };
-    return new Comparer(used, context, layout, lab, proto?.reader ?? null);
+    return new Comparer({ ...implied, layout: main }, context, layout, lab, reader);
   }
 
   private constructor(
@@ -233,24 +228,6 @@ async function layoutIn(files: readonly OptionFile[], pace?: Pace): Promise<Layo
   if (files.length === 0) return null;
   const { givenLayout } = await import("./given_layout.ts");
   return paced(givenLayout(files), pace);
-}
-
-const PROTOBUF = "protobuf";
-
-/** The parser of .proto files only loads for one. */
-async function protoIn(options: CompareOptions, pace?: Pace): Promise<GivenProto | null> {
-  const { proto = [], message, as, layout = [], lab } = options;
-  if (proto.length === 0) {
-    if (message === undefined) return null;
-    throw new OptionError("message", message, "needs a .proto file that declares it");
-  }
-  if (layout.length > 0 || lab !== undefined || (formatIn(as) ?? PROTOBUF) !== PROTOBUF) {
-    const other = layout.length > 0 ? "a layout" : lab === undefined ? "another format" : "a lab";
-    throw new OptionError("proto", null, `is given beside ${other}; expected one or the other`);
-  }
-  const { givenProto } = await import("./given_proto.ts");
-  const mostFields = pace?.isServed ? LIMITS.served_proto_fields : LIMITS.proto_fields;
-  return paced(givenProto(proto, message, mostFields), pace);
 }
 
 function refuseNothing(error: unknown): never {

@@ -65,6 +65,6 @@ test("a layout that can't be used is a wrong command line", async () => {
   );
   expect(await within(["annotate", layout])).toMatchObject({
     code: 2,
-    stderr: "assay annotate: --layout is missing; expected a file, such as layout.ksy\n",
+    stderr: `assay annotate: --layout is missing; expected a file, such as layout.ksy, or a binary format for --as: none was recognised in ${layout}\n`,
   });
 });

@@ -26,10 +26,12 @@ import type { BinaryDiff, BinaryFindings, FileFault } from "./binary_diff.ts";
 import {
   namesInside,
   namesOfMembers,
+  readingInside,
   selectionIn,
   withoutContent,
   wrappedIn,
 } from "./inner_names.ts";
+import { tooDeep } from "./opened_file.ts";
 import { type Recognised, recognise } from "./recognise.ts";
 
 /** What the comparison of a packed file shares with that of the file around it. */
@@ -162,12 +164,7 @@ class Comparison {
     const files: Uint8Array[] = [];
     for (const [i, file] of SIDES.entries()) {
       try {
-        if (shared.depth === LIMITS.nested_files) {
-          throw new TooLarge(
-            0,
-            `files are packed in each other more than ${LIMITS.nested_files} deep`,
-          );
-        }
+        if (shared.depth === LIMITS.nested_files) throw tooDeep();
         files.push(await (packed[i] as Packed).unpack(shared.inflate));
       } catch (error) {
         if (!(error instanceof Broken)) throw error;
@@ -182,11 +179,7 @@ class Comparison {
       return null;
     }
     const { givenAs, ...names } = namesInside(scope, parts);
-    const nameOf = (i: 0 | 1) =>
-      packed[i]?.fileName || (parts.fileNames?.[i] ?? "").replace(/\.[^./]*$/, "");
-    // A named format that isn't this one is that of the content.
-    const as = packed[0]?.as ?? (parts.as === this.read.name ? undefined : parts.as);
-    const inside = { ...parts, ...names, as, fileNames: [nameOf(0), nameOf(1)] as const };
+    const inside = { ...parts, ...names, ...readingInside(packed, this.read.name, parts) };
     const found = await this.compareUnpacked([expected, actual], inside, addFault);
     return { ...found, ignored: found.ignored.map((one) => ({ ...one, name: givenAs(one.name) })) };
   }

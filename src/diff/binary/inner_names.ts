@@ -1,5 +1,5 @@
 import type { BinaryTree } from "../../formats/binary/binary_tree.ts";
-import { CONTENT } from "../../formats/binary/node_type.ts";
+import { CONTENT, type Packed } from "../../formats/binary/node_type.ts";
 import { isMaskName } from "../../formats/lines/line_mask.ts";
 import { ANY, type Path, pathText, readPath, type Step } from "../../formats/path.ts";
 import {
@@ -90,5 +90,20 @@ export function namesInside(scope: Scope, { fields }: NamedParts) {
     fields: [...new Set([...forms, ...scope.ignored.map(textOf)])],
     only: scope.only.map(textOf),
     givenAs: (name: string) => given.get(name) ?? name,
+  };
+}
+
+/** What tells the format of two packed files. One without a name of its own has that of the outer file, without its ending. */
+export function readingInside(
+  packed: readonly Packed[],
+  outerFormat: string,
+  { as, fileNames }: Pick<NamedParts, "as" | "fileNames">,
+): Pick<NamedParts, "as" | "fileNames"> {
+  const nameOf = (i: number) =>
+    packed[i]?.fileName || (fileNames?.[i] ?? "").replace(/\.[^./]*$/, "");
+  // A named format that isn't the outer one is that of the content.
+  return {
+    as: packed[0]?.as ?? (as === outerFormat ? undefined : as),
+    fileNames: [nameOf(0), nameOf(1)],
   };
 }

@@ -1,0 +1,50 @@
+import { LIMITS } from "../../base/limits.ts";
+import { type BinaryTree, treesOf } from "../../formats/binary/binary_tree.ts";
+import { Broken, TooLarge } from "../../formats/binary/broken.ts";
+import { inflaterFor } from "../../formats/binary/inflate.ts";
+import type { Inflate } from "../../formats/binary/node_type.ts";
+import { kindOfFiles } from "../../formats/index.ts";
+import type { NamedParts } from "../files/format_diff.ts";
+import { readingInside } from "./inner_names.ts";
+import { recognise } from "./recognise.ts";
+
+/** One file with all that is packed in it, to list its values. */
+export interface OpenedFile {
+  readonly bytes: Uint8Array;
+  /** null if it has no binary format. */
+  readonly read: { readonly format: string; readonly tree: BinaryTree } | null;
+  /** Each packed file by its node, or why it doesn't unpack. */
+  readonly packed: ReadonlyMap<number, OpenedFile | Broken>;
+}
+
+export async function openFile(
+  bytes: Uint8Array,
+  parts: Pick<NamedParts, "as" | "reader" | "fileNames">,
+  inflate: Inflate = inflaterFor(undefined),
+  depth = 0,
+): Promise<OpenedFile> {
+  const { binary } = kindOfFiles([bytes, bytes], parts);
+  const { read } = await recognise([bytes], binary, parts.reader);
+  const packed = new Map<number, OpenedFile | Broken>();
+  if (read === null) return { bytes, read, packed };
+  const tree = treesOf(read.files)[0] as BinaryTree;
+  for (const nodes = [tree.root]; nodes.length > 0; ) {
+    const node = nodes.pop() as number;
+    for (const part of tree.parts(node)) nodes.push(part);
+    const file = tree.packed(node);
+    if (file === null) continue;
+    try {
+      if (depth === LIMITS.nested_files) throw tooDeep();
+      const inside = { ...parts, ...readingInside([file, file], read.name, parts) };
+      packed.set(node, await openFile(await file.unpack(inflate), inside, inflate, depth + 1));
+    } catch (error) {
+      if (!(error instanceof Broken)) throw error;
+      packed.set(node, error);
+    }
+  }
+  return { bytes, read: { format: read.name, tree }, packed };
+}
+
+export function tooDeep(): TooLarge {
+  return new TooLarge(0, `files are packed in each other more than ${LIMITS.nested_files} deep`);
+}

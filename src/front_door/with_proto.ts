@@ -1,0 +1,31 @@
+import { LIMITS } from "../base/limits.ts";
+import { type Pace, paced } from "../base/pace.ts";
+import type { BinaryFormat } from "../formats/binary/binary_format.ts";
+import { splitAs } from "../formats/pasted/encodings.ts";
+import { formatIn } from "./chosen_names.ts";
+import type { CompareOptions } from "./compare_options.ts";
+import { OptionError } from "./option_error.ts";
+
+const PROTOBUF = "protobuf";
+
+/** The options with the format that a .proto file implies, and the reader for that file. Its parser only loads for one. */
+export async function withProto(
+  options: CompareOptions,
+  pace?: Pace,
+): Promise<{ readonly options: CompareOptions; readonly reader: BinaryFormat | null }> {
+  const { proto = [], message, layout = [], lab } = options;
+  if (proto.length === 0) {
+    if (message === undefined) return { options, reader: null };
+    throw new OptionError("message", message, "needs a .proto file that declares it");
+  }
+  if (layout.length > 0 || lab !== undefined || (formatIn(options.as) ?? PROTOBUF) !== PROTOBUF) {
+    const other = layout.length > 0 ? "a layout" : lab === undefined ? "another format" : "a lab";
+    throw new OptionError("proto", null, `is given beside ${other}; expected one or the other`);
+  }
+  const { givenProto } = await import("./given_proto.ts");
+  const mostFields = pace?.isServed ? LIMITS.served_proto_fields : LIMITS.proto_fields;
+  const { main, reader } = await paced(givenProto(proto, message, mostFields), pace);
+  const { encoding } = splitAs(options.as);
+  const as = encoding === undefined ? PROTOBUF : `${encoding},${PROTOBUF}`;
+  return { options: { ...options, as, proto: [main] }, reader };
+}

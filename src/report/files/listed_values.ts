@@ -1,0 +1,173 @@
+import { hex, hexOffset } from "../../base/hex.ts";
+import { losslessText } from "../../base/text/lossless_text.ts";
+import { plural } from "../../base/text/plural.ts";
+import { wrappedIn } from "../../diff/binary/inner_names.ts";
+import type { OpenedFile } from "../../diff/binary/opened_file.ts";
+import type { BinaryTree } from "../../formats/binary/binary_tree.ts";
+import { Broken } from "../../formats/binary/broken.ts";
+import { CONTENT } from "../../formats/binary/node_type.ts";
+import { isText } from "../../formats/contents.ts";
+import { FieldLines } from "../../formats/dump/annotate.ts";
+import { type Path, pathText, type Step } from "../../formats/path.ts";
+import { memberOf } from "../../formats/selection.ts";
+import { NONE } from "../../formats/tree.ts";
+import { visible } from "../words/visible.ts";
+
+/** The values of one file in a binary format, for `assay annotate`. Paths are those that `--ignore` takes. */
+
+interface Row {
+  /** The file, or the unpacked one, whose bytes `start` and `end` count. */
+  readonly file: OpenedFile;
+  /** The path of that unpacked file; null for the file itself. */
+  readonly inside: Path | null;
+  readonly start: number;
+  readonly end: number;
+  readonly path: Path;
+  /** Lines and bytes are the parts of a file without a binary format, or what follows a fault. */
+  readonly kind: "value" | "line" | "bytes" | "fault";
+  readonly value: string;
+  readonly style?: string | undefined;
+}
+
+/** Bytes without a name are listed in parts of this size, so that a change marks only its own part. */
+const PART_BYTES = 32;
+
+function* rowsOf(file: OpenedFile, inside: Path | null = null): Generator<Row> {
+  const { bytes, read } = file;
+  const place = { file, inside, path: inside ?? [] };
+  if (read !== null) yield* rowsOfNode(file, inside, read.tree, read.tree.root, place.path);
+  const fault = read?.tree.fault;
+  if (read && !fault) return;
+  const from = fault?.offset ?? 0;
+  if (read && fault) {
+    const value = `can't be read as ${read.format} from byte ${from} on: ${fault.message}`;
+    yield { ...place, start: from, end: from, kind: "fault", value };
+  }
+  const kind = read === null && isText(bytes) ? "line" : "bytes";
+  for (let start = from, end = 0; start < bytes.length; start = end) {
+    end = Math.min(
+      kind === "line" ? bytes.indexOf(0x0a, start) + 1 || Infinity : start + PART_BYTES,
+      bytes.length,
+    );
+    const part = bytes.subarray(start, end);
+    const value = kind === "line" ? losslessText(part).replace(/\n$/, "") : hex(part);
+    yield { ...place, start, end, kind, value };
+  }
+}
+
+function* rowsOfNode(
+  file: OpenedFile,
+  inside: Path | null,
+  tree: BinaryTree,
+  node: number,
+  path: Path,
+): Generator<Row> {
+  const [shape, parts, { style }] = [tree.shape(node), tree.parts(node), tree.about(node)];
+  const row = { file, inside, start: tree.lead(node), end: tree.end(node), path, style };
+  const packed = file.packed.get(node);
+  if (packed instanceof Broken) {
+    yield { ...row, end: row.start, kind: "fault", value: `can't be unpacked: ${packed.message}` };
+  } else if (packed !== undefined) {
+    const value = `${plural(packed.bytes.length, "byte")}, unpacked`;
+    yield { ...row, end: row.start, kind: "value", value };
+    yield* rowsOf(packed, path);
+  } else if (parts.length === 0) yield { ...row, kind: "value", value: tree.show(node) };
+  else {
+    const value = shape === "list" ? "[…]" : "{…}";
+    // Its own bytes are those before its first part.
+    const end = Math.max(row.start, tree.lead(parts[0] as number));
+    if (style) yield { ...row, end, kind: "value", value };
+    const seen = new Map<string, number>();
+    const wrapped =
+      node === tree.root && wrappedIn([tree]) !== null ? memberOf(tree, node, CONTENT) : NONE;
+    for (const [i, part] of parts.entries()) {
+      const step =
+        shape === "list" ? stepToElement(tree, node, part, i) : stepToMember(tree.name(part), seen);
+      const isWrapped = part === wrapped;
+      yield* rowsOfNode(file, inside, tree, part, isWrapped ? path : [...path, step]);
+    }
+  }
+}
+
+function stepToElement(tree: BinaryTree, list: number, part: number, index: number): Step {
+  const { key } = tree.about(list);
+  const member = key === undefined ? NONE : memberOf(tree, part, key);
+  return key === undefined || member === NONE ? { index } : { key, value: tree.show(member) };
+}
+
+function stepToMember(name: string, seen: Map<string, number>): Step {
+  const repeat = seen.get(name) ?? 0;
+  seen.set(name, repeat + 1);
+  return { name, repeat };
+}
+
+/** A row without its offset and bytes. Lines have no numbers, which would all change after an inserted one. */
+function rowInWords({ path, kind, value, style, start }: Row): string {
+  const name = pathText(path);
+  if (kind === "line") return visible(`${name} | ${value}`.trimStart());
+  if (kind === "bytes") return visible(`${name}@${hexOffset(start)} = ${value}`);
+  if (kind === "fault") return visible(`${name || "the file"} ${value}`);
+  return visible(`${name || "the file"} = ${value}${style ? ` (${style})` : ""}`);
+}
+
+/** The text is passed on in pieces of about this size. */
+const PIECE_CHARACTERS = 1 << 16;
+
+/** A line for each value with its offset, bytes, path and value. Offsets in a packed file count its unpacked bytes. */
+export function* valuesAsText(file: OpenedFile): Generator<string> {
+  let [listed, lines] = [file, new FieldLines(file.bytes)];
+  for (const row of rowsOf(file)) {
+    if (row.file !== listed || lines.text.length > PIECE_CHARACTERS) yield lines.text.take();
+    if (row.file !== listed) [listed, lines] = [row.file, new FieldLines(row.file.bytes)];
+    // The words of these rows have all their bytes.
+    lines.add(row.start, row.kind === "value" ? row.end : row.start, rowInWords(row));
+  }
+  yield lines.text.take();
+}
+
+/** Names and values, a line each. The last line has the hash, or git would hide a change that no value shows. */
+export function* valuesByName(file: OpenedFile, sha256: string): Generator<string> {
+  yield* inPieces(rowsOf(file), (row) => `${rowInWords(row)}\n`);
+  yield `SHA-256 of the file: ${sha256}\n`;
+}
+
+/** `{"fields":[…]}`, a line for each value. */
+export function* valuesAsJson(file: OpenedFile): Generator<string> {
+  yield `{"format":${JSON.stringify(file.read?.format ?? null)},"fields":[`;
+  let separator = "";
+  yield* inPieces(rowsOf(file), ({ inside, start, end, path, kind, value, style }) => {
+    const field = {
+      offset: start,
+      size_bytes: end - start,
+      field: pathText(path),
+      type: kind,
+      value,
+    };
+    const text = `${separator}\n${JSON.stringify({ ...field, style, inside: inside ? pathText(inside) : undefined })}`;
+    separator = ",";
+    return text;
+  });
+  yield `\n],"fault":${JSON.stringify(faultsIn(file)[0] ?? null)}}\n`;
+}
+
+/** Where the file, or one packed in it, can't be read. */
+export function faultsIn(file: OpenedFile): string[] {
+  const hasFault = ({ read, packed }: OpenedFile): boolean =>
+    read?.tree.fault != null ||
+    [...packed.values()].some((one) => one instanceof Broken || hasFault(one));
+  const faults: string[] = [];
+  for (const row of hasFault(file) ? rowsOf(file) : [])
+    if (row.kind === "fault") faults.push(rowInWords(row));
+  return faults;
+}
+
+function* inPieces(rows: Iterable<Row>, textOf: (row: Row) => string): Generator<string> {
+  let text = "";
+  for (const row of rows) {
+    text += textOf(row);
+    if (text.length < PIECE_CHARACTERS) continue;
+    yield text;
+    text = "";
+  }
+  yield text;
+}
