@@ -51,7 +51,7 @@ async function byRecordedDigests(
   const refuse = (why: string): never => {
     throw new UsageError(`--reference is missing; expected the right program${example}. ${why}`);
   };
-  if (line.texts("ignore").length > 0) return refuse("Recorded digests cover what --ignore names");
+  if (!ignoresNothing(asked.ignoring)) return refuse("Recorded digests cover what may differ");
   const expected = await right.digestsOf(one);
   if (expected === null) return refuse("Without it, bisect needs recorded digests");
   const examined = new ProgramInFolder(asked, program);

@@ -35,7 +35,7 @@ In dumps that are JSON, it looks past members in another order, to the first wro
   --reference CMD       for a lab in a folder: the program that gives the right states. Both need --dump-after.
                         Without it, recorded digests tell the first wrong step, but not its fields.
   --steps N             for a lab in a folder: how many steps the run has. Needed if no program has --digests.
-  --ignore NAME         for a lab in a folder: what may differ, as for assay diff
+  --ignore NAME         for a lab in a folder: what may differ, as for assay diff. So are --tolerance, --as, --proto and --message
   --timeout SECONDS     for each run of the program (default 60)
   --format F, --output FILE, --color WHEN   as for assay exam
 `;
@@ -43,10 +43,15 @@ In dumps that are JSON, it looks past members in another order, to the first wro
 export async function run(call: Invocation): Promise<number> {
   const folder = labFolderIn(call.args);
   if (folder === null) return ofSimulated(call);
-  const { caseOfLine, readFolderLine } = await import("../lab_folder/folder_line.ts");
+  const { caseOfLine, OF_DUMPS, readFolderLine } = await import("../lab_folder/folder_line.ts");
   const { bisectInFolder } = await import("../bisection/bisect_in_folder.ts");
   const { recordedVersions } = await import("../../front_door/judge_recorded.ts");
-  const asked = await readFolderLine(folder, call, ["program", "steps", "ignore", ...OF_REPORTS]);
+  const asked = await readFolderLine(folder, call, [
+    "program",
+    "steps",
+    ...OF_DUMPS,
+    ...OF_REPORTS,
+  ]);
   const { line, lab } = asked;
   checkOutputs(line);
   const program = new OwnProgram(programOf(line), timeoutOf(line));

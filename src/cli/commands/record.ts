@@ -74,7 +74,7 @@ async function recordIn(folder: string, line: CommandLine, program: OwnProgram):
   const lab = await openLabFolder(folder);
   const all = lab.cases.map((one) => folderCase(lab, one));
   const updated = line.texts("update").flatMap((glob) => matchingCases("--update", glob, all));
-  const asked = folderLineOf(line, folder, lab);
+  const asked = await folderLineOf(line, folder, lab);
   const golden = new GoldenFolder(folder, lab);
   const mayChange = (other: RecordedCase) => updated.some(({ one }) => one === other);
   const recorder = { asked, golden, program, mayChange };

@@ -9,6 +9,7 @@ import {
   folderCase,
   folderOf,
   ignoresNothing,
+  OF_DUMPS,
   readFolderLine,
 } from "../lab_folder/folder_line.ts";
 import { judgeInFolder } from "../lab_folder/folder_report.ts";
@@ -35,7 +36,9 @@ export async function examInFolder(
   call: Invocation,
   takes: readonly OptionName[],
 ): Promise<ExaminedLab<FolderCase>> {
-  const asked = await readFolderLine(folder, call, [...takes, "ignore"], { repeated: ["program"] });
+  const asked = await readFolderLine(folder, call, [...takes, ...OF_DUMPS], {
+    repeated: ["program"],
+  });
   const { line, lab, right } = asked;
   checkOutputs(line);
   const suite = line.text("suite") ?? "published";
@@ -117,7 +120,7 @@ export class ProgramInFolder implements ConcludingExaminer<FolderCase> {
     const compareDigests = async () => {
       const isCovered = right.digests !== null && !ignoresNothing(asked.ignoring);
       const obstacle = isCovered
-        ? "digests also cover what --ignore names"
+        ? "digests also cover what may differ"
         : asked.right.digestsFailure(one);
       const compared =
         obstacle === null

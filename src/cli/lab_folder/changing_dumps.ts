@@ -6,9 +6,9 @@ import { judgeFiles } from "../../diff/files/judge_files.ts";
 import { haveSameValues } from "../../diff/files/read_both.ts";
 import { LEFTOVER_MARK } from "../../formats/kaitai/layout/field_type.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
-import { pathText } from "../../formats/path.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isListingFailure } from "../../report/exam/summary.ts";
+import { placeInWords } from "../../report/files/difference_words.ts";
 import { orderDocument } from "../../report/files/order_words.ts";
 import type { OwnProgram } from "../program/own_program.ts";
 import type { FolderLine } from "./folder_line.ts";
@@ -44,15 +44,15 @@ export async function changedBetween(
   if (agree(layout, dump, again)) return null;
   const findings = await judgeFiles([dump, again], layout, ignoring);
   if (findings.comparison.verdict === "match") return null;
-  if (layout === null && dump.length !== again.length) {
+  if (layout === null && !findings.binary && dump.length !== again.length) {
     const what = `the size of the dump, ${dump.length} and ${again.length} bytes,`;
     return { what, kind: "fields" };
   }
   const order = orderDocument(findings);
   if (order !== null) return { what: `the order of ${order.of}`, kind: "order" };
-  const { text } = findings;
-  const values =
-    text?.format === "json" ? text.diff.differences.map(({ path }) => pathText(path)) : [];
+  const { text, binary } = findings;
+  const read = binary ?? (text?.format === "json" ? text : null);
+  const values = read?.diff.differences.map(({ path }) => placeInWords(path)) ?? [];
   const fieldsOrKinds = findings.comparison.groups.flatMap(({ kind, count, fields }) =>
     layout === null || count === 1 ? fields.map(({ path }) => path) : [kind],
   );
@@ -62,7 +62,7 @@ export async function changedBetween(
   const what = `${names.slice(0, LISTED_NAMES).join(", ")}${more}`;
   const isLeftover = findings.wrong?.culprit?.includes(LEFTOVER_MARK) === true;
   if (isLeftover && names.length === 1) return { what, kind: "leftover" };
-  return { what, kind: values.length > 0 ? "json" : "fields" };
+  return { what, kind: values.length > 0 && !binary ? "json" : "fields" };
 }
 
 /**

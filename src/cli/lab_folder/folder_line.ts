@@ -8,8 +8,11 @@ import {
   recordedCase,
 } from "../../diagnose/recorded/recorded_lab.ts";
 import type { Ignoring } from "../../diff/files/files_findings.ts";
+import { splitAs } from "../../formats/pasted/encodings.ts";
 import { ignoringOf } from "../../front_door/chosen_names.ts";
+import { withProto } from "../../front_door/with_proto.ts";
 import type { Exam } from "../../report/exam/exam.ts";
+import { compareOptionsIn } from "../compare_flags.ts";
 import { readText } from "../files.ts";
 import {
   type CommandLine,
@@ -38,22 +41,45 @@ export interface FolderLine {
   readonly ignoring: Ignoring;
 }
 
-/** Reads what a command line says about an opened lab: `--reference` and `--ignore`. */
-export function folderLineOf(
+/** The options of a comparison that apply to the dumps of a lab in a folder. */
+export const OF_DUMPS = ["ignore", "tolerance", "as", "proto", "message"] as const;
+
+/** Those that were given, each with its value, for commands that repeat the comparison. */
+export function dumpOptionsIn(line: CommandLine): [option: string, value: string][] {
+  return OF_DUMPS.flatMap((name) =>
+    (name === "ignore" ? line.texts(name) : line.all(name)).map((value): [string, string] => [
+      name,
+      value,
+    ]),
+  );
+}
+
+/** Reads what a command line says about an opened lab: `--reference`, and how dumps are compared. */
+export async function folderLineOf(
   line: CommandLine,
   folder: string,
   lab: RecordedLab,
   isGiven = false,
-): FolderLine {
+): Promise<FolderLine> {
   const timeout = timeoutOf(line);
   const typed = line.text("reference");
   const reference = typed === undefined ? null : new OwnProgram(programWord(typed), timeout);
   tellWarnings(folder, lab);
   const right = new RightDumps(folder, lab, reference);
-  const ignoring = ignoringOf(
-    { ignore: line.texts("ignore"), only: line.texts("only") },
-    lab.layout,
-  );
+  const given = { ...compareOptionsIn(line), ignore: line.texts("ignore"), lab: undefined };
+  if (splitAs(given.as).encoding !== undefined) {
+    throw new UsageError(
+      `--as is ${JSON.stringify(given.as)}; expected a format: the dumps of a lab aren't decoded`,
+    );
+  }
+  if (lab.layout !== null && given.proto !== undefined) {
+    throw new UsageError(`--proto is given, but ${folder} has a layout; expected one or the other`);
+  }
+  const { options, reader } = await withProto(given);
+  const ignoring = {
+    ...ignoringOf({ ...options, tolerance: line.texts("tolerance") }, lab.layout),
+    ...(reader && { reader }),
+  };
   return { line, folder, isGiven, lab, right, ignoring };
 }
 
@@ -107,8 +133,8 @@ export function caseOfFlags(flags: string): RecordedCase {
 }
 
 /** Whether nothing is ignored. Otherwise digests can't be compared, because they also cover what may differ. */
-export function ignoresNothing({ fields, spans }: Ignoring): boolean {
-  return fields.length + spans.length === 0;
+export function ignoresNothing({ fields, spans, tolerance }: Ignoring): boolean {
+  return fields.length + spans.length === 0 && tolerance === undefined;
 }
 
 /** What reports need for commands about the lab. */
@@ -120,12 +146,14 @@ export function folderOf({
   line,
 }: FolderLine): NonNullable<Exam["folder"]> {
   const ignored = line.texts("ignore");
+  const options = dumpOptionsIn(line).filter(([name]) => name !== "ignore");
   return {
     path: folder,
     flags: isGiven ? (lab.cases[0]?.flags ?? "") : null,
     reference: right.reference?.command ?? null,
     recorded_by: lab.manifest?.program ?? null,
     ...(ignored.length > 0 && { ignored: [...ignored] }),
+    ...(options.length > 0 && { options: options.map(([name, value]) => ({ name, value })) }),
   };
 }
 

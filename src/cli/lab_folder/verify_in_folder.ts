@@ -5,12 +5,12 @@ import { OwnProgram } from "../program/own_program.ts";
 import { givenIn } from "../recognised_scenario.ts";
 import { writeReport } from "../report_output.ts";
 import type { Invocation } from "../usage.ts";
-import { caseOfLine, readFolderLine, stepOfLine } from "./folder_line.ts";
+import { caseOfLine, OF_DUMPS, readFolderLine, stepOfLine } from "./folder_line.ts";
 import { judgeInFolder, reproducedInFolder } from "./folder_report.ts";
 
 /** `assay verify` for a lab in a folder. */
 export async function verifyInFolder(folder: string, call: Invocation): Promise<number> {
-  const takes = ["after", "sha256", "ignore", "format", "output", "color"] as const;
+  const takes = ["after", "sha256", ...OF_DUMPS, "format", "output", "color"] as const;
   const asked = await readFolderLine(folder, call, takes, { positionals: 1 });
   const { line, lab, right } = asked;
   checkOutputs(line);
@@ -21,7 +21,11 @@ export async function verifyInFolder(folder: string, call: Invocation): Promise<
   const program = new OwnProgram("PROGRAM", 0);
   const reproduce = reproducedInFolder(asked, program, one, after);
   const expected = await right.dumpOf(one, after);
-  const ignored = [...lab.ignored, ...line.texts("ignore")];
+  const ignored = [
+    ...lab.ignored,
+    ...line.texts("ignore"),
+    ...(asked.ignoring.tolerance ? ["floats"] : []),
+  ];
   const report =
     "sha256" in given
       ? judgeRecordedHash({ ...lab, ignored }, one, expected, given.sha256, reproduce)

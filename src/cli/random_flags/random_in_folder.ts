@@ -7,7 +7,7 @@ import { programsOf } from "../exam/program_names.ts";
 import { writeExams } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
 import type { FolderLine } from "../lab_folder/folder_line.ts";
-import { folderLineOf } from "../lab_folder/folder_line.ts";
+import { folderLineOf, OF_DUMPS } from "../lab_folder/folder_line.ts";
 import { endOfOptions } from "../lab_folder/lab_option.ts";
 import { openLabFolder } from "../lab_folder/open_folder.ts";
 import {
@@ -32,6 +32,7 @@ import { randomRuns } from "./random_runs.ts";
 const OPTIONS = [
   ...(["program", "lab", "jobs", "timeout", "names", "reference"] as const),
   ...(["count", "minutes", "seed", "list", "keep"] as const),
+  ...OF_DUMPS,
   ...OF_REPORTS,
 ] as const;
 

@@ -58,7 +58,7 @@ export function reproducedHere(
 export function folderCommand(
   name: string,
   { assay = "assay", program }: Pick<Exam, "assay" | "program">,
-  { path, flags, ignored = [] }: NonNullable<Exam["folder"]>,
+  { path, flags, ignored = [], options: others = [] }: NonNullable<Exam["folder"]>,
   scenario: string,
   { reference, steps = null }: { reference: string | null; steps?: string | null },
 ): string {
@@ -69,6 +69,7 @@ export function folderCommand(
     ["program", program],
     ...(steps === null ? [] : [["steps", steps]]),
     ...ignored.map((one) => ["ignore", one]),
+    ...others.map(({ name, value }) => [name, value]),
   ].map(([option, value = ""]) => `--${option} ${shellWord(visible(value))}`);
   const end = flags === null ? "" : ` -- ${visible(flags)}`.trimEnd();
   return `${assay} ${name} ${options.join(" ")}${end}`;
