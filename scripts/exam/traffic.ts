@@ -4,6 +4,7 @@ import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Report } from "../../src/report/schema.ts";
+import { binaryFiles } from "../fuzz/binary_files.ts";
 import { randomFiles } from "../worst/random_files.ts";
 import { formOf } from "../worst/two_files.ts";
 
@@ -115,6 +116,31 @@ async function nextDiff(draws: Draws): Promise<Attempt> {
   return { ...attempt, body: form, ...(files.layout === undefined ? { faultOf } : {}) };
 }
 
+/** Two files of a binary format. Most are damaged, and half have their format named. No reading may change the verdict of their bytes. */
+async function nextBinaryDiff(draws: Draws): Promise<Attempt> {
+  const { format, ...valid } = await binaryFiles(draws);
+  const spoiled = (bytes: Uint8Array<ArrayBuffer>) => {
+    const at = draws.below(bytes.length + 1);
+    if (at === bytes.length || draws.below(2) === 0) return damage(draws, bytes);
+    return bytes.with(at, draws.pick([0, 0xff, draws.below(256), (bytes[at] as number) + 1]));
+  };
+  const expected = draws.below(8) === 0 ? spoiled(valid.expected) : valid.expected;
+  const actual =
+    draws.below(3) === 0 ? valid.actual : spoiled(draws.pick([expected, valid.actual]));
+  const request = new Response(
+    formOf({ expected, actual, ...(draws.below(2) === 0 && { as: format }) }),
+  );
+  const headers = { "Content-Type": request.headers.get("Content-Type") ?? "" };
+  const faultOf = (report: Report): string | null => {
+    const { verdict, files } = report;
+    if (files?.read_as !== "bytes" || files.decoded_from !== undefined) return null;
+    const isUntold = files.recognised_by && !files.differences?.length && !files.faults;
+    if (isUntold) return `${verdict}, but no difference of ${files.format} is told`;
+    return faultOfVerdict(expected, actual, report);
+  };
+  return { path: "/v1/diff", headers, body: new Uint8Array(await request.arrayBuffer()), faultOf };
+}
+
 /** The next dump to verify: mostly a plain damaged one, but one in four has unusual headers and a body like JSON. */
 function nextVerify(draws: Draws, subjects: readonly Subject[]): Attempt {
   const { lab, scenario, dump } = draws.pick(subjects);
@@ -138,6 +164,7 @@ export async function bombard(
   draws: Draws,
   count: number,
   parallel: number,
+  areAllBinary = false,
 ): Promise<string[]> {
   const wrong: string[] = [];
   const right = subjects();
@@ -145,8 +172,11 @@ export async function bombard(
   const worker = async (): Promise<void> => {
     while (sent < count) {
       const number = sent++;
-      const isDiff = draws.below(5) === 0;
-      const attempt = isDiff ? await nextDiff(draws) : nextVerify(draws, right);
+      const kind = areAllBinary ? 0 : draws.below(10);
+      const attempt = await ([nextBinaryDiff, nextDiff, nextDiff][kind] ?? nextVerify)(
+        draws,
+        right,
+      );
       const { path, body, headers, faultOf } = attempt;
       const response = await fetch(url + path, { method: "POST", body, headers });
       const text = await response.text();

@@ -56,6 +56,12 @@ const SECTIONS: Readonly<Record<string, Bounded>> = {
     proto_fields: "fields of one message; several long messages share it",
     served_proto_fields: "the same over HTTP",
     waiting_elements: "elements of a list in which another order is looked for",
+    binary_values: "values of a file in a binary format",
+    served_binary_values: "the same over HTTP",
+    nested_values: "values in each other",
+    unpacked_bytes: "a packed file; one comparison unpacks eight times as much in all",
+    served_unpacked_bytes: "the same over HTTP",
+    nested_files: "files packed in each other",
   },
 };
 

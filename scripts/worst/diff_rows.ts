@@ -1,5 +1,6 @@
 import { LIMITS } from "../../src/base/limits.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
+import { BINARY_FILES } from "./binary_files.ts";
 import { randomFiles } from "./random_files.ts";
 import type { Row } from "./row.ts";
 import { formOf, type TwoFiles } from "./two_files.ts";
@@ -284,7 +285,9 @@ const RANDOM = 12;
 
 /** The most expensive comparisons of two files that we know, and random ones. */
 export const DIFF_ROWS: readonly Row[] = [
-  ...Object.entries({ ...LAYOUTS, ...OTHER_FILES }).map(([name, make]) => rowOfDiff(name, make)),
+  ...Object.entries({ ...LAYOUTS, ...OTHER_FILES, ...BINARY_FILES }).map(([name, make]) =>
+    rowOfDiff(name, make),
+  ),
   ...Array.from({ length: RANDOM }, (_, i) =>
     rowOfDiff(`random files ${i}`, () => randomFiles(new Draws({ hi: 0, lo: i }), 1_200_000)),
   ),

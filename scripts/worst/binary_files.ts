@@ -1,0 +1,67 @@
+import { gzipSync } from "node:zlib";
+import { zipSync } from "fflate";
+import { LIMITS } from "../../src/base/limits.ts";
+import type { TwoFiles } from "./two_files.ts";
+
+const VALUES = LIMITS.served_binary_values - 10;
+const LARGEST = LIMITS.diffed_dump_bytes;
+
+/** Both files, made from 0 and from 1. */
+function both(make: (side: number) => ArrayLike<number>, as?: string): () => TwoFiles {
+  return () => ({
+    expected: Uint8Array.from(make(0)),
+    actual: Uint8Array.from(make(1)),
+    ...(as !== undefined && { as }),
+  });
+}
+
+function repeated(count: number, part: (i: number) => readonly number[]): number[] {
+  return Array.from({ length: count }, (_, i) => part(i)).flat();
+}
+
+const threeBytes = (i: number) => [i >> 16, (i >> 8) & 255, i & 255];
+
+function archive(count: number, level: 0 | 6, content: (i: number) => string): Uint8Array {
+  const entries = Array.from({ length: count }, (_, i) => [`${i}`, Buffer.from(content(i))]);
+  return zipSync(Object.fromEntries(entries), { level, mtime: new Date(2020, 1, 2) });
+}
+
+/** The most expensive files of binary formats that we know. */
+export const BINARY_FILES: Record<string, () => TwoFiles> = {
+  "binary: CBOR with too many values": both(
+    (side) => [0x9f, ...repeated(LARGEST - 2, () => [side]), 0xff],
+    "cbor",
+  ),
+  "binary: CBOR with many keys in another order": both((side) => {
+    const pair = (i: number) => [0x43, ...threeBytes(side === 0 ? i : VALUES / 2 - i), side];
+    return [0xbf, ...repeated(VALUES / 2, pair), 0xff];
+  }, "cbor"),
+  "binary: CBOR with a text in a million pieces": both(
+    (side) => [0x7f, ...repeated(1e6, () => [0x61, 65 + side]), 0xff],
+    "cbor",
+  ),
+  "binary: protobuf with many messages that differ": both((side) =>
+    repeated(VALUES / 3, (i) => [10, 7, 8, side, 18, 3, ...threeBytes(i)]),
+  ),
+  "binary: DER with many integers": both((side) => [
+    0x30,
+    0x80,
+    ...repeated(VALUES, (i) => [2, 3, ...threeBytes(i + side)]),
+    0,
+    0,
+  ]),
+  "binary: a gzip bomb": both((side) => gzipSync(Buffer.alloc(2 ** 30, side))),
+  "binary: gzip around JSON numbers that moved": both((side) => {
+    const numbers = Array.from(
+      { length: LIMITS.served_unpacked_bytes / 7 - 10 },
+      (_, i) => i + side,
+    );
+    return gzipSync(JSON.stringify(numbers));
+  }),
+  "binary: zip with many entries that differ": both((side) =>
+    archive(15_000, 0, (i) => `[${i + side}]`),
+  ),
+  "binary: zip with large entries that differ": both((side) =>
+    archive(40, 6, () => `${side}\n`.repeat(LIMITS.served_unpacked_bytes / 2)),
+  ),
+};
