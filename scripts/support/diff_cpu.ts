@@ -101,6 +101,7 @@ const SHAPES: readonly Shape[] = [
   },
   {
     name: "JSON on lines, all lack a member",
+    goal: 3,
     bytes: 70,
     part: (i) => {
       const { name, ...rest } = unit(i);

@@ -1,6 +1,14 @@
 /** From this length on, comparing four bytes at a time pays for the views. */
 const LONG = 1024;
 
+interface NodeGlobals {
+  readonly Buffer?: { readonly compare: (a: Uint8Array, b: Uint8Array) => number };
+}
+
+/** Node's `memcmp`; null in other runtimes. For blocks of this size, it is several times as fast as a loop. */
+const compareAtOnce = (globalThis as NodeGlobals).Buffer?.compare ?? null;
+const BLOCK = 1 << 16;
+
 export function viewOf({ buffer, byteOffset, length }: Uint8Array): DataView {
   return new DataView(buffer, byteOffset, length);
 }
@@ -13,7 +21,8 @@ export function equalAfter(
   j: number,
   most: number,
 ): number {
-  let size = 4 * equalWords(one, i, other, j, 4, most >> 2);
+  let size = most < BLOCK ? 0 : inEqualBlocks(one, i, other, j, most);
+  size += 4 * equalWords(one, i + size, other, j + size, 4, (most - size) >> 2);
   while (size < most && one.getUint8(i + size) === other.getUint8(j + size)) size++;
   return size;
 }
@@ -28,6 +37,17 @@ export function equalBefore(
 ): number {
   let size = 4 * equalWords(one, i - 4, other, j - 4, -4, most >> 2);
   while (size < most && one.getUint8(i - size - 1) === other.getUint8(j - size - 1)) size++;
+  return size;
+}
+
+/** The bytes in the whole blocks that are equal from `i` and `j` on; 0 outside of Node. */
+function inEqualBlocks(one: DataView, i: number, other: DataView, j: number, most: number): number {
+  if (compareAtOnce === null) return 0;
+  const block = ({ buffer, byteOffset }: DataView, at: number) =>
+    new Uint8Array(buffer, byteOffset + at, BLOCK);
+  let size = 0;
+  while (size + BLOCK <= most && compareAtOnce(block(one, i + size), block(other, j + size)) === 0)
+    size += BLOCK;
   return size;
 }
 

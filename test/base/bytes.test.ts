@@ -1,0 +1,19 @@
+import { expect, test } from "vitest";
+import { equalAfter, equalBefore, viewOf } from "../../src/base/bytes.ts";
+
+const SIZE = 200_000;
+
+test.each([0, 3, 4, 65_535, 65_536, 131_073, SIZE - 1])(
+  "equal runs end at a wrong byte %i",
+  (at) => {
+    const ours = new Uint8Array(SIZE + 2).map((_, i) => i % 251).subarray(2);
+    const theirs = new Uint8Array(SIZE + 1);
+    theirs.set(ours, 1);
+    const [one, other] = [viewOf(ours), viewOf(theirs)];
+    expect(equalAfter(one, 0, other, 1, SIZE)).toBe(SIZE);
+    theirs[1 + at] = 255;
+    expect(equalAfter(one, 0, other, 1, SIZE)).toBe(at);
+    expect(equalAfter(one, 0, other, 1, at >> 1)).toBe(at >> 1);
+    expect(equalBefore(one, SIZE, other, SIZE + 1, SIZE)).toBe(SIZE - 1 - at);
+  },
+);
