@@ -109,6 +109,8 @@ function* headersIn(bytes: Uint8Array): Generator<number> {
 
 const ZLIB_LEVELS = ["the fastest", "a fast", "the default", "the best"];
 const HAS_DICTIONARY = 0x20;
+/** Deflate with the largest window. */
+const USUAL_METHOD = 0x78;
 
 export const ZLIB: BinaryFormat = {
   read(input, out) {
@@ -118,7 +120,8 @@ export const ZLIB: BinaryFormat = {
     }
     if (flags & HAS_DICTIONARY) throw new Broken(1, "it needs a dictionary");
     out.open(RECORD, 0);
-    const style = `deflate at ${ZLIB_LEVELS[flags >> 6]} level with a window of ${256 << (method >> 4)} bytes`;
+    const window = method === USUAL_METHOD ? "" : ` with a window of ${256 << (method >> 4)} bytes`;
+    const style = `deflate at ${ZLIB_LEVELS[flags >> 6]} level${window}`;
     addContent(input, out, style, "", (inflate) => inflate(input.bytes, "deflate"));
   },
 };

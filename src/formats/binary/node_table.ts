@@ -45,6 +45,8 @@ export class NodeTable {
     const row = this.size;
     this.nextName = IS_KEY;
     readKey();
+    // One first byte in eight begins a text, and nearly all real keys are texts.
+    if (this.type(row).isText) this.evidence += 3;
     this.nextName = row;
   }
 
