@@ -1,5 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
 import type { BinaryDiff, FileFault } from "../../diff/binary/binary_diff.ts";
+import type { Difference } from "../../diff/difference.ts";
 import { pathText } from "../../formats/path.ts";
 import type { Report } from "../schema.ts";
 import { diffDocument } from "./diff_document.ts";
@@ -25,13 +26,21 @@ export function binaryDocument(found: BinaryDiff): Partial<Files> {
 /** A sentence for each fault and each difference. */
 export function binaryInWords(found: BinaryDiff): string[] {
   const { diff, faults, sameContent, hasSameEntries, format } = found;
-  const each = diff.differences.map(differenceInWords);
+  // The verdict's line has the offset of the first sentence, and the bytes of a packed file have no place in the outer one.
+  const inWords = (one: Difference) => {
+    const isPlaced =
+      (one === diff.differences[0] && faults.length === 0) ||
+      one.innerOffsets ||
+      one.path.length === 0;
+    return (isPlaced ? "" : `byte ${one.offsets[1]}: `) + differenceInWords(one);
+  };
+  const each = diff.differences.map(inWords);
   // After a fault, nobody knows whether the values are the same.
   if (faults.length > 0) return [...faults.map(faultInWords), ...each];
   const [first, ...rest] = each;
   if (first === undefined) return [`the bytes differ, but no value of ${format} does`];
   if (hasSameEntries) return [`the contents are the same; ${first}`, ...rest];
-  if (sameContent === null) return diffInWords(diff);
+  if (sameContent === null) return diffInWords(diff, inWords);
   return [`both unpack to the same ${plural(sameContent, "byte")}; ${first}`, ...rest];
 }
 

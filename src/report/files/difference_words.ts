@@ -18,19 +18,22 @@ const STYLE_CHARACTERS = 90;
 /** What to do if parts come in another order. Either file may be the unsorted one. */
 export const FROM_A_MAP = "; if they come from a hash map, sort them in both programs";
 
-/** A sentence for each difference. Only the first one about an order says what to do. */
-export function diffInWords({ differences }: Pick<Diff, "differences">): string[] {
+/** A sentence for each difference. Only the first one about an order says what to do. `inWords` may add to a sentence. */
+export function diffInWords(
+  { differences }: Pick<Diff, "differences">,
+  inWords = differenceInWords,
+): string[] {
   const [first, ...rest] = differences;
   // Forms are listed last, so nothing else differs.
   // Whether an absent value is the default one depends on a schema.
   if (first?.form != null && partOfLine(first) === null && first.expected && first.actual) {
     const subject = `the spelling of ${first.piece === "lead" ? "the name " : ""}${placeInWords(first.path)}`;
     const form = first.order ? orderInWords(first, false) : spellingInWords(first, subject);
-    return [`the values are the same, but ${form}`, ...rest.map(differenceInWords)];
+    return [`the values are the same, but ${form}`, ...rest.map((one) => inWords(one))];
   }
   const advised = differences.find(({ what }) => what === "moved");
   return differences.flatMap((one) => [
-    differenceInWords(one) + (one === advised ? FROM_A_MAP : ""),
+    inWords(one) + (one === advised ? FROM_A_MAP : ""),
     ...(othersInWords(one) ?? []),
   ]);
 }
