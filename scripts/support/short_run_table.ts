@@ -30,6 +30,7 @@ export const SHORT_RUNS: readonly ShortRun[] = [
   },
   { command: "npm run docs -- docs/api.md", isWriting: true },
   { command: "node scripts/screenshots.ts docs/images verify", isWriting: true },
+  { command: "node scripts/support/build_commands.js", isWriting: true },
   { command: "npm run golden", prints: /: mismatch/, isWriting: true },
   { command: "npm run format", prints: /Checked [1-9]/, isWriting: true },
   // These change data/, after which the others would build everything again.

@@ -59,7 +59,7 @@ export const BINARY_FILES: Record<string, () => TwoFiles> = {
     return gzipSync(JSON.stringify(numbers));
   }),
   "binary: zip with many entries that differ": both((side) =>
-    archive(15_000, 0, (i) => `[${i + side}]`),
+    archive(VALUES / 10, 0, (i) => `[${i + side}]`),
   ),
   "binary: zip with large entries that differ": both((side) =>
     archive(40, 6, () => `${side}\n`.repeat(LIMITS.served_unpacked_bytes / 2)),

@@ -277,3 +277,32 @@ test("the value of a word in a log may differ", async () => {
   ).json<Report>();
   expect([verdict, files?.ignored[0]?.field]).toEqual(["match", "the value after pid="]);
 });
+
+describe("packed files", () => {
+  const packed = async (content: string | Uint8Array<ArrayBuffer>) => {
+    const stream = new Blob([content]).stream().pipeThrough(new CompressionStream("gzip"));
+    return new Uint8Array(await new Response(stream).arrayBuffer());
+  };
+  const filesWith = async (actual: Uint8Array<ArrayBuffer>) => {
+    const response = await send([
+      ["expected", await packed("[1]"), "a.gz"],
+      ["actual", actual, "b.gz"],
+    ]);
+    return (await response.json<Report>()).files;
+  };
+
+  test("are compared inside", async () => {
+    const files = await filesWith(await packed("[2]"));
+    expect(files?.differences).toMatchObject([{ path: "[0]", expected: "1", actual: "2" }]);
+  });
+
+  test("have a fault if they are cut", async () => {
+    const files = await filesWith((await packed("[2]")).slice(0, -3));
+    expect(files?.faults).toMatchObject([{ file: "actual", is_limit: false }]);
+  });
+
+  test("are unpacked up to a limit", async () => {
+    const files = await filesWith(await packed(new Uint8Array(5_000_000)));
+    expect(files?.faults).toMatchObject([{ file: "actual", is_limit: true }]);
+  });
+});

@@ -1,4 +1,5 @@
 import { Problem } from "../../base/errors.ts";
+import type { Compression, Decompress } from "../../base/pace.ts";
 import { checkDigest, type PromisedDigest, parseContentDigest, StreamedDigest } from "./digest.ts";
 
 /** How many bytes to read at a time. The default reader returns pieces of 4 KiB, which takes four times as long. */
@@ -60,6 +61,23 @@ export async function readBody(
     if (promise !== undefined) checkDigest(promise, actual);
   }
 }
+
+/** Unpacks bytes that are in memory, as carefully as a body. */
+export const decompress: Decompress = async (bytes, method, take) => {
+  const inflation = new Inflation(
+    new Intake(INFLATED, Infinity, (piece) => take(piece.slice())),
+    method,
+  );
+  try {
+    await inflation.push(bytes);
+    await inflation.finish();
+    return true;
+  } catch (error) {
+    await inflation.abort(error);
+    if (error instanceof Problem && error.code === "invalid-body") return false;
+    throw error;
+  }
+};
 
 function isGzipped(contentEncoding: string | null): boolean {
   const coding = (contentEncoding ?? "identity").trim().toLowerCase();
@@ -173,8 +191,8 @@ class Inflation {
   /** The current read. */
   private reading: Promise<Reading> | null = null;
 
-  constructor(intake: Intake) {
-    const { readable, writable } = new DecompressionStream("gzip");
+  constructor(intake: Intake, method: Compression = "gzip") {
+    const { readable, writable } = new DecompressionStream(method);
     this.writer = writable.getWriter();
     this.reader = readable.getReader({ mode: "byob" });
     this.intake = intake;

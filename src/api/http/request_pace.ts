@@ -2,6 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS, RATE_PERIOD_SECONDS } from "../../base/limits.ts";
 import type { Pace } from "../../base/pace.ts";
 import { Pieces } from "../../base/work.ts";
+import { decompress } from "./body.ts";
 import { type Claim, type Pool, Scheduler, SILENT_MS, Task } from "./scheduler.ts";
 
 const scheduler = new Scheduler();
@@ -35,6 +36,7 @@ const TRANSFER_MS = 10_000;
  */
 export class RequestPace implements Pace {
   readonly isServed = true;
+  readonly decompress = decompress;
   readonly pieces = new Pieces();
   readonly diagnosis_work: number | undefined;
   /** How many pieces of work have ended. */

@@ -43,6 +43,8 @@ interface Shared {
   readonly ofEntries: readonly string[];
 }
 
+/** What it costs to recognise and compare two packed files, however small they are. */
+const UNITS_OF_A_PAIR = 1000;
 const SIDES = ["expected", "actual"] as const;
 
 /** Compares two different files in a binary format, if they have one. Throws NothingCompared. */
@@ -161,6 +163,7 @@ class Comparison {
       if (this.faults.length < LIMITS.listed_elements)
         this.faults.push({ ...fault, offset, path: whole });
     };
+    if (shared.pace?.pieces.isFull(UNITS_OF_A_PAIR)) await shared.pace.pause();
     const files: Uint8Array[] = [];
     for (const [i, file] of SIDES.entries()) {
       try {

@@ -1,4 +1,4 @@
-import { concatenated } from "../../base/bytes.ts";
+import { enlarged } from "../../base/memory.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { Broken } from "./broken.ts";
@@ -105,21 +105,19 @@ function takesBreak(input: Cursor): boolean {
   return isBreak;
 }
 
-/** The pieces of a string of indefinite length. */
+/** The pieces of a string of indefinite length. There may be millions, so none gets an array of its own. */
 function readChunks(input: Cursor, major: number): Uint8Array {
-  // Copies instead of a view for each piece, of which there may be millions.
-  const blocks: Uint8Array[] = [];
-  let pieces: Uint8Array[] = [];
+  let [joined, size] = [new Uint8Array(16), 0];
   while (!takesBreak(input)) {
     const start = input.at;
     const first = input.byte();
     if (first >> 5 !== major) throw new Broken(start, "a piece of a string has another type");
-    pieces.push(input.take(readArgument(input, first & 31, start)));
-    if (pieces.length < 1024) continue;
-    blocks.push(concatenated(pieces));
-    pieces = [];
+    let at = input.skip(readArgument(input, first & 31, start));
+    const needed = size + input.at - at;
+    if (needed > joined.length) joined = enlarged(joined, 2 * needed);
+    while (at < input.at) joined[size++] = input.bytes[at++] as number;
   }
-  return concatenated([...blocks, ...pieces]);
+  return joined.subarray(0, size);
 }
 
 /** A bignum is the same value as any other integer. */

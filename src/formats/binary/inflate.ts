@@ -1,6 +1,6 @@
 import { concatenated } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { Pace } from "../../base/pace.ts";
+import type { Decompress, Pace } from "../../base/pace.ts";
 import { Broken, TooLarge } from "./broken.ts";
 import type { Inflate } from "./node_type.ts";
 
@@ -19,40 +19,46 @@ export function inflaterFor(pace: Pace | undefined): Inflate {
     left -= bytes;
     if (left < 0)
       throw new TooLarge(0, `the files unpack to more than ${mib(FILES * most)} in all`);
-    if (pace?.pieces.isFull(bytes >>> 5)) await pace.pause();
+    if (pace?.pieces.isFull(bytes >>> 3)) await pace.pause();
   };
   return async (bytes, method) => {
     await spend(BYTES_OF_A_START);
-    const { readable, writable } = new DecompressionStream(method);
-    const [reader, writer] = [readable.getReader(), writable.getWriter()];
-    // A fault also reaches the reader, which reports it.
-    const writing = feed(bytes, writer).catch(() => {});
     const pieces: Uint8Array[] = [];
-    try {
-      for (let size = 0; ; ) {
-        const { done, value } = await reader.read().catch(damaged);
-        if (done) return concatenated(pieces);
-        size += value.length;
-        if (size > most) throw new TooLarge(0, `it unpacks to more than ${mib(most)}`);
-        pieces.push(value);
-        await spend(value.length);
-      }
-    } finally {
-      void Promise.allSettled([reader.cancel(), writing]);
-    }
+    let size = 0;
+    const isWhole = await (pace?.decompress ?? decompress)(bytes, method, async (piece) => {
+      size += piece.length;
+      if (size > most) throw new TooLarge(0, `it unpacks to more than ${mib(most)}`);
+      pieces.push(piece);
+      await spend(piece.length);
+    });
+    if (isWhole) return concatenated(pieces);
+    // Each platform words its errors in its own way, and a report must be the same on all.
+    throw new Broken(0, "the compressed data is damaged, cut off, or followed by other bytes");
   };
 }
+
+/** For a decoder that takes no more input while its output waits, as in Node and in browsers. */
+const decompress: Decompress = async (bytes, method, take) => {
+  const { readable, writable } = new DecompressionStream(method);
+  const reader = readable.getReader();
+  // A fault also reaches the reader, which reports it.
+  const writing = feed(bytes, writable.getWriter()).catch(() => {});
+  try {
+    for (;;) {
+      const read = await reader.read().catch(() => null);
+      if (read === null || read.done) return read !== null;
+      await take(read.value);
+    }
+  } finally {
+    void Promise.allSettled([reader.cancel(), writing]);
+  }
+};
 
 async function feed(bytes: Uint8Array, writer: WritableStreamDefaultWriter): Promise<void> {
   for (let at = 0; at < bytes.length; at += PIECE_BYTES) {
     await writer.write(bytes.subarray(at, at + PIECE_BYTES));
   }
   await writer.close();
-}
-
-/** Each platform words its errors in its own way, and a report must be the same on all. */
-function damaged(): never {
-  throw new Broken(0, "the compressed data is damaged, cut off, or followed by other bytes");
 }
 
 function mib(bytes: number): string {

@@ -1,3 +1,5 @@
+import type { Compression } from "../../base/pace.ts";
+
 /** What nodes of one kind have in common. */
 export interface NodeType {
   /** Absent for a value. */
@@ -33,10 +35,7 @@ export interface NodeType {
 export type Value = number | bigint | string | Uint8Array | Packed;
 
 /** Unpacks with the platform's decoder, within the limits. Throws Broken. */
-export type Inflate = (
-  bytes: Uint8Array,
-  method: "gzip" | "deflate" | "deflate-raw",
-) => Promise<Uint8Array>;
+export type Inflate = (bytes: Uint8Array, method: Compression) => Promise<Uint8Array>;
 
 /** A file in the file. It is only unpacked if its bytes differ, and then compared in its own format. */
 export interface Packed {
