@@ -59,8 +59,10 @@ const SECTIONS: Readonly<Record<string, Bounded>> = {
     binary_values: "values of a file in a binary format",
     served_binary_values: "the same over HTTP",
     nested_values: "values in each other",
-    unpacked_bytes: "a packed file; one comparison unpacks eight times as much in all",
+    unpacked_bytes: "a packed file, unpacked",
     served_unpacked_bytes: "the same over HTTP",
+    all_unpacked_bytes: "all that one comparison unpacks",
+    served_all_unpacked_bytes: "the same over HTTP",
     nested_files: "files packed in each other",
   },
 };

@@ -6,19 +6,17 @@ import type { Inflate } from "./node_type.ts";
 
 /** A decoder turns each piece into up to 1000 times as many bytes at once, before we can count them. */
 const PIECE_BYTES = 4096;
-/** Starting a decoder takes as long as unpacking this many bytes. */
-const BYTES_OF_A_START = 16 * 1024;
-/** All that one comparison unpacks may be so many times the largest file. */
-const FILES = 8;
+/** Starting a decoder counts as this many bytes, so that empty files have a limit too. */
+const BYTES_OF_A_START = 4096;
 
 /** Unpacks for one comparison, in memory and within its limits. */
 export function inflaterFor(pace: Pace | undefined): Inflate {
   const most = pace?.isServed ? LIMITS.served_unpacked_bytes : LIMITS.unpacked_bytes;
-  let left = FILES * most;
+  const inAll = pace?.isServed ? LIMITS.served_all_unpacked_bytes : LIMITS.all_unpacked_bytes;
+  let left = inAll;
   const spend = async (bytes: number) => {
     left -= bytes;
-    if (left < 0)
-      throw new TooLarge(0, `the files unpack to more than ${mib(FILES * most)} in all`);
+    if (left < 0) throw new TooLarge(0, `the files unpack to more than ${mib(inAll)} in all`);
     if (pace?.pieces.isFull(bytes >>> 3)) await pace.pause();
   };
   return async (bytes, method) => {

@@ -27,7 +27,8 @@ export const JSON_FORMAT: Format = {
     const isLines = scans.some(({ texts }) => texts.length > 1);
     const treeOf = (scan: JsonScan) => new JsonTree(scan, isLines, linesBefore);
     const trees = [treeOf(ours), treeOf(theirs)] as const;
-    const isOneStep = !isLines && !trees.some(hasLines);
+    const isAsked = [...selection.ignored, ...selection.only].some(isInFirstLine);
+    const isOneStep = isAsked && !isLines && !trees.some(hasLines);
     return { trees, selection: isOneStep ? inOneStep(selection) : selection, broken, hasText };
   },
 };
