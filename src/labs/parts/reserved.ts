@@ -63,6 +63,8 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "only",
   "as",
   "tolerance",
+  "proto",
+  "message",
 ]);
 
 /** Flags that say what a program prints (conformance/README.md). Parameters can't use them. */
