@@ -205,9 +205,25 @@ function checkFindings(
       (one !== null && other !== null && one.holder !== other.holder) ||
       (what !== "different" && isOfOtherShape(path, has, lacks)) ||
       isOtherAround(path, [expected, read]) ||
-      keyed?.differences.some((one) => one.path === path && one.what !== what);
+      keyed?.differences.some((one) => one.path === path && one.what !== what) ||
+      isExchanged(difference, keyed?.differences ?? [], has);
     doubts.check(`element: ${what}`, isThere || isOther === true, difference);
   }
+}
+
+/** A list that gains an element and loses another keeps its length. The told element must be in the file that is said to have it. */
+function isExchanged(
+  told: KeyedDifference,
+  all: readonly KeyedDifference[],
+  has: Reading,
+): boolean {
+  const list = ({ path }: KeyedDifference) => /^(.*)\[\d+\]$/s.exec(path)?.[1];
+  const opposite = { added: "missing", missing: "added", different: null }[told.what];
+  return (
+    list(told) !== undefined &&
+    all.some((one) => one.what === opposite && list(one) === list(told)) &&
+    isShownAs(leafNamed(has, told.path), told.actual ?? told.expected)
+  );
 }
 
 /** `ships[id=7].body.@0x0c` are the bytes behind the last field of `body`. The offset is that of the first file that has them. */

@@ -86,11 +86,13 @@ export function isPlace(
     (leaf) => leaf.ignored === null && leaf.end <= (actual?.start ?? right),
   );
   const from = isOther ? (before?.end ?? 0) : first.from;
-  // An element after the expected end may begin with ignored fields.
+  // An element after the expected end may begin with ignored fields, and the unused bits after them.
   const skipped = leaves.filter(
     ({ start, end }) => offset <= start && start < Math.min(end, right),
   );
-  const isWhole = skipped[0]?.start === offset && skipped.every(({ ignored }) => ignored !== null);
+  const isWhole =
+    skipped[0]?.start === offset &&
+    skipped.every(({ ignored, isUnused }) => ignored !== null || isUnused);
   if (expected === null && isWhole) return true;
   if (actual?.kind?.is === "bits") return actual.start <= offset && offset < actual.end;
   const isUnreadable = actual?.kind === null && actual.path !== null;
