@@ -13,12 +13,12 @@
  */
 import { costOf, heldBy } from "./worst/costs.ts";
 import { CROWDS } from "./worst/crowds.ts";
-import { DIFF_ROWS } from "./worst/diff_rows.ts";
+import { BINARY_ROWS, DIFF_ROWS } from "./worst/diff_rows.ts";
 import { LAB_ROWS } from "./worst/lab_rows.ts";
 import { AT_ONCE, AT_ONCE_MB, GOALS, type Row, times } from "./worst/row.ts";
 import { stopKept } from "./worst/started_oracle.ts";
 
-const ROWS = [...LAB_ROWS, ...DIFF_ROWS];
+const ROWS = [...LAB_ROWS, ...DIFF_ROWS, ...BINARY_ROWS];
 
 const wanted = process.argv[2] ?? "";
 let missed = 0;

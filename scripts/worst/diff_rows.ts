@@ -285,10 +285,12 @@ const RANDOM = 12;
 
 /** The most expensive comparisons of two files that we know, and random ones. */
 export const DIFF_ROWS: readonly Row[] = [
-  ...Object.entries({ ...LAYOUTS, ...OTHER_FILES, ...BINARY_FILES }).map(([name, make]) =>
-    rowOfDiff(name, make),
-  ),
+  ...Object.entries({ ...LAYOUTS, ...OTHER_FILES }).map(([name, make]) => rowOfDiff(name, make)),
   ...Array.from({ length: RANDOM }, (_, i) =>
     rowOfDiff(`random files ${i}`, () => randomFiles(new Draws({ hi: 0, lo: i }), 1_200_000)),
   ),
 ];
+
+export const BINARY_ROWS: readonly Row[] = Object.entries(BINARY_FILES).map(([name, make]) =>
+  rowOfDiff(name, make),
+);
