@@ -107,6 +107,9 @@ export async function compareRaw(
   };
 }
 
+/** Some 30 milliseconds. */
+const STEPS_BESIDE_A_FORMAT = LIMITS.align_steps / 64;
+
 /** Takes the `changes` of lines if there are any. Otherwise it searches the bytes, unless the format has found another order. */
 function* aligningRaw(
   text: FormatDiff | null,
@@ -114,9 +117,11 @@ function* aligningRaw(
   { map, expected, actual }: Pick<Alignable, "map" | "expected" | "actual">,
   pace: Pace | undefined,
 ): Work<Alignment | NoAlignment> {
-  const search = aligningFields(map, expected, actual, alignmentLimits(pace?.diagnosis_work));
-  if (text === null) return yield* search;
+  const limits = alignmentLimits(pace?.diagnosis_work);
+  if (text === null) return yield* aligningFields(map, expected, actual, limits);
   // The format has told the differences, so a long search would add little.
+  const steps = Math.min(limits.steps, STEPS_BESIDE_A_FORMAT);
+  const search = aligningFields(map, expected, actual, { ...limits, steps });
   const isShort = Math.max(expected.length, actual.length) <= LIMITS.ordered_bytes;
   if (changes === undefined) {
     const isOrder = text.diff.differences.some(({ order }) => order !== null);
