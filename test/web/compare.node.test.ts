@@ -42,7 +42,9 @@ async function openCompare(): Promise<Page> {
 }
 
 describe("two files", () => {
-  test("are read by a chosen .proto file and message, which the link holds", async () => {
+  test("are read by a chosen .proto file and message, which the link holds", {
+    tags: "deep",
+  }, async () => {
     const page = await openCompare();
     await dropFiles(page, { "a.bin": Uint8Array.of(8, 3), "b.bin": Uint8Array.of(8, 5) });
     await page.locator("details.pair summary").click();
@@ -123,7 +125,9 @@ describe("two files", () => {
     await page.getByText("road.ksy isn't imported; expected one layout and").waitFor();
   });
 
-  test("get names from a layout that is written beside them, while the user types", async () => {
+  test("get names from a layout that is written beside them, while the user types", {
+    tags: "deep",
+  }, async () => {
     const page = await openCompare();
     await dropFiles(page, { "a.bin": RIGHT, "b.bin": WRONG });
     await page.getByRole("button", { name: "Write a layout" }).click();

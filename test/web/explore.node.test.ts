@@ -291,7 +291,9 @@ describe("a run", () => {
     await settled(page);
   };
 
-  test("never moves its picture or its player while somebody steps through it", async () => {
+  test("never moves its picture or its player while somebody steps through it", {
+    tags: "deep",
+  }, async () => {
     const page = await open("#explore?lab=raft&scenario=A");
     await caption(page).getByText(TIMEOUT).waitFor();
     await page.getByText("Node 1: role Follower → Candidate").waitFor();
@@ -468,7 +470,9 @@ describe("a run", () => {
     expect(await violations(page)).toEqual([]);
   });
 
-  test("takes a request by mouse or key, but only at the leader that gets it", async () => {
+  test("takes a request by mouse or key, but only at the leader that gets it", {
+    tags: "deep",
+  }, async () => {
     const outage = ["0,1", "1,0", "1,2", "2,1"].map((link) => `393,800,${link}`).join();
     const run = `#explore?lab=raft&seed=42&nodes=3&rounds=1000&proposals=5&outage=${outage}`;
     const page = await open(`${run}&tick=300`);

@@ -208,7 +208,9 @@ describe("the specification", () => {
 });
 
 describe("a dropped file", () => {
-  test("is kept until the scripts run, then recognised; the user can change its scenario", async () => {
+  test("is kept until the scripts run, then recognised; the user can change its scenario", {
+    tags: "deep",
+  }, async () => {
     const { page, run } = await openWaiting();
     await dropFile(page, "dump.bin", WRONG);
     await page.getByText("Your file is kept until the page is ready.").waitFor();
