@@ -293,7 +293,9 @@ describe("two files", () => {
     expect(await page.getByText("also missing: l[2]").count()).toBe(1);
   });
 
-  test("have the same names in the verdict and the tree; numbers that are off by one get a hint", async () => {
+  test("have the same names in the verdict and the tree; numbers that are off by one get a hint", {
+    tags: "deep",
+  }, async () => {
     const page = await openCompare();
     const layout = `meta: { id: bank, endian: le }
 seq: [{ id: accounts, type: account, repeat: eos, -assay-key: id }]

@@ -54,7 +54,7 @@ test("one cause is open and quotes its rule, and a listing has its own cause", {
 });
 
 describe("from the verdict to the run", () => {
-  test("each picture has the differing value at its node", async () => {
+  test("each picture has the differing value at its node", { tags: "deep" }, async () => {
     const page = await open("#explore?lab=raft&scenario=A&bug=vote-cleared-on-append");
     const values = page.locator(".node:has(.halo) .value");
     await values.first().waitFor();

@@ -41,7 +41,9 @@ describe("the space-time diagram", () => {
     return decodeURIComponent(address.slice(address.indexOf(",") + 1));
   }
 
-  test("is that of trace, and keeps the window of a link until the tick leaves it", async () => {
+  test("is that of trace, and keeps the window of a link until the tick leaves it", {
+    tags: "deep",
+  }, async () => {
     const page = await open("#explore?lab=zab&scenario=A&tick=168&from=160&until=180");
     await heading(page, "Space-time diagram, ticks 160 to 179").waitFor();
     const scenario = scenarioById(findLab("zab"), "A");
@@ -330,7 +332,7 @@ describe("a run", () => {
     expect(await violations(page)).toEqual([]);
   });
 
-  test("shows long logs of seven nodes without cutting off a word", async () => {
+  test("shows long logs of seven nodes without cutting off a word", { tags: "deep" }, async () => {
     const page = await open("#explore?lab=raft&seed=1&nodes=7&rounds=800&proposals=120&tick=790");
     const cells = page.locator(".logs .row > *");
     await page.locator(".logs .entry", { hasText: "cmd-115" }).nth(6).waitFor();

@@ -309,7 +309,9 @@ describe("a dropped file", () => {
     await page.locator(".verdict.mismatch").waitFor();
   });
 
-  test("whose count contradicts its own bytes is called impossible, not another run", async () => {
+  test("whose count contradicts its own bytes is called impossible, not another run", {
+    tags: "deep",
+  }, async () => {
     const page = await open("#verify?lab=raft&scenario=A");
     await dropFile(page, "dump.bin", dumpWith(published(raft, "A")).with(8, 200));
     const why = page.getByRole("region", { name: "Why" });
