@@ -14,10 +14,6 @@ export class GrowingRow {
     return this.room[index] as number;
   }
 
-  set(index: number, value: number): void {
-    this.room[index] = value;
-  }
-
   /** All of them. The next `push` may free them. */
   get values(): Int32Array {
     return this.room.subarray(0, this.size);

@@ -1,6 +1,6 @@
+import { IntegerRows } from "../../base/integer_rows.ts";
 import { firstOf } from "../../base/search.ts";
 import type { FieldSteps } from "../../formats/dump/field_source.ts";
-import { IntegerRows } from "./integer_rows.ts";
 
 /** A repeat of a dump, with the elements that are in the table. */
 export interface Repeat {

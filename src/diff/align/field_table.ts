@@ -1,3 +1,4 @@
+import { IntegerRows } from "../../base/integer_rows.ts";
 import { firstOf } from "../../base/search.ts";
 import { Pieces, type Work } from "../../base/work.ts";
 import type { Leaf } from "../../formats/dump/field_map.ts";
@@ -7,7 +8,6 @@ import {
   UNITS_OF_A_FIELD,
 } from "../../formats/dump/field_source.ts";
 import { type Element, ElementTable } from "./element_table.ts";
-import { IntegerRows } from "./integer_rows.ts";
 
 /** Offsets of a dump, both included, whose surroundings a table must contain. */
 export interface Extent {

@@ -128,7 +128,7 @@ export class BinaryTree implements Tree {
     } else {
       if (typeof value === "string") into.add(A_WORD);
       // All digits, so that a float is the same as the integer of its value.
-      const isWhole = typeof value === "number" && Number.isInteger(value) && value !== 0;
+      const isWhole = typeof value === "number" && Number.isInteger(value);
       const text = isWhole && !Number.isSafeInteger(value) ? `${BigInt(value)}` : numberText(value);
       for (let i = 0; i < text.length; i++) into.add(text.charCodeAt(i));
     }

@@ -1,3 +1,4 @@
+import { viewOf } from "../../base/bytes.ts";
 import { plural } from "../../base/text/plural.ts";
 import { Broken } from "./broken.ts";
 
@@ -13,7 +14,7 @@ export class Cursor {
     this.bytes = bytes;
     this.at = at;
     this.end = end;
-    this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+    this.view = viewOf(bytes);
   }
 
   get isAtEnd(): boolean {

@@ -1,4 +1,5 @@
 import { concatenated } from "../../base/bytes.ts";
+import { METADATA, METADATA_TEXT } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { Broken, TooLarge } from "./broken.ts";
 import type { Cursor } from "./cursor.ts";
@@ -8,8 +9,6 @@ import { CONTENT, type Inflate, type NodeType } from "./node_type.ts";
 /** gzip (RFC 1952) and zlib (RFC 1950): a header, and the content with its checksum, which the decoder checks. */
 
 const RECORD: NodeType = { shape: "record" };
-const PLAIN: NodeType = { isMetadata: true };
-const TEXT: NodeType = { isMetadata: true, isText: true };
 const DEFLATE = 8;
 
 const [IS_TEXT, HAS_CHECKSUM, HAS_EXTRA, HAS_NAME, HAS_COMMENT, RESERVED] = [1, 2, 4, 8, 16, 0xe0];
@@ -39,14 +38,16 @@ export const GZIP: BinaryFormat = {
     const style = flags & HAS_CHECKSUM ? "a header with a checksum" : "a header without a checksum";
     out.member("gzip_header").open({ ...RECORD, style }, 0);
     // Its byte has other flags too, so its span is empty.
-    out.member("is_text").value(PLAIN, 3, 3, String((flags & IS_TEXT) !== 0));
-    out.member("mtime").value(PLAIN, 4, 8, input.uint(4, true));
+    out.member("is_text").value(METADATA, 3, 3, String((flags & IS_TEXT) !== 0));
+    out.member("mtime").value(METADATA, 4, 8, input.uint(4, true));
     const [level, system] = [input.byte(), input.byte()];
     const name = SYSTEMS[system];
-    out.member("os").value(PLAIN, 9, 10, name === undefined ? `${system}` : `${system} (${name})`);
+    out
+      .member("os")
+      .value(METADATA, 9, 10, name === undefined ? `${system}` : `${system} (${name})`);
     if (flags & HAS_EXTRA) {
       const extra = input.take(input.uint(2, true));
-      out.member("extra").value(PLAIN, 10, input.at, extra);
+      out.member("extra").value(METADATA, 10, input.at, extra);
     }
     const fileName = flags & HAS_NAME ? readText(input, out, "name") : "";
     if (flags & HAS_COMMENT) readText(input, out, "comment");
@@ -62,7 +63,7 @@ function readText(input: Cursor, out: NodeTable, name: string): string {
   const start = input.at;
   while (input.byte() !== 0);
   const text = input.bytes.subarray(start, input.at - 1);
-  out.member(name).value(TEXT, start, input.at, text);
+  out.member(name).value(METADATA_TEXT, start, input.at, text);
   return new TextDecoder().decode(text);
 }
 

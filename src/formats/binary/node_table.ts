@@ -1,4 +1,4 @@
-import { GrowingRow } from "../../base/growing_row.ts";
+import { IntegerRows } from "../../base/integer_rows.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { TooLarge } from "./broken.ts";
 import type { NodeType, Value } from "./node_type.ts";
@@ -8,6 +8,8 @@ export const TOP = 0;
 const TOP_TYPE: NodeType = { shape: "list" };
 /** In place of a name: the row is the key of the next part, and no part itself. */
 const IS_KEY = -1;
+/** The columns of a node. AFTER is the row after its parts. FROM is where its value begins if that ends with the node, or else -1. */
+const [START, END, AFTER, FROM] = [0, 1, 2, 3];
 
 /** The nodes that a reader finds in one file, each before its parts. A node is a row. */
 export class NodeTable {
@@ -17,14 +19,12 @@ export class NodeTable {
    * all formats share. A reader adds what only it can tell, such as a length that fits exactly.
    */
   evidence = 0;
-  private size = 0;
   private readonly mostNodes: number;
   private readonly types: NodeType[] = [];
   /** A name, the row of a key, or IS_KEY. */
   private readonly names: (string | number)[] = [];
   private readonly values: (Value | null)[] = [];
-  /** For each row its start and end, the row after its parts, and where its bytes begin if they reach to its end. */
-  private readonly places = new GrowingRow();
+  private readonly places = new IntegerRows(FROM + 1);
   private readonly opened: number[] = [];
   private nextName: string | number = "";
 
@@ -32,6 +32,10 @@ export class NodeTable {
     this.bytes = bytes;
     this.mostNodes = mostNodes;
     this.open(TOP_TYPE, 0);
+  }
+
+  private get size(): number {
+    return this.places.size;
   }
 
   /** Names the next node, which is a member of a record. */
@@ -75,8 +79,8 @@ export class NodeTable {
   /** `type` replaces the first one, if the style only shows at the end. */
   close(end: number, type?: NodeType): void {
     const row = this.opened.pop() as number;
-    this.places.set(4 * row + 1, end);
-    this.places.set(4 * row + 2, this.size);
+    this.places.set(row, END, end);
+    this.places.set(row, AFTER, this.size);
     if (type !== undefined) this.types[row] = type;
     if (row !== TOP && this.size > row + 1) this.evidence += 2;
   }
@@ -93,8 +97,8 @@ export class NodeTable {
     const { size, evidence, nextName, opened } = this;
     const depth = opened.length;
     return () => {
-      Object.assign(this, { size, evidence, nextName });
-      this.places.size = 4 * size;
+      Object.assign(this, { evidence, nextName });
+      this.places.size = size;
       opened.length = depth;
     };
   }
@@ -104,11 +108,11 @@ export class NodeTable {
   }
 
   start(row: number): number {
-    return this.places.at(4 * row);
+    return this.places.get(row, START);
   }
 
   end(row: number): number {
-    return this.places.at(4 * row + 1);
+    return this.places.get(row, END);
   }
 
   /** A name, or the row of a key. */
@@ -118,13 +122,13 @@ export class NodeTable {
 
   /** null for a record or list. */
   valueOf(row: number): Value | null {
-    const from = this.places.at(4 * row + 3);
+    const from = this.places.get(row, FROM);
     return from < 0 ? (this.values[row] ?? null) : this.bytes.subarray(from, this.end(row));
   }
 
   parts(row: number, most = Infinity): number[] {
     const parts: number[] = [];
-    const after = (at: number) => this.places.at(4 * at + 2);
+    const after = (at: number) => this.places.get(at, AFTER);
     for (let at = row + 1; at < after(row) && parts.length < most; at = after(at)) {
       if (this.names[at] !== IS_KEY) parts.push(at);
     }
@@ -135,16 +139,16 @@ export class NodeTable {
     const row = this.size;
     if (row > this.mostNodes)
       throw new TooLarge(start, `it has more than ${this.mostNodes} values`);
-    this.size++;
     this.types[row] = type;
     this.names[row] = this.nextName;
     this.values[row] = value;
     this.nextName = "";
     const { places } = this;
-    places.push(start);
-    places.push(end);
-    places.push(row + 1);
-    places.push(from);
+    places.add();
+    places.set(row, START, start);
+    places.set(row, END, end);
+    places.set(row, AFTER, row + 1);
+    places.set(row, FROM, from);
     return row;
   }
 }

@@ -1,11 +1,10 @@
-import { phrases } from "./archive.ts";
+import { METADATA_TEXT, phrases } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { Broken } from "./broken.ts";
 import type { NodeTable } from "./node_table.ts";
 import { CONTENT, type NodeType } from "./node_type.ts";
 
 const BLOCK: NodeType = { shape: "record" };
-const TEXT: NodeType = { isText: true, isMetadata: true };
 const BEGIN = /^-----BEGIN ([ -~]{0,200}?)-----(?=[ \t]*[\r\n])/gm;
 /** Those of RFC 1421, which OpenSSL's old encrypted keys have. An empty line follows them. */
 const FIRST_HEADER = /[ \t]*\r?\n[\w-]+:/y;
@@ -40,7 +39,7 @@ function find(pattern: RegExp, text: string, from: number): RegExpExecArray | nu
 function addText(out: NodeTable, name: string, start: number, end: number): void {
   const bytes = out.bytes.subarray(start, end);
   const text = bytes.filter((byte, i) => byte !== 0x0d || bytes[i + 1] !== 0x0a);
-  if (start < end) out.member(name).value(TEXT, start, end, text);
+  if (start < end) out.member(name).value(METADATA_TEXT, start, end, text);
 }
 
 /** Returns where the block's last line ends. */

@@ -1,3 +1,4 @@
+import { viewOf } from "../../../base/bytes.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import { plural } from "../../../base/text/plural.ts";
 import type { Fault } from "../../tree.ts";
@@ -39,7 +40,7 @@ export class Wire {
 
   constructor(bytes: Uint8Array) {
     this.bytes = bytes;
-    this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+    this.view = viewOf(bytes);
   }
 
   /** Visits the records of a message, up to its fault. */

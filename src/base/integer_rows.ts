@@ -1,4 +1,4 @@
-import { enlarged, releaseLarge } from "../../base/memory.ts";
+import { enlarged, releaseLarge } from "./memory.ts";
 
 const FIRST_ROWS = 64;
 
