@@ -7,7 +7,7 @@ import { splitAs } from "../formats/pasted/encodings.ts";
 export interface NamedFile {
   readonly name: string;
   readonly bytes: Uint8Array;
-  /** The user has pasted it in place of a file, so it is decoded whatever `as` is. */
+  /** The user pasted this text instead of giving a file, so it is always decoded. */
   readonly isPasted?: boolean;
 }
 

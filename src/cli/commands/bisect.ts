@@ -35,7 +35,8 @@ In dumps that are JSON, it looks past members in another order, to the first wro
   --reference CMD       for a lab in a folder: the program that gives the right states. Both need --dump-after.
                         Without it, recorded digests tell the first wrong step, but not its fields.
   --steps N             for a lab in a folder: how many steps the run has. Needed if no program has --digests.
-  --ignore NAME         for a lab in a folder: what may differ, as for assay diff. So are --tolerance, --as, --proto and --message
+  --ignore NAME         for a lab in a folder: what may differ, as for assay diff
+                        --tolerance, --as, --proto and --message apply too
   --timeout SECONDS     for each run of the program (default 60)
   --format F, --output FILE, --color WHEN   as for assay exam
 `;

@@ -8,7 +8,7 @@ import type { FormatNote } from "../files/format_diff.ts";
 export interface FileFault extends BinaryFault {
   readonly file: "expected" | "actual";
   readonly format: string;
-  /** Of the packed file; null if the fault is in the file itself. */
+  /** The path of the packed file; null if the fault is in the file itself. */
   readonly path: Path | null;
 }
 

@@ -5,7 +5,7 @@ import { type ReadFile, readFile } from "../../formats/binary/binary_tree.ts";
 import { TOP } from "../../formats/binary/node_table.ts";
 import type { Candidate, Sign } from "../../formats/index.ts";
 
-/** Files that nothing but their parsing tells apart from chance need so many bits of evidence. scripts/wrong_guesses.ts measures the errors. */
+/** Without a magic or a file name, a format needs this much evidence. scripts/wrong_guesses.ts measures the errors. */
 const SURE = 20;
 /** With fewer bits, the format isn't even suggested. */
 const POSSIBLE = 8;

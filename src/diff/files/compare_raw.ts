@@ -107,7 +107,7 @@ export async function compareRaw(
   };
 }
 
-/** Some 30 milliseconds. */
+/** The whole search can take seconds, which is too long for files that a format has already explained. */
 const STEPS_BESIDE_A_FORMAT = LIMITS.align_steps / 64;
 
 /** Takes the `changes` of lines if there are any. Otherwise it searches the bytes, unless the format has found another order. */

@@ -29,7 +29,7 @@ export interface NamedParts {
   readonly tolerance?: Tolerance;
   /** The format that the user has named. */
   readonly as?: string | undefined;
-  /** Reads that format in place of its own reader, because it knows a schema. */
+  /** A reader that knows the user's schema. It replaces the usual reader of that format. */
   readonly reader?: BinaryFormat;
   /** Their endings may tell the format. */
   readonly fileNames?: readonly [expected: string, actual: string];

@@ -16,7 +16,8 @@ export function inflaterFor(pace: Pace | undefined): Inflate {
   let left = inAll;
   const spend = async (bytes: number) => {
     left -= bytes;
-    if (left < 0) throw new TooLarge(0, `the files unpack to more than ${mib(inAll)} in all`);
+    if (left < 0)
+      throw new TooLarge(0, `unpacking has reached its limit of ${mib(inAll)} for one comparison`);
     if (pace?.pieces.isFull(bytes >>> 3)) await pace.pause();
   };
   return async (bytes, method) => {

@@ -14,7 +14,7 @@ export const MSGPACK: BinaryFormat = {
 
 type Family = "word" | "uint" | "int" | "float" | "str" | "bin" | "ext" | "array" | "map";
 
-/** What a first byte says. */
+/** The meaning of a value's first byte. */
 interface Head {
   readonly family: Family;
   /** The bytes of the number or length that follows; 0 if the first byte holds it. */

@@ -15,7 +15,7 @@ const [START, END, AFTER, FROM] = [0, 1, 2, 3];
 export class NodeTable {
   readonly bytes: Uint8Array;
   /**
-   * Bits against chance: random bytes would pass all checks so far with a probability of about 2^-evidence. The table counts what
+   * A rough score, in bits, for how unlikely it is that other bytes parse this far. It is no measured probability. The table counts what
    * all formats share. A reader adds what only it can tell, such as a length that fits exactly.
    */
   evidence = 0;

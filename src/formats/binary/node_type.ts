@@ -6,8 +6,8 @@ export interface NodeType {
   readonly shape?: "record" | "list";
   /**
    * How it is written, where the format has a choice. It completes "is written as …": "float64", "a list of indefinite length". Lengths
-   * in their shortest form must give the same style, whatever they count. Of its phrases between commas, a report leaves out those that
-   * both files have.
+   * in their shortest form must give the same style, whatever they count. Commas separate its phrases. After the first, a report leaves out
+   * the phrases that both files have.
    */
   readonly style?: string;
   /** Where other members stand between this list's elements. It completes "is written as …", and `--ignore 'member order'` covers it. */
@@ -37,7 +37,7 @@ export type Value = number | bigint | string | Uint8Array | Packed;
 /** Unpacks with the platform's decoder, within the limits. Throws Broken. */
 export type Inflate = (bytes: Uint8Array, method: Compression) => Promise<Uint8Array>;
 
-/** A file in the file. It is only unpacked if its bytes differ, and then compared in its own format. */
+/** A file in the file. It is compared in its own format. If both have equal bytes and aren't scattered, neither is unpacked. */
 export interface Packed {
   /** May tell its format. */
   readonly fileName: string;

@@ -22,14 +22,14 @@ export interface PaxRecord {
 interface Extension {
   readonly header: Header;
   readonly records: readonly PaxRecord[];
-  /** All that neither its records nor {@link ExtendedHeader.styleOf} tell. */
+  /** Describes the bytes that its records and {@link ExtendedHeader.styleOf} leave out. */
   readonly style: string;
 }
 
 /** The header of an entry, with the extensions before it. */
 export class ExtendedHeader {
   readonly header: Header;
-  /** Of all records, in their order. */
+  /** The keys of all records, in their order. */
   readonly keys: readonly string[];
   /** Those that nobody has taken yet. */
   records: readonly PaxRecord[];

@@ -86,7 +86,7 @@ export interface Directory {
   readonly start: number;
   readonly end: number;
   readonly count: number;
-  /** So many bytes were put before the archive, and its offsets don't count them. */
+  /** The number of bytes before the archive that its offsets don't count. */
   readonly shift: number;
   readonly comment: Uint8Array;
   readonly commentEnd: number;

@@ -9,7 +9,7 @@ export interface Member {
   readonly starts: number[];
   /** The records of its name so far, its own included. */
   records: number;
-  /** Of a list that other fields interrupt: what precedes each record with which it goes on, by that record's start. */
+  /** Other fields may interrupt a list. This maps the start of each record that resumes it to the field before that record. */
   after: Map<number, string> | null;
   /** A later record replaces it, or it is one of several messages that parsers merge. */
   fate: "overwritten" | "merged" | "overwrites" | null;

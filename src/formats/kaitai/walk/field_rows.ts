@@ -40,7 +40,7 @@ export class FieldRows {
   private indexes = new Uint8Array(FIRST_SIZE);
   /** By the ids of kinds. */
   private readonly uppers: (UpperBits | undefined)[] = [];
-  /** Of a field, its first bit after the base of its block. Of a structure, its number of rows. */
+  /** A field stores how many bits after its block's base it begins. A structure stores its number of rows. */
   private distances = new Uint16Array(FIRST_SIZE);
   private bases = new Uint32Array(FIRST_SIZE >> BLOCK_BITS);
   private readonly far = new Map<number, number>();
