@@ -2,15 +2,12 @@ import { setTimeout as pause } from "node:timers/promises";
 import { Inspector } from "./inspector.ts";
 import { type PreparedRequest, prepared } from "./prepared.ts";
 import type { Row } from "./row.ts";
-import { type Latency, sendSmall } from "./small_requests.ts";
+import { type Latency, smallSender } from "./small_requests.ts";
 import { withOracle } from "./started_oracle.ts";
 import { cpuOf, megabytesOf } from "./workerd_process.ts";
 
 /** After this time a row is stopped and counts as missed. */
 const PATIENCE_MS = 300_000;
-
-/** How many of the small requests are sent before the measurement. */
-const WARM = 30;
 
 export interface Cost {
   readonly status: string;
@@ -58,15 +55,14 @@ export async function costOf(rows: readonly Row[]): Promise<Cost> {
     const requests = await prepared(origin, rows);
     const small = requests.filter((_, i) => rows[i]?.isSmall === true);
     const further = await prepared(origin, [{ name: "", path: "/v1/labs" }]);
-    // An oracle that is in use has compiled what these need.
-    for (const one of small.slice(0, WARM)) await send(one, undefined);
+    const others = await smallSender({ pid, requests: small.length === 0 ? further : small });
     const idle = megabytesOf(pid);
     let most = idle;
     const endWatching = watching(() => {
       most = Math.max(most, megabytesOf(pid));
     }, 2);
     const [cpu, start] = [cpuOf(pid), performance.now()];
-    const others = sendSmall({ pid, requests: small.length === 0 ? further : small });
+    others.begin();
     const statuses = await Promise.all(
       requests.flatMap((one, i) => (rows[i]?.isSmall ? [] : [send(one, rows[i]?.leaves_ms)])),
     );

@@ -1,5 +1,7 @@
+import { once } from "node:events";
+import { request } from "node:http";
 import { setTimeout as pause } from "node:timers/promises";
-import { parentPort, Worker, workerData } from "node:worker_threads";
+import { type MessagePort, parentPort, Worker, workerData } from "node:worker_threads";
 import type { PreparedRequest } from "./prepared.ts";
 import { cpuOf } from "./workerd_process.ts";
 
@@ -15,27 +17,44 @@ interface Given {
   readonly requests: readonly PreparedRequest[];
 }
 
-/** Sends small requests from a thread of their own, so that large requests don't delay them. */
-export function sendSmall(given: Given): { end(): Promise<Latency> } {
+interface Sender {
+  begin(): void;
+  end(): Promise<Latency>;
+}
+
+/** How many of the small requests are sent before the measurement. */
+const WARM = 30;
+
+/** Sends small requests from a thread of their own, so that large requests don't delay them. Resolves when the thread is ready. */
+export async function smallSender(given: Given): Promise<Sender> {
   const thread = new Worker(new URL(import.meta.url), { workerData: given });
-  const latency = new Promise<Latency>((resolve, reject) => {
-    thread.once("message", resolve);
-    thread.once("error", reject);
-  });
+  await once(thread, "message");
+  const latency = once(thread, "message");
   return {
-    end() {
+    begin: () => thread.postMessage("begin"),
+    async end() {
       thread.postMessage("end");
-      return latency;
+      const [measured] = await latency;
+      return measured;
     },
   };
 }
 
-async function latencyOf({ url, ...init }: PreparedRequest, pid: number): Promise<Latency> {
+/**
+ * The clock starts when the request can be written. Of many at once, the last would otherwise count the 100 ms and more in which this
+ * thread makes the others.
+ */
+async function latencyOf(
+  { url, body, ...options }: PreparedRequest,
+  pid: number,
+): Promise<Latency> {
+  const sending = request(url, options);
+  const [socket] = await once(sending, "socket");
+  if (socket.connecting) await once(socket, "connect");
   const [sent, spent] = [performance.now(), cpuOf(pid)];
-  await fetch(url, init).then(
-    (response) => response.arrayBuffer(),
-    () => undefined,
-  );
+  const [response] = await once(sending.end(body && new Uint8Array(body)), "response");
+  await once(response.resume(), "end");
+  if (response.statusCode !== 200) throw new Error(`${url} got ${response.statusCode}`);
   return { wait: performance.now() - sent, busy: 1_000 * (cpuOf(pid) - spent) };
 }
 
@@ -49,22 +68,31 @@ function atPlace(latencies: readonly Latency[], place: number): Latency {
   };
 }
 
-async function send({ pid, requests }: Given): Promise<Latency> {
+async function send({ pid, requests }: Given, parent: MessagePort): Promise<Latency> {
   const [only, ...others] = requests;
   if (only === undefined) throw new Error("there is nothing to send");
+  // An oracle that is in use has compiled what these need, and so has a client.
+  for (const one of requests.slice(0, WARM)) await latencyOf(one, pid);
+  const { promise: begun, resolve: begin } = Promise.withResolvers<void>();
+  let isOver = false;
+  parent.on("message", (message) => {
+    if (message === "begin") begin();
+    else isOver = true;
+  });
+  parent.postMessage("ready");
+  await begun;
   if (others.length > 0) {
     return atPlace(await Promise.all(requests.map((one) => latencyOf(one, pid))), 0.5);
   }
-  let isOver = false;
-  parentPort?.once("message", () => {
-    isOver = true;
-  });
   const latencies: Latency[] = [];
-  while (!isOver) {
+  do {
     latencies.push(await latencyOf(only, pid));
     await pause(10);
-  }
+  } while (!isOver);
   return atPlace(latencies, 1);
 }
 
-if (parentPort !== null) parentPort.postMessage(await send(workerData as Given));
+if (parentPort !== null) {
+  parentPort.postMessage(await send(workerData as Given, parentPort));
+  parentPort.close();
+}
