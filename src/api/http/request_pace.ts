@@ -123,7 +123,7 @@ export class RequestPace implements Pace {
   /** Ends the request after its answer, unless that is still being sent. */
   end(isSent = false): void {
     if (this.isSending && !isSent) {
-      scheduler.endTurn(this.task);
+      scheduler.handOver(this.task);
       return;
     }
     this.isSending = false;
@@ -133,7 +133,7 @@ export class RequestPace implements Pace {
 
   private async turn(claim: Claim | null): Promise<void> {
     this.signal.throwIfAborted();
-    this.task.isCostly ||= claim === MUCH_MEMORY;
+    this.task.isCostly ||= claim === MUCH_MEMORY || claim?.pool === LARGE_BODIES;
     const isGranted = await scheduler.turn(this.task, claim, LIMITS.waiting_seconds * 1_000);
     this.signal.throwIfAborted();
     if (!isGranted) throw busy(`this request waited ${LIMITS.waiting_seconds} seconds for others`);

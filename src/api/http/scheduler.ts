@@ -1,8 +1,8 @@
 /**
  * Decides which request of an isolate works next.
  *
- * Requests take turns, one piece of work each, and a turn ends with the next round of the event loop, so new requests get in between
- * any two. A request gives way to later ones for as many turns as it has had, so cheap requests go first and costly ones still finish.
+ * Requests take turns, one piece of work each, and a turn ends when new requests have been read, so they get in between any two.
+ * After its first two turns, a request gives way to as many later turns as it has had, so cheap requests go first and costly ones still finish.
  * A request that needs memory from a pool waits until there is room, and keeps that room until it is answered or overdue.
  *
  * Nobody polls for a turn: workerd resumes a request whose promise another request resolves (`handle_cross_request_promise_resolution`, on since
@@ -22,6 +22,8 @@ export interface Claim {
 /** One request, as the scheduler sees it. */
 export class Task {
   turns = 0;
+  /** Its place in line. The lowest goes first. */
+  rank = 0;
   /** Whether much work is known to come. Then it gives way as if it had done that work. */
   isCostly = false;
   readonly held = new Map<Pool, number>();
@@ -32,13 +34,16 @@ export class Task {
 }
 
 interface Wait {
-  /** The lowest goes first. */
-  readonly rank: number;
+  readonly task: Task;
   readonly claim: Claim | null;
   readonly giveUpAt: number;
-  resume(isGranted: boolean): void;
+  /** Null while it lasts. */
+  isGranted: boolean | null;
+  wake(): void;
 }
 
+/** Most cheap requests need no more turns than this. In a rush they would otherwise wait for the whole line twice. */
+const TURNS_IN_PLACE = 2;
 /** A request gives way for at most this many turns, so a flood of cheap requests can't starve it. */
 const MOST_TURNS_GIVEN = 20;
 /** The runtime ends a request that exceeds its CPU limit, and tells nobody. A request that is silent for this long is overdue. */
@@ -50,28 +55,36 @@ export class Scheduler {
   private readonly waiting = new Map<Task, Wait>();
   private readonly holders = new Set<Task>();
   private running: Task | null = null;
-  private turns = 0;
+  /** How many turns have been asked for. */
+  private asked = 0;
 
   /** Waits for a turn, and for the claimed memory if the task doesn't hold it yet. Returns false if it has waited `patienceMs` in vain. */
   async turn(task: Task, claim: Claim | null, patienceMs: number): Promise<boolean> {
-    const { promise, resolve } = Promise.withResolvers<boolean>();
-    const given = task.isCostly ? MOST_TURNS_GIVEN : Math.min(task.turns, MOST_TURNS_GIVEN);
-    const rank = this.turns + given;
-    const isNew = claim !== null && !task.held.has(claim.pool);
-    const giveUpAt = Date.now() + patienceMs;
-    this.waiting.set(task, { rank, claim: isNew ? claim : null, giveUpAt, resume: resolve });
+    task.rank = this.rankOf(task);
+    const wait: Wait = {
+      task,
+      claim: claim === null || task.held.has(claim.pool) ? null : claim,
+      giveUpAt: Date.now() + patienceMs,
+      isGranted: null,
+      wake() {},
+    };
+    this.waiting.set(task, wait);
     const beat = (): void => {
       task.deadline = Date.now() + SILENT_MS;
       this.dispatch();
     };
     const heartbeat = setInterval(beat, HEARTBEAT_MS);
     beat();
-    const isGranted = await promise;
+    while (wait.isGranted === null) {
+      await new Promise<void>((resolve) => {
+        wait.wake = resolve;
+      });
+      // Woken without a turn: the task that had it has handed it over.
+      if (wait.isGranted === null) afterSockets().then(() => this.dispatch());
+    }
     clearInterval(heartbeat);
-    // workerd reads its sockets only when nothing else is ready. Requests that just woke each other would keep new ones out, so
-    // a timer ends the turn, though even one of 0 ms costs about a millisecond.
-    if (isGranted) setTimeout(() => this.endTurn(task), 0);
-    return isGranted;
+    if (wait.isGranted) afterSockets().then(() => this.endTurn(task));
+    return wait.isGranted;
   }
 
   /** Counts memory that the task has taken, whether it fits or not. */
@@ -91,10 +104,25 @@ export class Scheduler {
     this.endWait(task, false);
     task.held.clear();
     this.holders.delete(task);
-    this.endTurn(task);
+    this.handOver(task);
   }
 
-  endTurn(task: Task): void {
+  /** Ends the turn of a task that has its answer. Its timers end with it, so a waiting task is woken to set one. */
+  handOver(task: Task): void {
+    if (this.running === task) this.running = null;
+    if (this.running !== null) return;
+    const now = Date.now();
+    [...this.waiting.values()].find((wait) => now < wait.task.deadline)?.wake();
+  }
+
+  private rankOf({ turns, isCostly, rank }: Task): number {
+    this.asked++;
+    if (isCostly) return this.asked + MOST_TURNS_GIVEN;
+    if (turns > 0 && turns < TURNS_IN_PLACE) return rank;
+    return this.asked + Math.min(turns, MOST_TURNS_GIVEN);
+  }
+
+  private endTurn(task: Task): void {
     if (this.running === task) this.running = null;
     this.dispatch();
   }
@@ -106,8 +134,8 @@ export class Scheduler {
     this.running = null;
     // Later claims don't pass one that has to wait: small ones would keep a large one out for ever.
     const full = new Set<Pool>();
-    for (const [task, wait] of [...this.waiting].sort(([, a], [, b]) => a.rank - b.rank)) {
-      const { claim, giveUpAt } = wait;
+    const line = [...this.waiting.values()].sort((a, b) => a.task.rank - b.task.rank);
+    for (const { task, claim, giveUpAt } of line) {
       if (now >= giveUpAt) this.endWait(task, false);
       // A silent task keeps its place: its heartbeat may only be late, after somebody's long piece of work.
       else if (now >= task.deadline) continue;
@@ -139,13 +167,25 @@ export class Scheduler {
   private grant(task: Task, claim: Claim | null): void {
     if (claim !== null) this.hold(task, claim);
     this.running = task;
-    this.turns++;
     task.turns++;
     this.endWait(task, true);
   }
 
   private endWait(task: Task, isGranted: boolean): void {
-    this.waiting.get(task)?.resume(isGranted);
+    const wait = this.waiting.get(task);
+    if (wait === undefined) return;
     this.waiting.delete(task);
+    wait.isGranted = isGranted;
+    wait.wake();
   }
+}
+
+const afterTimer = () => new Promise((resolve) => setTimeout(resolve, 0));
+
+/**
+ * Resolves when answers have been sent and new requests are in line. workerd reads its sockets only when nothing else is ready, and
+ * runs timers right after that. So a first timer lets it read, and a second lets what it has read begin. Neither sleeps.
+ */
+function afterSockets(): Promise<unknown> {
+  return afterTimer().then(afterTimer);
 }

@@ -34,6 +34,8 @@ function watched(promise: Promise<unknown>): { state: string } {
 }
 
 const pass = (milliseconds: number) => vi.advanceTimersByTimeAsync(milliseconds);
+/** Lets a turn be handed over. That takes two timers of 0 ms, and a fake clock gives the second one 1 ms. */
+const handOver = () => pass(1);
 
 test("a request that has waited too long gets 429, and later ones keep their place", async () => {
   const first = heavy();
@@ -48,7 +50,7 @@ test("a request that has waited too long gets 429, and later ones keep their pla
   await work(10);
   expect([early.state, late.state]).toEqual(["too-many-requests", "waits"]);
   first.end();
-  await pass(0);
+  await handOver();
   expect(late.state).toBe("done");
 });
 
@@ -75,7 +77,7 @@ test("a lost client gives up its memory and its place at once", async () => {
   const all = [heavy(second.signal), heavy()].map((pace) => watched(pace.begin()));
   second.abort();
   first.abort();
-  await pass(0);
+  await handOver();
   expect(all.map(({ state }) => state)).toEqual(["AbortError", "done"]);
 });
 
@@ -104,7 +106,7 @@ describe("a large body", () => {
     await pass(1_000);
     expect([...all, small].map(({ state }) => state)).toEqual(["done", "done", "waits", "done"]);
     first.end();
-    await pass(0);
+    await handOver();
     expect(all[2]?.state).toBe("done");
   });
 

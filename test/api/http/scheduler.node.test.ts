@@ -18,7 +18,7 @@ interface Request {
 
 /**
  * Runs requests on a simulated clock. A piece of work moves the clock and lets no timer fire, as computing does. Returns which request
- * began a piece at which time, and the most memory in use. A timer of 0 ms takes no time here; in workerd it may take 1 ms.
+ * began a piece at which time, and the most memory in use.
  */
 async function simulate(requests: readonly Request[]) {
   const scheduler = new Scheduler();
@@ -97,7 +97,12 @@ test("cheap requests go before one that has done more work", async () => {
     { at: 10, pieces: 2 },
     { at: 10, pieces: 1 },
   ]);
-  expect(pieces.map(({ request }) => request).join("")).toBe("000000000012100");
+  expect(pieces.map(({ request }) => request).join("")).toBe("000000000011200");
+});
+
+test("in a rush, a request of two pieces doesn't wait for the line again; a longer one does", async () => {
+  const { pieces } = await simulate([3, 2, 1, 1].map((count) => ({ at: 0, pieces: count })));
+  expect(pieces.map(({ request }) => request).join("")).toBe("0011230");
 });
 
 test("a flood of cheap requests doesn't starve a costly one", async () => {
@@ -114,6 +119,26 @@ test("small claims don't pass a large one that waits for the same pool", async (
   ]);
   expect(pieces.map(({ request }) => request).join("")).toBe("000012");
 });
+
+test.each(["goes on", "leaves"])(
+  "a request that is read after a piece of work goes next, if the one that did it %s",
+  async (then) => {
+    const scheduler = new Scheduler();
+    const order: string[] = [];
+    const ask = (name: string, task: Task) =>
+      scheduler.turn(task, null, PATIENCE_MS).then(() => order.push(name));
+    const [first, second] = [1, 2].map(() => Object.assign(new Task(), { isCostly: true }));
+    await ask("first", first);
+    ask("second", second);
+    if (then === "leaves") scheduler.leave(first);
+    else ask("first", first);
+    // workerd has read the new request when the first timer runs, but begins it only after that.
+    await vi.advanceTimersByTimeAsync(0);
+    ask("new", new Task());
+    await vi.advanceTimersByTimeAsync(PIECE_MS);
+    expect(order.slice(0, 3)).toEqual(["first", "new", "second"]);
+  },
+);
 
 test("a request that the runtime has ended in silence loses its turn and its memory", async () => {
   const scheduler = new Scheduler();
