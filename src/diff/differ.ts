@@ -26,6 +26,8 @@ import { Values } from "./walk/values.ts";
 
 /** What differs deeper is told as one value: the stack has no room for more. */
 export const MOST_DEPTH = 256;
+/** Locating and telling a part that differs takes as long as passing this many equal ones. */
+const UNITS_OF_A_DIFFERENCE = 16;
 
 /** Compares two trees. It only reads the nodes whose bytes differ, and their direct parts. */
 export function diff(
@@ -196,6 +198,9 @@ class Differ {
   /** Compares the pairs of parts in `changed` from index `from` on. */
   private compareChanged(whole: Pair, changed: readonly number[], from: number): Work<void> | null {
     for (let i = from; i < changed.length; i += 2) {
+      if (this.pieces.isFull(UNITS_OF_A_DIFFERENCE)) {
+        return inTurn(pausing(), () => this.compareChanged(whole, changed, i));
+      }
       const one = changed[i] as number;
       const other = changed[i + 1] as number;
       const name = this.ours.name(one);
@@ -294,8 +299,8 @@ class Differ {
     let next = 0;
     let isAllPaired = !isMoved && ours.size === theirs.size;
     for (let i = 0; i < ours.size; i++) {
-      if (pieces.isFull(1)) yield;
       const j = partners[i] as number;
+      if (pieces.isFull(j < 0 ? UNITS_OF_A_DIFFERENCE : 1)) yield;
       if (j < 0) {
         this.addLone(whole, paired, i, -1, isMoved ? theirs.size : next);
         isAllPaired = false;
@@ -303,7 +308,7 @@ class Differ {
       }
       if (isTaken !== null) isTaken[j] = 1;
       for (; !isMoved && next < j; next++) {
-        if (pieces.isFull(1)) yield;
+        if (pieces.isFull(UNITS_OF_A_DIFFERENCE)) yield;
         this.addLone(whole, paired, -1, next, i);
       }
       next = j + 1;
@@ -318,15 +323,16 @@ class Differ {
       const { place, scope } = paired.locate(i, j);
       const pair = { one, other, place, scope };
       const before = findings.wrong;
-      if (pieces.isFull(8)) yield;
+      if (pieces.isFull(UNITS_OF_A_DIFFERENCE)) yield;
       const rest = isSame ? null : this.compare(pair);
       if (rest !== null) yield* rest;
       // A lead may hold a length, which only follows from a wrong value.
       if (!isLeadSame && findings.wrong === before) this.compareLead(pair);
     }
     for (let j = isMoved ? 0 : next; j < theirs.size; j++) {
-      if (pieces.isFull(1)) yield;
-      if (isTaken?.[j] !== 1) this.addLone(whole, paired, -1, j, ours.size);
+      if (isTaken?.[j] === 1) continue;
+      if (pieces.isFull(UNITS_OF_A_DIFFERENCE)) yield;
+      this.addLone(whole, paired, -1, j, ours.size);
     }
     const isRight = findings.wrong === wrong;
     if (order !== null) order.isWhole = isRight;
@@ -490,6 +496,10 @@ class Differ {
 function* inTurn(first: Work<void>, then: () => Work<void> | null): Work<void> {
   yield* first;
   yield* then() ?? [];
+}
+
+function* pausing(): Work<void> {
+  yield;
 }
 
 const noRepeat = () => 0;
