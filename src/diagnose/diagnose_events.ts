@@ -8,14 +8,14 @@ import { isWriting, limitedBy } from "./changed_runs.ts";
 import { classesAmong, findingsOfClasses, sharedOf } from "./classes.ts";
 import { eventRecord } from "./events/event_lines.ts";
 import { observeAll, UNITS_OF_AN_EVENT } from "./events/events_of_run.ts";
+import type { KeptEvents } from "./events/kept_events.ts";
 import type { Diagnosis } from "./findings.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
-import { workOfRight } from "./reproduction.ts";
+import { UNITS_OF_A_RUN, workOfRight } from "./reproduction.ts";
 
 /** The events that a program has listed. */
 export interface SeenEvents {
-  /** The line of each event in the contract's form, without its LF, and its step. */
-  readonly lines: readonly (readonly [line: string, step: number])[];
+  readonly events: KeptEvents;
   /** The first step that the listing covers, and the step of its first wrong line. */
   readonly from: number;
   readonly wrong: number;
@@ -38,6 +38,8 @@ export async function diagnoseEvents(
   let work = share * (pace?.patience ?? 1) * LIMITS.changed_work;
   const pieces = pace?.pieces ?? new Pieces();
   function* comparedFrom(hypothesis: Hypothesis, from: number): Work<number> {
+    // There are thousands of runs, and most are too short to yield by themselves.
+    if (pieces.isFull(UNITS_OF_A_RUN)) yield;
     const run = unlessEnded(() => hypothesis.start(scenario, options));
     if (run === null) return seen.wrong;
     try {
@@ -63,6 +65,7 @@ export async function diagnoseEvents(
     if (isWriting(hypothesis.part) || hypothesis.isOfMemory) continue;
     // Changes with the same states in all suites may still send other messages.
     const { each, only } = hypothesis.members ?? { each: [hypothesis], only: () => hypothesis };
+    for (const one of each) await one.prepare?.(scenario, pace);
     const reaches = await paced(reachesOf(each), pace);
     const most = Math.max(...reaches);
     if (most > best) [found, best] = [[], most];
@@ -99,24 +102,23 @@ function unlessEnded<T>(work: () => T): T | null {
 function* firstOtherStep(
   { lab }: Scenario,
   run: Run,
-  { lines }: SeenEvents,
+  { events }: SeenEvents,
   from: number,
   pieces: Pieces,
 ): Work<number> {
-  let at = lines.findIndex(([, step]) => step >= from);
+  let at = events.firstFrom(from);
   let isSame = true;
-  while (run.step_index < run.steps && at < lines.length) {
+  while (run.step_index < run.steps && at < events.count) {
     const [step, spent, compared] = [run.step_index, workOf(run), at];
     if (step === from) {
       observeAll(run, (event) => {
-        isSame &&=
-          at === lines.length || JSON.stringify(eventRecord(lab, event)) === lines[at++]?.[0];
+        isSame &&= at === events.count || events.isAt(at++, eventRecord(lab, event));
       });
     }
     const isMade = unlessEnded(() => run.step() ?? true) !== null;
-    const isMissing = step >= from && (lines[at]?.[1] ?? Number.POSITIVE_INFINITY) <= step;
-    if (!isMade || !isSame || isMissing) return step;
+    const isMissing = step >= from && events.stepAt(at) <= step;
     if (pieces.isFull(DEARER * (workOf(run) - spent) + UNITS_OF_AN_EVENT * (at - compared))) yield;
+    if (!isMade || !isSame || isMissing) return step;
   }
-  return at < lines.length ? run.step_index : Number.POSITIVE_INFINITY;
+  return at < events.count ? run.step_index : Number.POSITIVE_INFINITY;
 }

@@ -46,7 +46,7 @@ const HASHED = 8;
 const OBSERVED = 4;
 
 /** The fixed cost of a run: it has to be prepared, and may fail late in a step that isn't counted. */
-const UNITS_OF_A_RUN = 500;
+export const UNITS_OF_A_RUN = 500;
 
 export interface ReproductionOptions {
   readonly pace?: Pace | undefined;
@@ -274,6 +274,7 @@ class Reproducer {
     part: CaseEvidence,
     options: ChangedRunOptions,
   ): Promise<boolean> {
+    await hypothesis.prepare?.(part.scenario, this.pace);
     let run: Run | null = null;
     try {
       run = hypothesis.start(part.scenario, options);

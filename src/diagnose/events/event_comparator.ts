@@ -162,8 +162,10 @@ export class EventComparator {
     if (this.rest === null) await this.compare(text);
     else {
       this.lookForTimer(text);
-      this.onEvent?.(this.read(text));
-      await this.rest.take(submitted.number, () => this.read(text), text);
+      // A right line is only parsed if somebody wants its event.
+      const event = this.onEvent && this.read(text);
+      if (event) this.onEvent?.(event);
+      await this.rest.take(submitted.number, () => event ?? this.read(text), text);
     }
     if (this.pace?.pieces.isFull(UNITS_OF_A_LINE)) await this.pace.pause();
   }

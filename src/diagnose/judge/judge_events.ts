@@ -1,4 +1,3 @@
-import { LIMITS } from "../../base/limits.ts";
 import { paced } from "../../base/pace.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Run, Scenario, ScopeValue } from "../../labs/lab.ts";
@@ -15,6 +14,7 @@ import {
 } from "../events/event_comparator.ts";
 import type { EventRecord } from "../events/event_lines.ts";
 import type { EventRange } from "../events/events_of_run.ts";
+import { KeptEvents } from "../events/kept_events.ts";
 import {
   type DeadlineSetting,
   lastSetting,
@@ -57,14 +57,26 @@ export async function judgeEvents(
   feed: Feed,
   options: EventsOptions = {},
 ): Promise<EventsFindings> {
+  const events = new KeptEvents();
+  try {
+    return await judgeKeeping(events, scenario, range, feed, options);
+  } finally {
+    events.release();
+  }
+}
+
+async function judgeKeeping(
+  events: KeptEvents,
+  scenario: Scenario,
+  range: EventRange,
+  feed: Feed,
+  options: EventsOptions,
+): Promise<EventsFindings> {
   const watch =
     range.from === 0 ? scenario.lab.event_rules.foundation?.(scenario.values) : undefined;
-  const lines: [line: string, step: number][] = [];
   const onEvent = (event: EventRecord): void => {
     watch?.take(event);
-    if (options.diagnoses && lines.length < LIMITS.verified_events) {
-      lines.push([JSON.stringify(event), Number(event["tick"])]);
-    }
+    if (options.diagnoses) events.add(event);
   };
   const comparator = new EventComparator(scenario, range, { ...options, onEvent });
   const comparison = await comparisonBy(comparator, feed);
@@ -77,8 +89,8 @@ export async function judgeEvents(
   const wrong = difference && wrongTimer(difference);
   const timer = wrong && (await paced(timerCause(scenario, wrong), options.pace));
   const foundation = difference === null ? null : (watch?.fault() ?? null);
-  const isSought = comparison.verdict === "mismatch" && lines.length === comparison.lines;
-  const seen = isSought && difference && { lines, from: range.from, wrong: difference.tick };
+  const isSought = comparison.verdict === "mismatch" && events.count === comparison.lines;
+  const seen = isSought && difference && { events, from: range.from, wrong: difference.tick };
   const found = seen ? await diagnoseEvents(scenario, seen, options.pace) : null;
   const diagnosis = found && (await withEffects(found, scenario, { pace: options.pace }));
   return { scenario, range, comparison, state, put_off, timer, foundation, diagnosis };

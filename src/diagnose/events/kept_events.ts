@@ -1,0 +1,57 @@
+import { GrowingRow } from "../../base/growing_row.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { enlarged, releaseLarge } from "../../base/memory.ts";
+import type { EventRecord } from "./event_lines.ts";
+
+const ENCODER = new TextEncoder();
+const DECODER = new TextDecoder();
+
+/** The events of a listing, kept for a diagnosis. They are kept as bytes, because those can be freed at once and strings can't. */
+export class KeptEvents {
+  private bytes = new Uint8Array(1024);
+  private size = 0;
+  /** By event: where its line ends in `bytes`, and its step. */
+  private readonly ends = new GrowingRow();
+  private readonly steps: number[] = [];
+
+  get count(): number {
+    return this.steps.length;
+  }
+
+  /** Keeps an event, unless that would exceed a limit. */
+  add(event: EventRecord): void {
+    // A listing is ASCII, so its lines have a byte for each character.
+    const line = JSON.stringify(event);
+    const end = this.size + line.length;
+    if (this.count === LIMITS.verified_events || end > LIMITS.kept_event_bytes) return;
+    if (end > this.bytes.length) {
+      this.bytes = enlarged(this.bytes, Math.min(2 * end, LIMITS.kept_event_bytes));
+    }
+    ENCODER.encodeInto(line, this.bytes.subarray(this.size));
+    this.size = end;
+    this.ends.push(end);
+    this.steps.push(Number(event["tick"]));
+  }
+
+  /** Whether the event at `index` is this one. */
+  isAt(index: number, event: EventRecord): boolean {
+    const start = index === 0 ? 0 : this.ends.at(index - 1);
+    return (
+      DECODER.decode(this.bytes.subarray(start, this.ends.at(index))) === JSON.stringify(event)
+    );
+  }
+
+  /** The step of the event at `index`; infinite after the last. */
+  stepAt(index: number): number {
+    return this.steps[index] ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** The index of the first event from `step` on; -1 if there is none. */
+  firstFrom(step: number): number {
+    return this.steps.findIndex((one) => one >= step);
+  }
+
+  release(): void {
+    releaseLarge(this.bytes, this.ends.values);
+  }
+}
