@@ -86,6 +86,11 @@ export class RequestPace implements Pace {
     return this.turn(this.isHeavy || this.worked > LIGHT_PIECES ? MUCH_MEMORY : null);
   }
 
+  /** Pauses work that takes no memory however long it lasts, such as hashing a body while it arrives. */
+  giveWay(): Promise<void> {
+    return this.turn(null);
+  }
+
   /** Reads a body of up to `bytes` when there is room for it. The room is free again when the request has been answered. */
   async reading<T>(bytes: number, read: () => Promise<T>): Promise<T> {
     if (bytes <= SMALL_BODY) return read();

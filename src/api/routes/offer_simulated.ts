@@ -2,6 +2,7 @@ import type { Context } from "hono";
 import { areEqual } from "../../base/bytes.ts";
 import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
+import { unitsOfDump } from "../../base/work.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import { type DumpSubmission, SubmissionReader } from "../../diagnose/judge/submission.ts";
 import { annotate } from "../../formats/dump/annotate.ts";
@@ -95,7 +96,7 @@ function simulatedRun(
       const hash = isHash ? await readHash(c.req.raw, pace) : null;
       const { expected } = await expectedOf(c, scenario, pace);
       pace.release();
-      const given = hash ?? (await readDump(c.req.raw, plan, expected));
+      const given = hash ?? (await readDump(c.req.raw, plan, expected, pace));
       const context = { registry, until, pace, origin };
       const report = await verify(expected, given ?? rightDump(expected), context);
       return { report, command, lasting: given === null ? expected.dump : null };
@@ -131,8 +132,10 @@ async function readDump(
   request: Request,
   plan: BodyPlan,
   expected: Expected,
+  pace: RequestPace,
 ): Promise<DumpSubmission | null> {
   let isRight = false;
+  let size = 0;
   const begin = () => ({
     reader: new SubmissionReader(expected),
     digest: new StreamedDigest("sha-256"),
@@ -142,6 +145,10 @@ async function readDump(
     parts ??= begin();
     parts.reader.push(piece);
     await parts.digest.write(piece);
+    // Until then the reader keeps the bytes, and many requests that wait with them would fill the memory.
+    size += piece.length;
+    if (size <= LIMITS.kept_submission_bytes) return;
+    if (pace.pieces.isFull(unitsOfDump(piece.length))) await pace.giveWay();
   };
   await readBody(request, plan, LIMITS.body_bytes, async (piece) => {
     if (isRight) {

@@ -1,4 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
+import { enlarged, releaseLarge } from "../../base/memory.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { Comparator, type Comparison } from "../../diff/stream/comparator.ts";
 import type { Expected } from "../../labs/expected.ts";
@@ -49,14 +50,13 @@ export class SubmissionReader {
     if (this.kept === null) return;
     const needed = this.size + piece.length;
     if (needed > LIMITS.kept_submission_bytes) {
+      releaseLarge(this.kept);
       this.kept = null;
       return;
     }
     if (needed > this.kept.length) {
       const length = Math.min(Math.max(needed, 2 * this.kept.length), LIMITS.kept_submission_bytes);
-      const larger = new Uint8Array(length);
-      larger.set(this.kept.subarray(0, this.size));
-      this.kept = larger;
+      this.kept = enlarged(this.kept, length);
     }
     this.kept.set(piece, this.size);
   }
