@@ -10,6 +10,8 @@ const A_NUMBER = -2;
 /** Everything that a value has written. */
 class Meaning implements ValueSink {
   wantsNumbers = false;
+  /** How many of `numbers` and `types` are this value's. Emptying them would take longer than reading a short value. */
+  count = 0;
   readonly numbers: number[] = [];
   readonly types: NumberType[] = [];
   private units = new Uint8Array(256);
@@ -18,7 +20,7 @@ class Meaning implements ValueSink {
   read(tree: Tree, node: number, wantsNumbers: boolean): void {
     this.wantsNumbers = wantsNumbers;
     this.size = 0;
-    if (this.numbers.length > 0) this.numbers.length = this.types.length = 0;
+    this.count = 0;
     tree.value(node, this);
   }
 
@@ -44,8 +46,8 @@ class Meaning implements ValueSink {
 
   number(value: number, type: NumberType): void {
     this.add(A_NUMBER);
-    this.numbers.push(value);
-    this.types.push(type);
+    this.numbers[this.count] = value;
+    this.types[this.count++] = type;
   }
 
   hasSameUnits(other: Meaning): boolean {
@@ -77,21 +79,23 @@ export class Values {
     const { one, other } = this;
     one.read(this.ours, node, false);
     other.read(this.theirs, otherNode, false);
-    return (
-      one.hasSameUnits(other) && one.numbers.every((value, i) => Object.is(value, other.numbers[i]))
-    );
+    if (!one.hasSameUnits(other)) return false;
+    for (let i = 0; i < one.count; i++) {
+      if (!Object.is(one.numbers[i], other.numbers[i])) return false;
+    }
+    return true;
   }
 
   /** How far apart the floats are that differ in two values; null if anything else differs, or if they have no floats. */
   distances(node: number, otherNode: number): Distance[] | null {
     const { one, other } = this;
     one.read(this.ours, node, true);
-    if (one.numbers.length === 0) return null;
+    if (one.count === 0) return null;
     other.read(this.theirs, otherNode, true);
     if (!one.hasSameUnits(other)) return null;
     const distances: Distance[] = [];
     let hasFloat = false;
-    for (let i = 0; i < one.numbers.length; i++) {
+    for (let i = 0; i < one.count; i++) {
       const [value, otherValue] = [one.numbers[i] as number, other.numbers[i] as number];
       const type = (one.types[i] === "integer" ? other.types[i] : one.types[i]) as NumberType;
       hasFloat ||= type !== "integer";

@@ -20,8 +20,32 @@ export function textEnd(bytes: Uint8Array, start: number, end: number): number {
 /** A unit may follow it. Versions, addresses, times of day, hex and codes such as 007 have no numbers in them. */
 const NUMBER =
   /(?<![\w.]|\d:)-?(?:0|[1-9]\d{0,400})(?:\.\d{1,400})?(?:[eE][-+]?\d{1,4})?(?![\w.]{0,64}\d)/g;
-/** Reads a character for each byte, so that indexes are offsets. */
 const DECODER = new TextDecoder("latin1");
+/** For fewer bytes, calling the decoder takes longer than a loop. */
+const DECODED_BYTES = 13;
+
+/** A character for each byte, so that indexes count bytes. */
+function charactersOf(bytes: Uint8Array, start: number, end: number): string {
+  if (end - start >= DECODED_BYTES) return DECODER.decode(bytes.subarray(start, end));
+  let text = "";
+  for (let at = start; at < end; at++) text += String.fromCharCode(bytes[at] as number);
+  return text;
+}
+
+function writeText(bytes: Uint8Array, start: number, end: number, into: ValueSink): void {
+  let done = start;
+  if (into.wantsNumbers) {
+    const text = charactersOf(bytes, start, end);
+    // matchAll would copy the expression for each line, which takes longer than searching a short one.
+    NUMBER.lastIndex = 0;
+    for (let found = NUMBER.exec(text); found !== null; found = NUMBER.exec(text)) {
+      const [from, until] = [start + found.index, start + NUMBER.lastIndex];
+      into.addBytes(bytes, done, from);
+      done = writeDecimal(bytes, from, until, into) ? until : from;
+    }
+  }
+  into.addBytes(bytes, done, end);
+}
 
 /** What the text of a line or of a cell means: masked parts are left out, and numbers are numbers. */
 export class TextValues {
@@ -32,21 +56,11 @@ export class TextValues {
   }
 
   write(bytes: Uint8Array, start: number, end: number, into: ValueSink): void {
-    if (this.mask === null && !into.wantsNumbers) {
-      into.addBytes(bytes, start, end);
-      return;
+    if (this.mask === null) writeText(bytes, start, end, into);
+    else {
+      const text = this.masked(bytes.subarray(start, end));
+      writeText(text, 0, text.length, into);
     }
-    const text = this.masked(bytes.subarray(start, end));
-    let done = 0;
-    if (into.wantsNumbers) {
-      for (const { index, 0: number } of DECODER.decode(text).matchAll(NUMBER)) {
-        into.addBytes(text, done, index);
-        done = writeDecimal(text, index, index + number.length, into)
-          ? index + number.length
-          : index;
-      }
-    }
-    into.addBytes(text, done, text.length);
   }
 
   /** The forms in which two texts differ that mean the same. */
