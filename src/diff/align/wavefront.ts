@@ -1,3 +1,4 @@
+import { release } from "../../base/memory.ts";
 import type { Work } from "../../base/work.ts";
 
 /**
@@ -69,6 +70,24 @@ export function* searchingWay(
   limits: SearchLimits,
   meter: Meter,
 ): Work<number[] | null> {
+  const traces: Trace[] = [];
+  const way = yield* tracingWay(from, to, costs, limits, meter, traces);
+  // Together they take up to 16 MiB, and have lived so long that the engine would collect them late.
+  for (const { reachedBy } of traces.slice(FEW_TRACES)) release(reachedBy);
+  return way;
+}
+
+/** The first ones are so small that freeing them isn't worth its time. */
+const FEW_TRACES = 256;
+
+function* tracingWay(
+  from: Uint8Array | Uint32Array,
+  to: Uint8Array | Uint32Array,
+  costs: Costs,
+  limits: SearchLimits,
+  meter: Meter,
+  traces: Trace[],
+): Work<number[] | null> {
   const last = to.length - from.length;
   if (Math.max(last, -last) > limits.cost) return null;
   const opening = costs.gap + GAP_BYTE_COST;
@@ -78,7 +97,6 @@ export function* searchingWay(
   const wavefronts = (count: number) =>
     Array.from({ length: count }, () => new Int32Array(2 * middle + 1).fill(NOWHERE));
   const [all, inserting, removing] = [wavefronts(kept), wavefronts(2), wavefronts(2)];
-  const traces: Trace[] = [];
   let pause = meter.steps + STEPS_OF_A_PIECE;
   for (let cost = 0; cost <= limits.cost; cost++) {
     const points = all[cost % kept] as Int32Array;
