@@ -88,6 +88,8 @@ function* encodingSequence(
     }
     return offset;
   }
+  // Listing many items is a piece of work too.
+  if (length > ITEMS_OF_A_PIECE) yield;
   const place = ids === undefined ? placeOf(start) : placeByIds(writer, start, field, ids);
   while (place.next < length) {
     encodeUntil(writer, items, place, Math.min(length, place.next + ITEMS_OF_A_PIECE), encoder);
