@@ -18,7 +18,7 @@ import {
 import { dirname, join } from "node:path";
 import { build, type Plugin } from "vite";
 import { toJSONSchema } from "zod";
-import { PAGE as BUILT_PAGE, buildPage } from "../src/build/build_page.ts";
+import { PAGE as BUILT_PAGE, buildPage, LICENSES } from "../src/build/build_page.ts";
 import { PROTO_PARSER_ALONE } from "../src/build/proto_parser_alone.ts";
 import { bundle, compatibility, ROOT } from "../src/cli/oracles/local_oracle.ts";
 import { PAGE, SETTINGS, WORKER } from "../src/cli/packaged/local_oracle.ts";
@@ -67,8 +67,7 @@ async function buildCommands(): Promise<void> {
       outDir: DIST,
       target: "node22",
       minify: "oxc",
-      // The licences of bundled libraries ask for their notices.
-      license: { fileName: "LICENSES.md" },
+      license: LICENSES,
       rolldownOptions: {
         input: { assay: join(SRC, "cli/start.js"), library: join(SRC, "library.ts") },
         output: {
@@ -94,6 +93,7 @@ async function buildWorker(): Promise<void> {
     mkdirSync(dirname(join(into, module)), { recursive: true });
     writeFileSync(join(into, module), code.replace(/\n\/\/# sourceMappingURL=.*\n?$/, ""));
   }
+  cpSync(join(folder, LICENSES.fileName), join(into, LICENSES.fileName));
   writeFileSync(join(DIST, SETTINGS), `${JSON.stringify(compatibility())}\n`);
 }
 

@@ -1,7 +1,7 @@
 import { renameSync, rmSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import type { Plugin } from "vite";
-import { QUIET, stampOf } from "./build_page.ts";
+import { LICENSES, QUIET, stampOf } from "./build_page.ts";
 import { PROTO_PARSER_ALONE } from "./proto_parser_alone.ts";
 import { VERSION_ALONE } from "./version_alone.ts";
 import { PURE_SCHEMAS, WITHOUT_SCHEMAS } from "./without_schemas.ts";
@@ -85,6 +85,7 @@ export async function buildWorker(main = "src/api/worker.ts"): Promise<string> {
       target: "es2024",
       minify: true,
       sourcemap: true,
+      license: LICENSES,
       rolldownOptions: {
         treeshake: PURE_SCHEMAS,
         checks: QUIET,

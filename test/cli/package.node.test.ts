@@ -62,6 +62,15 @@ describe("the tarball", () => {
     expect(maps).toEqual([]);
   });
 
+  test.each([
+    ["dist", "js-yaml"],
+    ["dist/worker", "hono"],
+    ["dist/web", "preact"],
+  ])("has in %s the licence of %s", (bundle, library) => {
+    const notices = readFileSync(join(folder, "node_modules/assay", bundle, "LICENSES.md"), "utf8");
+    expect(notices).toContain(`\n## ${library} - `);
+  });
+
   test("has every file that its pages link to", () => {
     const root = join(folder, "node_modules/assay");
     const pages = globSync("**/*.md", { cwd: root });
