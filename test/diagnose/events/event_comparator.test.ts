@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { Pieces } from "../../../src/base/work.ts";
 import {
@@ -11,6 +11,7 @@ import { judgeEvents } from "../../../src/diagnose/judge/judge_events.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
+import { Mutants } from "../../../src/labs/mutations/index.ts";
 import { versionsOf } from "../../../src/labs/version.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import {
@@ -396,6 +397,25 @@ test("a comparison always releases its runs", async () => {
   const other = counted({ ...large });
   await judgeEvents(other.scenario, whole(large), async () => {}, { pace: busy }).catch(() => {});
   expect(other.held()).toBe(0);
+});
+
+test("a diagnosis never simulates the whole run in one piece", async () => {
+  const inOnePiece = vi.spyOn(Mutants.prototype, "reach");
+  const scenario = zab.scenario(
+    new Map(new URLSearchParams("seed=5&nodes=3&rounds=300&proposals=2")),
+  );
+  const wrong = new TextEncoder().encode(`${linesOf(scenario)[3]}\n`);
+  const pace = { pieces: new Pieces(), pause: async () => {} };
+  const options = { diagnoses: true, pace };
+  const { diagnosis } = await judgeEvents(
+    scenario,
+    whole(scenario),
+    (push) => push(wrong),
+    options,
+  );
+  expect(diagnosis?.tried.changes).toBeGreaterThan(100);
+  expect(inOnePiece).not.toHaveBeenCalled();
+  inOnePiece.mockRestore();
 });
 
 describe("the report", () => {

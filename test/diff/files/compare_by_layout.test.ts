@@ -1,9 +1,14 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
+import { finished } from "../../../src/base/work.ts";
 import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
+import { comparingFields } from "../../../src/diff/files/layout_diff.ts";
 import { haveSameValues } from "../../../src/diff/files/read_both.ts";
+import { FieldKinds } from "../../../src/formats/kaitai/layout/field_kinds.ts";
 import { readingLayout, readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
+import { ReadFields } from "../../../src/formats/kaitai/walk/read_fields.ts";
+import { Selection } from "../../../src/formats/selection.ts";
 import { filesSentence } from "../../../src/report/exam/verdict_text.ts";
 import { reportOfFiles } from "../../../src/report/files/files_report.ts";
 import { fromHex } from "../../support/hex.ts";
@@ -305,6 +310,17 @@ test("reading a layout of many types, or of many fields, pauses in between", () 
   for (const text of [types, `seq: [${many((i) => `{id: a${i}, type: u1}`)}]`]) {
     expect([...readingLayout("t.ksy", text, () => null)].length).toBeGreaterThan(5);
   }
+});
+
+test("comparing a few structures with many fields that differ pauses in between", () => {
+  const fields = Array.from({ length: 500 }, (_, i) => `{id: f${i}, type: u1}`);
+  const text = `meta: {id: t}\nseq: [{id: a, type: one, repeat: eos}]\ntypes: {one: {seq: [${fields}]}}`;
+  const layout = readLayout("t.ksy", text, () => null);
+  const kinds = new FieldKinds(layout, new Selection());
+  const [ours, theirs] = [0, 1].map((byte) =>
+    finished(ReadFields.of(kinds, new Uint8Array(20_000).fill(byte))),
+  );
+  expect([...comparingFields(ours, theirs)].length).toBeGreaterThan(10);
 });
 
 describe("an ignored field hides nothing where the layout doesn't fit", () => {
