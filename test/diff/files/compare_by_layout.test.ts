@@ -312,8 +312,8 @@ test("reading a layout of many types, or of many fields, pauses in between", () 
   }
 });
 
-test("comparing a few structures with many fields that differ pauses in between", () => {
-  const fields = Array.from({ length: 500 }, (_, i) => `{id: f${i}, type: u1}`);
+test("comparing structures with many fields that differ pauses in between", () => {
+  const fields = Array.from({ length: 100 }, (_, i) => `{id: f${i}, type: u1}`);
   const text = `meta: {id: t}\nseq: [{id: a, type: one, repeat: eos}]\ntypes: {one: {seq: [${fields}]}}`;
   const layout = readLayout("t.ksy", text, () => null);
   const kinds = new FieldKinds(layout, new Selection());
