@@ -6,16 +6,21 @@ interface NodeCrypto {
   readonly hash?: (algorithm: "sha256", data: Uint8Array, encoding: "hex") => string;
 }
 
-interface NodeGlobals {
+interface Globals {
   readonly process?: { getBuiltinModule?(id: "node:crypto"): NodeCrypto | undefined };
+  readonly navigator?: { readonly userAgent: string };
 }
 
+const { process, navigator } = globalThis as Globals;
+
 /**
- * Node's synchronous hash; null in other runtimes. In Node, WebCrypto passes every state to another thread, which takes
- * longer than hashing a small one.
+ * Node's synchronous hash; null where WebCrypto is used. In Node, WebCrypto passes every state to another thread, which takes
+ * longer than hashing a small one. In workerd it doesn't, and the imitation of Node's hash is the slower of the two.
  */
 const hashAtOnce =
-  (globalThis as NodeGlobals).process?.getBuiltinModule?.("node:crypto")?.hash ?? null;
+  navigator?.userAgent === "Cloudflare-Workers"
+    ? null
+    : (process?.getBuiltinModule?.("node:crypto")?.hash ?? null);
 
 /** The SHA-256 of `bytes`: 32 bytes. */
 export async function sha256(bytes: Uint8Array): Promise<Uint8Array> {
