@@ -1,4 +1,4 @@
-import type { Lab } from "../../labs/lab.ts";
+import type { Lab, ScopeValue } from "../../labs/lab.ts";
 import { type TraceLine, tracedColumns } from "../../labs/trace/lines.ts";
 import { eventAsRow } from "./event_words.ts";
 
@@ -47,40 +47,75 @@ export function* traceInPieces(lab: Lab, lines: readonly TraceLine[]): Generator
     0,
     lines[0]?.rows[0]?.length ?? scope.columns.length,
   );
-  const head = [step_name, scope.row_name, "", ...columns.map(({ name }) => name)];
-  const isNumber = [true, true, false, ...columns.map(({ type }) => type === "integer")];
-  const widths = head.map((cell) => cell.length);
-  widths[2] = 1;
+  const places = new Columns([
+    { name: step_name, type: "integer" },
+    { name: scope.row_name, type: "integer" },
+    { name: " ", type: "text" },
+  ]);
+  const values = new Columns(columns);
+  // Most nodes keep their row from one line to the next, as the same array. It is measured and formatted only once.
+  const measured: Row[] = [];
   for (const piece of piecesOf(lines)) {
-    for (const line of piece) {
-      for (const cells of cellsOf(line)) {
-        for (const [column, { length }] of cells.entries()) {
-          if (length > (widths[column] as number)) widths[column] = length;
-        }
+    for (const { step, rows } of piece) {
+      places.widenFor([step, rows.length - 1]);
+      for (const [node, row] of rows.entries()) {
+        if (measured[node] !== row) values.widenFor(row);
+        measured[node] = row;
       }
     }
     yield "";
   }
-  const format = (cells: readonly string[]): string =>
-    cells
-      .map((cell, i) => {
-        const width = widths[i] as number;
-        return isNumber[i] ? cell.padStart(width) : cell.padEnd(width);
-      })
-      .join("  ")
-      .trimEnd();
-  yield `${format(head)}\n`;
+  yield lineOf(places.head(), values.head());
+  const formatted: { readonly row: Row; readonly text: string }[] = [];
   for (const piece of piecesOf(lines)) {
     let text = "";
-    for (const line of piece) {
-      for (const cells of cellsOf(line)) text += `${format(cells)}\n`;
-      for (const event of line.events ?? []) text += `    ${eventAsRow(lab, event)}\n`;
+    for (const { step, rows, changed, events } of piece) {
+      for (const [node, row] of rows.entries()) {
+        if (formatted[node]?.row !== row) formatted[node] = { row, text: values.format(row) };
+        const place = places.format([step, node, changed.includes(node) ? "*" : ""]);
+        text += lineOf(place, formatted[node].text);
+      }
+      for (const event of events ?? []) text += `    ${eventAsRow(lab, event)}\n`;
     }
     yield text;
   }
 }
 
-function cellsOf({ step, rows, changed }: TraceLine): string[][] {
-  const isChanged = new Set(changed);
-  return rows.map((row, node) => [step, node, isChanged.has(node) ? "*" : "", ...row].map(String));
+type Row = readonly ScopeValue[];
+
+const GAP = "  ";
+
+function lineOf(place: string, values: string): string {
+  return `${(place + GAP + values).trimEnd()}\n`;
+}
+
+/** Columns of a table, each as wide as its name and its widest value. Numbers stand on the right. */
+class Columns {
+  private readonly columns: readonly { readonly name: string; readonly type: string }[];
+  private readonly widths: number[];
+
+  constructor(columns: Columns["columns"]) {
+    this.columns = columns;
+    this.widths = columns.map(({ name }) => name.length);
+  }
+
+  widenFor(row: Row): void {
+    row.forEach((value, i) => {
+      this.widths[i] = Math.max(this.widths[i] as number, String(value).length);
+    });
+  }
+
+  head(): string {
+    return this.format(this.columns.map(({ name }) => name));
+  }
+
+  format(row: Row): string {
+    let text = "";
+    row.forEach((value, i) => {
+      const [cell, width] = [String(value), this.widths[i] as number];
+      if (i > 0) text += GAP;
+      text += this.columns[i]?.type === "integer" ? cell.padStart(width) : cell.padEnd(width);
+    });
+    return text;
+  }
 }
