@@ -177,10 +177,11 @@ export interface Failing {
 export function failingOf(suite: Suite, bug: string): Failing {
   const rows = rowsOf(suite, bug);
   const [always, sometimes]: [string[], string[]] = [[], []];
-  for (const [column, { id }] of suite.scenarios.entries()) {
-    const failing = rows.filter((row) => row[column] !== SURVIVES).length;
+  suite.scenarios.forEach(({ id }, column) => {
+    let failing = 0;
+    for (const row of rows) if (row[column] !== SURVIVES) failing++;
     if (failing > 0) (failing === rows.length ? always : sometimes).push(id);
-  }
+  });
   return { always, sometimes };
 }
 
