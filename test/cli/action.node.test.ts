@@ -226,7 +226,9 @@ describe.concurrent("scripts/action.sh", () => {
     expect(examSchema.parse(JSON.parse(readFileSync(json, "utf8"))).cases).toHaveLength(1);
   });
 
-  test("writes every format from one run, with the folder and list of known failures of the inputs", async () => {
+  test("writes every format from one run, with the folder and list of known failures of the inputs", {
+    tags: "deep",
+  }, async () => {
     const list = write(folder, "known", "zab/D\n");
     const counting = script(folder, "counting.sh", `echo >> runs; exec ${WRONG} "$@"`);
     const acted = await act({ program: counting, scenario: "D", "known-failing": list });

@@ -189,7 +189,9 @@ describe("assay verify", () => {
     expect(ended.stderr).toContain(` looks like ${taken}`);
   });
 
-  test("says that a guessed scenario may be wrong if no known bug confirms it", async () => {
+  test("says that a guessed scenario may be wrong if no known bug confirms it", {
+    tags: "deep",
+  }, async () => {
     const run = scenarioOfFlags(findLab("raft"), "--seed 5 --nodes 5 --rounds 1200 --proposals 8");
     const ended = await within(["verify", write(folder, "guess.bin", simulate(run))]);
     expect(ended).toMatchObject({ code: 1, stdout: expect.stringMatching(/^MISMATCH {2}raft /) });

@@ -164,7 +164,9 @@ describe("assay explain", () => {
     expect(stdout).toContain(why);
   });
 
-  test("reports a crash with the last words of the program and the smallest command", async () => {
+  test("reports a crash with the last words of the program and the smallest command", {
+    tags: "deep",
+  }, async () => {
     const crash = 'echo "starting" >&2; echo "assertion failed: a gap" >&2; exit 134';
     const body = `case " $* " in *" --cut 0"*) ${crash} ;; esac\nexec ${mutant("none")} "$@"`;
     const command = script(temporaryFolder(), "gap.sh", body);

@@ -44,7 +44,9 @@ test("the first difference of two long traces is found, with the last step that 
   expect(report.expected.size_bytes).toBe(STEPS.join("").length);
 });
 
-test("members that may differ don't end the comparison of long traces", async () => {
+test("members that may differ don't end the comparison of long traces", {
+  tags: "deep",
+}, async () => {
   const actual = STEPS.map((line) => line.replace('d":0', 'd":1')).toSpliced(40_000, 1);
   const { lines } = await compared(actual, ["line[].refund"]);
   expect(lines[0]).toContain('line[40001] is missing: {"pc":40000,"gas":120000,"refund":0}');

@@ -32,7 +32,7 @@ describe("a dump that was damaged in transport", () => {
   const printed = (dump: Uint8Array, end: string): Uint8Array =>
     text(new TextDecoder().decode(dump).replace(/\r\n|\n|\r/g, end) + end);
 
-  testRows<[string, (dump: Uint8Array) => Uint8Array]>(5, [
+  testRows<[string, (dump: Uint8Array) => Uint8Array]>(3, [
     ["trailing-newline", (dump) => joined(dump, text("\n"))],
     ["powershell-text", (dump) => printed(dump, "\r\n")],
     ["trailing-crlf", (dump) => joined(dump, text("\r\n"))],

@@ -67,7 +67,7 @@ describe("a dump is recognised", () => {
     expect(await told(dump)).toBeNull();
   });
 
-  test("if it was converted to text", async () => {
+  test("if it was converted to text", { tags: "deep" }, async () => {
     const dump = rightOf(raft, "B");
     dump[20] = 3;
     expect(await told(utf8Bytes(hex(dump)))).toEqual(["raft", "B", true, false]);

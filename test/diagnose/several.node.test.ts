@@ -108,7 +108,9 @@ test("the smallest set that explains everything is found, without bugs that have
   expect(namesIn(found)).toEqual(["leader-cut-still-sends"]);
 });
 
-test("a search that finds no set says that it hasn't tried all of them", async () => {
+test("a search that finds no set says that it hasn't tried all of them", {
+  tags: "deep",
+}, async () => {
   const lab = findLab("kv");
   const scenarios = listedScenarios(lab).slice(0, 1);
   const [first] = (await evidenceOf(lab, ["commit-late"], "states", scenarios)).cases;

@@ -177,7 +177,7 @@ describe("two files", () => {
     await said(other, "MISMATCH b.json, byte 7: at is 5, expected 1");
   });
 
-  test("take each option from its control, and a link keeps it", async () => {
+  test("take each option from its control, and a link keeps it", { tags: "deep" }, async () => {
     const page = await openCompare();
     await dropFiles(page, {
       "a.json": bytes('{"at":1,"hp":20}'),
@@ -275,7 +275,9 @@ describe("two files", () => {
     await said(page, "MATCH b.json: everything that is compared agrees");
   });
 
-  test("of JSON keep numbers in one piece beside long values, and tell nothing twice", async () => {
+  test("of JSON keep numbers in one piece beside long values, and tell nothing twice", {
+    tags: "deep",
+  }, async () => {
     const page = await openCompare();
     const json = (last: number, list: string) =>
       bytes(`{"id":1844674407370955161${last},"text":"${`word${last} `.repeat(40)}","l":${list}}`);
@@ -471,7 +473,9 @@ enums: { mode: { 1: steady, 2: blinking } }`;
   });
 });
 
-test("inserted bytes are told once, and a changed line has both its texts", async () => {
+test("inserted bytes are told once, and a changed line has both its texts", {
+  tags: "deep",
+}, async () => {
   const page = await openCompare();
   const right = Uint8Array.from({ length: 200 }, (_, i) => i);
   const wrong = Uint8Array.from([...right.subarray(0, 90), 1, 2, 3, ...right.subarray(90)]);

@@ -74,9 +74,8 @@ test("a log that ends before the drawn entries says where", () => {
   ]);
 });
 
-// The slowest lab comes last.
-const IDS = LABS.map(({ id }) => id).sort((a, b) => Number(a === "kv") - Number(b === "kv"));
-testRows(IDS.length - 1, IDS)("the drawn logs of %s equal the logs of the nodes", (id: string) => {
+const IDS = LABS.map(({ id }) => id);
+testRows(1, IDS)("the drawn logs of %s equal the logs of the nodes", (id: string) => {
   const lab = findLab(id);
   const draws = new Draws({ hi: 0, lo: 21 });
   const hasMessages = lab.scope.message_types.length > 0;

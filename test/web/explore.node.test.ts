@@ -62,7 +62,7 @@ describe("the space-time diagram", () => {
   });
 });
 
-test("a click on the overview goes to its tick", async () => {
+test("a click on the overview goes to its tick", { tags: "deep" }, async () => {
   const page = await open("#explore?lab=raft&scenario=A");
   // The leader's bar reaches from tick 239 to the end, so its middle is near tick 620.
   await page.locator(".overview .state2").click();
@@ -400,7 +400,7 @@ describe("a run", () => {
     }
   });
 
-  test("waits while the menu of a node is open", async () => {
+  test("waits while the menu of a node is open", { tags: "deep" }, async () => {
     const page = await open("#explore?lab=raft&scenario=A");
     await page.getByRole("button", { name: "Play" }).click();
     await expect.poll(() => timersOf(page)).toBe(1);
@@ -413,6 +413,7 @@ describe("a run", () => {
 
   test.each([6, 7])(
     "has labels of %i nodes that are legible and apart on a phone",
+    { tags: "deep" },
     async (nodes) => {
       const page = await open(`#explore?lab=paxos&seed=3&nodes=${nodes}&rounds=400&proposals=5`);
       await page.setViewportSize({ width: 390, height: 844 });

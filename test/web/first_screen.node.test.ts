@@ -107,7 +107,9 @@ describe("the first screen", () => {
     await page.close();
   });
 
-  test("has the hashes of each lab to copy, and the script that writes all its dumps", async () => {
+  test("has the hashes of each lab to copy, and the script that writes all its dumps", {
+    tags: "deep",
+  }, async () => {
     const page = await open();
     await settled(page);
     for (const { name, scenarios } of LABS) {
@@ -147,7 +149,9 @@ describe("the first screen", () => {
     ]);
   });
 
-  test("has an example with two files, whose buttons to share it are in view", async () => {
+  test("has an example with two files, whose buttons to share it are in view", {
+    tags: "deep",
+  }, async () => {
     const page = await open();
     const example = page.getByRole("button", { name: "Example Two files" });
     const [said, hint] = [
@@ -418,7 +422,9 @@ test("a dump that ends early is called so before the page asks for its run", {
   await page.getByRole("heading", { name: "This dump ends early" }).waitFor();
 });
 
-test("a link that was cut short says so, and the dump can be dropped instead", async () => {
+test("a link that was cut short says so, and the dump can be dropped instead", {
+  tags: "deep",
+}, async () => {
   const cut = Buffer.from(WRONG).toString("base64url").slice(0, -200);
   const page = await open(`#verify?lab=raft&scenario=B&dump_bytes=${WRONG.length}&dump=${cut}`);
   await page.getByText("This link cannot be shown: it was cut short").waitFor();

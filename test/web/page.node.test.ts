@@ -34,7 +34,9 @@ describe("a dropped listing of events", () => {
   const drop = (page: Page, text: string) =>
     dropFile(page, "events.txt", new TextEncoder().encode(text));
 
-  test("shows its first wrong event with the rule, or its first invalid line; no server gets it", async () => {
+  test("shows its first wrong event with the rule, or its first invalid line; no server gets it", {
+    tags: "deep",
+  }, async () => {
     const lines = (await eventsOf("scenario=A")).split("\n");
     const at = lines.findIndex((line) => line.includes('"type":"NewEpoch"'));
     const wrong = lines.with(at, (lines[at] as string).replace('"epoch":1', '"epoch":2'));

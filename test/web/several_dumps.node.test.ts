@@ -105,7 +105,9 @@ test("the smallest wrong dump comes first; without a cause, its events are offer
   expect(await page.locator(".next-step").textContent()).toContain("--digests > digests.txt");
 });
 
-test("right dumps get no match if the events that came with them are wrong", async () => {
+test("right dumps get no match if the events that came with them are wrong", {
+  tags: "deep",
+}, async () => {
   const page = await open();
   const results = await recorded(page, ".result");
   const files = {

@@ -417,7 +417,9 @@ describe("finds no alignment", () => {
     );
   });
 
-  test("with a dump of another lab, unless most of the shorter dump agrees", () => {
+  test("with a dump of another lab, unless most of the shorter dump agrees", {
+    tags: "deep",
+  }, () => {
     for (const { lab, dump } of FIRSTS) {
       for (const other of SUBJECTS) {
         if (other.lab === lab) continue;
@@ -706,7 +708,7 @@ test("lists are limited, counts are not", () => {
   );
 });
 
-test("the limit on steps bounds the work for any submission", () => {
+test("the limit on steps bounds the work for any submission", { tags: "deep" }, () => {
   const given = new Map([
     ["seed", "7"],
     ["nodes", "5"],
