@@ -178,11 +178,11 @@ describe("assay verify", () => {
     expect(ended).toEqual({ code, stdout: expect.stringMatching(stdout), stderr: "" });
   });
 
-  test.each([
+  testRows(2, [
+    [`--sha256 ${HASH_OF_A}`, 0, "zab, scenario A (", "MATCH  zab scenario A: "],
     [WRONG_DUMP, 1, "zab, probably scenario A (", "MISMATCH  zab scenario A: "],
     [`${WRONG_DUMP} --lab zab`, 1, "zab, probably scenario A (", "MISMATCH  zab scenario A: "],
     [`${WRONG_DUMP} --scenario B`, 1, "zab\n", "MISMATCH  zab scenario B: "],
-    [`--sha256 ${HASH_OF_A}`, 0, "zab, scenario A (", "MATCH  zab scenario A: "],
   ])("recognises the lab or scenario that isn't given: %s", async (line, code, taken, stdout) => {
     const ended = await within(words(`verify ${line}`));
     expect(ended).toMatchObject({ code, stdout: expect.stringContaining(stdout) });

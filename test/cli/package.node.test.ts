@@ -16,10 +16,13 @@ import { exampleOf, LIBRARY_PAGE } from "../../scripts/support/library_example.t
 import { install, pack } from "../../scripts/support/packed.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { ENGINE_VERSION } from "../../src/labs/version.ts";
-import { testRows } from "../support/deep.ts";
 import { type Ended, ROOT, run, temporaryFolder, write } from "./support.ts";
 
-/** Tests the tarball as a user installs it, without this repository. Takes about 15 s. */
+/**
+ * Tests the tarball as a user installs it, without this repository.
+ *
+ * @module-tag deep
+ */
 
 const packageJson = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 let tarball = "";
@@ -114,10 +117,7 @@ describe("the installed command line", () => {
     expect(ids).toEqual(LABS.map(({ id }) => id));
   });
 
-  testRows(
-    1,
-    LABS.map(({ id }) => id),
-  )("expected, verify, diff and exam work on %s", async (lab) => {
+  test.each(LABS.map(({ id }) => id))("expected, verify, diff and exam work on %s", async (lab) => {
     const where = `${lab}.bin`;
     const { suites } = LABS.find(({ id }) => id === lab) ?? {};
     const scenario = suites?.[0].scenarios[0]?.id ?? "";
@@ -146,9 +146,7 @@ describe("the installed command line", () => {
     expect(right.code).toBe(0);
   });
 
-  test("serves the API and the page, or says what is missing", {
-    tags: "deep",
-  }, async () => {
+  test("serves the API and the page, or says what is missing", async () => {
     const without = await assay(["serve", "--port", "0"]);
     expect(without).toMatchObject({ code: 2, stdout: "" });
     const runtime = `miniflare@${packageJson.devDependencies.miniflare}`;
@@ -192,7 +190,7 @@ describe("the library", () => {
     expect(stdout).toBe(printed);
   });
 
-  testRows(1, ["nodenext", "bundler"])("has types that need no other package (%s)", async (how) => {
+  test.each(["nodenext", "bundler"])("has types that need no other package (%s)", async (how) => {
     write(folder, "example.mts", example);
     write(folder, "wrong.mts", `import { verify } from "assay";\nverify({ lab: 1 }, "");\n`);
     const { stdout } = await run(process.execPath, [

@@ -14,6 +14,7 @@ import { REGISTRY } from "../../src/labs/registry.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { changedDump } from "../support/changed_dump.ts";
+import { testRows } from "../support/deep.ts";
 import { expectedOf, ofDump } from "../support/diagnoses.ts";
 import { published } from "../support/scenarios.ts";
 
@@ -24,7 +25,7 @@ const told = async (dump: Uint8Array) => {
 const rightOf = (lab: Lab, id: string): Uint8Array => simulate(published(lab, id)).slice();
 
 describe("a dump is recognised", () => {
-  test.each([
+  testRows(1, [
     ["K02", "vote-ignores-log", 300, false],
     // Less than half of it is no evidence for a bug.
     ["K03", "commit-any-term", 2200, true],

@@ -15,7 +15,9 @@ const field = (page: Page, letter: string) =>
   page.getByRole("textbox", { name: `Paste ${letter}` });
 const click = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
 
-test("pasted bytes are compared, a fault stands beside its field, and the link keeps both", async () => {
+test("pasted bytes are compared, a fault stands beside its field, and the link keeps both", {
+  tags: "deep",
+}, async () => {
   const page = await open("#compare");
   await field(page, "B").fill("[10 4 300]");
   await shows(page, ".slot:last-child .fault", "line 1, column 7: 300 is no byte");

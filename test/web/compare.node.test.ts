@@ -224,7 +224,9 @@ describe("two files", () => {
     expect(await violations(page)).toEqual([]);
   });
 
-  test("of logs that differ only in time and pid don't match until both are ignored", async () => {
+  test("of logs that differ only in time and pid don't match until both are ignored", {
+    tags: "deep",
+  }, async () => {
     const page = await openCompare();
     await dropFiles(page, { "a.log": served(10, 387), "b.log": served(11, 387) });
     const rows = () => page.locator(".differences tbody tr").count();

@@ -75,7 +75,9 @@ describe("from the verdict to the run", () => {
     expect(new Set(lines)).toEqual(new Set([1]));
   });
 
-  test("one screen shows the event, two pictures that differ in it, the rule and the harm", async () => {
+  test("one screen shows the event, two pictures that differ in it, the rule and the harm", {
+    tags: "deep",
+  }, async () => {
     // Links from before the pictures have a window.
     const page = await open(
       "#explore?lab=raft&scenario=K03&tick=715&from=707&until=723&bug=commit-any-term",

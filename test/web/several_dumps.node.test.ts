@@ -160,7 +160,9 @@ test("an empty or unreadable listing is no pass, and another file doesn't spoil 
   await page.locator(".verdict:not(.match)").waitFor();
 });
 
-test("files with any names are recognised, but two dumps of one run are compared", async () => {
+test("files with any names are recognised, but two dumps of one run are compared", {
+  tags: "deep",
+}, async () => {
   const page = await open();
   await dropFiles(page, { "one.bin": dumpOf("A"), "two.bin": dumpOf("B") });
   await page.getByText("All 2 dumps are right.").waitFor();

@@ -1,6 +1,5 @@
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { testRows } from "../support/deep.ts";
 import { isWide, violations } from "./axe.ts";
 import { open as openPage } from "./pages.ts";
 
@@ -45,8 +44,9 @@ test("a bug's name opens its description, and links lead to runs with and withou
   expect(page.url()).toContain("#explore?lab=zab&scenario=A&bug=quorum-minus-one");
 });
 
-testRows(1, [390, 1280])(
+test.each([390, 1280])(
   "all suites fit the window, without scrollbars of their own: %i pixels",
+  { tags: "deep" },
   async (width) => {
     const page = await open("zab");
     await page.setViewportSize({ width, height: 844 });

@@ -26,7 +26,9 @@ test("an update links an existing class to a new known bug that equals it", asyn
   expect(linked(await update(unlinked, BUG), BUG)).toEqual(linked(table, BUG));
 });
 
-test("a class stays whole and keeps its known bug when new members sort first in it", async () => {
+test("a class stays whole and keeps its known bug when new members sort first in it", {
+  tags: "deep",
+}, async () => {
   const row = table.classes.find(({ members, bugs }) => members.length > 2 && bugs.length === 1);
   const bug = row?.bugs[0]?.bug as string;
   const classes = table.classes.map((one) =>
