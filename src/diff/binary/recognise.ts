@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
-import type { Pace } from "../../base/pace.ts";
+import { type Pace, paced } from "../../base/pace.ts";
 import type { BinaryFormat } from "../../formats/binary/binary_format.ts";
-import { type ReadFile, readFile } from "../../formats/binary/binary_tree.ts";
+import { type ReadFile, readingFile } from "../../formats/binary/binary_tree.ts";
 import { TOP } from "../../formats/binary/node_table.ts";
 import type { Candidate, Sign } from "../../formats/index.ts";
 
@@ -38,12 +38,13 @@ export async function recognise(
   for (const { row, sign } of candidates) {
     const format = (sign === "option" && given) || (await row.load());
     await pace?.begin?.();
+    // Most readers don't pause, so each long file is a piece of its own.
+    if (pace?.pieces.isFull(files[0]?.length ?? 0)) await pace.pause();
     const known = format.prepare?.(files, mostNodes);
     const read: ReadFile[] = [];
     for (const bytes of files) {
-      // A reader doesn't pause: the limit on values keeps it short.
+      read.push(await paced(readingFile(format, bytes, known, mostNodes), pace));
       if (pace?.pieces.isFull(bytes.length)) await pace.pause();
-      read.push(readFile(format, bytes, known, mostNodes));
       if (sign === "parsing" && !read.every(isWhole)) break;
     }
     const found = { name: row.name, sign, files: read };

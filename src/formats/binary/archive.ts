@@ -10,6 +10,14 @@ const ENTRIES: NodeType = { shape: "list", key: "name", isUnordered: true, hasEn
 export const METADATA: NodeType = { isMetadata: true };
 export const METADATA_TEXT: NodeType = { isMetadata: true, isText: true };
 
+/** Reading this many entries takes about five milliseconds. */
+const ENTRIES_OF_A_PIECE = 250;
+
+/** Whether a reader that has read this many entries should pause. */
+export function endsPiece(count: number): boolean {
+  return count % ENTRIES_OF_A_PIECE === 0;
+}
+
 /** Adds the entries of one archive. */
 export class Entries {
   private readonly out: NodeTable;

@@ -1,3 +1,4 @@
+import type { Work } from "../../base/work.ts";
 import type { Cursor } from "./cursor.ts";
 import type { NodeTable } from "./node_table.ts";
 
@@ -10,6 +11,9 @@ import type { NodeTable } from "./node_table.ts";
 export interface BinaryFormat<Known = unknown> {
   /** What must be known of all compared files before one is read, such as which fields repeat. */
   prepare?(files: readonly Uint8Array[], mostNodes: number): Known;
-  /** Adds the values at the top of a file, mostly one. Throws Broken where it can't go on; what it has added stays. */
-  read(input: Cursor, out: NodeTable, known: Known): void;
+  /**
+   * Adds the values at the top of a file, mostly one. Throws Broken where it can't go on; what it has added stays. The limit on
+   * values keeps most readers short. One whose values take long, like the entries of an archive, returns work that pauses.
+   */
+  read(input: Cursor, out: NodeTable, known: Known): Work<void> | undefined;
 }

@@ -3,6 +3,7 @@ import { hex } from "../../base/hex.ts";
 import { excerpt, SHOWN_BYTES } from "../../base/text/excerpt.ts";
 import { losslessText } from "../../base/text/lossless_text.ts";
 import { plural } from "../../base/text/plural.ts";
+import type { Work } from "../../base/work.ts";
 import { KEY_TYPES, MEMBER_ORDER, VALUE_SPELLING } from "../selection.ts";
 import type { About, Fault, Piece, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
 import type { BinaryFormat } from "./binary_format.ts";
@@ -26,16 +27,16 @@ export interface ReadFile {
   readonly fault: BinaryFault | null;
 }
 
-export function readFile(
+export function* readingFile(
   format: BinaryFormat,
   bytes: Uint8Array,
   known: unknown,
   mostNodes: number,
-): ReadFile {
+): Work<ReadFile> {
   const table = new NodeTable(bytes, mostNodes);
   let fault: BinaryFault | null = null;
   try {
-    format.read(new Cursor(bytes), table, known);
+    yield* format.read(new Cursor(bytes), table, known) ?? [];
   } catch (error) {
     if (!(error instanceof Broken)) throw error;
     fault = faultOf(error, error.offset);

@@ -3,6 +3,7 @@ import { plural } from "../../base/text/plural.ts";
 import {
   ARCHIVE,
   Entries,
+  endsPiece,
   escaped,
   METADATA,
   METADATA_TEXT,
@@ -24,10 +25,13 @@ const RECORD = 20 * BLOCK;
 /** tar: V7, ustar, GNU and PAX. It needs to know whether all files are filled up: then the number of zeros at the end only follows. */
 export const TAR: BinaryFormat<boolean> = {
   prepare: (files) => files.every(({ length }) => length % RECORD === 0),
-  read(input, out, areFilled) {
+  *read(input, out, areFilled) {
     const { bytes } = input;
     const entries = new Entries(out);
-    while (!isAtEnd(input)) readEntry(input, out, entries);
+    for (let count = 1; !isAtEnd(input); count++) {
+      readEntry(input, out, entries);
+      if (endsPiece(count)) yield;
+    }
     out.close(bytes.length);
     let end = input.at;
     while (bytes[end] === 0) end++;

@@ -1,7 +1,8 @@
 import { areEqual } from "../../base/bytes.ts";
 import { crc32 } from "../../base/crc32.ts";
 import { plural } from "../../base/text/plural.ts";
-import { ARCHIVE, Entries, escaped, METADATA_TEXT, phrases } from "./archive.ts";
+import type { Work } from "../../base/work.ts";
+import { ARCHIVE, Entries, endsPiece, escaped, METADATA_TEXT, phrases } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { Broken } from "./broken.ts";
 import { Cursor } from "./cursor.ts";
@@ -24,8 +25,9 @@ export const ZIP: BinaryFormat = {
   read(input, out) {
     const entries = new Entries(out);
     const directory = findDirectory(input.bytes);
-    if (directory === null) readWithoutDirectory(input, out, entries);
-    else readByDirectory(input, out, entries, directory);
+    return directory === null
+      ? readingWithoutDirectory(input, out, entries)
+      : readingByDirectory(input, out, entries, directory);
   },
 };
 
@@ -45,20 +47,31 @@ const METHODS: Readonly<Record<number, string>> = {
 };
 const SYSTEMS: Readonly<Record<number, string>> = { 0: "FAT", 3: "Unix", 10: "NTFS", 19: "macOS" };
 
-function readByDirectory(input: Cursor, out: NodeTable, entries: Entries, directory: Directory) {
+/** Where the two headers of an entry are. A whole header takes twenty times its bytes in memory, so it is read again when needed. */
+type Listed = Pick<Header, "start" | "offset">;
+
+function* readingByDirectory(
+  input: Cursor,
+  out: NodeTable,
+  entries: Entries,
+  directory: Directory,
+): Work<void> {
   const { bytes } = input;
   const { start, end, count, shift, comment, commentEnd } = directory;
-  const listed: Header[] = [];
+  const listed: Listed[] = [];
   for (const list = new Cursor(bytes, start, end); !list.isAtEnd; ) {
-    listed.push(readHeader(list, CENTRAL));
+    const header = readHeader(list, CENTRAL);
+    listed.push({ start: header.start, offset: header.offset });
+    if (endsPiece(listed.length)) yield;
   }
   // Some writers let the count overflow.
   if (count !== listed.length && count !== listed.length % 0x10000) {
     throw new Broken(end, `the end record counts ${count} entries, the directory ${listed.length}`);
   }
   const sorted = listed.toSorted((one, other) => one.offset - other.offset);
-  const startOf = (header?: Header) => (header === undefined ? start : shift + header.offset);
-  for (const [i, central] of sorted.entries()) {
+  const startOf = (header?: Listed) => (header === undefined ? start : shift + header.offset);
+  for (const [i, place] of sorted.entries()) {
+    const central = readHeader(new Cursor(bytes, place.start, end), CENTRAL);
     // Entries that share their bytes could unpack to any size.
     if (startOf(central) < input.at) throw new Broken(central.start, "two entries overlap");
     input.at = startOf(central);
@@ -69,6 +82,7 @@ function readByDirectory(input: Cursor, out: NodeTable, entries: Entries, direct
       entries.describe("bytes_after", at, bytes.subarray(at, startOf(sorted[i + 1])));
     }
     out.close(at);
+    if (endsPiece(i + 1)) yield;
   }
   out.close(bytes.length);
   const last = sorted.length === 0 ? start : input.at;
@@ -86,12 +100,13 @@ function readByDirectory(input: Cursor, out: NodeTable, entries: Entries, direct
 }
 
 /** A file that is cut off still has its first local headers. */
-function readWithoutDirectory(input: Cursor, out: NodeTable, entries: Entries): never {
-  while (hasNumbers(input.bytes, input.at, [LOCAL, 4])) {
+function* readingWithoutDirectory(input: Cursor, out: NodeTable, entries: Entries): Work<never> {
+  for (let count = 1; hasNumbers(input.bytes, input.at, [LOCAL, 4]); count++) {
     const local = readHeader(input, LOCAL);
     const sizes = local.flags & HAS_DESCRIPTOR ? findDescriptor(input) : {};
     addEntry(input, out, entries, local, { ...local, ...sizes });
     out.close(input.at);
+    if (endsPiece(count)) yield;
   }
   throw new Broken(input.at, "the central directory is missing, cut off or damaged");
 }

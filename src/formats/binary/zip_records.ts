@@ -49,9 +49,25 @@ export function readHeader(input: Cursor, signature: number) {
   };
   if (widen("disk", disk, 4) !== 0) throw new Broken(start, "the entry is on another disk");
   return {
-    ...{ start, version, flags, method, time, checksum, name, extra, ...numbers },
-    ...{ widened, zip64Rest: wide.bytes.subarray(wide.at) },
-    ...{ madeBy, system, internal, attributes, mode, comment },
+    start,
+    version,
+    flags,
+    method,
+    time,
+    checksum,
+    name,
+    extra,
+    size: numbers.size,
+    packedSize: numbers.packedSize,
+    offset: numbers.offset,
+    widened,
+    zip64Rest: wide.bytes.subarray(wide.at),
+    madeBy,
+    system,
+    internal,
+    attributes,
+    mode,
+    comment,
   };
 }
 

@@ -2,6 +2,7 @@ import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { packTar } from "modern-tar";
 import { describe, expect, test } from "vitest";
+import { readingFile } from "../../../src/formats/binary/binary_tree.ts";
 import { TAR } from "../../../src/formats/binary/tar.ts";
 import { differencesOf, readAs, reportOn, sentencesOn, verdictOn } from "../../support/binary.ts";
 
@@ -206,4 +207,12 @@ test.each([
     if (files.differences.length === 0 && files.faults === undefined) lost.push(at);
   }
   expect(lost).toEqual([]);
+});
+
+test("reading many entries pauses", () => {
+  const pausesIn = (count) => {
+    const file = tar(...Array.from({ length: count }, (_, i) => entry({ name: `${i}` })));
+    return [...readingFile(TAR, file, false, 100_000)].length;
+  };
+  expect([pausesIn(10), pausesIn(1000)]).toEqual([0, 4]);
 });
