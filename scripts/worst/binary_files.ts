@@ -5,6 +5,7 @@ import type { TwoFiles } from "./two_files.ts";
 
 const VALUES = LIMITS.served_binary_values - 10;
 const LARGEST = LIMITS.diffed_dump_bytes;
+const ZIP_END_BYTES = 22;
 
 /** Both files, made from 0 and from 1. */
 function both(make: (side: number) => ArrayLike<number>, as?: string): () => TwoFiles {
@@ -61,6 +62,16 @@ export const BINARY_FILES: Record<string, () => TwoFiles> = {
   "binary: zip with many entries that differ": both((side) =>
     archive(VALUES / 10, 0, (i) => `[${i + side}]`),
   ),
+  "binary: zip that is nothing but a directory": both((side) => {
+    const one = Buffer.from(archive(1, 0, () => `${side}`));
+    const [start, end] = [one.indexOf("PK\x01\x02"), one.length - ZIP_END_BYTES];
+    const count = Math.floor((LARGEST - one.length) / (end - start));
+    const last = Buffer.from(one.subarray(end));
+    for (const at of [8, 10]) last.writeUInt16LE(count, at);
+    last.writeUInt32LE(count * (end - start), 12);
+    const directory = Buffer.alloc(count * (end - start), one.subarray(start, end));
+    return Buffer.concat([one.subarray(0, start), directory, last]);
+  }, "zip"),
   "binary: zip with large entries that differ": both((side) =>
     archive(40, 6, () => `${side}\n`.repeat(LIMITS.served_unpacked_bytes / 2)),
   ),
