@@ -51,12 +51,17 @@ async function decode(files: readonly NamedFile[], as: string | undefined, pace:
   const reader = await import("../formats/pasted/read_pasted.ts");
   const { encoding } = splitAs(as);
   const mostBytes = pace?.isServed ? LIMITS.served_unpacked_bytes : LIMITS.body_bytes;
-  const texts = files.map(({ bytes, isPasted }) => {
+  const textOf = ({ bytes, isPasted }: NamedFile): string | null => {
     if (isPasted) return new TextDecoder().decode(bytes);
     const text = isDecoding(as) ? reader.textIn(bytes) : null;
     // A protobuf message with a hash in its first field begins with 0a and a length, which looks like white space or a digit.
     return encoding === undefined && text?.startsWith("\n") && !text.endsWith("\n") ? null : text;
-  });
+  };
+  const texts: (string | null)[] = [];
+  for (const file of files) {
+    texts.push(textOf(file));
+    if (pace?.pieces.isFull(file.bytes.length)) await pace.pause();
+  }
   const forms = reader.formsOf(texts, encoding);
   const decoded: DecodedFile[] = [];
   const faults: { parameter: string; detail: string }[] = [];
