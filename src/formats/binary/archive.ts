@@ -10,13 +10,8 @@ const ENTRIES: NodeType = { shape: "list", key: "name", isUnordered: true, hasEn
 export const METADATA: NodeType = { isMetadata: true };
 export const METADATA_TEXT: NodeType = { isMetadata: true, isText: true };
 
-/** Reading this many entries takes about five milliseconds. */
-const ENTRIES_OF_A_PIECE = 250;
-
-/** Whether a reader that has read this many entries should pause. */
-export function endsPiece(count: number): boolean {
-  return count % ENTRIES_OF_A_PIECE === 0;
-}
+/** The work of reading one entry, so that a reader pauses after 250. */
+export const UNITS_OF_AN_ENTRY = 80;
 
 /** Adds the entries of one archive. */
 export class Entries {

@@ -1,15 +1,16 @@
 import { concatenated } from "../../base/bytes.ts";
 import { plural } from "../../base/text/plural.ts";
+import { Pieces } from "../../base/work.ts";
 import {
   ARCHIVE,
   Entries,
-  endsPiece,
   escaped,
   METADATA,
   METADATA_TEXT,
   modeText,
   phrases,
   timeText,
+  UNITS_OF_AN_ENTRY,
 } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { Broken } from "./broken.ts";
@@ -28,9 +29,10 @@ export const TAR: BinaryFormat<boolean> = {
   *read(input, out, areFilled) {
     const { bytes } = input;
     const entries = new Entries(out);
-    for (let count = 1; !isAtEnd(input); count++) {
+    const pieces = new Pieces();
+    while (!isAtEnd(input)) {
       readEntry(input, out, entries);
-      if (endsPiece(count)) yield;
+      if (pieces.isFull(UNITS_OF_AN_ENTRY)) yield;
     }
     out.close(bytes.length);
     let end = input.at;

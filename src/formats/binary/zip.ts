@@ -1,8 +1,8 @@
 import { areEqual } from "../../base/bytes.ts";
 import { crc32 } from "../../base/crc32.ts";
 import { plural } from "../../base/text/plural.ts";
-import type { Work } from "../../base/work.ts";
-import { ARCHIVE, Entries, endsPiece, escaped, METADATA_TEXT, phrases } from "./archive.ts";
+import { Pieces, type Work } from "../../base/work.ts";
+import { ARCHIVE, Entries, escaped, METADATA_TEXT, phrases, UNITS_OF_AN_ENTRY } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { Broken } from "./broken.ts";
 import { Cursor } from "./cursor.ts";
@@ -47,7 +47,7 @@ const METHODS: Readonly<Record<number, string>> = {
 };
 const SYSTEMS: Readonly<Record<number, string>> = { 0: "FAT", 3: "Unix", 10: "NTFS", 19: "macOS" };
 
-/** Where the two headers of an entry are. A whole header takes twenty times its bytes in memory, so it is read again when needed. */
+/** Where the two headers of an entry are. Keeping all parsed headers takes too much memory, so each is read again when needed. */
 type Listed = Pick<Header, "start" | "offset">;
 
 function* readingByDirectory(
@@ -58,11 +58,12 @@ function* readingByDirectory(
 ): Work<void> {
   const { bytes } = input;
   const { start, end, count, shift, comment, commentEnd } = directory;
+  const pieces = new Pieces();
   const listed: Listed[] = [];
   for (const list = new Cursor(bytes, start, end); !list.isAtEnd; ) {
     const header = readHeader(list, CENTRAL);
     listed.push({ start: header.start, offset: header.offset });
-    if (endsPiece(listed.length)) yield;
+    if (pieces.isFull(UNITS_OF_AN_ENTRY)) yield;
   }
   // Some writers let the count overflow.
   if (count !== listed.length && count !== listed.length % 0x10000) {
@@ -82,7 +83,7 @@ function* readingByDirectory(
       entries.describe("bytes_after", at, bytes.subarray(at, startOf(sorted[i + 1])));
     }
     out.close(at);
-    if (endsPiece(i + 1)) yield;
+    if (pieces.isFull(UNITS_OF_AN_ENTRY)) yield;
   }
   out.close(bytes.length);
   const last = sorted.length === 0 ? start : input.at;
@@ -101,12 +102,13 @@ function* readingByDirectory(
 
 /** A file that is cut off still has its first local headers. */
 function* readingWithoutDirectory(input: Cursor, out: NodeTable, entries: Entries): Work<never> {
-  for (let count = 1; hasNumbers(input.bytes, input.at, [LOCAL, 4]); count++) {
+  const pieces = new Pieces();
+  while (hasNumbers(input.bytes, input.at, [LOCAL, 4])) {
     const local = readHeader(input, LOCAL);
     const sizes = local.flags & HAS_DESCRIPTOR ? findDescriptor(input) : {};
     addEntry(input, out, entries, local, { ...local, ...sizes });
     out.close(input.at);
-    if (endsPiece(count)) yield;
+    if (pieces.isFull(UNITS_OF_AN_ENTRY)) yield;
   }
   throw new Broken(input.at, "the central directory is missing, cut off or damaged");
 }
