@@ -15,7 +15,7 @@ const { process, navigator } = globalThis as Globals;
 
 /**
  * Node's synchronous hash; null where WebCrypto is used. In Node, WebCrypto passes every state to another thread, which takes
- * longer than hashing a small one. In workerd it doesn't, and the imitation of Node's hash is the slower of the two.
+ * longer than hashing a small one. In workerd, WebCrypto is the faster one for small states.
  */
 const hashAtOnce =
   navigator?.userAgent === "Cloudflare-Workers"

@@ -12,8 +12,8 @@ export interface BinaryFormat<Known = unknown> {
   /** What must be known of all compared files before one is read, such as which fields repeat. */
   prepare?(files: readonly Uint8Array[], mostNodes: number): Known;
   /**
-   * Adds the values at the top of a file, mostly one. Throws Broken where it can't go on; what it has added stays. The limit on
-   * values keeps most readers short. One whose values take long, like the entries of an archive, returns work that pauses.
+   * Adds the values at the top of a file, mostly one. Throws Broken where it can't go on; what it has added stays. Most readers
+   * finish at once, because the limit on values keeps them short. Those of archives take longer, so they return work that pauses.
    */
   read(input: Cursor, out: NodeTable, known: Known): Work<void> | undefined;
 }

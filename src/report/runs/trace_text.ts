@@ -53,7 +53,7 @@ export function* traceInPieces(lab: Lab, lines: readonly TraceLine[]): Generator
     { name: " ", type: "text" },
   ]);
   const values = new Columns(columns);
-  // Most nodes keep their row from one line to the next, as the same array. It is measured and formatted only once.
+  // An unchanged row is the same array as in the line before, so it isn't measured or formatted again.
   const measured: Row[] = [];
   for (const piece of piecesOf(lines)) {
     for (const { step, rows } of piece) {
