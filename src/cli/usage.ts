@@ -21,6 +21,9 @@ export class OracleError extends Error {
   override name = "OracleError";
 }
 
+/** The oracle didn't answer: it is down or busy, or something in front of it answered instead. */
+export class NoAnswerError extends OracleError {}
+
 /** An oracle refused what it was sent. An older oracle may not know a part of it. */
 export class RefusedError extends OracleError {}
 

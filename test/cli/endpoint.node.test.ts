@@ -1,8 +1,10 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { explainOracleOf } from "../../src/cli/oracles/explain_oracle.ts";
+import { proxyFor } from "../../src/cli/oracles/proxy.ts";
 import { RemoteJudge } from "../../src/cli/oracles/remote_judge.ts";
+import { Retrier, TransientError } from "../../src/cli/oracles/retry.ts";
 import { takeHeaders } from "../../src/cli/oracles/sent_headers.ts";
 import { explain } from "../../src/diagnose/explain/explain.ts";
 import { judge } from "../../src/diagnose/judge/judge.ts";
@@ -17,7 +19,16 @@ import { versionsOf } from "../../src/labs/version.ts";
 import { reportOf } from "../../src/report/build.ts";
 import { explainAnswer } from "../../src/report/explain/explain_document.ts";
 import type { Report } from "../../src/report/schema.ts";
-import { flip, HASH_OF_A, program, published, temporaryFolder, within, write } from "./support.ts";
+import {
+  flip,
+  HASH_OF_A,
+  program,
+  published,
+  script,
+  temporaryFolder,
+  within,
+  write,
+} from "./support.ts";
 
 const zab = findLab("zab");
 const A = published("A");
@@ -70,7 +81,7 @@ async function answered(request: IncomingMessage, body: Buffer): Promise<Report>
 const answer =
   (status: number, text: string): Handler =>
   (_, __, response) =>
-    response.writeHead(status).write(text);
+    response.writeHead(status, { "Retry-After": "0" }).write(text);
 
 /** An origin whose server has ended. */
 async function vacant(): Promise<string> {
@@ -174,7 +185,11 @@ describe("an oracle over HTTP", () => {
         }),
       "gave no answer: the answer has more than 4194304 bytes",
     ],
-    ["by closing the connection", (_, __, response) => response.destroy(), "gave no answer: "],
+    [
+      "HTML",
+      (_, __, response) => response.setHeader("Content-Type", "text/html").write("<h1>"),
+      "no answer from the oracle: ",
+    ],
   ])("that answers %s is an error", async (_, handler, message) => {
     const { url } = await serve(handler);
     await expect(new RemoteJudge(url).onHash(A, NOBODY, "place")).rejects.toMatchObject({
@@ -229,7 +244,6 @@ describe("an oracle over HTTP", () => {
 
   test.each([
     ["100000", 1],
-    ["soon", 1],
     ["0", 11],
   ])("that always answers Retry-After: %s is asked %i times", async (later, times) => {
     const { url, asked } = await serve((_, __, response) =>
@@ -238,6 +252,34 @@ describe("an oracle over HTTP", () => {
     const answered = new RemoteJudge(url).onHash(A, NOBODY, "place");
     await expect(answered).rejects.toThrow("answered 429: not now");
     expect(asked).toHaveLength(times);
+  });
+
+  test("is asked again after a lost connection", async () => {
+    const { url, asked } = await serve((request, body, response) =>
+      asked.length === 1 ? response.destroy() : oracle(request, body, response),
+    );
+    expect((await new RemoteJudge(url).onHash(A, HASH_OF_A, "place")).verdict).toBe("match");
+  });
+
+  test("that stays down gets four tries, then one for each request until it is back", async () => {
+    const retrier = new Retrier("the oracle", async () => {});
+    const countTries = async () => {
+      const request = vi.fn(() => Promise.reject(new TransientError("down")));
+      await expect(retrier.run(request)).rejects.toThrow("down");
+      return request.mock.calls.length;
+    };
+    expect([await countTries(), await countTries()]).toEqual([4, 1]);
+    await retrier.run(async () => "back");
+    expect(await countTries()).toBe(4);
+  });
+
+  test.each([
+    ["http:", { http_proxy: "a:1", all_proxy: "b:2" }, "http://a:1"],
+    ["http:", { HTTP_PROXY: "a:1", https_proxy: "b:2" }, null],
+    ["https:", { http_proxy: "a:1", HTTPS_PROXY: "https://b:2" }, "https://b:2"],
+    ["https:", { https_proxy: "", ALL_PROXY: "b:2" }, "http://b:2"],
+  ])("by %s with %j has the proxy %s, as for curl", (protocol, env, proxy) => {
+    expect(proxyFor(protocol, env)).toBe(proxy);
   });
 
   test("whose report lacks a member is an error that names the member", async () => {
@@ -327,6 +369,41 @@ describe("--endpoint", () => {
     });
     // For the hash, for the dump, and for the diagnosis.
     expect(asked).toHaveLength(3);
+  });
+
+  test("keeps an exam's verdict if the oracle goes down before the diagnosis", async () => {
+    const { url, asked } = await serve((...exchange) =>
+      (asked.length <= 2 ? oracle : answer(503, "down"))(...exchange),
+    );
+    const command = program(temporaryFolder(), "wrong", [A], flip(0x1d));
+    const line = words(`exam --lab zab --scenario A --endpoint ${url} --format json --program`);
+    const { code, stdout } = await within([...line, command]);
+    expect([code, JSON.parse(stdout).cases]).toMatchObject([
+      1,
+      [{ report: { first_divergence: { offset: 0x1d } }, note: expect.stringContaining("503") }],
+    ]);
+  });
+
+  test("verifies without a cause if only the diagnosis fails", async () => {
+    const { url } = await serve((request, ...rest) =>
+      (request.url?.endsWith("diagnosis=0") ? oracle : answer(503, "killed"))(request, ...rest),
+    );
+    const line = `verify --lab zab --scenario A --sha256 ${NOBODY} --endpoint ${url}`;
+    expect(await within(words(line))).toEqual({
+      code: 1,
+      stdout: expect.stringMatching(/^MISMATCH/),
+      stderr: expect.stringContaining("the diagnosis failed"),
+    });
+  });
+
+  test("doesn't pass a case whose digests got no answer", async () => {
+    const { url } = await serve((request, ...rest) =>
+      (request.url?.includes("/digests/") ? answer(503, "killed") : oracle)(request, ...rest),
+    );
+    const body = `case "$*" in *--digests) echo 0 ${NOBODY} ;; *) printf ${HASH_OF_A} ;; esac`;
+    const line = words(`exam --lab zab --scenario A --endpoint ${url} --format json --program`);
+    const { code, stdout } = await within([...line, script(temporaryFolder(), "it.sh", body)]);
+    expect([code, JSON.parse(stdout).cases]).toMatchObject([2, [{ trouble: { kind: "oracle" } }]]);
   });
 
   test("puts every case in trouble if the oracle fails", async () => {

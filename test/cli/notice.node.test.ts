@@ -42,7 +42,7 @@ test("control characters are escaped in the names of compared dumps", async () =
 });
 
 test("control characters are escaped in an endpoint's answer", async () => {
-  const server = createServer((_, response) => response.writeHead(500).end(HOSTILE));
+  const server = createServer((_, response) => response.writeHead(403).end(HOSTILE));
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   onTestFinished(() => void server.close());
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -50,7 +50,7 @@ test("control characters are escaped in an endpoint's answer", async () => {
   const all = await printed(
     ...["verify", "--lab", "zab", "--scenario", "A", dump, "--endpoint", url],
   );
-  expect(all).toContain(`answered 500: ${SHOWN}`);
+  expect(all).toContain(`answered 403: ${SHOWN}`);
 });
 
 test("control characters are escaped in a program's standard error, except newlines and tabs", async () => {

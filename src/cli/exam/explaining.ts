@@ -13,7 +13,7 @@ import { contractChecks } from "../program/contract_checks.ts";
 import { differingRunsAmong } from "../program/differing_runs.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
 import { brokenRuleOf, firstEventOf, quotedSections } from "../quoted_rules.ts";
-import { notice, UsageError } from "../usage.ts";
+import { NoAnswerError, notice, UsageError } from "../usage.ts";
 import { isWrong, lookBeyondSuites } from "./beyond_suites.ts";
 import { commandOf, type Examination, examine } from "./examine_scenario.ts";
 import { crashOf, Faults, isCrash, wrongRunOf } from "./faults.ts";
@@ -242,7 +242,9 @@ export class Explaining {
       }
       const most = i === 0 ? `, for up to ${this.input.seconds} s` : "";
       say(`looks for the cause in ${plural(observer.observations.length, "scenario")}${most}`);
-      const later = await oracle.ask(lab, observer.observations, asking);
+      const later = await oracle
+        .ask(lab, observer.observations, asking)
+        .catch((error) => keepVerdict(error, observer));
       if (later === null && answer.explanations.length === 0) {
         return { ...answer, seen: extentSeen(observer.observations) };
       }
@@ -379,11 +381,20 @@ export class Explaining {
     const { flags } = found.scenario;
     const seen = observer.observations.find(({ scenario: one }) => one.flags === flags);
     if (seen !== undefined) {
-      const answer = await this.input.oracle.ask(lab, [seen], this.asking());
+      const answer = await this.input.oracle
+        .ask(lab, [seen], this.asking())
+        .catch((error) => keepVerdict(error, observer));
       if (answer?.first_wrong) this.shown = { first_wrong: answer.first_wrong, page: answer.page };
     }
     if (found !== original) await this.lookForFaults(observer, [found.scenario]);
   }
+}
+
+/** Goes on without the oracle's answer if the program is already known to be wrong. Throws the error otherwise. */
+function keepVerdict(error: unknown, { observations }: ProgramObserver): null {
+  if (!(error instanceof NoAnswerError && observations.some(isWrongBySuite))) throw error;
+  say(`the search for the cause failed: ${error.message}`);
+  return null;
 }
 
 /** Whether the program printed the right events, or none. */

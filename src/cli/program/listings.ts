@@ -8,7 +8,7 @@ import type { Scenario } from "../../labs/lab.ts";
 import type { ListingReport } from "../../report/runs/listing_report.ts";
 import type { ComparedDigests } from "../exam/examine.ts";
 import type { StateOracle } from "../oracles/asked_states.ts";
-import { OracleError } from "../usage.ts";
+import { NoAnswerError, OracleError } from "../usage.ts";
 import type { TimedProgram } from "./program.ts";
 import { fedBy, PrintedLines, ProgramFault } from "./program_feed.ts";
 
@@ -76,6 +76,10 @@ export class Listings {
     }
     if (!(error instanceof OracleError || error instanceof Problem)) throw error;
     this.isRefused = false;
+    if (fault === null && error instanceof NoAnswerError) {
+      const message = `the oracle gave no report on the digests: ${error.message}`;
+      return { ...NOTHING, trouble: { kind: "oracle", message, stderr: "" } };
+    }
     if (fault === null) return notCompared(`the oracle gave no report on it: ${error.message}`);
     if (isListing) return { ...NOTHING, fault: `--digests can't be read: ${fault}` };
     return notCompared(`--digests doesn't print a listing: ${fault}`);

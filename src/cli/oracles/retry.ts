@@ -1,0 +1,69 @@
+import { setTimeout as wait } from "node:timers/promises";
+import { plural } from "../../base/text/plural.ts";
+import { NoAnswerError, notice } from "../usage.ts";
+
+/** The pauses between tries, if the oracle doesn't say how long to wait. */
+const PAUSE_SECONDS = [1, 2, 4];
+/** How long and how often to wait if it does. */
+const MAX_WAIT_SECONDS = 300;
+const MAX_WAITS = 10;
+
+/** A failure that may pass: 429, 5xx or a lost connection. */
+export class TransientError extends NoAnswerError {
+  /** The seconds that the oracle asks us to wait; null if it names none. */
+  readonly retryAfter: number | null;
+
+  constructor(message: string, retryAfter: number | null = null) {
+    super(message);
+    this.retryAfter = retryAfter;
+  }
+}
+
+/** Repeats requests to one oracle after a {@link TransientError}. */
+export class Retrier {
+  private readonly endpoint: string;
+  private readonly sleep: (milliseconds: number) => Promise<unknown>;
+  /** All parallel requests wait for this time. */
+  private busyUntil = 0;
+  /** Once a request has used up its tries, others get one try until one succeeds. Otherwise every case would wait for a dead oracle. */
+  private hasGivenUp = false;
+
+  constructor(endpoint: string, sleep: Retrier["sleep"] = wait) {
+    this.endpoint = endpoint;
+    this.sleep = sleep;
+  }
+
+  async run<T>(request: () => Promise<T>): Promise<T> {
+    for (let waits = 0; ; waits++) {
+      await this.sleep(Math.max(0, this.busyUntil - Date.now()));
+      try {
+        const answer = await request();
+        this.hasGivenUp = false;
+        return answer;
+      } catch (error) {
+        if (!(error instanceof TransientError)) throw error;
+        const seconds = error.retryAfter ?? PAUSE_SECONDS[waits] ?? Number.POSITIVE_INFINITY;
+        this.hasGivenUp ||= seconds > MAX_WAIT_SECONDS || waits === MAX_WAITS;
+        if (this.hasGivenUp) throw error;
+        this.pause(seconds, error.retryAfter === null ? "gave no answer" : "is busy");
+      }
+    }
+  }
+
+  private pause(seconds: number, reason: string): void {
+    const now = Date.now();
+    if (seconds > 0 && this.busyUntil <= now) {
+      notice(`${this.endpoint} ${reason}: trying again in ${plural(seconds, "second")}`);
+    }
+    this.busyUntil = Math.max(this.busyUntil, now + seconds * 1000);
+  }
+}
+
+/** Retry-After is in seconds or a date (RFC 9110, 10.2.3). */
+export function retryAfterOf(headers: Headers): number | null {
+  const given = headers.get("Retry-After") ?? "";
+  const seconds = /^\d+$/.test(given)
+    ? Number(given)
+    : Math.ceil((Date.parse(given) - Date.now()) / 1000);
+  return Number.isNaN(seconds) ? null : Math.max(0, seconds);
+}
