@@ -21,5 +21,5 @@ jobs:
         env:
           ORACLE: ${{ vars.ASSAY_ORACLE }}
           LAB: zab
-          SUITE: catalogue
+          SUITE: thorough
           PROGRAM: ./build/zabctl

@@ -22,6 +22,7 @@ jobs:
         id: exam
         with:
           lab: zab
+          suite: thorough
           program: ./zabctl
           # known-failing: known-failing.txt
           # package: ./ci/assay.tgz # made by `npm pack`; installs faster than a checkout

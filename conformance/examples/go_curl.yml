@@ -22,5 +22,5 @@ jobs:
         env:
           ORACLE: ${{ vars.ASSAY_ORACLE }}
           LAB: zab
-          SUITE: catalogue
+          SUITE: thorough
           PROGRAM: ./zabctl

@@ -3,16 +3,51 @@
 set -f
 : "${ORACLE:?}" "${LAB:?}" "${PROGRAM:?}" "${SUITE:=published}"
 url="${ORACLE%/}/v1/labs/$LAB"
-suite=$(curl -sS --fail-with-body "$url/suites/$SUITE?format=text") || { echo "$suite"; exit 1; }
-[ -n "$suite" ] || { echo "no scenarios in $url/suites/$SUITE"; exit 1; }
-dump=$(mktemp) || exit 1
-trap 'rm -f "$dump"' EXIT
-status=0
-while IFS=$'\t' read -r flags size sha256 id; do
-  words=() # xargs reads quotes, and expands nothing
-  while IFS= read -rd '' word; do words+=("$word"); done < <(xargs printf '%s\0' <<<"$flags --dump")
-  $PROGRAM "${words[@]}" </dev/null >"$dump" || { echo "CRASHED  $id: exit code $?"; status=1; continue; }
-  report=$(curl -sS --data-binary @"$dump" "$url/verify?scenario=$id&format=text") || report="no answer"
-  if [[ $report == MATCH* ]]; then echo "ok  $id"; else echo "FAILED  $id"; echo "$report"; status=1; fi
-done <<<"$suite"
-exit $status
+work=$(mktemp -d) || exit 1
+trap 'rm -rf "$work"' EXIT
+
+# ask FILE PATTERN CURL_ARGUMENTS: saves the oracle's answer, whose first line must match the pattern.
+# Tries again after 429, 5xx or a lost connection.
+ask() {
+  for pause in 1 2 4 none; do
+    http=$(curl -sS --max-time 120 -D "$work/headers" -o "$work/body" -w 'HTTP %{http_code} %{content_type}' "${@:3}") ||
+      http="curl failed"
+    [[ $http == "HTTP 200"* && $(head -n 1 "$work/body") =~ $2 ]] && mv "$work/body" "$work/$1" && return 0
+    [[ $pause != none && $http =~ 429|HTTP.5|failed ]] || break
+    retry_after=$(sed -En 's/^[Rr]etry-[Aa]fter: *([12]?[0-9]{1,2})[[:space:]]*$/\1/p' "$work/headers")
+    sleep "${retry_after:-$pause}"
+  done
+  echo "no answer from the oracle for the $1: $http"
+  case $http in *json* | *text/plain*) echo "$(head -c 1000 "$work/body")" ;; esac
+  return 1
+}
+about_suite() { sed -n "s/^$1 //p" "$work/suite"; }
+
+ask suite '^total [1-9][0-9]*$' "$url/suites/$SUITE?format=job" || exit 1
+passed=0 failed=0 refused=0 unanswered=0 undiagnosed=0
+while ((unanswered < 3)) && read -r kind id flags; do
+  [ "$kind" = case ] || continue
+  words=() code=0 # The oracle has split the flags: each word is a colon, then text with \xHH escapes.
+  for word in $flags; do printf -v word %b "$word"; words+=("${word#:}"); done
+  $PROGRAM "${words[@]}" </dev/null >"$work/dump" 2>"$work/stderr" || code=$?
+  if ((code == 2)) && ! grep -q '^goroutine ' "$work/stderr"; then # A panic in Go ends with 2 too.
+    ((refused++)) || cat "$work/stderr" >&2
+    echo "REFUSED  $id: exit code 2"; continue
+  fi
+  cat "$work/stderr" >&2
+  ((code == 0)) || { echo "CRASHED  $id: exit code $code"; ((++failed)); continue; }
+
+  # The verdict is asked for alone, because a server may end the search for the cause.
+  verify="$url/verify?scenario=$id&format=text"
+  ask verdict '^[A-Z-]+  ' --data-binary @"$work/dump" "$verify&diagnosis=0" || { echo "UNCHECKED  $id"; ((++unanswered)); continue; }
+  if [[ $(<"$work/verdict") == MATCH* ]]; then echo "ok  $id"; ((++passed)); continue; fi
+  echo "FAILED  $id"; ((++failed))
+  if ((undiagnosed < 3)) && ask cause '^[A-Z-]+  ' --data-binary @"$work/dump" "$verify"; then cat "$work/cause"
+  else cat "$work/verdict"; ((++undiagnosed)); fi
+done <"$work/suite"
+
+total=$(about_suite total)
+((refused == 0)) || about_suite if-refused
+[ "$passed" != "$total" ] || about_suite if-passed
+echo "$passed of $total passed, $failed failed, $((total - passed - failed)) not checked"
+[ "$passed" = "$total" ]

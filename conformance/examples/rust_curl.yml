@@ -20,5 +20,5 @@ jobs:
         env:
           ORACLE: ${{ vars.ASSAY_ORACLE }}
           LAB: zab
-          SUITE: catalogue
+          SUITE: thorough
           PROGRAM: ./target/release/zabctl

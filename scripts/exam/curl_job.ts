@@ -12,8 +12,8 @@ import { type Port, programOf } from "./ports.ts";
 import { mark, row } from "./table.ts";
 import type { Tally } from "./tally.ts";
 
-const SUITE = "catalogue";
-const TIMEOUT_MILLISECONDS = 60_000;
+const SUITE = "thorough";
+const TIMEOUT_MILLISECONDS = 180_000;
 
 /** The leader's Commit carries the previous zxid. No known bug does that, so the log can only help by naming the field. */
 const STALE_COMMIT: Edit = {

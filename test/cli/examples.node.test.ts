@@ -17,11 +17,13 @@ import {
   write,
 } from "./support.ts";
 
-/** Runs the examples for CI unchanged, in a repository with the files that they name. */
+/** Runs the examples for CI in a repository with the files that they name. */
 
 const EXAMPLES = join(ROOT, "conformance/examples");
 const textOf = (name: string): string => readFileSync(join(EXAMPLES, name), "utf8");
 const everyPublished = ["A", "B", "C", "D", "E", "F"].map((id) => published(id));
+/** The programs here know only the published scenarios. */
+const QUICK = ["thorough", "published"] as const;
 
 /** A repository with a package and a program at the paths that an example has. */
 function repository(paths: { package: string; program: string }, damage?: Damage): string {
@@ -76,7 +78,11 @@ describe.each(["rust.yml", "go.yml", "cpp.yml"])("%s", (name) => {
       );
       expect(others).toEqual([]);
       expect(Object.keys(inputs)).toEqual(expect.arrayContaining(Object.keys(given)));
-      expect(given).toMatchObject({ lab: "zab", program: expect.stringMatching(/^\.\/.*zabctl$/) });
+      expect(given).toMatchObject({
+        lab: "zab",
+        suite: "thorough",
+        program: expect.stringMatching(/^\.\/.*zabctl$/),
+      });
       if (some !== steps) expect(given.package).toBe("./ci/assay.tgz");
     }
   });
@@ -91,7 +97,10 @@ test("gitlab.yml exits with the exam's code, and writes the files that it names"
   const env = { ...COMPILED, ...STRICT_NPM, ...variables, CI_BUILDS_DIR: temporaryFolder() };
   const [build, ...others] = script as string[];
   expect(build).toMatch(/^cmake /);
-  const ended = await run("bash", ["-ec", others.join("\n")], { cwd: folder, env });
+  const ended = await run("bash", ["-ec", others.join("\n").replace(...QUICK)], {
+    cwd: folder,
+    env,
+  });
   expect(ended).toMatchObject({ code: 1 });
   for (const file of [...artifacts.paths, artifacts.reports.junit]) {
     expect(existsSync(join(folder, file))).toBe(true);
@@ -105,7 +114,9 @@ test("gitlab.yml has a package path that npm recognises as a file", () => {
 describe.concurrent("exam.sh", () => {
   const script = join(EXAMPLES, "exam.sh");
   const [, printed = "", file = "", name = ""] =
-    /^# {3}(ASSAY=(\S+) LAB=zab PROGRAM=(\S+) sh exam\.sh)$/m.exec(textOf("exam.sh")) ?? [];
+    /^# {3}(ASSAY=(\S+) LAB=zab SUITE=thorough PROGRAM=(\S+) sh exam\.sh)$/m.exec(
+      textOf("exam.sh"),
+    ) ?? [];
 
   testRows<[string, (folder: string) => Promise<string> | string, Damage | undefined, number]>(1, [
     ["unchanged", () => file, undefined, 0],
@@ -114,7 +125,7 @@ describe.concurrent("exam.sh", () => {
   ])("works %s", async (_, packageOf, damage, code) => {
     const folder = repository({ package: file, program: name }, damage);
     write(folder, "exam.sh", textOf("exam.sh"));
-    const line = printed.replace(file, await packageOf(folder));
+    const line = printed.replace(file, await packageOf(folder)).replace(...QUICK);
     const ended = await run("sh", ["-c", line], {
       cwd: folder,
       env: { ...COMPILED, ...STRICT_NPM },

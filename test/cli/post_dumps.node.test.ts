@@ -1,5 +1,5 @@
 import { chmodSync, mkdirSync, readFileSync } from "node:fs";
-import { createServer, type RequestListener } from "node:http";
+import { createServer, type RequestListener, request, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { load } from "js-yaml";
@@ -10,13 +10,13 @@ import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts"
 import { orchardDump, orchardFiles, writeOrchard } from "../support/orchard.ts";
 import {
   flip,
-  mutantProgram,
   program,
   published,
   ROOT,
   run,
   script,
   temporaryFolder,
+  within,
   write,
 } from "./support.ts";
 
@@ -28,19 +28,26 @@ const folder = temporaryFolder();
 const scenarios = ["A", "B", "C", "D", "E", "F"].map((id) => published(id));
 const RIGHT = program(folder, "right", scenarios);
 const ALL_OK = "ok  A\nok  B\nok  C\nok  D\nok  E\nok  F\n";
+const PASSED = `${ALL_OK}Run SUITE=thorough next: it catches far more bugs.\n6 of 6 passed, 0 failed, 0 not checked\n`;
+const ECHO = script(folder, "echo.sh", `printf '<%s>' "$@"`);
+const ODD_FLAGS = String.raw`#fff $5 * "a b" 'it'\''s' '' "a\\b" "\"" \c %s é0 :x`;
 
 let oracle: Oracle;
 beforeAll(async () => {
   const orchard = join(folder, "orchard");
   writeOrchard(orchard, orchardFiles().set("cases.tsv", "--days 90\tspring\n"));
-  oracle = await startOracle({ hasPage: false, labs: await servedFolders([orchard]) });
+  const odd = join(folder, "odd");
+  mkdirSync(odd);
+  write(odd, "cases.tsv", `--name ${ODD_FLAGS}\tquotes\n`);
+  await within(["record", "--lab", odd, "--program", ECHO]);
+  oracle = await startOracle({ hasPage: false, labs: await servedFolders([orchard, odd]) });
 });
 afterAll(() => oracle.stop());
 
-/** With -e, as a CI runs a pasted script: the job must still reach every scenario. */
+/** With -e, as a CI runs a pasted script: the job must still reach every scenario. Pauses are printed instead of taken. */
 function job(change: Record<string, string> = {}) {
   const env = { ORACLE: oracle.url, LAB: "zab", SUITE: "", PROGRAM: RIGHT, ...change };
-  return run("bash", ["-e", JOB], { env });
+  return run("bash", ["-ec", 'sleep() { echo "sleep $1" >&2; }; . "$0"', JOB], { env });
 }
 
 /** Starts a server that is no oracle. Returns its URL. */
@@ -51,13 +58,36 @@ async function standIn(answer: RequestListener): Promise<string> {
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
+type Fault = (response: ServerResponse) => unknown;
+
+/** Starts a server in front of the oracle. It passes on the requests for which `faultOf` has no fault. */
+function gateway(faultOf: (path: string) => Fault | undefined): Promise<string> {
+  return standIn((incoming, response) => {
+    const { url = "", method, headers } = incoming;
+    const fault = faultOf(url);
+    if (fault !== undefined) return void fault(response);
+    const forwarded = request(oracle.url + url, { method, headers }, (answer) =>
+      answer.pipe(response.writeHead(answer.statusCode ?? 500, answer.headers)),
+    );
+    incoming.pipe(forwarded);
+  });
+}
+
+const page =
+  (status: number, headers = {}): Fault =>
+  (response) =>
+    response
+      .writeHead(status, { "Content-Type": "text/html", ...headers })
+      .end("<html>\n</html>\n");
+const hangUp: Fault = (response) => response.destroy();
+
 test("docs/ci.md prints the file, as its first recipe", () => {
   const [first] = filesOf(readFileSync(join(ROOT, "docs/ci.md"), "utf8"));
   expect(first).toEqual(["post_dumps.sh", readFileSync(JOB, "utf8")]);
 });
 
 test("a correct program passes, with a line for each scenario", async () => {
-  expect(await job({ ORACLE: `${oracle.url}/` })).toEqual({ code: 0, stdout: ALL_OK, stderr: "" });
+  expect(await job({ ORACLE: `${oracle.url}/` })).toEqual({ code: 0, stdout: PASSED, stderr: "" });
 });
 
 test("a wrong dump gets its report, and fails the job even if later ones match", async () => {
@@ -72,17 +102,19 @@ test("a wrong dump gets its report, and fails the job even if later ones match",
 
 test("a program that reads standard input doesn't eat the suite", async () => {
   const reader = script(folder, "reader.sh", `cat >/dev/null; ${RIGHT} "$@"`);
-  expect(await job({ PROGRAM: reader })).toMatchObject({ code: 0, stdout: ALL_OK });
+  expect(await job({ PROGRAM: reader })).toMatchObject({ code: 0, stdout: PASSED });
 });
 
 test.each([
   ["an exit code after a correct dump", `${RIGHT} "$@"; exit 3`, 3],
   ["a signal after a correct dump", `${RIGHT} "$@"; kill -TERM $$`, 143],
+  ["a panic in Go", "echo 'goroutine 1 [running]:' >&2; exit 2", 2],
   ["a missing program", "exec ./nowhere", 127],
 ])("%s is a crash", async (_, body, exitCode) => {
   const { code, stdout } = await job({ PROGRAM: script(temporaryFolder(), "crash.sh", body) });
   expect(code).toBe(1);
-  expect(stdout).toBe(ALL_OK.replace(/ok {2}(\w)/g, `CRASHED  $1: exit code ${exitCode}`));
+  const crashes = ALL_OK.replace(/ok {2}(\w)/g, `CRASHED  $1: exit code ${exitCode}`);
+  expect(stdout).toBe(`${crashes}0 of 6 passed, 6 failed, 0 not checked\n`);
 });
 
 test.each([
@@ -94,31 +126,55 @@ test.each([
   expect([code, stdout + stderr]).toEqual([1, expect.stringContaining(word)]);
 });
 
-test("the program gets the words that Assay gives it", async () => {
-  const url = await standIn((request, response) => {
-    if (request.method === "GET") response.end(`'#fff' '$5' * "a b" 'it'\\''s' ''\t1\tabc\tA\n`);
-    else request.pipe(response);
-  });
-  const echo = script(folder, "echo.sh", `printf '<%s>' "$@"`);
-  const { stdout } = await job({ ORACLE: url, PROGRAM: echo });
-  expect(stdout).toContain("<#fff><$5><*><a b><it's><><--dump>");
+test("the program gets the words that it got when it was recorded", async () => {
+  const stdout = "ok  quotes\n1 of 1 passed, 0 failed, 0 not checked\n";
+  expect(await job({ LAB: "odd", PROGRAM: ECHO })).toMatchObject({ code: 0, stdout });
 });
 
-const ONE_SCENARIO = "--seed 1\t1\tabc\tA\n";
+test("refused flags are named once", async () => {
+  const PROGRAM = script(folder, "refuses.sh", "echo usage >&2; exit 2");
+  const { code, stdout, stderr } = await job({ LAB: "kv", SUITE: "thorough", PROGRAM });
+  expect([code, stderr]).toEqual([1, "usage\n"]);
+  expect(stdout.match(/needs .*/g)).toEqual([
+    "needs --cut, --cut-from, --cut-until, --replica, --dump.",
+  ]);
+});
 
-test.each<[string, RequestListener, string]>([
-  ["no answer", (request) => request.socket.destroy(), "curl: ("],
-  ["an empty suite", (_, response) => response.end(), "no scenarios"],
-  ["a login page", (_, response) => response.end("<html>Sign in</html>"), "FAILED"],
-  [
-    "an oracle that goes away after the suite",
-    (request, response) =>
-      request.method === "GET" ? response.end(ONE_SCENARIO) : request.socket.destroy(),
-    "FAILED  A",
-  ],
-])("%s fails the job", async (_, answer, words) => {
-  const { code, stdout, stderr } = await job({ ORACLE: await standIn(answer), PROGRAM: "true" });
-  expect([code, stdout + stderr]).toEqual([1, expect.stringContaining(words)]);
+test("the job waits and tries again after 429, 503 and a lost connection", async () => {
+  const faults = [page(503), undefined, page(429, { "Retry-After": "60" }), page(503), hangUp];
+  const { code, stdout, stderr } = await job({ ORACLE: await gateway(() => faults.shift()) });
+  expect([code, stdout]).toEqual([0, PASSED]);
+  expect(stderr.match(/(?<=sleep )\d+/g)).toEqual(["1", "60", "2", "4"]);
+});
+
+test.each<[string, Fault, number]>([
+  ["503", page(503), 4],
+  ["302", page(302, { Location: "/login" }), 1],
+  ["a login page", page(200), 1],
+  ["an empty answer", (response) => response.end(), 1],
+])("%s fails the job, and the program isn't blamed", async (_, fault, tries) => {
+  const stdout = expect.stringMatching(/^no answer from the oracle for the suite: HTTP .*\n$/);
+  expect(await job({ ORACLE: await gateway(() => fault) })).toMatchObject({ code: 1, stdout });
+
+  let requests = 0;
+  const later = await job({ ORACLE: await gateway(() => (++requests > 2 ? fault : undefined)) });
+  expect([later.code, requests]).toEqual([1, 2 + 3 * tries]);
+  expect(later.stdout).toMatch(/UNCHECKED {2}D\n1 of 6 passed, 0 failed, 5 not checked\n$/);
+});
+
+test("a suite that is cut off fails the job", async () => {
+  const suite = await (await fetch(`${oracle.url}/v1/labs/zab/suites/published?format=job`)).text();
+  const cut: Fault = (response) => response.end(suite.slice(0, suite.indexOf("case B") + 12));
+  const ORACLE = await gateway((path) => (path.includes("/suites/") ? cut : undefined));
+  const stdout = "ok  A\n1 of 6 passed, 0 failed, 5 not checked\n";
+  expect(await job({ ORACLE })).toMatchObject({ code: 1, stdout });
+});
+
+test("verdicts are reported if every diagnosis is killed", async () => {
+  const ORACLE = await gateway((path) => (path.endsWith("format=text") ? page(503) : undefined));
+  const PROGRAM = program(folder, "flipped", scenarios, flip(0x1d));
+  const { code, stdout } = await job({ ORACLE, PROGRAM });
+  expect([code, stdout.match(/^MISMATCH .* at 0x1d/gim)?.length]).toEqual([1, 6]);
 });
 
 test.each([
@@ -140,17 +196,18 @@ test.each(["rust", "go", "cpp"])(
     const withAction = workflowOf(`${language}.yml`).jobs.zab.steps;
     expect(permissions).toEqual({ contents: "read" });
     expect(build).toEqual(withAction.slice(0, build.length));
+    expect(env.SUITE).toBe("thorough");
     expect(env.PROGRAM).toBe(withAction[build.length].with.program);
 
     const cwd = temporaryFolder();
     for (const path of ["ci", dirname(env.PROGRAM)])
       mkdirSync(join(cwd, path), { recursive: true });
     write(cwd, "ci/post_dumps.sh", readFileSync(JOB));
-    chmodSync(
-      write(cwd, env.PROGRAM, `#!/bin/sh\nexec ${mutantProgram("zab none")} "$@"\n`),
-      0o755,
-    );
-    const ended = await run("bash", ["-ec", line], { cwd, env: { ...env, ORACLE: oracle.url } });
-    expect(ended).toMatchObject({ code: 0, stdout: "ok  K01\nok  K02\nok  K03\nok  K04\n" });
+    chmodSync(write(cwd, env.PROGRAM, `#!/bin/sh\nexec ${RIGHT} "$@"\n`), 0o755);
+    const ended = await run("bash", ["-ec", line], {
+      cwd,
+      env: { ...env, SUITE: "published", ORACLE: oracle.url },
+    });
+    expect(ended).toMatchObject({ code: 0, stdout: PASSED });
   },
 );

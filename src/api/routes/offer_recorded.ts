@@ -1,6 +1,7 @@
 import type { Context } from "hono";
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
+import { plural } from "../../base/text/plural.ts";
 import { readDigests } from "../../diagnose/recorded/digest_list.ts";
 import { LabFileError, type ServedLab } from "../../diagnose/recorded/lab_files.ts";
 import { MANIFEST } from "../../diagnose/recorded/manifest.ts";
@@ -30,6 +31,7 @@ import { labFile, openServedLab } from "../http/recorded_labs.ts";
 import type { RequestPace } from "../http/request_pace.ts";
 import { readHash, readText, readWhole } from "../http/whole_body.ts";
 import { find } from "./declarations.ts";
+import type { ScenarioDocument } from "./documents.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
 import {
   recordedLabDocument,
@@ -98,12 +100,12 @@ export async function offerRecorded(
     simulation: null,
     tagged: (facts, make) => tagged(c, lab, facts, make),
     document: () => usable(id, recordedLabDocument(lab)),
-    scenarios: () => recordedScenarios(lab),
+    scenarios: () => allScenarios(lab),
     scenario: (name) => find(recordedScenarios(lab), name, "id", `${id} has no recorded scenario`),
     suites: async () => [recordedSuite(lab)],
     suite: async (name) => ({
       summary: find([recordedSuite(lab)], name, "suite", `${id} has no suite`),
-      scenarios: recordedScenarios(lab),
+      scenarios: allScenarios(lab),
     }),
     flagsOf: (name) => recordedCase(lab, name).flags,
     parameters: () => ["scenario", "after"],
@@ -114,6 +116,22 @@ export async function offerRecorded(
 /** How many cases an error message names. */
 const SHOWN_CASES = 12;
 
+function describeCases(cases: readonly RecordedCase[]): string {
+  const names = cases.slice(0, SHOWN_CASES).map(({ name }) => name);
+  return `${names.join(", ")}${cases.length > SHOWN_CASES ? ", …" : ""}`;
+}
+
+/** Throws a Problem unless every case is recorded: a job that got only the others would pass without it. */
+function allScenarios(lab: RecordedLab): ScenarioDocument[] {
+  const scenarios = recordedScenarios(lab);
+  const recorded = new Set(scenarios.map(({ id }) => id));
+  const missing = lab.cases.filter(({ name }) => !recorded.has(name));
+  if (missing.length === 0) return scenarios;
+  const count = `${missing.length} of ${plural(lab.cases.length, "case")}`;
+  const detail = `${lab.id}/${CASES}: no dump is recorded for the flags of ${count} (${describeCases(missing)}); run assay record`;
+  throw new Problem("lab-file", [{ detail }]);
+}
+
 function caseOf(lab: RecordedLab, given: ReadonlyMap<string, string>): RecordedCase {
   if (given.has("after")) {
     const detail = `after needs a simulation; ${lab.id} has only final dumps`;
@@ -123,9 +141,7 @@ function caseOf(lab: RecordedLab, given: ReadonlyMap<string, string>): RecordedC
   if (name !== undefined) return recordedCase(lab, name);
   const [only, ...others] = lab.cases;
   if (only !== undefined && others.length === 0) return only;
-  const names = lab.cases.slice(0, SHOWN_CASES).map((one) => one.name);
-  const more = lab.cases.length > SHOWN_CASES ? ", …" : "";
-  const detail = `no scenario is given; expected scenario= one of ${names.join(", ")}${more}`;
+  const detail = `no scenario is given; expected scenario= one of ${describeCases(lab.cases)}`;
   throw new Problem("invalid-parameters", [{ parameter: "scenario", detail }]);
 }
 

@@ -17,8 +17,9 @@ const ALL = "published";
 
 export function recordedSummary(lab: RecordedLab): z.infer<typeof labSummarySchema> {
   const { id, cases } = lab;
-  const summary = `Recorded dumps of ${plural(cases.length, "case")}.`;
   const scenarios = recordedScenarios(lab).map((one) => one.id);
+  const part = scenarios.length < cases.length ? `${scenarios.length} of ` : "";
+  const summary = `Recorded dumps of ${part}${plural(cases.length, "case")}.`;
   return summaryOf(id, summary, scenarios);
 }
 
@@ -56,7 +57,7 @@ export function recordedSuite(lab: RecordedLab): SuiteDocument {
     version: "1",
     title: "All recorded cases",
     sha256: lab.sha256,
-    scenarios: recordedScenarios(lab).map(({ id }) => id),
+    scenarios: lab.cases.map(({ name }) => name),
     mutation: null,
     href: `/v1/labs/${lab.id}/suites/${ALL}`,
   };

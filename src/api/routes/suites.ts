@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { choice } from "../../labs/parts/parameter_types.ts";
 import { variesBy } from "../http/conditional.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
@@ -6,6 +7,7 @@ import { jsonResponse, textResponse } from "../http/respond.ts";
 import { formatOf, json } from "./declarations.ts";
 import { scenarioSchema, suiteSummarySchema } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
+import { renderJob } from "./suite_job.ts";
 
 const suitesSchema = z
   .strictObject({ lab: z.string(), suites: z.array(suiteSummarySchema) })
@@ -42,9 +44,11 @@ export const getSuite = defineEndpoint({
   summary: "One suite",
   description:
     "As JSON, or as text/plain with one line for each scenario: the program's flags, the size, the hash and the scenario's id, " +
-    "separated by tabs. digests=1 adds the hash of the output of --digests.",
+    "separated by tabs. digests=1 adds the hash of the output of --digests. format=job is for post_dumps.sh: a line `total N`, " +
+    "then a line `case ID :WORD :WORD …` for each scenario, with the program's arguments escaped for printf %b. Skip other lines. " +
+    "A suite with a case that isn't recorded is an error.",
   query: {
-    format: formatOf(JSON_OR_TEXT),
+    format: { ...formatOf(JSON_OR_TEXT), type: choice("json", "text", "job") },
     digests: {
       type: SWITCH,
       description: "With 1, the text has a fifth column: the SHA-256 of the output of --digests",
@@ -60,6 +64,7 @@ export const getSuite = defineEndpoint({
     return lab.tagged([summary.id, format], async () => {
       if (format === "json")
         return jsonResponse({ lab: lab.id, ...summary, scenarios }, 200, headers);
+      if (format === "job") return textResponse(renderJob(lab, summary.scenarios), 200, headers);
       const lines = scenarios.map(({ id, size_bytes, sha256, digests_sha256 }) => {
         // Optional, because a loop that reads four columns would take a fifth one for a part of the id.
         const listing =

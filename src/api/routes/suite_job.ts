@@ -1,0 +1,41 @@
+import { Problem } from "../../base/errors.ts";
+import { hex } from "../../base/hex.ts";
+import { shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
+import type { OfferedLab } from "./offered_lab.ts";
+
+/**
+ * A suite for conformance/examples/post_dumps.sh. Each line begins with its kind, and the job skips kinds that it doesn't know.
+ * The total comes first, so that a cut-off answer can't pass for a smaller suite.
+ */
+export function renderJob(lab: OfferedLab, ids: readonly string[]): string {
+  const cases = ids.map((id) => ({ id, words: argumentsOf(lab, id) }));
+  const used = new Set(cases.flatMap(({ words }) => words));
+  const optional = Object.values(lab.simulation?.parameters ?? {})
+    .filter(({ required, flag }) => !required && used.has(flag))
+    .map(({ flag }) => flag);
+  const thorough = lab.simulation?.suites.find(({ id }) => id === "thorough");
+  const isSmaller = thorough !== undefined && ids.length < thorough.scenarios.length;
+  const lines = [
+    `total ${cases.length}`,
+    `if-refused The program refused its flags. This suite needs ${[...optional, "--dump"].join(", ")}.`,
+    ...(isSmaller ? ["if-passed Run SUITE=thorough next: it catches far more bugs."] : []),
+    ...cases.map(({ id, words }) => `case ${id} ${words.map(encodeWord).join(" ")}`),
+  ];
+  return `${lines.join("\n")}\n`;
+}
+
+/** The words that an exam gives the program. Throws a Problem if only a shell knows them. */
+function argumentsOf(lab: OfferedLab, id: string): string[] {
+  const flags = lab.flagsOf(id);
+  if (shellSyntaxIn(flags) === null) return [...splitWords(flags), "--dump"];
+  const detail = `${lab.id}: an earlier version recorded ${id} with flags that a shell expands; put them in single quotes, and run assay record`;
+  throw new Problem("lab-file", [{ detail }]);
+}
+
+/** Encodes a word for `printf %b`, so that the job needs no `eval`. The colon keeps an empty word from vanishing. */
+function encodeWord(word: string): string {
+  const escaped = word.replaceAll(/[^\w=,./-]+/g, (text) =>
+    hex(new TextEncoder().encode(text)).replaceAll(/../g, "\\x$&"),
+  );
+  return `:${escaped}`;
+}
