@@ -40,7 +40,17 @@ function withTombstones(snapshot: Snapshot, ofDeadKeys: boolean): Entry[] {
 
 /** The layout with tombstones. `ofDeadKeys` adds tombstones for keys that weren't live when they were deleted. */
 function tombstones(ofDeadKeys: boolean): Layout<Snapshot> {
-  const items = (snapshot: Snapshot): Entry[] => withTombstones(snapshot, ofDeadKeys);
+  return withEmptyValues((snapshot) => withTombstones(snapshot, ofDeadKeys));
+}
+
+/** The layout of a replica that also has the empty key, with an empty value. */
+export const layoutWithEmptyKey = withEmptyValues((snapshot) => [
+  { key: "", value: null },
+  ...allEntries(snapshot),
+]);
+
+/** The layout for entries whose values may be empty. */
+function withEmptyValues(items: (snapshot: Snapshot) => Entry[]): Layout<Snapshot> {
   return edited(layout, (field, kind) => {
     switch (kind) {
       case "live_keys":

@@ -1,6 +1,7 @@
 import type { BrokenInvariant, Invariant } from "../lab.ts";
 import type { Cluster } from "./cluster.ts";
 import type { Replica } from "./replica.ts";
+import { ReplicaStates } from "./replica_states.ts";
 
 /** docs/specification/kv.md, "Invariants". They hold after every operation. */
 export const invariants: readonly Invariant[] = [
@@ -30,11 +31,13 @@ interface Replay {
 /** Checks a cluster after each operation. Call it after every operation, because some invariants compare two of them. */
 export class InvariantChecker {
   private readonly cluster: Cluster;
+  private readonly states: ReplicaStates;
   private readonly commit_index: number[];
   private readonly replays: Replay[];
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: Cluster, states = new ReplicaStates(cluster)) {
     this.cluster = cluster;
+    this.states = states;
     this.commit_index = cluster.replicas.map(() => 0);
     this.replays = cluster.replicas.map(() => ({ replayed: 0, writers: new Map() }));
   }
@@ -82,7 +85,7 @@ export class InvariantChecker {
       if (log.is_put[replay.replayed] === 1) writers.set(slot, replay.replayed);
       else writers.delete(slot);
     }
-    const state = replica.state();
+    const state = this.states.of(replica);
     if (writers.size !== state.live_keys) return false;
     return this.isOfEverySlot((slot) => state.writerOf(slot) === (writers.get(slot) ?? null));
   }
@@ -93,7 +96,8 @@ export class InvariantChecker {
       (follower) =>
         follower.commit_index === leader.commit_index &&
         this.isOfEverySlot(
-          (slot) => follower.state().writerOf(slot) === leader.state().writerOf(slot),
+          (slot) =>
+            this.states.of(follower).writerOf(slot) === this.states.of(leader).writerOf(slot),
         ),
     );
   }

@@ -21,7 +21,7 @@ export interface Snapshot {
   readonly log: OperationLog;
 }
 
-/** A key and its value. The value is only null if a known bug writes a deleted key. */
+/** A key and its value. The value is only null if a known bug writes an empty one. */
 export interface Entry {
   readonly key: string;
   readonly value: U64 | null;

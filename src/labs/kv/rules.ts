@@ -17,6 +17,8 @@ export interface Rules {
   /** Kinds from this one on are Del. */
   readonly firstDeletingKind: number;
   readonly valueIsReduced: boolean;
+  /** The workload calls propose(). */
+  readonly callsPropose: boolean;
 
   // The cluster
   /** A proposal commits its own entry; else the previous one. */
@@ -32,7 +34,13 @@ export interface Rules {
   readonly healReplays: boolean;
   readonly healReplaysToLeader: boolean;
   readonly replayEmptiesState: boolean;
+  /** heal() copies the leader's log first; else it erases the log when it clears a follower's. */
+  readonly healCopiesLog: boolean;
+  readonly delRemovesKey: boolean;
 }
+
+/** The rules that the run applies around the cluster. */
+const RULES_OF_RUN = { callsPropose: true, healCopiesLog: true, delRemovesKey: true };
 
 export const RIGHT: Rules = {
   firstMultiplierLow: FIRST_MULTIPLIER_LOW,
@@ -49,4 +57,5 @@ export const RIGHT: Rules = {
   healReplays: true,
   healReplaysToLeader: true,
   replayEmptiesState: true,
+  ...RULES_OF_RUN,
 };

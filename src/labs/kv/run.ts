@@ -4,12 +4,13 @@ import { LIMITS } from "../../base/limits.ts";
 import { formatU64 } from "../../base/u64.ts";
 import type { Work } from "../../base/work.ts";
 import { encode, encoding } from "../../formats/dump/encode.ts";
+import type { Layout } from "../../formats/dump/layout.ts";
 import type { BrokenInvariant, DigestPart, Run, RunOptions, ScopeValue } from "../lab.ts";
 import { type Encoding, layoutOf, misreadingOf, rulesWith } from "../parts/bug.ts";
 import type { Observer } from "../parts/events.ts";
 import type { LogEntry } from "../parts/log_entry.ts";
 import { Cluster } from "./cluster.ts";
-import { encodingBugs } from "./encoding_bugs.ts";
+import { encodingBugs, layoutWithEmptyKey } from "./encoding_bugs.ts";
 import { InvariantChecker } from "./invariants.ts";
 import { keyText } from "./key_slots.ts";
 import { layout, type Snapshot } from "./layout.ts";
@@ -18,21 +19,23 @@ import { misreadings } from "./misreadings.ts";
 import type { KvParameters } from "./parameters.ts";
 import { protocolBugs } from "./protocol_bugs.ts";
 import type { Replica } from "./replica.ts";
+import { ReplicaStates } from "./replica_states.ts";
 import { RIGHT } from "./rules.ts";
 import { rowOf } from "./scope.ts";
 import type { StateMachine } from "./state_machine.ts";
 
 class KvRun implements Run {
   readonly steps: number;
-  private readonly replica: number;
+  private readonly parameters: KvParameters;
   private readonly cluster: Cluster;
+  private readonly states: ReplicaStates;
   /** The cluster if it misreads the specification; otherwise null. */
   private readonly misread: MisreadCluster | null;
   private checker: InvariantChecker | null = null;
 
   constructor(parameters: KvParameters, { bugs = [], misreading, observer }: RunOptions) {
     this.steps = parameters.ops;
-    this.replica = parameters.replica;
+    this.parameters = parameters;
     const rules = rulesWith(RIGHT, protocolBugs, bugs);
     const options = { rules, observer };
     this.misread =
@@ -40,6 +43,7 @@ class KvRun implements Run {
         ? null
         : new MisreadCluster(parameters, options, misreadingOf(misreadings, misreading).reading);
     this.cluster = this.misread ?? new Cluster(parameters, options);
+    this.states = new ReplicaStates(this.cluster);
   }
 
   get step_index(): number {
@@ -55,21 +59,27 @@ class KvRun implements Run {
   }
 
   step(): void {
-    this.cluster.step();
+    const { cluster, parameters } = this;
+    const { callsPropose, healCopiesLog } = cluster.rules;
+    if (!healCopiesLog && cluster.op_index === parameters.cut_until) {
+      this.states.eraseLeaderLog(parameters.cut?.map(({ id }) => id) ?? []);
+    }
+    if (callsPropose) cluster.step();
+    else cluster.op_index++;
   }
 
   dump(encoding?: Encoding): Uint8Array {
-    return this.snapshot(this.cluster.replicas[this.replica] as Replica, encoding);
+    return this.snapshot(this.cluster.replicas[this.parameters.replica] as Replica, encoding);
   }
 
   /** Writes the snapshot of the chosen replica. */
   *lastDump(): Work<Uint8Array> {
     const { keys, replicas } = this.cluster;
-    const replica = replicas[this.replica] as Replica;
-    yield* replica.state().ordering();
+    const replica = replicas[this.parameters.replica] as Replica;
+    yield* this.states.of(replica).ordering();
     keys.releaseTable();
     yield;
-    return yield* encoding(layout, this.snapshotOf(replica));
+    return yield* encoding(this.layoutFor(replica), this.snapshotOf(replica));
   }
 
   digestInput(encoding?: Encoding): Uint8Array {
@@ -86,7 +96,7 @@ class KvRun implements Run {
     // Replicas that share a state have the same snapshot. Usually all five do.
     const written = new Map<StateMachine, Uint8Array>();
     return this.cluster.replicas.map((replica) => {
-      const state = replica.state();
+      const state = this.states.of(replica);
       const dump = written.get(state) ?? this.snapshot(replica, encoding);
       written.set(state, dump);
       return { prefix: `replicas[${replica.id}].`, dump };
@@ -94,8 +104,11 @@ class KvRun implements Run {
   }
 
   scope(): readonly (readonly ScopeValue[])[] {
-    const { cluster } = this;
-    return cluster.replicas.map((replica) => rowOf(replica, cluster.isCutOff(replica)));
+    const { cluster, states } = this;
+    return cluster.replicas.map((replica) => {
+      const liveKeys = states.of(replica).live_keys + Number(states.hasEmptyKey(replica));
+      return rowOf(replica, liveKeys, cluster.isCutOff(replica));
+    });
   }
 
   *log(id: number, last: string | null): Iterable<LogEntry> {
@@ -118,7 +131,7 @@ class KvRun implements Run {
   }
 
   violations(): readonly BrokenInvariant[] {
-    this.checker ??= new InvariantChecker(this.cluster);
+    this.checker ??= new InvariantChecker(this.cluster, this.states);
     return this.checker.check();
   }
 
@@ -130,15 +143,19 @@ class KvRun implements Run {
   }
 
   private snapshot(replica: Replica, encoding: Encoding | undefined): Uint8Array {
-    const own = this.misread?.layout ?? layout;
+    const own = this.layoutFor(replica);
     return encode(layoutOf(own, encodingBugs, encoding), this.snapshotOf(replica));
+  }
+
+  private layoutFor(replica: Replica): Layout<Snapshot> {
+    return this.states.hasEmptyKey(replica) ? layoutWithEmptyKey : (this.misread?.layout ?? layout);
   }
 
   private snapshotOf(replica: Replica): Snapshot {
     const { keys, log, rules } = this.cluster;
     const { current_term } = replica;
     const commit_index = rules.snapshotShowsCommit ? replica.commit_index : 0;
-    return { state: replica.state(), commit_index, current_term, keys, log };
+    return { state: this.states.of(replica), commit_index, current_term, keys, log };
   }
 }
 

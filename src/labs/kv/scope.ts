@@ -23,7 +23,11 @@ export const scope: Scope = {
   ],
 };
 
-export function rowOf(replica: Replica, isCutOff: boolean): readonly ScopeValue[] {
+export function rowOf(
+  replica: Replica,
+  liveKeys: number,
+  isCutOff: boolean,
+): readonly ScopeValue[] {
   const { log_length, commit_index } = replica;
-  return [isCutOff ? CUT_OFF : CONNECTED, log_length, commit_index, replica.state().live_keys];
+  return [isCutOff ? CUT_OFF : CONNECTED, log_length, commit_index, liveKeys];
 }

@@ -19,6 +19,8 @@ export const simulation: SimulationSources = {
     // Dividing long work into pieces isn't a rule either.
     ...["Pieces", "PIECE", "BYTES_OF_A_UNIT", "UNITS_OF_A_DUMP", "unitsOfDump", "finished"],
     ...["observe", "hasJustHealed", "isCutOff"],
+    // A mutation of these would only repeat a known bug.
+    "RULES_OF_RUN",
   ],
   beside: ["observer", "healed_at"],
   own: { halves: ["moduloU32", "splitmix64", "multiplyHigh"], memory: [], messages: [] },

@@ -56,6 +56,8 @@ const ELSEWHERE: Readonly<Record<string, Elsewhere>> = {
     "no-commit-count": [NOTHING, "it is of the snapshot"],
     "heal-forgotten": [NOTHING, "what heal does to a replica is no event"],
     "heal-live-log": [NOTHING, "what heal does to a replica is no event"],
+    "heal-aliased-log": [NOTHING, "what heal does to a replica is no event"],
+    "del-ignored": [NOTHING, "applying an entry is no event"],
     "replay-keeps-state": [NOTHING, "what a replay does to a replica is no event"],
   },
   raft: {
