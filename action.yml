@@ -15,7 +15,7 @@ inputs:
     description: "Names for several programs: rust,go. Empty for names taken from their commands."
     default: ""
   suite:
-    description: "published (in a folder: all cases), catalogue, thorough, or a file with the program's flags, one scenario a line."
+    description: "thorough (recommended), catalogue, published (in a folder: all cases), or a file with the program's flags, one scenario a line."
     default: published
   scenario:
     description: "Only the scenarios whose name matches this glob. Empty for all."

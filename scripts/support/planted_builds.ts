@@ -111,7 +111,7 @@ export function builtInTurn(plants: readonly Plant[], labOf: (plant: Plant) => L
 }
 
 /** Builds a port's program for the lab with the planted bug. Rejects with the compiler's output. */
-export async function built(plant: Plant, lab: Lab): Promise<Built> {
+export async function built(plant: Pick<Plant, "port" | "diff">, lab: Lab): Promise<Built> {
   const build = BUILDS[plant.port] as Build;
   const origin = join(ROOT, "conformance/ports", plant.port);
   const sources = sourcesIn(origin, build.sources);

@@ -158,8 +158,13 @@ export function explain(examined: Examined, run: Options = []): Next {
   return { text, command: commandOf("explain", examined, run) };
 }
 
-export function examineAll(text: string, examined: Examined): Next {
-  return { text, command: `${commandOf("exam", examined, [])} --suite thorough` };
+export function examineAll(
+  text: string,
+  examined: Examined,
+  morePrograms: readonly string[] = [],
+): Next {
+  const more = morePrograms.map((program) => ` --program ${shellWord(program)}`).join("");
+  return { text, command: `${commandOf("exam", examined, [])}${more} --suite thorough` };
 }
 
 export function lookForRareBugs(examined: Examined): Next {

@@ -95,16 +95,6 @@ describe("a program that prints", () => {
       'printed 66 bytes beginning with "x\\n16af',
     ],
     ["random bytes", "printf '\\0\\377'", 'printed 2 bytes beginning with "\\u0000ÿ"'],
-    [
-      "a hash that isn't that of its dump",
-      `case "$*" in *--dump*) printf x ;; *) printf ${OTHER} ;; esac`,
-      "but its --dump has 2d711642b726b044",
-    ],
-    [
-      "its hash for --dump too",
-      `printf ${OTHER}`,
-      "a hash of something else, or a program that is not deterministic",
-    ],
   ])("%s is in trouble", async (_, body, message) => {
     const one = await outcomeOf(script(temporaryFolder(), "p.sh", `${body}; echo log >&2`));
     expect(one).toMatchObject({ outcome: "trouble", report: null });
@@ -123,7 +113,7 @@ describe("a program that prints", () => {
     expect((await outcomeOf(command)).trouble?.message).toContain(`its --dump has ${HASH_OF_A}`);
   });
 
-  test("another hash each time is in trouble", async () => {
+  test("another hash each time fails by its dump", async () => {
     const folder = temporaryFolder();
     const command = script(
       folder,
@@ -133,13 +123,23 @@ describe("a program that prints", () => {
        case "$*" in *--dump*) printf $n ;; *) printf $n | sha256sum | head -c 64 ;; esac`,
     );
     expect(await outcomeOf(command)).toMatchObject({
-      outcome: "trouble",
-      trouble: { message: expect.stringContaining("not deterministic") },
+      outcome: "failed",
+      dump_fault: "other-hash",
+      report: { first_divergence: { offset: 0 } },
+      note: expect.stringContaining("not deterministic"),
     });
+  });
+
+  test("a wrong hash that changes fails, even if the dump happens to be right", async () => {
+    const folder = temporaryFolder();
+    const body = `case "$*" in *--dump*) exec ${program(folder, "right", [A])} "$@" ;; esac; printf %064d $$`;
+    const one = await outcomeOf(script(folder, "p.sh", body));
+    expect(one).toMatchObject({ outcome: "failed", dump_fault: "other-hash" });
   });
 
   test.each([
     ["refuses --dump", "exit 2", "with --dump, the program refused its flags (exit code 2)"],
+    ["ignores --dump", `printf ${OTHER}`, "with --dump, the program prints a hash too"],
     [
       "crashes on --dump",
       "kill -SEGV $$",

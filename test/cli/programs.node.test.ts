@@ -51,6 +51,8 @@ test("an exam prints a table, and for each program the first failure and the tot
     "",
     expect.stringMatching(/^agree {5}go and c\+\+ give the same wrong bytes in zab\/D\. /),
     "",
+    expect.stringContaining(`--program '${RIGHT}' --suite thorough`),
+    "",
     "rust  6 passed, 0 failed, 0 in trouble",
     "go    4 passed, 2 failed, 0 in trouble",
     "c++   5 passed, 1 failed, 0 in trouble",

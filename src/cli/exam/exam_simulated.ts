@@ -15,7 +15,7 @@ import { jobsOf, labOf, type OptionName, readCommandLine } from "../options.ts";
 import { LOCAL_BUDGET } from "../oracles/explain_oracle.ts";
 import { judgeOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
-import { differingListings } from "../program/differing_runs.ts";
+import { differingHashes, differingListings } from "../program/differing_runs.ts";
 import { runProgram } from "../program/program.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
 import { type Invocation, notice } from "../usage.ts";
@@ -29,6 +29,7 @@ import {
   versionsBehind,
 } from "./examine_scenario.ts";
 import { Faults, type WrongRun } from "./faults.ts";
+import { findRefusedFlags } from "./refused_flags.ts";
 
 /** Reads the command line of an exam in a simulated lab. `takes` are the options of the command. */
 export async function simulatedExam(
@@ -85,8 +86,11 @@ export async function findingsOf(asked: Asked, results: Results): Promise<ExamFi
   const score = await scoreOfExam(lab, suite, cases);
   const random = await differingRunsIn(asked, results);
   const lacks = await lackedFlags(asked, results);
-  if (random !== null) return { versions, score, lacks, differing_runs: random };
-  return { versions, score, lacks, conclusion: await causeOfFailures(asked, results, lacks) };
+  const refused = scenariosOf(results, ({ trouble }) => trouble?.kind === "refused");
+  const accepted = scenariosOf(results, ({ trouble }) => trouble?.kind !== "refused");
+  const found = { versions, score, lacks, ...findRefusedFlags(lab, refused, accepted) };
+  if (random !== null) return { ...found, differing_runs: random };
+  return { ...found, conclusion: await causeOfFailures(asked, results, lacks) };
 }
 
 /** The known bugs that the exam rules out; null for a suite file, as nobody has measured what it catches. */
@@ -118,6 +122,8 @@ async function causeOfFailures(
   const asked: AskedProgram = {
     isOver,
     async observe(scenarios) {
+      // Hashes of something else would refute the true cause of the dumps.
+      if (results.some(({ result }) => result.dump_fault === "other-hash")) return [];
       if (end === Number.POSITIVE_INFINITY) giveSeconds(SECONDS);
       const fresh = scenarios.filter(({ listed }) => listed === null).length;
       if (fresh > 1) notice(`assay exam: tests the cause on ${plural(fresh, "new scenario")}`);
@@ -195,30 +201,32 @@ async function lackedFlags(
 ): Promise<string[]> {
   const known = examination.listings?.isRefused ?? null;
   if (known !== null) return known ? ["--digests"] : [];
-  const shortest = shortestOf(results, ({ report }) => report !== null);
+  const [shortest] = scenariosOf(results, ({ report }) => report !== null);
   if (shortest === undefined || shortest.steps > LIMITS.digest_lines || interruption.isOver)
     return [];
   const result = await runProgram(examination, `${shortest.flags} --digests`);
   return result.kind === "trouble" && result.trouble.kind === "refused" ? ["--digests"] : [];
 }
 
-/**
- * Checks whether the shortest failed scenario gives different listings in each run: then no cause explains the failures.
- * Different hashes are already reported as trouble.
- */
+/** Checks whether a failed scenario gives different listings or hashes in each run: then no simulated bug explains the failures. */
 async function differingRunsIn(
   { examination, interruption }: Asked,
   results: Results,
 ): Promise<Exam["differing_runs"] | null> {
-  const shortest = shortestOf(
+  const [shortest] = scenariosOf(
     results,
     (one) => one.listing !== undefined && isFailure(one.outcome),
   );
-  if (shortest === undefined || interruption.isOver) return null;
-  return differingListings(examination, shortest);
+  if (interruption.isOver) return null;
+  const listings = shortest && (await differingListings(examination, shortest));
+  if (listings) return listings;
+  // A dump with the printed hash was already a second run. Long runs are the least likely to agree by chance.
+  const unconfirmed = scenariosOf(results, ({ dump_fault }) => dump_fault !== undefined).at(-1);
+  return unconfirmed === undefined ? null : differingHashes(examination, unconfirmed);
 }
 
-function shortestOf(results: Results, isWanted: (result: Case) => boolean): Scenario | undefined {
+/** The scenarios of some results, the shortest first. */
+function scenariosOf(results: Results, isWanted: (result: Case) => boolean): Scenario[] {
   const wanted = results.filter(({ result }) => isWanted(result)).map(({ one }) => one.scenario);
-  return wanted.toSorted((a, b) => a.steps - b.steps)[0];
+  return wanted.toSorted((a, b) => a.steps - b.steps);
 }

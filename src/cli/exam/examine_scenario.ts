@@ -1,7 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { HASH_OF_NOTHING } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { plural } from "../../base/text/plural.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { type Versions, versionsOf } from "../../labs/version.ts";
 import type { Case, Trouble } from "../../report/exam/exam.ts";
@@ -9,13 +8,20 @@ import type { Report } from "../../report/schema.ts";
 import { programLines } from "../../report/words/local_commands.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
 import { type Judge, stateOracleOf } from "../oracles/oracles.ts";
+import { COMPARED_RUNS } from "../program/differing_runs.ts";
 import { Listings } from "../program/listings.ts";
 import { type PrintedHash, readPrintedHash } from "../program/printed_hash.ts";
 import { runProgram, type TimedProgram } from "../program/program.ts";
 import { badOutput } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
 import type { SuiteCase } from "./cases.ts";
-import { type Examiner, examineCase, joinedNotes, withDiagnosis } from "./examine.ts";
+import {
+  type Examiner,
+  examineCase,
+  type JudgedRun,
+  joinedNotes,
+  withDiagnosis,
+} from "./examine.ts";
 
 /** How a program is run and judged in a simulated lab. */
 export interface Examination extends TimedProgram {
@@ -37,10 +43,10 @@ export function examinerOf(exam: Examination): Examiner<SuiteCase> {
       const answer = await ask(is_large ? hurried(exam) : exam, scenario);
       if ("trouble" in answer) return { command, trouble: answer.trouble };
       return {
+        ...answer,
         command,
         report: ofProgram(answer.report, command),
         note: joinedNotes(answer.note, noteOnStatedHash(answer.report, stated_sha256)),
-        dump: answer.dump,
         async compareDigests() {
           const compared = is_large ? undefined : await exam.listings?.compare(scenario);
           const shown = compared?.fault === undefined ? command : `${command} --digests`;
@@ -94,7 +100,7 @@ export function commandOf(program: string, scenario: Scenario): string {
 }
 
 type Answer =
-  | { readonly report: Report; readonly note: string | null; readonly dump: Uint8Array | null }
+  | (Pick<JudgedRun, "report" | "dump"> & Pick<Case, "note" | "dump_fault">)
   | { readonly trouble: Trouble };
 
 /** Asks for the hash first, as the contract prescribes, and for the dump only if the hash is wrong, to find the first wrong field. */
@@ -109,22 +115,9 @@ async function ask(exam: Examination, scenario: Scenario): Promise<Answer> {
       const message = await misprinted(judge, scenario, read);
       return { trouble: badOutput(message, printed.stderr) };
     }
-    const hash = read.sha256;
-    const byHash = await judge.onHash(scenario, hash, "place");
+    const byHash = await judge.onHash(scenario, read.sha256, "place");
     if (byHash.verdict === "match") return { report: byHash, note: null, dump: null };
-
-    const dumped = await runProgram(exam, `${flags} --dump`);
-    if (dumped.kind === "trouble") {
-      const note = `the wrong field is unknown: with --dump, ${dumped.trouble.message}`;
-      return { report: byHash, note, dump: null };
-    }
-    const report = await judge.onDump(scenario, dumped.stdout, "place");
-    if (report.actual.sha256 === hash) return { report, note: null, dump: dumped.stdout };
-    const message =
-      hash === HASH_OF_NOTHING
-        ? `the program printed the hash of 0 bytes, but its --dump has ${plural(dumped.stdout.length, "byte")}`
-        : `the program printed the hash ${hash}, but its --dump has ${report.actual.sha256}: a hash of something else, or a program that is not deterministic`;
-    return { trouble: badOutput(message, dumped.stderr) };
+    return await askForDump(exam, scenario, byHash);
   } catch (error) {
     if (!(error instanceof OracleError || error instanceof Problem)) throw error;
     const { message } = error;
@@ -132,6 +125,52 @@ async function ask(exam: Examination, scenario: Scenario): Promise<Answer> {
       trouble: { kind: "oracle", message: `the oracle gave no report: ${message}`, stderr: "" },
     };
   }
+}
+
+/**
+ * Judges the dump behind a wrong hash. A wrong dump counts even if it has another hash. A correct one is asked for again, because a
+ * random program writes it by chance.
+ */
+async function askForDump(
+  exam: Examination,
+  scenario: Scenario,
+  byHash: Report,
+  triesLeft = COMPARED_RUNS,
+): Promise<Answer> {
+  const hash = byHash.actual.sha256;
+  const withoutDump = (why: string, dump_fault?: Case["dump_fault"]): Answer => ({
+    report: byHash,
+    note: `the wrong field is unknown: with --dump, ${why}`,
+    dump: null,
+    dump_fault,
+  });
+  const dumped = await runProgram(exam, `${scenario.flags} --dump`);
+  if (dumped.kind === "trouble") {
+    const { kind, message } = dumped.trouble;
+    return withoutDump(message, kind === "refused" ? "unsupported" : undefined);
+  }
+  const dump = dumped.stdout;
+  const report = await exam.judge.onDump(scenario, dump, "place");
+  if (report.actual.sha256 === hash) return { report, note: null, dump };
+  if ((await readPrintedHash(scenario, dump)).kind === "hash") {
+    return withoutDump("the program prints a hash too", "unsupported");
+  }
+  const why =
+    hash === HASH_OF_NOTHING
+      ? "it is the hash of 0 bytes"
+      : "a hash of something else, or a program that is not deterministic";
+  if (report.verdict !== "match") {
+    const note = `the printed hash isn't that of this dump: ${why}`;
+    return { report, note, dump, dump_fault: "other-hash" };
+  }
+  const again = await runProgram(exam, scenario.flags);
+  if (again.kind === "trouble") return again;
+  if (String(again.stdout) !== hash) {
+    return withoutDump("the program was right, but its hash changes between runs", "other-hash");
+  }
+  if (triesLeft > 1) return askForDump(exam, scenario, byHash, triesLeft - 1);
+  const message = `the program printed the hash ${hash}, but its --dump has ${report.actual.sha256}, which is right: ${why}`;
+  return { trouble: badOutput(message, dumped.stderr) };
 }
 
 /** Says what is wrong with output that isn't a plain hash, and whether the hash in it is right all the same. */

@@ -6,7 +6,7 @@ import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { SCHEMA_VERSION, versionsOf } from "../../labs/version.ts";
 import { contractOf } from "../../report/contract.ts";
-import type { ExplainAnswer, ExplainReport, Fault } from "../../report/explain/explain_schema.ts";
+import type { ExplainAnswer, ExplainReport } from "../../report/explain/explain_schema.ts";
 import type { Interruption } from "../interruption.ts";
 import type { Asking, ExplainOracle } from "../oracles/explain_oracle.ts";
 import { contractChecks } from "../program/contract_checks.ts";
@@ -15,9 +15,10 @@ import { ProgramObserver } from "../program/program_observer.ts";
 import { brokenRuleOf, firstEventOf, quotedSections } from "../quoted_rules.ts";
 import { NoAnswerError, notice, UsageError } from "../usage.ts";
 import { isWrong, lookBeyondSuites } from "./beyond_suites.ts";
-import { commandOf, type Examination, examine } from "./examine_scenario.ts";
+import { commandOf, type Examination, examine, examineAndDiagnose } from "./examine_scenario.ts";
 import { crashOf, Faults, isCrash, wrongRunOf } from "./faults.ts";
 import { firstLook, isWrongBySuite } from "./first_look.ts";
+import { findRefusedFlags } from "./refused_flags.ts";
 import { shrunkScenario } from "./shrink.ts";
 
 /** How many questions are asked for one explanation. The first few bring the most. */
@@ -111,8 +112,7 @@ export class Explaining {
     const random = checks.find(({ id, outcome }) => id === "deterministic" && outcome === "broken");
     if (random !== undefined) {
       const differing_runs = { message: random.message ?? "", command: random.command };
-      const faults = await this.faultsOfOneRun(observer, lacks);
-      return { ...facts, is_ended: false, trouble: [], ...NOTHING, differing_runs, faults };
+      return { ...facts, ...(await this.lookAtRandomRuns(observer, lacks)), differing_runs };
     }
     this.faults = new Faults(examination, lacks);
     // Shows the first mismatch of the smallest scenario. The oracle picks the one that is quickest to simulate, which may have a
@@ -121,8 +121,7 @@ export class Explaining {
     if (answer.status === "right") await this.lookForWrongEvents(observer);
     const { differing_runs } = this;
     if (differing_runs !== null) {
-      const faults = await this.faultsOfOneRun(observer, lacks);
-      return { ...facts, is_ended: false, trouble: [], ...NOTHING, differing_runs, faults };
+      return { ...facts, ...(await this.lookAtRandomRuns(observer, lacks)), differing_runs };
     }
     // A program that passes all suites has its answer, even if time ran out for random scenarios.
     const is_ended = interruption.isOver || (answer.status !== "right" && this.isOver);
@@ -134,8 +133,17 @@ export class Explaining {
       command: `${program} ${flags}`,
       message,
     }));
+    const hasOtherHash = facts.contract.broken.some(({ id }) => id === "dump");
+    const refused = observer.trouble
+      .filter((one) => one.trouble.kind === "refused")
+      .map((one) => one.scenario);
+    const accepted = observer.observations
+      .map((one) => one.scenario)
+      .filter((one) => !refused.includes(one));
     return {
       ...facts,
+      ...findRefusedFlags(lab, refused, accepted),
+      ...(hasOtherHash && (await this.diagnoseDump(contractScenario(lab), lacks))),
       is_ended,
       spent_budget: is_ended && !interruption.isOver ? this.input.seconds : null,
       trouble,
@@ -174,22 +182,37 @@ export class Explaining {
     return this.differing_runs !== null;
   }
 
-  /** Faults in one run of a random program: they hint at what is random. */
-  private async faultsOfOneRun(
-    observer: ProgramObserver,
-    lacks: readonly string[],
-  ): Promise<Fault[]> {
+  /** The report on a random program: the faults and the dump of single runs hint at what is random. */
+  private async lookAtRandomRuns(observer: ProgramObserver, lacks: readonly string[]) {
     const { lab, examination, interruption } = this.input;
     await observer.observe([contractScenario(lab)], 1);
-    const wrong = observer.observations
+    const all = observer.observations
       .filter(isWrongBySuite)
-      .toSorted((a, b) => a.scenario.steps - b.scenario.steps)
+      .toSorted((a, b) => a.scenario.steps - b.scenario.steps);
+    const wrong = all
       .slice(0, REPEATED)
       .flatMap(({ scenario }) => observer.wholeOf(scenario) ?? []);
     const faults = new Faults(examination, lacks);
     const mayGoOn = (): boolean => !interruption.isOver;
     await faults.look(wrong.map(wrongRunOf), { jobs: 1, mayGoOn });
-    return [...faults.known];
+    // A short dump may look like that of another bug by chance.
+    const dump = await this.diagnoseDump(all.at(-1)?.scenario, lacks);
+    return { is_ended: false, trouble: [], ...NOTHING, faults: [...faults.known], ...dump };
+  }
+
+  /** Diagnoses a wrong dump as an exam does, for a program whose hashes can't lead to the cause. */
+  private async diagnoseDump(
+    scenario: Scenario | undefined,
+    lacks: readonly string[],
+  ): Promise<Partial<Pick<ExplainReport, "dump" | "lacks">>> {
+    const { lab, examination, interruption } = this.input;
+    if (scenario === undefined || interruption.isOver) return {};
+    const { report, dump_fault } = await examineAndDiagnose(examination, {
+      name: lab.id,
+      scenario,
+    });
+    if (dump_fault === "unsupported") return { lacks: [...new Set([...lacks, "--dump"])] };
+    return report?.first_divergence ? { dump: report } : {};
   }
 
   /** Describes the program's crashes, if any, with the smallest command that shows one. */

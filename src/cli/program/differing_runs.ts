@@ -21,8 +21,14 @@ export async function differingRuns(
   timed: TimedProgram,
   scenario: Scenario,
 ): Promise<DifferingRuns | null> {
-  const listings = await differingListings(timed, scenario);
-  if (listings !== null) return listings;
+  return (await differingListings(timed, scenario)) ?? differingHashes(timed, scenario);
+}
+
+/** Checks only the program's hashes. */
+export async function differingHashes(
+  timed: TimedProgram,
+  scenario: Scenario,
+): Promise<DifferingRuns | null> {
   const hashes = await outputsOf(timed, scenario.flags);
   if (new Set(hashes.map(String)).size < 2) return null;
   const message = "the program is random: runs of the same command print different hashes";

@@ -72,7 +72,10 @@ const REASON = /^(panic: |fatal error: |thread '.*' panicked at |Exception in th
  * nothing.
  */
 export function lastWords(stderr: string): string {
-  const lines = stderr.split(/\r?\n/).filter((line) => line.trim() !== "");
+  const lines = stderr
+    .replaceAll("\t", " ")
+    .split(/\r?\n/)
+    .filter((line) => line.trim() !== "");
   const at = lines.findIndex((line) => REASON.test(line));
   if (at < 0) return lines.at(-1)?.trim() ?? "";
   const reason = lines[at]?.trim() ?? "";

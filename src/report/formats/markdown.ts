@@ -3,7 +3,13 @@ import { utf8Length } from "../../base/utf8_bytes.ts";
 import { listed } from "../../labs/parts/narration.ts";
 import { concludingLines } from "../exam/conclusion.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
-import { agreements, firstBadCases, firstFailures, mergedExam } from "../exam/programs_exam.ts";
+import {
+  adviceLines,
+  agreements,
+  firstBadCases,
+  firstFailures,
+  mergedExam,
+} from "../exam/programs_exam.ts";
 import {
   caseLines,
   caseSummary,
@@ -35,7 +41,11 @@ const LISTED_FAULTS = 10;
 /** The exam as GitHub-flavoured Markdown: fits a step summary, or a comment. */
 export function renderMarkdown(exam: Exam): string {
   const heading = `## ${TOOL}: ${verdict(exam)}\n\n${totalsLine(exam)}`;
-  return summary([heading, conclusion(exam), casesTable(exam.cases)], exam, exam.cases);
+  return summary(
+    [heading, fencedLines(concludingLines(exam)), casesTable(exam.cases)],
+    exam,
+    exam.cases,
+  );
 }
 
 /** The blocks, then the exam's faults, the reports of `cases` as far as they fit, and what was examined. */
@@ -112,9 +122,7 @@ function row(one: Case): string[] {
   return cells;
 }
 
-/** The cause of the failures, or what the passes rule out. */
-function conclusion(exam: Exam): string {
-  const lines = concludingLines(exam);
+function fencedLines(lines: readonly string[]): string {
   return lines.length === 0 ? "" : fenced(lines.join("\n"));
 }
 
@@ -197,6 +205,7 @@ export function renderProgramsMarkdown(value: ProgramsExam): string {
       .map((one) => `- ${code(one.name)}: ${code(one.summary)}<br>${code(one.command)}`)
       .join("\n"),
     agreements(value).map(code).join("\n\n"),
+    fencedLines(adviceLines(value)),
   ];
   // The other reports are mostly the same mistake again.
   return summary(blocks, mergedExam(value), firstBadCases(value));

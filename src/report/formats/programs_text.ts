@@ -1,6 +1,7 @@
 import type { Case, ProgramsExam } from "../exam/exam.ts";
 import { failedLine, lackingLines, machineLines } from "../exam/exam_text.ts";
 import {
+  adviceLines,
   agreements,
   firstFailures,
   labelledExams,
@@ -29,6 +30,7 @@ export function renderProgramsText(value: ProgramsExam, paint = UNPAINTED): stri
     ),
     faultsOf(mergedExam(value)).map(({ message }) => failedLine(message, paint)),
     machineLines(programs.map(({ exam }) => exam)),
+    adviceLines(value),
     programs.map(({ name, exam }) => `${name.padEnd(width)}${totalsLine(exam)}`),
   ]);
 }

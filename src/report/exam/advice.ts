@@ -1,0 +1,58 @@
+import { listed } from "../../labs/parts/narration.ts";
+import { type Answer, answerOf, isExplained, isOfWriting } from "../answer.ts";
+import { examineAll } from "../next_step.ts";
+import type { Report } from "../schema.ts";
+import { type Block, block } from "../words/block.ts";
+import type { Case, Exam } from "./exam.ts";
+import { faultsOf, isBad } from "./summary.ts";
+
+/** Advice on a program as a whole, which is the same in every format, for one program or several. */
+
+export const ADD_DUMP = "Add --dump to your program, and Assay names the first wrong field.";
+
+export function lacksDump(cases: readonly Case[]): boolean {
+  return cases.some(({ dump_fault }) => dump_fault === "unsupported");
+}
+
+/** Whether the exam ran to its end and passed, perhaps with known failures. */
+function isPass(exam: Exam): boolean {
+  const { cases, not_run } = exam;
+  return not_run === 0 && faultsOf(exam).length === 0 && !cases.some((one) => isBad(one.outcome));
+}
+
+/** One line with the command that runs `thorough` on the programs that passed a smaller suite. */
+export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
+  const [first, ...others] = exams.filter(
+    (exam) =>
+      exam.program !== "" &&
+      exam.score !== null &&
+      exam.score.suite.id !== "thorough" &&
+      isPass(exam),
+  );
+  if (first === undefined) return [];
+  const more = others.map(({ program }) => program);
+  const { text, command } = examineAll("Rule out more bugs with a larger suite:", first, more);
+  return [block("next", `${text} ${command}`)];
+}
+
+export function refusedFlagsBlocks(flags: readonly string[] = [], who = "your program"): Block[] {
+  if (flags.length === 0) return [];
+  const which = flags.length === 1 ? "it" : "one of them";
+  const text = `These scenarios need ${listed(flags)}: ${who} refused every scenario with ${which}.`;
+  return [block("flags", text)];
+}
+
+/**
+ * What a dump says about why its program is random, such as an unsorted map; null if nothing. A simulated bug is no such cause, even
+ * if it gives this dump: it would give the same one in every run.
+ */
+export function answerOfRandomDump(report: Report | null = null): Answer | null {
+  const answer = report && answerOf(report);
+  return answer && isOfWriting(answer) && !isExplained(answer) ? answer : null;
+}
+
+/** The next step for a random program whose dumps don't show the cause. */
+export function randomAdviceBlock(isHashOnly = false): Block {
+  const text = "Look for a hash map that is iterated in its own order, and sort its keys.";
+  return block("next", text, isHashOnly ? ADD_DUMP : null);
+}
