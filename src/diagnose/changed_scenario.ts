@@ -137,8 +137,10 @@ async function withChange(
     const title = `A misreading of ${change.parameter}`;
     return { name, title, explanation: change.sentence, parts: [{ of: "parameters", change }] };
   }
-  const misreading = lab.misreadings?.find(({ id }) => name === `misreading:${id}`);
-  if (misreading !== undefined) {
+  const [, misread = ""] = /^misreading:(.+)$/.exec(name) ?? [];
+  const misreading =
+    lab.misreadings?.find(({ id }) => id === misread) ?? lab.timer_constants?.misreading(misread);
+  if (misreading) {
     const { id, sentence, where } = misreading;
     const title = `A misreading of ${where}`;
     return { name, title, explanation: sentence, parts: [{ of: "misreading", id }] };

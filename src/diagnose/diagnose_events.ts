@@ -2,32 +2,23 @@ import { LIMITS } from "../base/limits.ts";
 import { type Pace, paced } from "../base/pace.ts";
 import { Pieces, type Work } from "../base/work.ts";
 import { workOf } from "../labs/expected.ts";
-import type { Run, Scenario } from "../labs/lab.ts";
-import { DEARER, isEnded } from "../labs/mutations/run.ts";
+import type { Scenario } from "../labs/lab.ts";
 import { isWriting, limitedBy } from "./changed_runs.ts";
 import { classesAmong, findingsOfClasses, sharedOf } from "./classes.ts";
-import { eventRecord } from "./events/event_lines.ts";
-import { observeAll, UNITS_OF_AN_EVENT } from "./events/events_of_run.ts";
-import type { KeptEvents } from "./events/kept_events.ts";
+import { firstOtherStep, type SeenEvents, unlessEnded } from "./events/first_other_step.ts";
+import type { FittedTimers } from "./events/fit_timers.ts";
 import type { Diagnosis } from "./findings.ts";
-import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
+import { type Hypothesis, hypothesesOf, timerHypotheses } from "./hypotheses.ts";
 import { UNITS_OF_A_RUN, workOfRight } from "./reproduction.ts";
-
-/** The events that a program has listed. */
-export interface SeenEvents {
-  readonly events: KeptEvents;
-  /** The first step that the listing covers, and the step of its first wrong line. */
-  readonly from: number;
-  readonly wrong: number;
-}
 
 /**
  * Finds known bugs and single changes that give every line of a wrong listing of events. If none does, finds those that give the most
- * steps of it, the first wrong one included.
+ * steps of it, the first wrong one included. `timers` have been simulated already, and compete with them.
  */
 export async function diagnoseEvents(
   scenario: Scenario,
   seen: SeenEvents,
+  timers: FittedTimers | null,
   pace?: Pace,
 ): Promise<Diagnosis> {
   await pace?.queue?.();
@@ -73,6 +64,16 @@ export async function diagnoseEvents(
     tried.changes += hypothesis.changes;
     if (hypothesis.changes === 0) tried.bugs.add(hypothesis.bugs[0]);
   }
+  if (timers !== null && timers.reach >= best) {
+    if (timers.reach > best) [found, best] = [[], timers.reach];
+    const ids = timers.fits.map(({ misreading }) => misreading.id);
+    const fitted = await timerHypotheses(scenario.lab, ids);
+    tried.changes += fitted.length;
+    // Values that were chosen to fit say less than a known bug that fits as it is.
+    if (found.every(({ changes }) => changes > 0)) {
+      found = timers.fits[0]?.isConfirmed ? [...fitted, ...found] : [...found, ...fitted];
+    }
+  }
   const classes = classesAmong(found);
   const until = Number.isFinite(best) ? best : null;
   const certainty = until === null ? "reproduces" : "consistent";
@@ -86,39 +87,4 @@ export async function diagnoseEvents(
     left_out:
       work < 0 ? [{ what: "more-hypotheses", why: share < 1 ? "small-budget" : "work-spent" }] : [],
   };
-}
-
-/** Does some work on a changed run; returns null if the run fails or never ends. */
-function unlessEnded<T>(work: () => T): T | null {
-  try {
-    return work();
-  } catch (error) {
-    if (isEnded(error)) return null;
-    throw error;
-  }
-}
-
-/** The first step from `from` on in which a run has other events than the listing; infinite if it gives all of its lines. */
-function* firstOtherStep(
-  { lab }: Scenario,
-  run: Run,
-  { events }: SeenEvents,
-  from: number,
-  pieces: Pieces,
-): Work<number> {
-  let at = events.firstFrom(from);
-  let isSame = true;
-  while (run.step_index < run.steps && at < events.count) {
-    const [step, spent, compared] = [run.step_index, workOf(run), at];
-    if (step === from) {
-      observeAll(run, (event) => {
-        isSame &&= at === events.count || events.isAt(at++, eventRecord(lab, event));
-      });
-    }
-    const isMade = unlessEnded(() => run.step() ?? true) !== null;
-    const isMissing = step >= from && events.stepAt(at) <= step;
-    if (pieces.isFull(DEARER * (workOf(run) - spent) + UNITS_OF_AN_EVENT * (at - compared))) yield;
-    if (!isMade || !isSame || isMissing) return step;
-  }
-  return at < events.count ? run.step_index : Number.POSITIVE_INFINITY;
 }

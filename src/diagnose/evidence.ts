@@ -10,6 +10,8 @@ export interface Evidence {
   readonly lab: Lab;
   /** One case for each scenario, passed or failed. */
   readonly cases: readonly CaseEvidence[];
+  /** Timer constants that its event logs suggest, as ids of misreadings. Hashes can test such values, but don't show them. */
+  readonly timer_fits?: readonly string[] | undefined;
 }
 
 /** The observations of a program in one scenario. */

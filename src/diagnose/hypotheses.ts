@@ -91,14 +91,25 @@ export async function hypothesesOf(lab: Lab): Promise<Hypotheses> {
  * The hypotheses that are combined when one alone doesn't explain a program. They include transport bugs that a program may
  * have itself, before it hashes. Changes that amount to a known bug are left out, because the bug is there.
  */
-export async function singleChangesOf(lab: Lab): Promise<readonly Hypothesis[]> {
+export async function singleChangesOf(
+  lab: Lab,
+  timer_fits: readonly string[] = [],
+): Promise<readonly Hypothesis[]> {
   const runs = await ChangedRuns.of(lab);
   const { bugs, changes } = await hypothesesOf(lab);
   const carrying = CARRIERS.map((carrier) =>
     hypothesis(runs, `bug:${carrier.id}`, { of: "carrying", carrier }, { bugs: [carrier.bug] }),
   );
   const unnamed = changes.filter((one) => one.bugs.length === 0 && !one.isOfMemory);
-  return [...bugs, ...carrying, ...unnamed];
+  return [...bugs, ...(await timerHypotheses(lab, timer_fits)), ...carrying, ...unnamed];
+}
+
+/** Hypotheses for timer constants that an event log suggests, given by the ids of their misreadings. */
+export async function timerHypotheses(lab: Lab, ids: readonly string[]): Promise<Hypothesis[]> {
+  const runs = await ChangedRuns.of(lab);
+  return [...new Set(ids)]
+    .flatMap((id) => lab.timer_constants?.misreading(id) ?? [])
+    .map((one) => misread(runs, one));
 }
 
 function make(runs: ChangedRuns, classes: readonly MutantClass[]): Hypotheses {

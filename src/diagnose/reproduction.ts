@@ -8,8 +8,8 @@ import type { Run, Scenario } from "../labs/lab.ts";
 import { isEnded } from "../labs/mutations/run.ts";
 import type { LeftOut } from "./budget.ts";
 import { type ChangedRunOptions, LEAST_RUNS, limitedBy, PATIENT } from "./changed_runs.ts";
-import { type CaseEvidence, type Evidence, isWrong } from "./evidence.ts";
-import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
+import { type CaseEvidence, type Evidence, isSuiteSeen, isWrong } from "./evidence.ts";
+import { type Hypothesis, hypothesesOf, timerHypotheses } from "./hypotheses.ts";
 import { givesEvents, type Messages, type StartChanged } from "./surety.ts";
 
 /** The hypotheses that reproduce all of some evidence, and how many were tried. */
@@ -110,6 +110,7 @@ class Reproducer {
       return { ...NOT_TRIED, on: this.evidence };
     }
     const { bugs, changes } = await hypothesesOf(this.evidence.lab);
+    const timers = await timerHypotheses(this.evidence.lab, this.evidence.timer_fits ?? []);
     const cases = await this.weighed();
     const found: Hypothesis[] = [];
     const tried = { bugs: new Set<string>(), changes: 0 };
@@ -118,7 +119,7 @@ class Reproducer {
     // Most hypotheses are run only on the first case, the cheapest wrong one.
     const isTooLarge = (cases[0]?.work ?? 0) * LEAST_RUNS > this.work;
     if (isTooLarge) this.leftOut.push({ what: "every-hypothesis", why: "large-run" });
-    for (const hypothesis of isTooLarge ? [] : [...bugs, ...changes]) {
+    for (const hypothesis of isTooLarge ? [] : [...bugs, ...timers, ...changes]) {
       const giving = await this.givingAll(hypothesis, cases);
       const isSpent = giving !== null && giving.cases < cases.length;
       if (isSpent) {
@@ -137,8 +138,11 @@ class Reproducer {
       if (isSpent) break;
     }
     const byEvents = await this.withEvents(found, cases);
+    // If a listed hypothesis does the same as fitted constants in all suites, they are one cause, not rivals.
+    const listed = byEvents.found.filter((one) => !timers.includes(one));
     return {
       ...byEvents,
+      ...(listed.length > 0 && isSuiteSeen(on) && { found: listed }),
       on,
       tried: { bugs: tried.bugs.size, changes: tried.changes },
       left_out: this.leftOut,

@@ -84,7 +84,7 @@ export async function severalGiving(
   evidence: Evidence,
   options: SeveralOptions = {},
 ): Promise<Several> {
-  const singles = await singleChangesOf(evidence.lab);
+  const singles = await singleChangesOf(evidence.lab, evidence.timer_fits);
   const runs = await ChangedRuns.of(evidence.lab);
   return new SetSearch(evidence, singles, runs, options).run();
 }

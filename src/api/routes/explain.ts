@@ -41,9 +41,13 @@ const observationShape = membersOf(
 type Sent = ReturnType<typeof observationShape>;
 
 /** {@link explainRequestSchema} documents this shape. */
-export const explainRequestShape = membersOf({
-  observations: listOf(observationShape, LIMITS.evidence_cases),
-});
+export const explainRequestShape = membersOf(
+  {
+    observations: listOf(observationShape, LIMITS.evidence_cases),
+    timer_fits: listOf(textOf(), LIMITS.timer_fits),
+  },
+  { timer_fits: [] },
+);
 
 const FORMATS = [
   { name: "json", mediaType: JSON_TYPE },
@@ -77,8 +81,9 @@ export const explainProgram = defineEndpoint({
     const origin = originOf(c.req.url);
     const { text } = await readText(c.req.raw, LIMITS.explain_body_bytes, pace);
     await pace.beginReading(text);
-    const { observations } = parseJson(text, explainRequestShape, EXPECTED);
+    const { observations, timer_fits } = parseJson(text, explainRequestShape, EXPECTED);
     const seen = observationsOf(lab, observations);
+    checkTimerFits(lab, timer_fits);
     pace.weigh(Math.max(0, ...seen.map(({ scenario }) => scenario.weight)));
     const limits = {
       work: LIMITS.messages,
@@ -92,13 +97,20 @@ export const explainProgram = defineEndpoint({
       import("../../report/explain/explain_markdown.ts"),
     ]);
     const fresh_work = LIMITS.fresh_work;
-    const answer = await explain(lab, seen, { pace, limits, fresh_work }, origin);
+    const answer = await explain(lab, seen, { pace, limits, fresh_work, timer_fits }, origin);
     if (format !== "markdown")
       return jsonOrText(format, answer, () => renderAnswerText(lab, answer, details === true));
     const headers = { ...NOT_STORED, "Content-Type": "text/markdown; charset=utf-8" };
     return textResponse(renderAnswerMarkdown(lab, answer, details === true), 200, headers);
   },
 });
+
+function checkTimerFits(lab: Lab, ids: readonly string[]): void {
+  const index = ids.findIndex((id) => !lab.timer_constants?.misreading(id));
+  if (index < 0) return;
+  const detail = `it names no timer constants of ${lab.id}; expected an entry of timer.fits in a report on events`;
+  throw new Problem("invalid-body", [{ pointer: `/timer_fits/${index}`, detail }]);
+}
 
 /** Throws `invalid-body` with a pointer to each invalid observation. */
 function observationsOf(lab: Lab, sent: readonly Sent[]): Observation[] {

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
-import type { CaseEvidence, Evidence } from "../../diagnose/evidence.ts";
+import { type CaseEvidence, type Evidence, isSuiteSeen } from "../../diagnose/evidence.ts";
 import { type AskedProgram, foretelling } from "../../diagnose/explain/foretelling.ts";
 import { type Diagnosis, isReproducing } from "../../diagnose/findings.ts";
 import { withEffectsIn } from "../../diagnose/judge/judge_program.ts";
@@ -118,7 +118,7 @@ async function causeOfFailures(
     end = performance.now() + 1000 * seconds;
   };
   const isOver = (): boolean => interruption.isOver || performance.now() > end;
-  const observer = new ProgramObserver(examination, lacks.length > 0, isOver);
+  let observer = new ProgramObserver(examination, lacks.length > 0, isOver);
   const asked: AskedProgram = {
     isOver,
     async observe(scenarios) {
@@ -133,18 +133,28 @@ async function causeOfFailures(
     },
   };
   // The cause must explain everything that the exam has seen, give the program's events, and predict new scenarios.
-  const options = { ...LOCAL_BUDGET, pace: interruption.pace };
+  const options = { ...LOCAL_BUDGET, pace: interruption.pace, memory: new WeakMap() };
   const seen = evidenceOfExam(lab, results);
-  const diagnosis = await interruption.unlessOver(async () => {
-    const found = await foretelling(seen, asked, options);
-    return found && withEffectsIn(seen, found, interruption.pace);
-  });
+  const diagnose = (evidence: Evidence) =>
+    interruption.unlessOver(async () => {
+      const found = await foretelling(evidence, asked, options);
+      return found && withEffectsIn(evidence, found, interruption.pace);
+    });
+  let diagnosis = await diagnose(seen);
   if (diagnosis === null && interruption.isOver) return null;
   giveSeconds(SECONDS_FOR_FAULTS);
   const faults = new Faults(examination, observer.lacks);
   if (!isKnownBug(diagnosis)) {
     const wrong = wrongRunsIn(examination, results);
     await faults.look(wrong, { jobs, mayGoOn: () => !isOver() });
+  }
+  // Only event logs show the values of timer constants, so the first diagnosis couldn't try them.
+  const { timer_fits } = faults;
+  const isSettled = isSuiteSeen(seen) && diagnosis?.findings.some(isReproducing);
+  if (timer_fits.length > 0 && !isSettled) {
+    observer = observer.another();
+    giveSeconds(SECONDS);
+    diagnosis = (await diagnose({ ...seen, timer_fits })) ?? diagnosis;
   }
   const cases = results.map(({ result }) => result);
   return conclusionOf(lab, cases, diagnosis, faults.known[0]);

@@ -227,8 +227,7 @@ export class Explaining {
   private async findCause(observer: ProgramObserver): Promise<ExplainAnswer> {
     const { lab, oracle, jobs } = this.input;
     const isOver = (): boolean => this.isOver;
-    const asking = this.asking();
-    let answer = (await oracle.ask(lab, [], asking)) as ExplainAnswer;
+    let answer = (await oracle.ask(lab, [], this.asking())) as ExplainAnswer;
     for (let i = 0; i < MOST_QUESTIONS; i++) {
       const { next } = answer;
       // Once there is a cause, it is tested on new scenarios, as in an exam.
@@ -236,7 +235,7 @@ export class Explaining {
       if (isOver()) break;
       if (next === null) {
         if (answer.status !== "right" || !(await this.lookBeyond(observer))) break;
-        answer = (await oracle.ask(lab, observer.observations, asking)) ?? answer;
+        answer = (await oracle.ask(lab, observer.observations, this.asking())) ?? answer;
         continue;
       }
       const scenarios = next.scenarios.map(({ query }) =>
@@ -266,7 +265,7 @@ export class Explaining {
       const most = i === 0 ? `, for up to ${this.input.seconds} s` : "";
       say(`looks for the cause in ${plural(observer.observations.length, "scenario")}${most}`);
       const later = await oracle
-        .ask(lab, observer.observations, asking)
+        .ask(lab, observer.observations, this.asking())
         .catch((error) => keepVerdict(error, observer));
       if (later === null && answer.explanations.length === 0) {
         return { ...answer, seen: extentSeen(observer.observations) };
@@ -320,6 +319,7 @@ export class Explaining {
 
   private asking(): Asking {
     return {
+      timer_fits: this.faults?.timer_fits,
       isOver: () => this.isOver,
       isEnded: () => this.input.interruption.isOver,
       onSeveral: () => {

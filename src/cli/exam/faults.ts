@@ -1,4 +1,5 @@
 import { Problem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
 import { finished } from "../../base/work.ts";
 import { type Interval, intervalBefore } from "../../diagnose/events/node_actions.ts";
 import { stateCauses } from "../../diagnose/events/state_cause.ts";
@@ -77,6 +78,8 @@ export class Faults {
   /** The optional flags that the program refuses, so it isn't asked for them. */
   private readonly lacks: Set<string>;
   private readonly found = new Map<string, Found>();
+  /** The timer constants that fit, once for each event log. */
+  private readonly fits: string[] = [];
 
   /** `lacks` are the flags that the program is known to refuse. */
   constructor(examination: Examination, lacks: readonly string[]) {
@@ -86,7 +89,10 @@ export class Faults {
 
   /** The faults found so far: proven ones first, then those whose rule may explain the most scenarios. */
   get known(): readonly Fault[] {
-    const all = [...this.found.values()];
+    const found = [...this.found.values()];
+    // Every other account of a timer assumes the expected constants.
+    const isRetimed = found.some(({ timer }) => timer?.constants);
+    const all = found.filter(({ timer }) => !isRetimed || !timer || timer.constants);
     const rules = likeliestRules(all.map(({ rule, first }) => ({ rule, scenarios: first })));
     return all
       .map((found, i) => ({ ...found, ...(rules[i] as (typeof rules)[number]) }))
@@ -118,6 +124,14 @@ export class Faults {
       }));
   }
 
+  /** The timer constants that fit the most event logs, for a diagnosis to test. */
+  get timer_fits(): readonly string[] {
+    return [...Map.groupBy(this.fits, (id) => id)]
+      .toSorted(([a, ofA], [b, ofB]) => ofB.length - ofA.length || (a < b ? -1 : 1))
+      .slice(0, LIMITS.timer_fits)
+      .map(([id]) => id);
+  }
+
   /** Looks for faults in wrong scenarios, the shortest first. Calls `onNew` for each new kind of fault. */
   async look(wrong: readonly WrongRun[], { jobs, mayGoOn, onNew }: Looking): Promise<void> {
     const sorted = wrong.toSorted((a, b) => a.scenario.steps - b.scenario.steps);
@@ -125,6 +139,7 @@ export class Faults {
       if (!mayGoOn()) return;
       const { scenario } = one;
       for (const [i, { fault, command }] of (await this.faultsIn(one)).entries()) {
+        this.fits.push(...(fault.timer?.fits ?? []));
         const known = this.found.get(fault.kind);
         const { seen, first } = known ?? { seen: new Set<string>(), first: new Set<string>() };
         if (i === 0) first.add(scenario.flags);

@@ -22,8 +22,8 @@ export interface ExplainOracle {
   ): Promise<ExplainAnswer | null>;
 }
 
-/** The time limits of an answer, and a callback. */
-export type Asking = Pick<ExplainOptions, "isOver" | "isEnded" | "onSeveral">;
+/** The time limits of an answer, a callback, and the timer constants to try. */
+export type Asking = Pick<ExplainOptions, "isOver" | "isEnded" | "onSeveral" | "timer_fits">;
 
 class Ended extends Error {}
 
@@ -71,27 +71,41 @@ class RemoteExplainOracle implements ExplainOracle {
   private readonly endpoint: string;
   /** Whether the oracle takes hashes of events. Older ones refuse the whole body. */
   private takesEvents = true;
+  /** The same for timer constants, which came later. */
+  private takesTimers = true;
 
   constructor(endpoint: string) {
     this.endpoint = readEndpoint(endpoint);
   }
 
-  async ask(lab: Lab, observations: readonly Observation[]): Promise<ExplainAnswer> {
-    const answer = await this.post(lab, observations).catch((error) => {
-      const hasEvents = this.takesEvents && observations.some((one) => one.events_sha256);
-      if (!hasEvents || !(error instanceof RefusedError)) throw error;
-      this.takesEvents = false;
-      return this.post(lab, observations);
-    });
+  async ask(
+    lab: Lab,
+    observations: readonly Observation[],
+    { timer_fits = [] }: Asking,
+  ): Promise<ExplainAnswer> {
+    const answer = await this.post(lab, observations, timer_fits);
     if (answer.lab === lab.id) return answer;
     throw new OracleError(`${this.endpoint} answered for another lab`);
   }
 
-  private post(lab: Lab, observations: readonly Observation[]): Promise<ExplainAnswer> {
-    const sent = observations.map((one) => asSent(one, this.takesEvents));
-    const body = JSON.stringify({ observations: sent });
+  private async post(
+    lab: Lab,
+    observations: readonly Observation[],
+    timer_fits: readonly string[],
+  ): Promise<ExplainAnswer> {
+    const hasTimers = this.takesTimers && timer_fits.length > 0;
+    const hasEvents = this.takesEvents && observations.some((one) => one.events_sha256);
+    const sent = observations.map((one) => asSent(one, hasEvents));
+    const body = JSON.stringify({ observations: sent, ...(hasTimers && { timer_fits }) });
     const posted = { path: "explain", body, type: "application/json" };
-    return askOnLab(this.endpoint, lab, posted, explainAnswerSchema);
+    try {
+      return await askOnLab(this.endpoint, lab, posted, explainAnswerSchema);
+    } catch (error) {
+      if (!(error instanceof RefusedError) || !(hasTimers || hasEvents)) throw error;
+      if (hasTimers) this.takesTimers = false;
+      else this.takesEvents = false;
+      return this.post(lab, observations, timer_fits);
+    }
   }
 }
 

@@ -13,6 +13,8 @@ export class KeptEvents {
   /** By event: where its line ends in `bytes`, and its step. */
   private readonly ends = new GrowingRow();
   private readonly steps: number[] = [];
+  /** By timer and node: the steps in which it expires. */
+  private readonly timers = new Map<string, number[]>();
 
   get count(): number {
     return this.steps.length;
@@ -20,10 +22,11 @@ export class KeptEvents {
 
   /** Keeps an event, unless that would exceed a limit. */
   add(event: EventRecord): void {
+    if (this.count === LIMITS.verified_events) return;
     // A listing is ASCII, so its lines have a byte for each character.
     const line = JSON.stringify(event);
     const end = this.size + line.length;
-    if (this.count === LIMITS.verified_events || end > LIMITS.kept_event_bytes) return;
+    if (end > LIMITS.kept_event_bytes) return;
     if (end > this.bytes.length) {
       this.bytes = enlarged(this.bytes, Math.min(2 * end, LIMITS.kept_event_bytes));
     }
@@ -31,6 +34,16 @@ export class KeptEvents {
     this.size = end;
     this.ends.push(end);
     this.steps.push(Number(event["tick"]));
+    if (event["kind"] !== "timer") return;
+    const key = `${event["timer"]} ${event["node"]}`;
+    const steps = this.timers.get(key) ?? [];
+    steps.push(Number(event["tick"]));
+    this.timers.set(key, steps);
+  }
+
+  /** The steps in which a node's timer expires. */
+  expiries(timer: string, node: number): readonly number[] {
+    return this.timers.get(`${timer} ${node}`) ?? [];
   }
 
   /** Whether the event at `index` is this one. */

@@ -1,8 +1,10 @@
 import type { Work } from "../../base/work.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { TimerForm } from "../../labs/parts/events.ts";
+import type { WrongConstant } from "../../labs/parts/timer_constants.ts";
 import type { EventCause } from "./event_cause.ts";
 import type { EventRecord } from "./event_lines.ts";
+import type { FittedTimers } from "./fit_timers.ts";
 import { type Action, actionsOf, isChanging } from "./node_actions.ts";
 
 /** Why a timer runs out in another tick than in a right run. */
@@ -15,8 +17,12 @@ export interface TimerCause {
   /** When the program made the mistake; null if the deadline itself is wrong. */
   readonly tick: number | null;
   readonly cause: EventCause | null;
-  /** False if the listing ends before the timer runs out. The deadline is then unknown, so this is only likely. */
+  /** False if the listing ends before the timer runs out, or if other constants fit too. */
   readonly is_certain: boolean;
+  /** The program's wrong constants, if they give every line and the log leaves no doubt about their values. */
+  readonly constants?: WrongConstant[] | undefined;
+  /** The ids of the misreadings with other constants that give most of the log. */
+  readonly fits?: string[] | undefined;
 }
 
 /** A timer that runs out too early, or doesn't run out when it should. */
@@ -39,6 +45,31 @@ export function* timerCause(scenario: Scenario, wrong: WrongTimer): Work<TimerCa
   const actions = yield* actionsBefore(scenario, wrong.event);
   const found = form && actions.length > 0 ? causeAmong(scenario, form, actions, wrong) : null;
   return found && { ...found, is_certain: !wrong.isMissing || wrong.next !== null };
+}
+
+/** Weighs a cause, which assumes the expected constants, against constants that fit. `isWhole` says that the whole log was kept. */
+export function withConstants(
+  cause: TimerCause | null,
+  fitted: FittedTimers,
+  isWhole: boolean,
+): TimerCause {
+  const [first, second] = fitted.fits;
+  const fits = fitted.fits.map(({ misreading }) => misreading.id);
+  const reckoned = { kind: "reckoned", tick: null, cause: null } as const;
+  if (!first?.isConfirmed) {
+    const is_certain = cause?.cause === null && cause.is_certain;
+    return { ...(cause ?? reckoned), is_certain, fits };
+  }
+  const constants = [...first.misreading.constants];
+  // No run tells a constant that is off by one from a wrong comparison.
+  const isOffByOne = constants.every(({ expected, actual }) => [-1, 1].includes(actual - expected));
+  const isShown = isWhole && second === undefined && !Number.isFinite(fitted.reach);
+  return {
+    ...(isOffByOne && cause?.kind === "compared" ? cause : reckoned),
+    is_certain: true,
+    fits,
+    ...(isShown && { constants }),
+  };
 }
 
 function causeAmong(
@@ -66,7 +97,8 @@ function causeAmong(
       return before !== undefined && (isOwn(before) || isOverdue);
     });
     if (missed !== undefined) return { kind: "kept", tick: missed.tick, cause: missed.cause };
-    const set = actions.filter((one) => !isChanging(one) && isOwn(one));
+    // An extra reset before the last correct one would have left no trace.
+    const set = actions.slice(last + 1).filter((one) => !isChanging(one) && isOwn(one));
     const likely = set.filter((one) => isLastOfItsKind(one, actions));
     const found = likely.at(-1) ?? set.at(-1);
     if (found !== undefined) return { kind: "set", tick: found.tick, cause: found.cause };

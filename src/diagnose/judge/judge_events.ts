@@ -14,6 +14,7 @@ import {
 } from "../events/event_comparator.ts";
 import type { EventRecord } from "../events/event_lines.ts";
 import type { EventRange } from "../events/events_of_run.ts";
+import { fitTimers } from "../events/fit_timers.ts";
 import { KeptEvents } from "../events/kept_events.ts";
 import {
   type DeadlineSetting,
@@ -21,6 +22,7 @@ import {
   type TimerCause,
   timerCause,
   type WrongTimer,
+  withConstants,
 } from "../events/timer_cause.ts";
 import type { Diagnosis } from "../findings.ts";
 
@@ -76,22 +78,27 @@ async function judgeKeeping(
     range.from === 0 ? scenario.lab.event_rules.foundation?.(scenario.values) : undefined;
   const onEvent = (event: EventRecord): void => {
     watch?.take(event);
-    if (options.diagnoses) events.add(event);
+    if (options.diagnoses || scenario.lab.timer_constants) events.add(event);
   };
   const comparator = new EventComparator(scenario, range, { ...options, onEvent });
   const comparison = await comparisonBy(comparator, feed);
   const { difference } = comparison;
   const state =
     difference === null ? null : await paced(stateBefore(scenario, difference.tick), options.pace);
-  const additional = difference?.kind === "additional" ? timerOf(difference.actual) : null;
-  const put_off =
-    additional === null ? null : await paced(lastSetting(scenario, additional), options.pace);
-  const wrong = difference && wrongTimer(difference);
-  const timer = wrong && (await paced(timerCause(scenario, wrong), options.pace));
   const foundation = difference === null ? null : (watch?.fault() ?? null);
-  const isSought = comparison.verdict === "mismatch" && events.count === comparison.lines;
-  const seen = isSought && difference && { events, from: range.from, wrong: difference.tick };
-  const found = seen ? await diagnoseEvents(scenario, seen, options.pace) : null;
+  const isWhole = events.count === comparison.lines;
+  const isMismatch = comparison.verdict === "mismatch";
+  const seen = difference && { events, from: range.from, wrong: difference.tick };
+  const wrong = difference && wrongTimer(difference);
+  const cause = wrong && (await paced(timerCause(scenario, wrong), options.pace));
+  const mayFit = seen && wrong && comparison.verdict !== "truncated" && foundation === null;
+  const fitted = mayFit ? await paced(fitTimers(scenario, seen), options.pace) : null;
+  const timer = fitted === null ? cause : withConstants(cause, fitted, isWhole);
+  const isEarly = difference?.kind === "additional" && timer?.constants === undefined;
+  const additional = isEarly ? timerOf(difference.actual) : null;
+  const put_off = additional && (await paced(lastSetting(scenario, additional), options.pace));
+  const isSought = seen && options.diagnoses && isWhole && (isMismatch || fitted !== null);
+  const found = isSought ? await diagnoseEvents(scenario, seen, fitted, options.pace) : null;
   const diagnosis = found && (await withEffects(found, scenario, { pace: options.pace }));
   return { scenario, range, comparison, state, put_off, timer, foundation, diagnosis };
 }

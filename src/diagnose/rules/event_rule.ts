@@ -11,7 +11,7 @@ import { lastOf, pathOf, type RulePath, upToCall, upToCondition, withSteps } fro
 import { ruleOf, ruleStepsOf } from "./rule_table.ts";
 import { anyOf, type Effect, pathsToEffect, type Suspect, withInputs } from "./suspect.ts";
 
-type WrongTimer = Pick<TimerCause, "kind" | "cause">;
+type WrongTimer = Pick<TimerCause, "kind" | "cause" | "constants">;
 
 /** The first wrong event of a program. */
 export interface WrongEvent
@@ -45,7 +45,7 @@ export function ruleOfEvent(
   const event = isInserted ? (actual as EventRecord) : wrongEvent(first);
   const member = isInserted ? undefined : first.members[0]?.member;
   const own = timer && ruleOfTimer(lab, timer, String(event["timer"]));
-  if (event["kind"] === "timer" && interval !== null) {
+  if (event["kind"] === "timer" && interval !== null && !timer?.constants) {
     const sections = sinceLastChange(interval.actions).map(({ cause }) => cause.section);
     const earlier = timerSetIn(lab, sections, String(event["timer"]), "set");
     return own === null || timer?.kind === "reckoned" ? earlier : { ...own, rivals: earlier.paths };

@@ -2,6 +2,7 @@ import type { U64 } from "../../base/u64.ts";
 import type { NetworkRules } from "../kernel/message_queue.ts";
 import type { Arrived, FoundationFault, FoundationWatch } from "../parts/events.ts";
 import { bigOf, type Drawing, generatorFault, SURE } from "../parts/generator.ts";
+import { EXPECTED_TIMING } from "./timing.ts";
 
 /** More random numbers say nothing new. */
 const MOST_DRAWINGS = 400;
@@ -11,7 +12,6 @@ const DELAYS = 3;
  * earlier message may have held the message up.
  */
 const BY_CHANCE = 4_500;
-const ELECTION_TICKS = 150;
 
 interface Sent {
   readonly tick: number;
@@ -84,8 +84,9 @@ export class ClusterFoundation implements FoundationWatch {
     this.draw({
       use: "timer",
       x: this.seed ^ BigInt(node),
-      fits: (random) => random % BigInt(ELECTION_TICKS) === BigInt(tick - ELECTION_TICKS),
-      chance: Math.ceil(SURE / ELECTION_TICKS),
+      fits: (random) =>
+        random % BigInt(EXPECTED_TIMING.span) === BigInt(tick - EXPECTED_TIMING.min),
+      chance: Math.ceil(SURE / EXPECTED_TIMING.span),
     });
   }
 

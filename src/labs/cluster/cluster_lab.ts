@@ -6,6 +6,7 @@ import {
   normalizeCluster,
   resolveCluster,
 } from "./cluster_parameters.ts";
+import { clusterTimerConstants } from "./fit_timing.ts";
 
 /** What all labs with a cluster over the simulated network declare alike. The payload of a command is `prefix` and a number. */
 export function clusterLab(id: string, prefix: string) {
@@ -18,6 +19,7 @@ export function clusterLab(id: string, prefix: string) {
     steps: ({ rounds }: ClusterParameters) => rounds,
     large: LARGE,
     cuts: clusterCuts,
+    timer_constants: clusterTimerConstants(`${id}.md`),
     layout_section: `${id}.md, "Canonical dump"`,
     shown_parameters: [
       { name: "nodes", is_least: false, offset: 8 },

@@ -3,9 +3,7 @@ import { RECEIVER, TYPE } from "../kernel/message_queue.ts";
 import type { Receiver } from "../kernel/simulated_network.ts";
 import { HI, LO, splitmix64 } from "../kernel/splitmix64.ts";
 import type { Remainder } from "../parts/remainders.ts";
-
-/** An election timer runs for at least this many ticks, and for less than twice as many. */
-const ELECTION_TICKS = 150;
+import { EXPECTED_TIMING } from "./timing.ts";
 
 /** A misreading of the rules that all nodes share. Missing members are right. */
 export interface NodeReading {
@@ -40,8 +38,8 @@ export function misread(
     node.isTimerExpired = (tick) => {
       const { timer_start: start } = node;
       splitmix64(seed.hi, seed.lo ^ node.id ^ start, halves, firstMultiplierLow);
-      const more = spread(halves[HI] as number, halves[LO] as number, ELECTION_TICKS);
-      return tick >= start + ELECTION_TICKS + more;
+      const more = spread(halves[HI] as number, halves[LO] as number, EXPECTED_TIMING.span);
+      return tick >= start + EXPECTED_TIMING.min + more;
     };
   }
 }

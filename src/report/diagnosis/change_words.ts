@@ -75,6 +75,8 @@ export function brokenBy(lab: Lab, changes: readonly SingleChange[]): string | n
 export function brokenId(lab: Lab, changes: readonly SingleChange[]): string | null {
   const named = changes.find(({ rule }) => rule === null || wrongIn(lab, rule) !== null);
   if (named === undefined) return null;
+  // Other values of a constant are rivals: merging them would present one value as the only one.
+  if (lab.timer_constants?.misreading(named.id)) return named.id;
   return named.rule === null ? named.where : ruleBrokenAt(lab, named.rule.breaks);
 }
 

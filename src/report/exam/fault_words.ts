@@ -45,6 +45,8 @@ export interface FaultInWords {
   readonly inputs: RuleInputs | null;
   /** Whether it lies below the protocol, and so comes before everything else. */
   readonly is_foundation?: true;
+  /** Why a timer is wrong, if one is. */
+  readonly timer?: EventDifferenceDocument["timer"];
 }
 
 const LISTED_EDITS = 4;
@@ -81,7 +83,11 @@ export function eventFault(
   const suspects = interval === null ? [] : runningIn(rule).toSorted();
   const how = timer === null ? what : [timer.kind, wrong["timer"]];
   return {
-    kind: ["event", section, ...how, ...suspects].join(" "),
+    kind: (timer?.constants
+      ? ["constants", timer.fits]
+      : ["event", section, ...how, ...suspects]
+    ).join(" "),
+    timer,
     sentence: `${sentenceOf(lab, first)}${untouched(lab, first, interval)}`,
     confirmed:
       timer === null || timer.is_certain
@@ -173,7 +179,7 @@ function timerFault(lab: Lab, { event, isMissing, cause }: StateTimer): string {
   const fault = isMissing ? "should run out, but doesn't" : "runs out, but shouldn't";
   // A timer that only one role looks at may also stand still because the node has another role.
   const role = lab.timers?.find(({ name }) => name === event["timer"])?.role;
-  const isOpen = isMissing && cause.kind === "reckoned" && role !== undefined;
+  const isOpen = isMissing && cause.kind === "reckoned" && !cause.fits && role !== undefined;
   const or = isOpen ? `, or the ${lab.scope.row_name} is no ${role} any more` : "";
   return `${timerOf(lab, event)} ${fault}: ${timerInWords(lab, cause)}${or}`;
 }

@@ -4,6 +4,7 @@ import type { TimerCause } from "../../diagnose/events/timer_cause.ts";
 import type { ValueClue } from "../../diagnose/events/value_clues.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Arrived, FoundationFault } from "../../labs/parts/events.ts";
+import { describeConstants } from "../../labs/parts/timer_constants.ts";
 import { eventInShort } from "./event_words.ts";
 
 type Words = Pick<Lab, "events" | "scope" | "step_name">;
@@ -20,19 +21,24 @@ export function eventCauseInWords(lab: Words, { by, event }: EventCause, of: Eve
 }
 
 /** Why a timer runs out in a wrong tick. */
-export function timerInWords(lab: Words, { kind, tick, cause, is_certain }: TimerCause): string {
+export function timerInWords(
+  lab: Words,
+  { kind, tick, cause, is_certain, constants }: TimerCause,
+): string {
   const { step_name } = lab;
   const doing = cause?.event ? `, when ${eventInShort(lab, cause.event)}` : "";
   const who = is_certain ? "your program" : "perhaps your program";
+  const or = is_certain ? "" : ". Or a timer constant is wrong";
   switch (kind) {
     case "kept":
-      return `${who} did not reset it in ${step_name} ${tick}${doing}`;
+      return `${who} did not reset it in ${step_name} ${tick}${doing}${or}`;
     case "set":
-      return `${who} reset it in ${step_name} ${tick}${doing}; a right run doesn't`;
+      return `${who} reset it in ${step_name} ${tick}${doing}; a right run doesn't${or}`;
     case "reckoned":
+      if (constants) return describeConstants(constants);
       return `${who} sets it to another ${step_name} than a right run`;
     case "compared":
-      return `it is one ${step_name} off, as with > in place of >= or the other way round`;
+      return `it is one ${step_name} off, as with > in place of >= or the other way round${constants ? `; or ${describeConstants(constants)}` : ""}`;
   }
 }
 

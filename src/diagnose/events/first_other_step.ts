@@ -1,0 +1,50 @@
+import type { Pieces, Work } from "../../base/work.ts";
+import { workOf } from "../../labs/expected.ts";
+import type { Run, Scenario } from "../../labs/lab.ts";
+import { DEARER, isEnded } from "../../labs/mutations/run.ts";
+import { eventRecord } from "./event_lines.ts";
+import { observeAll, UNITS_OF_AN_EVENT } from "./events_of_run.ts";
+import type { KeptEvents } from "./kept_events.ts";
+
+/** The events that a program has listed. */
+export interface SeenEvents {
+  readonly events: KeptEvents;
+  /** The first step that the listing covers, and the step of its first wrong line. */
+  readonly from: number;
+  readonly wrong: number;
+}
+
+/** Does some work on a changed run; returns null if the run fails or never ends. */
+export function unlessEnded<T>(work: () => T): T | null {
+  try {
+    return work();
+  } catch (error) {
+    if (isEnded(error)) return null;
+    throw error;
+  }
+}
+
+/** The first step from `from` on in which a run has other events than the listing; infinite if it gives all of its lines. */
+export function* firstOtherStep(
+  { lab }: Scenario,
+  run: Run,
+  { events }: SeenEvents,
+  from: number,
+  pieces: Pieces,
+): Work<number> {
+  let at = events.firstFrom(from);
+  let isSame = true;
+  while (run.step_index < run.steps && at < events.count) {
+    const [step, spent, compared] = [run.step_index, workOf(run), at];
+    if (step === from) {
+      observeAll(run, (event) => {
+        isSame &&= at === events.count || events.isAt(at++, eventRecord(lab, event));
+      });
+    }
+    const isMade = unlessEnded(() => run.step() ?? true) !== null;
+    const isMissing = step >= from && events.stepAt(at) <= step;
+    if (pieces.isFull(DEARER * (workOf(run) - spent) + UNITS_OF_AN_EVENT * (at - compared))) yield;
+    if (!isMade || !isSame || isMissing) return step;
+  }
+  return at < events.count ? run.step_index : Number.POSITIVE_INFINITY;
+}

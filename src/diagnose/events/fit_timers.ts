@@ -1,0 +1,69 @@
+import { LIMITS } from "../../base/limits.ts";
+import { Pieces, type Work } from "../../base/work.ts";
+import { NEVER } from "../../labs/cluster/election_deadline.ts";
+import type { RunOptions, Scenario } from "../../labs/lab.ts";
+import type { DeadlineRule, TimerFit, TimerSample } from "../../labs/parts/timer_constants.ts";
+import { firstOtherStep, type SeenEvents } from "./first_other_step.ts";
+
+/** The wrong timer constants that give most of an event log, its first wrong step included. */
+export interface FittedTimers {
+  /** At least one. The log doesn't tell them apart. */
+  readonly fits: readonly TimerFit[];
+  /** They give the steps before this one; infinite if they give every line. */
+  readonly reach: number;
+}
+
+/**
+ * Derives a program's timer constants from its event log, and simulates with them; null if none fit. A log shows when a timer expires,
+ * but not when it was set. A first run finds that out: its timers expire whenever the log says so.
+ */
+export function* fitTimers(scenario: Scenario, seen: SeenEvents): Work<FittedTimers | null> {
+  const { timer_constants } = scenario.lab;
+  // Any constants give a log that ends before its first wrong step.
+  if (timer_constants === undefined || seen.events.firstFrom(seen.wrong) < 0) return null;
+  const pieces = new Pieces();
+  function* reachWith(options: RunOptions): Work<number> {
+    const run = scenario.start(options);
+    try {
+      return yield* firstOtherStep(scenario, run, seen, seen.from, pieces);
+    } finally {
+      run.release?.();
+    }
+  }
+  const samples: TimerSample[] = [];
+  const followed = yield* reachWith({ deadlines: loggedDeadlines(scenario, seen, samples) });
+  if (followed <= seen.wrong) return null;
+  const valid = samples.filter(({ start, ticks }) => start + ticks < followed);
+  let [fits, best]: [TimerFit[], number] = [[], seen.wrong + 1];
+  for (const fit of timer_constants.fit(scenario.values, valid).slice(0, LIMITS.timer_fits)) {
+    const reach = yield* reachWith({ misreading: fit.misreading.id });
+    if (reach > best) [fits, best] = [[], reach];
+    if (reach === best && fit.unknowns === (fits[0] ?? fit).unknowns) fits.push(fit);
+  }
+  return fits.length === 0 ? null : { fits, reach: best };
+}
+
+/** Lets each timer expire at its next event in the log, and adds to `samples` how long it ran. */
+function loggedDeadlines(
+  { lab, values }: Scenario,
+  { events, from }: SeenEvents,
+  samples: TimerSample[],
+): DeadlineRule {
+  /** By timer and node: its expiries, the index of the next, and the last tick in which the node looked at it. */
+  const cursors: Record<string, { ticks: readonly number[]; next: number; looked: number }[]> = {};
+  return (timer, node, start, now) => {
+    // Before the log begins, the program is assumed to be correct.
+    const form = now < from ? lab.timers?.find(({ name }) => name === timer) : undefined;
+    cursors[timer] ??= [];
+    cursors[timer][node] ??= { ticks: events.expiries(timer, node), next: 0, looked: -1 };
+    const cursor = cursors[timer][node];
+    while ((cursor.ticks[cursor.next] ?? Infinity) <= start) cursor.next++;
+    const deadline = form?.due?.(values, node, start) ?? cursor.ticks[cursor.next] ?? NEVER;
+    // If the node didn't look at the timer in the tick before, it may be long overdue.
+    if (now === deadline && cursor.looked === now - 1) {
+      samples.push({ timer, node, start, ticks: now - start });
+    }
+    cursor.looked = now;
+    return deadline;
+  };
+}

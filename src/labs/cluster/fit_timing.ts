@@ -1,0 +1,99 @@
+import { capital } from "../parts/narration.ts";
+import {
+  describeConstants,
+  type TimerConstants,
+  type TimerMisreading,
+  type TimerSample,
+} from "../parts/timer_constants.ts";
+import { EXPECTED_TIMING, jitter, parseTimingId, type Timing, timingId } from "./timing.ts";
+
+const NAMES: readonly (readonly [keyof Timing, string])[] = [
+  ["heartbeat", "heartbeat interval"],
+  ["min", "minimum election timeout"],
+  ["span", "election timeout's random span"],
+];
+
+/** Some value fits any one sample, and a second sample fits it by chance in a few runs of a hundred. */
+const SPARE_SAMPLES = 2;
+/** The shortest of several timers expires first, so the span may be many times as long as any sample. */
+const MAX_SPAN = { times: 20, ticks: 100_000 };
+
+/** The constants of one timer that give its samples. */
+type Fitted<K extends keyof Timing> = Pick<Timing, K> & {
+  readonly unknowns: number;
+  /** The number of samples that the expected constants don't give. */
+  readonly wrong: number;
+};
+
+/** The timer constants of a cluster. `page` is the lab's page of the specification. */
+export function clusterTimerConstants(page: string): TimerConstants {
+  return {
+    misreading: (id) => timerMisreading(page, id),
+    fit(values, samples) {
+      const of = (name: string) => samples.filter(({ timer }) => timer === name);
+      const heartbeat = fitHeartbeat(of("heartbeat"));
+      if (heartbeat === null) return [];
+      return fitElection(values, of("election")).flatMap((election) => {
+        const misreading = timerMisreading(page, timingId({ ...heartbeat, ...election }));
+        if (misreading === null) return [];
+        const isConfirmed = [heartbeat, election].every(
+          ({ unknowns, wrong }) => unknowns === 0 || wrong >= unknowns + SPARE_SAMPLES,
+        );
+        return { misreading, unknowns: heartbeat.unknowns + election.unknowns, isConfirmed };
+      });
+    },
+  };
+}
+
+function timerMisreading(page: string, id: string): TimerMisreading | null {
+  const timing = parseTimingId(id);
+  if (timing === null) return null;
+  const constants = NAMES.flatMap(([key, name]) => {
+    const [expected, actual] = [EXPECTED_TIMING[key], timing[key]];
+    return actual === expected ? [] : { name, expected, actual };
+  });
+  const place =
+    timing.heartbeat === EXPECTED_TIMING.heartbeat
+      ? { where: "reset_timer", section: `${page}, "Node state"` }
+      : { where: "heartbeat_due", section: `${page}, "on_tick"` };
+  return { id, constants, sentence: `${capital(describeConstants(constants))}.`, ...place };
+}
+
+function fitHeartbeat(samples: readonly TimerSample[]): Fitted<"heartbeat"> | null {
+  const heartbeat = samples[0]?.ticks ?? EXPECTED_TIMING.heartbeat;
+  if (samples.some(({ ticks }) => ticks !== heartbeat)) return null;
+  return heartbeat === EXPECTED_TIMING.heartbeat
+    ? { heartbeat, unknowns: 0, wrong: 0 }
+    : { heartbeat, unknowns: 1, wrong: samples.length };
+}
+
+/** For each span, the first sample gives the minimum, and the others test it. Fewer unknowns come first, then round numbers. */
+function fitElection(values: object, all: readonly TimerSample[]): Fitted<"min" | "span">[] {
+  const [first] = all;
+  const expected = { min: EXPECTED_TIMING.min, span: EXPECTED_TIMING.span };
+  if (first === undefined) return [{ ...expected, unknowns: 0, wrong: 0 }];
+  const minOf = ({ node, start, ticks }: TimerSample, span: number): number =>
+    ticks - jitter(values, node, start, span);
+  const unexpected = all.filter((one) => minOf(one, expected.span) !== expected.min);
+  // Timers that draw the same random number count once.
+  const wrong = new Set(unexpected.map(({ node, start }) => node ^ start)).size;
+  const longest = all.reduce((max, { ticks }) => Math.max(max, ticks), expected.span);
+  const fits: Fitted<"min" | "span">[] = [];
+  for (let span = 1; span <= Math.min(MAX_SPAN.times * longest, MAX_SPAN.ticks); span++) {
+    const min = minOf(first, span);
+    if (min < 0 || all.some((one) => minOf(one, span) !== min)) continue;
+    const unknowns = countUnknowns(min, span);
+    // Two free values fit nearly any two samples.
+    if (unknowns < 2 || wrong > 2) fits.push({ min, span, unknowns, wrong });
+  }
+  const roundness = ({ min, span }: Fitted<"min" | "span">): number =>
+    [10, 50].filter((unit) => min % unit === 0 && span % unit === 0).length;
+  return fits.toSorted((a, b) => a.unknowns - b.unknowns || roundness(b) - roundness(a));
+}
+
+function countUnknowns(min: number, span: number): number {
+  const changed = Number(min !== EXPECTED_TIMING.min) + Number(span !== EXPECTED_TIMING.span);
+  // One wrong constant changes both if a program uses it for both, or subtracts it from a maximum.
+  const isTied = min === span || min + span === EXPECTED_TIMING.min + EXPECTED_TIMING.span;
+  return isTied ? Math.min(changed, 1) : changed;
+}

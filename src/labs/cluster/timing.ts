@@ -1,0 +1,39 @@
+import { moduloU32, type U64 } from "../../base/u64.ts";
+import { HI, LO, splitmix64 } from "../kernel/splitmix64.ts";
+
+/** The timer constants of a cluster, in ticks. An election timer runs for `min` + random % `span`. */
+export interface Timing {
+  readonly heartbeat: number;
+  readonly min: number;
+  readonly span: number;
+}
+
+/** Each lab's node.ts has these values too, so that mutations can change them. */
+export const EXPECTED_TIMING: Timing = { heartbeat: 50, min: 150, span: 150 };
+
+/** The id of the misreading with these constants. */
+export function timingId({ heartbeat, min, span }: Timing): string {
+  return `timers-${heartbeat}-${min}-${span}`;
+}
+
+/** The constants in the id of a misreading; null for other ids. With eight digits, a deadline is still a small integer. */
+export function parseTimingId(id: string): Timing | null {
+  const found = /^timers-([1-9]\d{0,7})-(0|[1-9]\d{0,7})-([1-9]\d{0,7})$/.exec(id);
+  if (found === null || id === timingId(EXPECTED_TIMING)) return null;
+  return { heartbeat: Number(found[1]), min: Number(found[2]), span: Number(found[3]) };
+}
+
+const halves = new Int32Array(2);
+
+/** The random part of an election timer that a node sets in tick `start`. `values` are the scenario's parameters. */
+export function jitter(values: object, node: number, start: number, span: number): number {
+  const { seed } = values as { readonly seed: U64 };
+  splitmix64(seed.hi, seed.lo ^ node ^ start, halves);
+  return moduloU32(halves[HI] as number, halves[LO] as number, span);
+}
+
+/** The rule for the deadlines of both timers. All clusters with elections have the same. */
+export function deadlinesWith({ heartbeat, min, span }: Timing, values: object) {
+  return (timer: string, node: number, start: number): number =>
+    start + (timer === "heartbeat" ? heartbeat : min + jitter(values, node, start, span));
+}

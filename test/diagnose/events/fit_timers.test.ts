@@ -1,0 +1,80 @@
+import { expect, test } from "vitest";
+import { listedEvents } from "../../../src/diagnose/events/events_of_run.ts";
+import { judgeEvents } from "../../../src/diagnose/judge/judge_events.ts";
+import { deadlinesWith, EXPECTED_TIMING } from "../../../src/labs/cluster/timing.ts";
+import { findLab } from "../../../src/labs/index.ts";
+import type { RunOptions, Scenario } from "../../../src/labs/lab.ts";
+
+/** Node 0 is cut off, so that many election timers expire. */
+function scenarioOf(lab: string, rounds = 2500): Scenario {
+  const given = { seed: "7", nodes: "3", rounds: String(rounds), proposals: "3" };
+  const cut = lab === "zab" ? {} : { partition: "0,1,1,0,0,2,2,0" };
+  return findLab(lab).scenario(new Map(Object.entries({ ...given, ...cut })));
+}
+
+function logOf(scenario: Scenario, options: RunOptions, from = 0): string {
+  return [...listedEvents(scenario, { from, until: scenario.steps }, { options })].join("");
+}
+
+function judge(scenario: Scenario, log: string, { from = 0, diagnoses = false } = {}) {
+  const bytes = new TextEncoder().encode(log);
+  const range = { from, until: scenario.steps };
+  return judgeEvents(scenario, range, (push) => push(bytes), { diagnoses });
+}
+
+const LABS = ["zab", "raft", "paxos"];
+
+test.each(LABS)("%s: the expected constants give the correct run", (lab) => {
+  const scenario = scenarioOf(lab);
+  const deadlines = deadlinesWith(EXPECTED_TIMING, scenario.values);
+  expect(logOf(scenario, { deadlines })).toBe(logOf(scenario, {}));
+});
+
+test.each([
+  ["timers-40-150-150", [40]],
+  ["timers-51-150-150", [51]],
+  ["timers-50-97-150", [97]],
+  ["timers-50-150-151", [151]],
+  ["timers-50-150-1", [1]],
+  ["timers-50-200-200", [200, 200]],
+  ["timers-75-310-60", [75, 310, 60]],
+])("an event log shows the constants of %s in every lab", async (misreading, values) => {
+  for (const scenario of LABS.map((lab) => scenarioOf(lab))) {
+    const { timer } = await judge(scenario, logOf(scenario, { misreading }));
+    expect(timer).toMatchObject({ cause: null, is_certain: true, fits: [misreading] });
+    expect(timer?.constants?.map(({ actual }) => actual)).toEqual(values);
+  }
+});
+
+test("the constant is the cause, also of a log that begins late", async () => {
+  const scenario = scenarioOf("zab", 200);
+  const log = logOf(scenario, { misreading: "timers-40-150-150" }, 20);
+  const { diagnosis } = await judge(scenario, log, { from: 20, diagnoses: true });
+  expect(diagnosis?.findings).toMatchObject([
+    {
+      certainty: "reproduces",
+      changes: [{ sentence: "Your heartbeat interval is 40, not 50." }],
+      effects: { departure: { fields: [{ name: "heartbeat_due" }] } },
+    },
+  ]);
+});
+
+test("no value is claimed from one timer, or if a later line is wrong", async () => {
+  const misreading = "timers-40-150-150";
+  const [short, long] = [scenarioOf("zab", 70), scenarioOf("zab")];
+  const damaged = logOf(long, { misreading }).replace('"seq":200,', '"seq":9999,');
+  for (const { timer } of [
+    await judge(short, logOf(short, { misreading })),
+    await judge(long, damaged),
+  ]) {
+    expect(timer).toMatchObject({ cause: null, fits: [misreading] });
+    expect(timer?.constants).toBeUndefined();
+  }
+});
+
+test.each(LABS)("%s: a wrong formula isn't taken for a constant", async (lab) => {
+  const scenario = scenarioOf(lab);
+  const { timer } = await judge(scenario, logOf(scenario, { misreading: "timer-of-upper-half" }));
+  expect(timer).not.toBeNull();
+  expect(timer?.fits).toBeUndefined();
+});
