@@ -1,6 +1,9 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { temporaryFolder, within, write } from "./support.ts";
+import { fieldsOf } from "../../src/formats/dump/fields.ts";
+import { simulate } from "../../src/labs/expected.ts";
+import { LABS } from "../../src/labs/index.ts";
+import { published, temporaryFolder, within, write } from "./support.ts";
 
 const folder = temporaryFolder();
 const LAYOUT = `
@@ -67,4 +70,15 @@ test("a layout that can't be used is a wrong command line", async () => {
     code: 2,
     stderr: `assay annotate: --layout is missing; expected a file, such as layout.ksy, or a binary format for --as: none was recognised in ${layout}\n`,
   });
+});
+
+test.each(LABS)("a dump of $id needs no layout, and has the fields of its reports", async (lab) => {
+  const dump = simulate(published("A", lab.id));
+  const whole = await within(["annotate", write(folder, "lab.bin", dump), "--format", "json"]);
+  expect(whole).toMatchObject({ code: 0, stderr: "" });
+  expect(JSON.parse(whole.stdout).fields).toMatchObject(
+    fieldsOf(lab.field_map, dump).map(({ path, offset }) => ({ field: path, offset })),
+  );
+  const cut = await within(["annotate", write(folder, "cut.bin", dump.subarray(0, -1))]);
+  expect(cut).toMatchObject({ code: 1, stdout: expect.stringContaining("magic") });
 });

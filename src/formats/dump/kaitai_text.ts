@@ -1,0 +1,80 @@
+import { dump } from "js-yaml";
+import { type AnyField, type IntegerField, type Layout, magicOf, prefixWithin } from "./layout.ts";
+import { INTEGERS } from "./numbers.ts";
+
+type Mapping = Record<string, unknown>;
+
+/** A lab's layout in the language of Kaitai Struct, with the same path for every field. */
+export function kaitaiText(id: string, layout: Layout<never>): string {
+  const writer = new KaitaiWriter();
+  const seq = writer.sequence([layout as readonly AnyField[]], "");
+  const magic = magicOf(layout);
+  if (magic !== null) seq[0] = { id: "magic", contents: magic };
+  const sections = Object.entries({ types: writer.types, enums: writer.enums }).filter(
+    ([, section]) => Object.keys(section).length > 0,
+  );
+  const meta = { id, endian: "le" };
+  return dump({ meta, seq, ...Object.fromEntries(sections) }, { lineWidth: -1 });
+}
+
+/** The fields of a structure, then those of each structure around it. */
+type Scopes = readonly [readonly AnyField[], ...(readonly AnyField[])[]];
+
+/** Translates fields, and collects the types and enumerations that they need. */
+class KaitaiWriter {
+  readonly types: Mapping = {};
+  readonly enums: Mapping = {};
+
+  sequence(scopes: Scopes, prefix: string): Mapping[] {
+    return scopes[0].map((field) => ({
+      id: field.name,
+      ...this.attributes(field, scopes, prefix),
+      ...("note" in field && field.note !== "" && { doc: field.note }),
+    }));
+  }
+
+  private attributes(field: AnyField, scopes: Scopes, prefix: string): Mapping {
+    const name = `${prefix}${field.name}`.replace(/\W+/g, "_");
+    if ("fields" in field) {
+      const seq = this.sequence([field.fields, ...scopes], prefix + prefixWithin(field));
+      this.types[name] = { seq };
+    }
+    switch (field.kind) {
+      case "integer":
+        return this.integer(field, name);
+      case "float":
+        return { type: field.type === "f64le" ? "f8" : "f8be" };
+      case "text":
+        return {
+          type: "str",
+          size: expression(field.length, scopes),
+          encoding: field.type === "utf8" ? "UTF-8" : "ASCII",
+        };
+      case "bytes":
+        return { size: expression(field.length, scopes) };
+      case "group":
+        return { type: name };
+      case "optional":
+        return { type: name, if: `${expression(field.flag, scopes)}.to_i == 1` };
+      case "repeat":
+        return { type: name, repeat: "expr", "repeat-expr": expression(field.count, scopes) };
+    }
+  }
+
+  private integer({ type, names }: IntegerField<never>, enumName: string): Mapping {
+    const { bytes, isSigned, isLittleEndian } = INTEGERS[type];
+    const plain = { type: `${isSigned ? "s" : "u"}${bytes}${isLittleEndian ? "" : "be"}` };
+    if (names === undefined) return plain;
+    // Kaitai Struct only takes identifiers in lower case.
+    this.enums[enumName] = { ...names.map((name) => name.toLowerCase()) };
+    return { ...plain, enum: enumName };
+  }
+}
+
+/** A constant, or the path from the innermost structure to the nearest field of that name. */
+function expression(source: number | string, scopes: Scopes): number | string {
+  if (typeof source === "number") return source;
+  const [head] = source.split(".");
+  const depth = scopes.findIndex((fields) => fields.some(({ name }) => name === head));
+  return "_parent.".repeat(depth) + source;
+}
