@@ -57,7 +57,7 @@ const STATES: Readonly<Record<string, State>> = {
   "verify-example": {
     address: "",
     async reach(page) {
-      await page.getByRole("button", { name: "Example A Raft with a bug" }).click();
+      await page.getByRole("button", { name: "Example A ZAB with a bug" }).click();
       await shown("a.way")(page);
     },
   },

@@ -199,7 +199,7 @@ test("axe finds nothing in the example on a dark phone", { tags: "deep" }, async
   const page = await open();
   await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.getByRole("button", { name: "Example A Raft with a bug" }).click();
+  await page.getByRole("button", { name: "Example A ZAB with a bug" }).click();
   await page.locator(".finding.reproduces").first().waitFor();
   expect(await violations(page)).toEqual([]);
   expect(await isWide(page)).toBe(false);

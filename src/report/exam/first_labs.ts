@@ -1,4 +1,5 @@
 import { magicOf } from "../../formats/dump/layout.ts";
+import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Labs } from "../../labs/lab_entry.ts";
 import { SHOWN_FIRST } from "../../labs/registry.ts";
 
@@ -17,6 +18,7 @@ export interface FirstLab {
 export interface FirstScenario {
   readonly id: string;
   readonly title: string;
+  readonly flags: string;
   readonly sha256: string;
 }
 
@@ -30,6 +32,7 @@ export function firstLabsOf(labs: Labs): FirstLab[] {
     scenarios: lab.scenarios.map((scenario) => ({
       id: scenario.id,
       title: scenario.title,
+      flags: scenarioOfSuite(lab, scenario).flags,
       sha256: scenario.sha256,
     })),
   }));

@@ -58,9 +58,9 @@ export function Welcome({
           what="A dump (your program's final state), a folder of dumps, or any two files that should be equal."
         >
           <div>
-            <Example onClick={onExample} title="A Raft with a bug">
-              <b>node 0, current_term is 4, expected 1</b>
-              Cause: <span>An AppendEntries does not reset the timer</span>.
+            <Example onClick={onExample} title="A ZAB with a bug">
+              <b>node 0, last_zxid.counter is 4, expected 5</b>
+              Cause: <span>Counters begin at 0 instead of 1</span>.
             </Example>
             {curl(
               "for a dump",
@@ -121,11 +121,12 @@ function Hashes({ lab, Copy }: { lab: FirstLab; Copy: CopyButton }) {
     fragmentOf({ ...EMPTY_STATE, subject: { ...firstOf(lab.id), scenario } });
   return (
     <ul class="hashes" aria-label={`Scenarios of ${lab.name}`}>
-      {lab.scenarios.map(({ id, title, sha256 }) => (
+      {lab.scenarios.map(({ id, title, flags, sha256 }) => (
         <li key={id}>
           <a href={addressOf(id)}>
             <b>{id}</b> {title}
           </a>
+          <span class="flags">{flags}</span>
           <code>{sha256}</code>
           <Copy text={sha256} label={`the hash of ${id}`} />
         </li>
