@@ -22,7 +22,7 @@ import type { Lab, Scenario } from "../src/labs/lab.ts";
 import { mutantsOf } from "../src/labs/mutations/index.ts";
 import type { SuiteScenario } from "../src/labs/parts/suite.ts";
 import { REGISTRY } from "../src/labs/registry.ts";
-import { readingsOf } from "./support/mutation.ts";
+import { ambiguousScenarios, readingsOf } from "./support/mutation.ts";
 import {
   foundBefore,
   killsOfScenarios,
@@ -143,7 +143,7 @@ async function write(lab: Lab, file: string): Promise<void> {
     thorough: await suiteOf(before.thorough, [...own, ...rare], "T"),
   };
   const all = [...lab.scenarios, ...found.catalogue.scenarios, ...found.thorough.scenarios];
-  writeSuites(file, found, killsOfScenarios(lab, all));
+  writeSuites(file, found, killsOfScenarios(lab, all), await ambiguousScenarios(lab, all));
 }
 
 if (task !== "keep" && task !== "catalogue") await buildMutants();

@@ -1,7 +1,9 @@
+import { sha256Hex } from "../../src/base/sha256.ts";
+import { scenarioOfSuite } from "../../src/labs/define.ts";
 import { runOf } from "../../src/labs/expected.ts";
 import type { Lab, Run, RunOptions, Scenario } from "../../src/labs/lab.ts";
 import { type Bug, type BugVariant, variantsOf } from "../../src/labs/parts/bug.ts";
-import { type Kills, SURVIVES } from "../../src/labs/parts/suite.ts";
+import { type Kills, SURVIVES, type SuiteScenario } from "../../src/labs/parts/suite.ts";
 
 /** Measures what known bugs do in scenarios by running every one, without any table. */
 
@@ -31,18 +33,44 @@ export function columnOf(
 ): string {
   const labels = new Map([[keyOf(right.dump()), SURVIVES]]);
   let column = "";
-  for (const { bug, variant } of readings) {
-    const dump =
-      bug.kind === "protocol"
-        ? runOf(scenario, { ...limits, bugs: [variant] }).dump()
-        : right.dump(variant);
-    const key = keyOf(dump);
+  for (const reading of readings) {
+    const key = keyOf(dumpWithBug(right, scenario, reading, limits));
     const label = labels.get(key) ?? LABELS[labels.size - 1];
     if (label === undefined) throw new Error("more wrong dumps than there are labels for them");
     labels.set(key, label);
     column += label;
   }
   return column;
+}
+
+function dumpWithBug(
+  correct: Run,
+  scenario: Scenario,
+  { bug, variant }: Reading,
+  limits: RunOptions = {},
+): Uint8Array {
+  return bug.kind === "protocol"
+    ? runOf(scenario, { ...limits, bugs: [variant] }).dump()
+    : correct.dump(variant);
+}
+
+/** The ids of the scenarios whose expected dump a wrong program writes in a published scenario: by a known bug, or before its first step. */
+export async function ambiguousScenarios(
+  lab: Lab,
+  scenarios: readonly SuiteScenario[],
+): Promise<string[]> {
+  const wrongHashes = new Set<string>();
+  for (const published of lab.scenarios) {
+    const scenario = scenarioOfSuite(lab, published);
+    const correct = runOf(scenario);
+    const add = async (dump: Uint8Array) => {
+      const sha256 = await sha256Hex(dump);
+      if (sha256 !== published.sha256) wrongHashes.add(sha256);
+    };
+    await add(scenario.start().dump());
+    for (const reading of readingsOf(lab)) await add(dumpWithBug(correct, scenario, reading));
+  }
+  return scenarios.filter(({ sha256 }) => wrongHashes.has(sha256)).map(({ id }) => id);
 }
 
 /** The bytes as a text, to compare dumps by. */

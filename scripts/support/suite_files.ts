@@ -64,7 +64,12 @@ function writeData(file: string, data: SuiteData): void {
 }
 
 /** `kills` must have the results of all scenarios, published ones first. */
-export function writeSuites(file: string, found: FoundSuites, kills: Kills): void {
+export function writeSuites(
+  file: string,
+  found: FoundSuites,
+  kills: Kills,
+  ambiguous: readonly string[],
+): void {
   const of = ({ version, scenarios }: FoundSuite): FoundData => ({
     version,
     scenarios: scenarios.map(({ id, title, parameters, sha256, digests_sha256, size_bytes }) =>
@@ -80,6 +85,7 @@ export function writeSuites(file: string, found: FoundSuites, kills: Kills): voi
     catalogue,
     thorough: { version: thorough.version, earlier, scenarios: thorough.scenarios },
     kills: Object.fromEntries(Object.entries(kills).map(([bug, rows]) => [bug, rows.join(" ")])),
+    ambiguous: ambiguous.join(" "),
     mutation: before.mutation,
   });
 }

@@ -62,7 +62,7 @@ export interface Recognised {
   readonly lab: Lab;
   /** Whether it begins exactly as the lab's dumps do; else its magic is damaged. */
   readonly is_certain: boolean;
-  /** The listed scenario that it is most likely of; null if it can't be of any. */
+  /** The listed scenario that it is most likely of; null if it can't be of any, or identifies none. */
   readonly scenario: SuiteScenario | null;
   /** Whether it is the right dump of that scenario. */
   readonly is_right: boolean;
@@ -75,6 +75,8 @@ export interface Recognised {
   readonly is_fitting?: boolean;
   /** More scenarios in which a bug gives this dump, or one that begins with it. Only the user knows which one was run. */
   readonly others?: readonly SuiteScenario[];
+  /** Set if it is the expected dump of this scenario, but also a wrong dump of a published one. Then `scenario` is null. */
+  readonly ambiguous_with?: string;
   /** What it shows of its run's parameters. */
   readonly shown: readonly ShownValue[];
 }
@@ -148,12 +150,20 @@ export async function recogniseHash(
   registry: Registry,
 ): Promise<Recognised | null> {
   for (const lab of await loadLabs(registry)) {
-    const scenario = listedScenarios(lab).find((one) => one.sha256 === sha256);
-    if (scenario !== undefined) {
-      return { lab, is_certain: true, scenario, is_right: true, is_guess: false, shown: [] };
-    }
+    const found = byExpectedHash(lab, sha256);
+    if (found !== null) return found;
   }
   return null;
+}
+
+/** Null if no listed scenario of the lab expects this hash. */
+function byExpectedHash(lab: Lab, sha256: string): Recognised | null {
+  const scenario = listedScenarios(lab).find((one) => one.sha256 === sha256);
+  if (scenario === undefined) return null;
+  const found = { lab, is_certain: true, is_guess: false, shown: [] };
+  return lab.suites.some(({ ambiguous }) => ambiguous?.includes(scenario.id))
+    ? { ...found, scenario: null, is_right: false, ambiguous_with: scenario.id }
+    : { ...found, scenario, is_right: true };
 }
 
 /** What may have been sent, where it arrived as text or compressed. */
@@ -174,8 +184,8 @@ async function inLab(
   const listed = listedScenarios(lab);
   const shown = shownIn(lab, dump);
   const found = { lab, is_certain, shown };
-  const right = listed.find((one) => one.sha256 === sha256);
-  if (right !== undefined) return { ...found, scenario: right, is_right: true, is_guess: false };
+  const byHash = byExpectedHash(lab, sha256);
+  if (byHash !== null) return { ...byHash, shown };
   const possible = listed.filter((one) => isPossible(one, shown));
   const isCut = pace?.diagnosis_work === undefined && endsEarly(lab.field_map, dump);
   const whole = isCut ? await cutOffFrom(lab, possible, dump, pace) : null;

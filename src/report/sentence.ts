@@ -10,14 +10,19 @@ export interface Naming {
   readonly right: string;
 }
 
+/** Follows every match whose scenario the user didn't name. */
+export const RECOGNISED_SCENARIO = "The scenario was recognised, so check that you ran it.";
+
 /** The report in one plain sentence: the first thing that a person reads. */
 export function sentenceOf(report: Report, { actual: name, right }: Naming): string {
   const { verdict, first_divergence: first, expected, actual, differences } = report;
   const size = plural(expected.size_bytes, "byte");
   if (verdict === "match") {
-    return actual.size_bytes === null
-      ? "This is the hash of the right dump."
-      : `${name} is ${right}: all ${size} agree.`;
+    const agrees =
+      actual.size_bytes === null
+        ? "This is the hash of the right dump."
+        : `${name} is ${right}: all ${size} agree.`;
+    return report.guess ? `${agrees} ${RECOGNISED_SCENARIO}` : agrees;
   }
   if (first === null) {
     return "This hash is wrong. To see where, run the same command with --dump and submit that file.";

@@ -10,6 +10,7 @@ import { Draws } from "../../src/labs/kernel/draws.ts";
 import { ENGINE_VERSION } from "../../src/labs/version.ts";
 import { type Exam, examSchema } from "../../src/report/exam/exam.ts";
 import { FORMATS } from "../../src/report/formats/formats.ts";
+import { RECOGNISED_SCENARIO } from "../../src/report/sentence.ts";
 import { testRows } from "../support/deep.ts";
 import {
   BIN_COMMAND,
@@ -187,6 +188,13 @@ describe("assay verify", () => {
     const ended = await within(words(`verify ${line}`));
     expect(ended).toMatchObject({ code, stdout: expect.stringContaining(stdout) });
     expect(ended.stderr).toContain(` looks like ${taken}`);
+    expect(ended.stdout.split("\n")[0].endsWith(RECOGNISED_SCENARIO)).toBe(code === 0);
+  });
+
+  test("takes kv's published flags, --scenario included", async () => {
+    const { flags, listed } = published("B", "kv");
+    const ended = await within(words(`verify --lab kv ${flags} --sha256 ${listed.sha256}`));
+    expect(ended).toMatchObject({ code: 0, stdout: expect.stringContaining("kv scenario B") });
   });
 
   test("says that a guessed scenario may be wrong if no known bug confirms it", {
@@ -205,6 +213,7 @@ describe("assay verify", () => {
     [NO_DUMP, "the file doesn't begin like a dump of any lab, so name its scenario"],
     [`--sha256 ${"0".repeat(64)}`, "no listed scenario has this hash, so name its scenario"],
     [`--lab raft ${DUMP}`, `${DUMP} is of zab, not of raft; leave out --lab`],
+    [write(folder, "initial.bin", published("A", "kv").start().dump()), "identifies no scenario"],
     [NO_DUMP, ", or the folder of your own lab"],
     [`--lab zab ${NO_DUMP}`, "no scenario is given"],
     [OWN_DUMP, "it shows 8 nodes and at least 9 proposals. Which parameters did you run?"],

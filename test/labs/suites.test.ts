@@ -1,5 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { columnOf, killsOf, readingsOf } from "../../scripts/support/mutation.ts";
+import {
+  ambiguousScenarios,
+  columnOf,
+  killsOf,
+  readingsOf,
+} from "../../scripts/support/mutation.ts";
 import { areEqual } from "../../src/base/bytes.ts";
 import { magic } from "../../src/formats/dump/layout.ts";
 import { defineLab, scenarioById } from "../../src/labs/define.ts";
@@ -26,6 +31,14 @@ const SUITES = LABS.flatMap((lab) =>
 function suiteNamed({ suites }: Lab, id: string): Suite {
   return suites.find((suite) => suite.id === id) as Suite;
 }
+
+test.each(LABS)(
+  "$id lists the scenarios whose dump a known bug gives in a published one",
+  async (lab) => {
+    const { scenarios, ambiguous } = suiteNamed(lab, "thorough");
+    expect(ambiguous).toEqual(await ambiguousScenarios(lab, scenarios));
+  },
+);
 
 describe.each(SUITES)("the suite $name", ({ lab, suite }) => {
   test("has the hashes and sizes that a simulation gives", async () => {

@@ -10,14 +10,17 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { EARLY_SCRIPT } from "../../src/api/http/headers.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
+import { kv } from "../../src/labs/kv/index.ts";
 import { paxos } from "../../src/labs/paxos/index.ts";
 import { raft } from "../../src/labs/raft/index.ts";
 import { SHOWN_FIRST } from "../../src/labs/registry.ts";
+import { zab } from "../../src/labs/zab/index.ts";
 import {
   API_PAGE,
   SPECIFICATION,
   specificationOf,
 } from "../../src/report/diagnosis/specification_address.ts";
+import { RECOGNISED_SCENARIO } from "../../src/report/sentence.ts";
 import { exampleFiles } from "../../src/web/model/example_files.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { testRows } from "../support/deep.ts";
@@ -57,7 +60,8 @@ describe("the first screen", () => {
     const written = await seen(page.locator("#page"));
     await plain.close();
     expect(written).toContain("Find where your program goes wrong");
-    expect(written).toContain(published(raft, "A").listed?.sha256);
+    const { flags, listed } = published(zab, "A");
+    expect(written).toContain(`${flags}\n${listed?.sha256}`);
     const scripted = await open();
     await settled(scripted);
     expect(await seen(scripted.locator("#page"))).toBe(
@@ -91,7 +95,7 @@ describe("the first screen", () => {
 
   test("has a labelled example, which opens even if clicked before the scripts run", async () => {
     const { page, run } = await openWaiting();
-    const example = page.getByRole("button", { name: "Example A Raft with a bug" });
+    const example = page.getByRole("button", { name: "Example A ZAB with a bug" });
     const said = await seen(example.locator("b"));
     const cause = await seen(example.locator("b + span"));
     await example.click();
@@ -134,10 +138,7 @@ describe("the first screen", () => {
     for (const file of files) if (file) writeFileSync(join(cwd, file.name), file.bytes);
     for (const layout of layouts) writeFileSync(join(cwd, layout.name), layout.text);
     const { example, bug } = SHOWN_FIRST;
-    writeFileSync(
-      join(cwd, "dump.bin"),
-      dumpWith(scenarioById(raft, example), { bug, variant: 0 }),
-    );
+    writeFileSync(join(cwd, "dump.bin"), dumpWith(scenarioById(zab, example), { bug, variant: 0 }));
     const page = await open();
     await page.getByText(ORACLE).first().waitFor();
     const commands = await page.locator(".copy code").allInnerTexts();
@@ -381,7 +382,21 @@ test("a pasted hash is recognised", async () => {
   const [, scenario] = raft.scenarios;
   await paste(page, `Algorithm : SHA256\nHash      : ${scenario?.sha256.toUpperCase()}`);
   await page.getByText("Recognised: Raft, scenario B").waitFor();
-  await page.locator(".verdict.match").waitFor();
+  await page.locator(".verdict.match").getByText(RECOGNISED_SCENARIO).waitFor();
+});
+
+test("a dump that identifies no scenario gets no verdict until the user names one", async () => {
+  const page = await open();
+  await dropFile(page, "dump.bin", published(kv, "A").start().dump());
+  await page.getByText("It is correct in scenario K02, but").waitFor();
+  expect(await page.locator(".verdict.match").count()).toBe(0);
+  await page.getByLabel("You ran").selectOption("A");
+  await page.getByRole("button", { name: "Confirm" }).click();
+  await page.locator(".finding").getByText("nothing-proposed").first().waitFor();
+  await page
+    .getByText(/^Runbook: .* suggests: /)
+    .first()
+    .waitFor();
 });
 
 test("a dump is checked against its own lab, and a match asks for all scenarios", {
@@ -392,9 +407,11 @@ test("a dump is checked against its own lab, and a match asks for all scenarios"
   await page.getByText("Recognised: Raft, scenario B").waitFor();
   await expect
     .poll(() => seen(page.locator(".verdict")))
-    .toBe("MATCH Your dump is right: all 1927 bytes agree.");
+    .toBe(`MATCH Your dump is right: all 1927 bytes agree. ${RECOGNISED_SCENARIO}`);
   const announced = page.locator(".verify > [aria-live]");
-  expect(await seen(announced)).toBe("Match. Your dump is right: all 1927 bytes agree.");
+  expect(await seen(announced)).toBe(
+    `Match. Your dump is right: all 1927 bytes agree. ${RECOGNISED_SCENARIO}`,
+  );
   expect(await page.locator(".panes").count()).toBe(0);
   expect(await violations(page)).toEqual([]);
   await page.getByRole("button", { name: "Show the bytes" }).click();

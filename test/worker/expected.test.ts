@@ -9,6 +9,13 @@ const SUBJECTS = LABS.flatMap((lab) =>
   lab.scenarios.map((scenario) => ({ lab: lab.id, ...scenario })),
 );
 
+test.each([
+  ["A", "seed=42&ops=500&keys=32&scenario=default"],
+  ["B", "seed=7&ops=2000&keys=128&scenario=partition"],
+])("the published flags of kv %s work as a query", async (scenario, query) => {
+  expect(await getJson(`/v1/labs/kv/expected?${query}`)).toMatchObject({ scenario });
+});
+
 describe.each(SUBJECTS)(
   "the expected dump of $lab $id",
   ({ lab, id, sha256, size_bytes, parameters }) => {

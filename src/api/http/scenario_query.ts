@@ -1,5 +1,5 @@
-import { Problem, type ProblemItem } from "../../base/errors.ts";
-import { afterStep, listedScenarios, parameterOfFlag, scenarioById } from "../../labs/define.ts";
+import { Problem } from "../../base/errors.ts";
+import { afterStep, isOwnScenarioFlag, listedScenarios, scenarioById } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 
 /** The query parameter that asks for a state within a run. */
@@ -39,8 +39,7 @@ function wholeScenario(lab: Lab, given: ReadonlyMap<string, string>): Scenario {
   }
   const known = given.size === 1 ? byId.get(lab)?.get(id) : undefined;
   if (known !== undefined) return known;
-  const namesake = flagOfOtherParameter(lab, id);
-  if (namesake !== null) throw new Problem("invalid-parameters", [namesake]);
+  if (isOwnScenarioFlag(lab, id, given.size > 1)) return lab.scenario(given);
   const others = [...given.keys()].filter((name) => name !== "scenario");
   if (others.length > 0) {
     throw new Problem(
@@ -59,13 +58,3 @@ function wholeScenario(lab: Lab, given: ReadonlyMap<string, string>): Scenario {
 
 /** Scenarios of suites that were asked for by id, so that their parameters are read only once. */
 const byId = new WeakMap<Lab, Map<string, Scenario>>();
-
-/** Explains the mix-up if the lab's program has a flag --scenario for another parameter, and `text` is a value of that. */
-function flagOfOtherParameter(lab: Lab, text: string): ProblemItem | null {
-  const name = parameterOfFlag(lab, "--scenario");
-  if (name === null || lab.parameters[name]?.type.parse(text) === null) return null;
-  return {
-    parameter: "scenario",
-    detail: `scenario is ${JSON.stringify(text)}; expected ${name}=${text}. The flag --scenario is the parameter ${name} here, and scenario is the id of a scenario`,
-  };
-}

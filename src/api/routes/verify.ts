@@ -6,7 +6,7 @@ import type { Recognised } from "../../diagnose/recognise.ts";
 import { verify as verifyDump } from "../../front_door/verify.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
-import { shownInWords } from "../../report/runs/asked_run.ts";
+import { describeAmbiguity, guessOf, shownInWords } from "../../report/runs/asked_run.ts";
 import { expectedOf } from "../http/expected_store.ts";
 import { hotAnswersOf } from "../http/hot_answers.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
@@ -95,24 +95,31 @@ export const verifyAny = defineEndpoint({
       dump === null
         ? await recogniseHash(sha256 ?? "", registry)
         : await recognise(dump, registry, pace);
-    const { lab, scenario } = known(found, dump);
+    const { lab, scenario, guess } = known(found, dump);
     pace.weigh(scenario.weight, scenario.steps);
     const { expected } = await expectedOf(c, scenario, pace);
     pace.release();
     const report = await verifyDump(expected, dump ?? sha256 ?? "", { registry, pace, origin });
     const name = `${lab.id}/${report.scenario}`;
-    return reportResponse(report, query, [name, scenario.command]);
+    return reportResponse({ ...report, guess }, query, [name, scenario.command]);
   },
 });
 
 /** The recognised lab and scenario. Throws a Problem if there are none. */
 function known(found: Recognised | null, dump: Uint8Array | null) {
   if (found !== null && found.scenario !== null) {
-    return { lab: found.lab, scenario: scenarioOfSuite(found.lab, found.scenario) };
+    return {
+      lab: found.lab,
+      scenario: scenarioOfSuite(found.lab, found.scenario),
+      guess: guessOf(found),
+    };
   }
   const way = "name the scenario with POST /v1/labs/{lab}/verify";
   let detail = `the body doesn't begin like a dump of any lab; ${way}`;
-  if (dump === null) detail = `no listed scenario has this hash; ${way}`;
+  if (found?.ambiguous_with !== undefined) {
+    const why = describeAmbiguity(found.ambiguous_with);
+    detail = `the body identifies no scenario: ${why}; name yours with POST /v1/labs/${found.lab.id}/verify?scenario=ID`;
+  } else if (dump === null) detail = `no listed scenario has this hash; ${way}`;
   else if (found !== null) {
     const { lab, shown } = found;
     const what = `a dump of ${lab.id}, but of no listed scenario: it shows ${shownInWords(shown)}`;

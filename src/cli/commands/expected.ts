@@ -3,16 +3,15 @@ import { mayDiffer } from "../../front_door/judge_recorded.ts";
 import { simulatedLab } from "../../front_door/local_judge.ts";
 import type { AnyLab } from "../../labs/any_lab.ts";
 import { labFolderIn } from "../lab_folder/lab_option.ts";
-import { type CommandLine, labOf, namesakes, readScenarioLine, scenarioOf } from "../options.ts";
+import { type CommandLine, labOf, readScenarioLine, scenarioOf } from "../options.ts";
 import { checkOutputs, writeAll } from "../output.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 
-export const help =
-  async () => `assay expected --lab LAB (--scenario ID | parameters) [--format hash|dump|annotated|digests] [--output FILE]
+export const help = `assay expected --lab LAB (--scenario ID | parameters) [--format hash|dump|annotated|digests] [--output FILE]
 
 Prints what a right program gives in a scenario: the hash, the dump's bytes, every field with its value, or a digest for
 each step.
-With --after T, it is the state after tick (operation) T, counted from 0.${await namesakes("")}
+With --after T, it is the state after tick (operation) T, counted from 0.
 For a lab in a folder, --reference CMD runs that program instead of reading recorded dumps. Any flags for it may follow --.
 `;
 

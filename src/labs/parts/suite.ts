@@ -59,6 +59,8 @@ export interface Suite {
   readonly is_published: boolean;
   readonly scenarios: readonly SuiteScenario[];
   readonly kills: Kills;
+  /** The ids of its scenarios whose expected dump is also the wrong dump that a known bug gives in a published scenario. */
+  readonly ambiguous?: readonly string[];
   /** Null if the single changes haven't been tried on the suite. */
   readonly mutation: MutationScore | null;
 }

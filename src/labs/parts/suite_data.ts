@@ -9,6 +9,8 @@ export interface SuiteData {
   readonly thorough: FoundData;
   /** {@link Kills} for all scenarios in the order of the suites, with spaces between the variants of a bug. */
   readonly kills: Readonly<Record<string, string>>;
+  /** {@link Suite.ambiguous} for all suites, with spaces between the ids. */
+  readonly ambiguous: string;
   /** Null until `node scripts/mutants.ts classify` has tried the single changes. */
   readonly mutation: MutationData | null;
 }
@@ -31,6 +33,7 @@ export const NOTHING_KNOWN: SuiteData = {
   catalogue: NOT_SEARCHED,
   thorough: NOT_SEARCHED,
   kills: {},
+  ambiguous: "",
   mutation: null,
 };
 
@@ -48,7 +51,7 @@ export interface MutationData {
 /** The suites of a lab: `published` if it has published hashes, `catalogue`, and `thorough` once it has been generated. */
 export function suitesOf(
   published: readonly PublishedScenario[],
-  { listings, catalogue, thorough, kills, mutation }: SuiteData,
+  { listings, catalogue, thorough, kills, ambiguous, mutation }: SuiteData,
 ): readonly [Suite, ...Suite[]] {
   const known = published.map((one) => ({ ...one, digests_sha256: listings[one.id] ?? "" }));
   const small = catalogue.scenarios.map(scenarioOf);
@@ -60,6 +63,7 @@ export function suitesOf(
     ...own,
     is_published: own.id === "published",
     kills: columnsOf(kills, from, from + own.scenarios.length),
+    ambiguous: ambiguous.split(" ").filter((id) => own.scenarios.some((one) => one.id === id)),
     mutation: mutation && scoreOf(mutation, own),
   });
   const second = suite(

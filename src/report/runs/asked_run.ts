@@ -23,6 +23,16 @@ export function alsoFitsInWords(others: readonly string[]): string {
   return `A bug gives the same dump in scenario${others.length === 1 ? "" : "s"} ${listed(others)} too.`;
 }
 
+/** Why a dump or hash that is correct in scenario `id` gets no verdict without a scenario. */
+export function describeAmbiguity(id: string): string {
+  return `it is correct in scenario ${id}, but a program with a known bug writes the same in another scenario`;
+}
+
+/** The member that marks a report whose scenario was recognised. */
+export function guessOf({ others = [] }: Recognised): NonNullable<Report["guess"]> {
+  return { others: others.map(({ id }) => id) };
+}
+
 export function guessInWords({ id, others }: GuessedScenario): string {
   const guess = `Scenario ${id} is a guess. This result holds only if you ran it.`;
   return others.length === 0 ? guess : `${guess} ${alsoFitsInWords(others)}`;

@@ -22,8 +22,9 @@ export async function dumpSet(given: {
       named ?? (run?.is_guess && !run.is_fitting ? null : run?.subject.scenario) ?? null;
     const sha256 = await sha256Hex(bytes);
     const isRight = listed.some((one) => one.id === scenario && one.sha256 === sha256);
-    const isSure = named !== undefined || isRight;
-    found.push({ name, scenario, sha256, isRight, isSure, possible: run?.possible ?? [] });
+    const isNamed = named !== undefined;
+    const isSure = isNamed || isRight;
+    found.push({ name, scenario, sha256, isRight, isNamed, isSure, possible: run?.possible ?? [] });
   }
   const ids = found.flatMap(({ scenario }) => scenario ?? []);
   // Two dumps that may be from one run are meant to be compared with each other.

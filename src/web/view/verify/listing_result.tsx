@@ -3,6 +3,7 @@ import { isExplained } from "../../../report/answer.ts";
 import { runnableIn } from "../../../report/diagnosis/findings.ts";
 import { CHECK_COMMAND, dropDigests } from "../../../report/next_step.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
+import { RECOGNISED_SCENARIO } from "../../../report/sentence.ts";
 import { shownBlocks } from "../../../report/words/block.ts";
 import type { HeldListing, LabSummary, ToldListing } from "../../engine/protocol.ts";
 import { RuleQuote } from "../parts/read_rule.tsx";
@@ -53,7 +54,9 @@ export function ListingResult({
     of === "events" && command ? dropDigests(command, lab.step_name) : CHECK_COMMAND;
   return (
     <>
-      <Verdict verdict={verdict}>{sentence}</Verdict>
+      <Verdict verdict={verdict}>
+        {verdict === "match" && question !== null ? `${sentence} ${RECOGNISED_SCENARIO}` : sentence}
+      </Verdict>
       <div class="note meaning">
         {fault !== null && <p>{fault.sentence}</p>}
         {question}

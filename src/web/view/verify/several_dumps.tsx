@@ -19,6 +19,7 @@ export function DumpSet({
   const others = set.filter(({ isRight, hasWrongEvents }) => !isRight || hasWrongEvents);
   const right = set.filter(({ isRight }) => isRight).length;
   const listings = set.filter(({ events }) => events !== null).length;
+  const recognised = set.filter((one) => one.isRight && !one.isNamed).map((one) => one.scenario);
   const isAll = right === set.length;
   const label = isAll
     ? "But the events of these runs are wrong or unreadable:"
@@ -29,7 +30,9 @@ export function DumpSet({
     <p class="actions dump-set">
       <b>
         {isAll ? `All ${right}` : `${right} of ${set.length}`} dumps {right === 1 ? "is" : "are"}{" "}
-        right.
+        right
+        {recognised.length > 0 && `, with scenarios that were recognised: ${recognised.join(", ")}`}
+        .
       </b>
       {others.length > 0 && label}
       {isAll && listings === 0 && "No events came with them."}

@@ -176,11 +176,12 @@ export function useSubmission(
       const { name, dump, lab, scenario, isSure, events } = one;
       const taken = isOfEvents && events !== null ? await take(events) : null;
       const subject = isSure ? { ...firstOf(lab), scenario } : null;
+      const guess = one.isNamed || scenario === null ? null : { id: scenario, others: [] };
       chosen.current = subject;
       if (taken !== null && "listing" in taken) put(null, taken, { subject });
       else {
         const beside = besideOf(all.filter((other) => other !== one && other.dump.length > 0));
-        put({ name, dump, sha256: null }, null, { subject, dump: linked(dump), beside });
+        put({ name, dump, sha256: null }, null, { subject, dump: linked(dump), beside, guess });
       }
       setSet(all);
       if (taken !== null && "fault" in taken) setFault(taken.fault);
@@ -232,7 +233,7 @@ export function useSubmission(
         if (found === null && held !== null) return compareAlone(held, change);
         setRecognised(found ?? "unknown");
         // Unknown hashes and listings are checked against the default subject.
-        const id = found?.is_right ? null : found?.subject.scenario;
+        const id = found?.subject.scenario;
         const guess = id == null ? null : { id, others: found?.others ?? [] };
         change({ subject: found?.subject ?? shown, guess });
       },
