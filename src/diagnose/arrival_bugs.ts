@@ -90,6 +90,46 @@ export const TEXT_MODE = recognised({
   fix: "Copy it as binary. For git: mark dumps as -text in .gitattributes.",
 });
 
+export const NUMBER_LIST = recognised({
+  id: "number-list",
+  title: "The dump is printed as a list of numbers",
+  description: "Each byte was printed as a number, as in [68 83 69] or [0x44, 0x53, 0x45].",
+  effect: "Two to six times as many bytes, all of them text.",
+  cause: "A byte array was given to fmt.Println in Go, {:?} in Rust, or console.log.",
+  runbook: "sent-numbers",
+  fix: "Write the raw bytes: os.Stdout.Write in Go, write_all in Rust, sys.stdout.buffer.write in Python.",
+});
+
+export const BYTES_LITERAL = recognised({
+  id: "string-literal",
+  title: "The dump is printed as a string literal",
+  description: "The dump was printed with escapes, as in b'DSE\\x00'.",
+  effect: "Up to four times as many bytes, all of them text.",
+  cause: "A byte array was given to print in Python, or to escape_ascii in Rust.",
+  runbook: null,
+  fix: NUMBER_LIST.fix,
+});
+
+export const STRAY_TEXT = recognised({
+  id: "debug-text",
+  title: "Debug text is printed before or after the dump",
+  description: "The output has the whole dump, with text before it or after it.",
+  effect: "The magic comes too late, or there are too many bytes at the end.",
+  cause: "A message was printed to standard output, or standard error was redirected with 2>&1.",
+  runbook: "sent-text-first",
+  fix: "Print messages to standard error, and only the dump to standard output.",
+});
+
+/** The bugs that lose no byte of a dump. */
+export const LOSSLESS_BUGS: readonly Bug[] = [
+  BASE64,
+  HEX_LISTING,
+  GZIP,
+  NUMBER_LIST,
+  BYTES_LITERAL,
+  STRAY_TEXT,
+];
+
 export const ARRIVAL_BUGS: readonly Bug[] = [
   POWERSHELL,
   REENCODED,
@@ -98,4 +138,7 @@ export const ARRIVAL_BUGS: readonly Bug[] = [
   GZIP,
   FORM,
   TEXT_MODE,
+  NUMBER_LIST,
+  BYTES_LITERAL,
+  STRAY_TEXT,
 ];

@@ -1,18 +1,11 @@
 import { areEqual, concatenated } from "../base/bytes.ts";
 import { LIMITS } from "../base/limits.ts";
 import { encodingOf, GivenText } from "../base/text/given_text.ts";
-import type { Encoding } from "../formats/pasted/encodings.ts";
-import { bytesIn } from "../formats/pasted/read_pasted.ts";
+import type { Registry } from "../labs/lab_entry.ts";
 import type { Bug } from "../labs/parts/bug.ts";
-import {
-  BASE64,
-  FORM,
-  GZIP,
-  HEX_LISTING,
-  POWERSHELL,
-  REENCODED,
-  TEXT_MODE,
-} from "./arrival_bugs.ts";
+import { FORM, GZIP, POWERSHELL, REENCODED, STRAY_TEXT, TEXT_MODE } from "./arrival_bugs.ts";
+import { printedDumps } from "./printed_dump.ts";
+import { strayTextMatcher, withoutLeadingText } from "./stray_text.ts";
 
 /** Recognises damage in transport by the received bytes, without knowing the right dump. */
 
@@ -29,22 +22,10 @@ const [NUL, LINE_FEED, CARRIAGE_RETURN, END_OF_TEXT] = [0x00, 0x0a, 0x0d, 0x1a];
 /** Replaces bytes that aren't valid text. The bug `utf8-replaced` (transports.ts) covers this. */
 const REPLACEMENT = "\ufffd";
 const BYTE_ORDER_MARK = "\ufeff";
-/** Plain hex digits. The bug `hex-text` (transports.ts) covers these. */
-const PLAIN_HEX = /^[0-9a-f\n]*$/;
 
-/** The lines that certutil writes around base64. */
-const PEM_MARKS = /^-----[^\n]*-----\s*$/gm;
-/** A text of fewer bytes may be a word. */
-const LEAST_PRINTED_BYTES = 8;
-
-/** The dump that a text stands for; null if it isn't in that encoding. */
-export function printedBytes(text: string, encoding: Encoding): Uint8Array | null {
-  const bytes = bytesIn(text, encoding, LIMITS.diagnosed_dump_bytes);
-  return bytes !== null && bytes.length >= LEAST_PRINTED_BYTES ? bytes : null;
-}
-
-/** The kinds of damage that are possible for these bytes. */
-export async function waysOf(arrived: Uint8Array): Promise<Arrival[]> {
+/** The kinds of damage that are possible for these bytes. The magics of the `registry` show where a dump begins. */
+export async function waysOf(arrived: Uint8Array, registry?: Registry): Promise<Arrival[]> {
+  const magics = registry?.flatMap(({ magic }) => magic ?? []) ?? [];
   const ways: Arrival[] = [
     {
       bug: FORM,
@@ -52,6 +33,11 @@ export async function waysOf(arrived: Uint8Array): Promise<Arrival[]> {
       undone: null,
     },
     { bug: TEXT_MODE, isOf: (dump) => isCopiedAsText(dump, arrived), undone: null },
+    {
+      bug: STRAY_TEXT,
+      isOf: strayTextMatcher(arrived),
+      undone: withoutLeadingText(arrived, magics),
+    },
   ];
   const undone = (by: Bug, bytes: Uint8Array | null): void => {
     if (bytes !== null && bytes.length > 0) {
@@ -63,8 +49,7 @@ export async function waysOf(arrived: Uint8Array): Promise<Arrival[]> {
   if (!isWide && !hasCharactersBeyondAscii(arrived) && arrived.includes(NUL)) return ways;
   const { text, isUnicode } = new GivenText(arrived);
   if (!isUnicode) return ways;
-  undone(BASE64, printedBytes(text.replace(PEM_MARKS, ""), "base64"));
-  if (!PLAIN_HEX.test(text)) undone(HEX_LISTING, printedBytes(text, "hex"));
+  for (const { bug, bytes } of printedDumps(text)) undone(bug, bytes);
   const given = { text, isWide };
   const printed = isWide ? asPrinted(text) : null;
   ways.push({ bug: POWERSHELL, isOf: (dump) => isPrinted(given, dump), undone: printed });

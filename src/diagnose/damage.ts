@@ -1,14 +1,16 @@
 import { areEqual } from "../base/bytes.ts";
 import type { Bug } from "../labs/parts/bug.ts";
-import { FORM } from "./arrival_bugs.ts";
+import { FORM, STRAY_TEXT } from "./arrival_bugs.ts";
 import { waysOf } from "./arrivals.ts";
 import { carriedDumps } from "./transports.ts";
 
 /** The damage on the way that turns one file into exactly the other; null if none does. */
 export async function damageBetween(expected: Uint8Array, actual: Uint8Array): Promise<Bug | null> {
   for (const { bug, bytes } of carriedDumps(expected)) if (areEqual(bytes, actual)) return bug;
-  // Files aren't sent with curl -d.
+  // Files aren't sent with curl -d. In an unknown format, more text may be more data.
+  const excluded = [FORM, STRAY_TEXT];
   return (
-    (await waysOf(actual)).find(({ bug, isOf }) => bug !== FORM && isOf(expected))?.bug ?? null
+    (await waysOf(actual)).find(({ bug, isOf }) => !excluded.includes(bug) && isOf(expected))
+      ?.bug ?? null
   );
 }

@@ -10,7 +10,7 @@ import type { Lab, RunbookRow } from "../labs/lab.ts";
 import { labBegunIn, loadLabs, type Registry } from "../labs/lab_entry.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { bySmallSuites, tellingApart } from "../labs/parts/suite.ts";
-import { POWERSHELL } from "./arrival_bugs.ts";
+import { LOSSLESS_BUGS, POWERSHELL } from "./arrival_bugs.ts";
 import { type Arrival, printedByPowerShell, waysOf } from "./arrivals.ts";
 import { Budget, type LeftOut } from "./budget.ts";
 import { bestScenario } from "./causes_apart.ts";
@@ -134,7 +134,7 @@ class Diagnosing {
   async run(): Promise<Diagnosis> {
     const foreign = await this.foreign();
     if (foreign !== null) return this.concluded([foreign], []);
-    this.ways = this.arrived === null ? [] : await waysOf(this.arrived);
+    this.ways = this.arrived === null ? [] : await waysOf(this.arrived, this.registry);
     const trial = this.trial();
     if (trial === null) this.recogniseWays();
     else {
@@ -274,7 +274,7 @@ class Diagnosing {
     this.recognise();
     const { dump } = this.expected;
     this.tried.bugs += TRANSPORT_BUGS.length;
-    for (const bug of await this.carriers(trial, dump)) this.reproduce([bug], trial.support);
+    for (const bug of await this.carriers(trial, dump)) this.reproduceDamage(bug, trial.support);
     const printed = this.mismatch.isHash ? printedByPowerShell(dump) : null;
     if (printed !== null && (await this.isOf(trial, printed))) {
       this.reproduce([POWERSHELL], trial.support);
@@ -329,7 +329,7 @@ class Diagnosing {
     if (this.arrived === null) return;
     const support = { kind: "same-bytes", size_bytes: this.arrived.length } as const;
     for (const { bug, isOf } of this.ways) {
-      if (isOf(this.expected.dump)) this.reproduce([bug], support);
+      if (isOf(this.expected.dump)) this.reproduceDamage(bug, support);
     }
     this.tried.bugs += this.ways.length;
   }
@@ -490,6 +490,12 @@ class Diagnosing {
   private confirming(bug: Bug): string[] {
     const { listed } = this.expected.scenario;
     return failedBy(this.lab, bug).filter((other) => other !== listed?.id);
+  }
+
+  /** Records a transport bug that turns the expected dump into the submission. */
+  private reproduceDamage(bug: Bug, support: Support): void {
+    const isIntact = support.kind === "same-bytes" && LOSSLESS_BUGS.includes(bug);
+    this.reproduce([bug], isIntact ? { ...support, isIntact } : support);
   }
 
   private reproduce(bugs: readonly Bug[], support: Support): void {

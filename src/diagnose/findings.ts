@@ -15,7 +15,12 @@ import type { Explanation } from "./weigh.ts";
 /** The evidence for a finding. Sizes are in bytes, and steps count from 0. */
 export type Support =
   /** The bug gives exactly the submitted bytes or hash. */
-  | { readonly kind: "same-bytes"; readonly size_bytes: number }
+  | {
+      readonly kind: "same-bytes";
+      readonly size_bytes: number;
+      /** Whether the whole expected dump can be read from them. */
+      readonly isIntact?: boolean;
+    }
   | { readonly kind: "same-hash" }
   | { readonly kind: "empty" }
   /** The submitted hash is that of an empty file. */

@@ -3,7 +3,6 @@ import { WorkLimitError } from "../base/errors.ts";
 import { LIMITS } from "../base/limits.ts";
 import { type Pace, paced } from "../base/pace.ts";
 import { sha256Hex } from "../base/sha256.ts";
-import { GivenText } from "../base/text/given_text.ts";
 import { utf8Bytes } from "../base/utf8_bytes.ts";
 import { endsEarly, readingFault } from "../formats/dump/fields.ts";
 import { listedScenarios, scenarioOfSuite } from "../labs/define.ts";
@@ -12,8 +11,9 @@ import type { Lab, Run } from "../labs/lab.ts";
 import { type LabEntry, labBegunIn, loadLabs, type Registry } from "../labs/lab_entry.ts";
 import { type BugVariant, bugsOf, variantsOf } from "../labs/parts/bug.ts";
 import { isKnownToPass, type SuiteScenario } from "../labs/parts/suite.ts";
-import { printedBytes, waysOf } from "./arrivals.ts";
+import { waysOf } from "./arrivals.ts";
 import { isPossible, lacksMost, type ShownValue, shownIn } from "./shown_parameters.ts";
+import { scenarioBeforeText } from "./stray_text.ts";
 
 const PIECE_BYTES = 4;
 /** Only this many bytes of a longer dump are compared. */
@@ -135,7 +135,7 @@ export async function recognise(
 ): Promise<Recognised | null> {
   const begun = labBegunIn(registry, dump);
   if (begun !== null) return inLab(await begun.load(), dump, true, pace);
-  for (const sent of await sentAs(dump)) {
+  for (const sent of await sentAs(dump, registry)) {
     const entry = labBegunIn(registry, sent);
     if (entry !== null) return inLab(await entry.load(), sent, true, pace);
   }
@@ -167,11 +167,9 @@ function byExpectedHash(lab: Lab, sha256: string): Recognised | null {
 }
 
 /** What may have been sent, where it arrived as text or compressed. */
-async function sentAs(arrived: Uint8Array): Promise<Uint8Array[]> {
+async function sentAs(arrived: Uint8Array, registry: Registry): Promise<Uint8Array[]> {
   if (arrived.length > LIMITS.diagnosed_dump_bytes) return [];
-  const undone = (await waysOf(arrived)).flatMap((way) => way.undone ?? []);
-  const inHex = printedBytes(new GivenText(arrived).text, "hex");
-  return inHex === null ? undone : [...undone, inHex];
+  return (await waysOf(arrived, registry)).flatMap((way) => way.undone ?? []);
 }
 
 async function inLab(
@@ -188,7 +186,9 @@ async function inLab(
   if (byHash !== null) return { ...byHash, shown };
   const possible = listed.filter((one) => isPossible(one, shown));
   const isCut = pace?.diagnosis_work === undefined && endsEarly(lab.field_map, dump);
-  const whole = isCut ? await cutOffFrom(lab, possible, dump, pace) : null;
+  const whole = isCut
+    ? await cutOffFrom(lab, possible, dump, pace)
+    : await scenarioBeforeText(dump, listed);
   if (whole !== null) return { ...found, scenario: whole, is_right: false, is_guess: false };
   const similar = await mostSimilar(lab, possible, dump, isCut ? null : shown, pace);
   const fitting: SuiteScenario[] = [];

@@ -204,6 +204,8 @@ export const WRONG_LAB = recognised({
 const carried = CARRIED.map((bug) => ({ bug: catalogued("transport", bug), ...bug }));
 const hashed = HASHED.map((bug) => ({ bug: catalogued("transport", bug), ...bug }));
 
+export const HEX_TEXT = carried.find(({ id }) => id === "hex-text")?.bug as Bug;
+
 /** Every transport bug, in the order of the catalogue. */
 export const TRANSPORT_BUGS: readonly Bug[] = [
   ...carried.map(({ bug }) => bug),

@@ -89,6 +89,14 @@ const CARRIED: readonly (readonly [id: string, what: string, carry: Carry])[] = 
   ["hex-listing", "with spaces", (dump) => bytes(hex(dump).replace(/../g, "$& "))],
   ["hex-listing", "by xxd", (dump) => bytes(xxd(dump))],
   ["hex-listing", "by hexdump -C", (dump) => bytes(hexdump(dump))],
+  ["number-list", "by Go", (dump) => bytes(`[${dump.join(" ")}]\n`)],
+  ["number-list", "with a label", (dump) => bytes(`dump: [${dump.join(", ")}]\n`)],
+  ["number-list", "by Java", (dump) => bytes(`[${Int8Array.from(dump).join(", ")}]`)],
+  ["number-list", "in hex", (dump) => bytes(`[${hex(dump).replace(/..(?!$)/g, "$&, ")}]`)],
+  ["string-literal", "", (dump) => bytes(`b'${hex(dump).replace(/../g, "\\x$&")}'\n`)],
+  ["debug-text", "before", (dump) => concatenated([utf8Bytes("DSEZAB01 in 3 µs\n"), dump])],
+  ["debug-text", "after", (dump) => concatenated([dump, bytes("done\n")])],
+  ["debug-text", "around", (dump) => concatenated([bytes("dump: "), dump, bytes("\n")])],
   ["gzip", "", gzip],
   ["form-data", "of older versions", olderForm],
   ["form-data", "", (dump) => dump.filter((byte) => ![0, 10, 13].includes(byte))],
@@ -123,6 +131,13 @@ describe("damage in transport is recognised by the received bytes", () => {
     const ids = new Set(CARRIED.map(([id]) => id));
     expect(ids).toEqual(new Set(ARRIVAL_BUGS.map(({ id }) => id)));
   });
+
+  test.each(["\n", "\r\n", "x", "abc\0", "\xff\xff\xff\xff"])(
+    "%j after a dump is no debug text",
+    async (tail) => {
+      expect(await foundIn(bytes(`DSEZAB01\0${tail}`), bytes("DSEZAB01\0"))).toEqual([]);
+    },
+  );
 
   test("an undamaged dump has no such bug", async () => {
     await fc.assert(

@@ -20,6 +20,7 @@ export function readings(lab: Lab, kind?: Bug["kind"]): BugVariant[] {
 
 /** Users have saved the lines of `catalogue`, so it gets no scenario for a new known bug. */
 export const ONLY_IN_THOROUGH: Record<string, string[]> = {
+  kv: ["heal-aliased-log"],
   raft: [
     "granted-vote-no-reset",
     "vote-needs-length-too",

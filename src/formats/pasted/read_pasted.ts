@@ -66,13 +66,6 @@ export function readPasted(text: string, form: Form, mostBytes: number): Uint8Ar
   }
 }
 
-/** The bytes of a text in a form that the encoding means; null if it has no such form, or a fault. */
-export function bytesIn(text: string, encoding: Encoding, mostBytes: number): Uint8Array | null {
-  const form = formOf(text, encoding);
-  const read = form?.encodings[0] === encoding ? readPasted(text, form, mostBytes) : null;
-  return read instanceof Uint8Array ? read : null;
-}
-
 /** The text of a file, however it was saved; null if the file is binary or empty. */
 export function textIn(bytes: Uint8Array): string | null {
   if (bytes.length === 0 || contentsOf([bytes, bytes])[0].encoding === null) return null;

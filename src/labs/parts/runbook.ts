@@ -46,6 +46,11 @@ function isMisspelt({ expected, actual }: Place): boolean {
   return agreeing * 2 >= expected.length;
 }
 
+/** Whether the magic comes at the beginning of a later line. */
+function hasLineBeforeMagic({ kind, head, expected }: Place): boolean {
+  return kind === "magic" && ascii(head).includes(`\\x0a${ascii(expected)}`);
+}
+
 export const sharedRows: readonly RunbookRow[] = [
   {
     id: "empty",
@@ -62,6 +67,13 @@ export const sharedRows: readonly RunbookRow[] = [
       "The output was cut off: a buffer not flushed before exit, a partial write, a crash, or curl -d, which strips bytes (use --data-binary).",
     source: "assay",
     matches: ({ is_truncated }) => is_truncated,
+  },
+  {
+    id: `${SENT}text-first`,
+    where: "text before the magic",
+    culprit: "The program printed text before the dump. Print messages to standard error.",
+    source: "assay",
+    matches: hasLineBeforeMagic,
   },
   notADump(
     "hash",
@@ -80,6 +92,12 @@ export const sharedRows: readonly RunbookRow[] = [
     "the submission is a listing of events",
     "It begins like the output of --events. Send it to POST /v1/labs/LAB/events/verify, or use assay explain, which runs the program itself.",
     /^\{"kind":/,
+  ),
+  notADump(
+    "numbers",
+    "the submission is a list of numbers",
+    "It begins like a printed byte array. Send the raw bytes.",
+    /^\[((\\x0a|\\x0d|[ ,])*(0x)?[0-9a-fA-F]{1,3}[ ,]){8}/,
   ),
   notADump(
     "json",
@@ -126,7 +144,7 @@ export const sharedRows: readonly RunbookRow[] = [
   },
   {
     id: NOT_A_DUMP,
-    where: "the magic is missing",
+    where: "the first bytes aren't the magic",
     culprit:
       "This isn't a dump of this lab. Check the file name and the program that wrote the file.",
     source: "assay",

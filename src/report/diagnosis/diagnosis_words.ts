@@ -254,7 +254,7 @@ function nextInWords({ step_name }: Lab, next: NextObservation): string {
 function supportInWords(lab: Lab, support: Support): string {
   switch (support.kind) {
     case "same-bytes":
-      return "gives exactly your dump";
+      return `gives exactly your dump${support.isIntact ? ", which is otherwise correct" : ""}`;
     case "same-hash":
       return "gives exactly your hash";
     case "empty":
