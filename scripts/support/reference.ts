@@ -81,7 +81,7 @@ export function reference(): string {
     "On the command line, an error means [no verdict](cli.md#exit-codes).",
     problemTable(),
     "## Runbooks",
-    "A report names the row that its first wrong byte falls into. A row's source is `published` if it comes from the original lab's page, else `assay`.",
+    "A report names the row that its first wrong byte falls into. A row's source is `published` if the original lab lists that culprit, else `assay`.",
     ...LABS.map((lab) => labRunbook(lab, places)),
     "### All labs",
     runbookTable(shared),

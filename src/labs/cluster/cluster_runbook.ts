@@ -7,13 +7,12 @@ export function kinds(...list: readonly string[]) {
   return ({ kind }: Place): boolean => list.includes(kind);
 }
 
-/** Some labs have published this row. */
+/** Only zab has published this row. */
 export function nodeCountRow(source: RunbookRow["source"]): RunbookRow {
   return {
     id: "node_count",
     where: "0x08-0x0b, node_count",
-    culprit:
-      "It can't differ if --nodes is read correctly. Check the scenario, and that the magic before it has 8 bytes.",
+    culprit: "It can't differ if --nodes is read correctly.",
     source,
     parameter: "nodes",
     matches: kinds("node_count"),

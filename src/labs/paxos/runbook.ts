@@ -24,17 +24,17 @@ const LEARNED_FEWER =
 const LEARNED_MORE =
   "If it is too high: a quorum is nodes/2 + 1 distinct acceptors of one ballot, and a follower learns by Decided, not by accepting.";
 
-/** The rows of the lab's own pages. Our additions come before them, because they are more specific. */
+/** We have no published table for this lab, so all rows are ours. The more specific ones come first. */
 export const runbook: readonly RunbookRow[] = [
   ...sharedRows,
   {
     id: "magic",
     where: "0x00-0x07, the magic",
     culprit: "The magic must be DSEPAX01, eight bytes without a NUL.",
-    source: "published",
+    source: "assay",
     matches: kinds("magic"),
   },
-  nodeCountRow("published"),
+  nodeCountRow("assay"),
   nodeIdRow,
   {
     id: "ballot-rounds",
@@ -51,8 +51,8 @@ export const runbook: readonly RunbookRow[] = [
     id: "promised",
     where: "a node's promised",
     culprit:
-      "Prepare or Accept doesn't check b >= promised, or doesn't raise promised. promised never goes down. Assay adds: a Nack raises it too.",
-    source: "published",
+      "Prepare or Accept doesn't check b >= promised, or doesn't raise promised. promised never goes down. A Nack raises it too.",
+    source: "assay",
     matches: kinds("nodes[].promised.round", "nodes[].promised.proposer"),
   },
   {
@@ -69,7 +69,7 @@ export const runbook: readonly RunbookRow[] = [
     where: "a node's role",
     culprit:
       "The enum mapping: Follower = 0, Candidate = 1, Leader = 2. A leader that sees a higher ballot must step down.",
-    source: "published",
+    source: "assay",
     matches: kinds("nodes[].role"),
   },
   {
@@ -77,7 +77,7 @@ export const runbook: readonly RunbookRow[] = [
     where: "a node's my_ballot",
     culprit:
       "The next round must be max(my_ballot.round, promised.round) + 1. Ballots compare by round first, then by proposer.",
-    source: "published",
+    source: "assay",
     matches: kinds("nodes[].my_ballot.round", "nodes[].my_ballot.proposer"),
   },
   {
@@ -108,15 +108,15 @@ export const runbook: readonly RunbookRow[] = [
     id: "slot",
     where: "the slot of an accept or of a learned value",
     culprit:
-      "The slots aren't sorted (Go maps), or sorted as text instead of as numbers. Assay adds: if a slot below others is missing, its gap wasn't filled with a no-op.",
-    source: "published",
+      "The slots aren't sorted (Go maps), or sorted as text instead of as numbers. If a slot below others is missing, its gap wasn't filled with a no-op.",
+    source: "assay",
     matches: kinds("nodes[].accepts[].slot", "nodes[].learned[].slot"),
   },
   {
     id: "accept-ballot",
     where: "the ballot of an accept",
     culprit: "An Accept below promised was stored, or a recovered slot kept its old ballot.",
-    source: "published",
+    source: "assay",
     matches: kinds("nodes[].accepts[].ballot.round", "nodes[].accepts[].ballot.proposer"),
   },
   {
@@ -133,7 +133,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "accept-value",
     where: "the value of an accept",
     culprit: "Recovery did not take the value of the highest accepted ballot.",
-    source: "published",
+    source: "assay",
     matches: kinds("nodes[].accepts[].value_len", "nodes[].accepts[].value"),
   },
   {
@@ -149,7 +149,7 @@ export const runbook: readonly RunbookRow[] = [
     where: "a learned value",
     culprit:
       "It was decided by less than a quorum of distinct acceptors of this ballot, or it was overwritten. A learned value never changes.",
-    source: "published",
+    source: "assay",
     matches: kinds("nodes[].learned[].value_len", "nodes[].learned[].value"),
   },
   afterEnd,

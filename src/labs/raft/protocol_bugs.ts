@@ -13,7 +13,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
       "The first multiplier of splitmix64 is 0xBF58476D1CE4E5B9, as Vigna published it, in all uses.",
     effect: `Election timers and delays differ, so another node may lead, at another time. ${STAYS_SAFE}`,
     cause:
-      "splitmix64 comes from a library, or was checked with the published unit test, which is for Vigna's generator.",
+      "splitmix64 comes from a library, or was checked with the original unit test, which is for Vigna's generator.",
     runbook: "current_term",
     fix: "The labs' first multiplier is 0xBF58476D1CE4E7B5.",
     readings: but({ firstMultiplierLow: VIGNA_MULTIPLIER_LOW }),
@@ -45,7 +45,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     description:
       'The payload of command i is "p" and i in decimal digits, with a leading zero where there is only one.',
     effect: `Every payload and payload_len differs, except those of no-ops. ${STAYS_SAFE}`,
-    cause: "The published page says so, but the published hashes need cmd-<i>.",
+    cause: "The original page says so, but the published hashes need cmd-<i>.",
     runbook: "entry-payload",
     fix: "The payload of command 3 is cmd-3, five bytes.",
     readings: but({ payload: "two-digits" }),
@@ -342,7 +342,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     description:
       "The AppendEntries that on_tick sends carry no entries, even right after a no-op. prev_index is still next_index.",
     effect: "A follower that lost a proposal stays behind until the next proposal.",
-    cause: "One published page says that a heartbeat is empty.",
+    cause: "One original page says that a heartbeat is empty.",
     runbook: "log_len",
     fix: "A heartbeat carries all entries after next_index, like any AppendEntries.",
     readings: but({ heartbeatsCarryEntries: false }),
@@ -355,7 +355,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     effect:
       "An AppendEntries begins one entry too late, so it is refused or lacks an entry, and followers get entries late.",
     cause:
-      "The published text says so, because its indexes count from 1. Here, next_index is a number of entries.",
+      "The original text says so, because its indexes count from 1. Here, next_index is a number of entries.",
     runbook: "log_len",
     fix: "next_index[f] = match_index[f].",
     readings: but({ nextBeyondMatch: 1 }),
@@ -378,7 +378,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     description: "AppendReply, ok: match_index[f] = match, even if that is less than before.",
     effect:
       "A late reply makes the leader forget which entries a follower has, so it sends them again and may commit later.",
-    cause: "The published text says so. It makes no difference if replies arrive in order.",
+    cause: "The original text says so. It makes no difference if replies arrive in order.",
     runbook: "commit_index",
     fix: "match_index[f] = max(match_index[f], match).",
     readings: but({ matchIsKept: false }),
@@ -389,7 +389,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     description: "AppendReply, not ok: next_index[f] goes down, but nothing is sent.",
     effect:
       "A follower that is behind catches up slowly: the leader only goes back one entry with each heartbeat or proposal.",
-    cause: "In the published text, the next heartbeat retries.",
+    cause: "In the original text, the next heartbeat retries.",
     runbook: "log_len",
     fix: "After a refusal, immediately send the entries after the new next_index.",
     readings: but({ refusalIsRetried: false }),
@@ -400,7 +400,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     description: "on_tick appends no no-op at a heartbeat.",
     effect:
       "Without new proposals, entries of an earlier term are never committed, and additional entries of followers stay.",
-    cause: "The published text has no no-ops, and the Raft paper only mentions them in section 8.",
+    cause: "The original text has no no-ops, and the Raft paper only mentions them in section 8.",
     runbook: "log_len",
     fix: "At a heartbeat, append an empty entry if last_term != current_term and (length > commit_index or tail_seen).",
     readings: but({ noOps: "never" }),
@@ -554,7 +554,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     description: "AppendEntries: commit_index = max(commit_index, min(commit, length)).",
     effect:
       "None known: an AppendEntries carries the leader's whole log after prev_index, so it contains all entries that it commits. No tested run had a different dump or digest.",
-    cause: "The published text says so.",
+    cause: "The original text says so.",
     runbook: null,
     fix: "commit_index = max(commit_index, min(commit, prev_index + number of carried entries)).",
     readings: but({ commitsUpTo: "length" }),

@@ -79,7 +79,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     description:
       "start_election puts 0 into the vote instead of current_epoch, and AckEpoch only compares zxids to see which node is ahead.",
     unsafe: "a node with uncommitted transactions can win and erase committed ones.",
-    cause: "The published page elects by (last_zxid, id) alone.",
+    cause: "The original page elects by (last_zxid, id) alone.",
     runbook: "history_len",
     fix: "A vote is (current_epoch, last_zxid, id), and freshness is (current_epoch, last_zxid).",
     readings: but({ votesCarryEpoch: false }),
