@@ -17,8 +17,8 @@ ask() {
     retry_after=$(sed -En 's/^[Rr]etry-[Aa]fter: *([12]?[0-9]{1,2})[[:space:]]*$/\1/p' "$work/headers")
     sleep "${retry_after:-$pause}"
   done
-  echo "no answer from the oracle for the $1: $http"
-  case $http in *json* | *text/plain*) echo "$(head -c 1000 "$work/body")" ;; esac
+  if [[ $http == *problem+json* ]]; then echo "the oracle gave no $1: $(<"$work/body")"
+  else echo "no answer from the oracle for the $1: $http"; fi
   return 1
 }
 about_suite() { sed -n "s/^$1 //p" "$work/suite"; }

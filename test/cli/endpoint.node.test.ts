@@ -22,8 +22,11 @@ import type { Report } from "../../src/report/schema.ts";
 import {
   flip,
   HASH_OF_A,
+  mutantProgram,
   program,
   published,
+  ROOT,
+  run,
   script,
   temporaryFolder,
   within,
@@ -404,6 +407,31 @@ describe("--endpoint", () => {
     const line = words(`exam --lab zab --scenario A --endpoint ${url} --format json --program`);
     const { code, stdout } = await within([...line, script(temporaryFolder(), "it.sh", body)]);
     expect([code, JSON.parse(stdout).cases]).toMatchObject([2, [{ trouble: { kind: "oracle" } }]]);
+  });
+
+  test.each([
+    ["", 1],
+    ["example.test,127.0.0.1", 0],
+  ])(
+    "uses http_proxy unless no_proxy, %j, has the oracle",
+    { tags: "deep" },
+    async (no_proxy, proxied) => {
+      const [direct, proxy] = [await serve(oracle), await serve(oracle)];
+      const line = `verify --lab zab --scenario A --sha256 ${HASH_OF_A} --endpoint ${direct.url}`;
+      const env = { http_proxy: proxy.url, no_proxy, NO_PROXY: "" };
+      const { code } = await run(`${ROOT}/bin/assay`, words(line), { env });
+      expect([code, proxy.asked.length, direct.asked.length]).toEqual([0, proxied, 1 - proxied]);
+    },
+  );
+
+  test("explains a wrong program although the oracle is down", { tags: "deep" }, async () => {
+    const { url } = await serve(answer(503, "down"));
+    const line = words(`explain --lab zab --budget 1 --endpoint ${url} --program`);
+    const { code, stderr } = await within([...line, mutantProgram("zab counter-from-zero")]);
+    expect([code, stderr]).toEqual([
+      1,
+      expect.stringContaining("goes on with the built-in engine"),
+    ]);
   });
 
   test("puts every case in trouble if the oracle fails", async () => {

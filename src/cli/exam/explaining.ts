@@ -8,7 +8,7 @@ import { SCHEMA_VERSION, versionsOf } from "../../labs/version.ts";
 import { contractOf } from "../../report/contract.ts";
 import type { ExplainAnswer, ExplainReport } from "../../report/explain/explain_schema.ts";
 import type { Interruption } from "../interruption.ts";
-import type { Asking, ExplainOracle } from "../oracles/explain_oracle.ts";
+import { type Asking, type ExplainOracle, explainOracleOf } from "../oracles/explain_oracle.ts";
 import { contractChecks } from "../program/contract_checks.ts";
 import { differingRunsAmong } from "../program/differing_runs.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
@@ -63,6 +63,8 @@ export class Explaining {
   private smallest: ExplainReport["smallest"] = null;
   /** The first mismatch in the smallest scenario; null if it isn't known. */
   private shown: Pick<ExplainAnswer, "first_wrong" | "page"> | null = null;
+  /** Takes over from an oracle over HTTP that has failed. */
+  private fallback: ExplainOracle | null = null;
   private faults: Faults | null = null;
   private differing_runs: ExplainReport["differing_runs"] = null;
   /** How many scenarios beyond the suites were run; null before that. */
@@ -223,11 +225,28 @@ export class Explaining {
     return crashOf(examination, observer, interruption.allow(seconds / SHARE_OF_FAULTS));
   }
 
+  /** Asks the oracle. If it fails after the program was found wrong, the built-in engine goes on, so that the verdict isn't lost. */
+  private async ask(
+    observer: ProgramObserver,
+    observations: readonly Observation[],
+  ): Promise<ExplainAnswer | null> {
+    const { lab, oracle } = this.input;
+    try {
+      return await (this.fallback ?? oracle).ask(lab, observations, this.asking());
+    } catch (error) {
+      if (!(error instanceof NoAnswerError && observer.observations.some(isWrongBySuite)))
+        throw error;
+      say(`goes on with the built-in engine: ${error.message}`);
+      this.fallback = explainOracleOf(undefined);
+      return this.fallback.ask(lab, observations, this.asking());
+    }
+  }
+
   /** Asks the oracle which scenarios to run, runs them, and asks again until it has no more questions. */
   private async findCause(observer: ProgramObserver): Promise<ExplainAnswer> {
     const { lab, oracle, jobs } = this.input;
     const isOver = (): boolean => this.isOver;
-    let answer = (await oracle.ask(lab, [], this.asking())) as ExplainAnswer;
+    let answer = (await this.ask(observer, [])) as ExplainAnswer;
     for (let i = 0; i < MOST_QUESTIONS; i++) {
       const { next } = answer;
       // Once there is a cause, it is tested on new scenarios, as in an exam.
@@ -235,7 +254,7 @@ export class Explaining {
       if (isOver()) break;
       if (next === null) {
         if (answer.status !== "right" || !(await this.lookBeyond(observer))) break;
-        answer = (await oracle.ask(lab, observer.observations, this.asking())) ?? answer;
+        answer = (await this.ask(observer, observer.observations)) ?? answer;
         continue;
       }
       const scenarios = next.scenarios.map(({ query }) =>
@@ -264,9 +283,7 @@ export class Explaining {
       }
       const most = i === 0 ? `, for up to ${this.input.seconds} s` : "";
       say(`looks for the cause in ${plural(observer.observations.length, "scenario")}${most}`);
-      const later = await oracle
-        .ask(lab, observer.observations, this.asking())
-        .catch((error) => keepVerdict(error, observer));
+      const later = await this.ask(observer, observer.observations);
       if (later === null && answer.explanations.length === 0) {
         return { ...answer, seen: extentSeen(observer.observations) };
       }
@@ -404,20 +421,11 @@ export class Explaining {
     const { flags } = found.scenario;
     const seen = observer.observations.find(({ scenario: one }) => one.flags === flags);
     if (seen !== undefined) {
-      const answer = await this.input.oracle
-        .ask(lab, [seen], this.asking())
-        .catch((error) => keepVerdict(error, observer));
+      const answer = await this.ask(observer, [seen]);
       if (answer?.first_wrong) this.shown = { first_wrong: answer.first_wrong, page: answer.page };
     }
     if (found !== original) await this.lookForFaults(observer, [found.scenario]);
   }
-}
-
-/** Goes on without the oracle's answer if the program is already known to be wrong. Throws the error otherwise. */
-function keepVerdict(error: unknown, { observations }: ProgramObserver): null {
-  if (!(error instanceof NoAnswerError && observations.some(isWrongBySuite))) throw error;
-  say(`the search for the cause failed: ${error.message}`);
-  return null;
 }
 
 /** Whether the program printed the right events, or none. */

@@ -1,4 +1,5 @@
 import http from "node:http";
+import { Readable } from "node:stream";
 import { notice } from "../usage.ts";
 
 /** The proxy that curl would take for a URL's protocol; null if there is none. Like curl, it ignores HTTP_PROXY in upper case. */
@@ -10,27 +11,49 @@ export function proxyFor(protocol: string, env: NodeJS.ProcessEnv): string | nul
   return proxy.includes("://") ? proxy : `http://${proxy}`;
 }
 
-let isConfigured = false;
+/** A command has one oracle, so its first request decides. */
+let hasProxy: boolean | undefined;
 
-/** Makes `fetch` use the environment's proxy. A command has one oracle, so the first call decides. */
-export function configureProxy(url: string): void {
-  if (isConfigured) return;
-  isConfigured = true;
+/** `fetch` through the environment's proxy, if there is one. */
+export function fetchWithProxy(url: string, init: RequestInit): Promise<Response> {
+  const { protocol } = new URL(url);
+  hasProxy ??= configureProxy(protocol);
+  return hasProxy && protocol === "http:" ? fetchWithoutTunnel(url, init) : fetch(url, init);
+}
+
+/** Returns whether it has set a proxy. The notices don't quote its URL, which may hold a password. */
+function configureProxy(protocol: string): boolean {
   const { no_proxy, NO_PROXY, NODE_USE_ENV_PROXY } = process.env;
-  const proxy = proxyFor(new URL(url).protocol, process.env);
-  if (proxy === null || NODE_USE_ENV_PROXY === "1") return;
-  // The notices don't quote the proxy's URL, which may hold a password.
+  const proxy = proxyFor(protocol, process.env);
+  if (proxy === null || NODE_USE_ENV_PROXY === "1") return false;
   if (!/^https?:/.test(proxy) || !URL.canParse(proxy)) {
     notice("assay: connecting without the proxy, because its address is no http(s) URL");
-  } else if (http.setGlobalProxyFromEnv === undefined) {
+    return false;
+  }
+  if (http.setGlobalProxyFromEnv === undefined) {
     notice(
       "assay: connecting without the proxy; use Node 24.14, or Node 22.21 with NODE_USE_ENV_PROXY=1",
     );
-  } else {
-    http.setGlobalProxyFromEnv({
-      http_proxy: proxy,
-      https_proxy: proxy,
-      no_proxy: no_proxy || NO_PROXY || "",
-    });
+    return false;
   }
+  // For curl, a name also stands for its subdomains.
+  const bypassed = (no_proxy || NO_PROXY || "").replaceAll(/(?<=^|[\s,])\w[^\s,]*/g, "$&,.$&");
+  http.setGlobalProxyFromEnv({ http_proxy: proxy, https_proxy: proxy, no_proxy: bypassed });
+  return true;
+}
+
+/** Node's `fetch` asks the proxy for a tunnel even for plain HTTP, unlike curl. Many proxies allow tunnels only to port 443. */
+async function fetchWithoutTunnel(url: string, init: RequestInit): Promise<Response> {
+  const { method, signal, body } = init;
+  const headers = Object.fromEntries(new Headers(init.headers));
+  const answer = await new Promise<http.IncomingMessage>((resolve, reject) => {
+    http
+      .request(url, { method, headers, signal: signal ?? undefined }, resolve)
+      .on("error", reject)
+      .end(body);
+  });
+  return new Response(Readable.toWeb(answer) as ReadableStream, {
+    status: answer.statusCode as number,
+    headers: answer.headers as Record<string, string>,
+  });
 }
