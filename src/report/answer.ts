@@ -3,6 +3,7 @@ import { capital, withoutStop } from "../labs/parts/narration.ts";
 import { type RuleId, ruleOfSection } from "../labs/parts/rule_id.ts";
 import { isOfOwnFiles, isOnlyHint } from "./diagnosis/field_hint.ts";
 import { bugOf, isOnlyCause, likelyIn } from "./diagnosis/findings.ts";
+import { describeShiftCause } from "./diagnosis/shift_words.ts";
 import type { Fault, QuotedRule } from "./explain/explain_schema.ts";
 import { causeOfFiles } from "./files/files_cause_words.ts";
 import type { DiagnosisDocument, FindingDocument, Report } from "./schema.ts";
@@ -146,6 +147,13 @@ function causesOfDump(report: Report): Cause[] {
   if (ofFiles !== null) return [plainCause("files", ofFiles, "reproduces")];
   if (isOfOwnFiles(report)) return [];
   const { shapes, culprit } = likelyIn(report);
+  if (first.shift !== undefined) {
+    const words = describeShiftCause(first.shift);
+    const shift = { ...plainCause("shift", words.title), ...words, kind: "encoding" as const };
+    // A known bug that gives a part says more only if the shift leaves something open.
+    const partial = first.shift.has_wrong_values ? closest : [];
+    return [...shapes.map((one) => causeOf(one)), ...partial, shift];
+  }
   // A lab's row only says what a field usually means. The rows that all labs share look at the bytes.
   const isSeen = culprit !== null && !isOnlyHint(culprit);
   const causes = [

@@ -1,5 +1,6 @@
 import { hex, hexOffset } from "../base/hex.ts";
 import { LIMITS } from "../base/limits.ts";
+import type { Shift } from "../diff/align/shift.ts";
 import type { Comparison } from "../diff/stream/comparator.ts";
 import { ascii, decodeValue } from "../formats/dump/value.ts";
 import type { RunbookRow } from "../labs/lab.ts";
@@ -16,7 +17,11 @@ function rowDocument(row: Row) {
 /** `values` are those of the field, if they are decoded already. */
 export function divergence(
   { first }: Comparison,
-  { row, published_row }: { readonly row: Row; readonly published_row: Row },
+  {
+    row,
+    published_row,
+    shift,
+  }: { readonly row: Row; readonly published_row: Row; readonly shift?: Shift | null },
   values?: Pick<NonNullable<Report["first_divergence"]>, "expected_value" | "actual_value">,
 ): Report["first_divergence"] {
   if (first === null) return null;
@@ -36,6 +41,7 @@ export function divergence(
     actual_bytes: hex(actual.subarray(0, LIMITS.listed_value)),
     expected_value,
     actual_value,
+    ...(shift && { shift }),
     culprit: rowDocument(row),
     published_row: rowDocument(published_row),
     last_agreeing_field: first.last_agreeing_field,

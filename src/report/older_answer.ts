@@ -78,7 +78,7 @@ export function asVersion02(answer: Members): Members {
   return {
     ...rest,
     ...(isObject(part) && { part: without(part, "stride") }),
-    ...(isObject(first) && { first_divergence: without(first, "published_row") }),
+    ...(isObject(first) && { first_divergence: without(first, "published_row", "shift") }),
     ...(isObject(reproduce) && { reproduce: without(reproduce, "command") }),
     // Only reports on dumps had one.
     ...("alignment" in rest && {

@@ -63,6 +63,6 @@ export function linkedFinding(first: Report["first_divergence"]): LinkedFinding 
     offset,
     field,
     expected: shownValue(type, expected_value, expected_bytes),
-    actual: shownValue(type, actual_value, actual_bytes),
+    actual: first.shift ? "not at its offset" : shownValue(type, actual_value, actual_bytes),
   };
 }

@@ -1,5 +1,6 @@
 import { hexOffset } from "../base/hex.ts";
 import { plural } from "../base/text/plural.ts";
+import { describeShift, wrongWidthIn } from "./diagnosis/shift_words.ts";
 import type { Report } from "./schema.ts";
 import { shownValue } from "./words/shown_value.ts";
 import { visible } from "./words/visible.ts";
@@ -41,9 +42,7 @@ export function sentenceOf(report: Report, { actual: name, right }: Naming): str
     const extra = differences?.extra_bytes ?? 0;
     return `${name} has all ${size}, and ${plural(extra, "byte")} more after them, from ${place} on.`;
   }
-  const wrong = wrongFieldIn(report);
-  if (wrong === null) return `${name} ${shiftInWords(report)}`;
-  return `${name} first differs at byte ${wrong.offset} (${hexOffset(wrong.offset)}): ${wrong.text}.`;
+  return `${name} first differs at ${place}: ${wrongFieldIn(report)?.text}.`;
 }
 
 interface WrongField {
@@ -55,46 +54,17 @@ interface WrongField {
   readonly text: string;
 }
 
-/** The first wrong field with both values or widths; null if the sentence says something else, such as how many bytes are missing. */
+/** The first wrong field with both values or widths, or what moved it; null if the sentence says something else, such as how many bytes are missing. */
 export function wrongFieldIn(report: Report): WrongField | null {
   const { verdict, first_divergence: first } = report;
-  if (verdict !== "mismatch" || first === null || shiftInWords(report) !== null) return null;
+  if (verdict !== "mismatch" || first === null) return null;
   const width = wrongWidthIn(report);
   const { field, node } = width ?? first;
   const expected = shownValue(first.type, first.expected_value, first.expected_bytes);
   const actual = shownValue(first.type, first.actual_value, first.actual_bytes);
   const is = `${width?.actual ?? actual}, expected ${width?.expected ?? expected}`;
-  return { field, node, offset: first.offset, text: `${fieldInWords({ field, node })} is ${is}` };
-}
-
-/** The first wrong field if it has another width. Its value was read from the wrong bytes then, and means nothing. */
-export function wrongWidthIn(report: Partial<Pick<Report, "alignment">>) {
-  const edit = firstEdit(report);
-  if (edit?.kind !== "widened" && edit?.kind !== "narrowed") return null;
-  const { field, node, size_actual, size_expected } = edit;
-  return {
-    field,
-    node,
-    actual: `${plural(size_actual, "byte")} wide`,
-    expected: `${size_expected}`,
-  };
-}
-
-/** The first edit, unless another order explains the dump. If it changes the size, fields after it are read from the wrong bytes. */
-function firstEdit({ alignment }: Partial<Pick<Report, "alignment">>) {
-  if (alignment == null || alignment.reordered.length + alignment.swapped.length > 0) return null;
-  return alignment.edits[0] ?? null;
-}
-
-/** Inserted or lost bytes, if they are the first difference. */
-function shiftInWords(report: Report): string | null {
-  const first = firstEdit(report);
-  if (first === null) return null;
-  const { kind, actual_offset: at, size_expected: lost, size_actual: added } = first;
-  const place = `byte ${at} (${hexOffset(at)})`;
-  if (kind === "inserted") return `has ${plural(added, "byte")} too many at ${place}.`;
-  if (kind === "removed") return `lacks ${plural(lost, "byte")} before ${place}.`;
-  return null;
+  const text = describeShift(report) ?? `${fieldInWords({ field, node })} is ${is}`;
+  return { field, node, offset: first.offset, text };
 }
 
 /** `node 0, last_zxid.counter`: the field as a person would say it. */

@@ -31,8 +31,9 @@ test.each(CASES)("the report on $lab $name is the golden one", async ({ lab, fol
   if (golden !== null) expect(report).toEqual(golden);
 });
 
-/** Members that reports on a single dump don't have. They need an exam, an exhausted budget, a missing oracle, two files (also `notes`) or the page. */
-const ELSEWHERE = /^diagnosis\.(foretold|left_out)\b|^reproduce\.assay$|^(files|guess|notes)\b/;
+/** Members that reports on a single dump don't have. They need an exam, an exhausted budget, a missing oracle, two files (also `notes`) or the page. shift.test.ts pins `shift`. */
+const ELSEWHERE =
+  /^diagnosis\.(foretold|left_out)\b|^first_divergence\.shift\b|^reproduce\.assay$|^(files|guess|notes)\b/;
 
 test("the golden reports have a value for every member of the schema", () => {
   const shown = new Set(CASES.flatMap(({ folder }) => valuesIn(jsonOf(folder))));

@@ -42,12 +42,12 @@ describe("the sentence", () => {
     [
       "additional bytes in the middle",
       (dump) => Uint8Array.of(...dump.subarray(0, 45), 7, 7, ...dump.subarray(45)),
-      "Your dump has 2 bytes too many at byte 45 (0x2d).",
+      "Your dump first differs at byte 45 (0x2d): 2 bytes were inserted before history, in each node.",
     ],
     [
       "a missing field",
       (dump) => Uint8Array.of(...dump.subarray(0, 37), ...dump.subarray(41)),
-      "Your dump lacks 4 bytes before byte 37 (0x25).",
+      "Your dump first differs at byte 41 (0x29): 4 bytes are missing before history, in each node (or before history_len).",
     ],
     [
       "a field that is too wide",

@@ -163,7 +163,7 @@ describe("a dropped dump", () => {
     const gaps = page.locator(".panes .actual .gap");
     await gaps.first().waitFor();
     expect((await gaps.allInnerTexts()).join(" ").split(" ")).toEqual(["··", "··", "··", "··"]);
-    await expect.poll(() => textOf(page.locator(".alignment"))).toMatch(/\(4 bytes\) is missing$/);
+    await expect.poll(() => textOf(sentence(page))).toContain("4 bytes are missing");
 
     const payload = new TextEncoder().encode("<img src=x onerror=alert(1)>\u0000\u001b[31m");
     dump.set(payload, 60);

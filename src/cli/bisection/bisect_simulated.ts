@@ -7,6 +7,7 @@ import type { KnownState } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";
 import { bugOf, isReproduced, reproducingFindings } from "../../report/diagnosis/findings.ts";
+import { hasMoved } from "../../report/diagnosis/shift_words.ts";
 import { type ListingReport, shiftInWords } from "../../report/runs/listing_report.ts";
 import { accountLines } from "../../report/runs/trace_words.ts";
 import type { DiagnosisDocument, Report } from "../../report/schema.ts";
@@ -107,7 +108,10 @@ export class SimulatedSteps implements SteppedCase {
       ? wrong.remark
       : "; earlier ones may be wrong too. To be sure, give your program --digests";
     const note = `${place} (${this.runs} runs of the program)${remark}`;
-    const account = `${accountLines(scenario.lab, wrong.account).join("\n")}\n`;
+    // What the step does has no bearing on a wrong layout.
+    const account = hasMoved(report)
+      ? ""
+      : `${accountLines(scenario.lab, wrong.account).join("\n")}\n`;
     return wrongState(command, note, { ...report, diagnosis }, account);
   }
 

@@ -99,6 +99,8 @@ export class Faults {
       .toSorted(
         (a, b) =>
           Number(b.is_foundation ?? false) - Number(a.is_foundation ?? false) ||
+          // A wrong layout spoils every state.
+          Number(b.layoutPlaces !== undefined) - Number(a.layoutPlaces !== undefined) ||
           Number(b.first.size > 0) - Number(a.first.size > 0) ||
           Number(b.isCertain) - Number(a.isCertain) ||
           b.support - a.support ||
@@ -146,8 +148,10 @@ export class Faults {
         if (known === undefined) onNew?.(fault.sentence);
         seen.add(scenario.flags);
         const isCertain = fault.confirmed === null || known?.isCertain === true;
-        const isShorter = known === undefined || scenario.steps < known.scenario.steps;
-        const shown = isShorter ? { ...fault, scenario, command } : known;
+        const morePlaces = (fault.layoutPlaces ?? 0) - (known?.layoutPlaces ?? 0);
+        const isClearer =
+          known === undefined || (morePlaces || scenario.steps - known.scenario.steps) < 0;
+        const shown = isClearer ? { ...fault, scenario, command } : known;
         this.found.set(fault.kind, { ...shown, seen, first, isCertain });
       }
     });
@@ -276,7 +280,7 @@ function fieldBehind({ lab }: Scenario, first: EventDifferenceDocument): FieldTe
 function reportOnField(report: Report, isBehind: FieldTest): Report | null {
   const { first_divergence: first, differences } = report;
   if (first === null) return null;
-  if (isBehind(first.field)) return report;
+  if (isBehind(first.field) || first.shift !== undefined) return report;
   const found = differences?.groups
     .flatMap(({ node, fields }) => (node === first.node ? fields : []))
     // The list also has fields that were only shifted.

@@ -1,5 +1,11 @@
 import { type Pace, paced } from "../../base/pace.ts";
 import type { Alignment, NoAlignment } from "../../diff/align/align.ts";
+import {
+  type ComparedDumps,
+  findShift,
+  type Shift,
+  shiftOfAlignment,
+} from "../../diff/align/shift.ts";
 import type { Comparison, Verdict } from "../../diff/stream/comparator.ts";
 import { isReadable } from "../../formats/dump/fields.ts";
 import type { Expected } from "../../labs/expected.ts";
@@ -39,6 +45,8 @@ export interface Findings extends RunbookRows {
   readonly verdict: Verdict;
   /** Where the dump differs; null for a hash. */
   readonly comparison: Comparison | null;
+  /** Inserted or lost bytes that cause the first difference; null if none were found. */
+  readonly shift: Shift | null;
   /** A pattern in the differences; null for a hash, or if there is no pattern. */
   readonly shape: DifferenceShape | null;
   /** The lab's invariants that the dump breaks. Empty for a hash and for a dump that wasn't kept. */
@@ -55,14 +63,17 @@ export interface Findings extends RunbookRows {
  * Judges a submission. HTTP, exams, the command line and the page all use this function. `registry` has the labs from which the
  * submission may come by mistake.
  */
-export function judge(
+export async function judge(
   expected: Expected,
   submission: Submission,
   until: Stage,
   registry: Registry,
   pace?: Pace,
 ): Promise<Findings> {
-  return judgeFurther(located(expected, submission, registry), until, registry, pace);
+  const findings = located(expected, submission, registry);
+  const dumps = comparedDumps(findings);
+  const shift = dumps && (await paced(findShift(dumps, pace?.diagnosis_work), pace));
+  return judgeFurther(withShift(findings, shift), until, registry, pace);
 }
 
 /** Continues with the missing stages up to `until`. */
@@ -103,10 +114,23 @@ function located(expected: Expected, submission: Submission, registry: Registry)
       ? null
       : comparison && (otherParameter(scenario, comparison, row) ?? shapeOf(comparison, kinds)),
     violations: isForeign ? [] : violationsOf(scenario.lab, bytes),
+    shift: null,
     stage: "place",
     alignment: null,
     diagnosis: null,
   };
+}
+
+/** Null unless a wrong dump was kept. */
+function comparedDumps({ expected, submission, verdict }: Findings): ComparedDumps | null {
+  if (verdict === "match" || submission.kind === "hash" || submission.bytes === null) return null;
+  const { bytes: actual, comparison } = submission;
+  return { map: expected.scenario.lab.field_map, expected: expected.dump, actual, comparison };
+}
+
+/** Shapes and invariants rest on values, which mean nothing after a shift. */
+function withShift(findings: Findings, shift: Shift | null): Findings {
+  return shift === null ? findings : { ...findings, shift, shape: null, violations: [] };
 }
 
 /** Loads the code for aligning only when it is needed. The page's first view doesn't need it. */
@@ -120,6 +144,9 @@ async function aligned(findings: Findings, pace: Pace | undefined): Promise<Find
   const limits = alignmentLimits(pace?.diagnosis_work);
   const work = aligningDumps(expected.scenario.lab.field_map, expected.dump, bytes, limits);
   const alignment = await paced(work, pace);
+  const dumps = comparedDumps(findings);
+  const shift = findings.shift ?? (dumps && shiftOfAlignment(dumps, alignment));
+  if (shift !== null) return { ...withShift(findings, shift), stage, alignment };
   if (findings.shape?.kind === "other-parameter") return { ...findings, stage, alignment };
   const map = expected.scenario.lab.field_map;
   // Keys in another order break an invariant, and only readable dumps are checked for that.
@@ -147,7 +174,10 @@ async function diagnosed(
     bytes,
     isHash: kind === "hash",
     // The runbook explains wrong fields. If bytes were only shifted, it would mislead.
-    row: isUnaligned || isReadable(expected.scenario.lab.field_map, bytes) ? row : null,
+    row:
+      findings.shift === null && (isUnaligned || isReadable(expected.scenario.lab.field_map, bytes))
+        ? row
+        : null,
     shape,
     comparison,
   };

@@ -7,6 +7,7 @@ import {
   alignmentLimits,
   type NoAlignment,
 } from "../../diff/align/align.ts";
+import { findShift, type Shift, shiftOfAlignment } from "../../diff/align/shift.ts";
 import type { GivenDump } from "../../diff/files/files_findings.ts";
 import { Comparator, type Comparison } from "../../diff/stream/comparator.ts";
 import { readingFault } from "../../formats/dump/fields.ts";
@@ -26,6 +27,7 @@ export interface GivenFindings extends RunbookRows {
   readonly right_in: string | null;
   readonly comparison: Comparison;
   readonly alignment: Alignment | NoAlignment;
+  readonly shift: Shift | null;
 }
 
 /** The first dump can't be read with the lab's layout, or only the second one is the right dump of a listed scenario. */
@@ -74,6 +76,11 @@ export async function judgeDumps(
   comparator.push(actual.bytes);
   const comparison = comparator.finish();
   const limits = alignmentLimits(pace?.diagnosis_work);
+  const dumps = { map: lab.field_map, expected: expected.bytes, actual: actual.bytes, comparison };
+  const alignment = await paced(
+    aligningDumps(dumps.map, dumps.expected, dumps.actual, limits),
+    pace,
+  );
   return {
     lab,
     expected,
@@ -82,10 +89,10 @@ export async function judgeDumps(
     right_in: (swapped === null ? right : otherRight) ?? null,
     comparison,
     ...rowsOf(lab, expected.bytes, comparison, kindsOf(lab, expected.bytes, actual.bytes)),
-    alignment: await paced(
-      aligningDumps(lab.field_map, expected.bytes, actual.bytes, limits),
-      pace,
-    ),
+    alignment,
+    shift:
+      (await paced(findShift(dumps, pace?.diagnosis_work), pace)) ??
+      shiftOfAlignment(dumps, alignment),
   };
 }
 

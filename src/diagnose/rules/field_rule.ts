@@ -27,10 +27,10 @@ export function ruleOfField(
   // `nodes[2].log[3].term` is of its node's `log`.
   const name = field.replace(/^(nodes|replicas)\[\d+\]\./, "").replace(/[[.].*$/, "");
   const role = before[lab.scope.state ?? ""] as string | undefined;
-  if (causes.length === 0) return ruleOfIdleNode(lab, name, isFirst, role);
   const { fields = {}, sets = {}, sends = {} } = ruleStepsOf(lab);
   const fixed = fields[field.replace(/\[[^\]]*\]/g, "[]")] ?? fields[name];
   if (fixed !== undefined) return { paths: pathOf(fixed) };
+  if (causes.length === 0) return ruleOfIdleNode(lab, name, isFirst, role);
 
   const changing = causes.filter(({ isChanging }) => isChanging);
   const sections = (changing.length > 0 ? changing : causes).map(({ cause }) => cause.section);
@@ -58,6 +58,22 @@ export function ruleOfField(
     return entered !== undefined && entered.rules.length > 1 ? entered : path;
   });
   return { paths: likelier, changed, rivals: due === undefined ? [] : paths };
+}
+
+/** The lines of the dump's specification for a field and the one before it: bytes may be inserted or lost between the two. */
+export function ruleOfLayout(lab: Lab, field: string): Suspect {
+  const { leaves } = lab.field_map;
+  const kind = field.replace(/\[\d+\]/g, "[]");
+  const inside = leaves.filter(
+    (leaf) => leaf.kind === kind || [".", "["].some((next) => leaf.kind.startsWith(kind + next)),
+  );
+  // An element stands for its end.
+  const { index = 0 } = inside.at(kind.endsWith("]") ? -1 : 0) ?? {};
+  const steps = leaves.slice(Math.max(0, index - 1), index + 1).flatMap((leaf) => {
+    const name = leaf.kind.replace(/^.*\]\./, "").replace(/\..*$/, "");
+    return stepsOfChange(lab.id, lab.layout_section ?? "", name);
+  });
+  return { paths: pathOf([...new Set(steps)]) };
 }
 
 /** A field that no event has changed is written wrongly, unless it was right before. Then the node did something by itself. */

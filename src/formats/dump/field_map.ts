@@ -14,7 +14,7 @@ export class EarlyEnd extends LayoutMismatch {}
 /** A layout prepared for walking its dumps, with a cursor for each. */
 export class FieldMap implements FieldSource {
   readonly leaves: readonly Leaf[];
-  private readonly walk: Walk;
+  readonly walk: Walk;
 
   constructor(layout: Layout<never>) {
     this.walk = compileWalk(layout);
@@ -99,8 +99,13 @@ export class FieldCursor extends FieldSteps {
   }
 
   path(): string {
+    return this.pathOf((this.leaf as Leaf).kind);
+  }
+
+  /** Fills the cursor's indexes into a path without any. */
+  pathOf(kind: string): string {
     let depth = 0;
-    return (this.leaf as Leaf).kind.replaceAll("[]", () => `[${this.index[depth++]}]`);
+    return kind.replaceAll("[]", () => `[${this.index[depth++]}]`);
   }
 
   indexAt(depth: number): number {

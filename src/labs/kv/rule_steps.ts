@@ -9,6 +9,9 @@ export const ruleSteps: RuleSteps = {
     // The number of keys is right, but their order is wrong.
     "entries[].key_len": steps("Snapshot.c"),
     "entries[].key": steps("Snapshot.c"),
+    "entries[].value_len": steps("Workload.5"),
+    "entries[].value": steps("Workload.5", "commit_to.a"),
+    current_term: steps("State.c"),
     commit_index: steps("propose.6"),
     live_keys: machine,
     entries: machine,

@@ -2,6 +2,7 @@ import { sharedRows } from "../../labs/parts/runbook.ts";
 import type { Report } from "../schema.ts";
 import { visible } from "../words/visible.ts";
 import { isReproduced } from "./findings.ts";
+import { hasMoved } from "./shift_words.ts";
 
 type Culprit = NonNullable<Report["first_divergence"]>["culprit"];
 
@@ -13,7 +14,7 @@ export function isOnlyHint(culprit: Culprit): boolean {
   return culprit !== null && !sharedRows.some(({ id }) => id === culprit.id);
 }
 
-type Placed = Pick<Report, "first_divergence" | "files" | "versions">;
+type Placed = Pick<Report, "first_divergence" | "files" | "versions" | "alignment">;
 
 /** Whether the files are from the user's own program. A built-in lab's report has `files` too, if bytes were ignored. */
 export function isOfOwnFiles({ files, versions }: Placed): boolean {
@@ -28,6 +29,13 @@ export function runbookInWords(report: Placed, isBrief = false): string[] {
   const first = report.first_divergence;
   if (first === null || isOfOwnFiles(report)) return [];
   const { culprit, published_row: published } = first;
+  // The row of the magic is about its length too.
+  const isOfMagic = culprit?.id === "magic" && (first.last_agreeing_field ?? "magic") === "magic";
+  if (hasMoved(report) && !isOfMagic) {
+    return published
+      ? [visible(`${nameOf(published)} has this offset, but the fields have moved`)]
+      : [];
+  }
   const rows = (published?.id === culprit?.id ? [culprit] : [published, culprit]).filter(
     (row) => row != null,
   );

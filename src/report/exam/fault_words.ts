@@ -10,17 +10,17 @@ import {
   ruleOfTimer,
   settersIn,
 } from "../../diagnose/rules/event_rule.ts";
-import { ruleOfField, ruleOfUntold } from "../../diagnose/rules/field_rule.ts";
+import { ruleOfField, ruleOfLayout, ruleOfUntold } from "../../diagnose/rules/field_rule.ts";
 import type { Suspect } from "../../diagnose/rules/suspect.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { listed } from "../../labs/parts/narration.ts";
+import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";
 import type { QuotedRule } from "../explain/explain_schema.ts";
 import { toldOf } from "../files/alignment_words.ts";
 import { eventInShort } from "../runs/event_words.ts";
 import { type EventDifferenceDocument, eventBlocks, ruleOf } from "../runs/events_report.ts";
 import { eventCauseInWords, foundationInWords, timerInWords } from "../runs/events_words.ts";
 import type { Report } from "../schema.ts";
-import { wrongWidthIn } from "../sentence.ts";
 import { type Block, block } from "../words/block.ts";
 import { labelled } from "../words/labelled.ts";
 import { shownValue } from "../words/shown_value.ts";
@@ -47,6 +47,8 @@ export interface FaultInWords {
   readonly is_foundation?: true;
   /** Why a timer is wrong, if one is. */
   readonly timer?: EventDifferenceDocument["timer"];
+  /** For a fault in the dump's layout, how many places fit it. */
+  readonly layoutPlaces?: number;
 }
 
 const LISTED_EDITS = 4;
@@ -214,8 +216,9 @@ export function stateFault(
   const { field, type } = first;
   const expected = shownValue(type, first.expected_value, first.expected_bytes);
   const actual = shownValue(type, first.actual_value, first.actual_bytes);
-  const shown = wrongWidthIn(report) ?? { field, actual, expected };
   const when = after === null ? "At the end of the run" : `After ${lab.step_name} ${after}`;
+  const ofLayout = layoutFault(lab, report, when, place);
+  if (ofLayout !== null) return ofLayout;
   const edits = alignment === null ? [] : toldOf(alignment).slice(0, LISTED_EDITS);
   const changing = causes.filter(({ isChanging }) => isChanging);
   // The value of a role is its name and its number: `Leader (2)`.
@@ -226,7 +229,9 @@ export function stateFault(
     timer === null
       ? ruleOfField(lab, field, causes, after === 0 || after === null, before?.state, roles)
       : ruleOfTimer(lab, timer.cause, String(timer.event["timer"]));
-  const rule = untold === null ? rival : ruleOfUntold(lab, untold, rival);
+  const ofValue = untold === null ? rival : ruleOfUntold(lab, untold, rival);
+  // A dump that ends early has no wrong value.
+  const rule = report.verdict === "truncated" ? ruleOfLayout(lab, field) : ofValue;
   const likely = changing.length > 0 ? changing : causes;
   const [doing, ...others] = likely;
   const event = others.length === 0 ? (doing?.cause.event ?? null) : null;
@@ -236,7 +241,7 @@ export function stateFault(
   const during = acts.length === 0 ? "" : ` (${acts.join(", then ")})`;
   return {
     kind: `state ${field.replace(/\[[^\]]*\]/g, "[]")} ${runningIn(rule).join()}`,
-    sentence: `${when}${during} ${fieldInWords(lab, shown.field, place)} is ${shown.actual}, expected ${shown.expected}${why}.`,
+    sentence: `${when}${during} ${fieldInWords(lab, field, place)} is ${actual}, expected ${expected}${why}.`,
     confirmed: null,
     section: null,
     rule,
@@ -250,6 +255,31 @@ export function stateFault(
       before === null || timer !== null
         ? null
         : { ...before, message: event?.["contents"] === undefined ? null : event },
+  };
+}
+
+/** A dump with a new or lost field, or one of another width. No step of the run is to blame for that. */
+function layoutFault(lab: Lab, report: Report, when: string, place: string): FaultInWords | null {
+  const width = wrongWidthIn(report);
+  const shift = report.first_divergence?.shift;
+  const [gap] = shift?.places ?? [];
+  const field = width?.field ?? gap?.lost[0] ?? gap?.field;
+  if (field === undefined) return null;
+  const sentence =
+    width === null
+      ? `In the dump, ${describeShift(report)}.`
+      : `${when} ${fieldInWords(lab, field, place)} is ${width.actual}, expected ${width.expected}.`;
+  return {
+    // Scenarios differ in how exactly they show the place.
+    kind: `layout ${shift ? `${shift.kind} ${shift.size_bytes}` : field.replace(/\[\d+\]/g, "[]")}`,
+    sentence,
+    confirmed: null,
+    section: null,
+    rule: ruleOfLayout(lab, field),
+    lines: [],
+    around: [],
+    inputs: null,
+    layoutPlaces: shift?.places.length ?? 1,
   };
 }
 

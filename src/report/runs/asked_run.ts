@@ -53,7 +53,10 @@ export function shownFlags({ lab, shown }: Pick<Recognised, "lab" | "shown">): s
  * Whether a known cause explains the submission in the guessed scenario. If the dump breaks no rule, a single change isn't enough,
  * because some changes give the same dump as another seed.
  */
-export function isExplained({ violations, alignment, differences, diagnosis }: Report): boolean {
+export function isExplained(report: Report): boolean {
+  const { violations, alignment, differences, diagnosis } = report;
+  // The fields have moved, but they have this scenario's values.
+  if (report.first_divergence?.shift?.has_wrong_values === false) return true;
   const isImpossible = violations.length > 0;
   // A single byte that differs is damage, and so is one kind of edit that explains the broken rules.
   if (differences?.bytes === 1) return true;

@@ -1,0 +1,119 @@
+import { plural } from "../../base/text/plural.ts";
+import type { Shift, ShiftPlace } from "../../diff/align/shift.ts";
+import { WIDTHS } from "../../diff/align/widths.ts";
+import { listed } from "../../labs/parts/narration.ts";
+import type { Report } from "../schema.ts";
+
+/** Words for a lab's dump whose first wrong field was read from the wrong bytes. Its value means nothing then. */
+
+type Located = Pick<Report, "first_divergence"> & Partial<Pick<Report, "alignment" | "files">>;
+
+interface Wording {
+  /** Speaks of the expected dump: it lacks what the actual one has inserted. */
+  readonly isReversed?: boolean;
+  /** `nodes[0].last_zxid` instead of `last_zxid`. */
+  readonly hasFullPath?: boolean;
+}
+
+/** `4 bytes were inserted before last_zxid, in each node`; null if the first difference is something else. */
+export function describeShift(report: Located, wording: Wording = {}): string | null {
+  const shift = report.first_divergence?.shift;
+  const [place, ...others] = shift?.places ?? [];
+  if (shift === undefined || place === undefined) return null;
+  const { isReversed = false, hasFullPath = false } = wording;
+  if (isOnlyWider(shift) && !isReversed) return null;
+  const { kind, size_bytes: size, widened } = shift;
+  const [was, is] = size === 1 ? ["was", "is"] : ["were", "are"];
+  const verb = (kind === "inserted") === isReversed ? `${is} missing` : `${was} inserted`;
+  // Among equal values, the bytes fit several places.
+  const elsewhere = others.map((other) =>
+    other.each === place.each && other.relation === "before"
+      ? `before ${nameOf(other.field)}`
+      : describePlace(other),
+  );
+  const alternatives = elsewhere.length > 1 ? [`at ${elsewhere.length} other places`] : elsewhere;
+  if (widened !== null && !isReversed) {
+    const { field, size_expected } = widened;
+    alternatives.push(
+      `${nameOf(field)} is ${size_expected + size} bytes wide, expected ${size_expected}`,
+    );
+  }
+  const or = alternatives.length === 0 ? "" : ` (or ${alternatives.join(", or ")})`;
+  return `${plural(size, "byte")} ${verb} ${describePlace(place, hasFullPath)}${or}`;
+}
+
+/** The parts of the cause that a shift suggests. */
+export function describeShiftCause(shift: Shift) {
+  const { kind, places, has_wrong_values } = shift;
+  const lost = places.map((place) => place.lost.map(nameOf).join(" and ")).filter(Boolean);
+  const fitting = listed(
+    places.map((place) => describePlace({ ...place, each: null })),
+    "or",
+  );
+  const evidence = [
+    "The fields after that place have moved",
+    ...(places.length > 1 ? [`It may be ${fitting}`] : []),
+    ...(has_wrong_values ? ["Some values differ too"] : []),
+  ];
+  return {
+    title:
+      kind === "inserted"
+        ? "The dump has bytes that the specification doesn't list"
+        : `The dump lacks ${lost.length === 0 ? "some bytes" : listed(lost, "or")}`,
+    evidence: evidence.join(". "),
+    fix: "Write exactly the specification's fields, in their widths and without padding.",
+  };
+}
+
+/** The first wrong field if it has another width. */
+export function wrongWidthIn({ first_divergence: first, alignment }: Located) {
+  const width = (field: string, node: number | null, actual: number, expected: number) => ({
+    field,
+    node,
+    actual: `${plural(actual, "byte")} wide`,
+    expected: `${expected}`,
+  });
+  if (first?.shift !== undefined) {
+    const { widened, size_bytes } = first.shift;
+    if (widened === null || !isOnlyWider(first.shift)) return null;
+    return width(
+      widened.field,
+      first.node,
+      widened.size_expected + size_bytes,
+      widened.size_expected,
+    );
+  }
+  if (alignment == null || alignment.reordered.length + alignment.swapped.length > 0) return null;
+  const [edit] = alignment.edits;
+  if (edit?.kind !== "widened" && edit?.kind !== "narrowed") return null;
+  return width(edit.field, edit.node, edit.size_actual, edit.size_expected);
+}
+
+/** Whether the first wrong byte lies in a field that has only moved, or that is lost. */
+export function hasMoved(report: Located): boolean {
+  const { first_divergence: first, files } = report;
+  if (first === null || files !== undefined) return false;
+  return first.shift !== undefined || (wrongWidthIn(report) ?? first).field !== first.field;
+}
+
+/** Three zeros after a u8 are hardly a field of their own. */
+function isOnlyWider({ widened, size_bytes }: Shift): boolean {
+  return widened !== null && !WIDTHS.includes(size_bytes);
+}
+
+function describePlace({ relation, field, each }: ShiftPlace, hasFullPath = false): string {
+  const elements = each && `each ${elementOf(each)}`;
+  if (relation === "end") return `at the end of ${elements ?? (field || "the dump")}`;
+  if (elements === null) return `${relation} ${field}`;
+  return `${relation} ${hasFullPath ? field : nameOf(field)}, in ${elements}`;
+}
+
+function elementOf(list: string): string {
+  if (list === "nodes") return "node";
+  return list === "entries" ? "entry" : `entry of ${nameOf(list)}`;
+}
+
+/** A field's name within its element. */
+function nameOf(path: string): string {
+  return path.replace(/^.*\]\./, "");
+}

@@ -1,0 +1,212 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { judge, type Stage } from "../../src/diagnose/judge/judge.ts";
+import { judgeDumps } from "../../src/diagnose/judge/judge_dumps.ts";
+import { submissionOf } from "../../src/diagnose/judge/submission.ts";
+import { fieldsOf, type ReadField } from "../../src/formats/dump/fields.ts";
+import { scenarioById } from "../../src/labs/define.ts";
+import type { Expected } from "../../src/labs/expected.ts";
+import { findLab, LABS } from "../../src/labs/index.ts";
+import { REGISTRY } from "../../src/labs/registry.ts";
+import { versionsOf } from "../../src/labs/version.ts";
+import { answerOf } from "../../src/report/answer.ts";
+import { reportOf, reportOfGiven } from "../../src/report/build.ts";
+import { quoteOf } from "../../src/report/diagnosis/rule_quote.ts";
+import { describeShift } from "../../src/report/diagnosis/shift_words.ts";
+import { stateFault } from "../../src/report/exam/fault_words.ts";
+import { shownDivergence } from "../../src/report/exam/summary.ts";
+import { reportSchema } from "../../src/report/schema.ts";
+import { sentenceOf } from "../../src/report/sentence.ts";
+import { renderText } from "../../src/report/text.ts";
+import { dumpWith, readings } from "../support/bugs.ts";
+import { expectedOf } from "../support/diagnoses.ts";
+
+/** What a program writes for a field, by the field's path or kind. */
+type Writers = Record<string, (bytes: Uint8Array) => Iterable<number>>;
+
+const before =
+  (...added: number[]) =>
+  (bytes: Uint8Array) => [...added, ...bytes];
+const after =
+  (...added: number[]) =>
+  (bytes: Uint8Array) => [...bytes, ...added];
+const nothing = () => [];
+
+const scenarioA = (lab: string) => expectedOf(scenarioById(findLab(lab), "A"));
+
+function written({ scenario, dump }: Expected, writers: Writers): Uint8Array {
+  const write = ({ path, leaf, bytes }: ReadField) => [
+    ...((writers[path] ?? writers[leaf.kind])?.(bytes) ?? bytes),
+  ];
+  return Uint8Array.from((fieldsOf(scenario.lab.field_map, dump) ?? []).flatMap(write));
+}
+
+async function reportOn(expected: Expected, dump: Uint8Array, until: Stage = "place") {
+  const findings = await judge(expected, await submissionOf(expected, dump), until, REGISTRY);
+  return reportOf(findings, await versionsOf(expected.scenario.lab), null);
+}
+
+describe.each(LABS)("$id", (lab) => {
+  const { leaves } = lab.field_map;
+
+  test("a new field of any width and value is found before any field", async () => {
+    const expected = await scenarioA(lab.id);
+    const values = fc.infiniteStream(fc.nat(255));
+    const ranges = fc.constantFrom(1, 2, 256);
+    for (const { kind, repeats } of leaves) {
+      const property = fc.asyncProperty(
+        fc.integer({ min: 1, max: 20 }),
+        values,
+        ranges,
+        async (size, stream, range) => {
+          const added = () => Array.from({ length: size }, () => stream.next().value % range);
+          const dump = written(expected, { [kind]: (bytes) => [...added(), ...bytes] });
+          const shift = (await reportOn(expected, dump)).first_divergence?.shift;
+          expect(shift, kind).toMatchObject({
+            kind: "inserted",
+            size_bytes: size,
+            has_wrong_values: false,
+          });
+          const place = shift?.places.find(
+            ({ field, relation, each }) =>
+              relation === "before" &&
+              each === (repeats.at(-1) ?? null) &&
+              `${kind}.`.startsWith(`${field.replace(/\d+\]/g, "]")}.`),
+          );
+          expect(place, kind).toBeDefined();
+        },
+      );
+      await fc.assert(property, { numRuns: 3 });
+    }
+  });
+
+  test("any lost field of a fixed size is named", async () => {
+    const expected = await scenarioA(lab.id);
+    for (const { kind, size } of leaves.filter((leaf) => leaf.size !== null)) {
+      const report = await reportOn(expected, written(expected, { [kind]: nothing }));
+      const shift = report.first_divergence?.shift;
+      expect(shift, kind).toMatchObject({ kind: "removed", size_bytes: size });
+      expect(shift?.places.map(({ lost }) => lost)).toContainEqual([kind.replaceAll("[]", "[0]")]);
+    }
+  });
+
+  test("a wrong state with a newline after it is no shift", async () => {
+    const expected = await scenarioA(lab.id);
+    for (const variant of readings(lab, "protocol")) {
+      const dump = Uint8Array.of(...dumpWith(expected.scenario, variant), 10);
+      expect(describeShift(await reportOn(expected, dump, "alignment")), variant.bug).toBeNull();
+    }
+  });
+});
+
+const NEW_FIELD = { "nodes[].last_zxid.epoch": before(7, 0, 0, 0) };
+
+test.each<[string, string, Writers]>([
+  ["4 bytes were inserted before last_zxid, in each node", "zab", NEW_FIELD],
+  [
+    "4 bytes were inserted before last_zxid, in each node (or accepted_epoch is 8 bytes wide, expected 4)",
+    "zab",
+    { "nodes[].last_zxid.epoch": before(0, 0, 0, 0) },
+  ],
+  ["4 bytes were inserted before node_count", "raft", { node_count: before(2, 0, 0, 0) }],
+  [
+    "1 byte was inserted at the end of each entry of log",
+    "raft",
+    { "nodes[].log[].payload": after(0) },
+  ],
+  [
+    "2 bytes were inserted at the end of each node",
+    "zab",
+    Object.fromEntries([0, 1, 2].map((i) => [`nodes[${i}].history[4].payload`, after(9, i)])),
+  ],
+  ["1 byte is missing before commit_index, in each node", "raft", { "nodes[].role": nothing }],
+  ["4 bytes are missing before value, in each entry", "kv", { "entries[].value_len": nothing }],
+  [
+    "1 byte was inserted before commit_index",
+    "kv",
+    {
+      magic: after(0),
+      current_term: (bytes) => bytes.map(() => 0),
+      "entries[].value": (bytes) => bytes.with(0, 9),
+    },
+  ],
+  // A shorter key makes up for the inserted byte.
+  [
+    "1 byte was inserted before current_term",
+    "kv",
+    {
+      commit_index: after(7),
+      "entries[2].key_len": () => [2, 0, 0, 0],
+      "entries[2].key": (bytes) => bytes.slice(0, 2),
+    },
+  ],
+  ["2 bytes were inserted before nodes[1].role", "zab", { "nodes[1].role": before(7, 7) }],
+  [
+    "2 bytes were inserted before role, in each node",
+    "zab",
+    { "nodes[].role": before(9, 9), ...NEW_FIELD },
+  ],
+])("every form of a report says: %s", async (phrase, id, writers) => {
+  const [lab, expected] = [findLab(id), await scenarioA(id)];
+  const report = await reportOn(expected, written(expected, writers), "alignment");
+  expect(describeShift(reportSchema.parse(report))).toBe(phrase);
+  expect(answerOf(report).causes.map(({ id }) => id)).toEqual(["shift"]);
+  const text = renderText(report);
+  expect(text.split("\n")[0]).toContain(phrase);
+  expect(text).not.toMatch(/suggests: (?!The magic)/);
+  expect(sentenceOf(report, { actual: "It", right: "right" })).toContain(phrase);
+  expect(shownDivergence(report)?.actual).toBe(phrase);
+  const fault = stateFault(lab, report);
+  expect(fault?.sentence).toContain(phrase);
+  expect(quoteOf(fault?.rule.paths[0])?.section).toBe(lab.layout_section);
+});
+
+test("a new field before node_count is not taken for another scenario", async () => {
+  const expected = await scenarioA("zab");
+  const report = await reportOn(
+    expected,
+    written(expected, { node_count: before(5, 0, 0, 0) }),
+    "bugs",
+  );
+  expect(answerOf(report).causes.map(({ id }) => id)).toEqual(["shift"]);
+});
+
+test("the JSON has the place, and the integer that inserted zeros may belong to", async () => {
+  const expected = await scenarioA("kv");
+  const report = await reportOn(expected, written(expected, { live_keys: after(0, 0, 0, 0) }));
+  expect(report.first_divergence?.shift).toEqual({
+    kind: "inserted",
+    size_bytes: 4,
+    places: [{ relation: "before", field: "entries", each: null, lost: [] }],
+    widened: { field: "live_keys", size_expected: 4 },
+    has_wrong_values: false,
+  });
+});
+
+test("a shifted dump that is readable by chance breaks no invariant", async () => {
+  const expected = await expectedOf(scenarioById(findLab("paxos"), "C"));
+  const dump = written(expected, { "nodes[].my_ballot.round": before(0, 0, 0, 0) });
+  expect(fieldsOf(expected.scenario.lab.field_map, dump)).not.toBeNull();
+  expect(await reportOn(expected, dump)).toMatchObject({
+    first_divergence: { shift: { size_bytes: 4 } },
+    violations: [],
+  });
+});
+
+test("the second of two dumps can be described as lacking the first one's field", async () => {
+  const [lab, expected] = [findLab("zab"), await scenarioA("zab")];
+  const findings = await judgeDumps(lab, [written(expected, NEW_FIELD), expected.dump]);
+  const report = reportOfGiven(findings, await versionsOf(lab), "");
+  expect(describeShift(report, { isReversed: findings.swapped !== null, hasFullPath: true })).toBe(
+    "4 bytes are missing before nodes[0].last_zxid, in each node",
+  );
+});
+
+test("a wrong value in kv's final dump leads to the step that computes it", async () => {
+  const expected = await scenarioA("kv");
+  const report = await reportOn(
+    expected,
+    written(expected, { "entries[].value": (bytes) => bytes.with(1, 0) }),
+  );
+  expect(stateFault(findLab("kv"), report)?.rule.paths[0]?.steps).toContain("kv#Workload.5");
+});
