@@ -293,3 +293,15 @@ describe("assay explain", () => {
     });
   });
 });
+
+test.each([
+  ["events", "--scenario", "A"],
+  ["exam", "--scenario", "A"],
+  ["explain", "--budget", "10"],
+])("assay %s names a wrong timer constant as the cause", { tags: "deep" }, async (...words) => {
+  const program = mutantProgram("raft timers-40-150-150");
+  const { code, stdout } = await within([...words, "--lab", "raft", "--program", program]);
+  expect(code).toBe(1);
+  expect(stdout).toMatch(/cause +\w+: Your heartbeat interval is 40,/);
+  expect(stdout).not.toContain("reset it");
+});

@@ -76,6 +76,28 @@ describe("explain", () => {
     expect(explanations[0]?.changes[0]?.bug).toBe("kind-two-deletes");
   });
 
+  test("tries the timer constants that an event log suggested", { tags: "deep" }, async () => {
+    const raft = findLab("raft");
+    const misreading = "timers-50-200-200";
+    const seen = listedScenarios(raft).map(async (one) => {
+      const run = scenarioOfSuite(raft, one).start({ misreading });
+      return { scenario: one.id, sha256: await finalOf(run) };
+    });
+    const timer_fits = ["timers-50-200-150", misreading];
+    const body = JSON.stringify({ observations: await Promise.all(seen), timer_fits });
+    const response = await post("/v1/labs/raft/explain", body, JSON_TYPE);
+    expect(await response.json()).toMatchObject({
+      explanations: [{ changes: [{ changes: [{ id: misreading }] }] }],
+    });
+  });
+
+  test("refuses impossible timer constants", async () => {
+    const body = JSON.stringify({ observations: [], timer_fits: ["timers-50-150-0"] });
+    const response = await post("/v1/labs/raft/explain", body, JSON_TYPE);
+    expect(response.status).toBe(400);
+    expect(await response.text()).toContain("/timer_fits/0");
+  });
+
   test("finds nothing wrong in a right program", async () => {
     const { status, first_wrong, next } = await conversation("kv", {});
     expect({ status, first_wrong, next }).toEqual({

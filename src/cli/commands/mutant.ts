@@ -21,6 +21,7 @@ a program with this bug prints. Use it to see whether a suite or a CI job notice
   BUG                   the id of a bug (assay bugs lists them), or none for a right program
   BUG:N                 a bug that can be understood in several ways, understood in way N, counted from 0
   BUG+BUG               several bugs at once, at most one of them in the encoding of the dump
+  timers-40-150-150     other timer constants: heartbeat interval, minimum election timeout, its random span
 `;
 
 /** The bugs to plant into a right program. */
@@ -94,6 +95,8 @@ function refuseOthers(lab: Lab, flags: string): void {
 
 function changeOf(lab: Lab, text: string): Change {
   if (text === "none") return { options: {}, encoding: undefined };
+  if (lab.timer_constants?.misreading(text))
+    return { options: { misreading: text }, encoding: undefined };
   const readings = text.split("+").map((one) => readingIn(lab, one));
   const of = (kind: BugKind): BugVariant[] =>
     readings.flatMap(({ bug, reading }) => (bug.kind === kind ? [reading] : []));
