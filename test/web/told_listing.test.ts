@@ -107,3 +107,12 @@ test("a timer that isn't reset leads to the message that should have reset it", 
   expect(fault?.sentence).toMatch(/did not reset it in tick \d+, when node \d gets AppendEntries/);
   expect(fault?.rules[0]?.section).toContain("AppendEntries");
 });
+
+test("a wrong timer constant is named before the search for a cause", async () => {
+  const long = { ...subject, parameters: { ...parameters, rounds: "600" } };
+  const name = "misreading:timers-40-150-150";
+  const [{ scenario }] = await changedScenarios(await scenarioOfSubject(long), name);
+  const listing = utf8Bytes([...listedEvents(scenario, wholeRun(scenario))].join(""));
+  const { report } = await toldEventListing({ subject: long, listing, diagnoses: false });
+  expect(report).toContain("heartbeat interval is 40");
+});
