@@ -53,8 +53,8 @@ testRows<[string, string, number, unknown[]]>(4, [
     "echo starting",
     1,
     expect.arrayContaining([
-      ["broken", "hash", expect.stringContaining('beginning with "starting\\n')],
-      ["broken", "dump", "no hash was printed to compare it with"],
+      ["broken", "hash", expect.stringContaining('"starting"')],
+      ["broken", "dump", expect.stringContaining("the SHA-256 of its 71 bytes")],
       ["broken", "digests", expect.stringContaining('line 1 is "starting"')],
       ["broken", "events", 'line 1 is "starting"; expected an event as one JSON object'],
     ]),

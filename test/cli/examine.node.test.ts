@@ -92,7 +92,7 @@ describe("a program that prints", () => {
     [
       "a log line before the hash",
       `printf 'x\\n${HASH_OF_A}'`,
-      'printed 66 bytes beginning with "x\\n16af',
+      'printed debug text beside its hash ("x")',
     ],
     ["random bytes", "printf '\\0\\377'", 'printed 2 bytes beginning with "\\u0000ÿ"'],
   ])("%s is in trouble", async (_, body, message) => {

@@ -50,6 +50,12 @@ export async function readPrintedHash(scenario: Scenario, stdout: Buffer): Promi
     const message = `${printed} that read as a dump; ${EXPECTED}, the SHA-256 of the dump: the dump itself is for --dump`;
     return { kind: "bad-output", message, meant };
   }
+  const [hashLine, secondHashLine] = text.match(/^[0-9a-f]{64}$/gm) ?? [];
+  if (hashLine !== undefined && secondHashLine === undefined && hashLine !== text.trim()) {
+    const debugText = JSON.stringify(text.replace(hashLine, "").trim().slice(0, 80));
+    const message = `the program printed debug text beside its hash (${debugText}), which belongs on standard error; ${EXPECTED}`;
+    return { kind: "bad-output", message, meant: { sha256: hashLine, as: "digits" } };
+  }
   return {
     kind: "bad-output",
     message: `${printed} beginning with ${shown}; ${EXPECTED}`,
