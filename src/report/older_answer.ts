@@ -75,10 +75,12 @@ export function asVersion02(answer: Members): Members {
   const later = ["schema_version", "step_name", "violations", "alignment_skipped", "unseen"];
   const { diagnosis, ...rest } = without(answer, ...later);
   const { part, reproduce, first_divergence: first } = rest;
+  // A report on digests has always had a `shift`, of steps.
+  const laterInFirst = "alignment" in rest ? ["published_row", "shift"] : [];
   return {
     ...rest,
     ...(isObject(part) && { part: without(part, "stride") }),
-    ...(isObject(first) && { first_divergence: without(first, "published_row", "shift") }),
+    ...(isObject(first) && { first_divergence: without(first, ...laterInFirst) }),
     ...(isObject(reproduce) && { reproduce: without(reproduce, "command") }),
     // Only reports on dumps had one.
     ...("alignment" in rest && {

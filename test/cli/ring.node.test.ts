@@ -42,7 +42,8 @@ test("an exam runs its first suite, and a wrong program is diagnosed", async () 
     "R1",
   ]);
   expect(stdout).toContain("ring/R1");
-  expect(code).toBe(2);
+  expect(stdout).toContain("value-kept");
+  expect(code).toBe(1);
 });
 
 test("the page shows its run", async () => {

@@ -15,7 +15,7 @@ import { MisreadCluster } from "../../src/labs/kv/misread_cluster.ts";
 import { resolve as resolveKv } from "../../src/labs/kv/parameters.ts";
 import { protocolBugs } from "../../src/labs/kv/protocol_bugs.ts";
 import type { Replica } from "../../src/labs/kv/replica.ts";
-import { RIGHT as KV } from "../../src/labs/kv/rules.ts";
+import { RIGHT as KV, RULES_OF_RUN } from "../../src/labs/kv/rules.ts";
 import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
 import { rulesWith } from "../../src/labs/parts/bug.ts";
 import { Cluster as PaxosCluster } from "../../src/labs/paxos/cluster.ts";
@@ -132,8 +132,14 @@ test.each(Object.keys(RIGHT))("the simulation for misreadings of %s is right wit
   }
 });
 
+/** The other bugs are applied around a cluster, whichever kind it is. */
+function isBugOfCluster({ id }) {
+  const rules = rulesWith(KV, protocolBugs, [{ bug: id, variant: 0 }]);
+  return Object.keys(RULES_OF_RUN).every((name) => rules[name] === KV[name]);
+}
+
 const KV_BUGS = findLab("kv")
-  .bugs.filter(({ kind }) => kind === "protocol")
+  .bugs.filter((bug) => bug.kind === "protocol" && isBugOfCluster(bug))
   .flatMap(({ id, variants }) => Array.from({ length: variants }, (_, variant) => [id, variant]));
 
 test.each(KV_BUGS)(

@@ -99,6 +99,8 @@ export function shiftOfAlignment(
   if (root.kind !== "inserted" && root.kind !== "removed") return null;
   // If a dump can be read, its lengths and counts account for the bytes.
   if (dumps.comparison.verdict !== "mismatch" || isReadable(dumps.map, dumps.actual)) return null;
+  // The few bytes of a dump that lacks most of them fit somewhere by chance.
+  if (2 * dumps.actual.length < dumps.expected.length) return null;
   const growth = root.actual_size - root.expected_size;
   const alike = alignment.edits.filter(
     (edit) => edit.site.kind === site.kind && edit.actual.length - edit.expected.length === growth,

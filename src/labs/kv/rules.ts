@@ -40,7 +40,7 @@ export interface Rules {
 }
 
 /** The rules that the run applies around the cluster. */
-const RULES_OF_RUN = { callsPropose: true, healCopiesLog: true, delRemovesKey: true };
+export const RULES_OF_RUN = { callsPropose: true, healCopiesLog: true, delRemovesKey: true };
 
 export const RIGHT: Rules = {
   firstMultiplierLow: FIRST_MULTIPLIER_LOW,

@@ -11,7 +11,7 @@ function faultOf(scenario: Scenario, options: RunOptions = {}): FoundationFault 
   const text = [...listedEvents(scenario, { from: 0, until: scenario.steps }, { options })].join(
     "",
   );
-  for (const line of text.trimEnd().split("\n")) watch?.take(JSON.parse(line) as EventRecord);
+  for (const line of text.split("\n").slice(0, -1)) watch?.take(JSON.parse(line) as EventRecord);
   return watch?.fault() ?? null;
 }
 
