@@ -6,6 +6,7 @@ import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { SCHEMA_VERSION, versionsOf } from "../../labs/version.ts";
 import { contractOf } from "../../report/contract.ts";
+import { answerSeenInDump } from "../../report/exam/advice.ts";
 import type { ExplainAnswer, ExplainReport } from "../../report/explain/explain_schema.ts";
 import type { Interruption } from "../interruption.ts";
 import { type Asking, type ExplainOracle, explainOracleOf } from "../oracles/explain_oracle.ts";
@@ -136,6 +137,8 @@ export class Explaining {
       message,
     }));
     const hasOtherHash = facts.contract.broken.some(({ id }) => id === "dump");
+    const isOpen = answer.explanations.length === 0 && !faults[0]?.is_foundation;
+    const ofDump = isOpen ? await this.diagnoseDump(observer, lacks) : {};
     const refused = observer.trouble
       .filter((one) => one.trouble.kind === "refused")
       .map((one) => one.scenario);
@@ -145,7 +148,7 @@ export class Explaining {
     return {
       ...facts,
       ...findRefusedFlags(lab, refused, accepted),
-      ...(hasOtherHash && (await this.diagnoseDump(contractScenario(lab), lacks))),
+      ...((hasOtherHash || answerSeenInDump(ofDump.dump) !== null) && ofDump),
       is_ended,
       spent_budget: is_ended && !interruption.isOver ? this.input.seconds : null,
       trouble,
@@ -188,26 +191,24 @@ export class Explaining {
   private async lookAtRandomRuns(observer: ProgramObserver, lacks: readonly string[]) {
     const { lab, examination, interruption } = this.input;
     await observer.observe([contractScenario(lab)], 1);
-    const all = observer.observations
-      .filter(isWrongBySuite)
-      .toSorted((a, b) => a.scenario.steps - b.scenario.steps);
-    const wrong = all
+    const wrong = wrongObservations(observer)
       .slice(0, REPEATED)
       .flatMap(({ scenario }) => observer.wholeOf(scenario) ?? []);
     const faults = new Faults(examination, lacks);
     const mayGoOn = (): boolean => !interruption.isOver;
     await faults.look(wrong.map(wrongRunOf), { jobs: 1, mayGoOn });
-    // A short dump may look like that of another bug by chance.
-    const dump = await this.diagnoseDump(all.at(-1)?.scenario, lacks);
+    const dump = await this.diagnoseDump(observer, lacks);
     return { is_ended: false, trouble: [], ...NOTHING, faults: [...faults.known], ...dump };
   }
 
-  /** Diagnoses a wrong dump as an exam does, for a program whose hashes can't lead to the cause. */
+  /** Diagnoses a wrong dump as an exam does, for a program whose hashes don't lead to the cause. */
   private async diagnoseDump(
-    scenario: Scenario | undefined,
+    observer: ProgramObserver,
     lacks: readonly string[],
   ): Promise<Partial<Pick<ExplainReport, "dump" | "lacks">>> {
     const { lab, examination, interruption } = this.input;
+    // A short dump may look like that of another bug by chance.
+    const scenario = wrongObservations(observer).at(-1)?.scenario;
     if (scenario === undefined || interruption.isOver) return {};
     const { report, dump_fault } = await examineAndDiagnose(examination, {
       name: lab.id,
@@ -426,6 +427,13 @@ export class Explaining {
     }
     if (found !== original) await this.lookForFaults(observer, [found.scenario]);
   }
+}
+
+/** The wrong runs in the suites, the shortest first. */
+function wrongObservations({ observations }: ProgramObserver): Observation[] {
+  return observations
+    .filter(isWrongBySuite)
+    .toSorted((a, b) => a.scenario.steps - b.scenario.steps);
 }
 
 /** Whether the program printed the right events, or none. */

@@ -212,9 +212,9 @@ function shapeInWords(shape: DifferenceShape): Omit<FindingWords, "kind"> & Part
       const { scenario, flag, parameter, expected, actual } = shape;
       const things = actual === 1 ? parameter.replace(/s$/, "") : parameter;
       return {
-        title: "A dump of another scenario, with a bug",
+        title: `The program misreads ${flag}, or ran another scenario`,
         explanation: `${actual} ${things}, but ${scenario ?? "this scenario"} has ${flag} ${expected}: is this another scenario's dump?`,
-        fix: `Name the scenario that the program ran, or run the program with ${flag} ${expected}.`,
+        fix: `Name the scenario that the program ran, or check that it reads ${flag} ${expected}.`,
       };
     }
     case "whole-kind":

@@ -1,5 +1,5 @@
 import { listed } from "../../labs/parts/narration.ts";
-import { type Answer, answerOf, isExplained, isOfWriting } from "../answer.ts";
+import { type Answer, answerOf, isOfWriting } from "../answer.ts";
 import { examineAll } from "../next_step.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
@@ -43,12 +43,21 @@ export function refusedFlagsBlocks(flags: readonly string[] = [], who = "your pr
 }
 
 /**
- * What a dump says about why its program is random, such as an unsorted map; null if nothing. A simulated bug is no such cause, even
- * if it gives this dump: it would give the same one in every run.
+ * The cause that a dump's bytes show without a simulation, such as unsorted keys or a misread flag; null if there is none. It holds
+ * even if the program is random, or no simulated bug gives all its output.
  */
-export function answerOfRandomDump(report: Report | null = null): Answer | null {
-  const answer = report && answerOf(report);
-  return answer && isOfWriting(answer) && !isExplained(answer) ? answer : null;
+export function answerSeenInDump(report: Report | null = null): Answer | null {
+  if (report === null) return null;
+  const answer = answerOf(report);
+  const [first] = answer.causes;
+  if (first?.findings[0]?.certainty !== "likely") return null;
+  const seen = { ...answer, causes: [first] };
+  return isOfWriting(seen) || first.id === "other-parameter" ? seen : null;
+}
+
+/** Puts the cause that a dump shows before the partial causes of a search. The first wrong event then only follows from it. */
+export function withDumpCause(found: Answer, ofDump: Answer | null): Answer {
+  return ofDump === null ? found : { ...ofDump, causes: [...ofDump.causes, ...found.causes] };
 }
 
 /** The next step for a random program whose dumps don't show the cause. */
