@@ -244,7 +244,10 @@ function spellingInWords(difference: Difference, subject: string): string {
 function orderInWords(difference: Difference, isWhole: boolean): string {
   const { path, order } = difference;
   const { of = "elements", count = 0 } = order ?? {};
-  if (difference.count > 1) return `${of} are in another order in ${whereInWords(difference)[1]}`;
+  const keys = describeFirstKeys(difference);
+  if (difference.count > 1) {
+    return `${of} are in another order in ${whereInWords(difference)[1]}${keys}`;
+  }
   if (isAllLines(path)) {
     const lines = isWhole ? `the file has the same ${plural(count, "line")}` : "the lines are";
     const from = order?.firstLine === undefined ? "" : `, from line ${order.firstLine} on`;
@@ -252,7 +255,16 @@ function orderInWords(difference: Difference, isWhole: boolean): string {
   }
   const place = placeInWords(path);
   const same = `${place} has the same ${plural(count, of.slice(0, -1), of)}`;
-  return `${isWhole ? same : `the ${of} of ${place} are`} in another order`;
+  return `${isWhole ? same : `the ${of} of ${place} are`} in another order${keys}`;
+}
+
+/** The first two members that are out of order, as the actual file has them. They often show how each program sorts. */
+function describeFirstKeys({ order, path, count }: Difference): string {
+  if (order?.of !== "members") return "";
+  const [expected, actual] = order.parting;
+  const [early, late] = toldApart(partsThatDiffer(actual.text, expected.text, SHOWN_CHARACTERS));
+  const where = count > 1 ? `in ${placeInWords(path)}, ` : "";
+  return `: ${where}${late} should come before ${early}`;
 }
 
 /** The member within its element, and in how many elements it is: `hp`, `all 62 lines`. The member is empty for the element itself. */

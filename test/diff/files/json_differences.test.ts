@@ -44,7 +44,10 @@ test.each([
   [
     "members in another order",
     text.replace('"id":3,"hp":2', '"hp":2,"id":3'),
-    ["the values are the same, but the members of units[1] are in another order", ORDER_NOTE],
+    [
+      'the values are the same, but the members of units[1] are in another order: "id" should come before "hp"',
+      ORDER_NOTE,
+    ],
   ],
   [
     "elements in another order",
@@ -103,14 +106,14 @@ test.each([
 test("a wrong value comes before the order of members, and the advice is given once", async () => {
   expect(await told('{"v":1,"a":{"y":1,"x":2}}', '{"a":{"x":2,"y":1},"v":2}')).toEqual([
     "v is 2, expected 1",
-    `besides   the members of the file are in another order${MAP}`,
-    "a has the same 2 members in another order",
+    `besides   the members of the file are in another order: "v" should come before "a"${MAP}`,
+    'a has the same 2 members in another order: "y" should come before "x"',
   ]);
 });
 
 test("if only the order of members differs, the verdict says that the values are the same", async () => {
   expect(await told(STEPS, STEPS.replace(/("pc":.),("gas":"...")/g, "$2,$1"))).toEqual([
-    "the values are the same, but members are in another order in all 3 lines",
+    'the values are the same, but members are in another order in all 3 lines: in line[1], "pc" should come before "gas"',
     ORDER_NOTE,
   ]);
 });
@@ -295,7 +298,7 @@ describe("another spelling of the same value", () => {
 
   test("is ignored in names too, and apart from the order of members", async () => {
     expect(await told('{"<":1,"b":2}', String.raw`{"b":2,"\u003c":1}`, IGNORED)).toEqual([
-      "the values are the same, but the members of the file are in another order",
+      'the values are the same, but the members of the file are in another order: "<" should come before "b"',
       "ignored   value spelling differs (--ignore)",
       ORDER_NOTE,
     ]);
