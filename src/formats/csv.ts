@@ -7,7 +7,7 @@ import type { Format, Reading } from "./format.ts";
 import { closingQuote, type Dialect, dialectOf, readRow } from "./lines/rows.ts";
 import { LINE_ENDS, LINE_FEED, RETURN, TextValues, textEnd } from "./lines/text_value.ts";
 import { ANY, type Path } from "./path.ts";
-import { type Rule, Selection, VALUE_SPELLING } from "./selection.ts";
+import { type Rule, VALUE_SPELLING } from "./selection.ts";
 import type { About, Piece, Shape, Spelled, Tree, ValueSink } from "./tree.ts";
 
 const QUOTE = 0x22;
@@ -45,9 +45,7 @@ export const CSV: Format = {
       ...rule,
       path: pathOf(rule, [...ours.columns, ...columns]),
     });
-    const { ignored, only, tolerance } = selection;
-    const chosen = new Selection(ignored.map(inTable), only.map(inTable), tolerance);
-    return { trees, selection: chosen, shownPath };
+    return { trees, selection: selection.mapRules(inTable), shownPath };
   },
 };
 

@@ -44,6 +44,21 @@ export class Selection {
     this.root = scopeOf(begun(ignored), begun(only), only.length > 0);
   }
 
+  /** The same selection with other rules. Formats use it, so that no other option gets lost on its way to the differ. */
+  withRules(ignored: readonly Rule[], only: readonly Rule[]): Selection {
+    return new Selection(ignored, only, this.tolerance);
+  }
+
+  /** The same selection with each rule as a format understands it. */
+  mapRules(map: (rule: Rule) => Rule | Rule[]): Selection {
+    return this.withRules(this.ignored.flatMap(map), this.only.flatMap(map));
+  }
+
+  /** Whether no option was given, so that only equal bytes match. */
+  get isEmpty(): boolean {
+    return this.ignored.length + this.only.length === 0 && this.tolerance === null;
+  }
+
   /** Whether a form such as "line ends" may differ. */
   ignoresForm(form: string): boolean {
     return this.ignored.some(({ text }) => text === form);

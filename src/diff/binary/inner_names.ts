@@ -7,7 +7,7 @@ import {
   type Reached,
   type Rule,
   type Scope,
-  Selection,
+  type Selection,
 } from "../../formats/selection.ts";
 import { NONE } from "../../formats/tree.ts";
 import { FORMS, type NamedParts, selectionOf } from "../files/format_diff.ts";
@@ -27,7 +27,6 @@ export function wrappedIn(trees: readonly BinaryTree[]): "file" | "entries" | nu
 
 /** A name that a wrapper doesn't have belongs to its content. In a list, a name stands for that member of all elements. */
 export function selectionIn(trees: readonly BinaryTree[], parts: NamedParts): Selection {
-  const { ignored, only, tolerance } = selectionOf(parts);
   const wrapped = wrappedIn(trees);
   const areLists = trees.every((tree) => tree.shape(tree.root) === "list");
   const placed = (rule: Rule): Rule => {
@@ -45,7 +44,7 @@ export function selectionIn(trees: readonly BinaryTree[], parts: NamedParts): Se
     const each = wrapped === "entries" && name !== null ? [ANY] : [];
     return isOwn ? rule : { ...rule, path: [{ name: CONTENT }, ...each, ...rule.path] };
   };
-  return new Selection(ignored.map(placed), only.map(placed), tolerance);
+  return selectionOf(parts).mapRules(placed);
 }
 
 /** `README` is short for `[name="README"]`, unless entries have a member of that name. */

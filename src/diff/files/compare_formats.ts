@@ -41,7 +41,7 @@ export async function compareFormats(
   parts: NamedParts,
   pace: Pace | undefined,
 ): Promise<FormatDiff | null> {
-  const { fields, only = [], tolerance, listed, start } = parts;
+  const { fields, listed, start } = parts;
   const { contents } = kind;
   const pieces = pace?.pieces ?? new Pieces();
   const both = [contents[0].bytes, contents[1].bytes] as const;
@@ -75,8 +75,7 @@ export async function compareFormats(
     ...(pass.diff.isGivenUp ? [{ why: "given-up" } as const] : []),
   ];
   // Without options, white space in JSON counts too.
-  const hasOptions = fields.length + only.length > 0 || tolerance !== undefined;
-  const isSame = pass.diff.isSame && hasOptions && !hasOtherEncoding;
+  const isSame = pass.diff.isSame && !selection.isEmpty && !hasOtherEncoding;
   const isOfFiles = row === TEXT_ROW && both.every(({ length }, i) => length === files[i]?.length);
   const lines = isOfFiles ? pass : isSame ? null : await linesOf(files, contents, pieces, pace);
   return {

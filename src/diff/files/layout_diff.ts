@@ -5,7 +5,6 @@ import { IS_NOTHING } from "../../formats/kaitai/layout/field_kinds.ts";
 import { LayoutTree } from "../../formats/kaitai/layout_tree.ts";
 import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { areComparable, haveSameBytes } from "../../formats/kaitai/walk/same_fields.ts";
-import { Selection } from "../../formats/selection.ts";
 import { NONE } from "../../formats/tree.ts";
 import { partOf, type Step } from "../align/field_paths.ts";
 import {
@@ -65,11 +64,12 @@ class LayoutDiff {
     // A server has no memory to search long lists for other explanations.
     const isServed = ours.fields.kinds.layout.most_steps !== undefined;
     // The kinds of the fields already say what the selection leaves out.
-    const { only, tolerance } = ours.fields.kinds.selection;
-    const work = diff(ours, theirs, new Selection([], [], tolerance), {
+    const { selection } = ours.fields.kinds;
+    const work = diff(ours, theirs, selection.withRules([], []), {
       listed: 0,
       each: (one) => this.take(one),
-      isByIndex: isInOrder || only.some(({ path }) => path?.some((step) => "index" in step)),
+      isByIndex:
+        isInOrder || selection.only.some(({ path }) => path?.some((step) => "index" in step)),
       // Each structure may be in a list.
       mostDepth: 2 * LIMITS.layout_levels + 3,
       ...(isServed && { mostPaired: LIMITS.waiting_elements }),

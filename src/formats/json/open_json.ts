@@ -1,5 +1,5 @@
 import type { Format } from "../format.ts";
-import { memberOf, type Rule, Selection, VALUE_SPELLING } from "../selection.ts";
+import { memberOf, type Rule, type Selection, VALUE_SPELLING } from "../selection.ts";
 import { NONE } from "../tree.ts";
 import { type BrokenJson, jsonFault } from "./json_fault.ts";
 import { JsonScan } from "./json_scan.ts";
@@ -33,10 +33,10 @@ export const JSON_FORMAT: Format = {
   },
 };
 
-function inOneStep({ ignored, only, tolerance }: Selection): Selection {
+function inOneStep(selection: Selection): Selection {
   const inFile = (rule: Rule) =>
     isInFirstLine(rule) ? { ...rule, path: rule.path?.slice(2) ?? null } : rule;
-  return new Selection(ignored.map(inFile), only.map(inFile), tolerance);
+  return selection.mapRules(inFile);
 }
 
 /** A trace of one step looks like a plain file. There, `line[].x` means its `x`. */

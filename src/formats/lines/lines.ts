@@ -2,7 +2,6 @@ import { firstOf } from "../../base/search.ts";
 import { countLines } from "../../base/text/given_text.ts";
 import type { Work } from "../../base/work.ts";
 import type { Format, Reading } from "../format.ts";
-import { Selection } from "../selection.ts";
 import type { About, Piece, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
 import { LINE_ENDS, LINE_FEED, TextValues, textEnd } from "./text_value.ts";
 
@@ -16,12 +15,12 @@ const SHORT_LINE = 128;
 /** Any text, as the list `line`. Only a certain line can be ignored, and nothing can be chosen. */
 export const LINES: Format = {
   *open([one, other], reading) {
-    const { ignored, tolerance } = reading.selection;
-    const rules = ignored.map((rule) =>
+    const { selection } = reading;
+    const rules = selection.ignored.map((rule) =>
       /^line\[\d+\]$/.test(rule.text) ? rule : { ...rule, path: null },
     );
     const trees = [yield* treeOf(one, reading), yield* treeOf(other, reading)] as const;
-    return { trees, selection: new Selection(rules, [], tolerance) };
+    return { trees, selection: selection.withRules(rules, []) };
   },
 };
 

@@ -157,7 +157,7 @@ export class FieldKinds {
     this.hasValues = ![...ignored, ...only].some((rule) => isInValue(layout, rule));
     this.main = this.add(null, null, layout.main, null, false);
     // An element's key is only known after it was read. Until then, every element may be compared.
-    this.main.scope = new Selection(
+    this.main.scope = selection.withRules(
       ignored.filter(({ path }) => !path?.some(isCertainElement)),
       only.map(({ text, path }) => ({ text, path: path && kindOf(path) })),
     ).root;

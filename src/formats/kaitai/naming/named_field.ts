@@ -1,6 +1,6 @@
 import { didYouMean } from "../../../base/text/near_names.ts";
 import { kindOf, type Path, pathText, readPath, type Step } from "../../path.ts";
-import { type Rule, Selection } from "../../selection.ts";
+import type { Rule, Selection } from "../../selection.ts";
 import type { FieldType, LayoutField, LayoutType } from "../layout/field_type.ts";
 import type { LayoutNames } from "../layout/layout_names.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
@@ -34,7 +34,8 @@ function keyPath(path: Path, i: number, key: string): Path {
 }
 
 /** The selection, with the keys of the elements around what `--only` chooses: they say which elements belong together. */
-export function withKeys(layout: LayoutFile, { ignored, only, tolerance }: Selection): Selection {
+export function withKeys(layout: LayoutFile, selection: Selection): Selection {
+  const { ignored, only } = selection;
   const keys = only.flatMap(({ text, path }) =>
     (fieldsAlong(layout, path ?? []) ?? []).flatMap(({ path: way, field }) => {
       const step = way.at(-1) as Step;
@@ -42,7 +43,7 @@ export function withKeys(layout: LayoutFile, { ignored, only, tolerance }: Selec
       return names.flatMap((name) => (name === null ? [] : { text, path: [...way, { name }] }));
     }),
   );
-  return new Selection(ignored, [...only, ...keys], tolerance);
+  return selection.withRules(ignored, [...only, ...keys]);
 }
 
 /** Whether a rule names a field inside a structure that stands for one value: `length.groups[0].bits`. */
