@@ -4,9 +4,10 @@ import { countLines } from "../base/text/given_text.ts";
 import type { Work } from "../base/work.ts";
 import { writeDecimal } from "./decimal.ts";
 import type { Format, Reading } from "./format.ts";
-import { closingQuote, type Dialect, dialectOf, readRow } from "./lines/rows.ts";
+import { type Dialect, dialectOf, numberedColumn } from "./lines/dialect.ts";
+import { closingQuote, readRow } from "./lines/rows.ts";
 import { LINE_ENDS, LINE_FEED, RETURN, TextValues, textEnd } from "./lines/text_value.ts";
-import { ANY, type Path } from "./path.ts";
+import { ANY, type Path, type Step } from "./path.ts";
 import { type Rule, VALUE_SPELLING } from "./selection.ts";
 import type { About, Piece, Shape, Spelled, Tree, ValueSink } from "./tree.ts";
 
@@ -27,11 +28,16 @@ const CELL: About = {};
  */
 export const CSV: Format = {
   *open([one, other], reading) {
-    const { selection, isNamed, linesBefore } = reading;
-    const [ours, theirs] = [dialectOf(one), dialectOf(other)];
+    const { selection, isNamed, linesBefore, fileNames } = reading;
+    const [ours, theirs] = withCommonHeader(
+      dialectOf(one, fileNames?.[0]),
+      dialectOf(other, fileNames?.[1]),
+    );
     const hasColumns = [ours, theirs].every(({ columns }) => columns.length > 1);
     // A part of a file lacks the header.
     if (linesBefore !== undefined || !(hasColumns || isNamed)) return { trees: null, selection };
+    const ambiguous = [ours, theirs].find((one) => one.fittingSeparators.length > 1);
+    if (ambiguous) return { trees: null, selection, separators: ambiguous.fittingSeparators };
     // A header that may differ doesn't rename the columns.
     const isLikeOurs =
       ours.columns.length === theirs.columns.length &&
@@ -43,11 +49,41 @@ export const CSV: Format = {
     ] as const;
     const inTable = (rule: Rule) => ({
       ...rule,
-      path: pathOf(rule, [...ours.columns, ...columns]),
+      path:
+        pathOf(rule, [...ours.columns, ...columns])?.map((step) =>
+          resolveColumnNumber(step, ours.columns, columns),
+        ) ?? null,
     });
     return { trees, selection: selection.mapRules(inTable), shownPath };
   },
 };
+
+/** First rows with numbers may be data, so their cells that differ name no columns. */
+function withCommonHeader(expected: Dialect, actual: Dialect): [Dialect, Dialect] {
+  const isDoubtful =
+    (expected.hasNumbersInHeader || actual.hasNumbersInHeader) &&
+    expected.width === actual.width &&
+    `${expected.columns.toSorted()}` !== `${actual.columns.toSorted()}`;
+  if (!isDoubtful) return [expected, actual];
+  const columns = expected.columns.map((name, i) =>
+    name === actual.columns[i] ? name : numberedColumn(i),
+  );
+  return [
+    { ...expected, columns },
+    { ...actual, columns },
+  ];
+}
+
+/** A header is a guess, so `column2` also means the second column if that has a name of its own, the same in both files. */
+function resolveColumnNumber(step: Step, ...headers: (readonly string[])[]): Step {
+  const given = "name" in step ? step.name : "key" in step ? step.key : "";
+  const index = headers[0]?.findIndex((_, i) => numberedColumn(i) === given) ?? -1;
+  const name = headers[0]?.[index];
+  if (name === undefined || headers.flat().includes(given)) return step;
+  if (headers.some((all) => all.indexOf(name) !== index || all.includes(name, index + 1)))
+    return step;
+  return "key" in step ? { ...step, key: name } : { name };
+}
 
 /** A column goes by its name, whatever characters that has. A row is `line[3]`, or `[id=7]`. */
 function pathOf({ text, path }: Rule, columns: readonly string[]): Path | null {
@@ -66,11 +102,11 @@ function* treeOf(bytes: Uint8Array, dialect: Dialect, { masks, pieces }: Reading
   const [starts, lines, widths] = [new GrowingRow(), new GrowingRow(), new GrowingRow()];
   const edges: number[] = [];
   for (let at = 0, line = 1; at < bytes.length; ) {
-    const end = readRow(bytes, at, dialect.separator, edges);
+    const end = readRow(bytes, at, dialect, edges);
     starts.push(at);
     lines.push(line);
     widths.push(edges.length / 2);
-    line += countLines(bytes, at, end);
+    line += countLines(bytes, at, end) + Number(bytes[end - 1] === RETURN);
     if (pieces.isFull(1 + ((end - at) >>> 5))) yield;
     at = end;
   }
@@ -93,17 +129,17 @@ class CsvTree implements Tree {
   readonly root = LIST;
   readonly fault = null;
   private readonly columns: readonly string[];
-  private readonly separator: number;
+  private readonly dialect: Dialect;
   private readonly rows: Rows;
   private readonly values: TextValues;
   /** The row that was read last, and where each of its cells starts and ends. */
   private row = -1;
   private readonly edges: number[] = [];
 
-  constructor(bytes: Uint8Array, { separator, columns }: Dialect, rows: Rows, values: TextValues) {
+  constructor(bytes: Uint8Array, dialect: Dialect, rows: Rows, values: TextValues) {
     this.bytes = bytes;
-    this.separator = separator;
-    this.columns = columns;
+    this.dialect = dialect;
+    this.columns = dialect.columns;
     this.rows = rows;
     this.values = values;
   }
@@ -153,7 +189,13 @@ class CsvTree implements Tree {
 
   show(node: number, from = 0): string {
     const start = this.start(node);
-    const bytes = this.bytes.subarray(start, textEnd(this.bytes, start, this.end(node)));
+    const end = this.end(node);
+    const hasLoneReturn =
+      node < 0 && this.dialect.lineEnd === RETURN && this.bytes[end - 1] === RETURN;
+    const bytes = this.bytes.subarray(
+      start,
+      hasLoneReturn ? end - 1 : textEnd(this.bytes, start, end),
+    );
     const text = node < 0 ? bytes : unquoted(bytes);
     const plain = node >= 0 && text.length <= LONGEST_NUMBER ? excerpt(text) : "";
     return /^-?\d[\d.]*(e[-+]?\d+)?$/i.test(plain) ? plain : this.values.show(text, from);
@@ -165,7 +207,9 @@ class CsvTree implements Tree {
       tree.bytes.subarray(start, end),
     ) as [Uint8Array, Uint8Array];
     if (piece === "gap") {
-      const isEnd = [one, other].every((gap) => textEnd(gap, 0, gap.length) === 0);
+      const isEnd = [one, other].every((gap) =>
+        gap.every((byte) => byte === RETURN || byte === LINE_FEED),
+      );
       // The first separator of a row stands for all.
       this.read(-3 - ours.node);
       return isEnd ? [LINE_ENDS] : ours.start === this.edges[1] ? [VALUE_SPELLING] : [];
@@ -192,7 +236,7 @@ class CsvTree implements Tree {
 
   /** How cells are quoted and separated. */
   private marksOf(node: number): string {
-    const separator = String.fromCharCode(this.separator);
+    const separator = String.fromCharCode(this.dialect.separator);
     return this.cellsOf(node)
       .map((cell) => (unquoted(cell) === cell ? "plain" : "quoted"))
       .join(separator);
@@ -223,7 +267,7 @@ class CsvTree implements Tree {
   private read(row: number): void {
     if (row === this.row) return;
     this.row = row;
-    readRow(this.bytes, this.rows.starts[row] as number, this.separator, this.edges);
+    readRow(this.bytes, this.rows.starts[row] as number, this.dialect, this.edges);
   }
 }
 
@@ -239,11 +283,11 @@ function unquoted(cell: Uint8Array): Uint8Array {
   return text.subarray(0, size);
 }
 
-/** The size of each line end in some bytes. */
+/** A digit for each line end in some bytes, by its kind. */
 function endsOf(bytes: Uint8Array): string {
   let ends = "";
   for (let at = bytes.indexOf(LINE_FEED); at >= 0; at = bytes.indexOf(LINE_FEED, at + 1)) {
     ends += bytes[at - 1] === RETURN ? 2 : 1;
   }
-  return ends;
+  return bytes.at(-1) === RETURN ? `${ends}0` : ends;
 }

@@ -18,6 +18,7 @@ export interface Reading {
   readonly linesBefore?: number | undefined;
   /** Whether the user has named the format, so that no doubt counts. */
   readonly isNamed?: boolean;
+  readonly fileNames?: readonly string[] | undefined;
   readonly pieces: Pieces;
 }
 
@@ -35,4 +36,6 @@ export interface Opened {
   /** Whether some lines among those of JSON are plain text. */
   readonly hasText?: boolean;
   readonly isTooDeep?: boolean;
+  /** These separators fit a table equally well, so it wasn't read. */
+  readonly separators?: readonly string[];
 }

@@ -2,7 +2,7 @@ import { hex } from "../base/hex.ts";
 import type { BinaryFormat } from "./binary/binary_format.ts";
 import { type Contents, contentsOf } from "./contents.ts";
 import type { Format } from "./format.ts";
-import { dialectOf } from "./lines/rows.ts";
+import { dialectOf } from "./lines/dialect.ts";
 
 /** A format of text, which it gets as UTF-8 without a byte order mark. A reader only loads for files that may be of it. */
 export interface FormatRow {
@@ -10,8 +10,10 @@ export interface FormatRow {
   readonly name: string;
   /** Whether it knows lines: then `timestamps` and `pid=` name parts of them, and the first divergence is a line. */
   readonly hasLines: boolean;
+  /** The endings of file names that promise it. */
+  readonly endings?: RegExp;
   /** A quick look at one file. If either file passes, the reader decides. */
-  mayBe(bytes: Uint8Array, fileName: string): boolean;
+  mayBe(bytes: Uint8Array): boolean;
   load(): Promise<Format>;
 }
 
@@ -23,7 +25,7 @@ export const TEXT_ROW: FormatRow = {
   load: () => import("./lines/lines.ts").then(({ LINES }) => LINES),
 };
 
-/** Two texts have the first of these formats that reads both. */
+/** Two texts have the first of these formats that reads both, unless their names promise another. */
 export const FORMATS: readonly FormatRow[] = [
   {
     name: "json",
@@ -34,7 +36,8 @@ export const FORMATS: readonly FormatRow[] = [
   {
     name: "csv",
     hasLines: true,
-    mayBe: (bytes, fileName) => /\.[ct]sv$/i.test(fileName) || dialectOf(bytes).isEvident,
+    endings: /\.[ct]sv$/i,
+    mayBe: (bytes) => dialectOf(bytes).isEvident,
     load: () => import("./csv.ts").then(({ CSV }) => CSV),
   },
   TEXT_ROW,
@@ -50,7 +53,9 @@ export interface BinaryRow {
   readonly endings?: RegExp;
   /** Files that begin so are parsed on trial. */
   readonly trial?: RegExp;
-  /** Its magic also counts in a text. */
+  /** Ordinary texts may begin with its magic. */
+  readonly hasWeakMagic?: true;
+  /** Its files are text. */
   readonly isText?: true;
   /** In files with its magic, `--as` with another binary format means their content. */
   readonly isWrapper?: true;
@@ -114,6 +119,7 @@ export const BINARY_FORMATS: readonly BinaryRow[] = [
   {
     name: "zlib",
     magic: /^78(01|5e|9c|da)/,
+    hasWeakMagic: true,
     endings: /\.(zz|zlib)$/i,
     load: () => import("./binary/gzip.ts").then(({ ZLIB }) => ZLIB),
   },
@@ -139,7 +145,7 @@ export interface Kind {
   readonly binary: readonly Candidate[];
 }
 
-/** Decides by the files' bytes and names, unless the user has named a format `as`. */
+/** The user's `as` decides first, then the files' magic, their names and at last their contents. */
 export function kindOfFiles(
   files: readonly [Uint8Array, Uint8Array],
   { as, fileNames }: { readonly as?: string | undefined; readonly fileNames?: readonly string[] },
@@ -148,13 +154,24 @@ export function kindOfFiles(
   const contents = contentsOf(files, as === undefined ? undefined : named !== undefined);
   const fits = (row: FormatRow) =>
     as === undefined || row === TEXT_ROW
-      ? contents.some(({ bytes }, i) => row.mayBe(bytes, fileNames?.[i] ?? ""))
+      ? contents.some(({ bytes }) => row.mayBe(bytes))
       : row === named;
   const areTexts = contents[0].encoding !== null;
   function* rows() {
-    for (const row of FORMATS) if (areTexts && fits(row)) yield row;
+    if (!areTexts) return;
+    const promised = FORMATS.filter((row) => as === undefined && isPromised(row, fileNames ?? []));
+    yield* promised;
+    for (const row of FORMATS) if (!promised.includes(row) && fits(row)) yield row;
   }
   return { contents, rows, binary: candidatesFor(files, as, fileNames ?? [], areTexts) };
+}
+
+/** Whether the ending of a file's name promises a format. */
+export function isPromised(
+  { endings }: FormatRow | BinaryRow,
+  fileNames: readonly string[],
+): boolean {
+  return fileNames.some((name) => endings?.test(name));
 }
 
 /** A magic stands within so many bytes. */
@@ -175,8 +192,8 @@ function candidatesFor(
   const by = (sign: Sign, fits: (row: BinaryRow) => boolean) =>
     BINARY_FORMATS.filter(fits).map((row) => ({ row, sign }));
   return [
-    ...by("magic", ({ magic, isText }) => (isText || !areTexts) && allFit(magic)),
-    ...by("name", ({ endings }) => !areTexts && fileNames.some((name) => endings?.test(name))),
+    ...by("magic", ({ magic, hasWeakMagic }) => !(hasWeakMagic && areTexts) && allFit(magic)),
+    ...by("name", (row) => isPromised(row, fileNames)),
     ...by("parsing", ({ trial }) => !areTexts && allFit(trial)),
   ];
 }

@@ -95,3 +95,44 @@ test("a line of very many cells is compared whole, to its last one", async () =>
     ["changed", "line[6]", expect.stringContaining("1"), expect.stringContaining("2")],
   ]);
 });
+
+test.each([
+  ["years in the header", ".csv", "land,2020,2021\nDE,1,#\n", "line[2].2021"],
+  ["years without a header", ".csv", "ann,1990\nbob,199#\n", "line[2].column2"],
+  ["a first row that may be data", ".csv", "ann,199#\nbob,3\n", "line[1].column2"],
+  ["an empty first header cell", ".csv", ",name,city\nx,ann,rome\ny,bob,a#\n", "line[3].city"],
+  ["an empty header cell", ".csv", "id,,city\nx,ann,rome\ny,bob,a#\n", "line[3].city"],
+  ["decimal commas", ".csv", "1,5;2,25\n3,#;4,75\n", "line[2].column1"],
+  ["quoted semicolons", ".csv", '1,"a;b;c"\n#,"d;e;f"\n', "line[2].column1"],
+  ["CR line ends", ".csv", 'a,b\r1,"x"\r2,#\r', "line[3].b"],
+  ["commas in TSV", ".tsv", "a,b,c\td\n1,2,3\t#\n", "line[2].d"],
+  ["plain quotes in TSV", ".tsv", 'i\tt\tn\n1\t"a\t5\n2\tx\t#\n3\t1"\t7\n', "line[3].n"],
+  ["quoted cells in TSV", ".tsv", 'i\tt\n1\t"a\tb"\n2\t"c\n#"\n', "line[3].t"],
+])("a table may have %s", async (_, ending, text, path) => {
+  const found = await differences(text.replace("#", "6"), text.replace("#", "9"), {}, ending);
+  expect(found.map((one) => one.slice(0, 2))).toEqual([["changed", path]]);
+});
+
+test("CR is a line end", async () => {
+  const expected = `Prices\n${TABLE}`;
+  const actual = expected.replaceAll("\n", "\r");
+  expect(await differences(expected, actual, {}, ".csv")).toEqual([
+    ["line ends", "line[1]", "LF", "CR", 6],
+  ]);
+  expect(await differences(expected, actual, { ignore: ["line ends"] }, ".csv")).toEqual([]);
+});
+
+test.each(["2020", "column2"])("a column of a year can be ignored as %s", async (name) => {
+  const [a, b] = [1, 2].map((value) => `land,2020\nDE,${value}\n`);
+  expect((await reportOn(a, b, { ignore: [name] }, ".csv")).verdict).toBe("match");
+});
+
+test("an ambiguous table is compared by lines, and says why", async () => {
+  const { files } = await reportOn("a,b;c\nd,e;f\n", "a,b;c\nd,e;g\n", {}, ".csv");
+  expect(files).toMatchObject({
+    format: "text",
+    notes: [
+      `compared by lines: the table's separator may be "," or ";"; a header of plain names would tell`,
+    ],
+  });
+});

@@ -6,7 +6,7 @@ import { type BinaryTree, faultOf, hexText, treesOf } from "../../formats/binary
 import { Broken, TooLarge } from "../../formats/binary/broken.ts";
 import { inflaterFor } from "../../formats/binary/inflate.ts";
 import type { Inflate, Packed } from "../../formats/binary/node_type.ts";
-import { type Candidate, kindOfFiles } from "../../formats/index.ts";
+import type { Candidate } from "../../formats/index.ts";
 import type { Path } from "../../formats/path.ts";
 import type { Selection } from "../../formats/selection.ts";
 import { NONE } from "../../formats/tree.ts";
@@ -22,6 +22,7 @@ import {
 import { compareFormats, idleNames } from "../files/compare_formats.ts";
 import type { TwoFiles } from "../files/files_findings.ts";
 import { type FormatNote, isAboutLines, type NamedParts } from "../files/format_diff.ts";
+import { recogniseFiles } from "../files/recognise_files.ts";
 import type { BinaryDiff, BinaryFindings, FileFault } from "./binary_diff.ts";
 import {
   namesInside,
@@ -194,7 +195,7 @@ class Comparison {
     addFault: (fault: FileFault) => void,
   ): Promise<Diff> {
     const { pace, depth } = this.shared;
-    const kind = kindOfFiles(files, parts);
+    const kind = await recogniseFiles(files, parts, pace);
     const text = await compareFormats(files, kind, parts, pace);
     const { binary, doubts } = isAboutLines(text, parts)
       ? { binary: null, doubts: [] }

@@ -47,7 +47,14 @@ export async function compareFormats(
   const both = [contents[0].bytes, contents[1].bytes] as const;
   const masks = fields.filter(isMaskName);
   const selection = selectionOf(parts);
-  const reading = { selection, masks, linesBefore: start?.line, isNamed: !!parts.as, pieces };
+  const reading = {
+    selection,
+    masks,
+    linesBefore: start?.line,
+    isNamed: !!parts.as,
+    fileNames: parts.fileNames,
+    pieces,
+  };
   const { read, refusals } = await firstReading(contents, kind.rows(), reading, pace);
   if (read === null) return null;
   const { row, format } = read;
@@ -72,6 +79,9 @@ export async function compareFormats(
       : []),
     ...(await paced(unappliedNames(read, reading), pace)),
     ...(refusals.some(({ isTooDeep }) => isTooDeep) ? [{ why: "too-deep" } as const] : []),
+    ...refusals.flatMap(({ separators }) =>
+      separators ? [{ why: "ambiguous-table", separators } as const] : [],
+    ),
     ...(pass.diff.isGivenUp ? [{ why: "given-up" } as const] : []),
   ];
   // Without options, white space in JSON counts too.
@@ -107,6 +117,7 @@ export async function absentNames(
   const reading = {
     selection: selectionOf(parts),
     masks: [],
+    fileNames: parts.fileNames,
     linesBefore: parts.start?.line,
     pieces,
   };

@@ -2,7 +2,6 @@ import { LIMITS } from "../../base/limits.ts";
 import { type Pace, paced } from "../../base/pace.ts";
 import { countLines } from "../../base/text/given_text.ts";
 import type { Work } from "../../base/work.ts";
-import { kindOfFiles } from "../../formats/index.ts";
 import {
   type Alignment,
   aligningBy,
@@ -18,6 +17,7 @@ import { compareFormats } from "./compare_formats.ts";
 import type { Compared, Ignoring, TwoFiles } from "./files_findings.ts";
 import { type FormatDiff, isAboutLines } from "./format_diff.ts";
 import { movedBytes } from "./moved_bytes.ts";
+import { recogniseFiles } from "./recognise_files.ts";
 import { recurringBytes } from "./recurring_bytes.ts";
 
 /** The number of bytes around the difference that a report shows. */
@@ -33,7 +33,7 @@ export async function compareRaw(
 ): Promise<Compared> {
   const ends = equalEnds(expected, given);
   const isEqual = ends.prefix === Math.max(expected.length, given.length);
-  const kind = kindOfFiles([expected, given], ignoring);
+  const kind = await recogniseFiles([expected, given], ignoring, pace);
   const areTexts = kind.contents[0].encoding !== null;
   const text = isEqual ? null : await compareFormats([expected, given], kind, ignoring, pace);
   // A part of a file has no binary format.

@@ -67,6 +67,8 @@ export type FormatNote =
   | { readonly why: "spans-break-json" }
   /** Neither file has a value of this name. `near` is the path that was probably meant. */
   | { readonly why: "not-found"; readonly name: string; readonly near: string | null }
+  /** Several separators fit a table, so it was compared line by line. */
+  | { readonly why: "ambiguous-table"; readonly separators: readonly string[] }
   /** The JSON is nested too deep, so that it was compared line by line. */
   | { readonly why: "too-deep" }
   /** Not all inserted and missing lines or elements were searched for. */

@@ -98,6 +98,7 @@ export function shownForm(
 }
 
 function endInWords(bytes: Uint8Array): string {
+  if (bytes.at(-1) === RETURN) return "CR";
   const at = bytes.lastIndexOf(LINE_FEED);
   return at < 0 ? "missing" : bytes[at - 1] === RETURN ? "CR LF" : "LF";
 }

@@ -130,6 +130,8 @@ export function noteInWords(note: FormatNote): string {
       return note.name === TIMESTAMPS
         ? `neither file has a member ${TIMESTAMPS}; in JSON, name the member with the time, such as line[].time`
         : `neither file has ${note.name}`;
+    case "ambiguous-table":
+      return `compared by lines: the table's separator may be ${note.separators.map((one) => quoted(one)).join(" or ")}; a header of plain names would tell`;
     case "too-deep":
       return "compared as text: the JSON is nested too deep to compare its values";
     case "given-up":

@@ -10,6 +10,10 @@ test.each([
   ["msgpack", "parsing", unitsBy(msgpack), ""],
   ["cbor", "magic", ["d9d9f7 01", "d9d9f7 02"], ""],
   ["cbor", "name", ["81 01", "81 02"], ".cbor"],
+  // These have no control bytes, and look like text.
+  ["cbor", "magic", ["d9d9f7 6161", "d9d9f7 6162"], ".msgpack"],
+  ["msgpack", "name", [42, 43].map((age) => msgpack({ name: "Ann", age })), ".msgpack"],
+  ["protobuf", "name", ["2841", "2842"], ".pb"],
   [undefined, undefined, ["81 01", "81 02"], ".bin"],
 ])("%s by %s", async (format, sign, files, ending) => {
   const report = await reportOn(...files, { ending });
@@ -54,4 +58,9 @@ test("later sentences have their offsets", async () => {
     "a is 2, expected 1",
     "byte 6: b is 3, expected 2",
   ]);
+});
+
+test("a binary file that looks like text has no line ends to ignore", async () => {
+  const options = { ending: ".msgpack", ignore: ["line ends"] };
+  expect(await verdictOn("41 0a", "41 0d 0a", options).catch(() => "refused")).not.toBe("match");
 });

@@ -1,0 +1,23 @@
+import type { Pace } from "../../base/pace.ts";
+import { type Kind, kindOfFiles } from "../../formats/index.ts";
+import type { TwoFiles } from "./files_findings.ts";
+import type { NamedParts } from "./format_diff.ts";
+
+/**
+ * The kind of two files. Small binary files often have no control bytes and look like text, so their magic or name comes first. If
+ * that format reads neither file, they are text after all, like a `.pb` in protobuf's text format.
+ */
+export async function recogniseFiles(
+  files: TwoFiles,
+  parts: Pick<NamedParts, "as" | "fileNames" | "start">,
+  pace?: Pace,
+): Promise<Kind> {
+  const kind = kindOfFiles(files, parts);
+  const { contents, binary } = kind;
+  const [first] = binary;
+  if (contents[0].encoding === null || !first || first.row.isText || parts.start) return kind;
+  const { recognise } = await import("../binary/recognise.ts");
+  const { read } = await recognise(files, binary, undefined, pace);
+  if (read === null) return { ...kind, binary: [] };
+  return { ...kindOfFiles(files, { as: "bytes" }), binary };
+}
