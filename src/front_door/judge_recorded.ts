@@ -2,8 +2,10 @@ import { Problem } from "../base/errors.ts";
 import type { Pace } from "../base/pace.ts";
 import type { RecordedCase } from "../diagnose/recorded/read_cases.ts";
 import { goldenFile, type RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
-import type { Ignoring } from "../diff/files/files_findings.ts";
+import type { FilesFindings, Ignoring, TwoFiles } from "../diff/files/files_findings.ts";
+import { NothingCompared } from "../diff/files/format_diff.ts";
 import { judgeFiles } from "../diff/files/judge_files.ts";
+import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import type { RightDump } from "../labs/any_lab.ts";
 import { ENGINE_VERSION, SCHEMA_VERSION, type Versions } from "../labs/version.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
@@ -28,7 +30,9 @@ export async function judgeRecorded(
   ignoring: Ignoring = { fields: [], spans: [] },
 ): Promise<Report> {
   const { layout, layout_sha256 } = lab;
-  const findings = await judgeFiles([right.dump, dump], layout, ignoring, pace);
+  // The extension of an expected file may tell the format.
+  const named = one.expected && { fileNames: [one.expected.path, one.expected.path] as const };
+  const findings = await judgeLabDumps([right.dump, dump], layout, { ...ignoring, ...named }, pace);
   const names = {
     expected: nameOfRight(one, right),
     actual: name,
@@ -43,6 +47,19 @@ export async function judgeRecorded(
     versions: recordedVersions(lab),
     reproduce,
   };
+}
+
+/** Compares two dumps of a case. If `only` chooses nothing in them, all is compared, so that a mistyped name makes no pass. */
+export function judgeLabDumps(
+  dumps: TwoFiles,
+  layout: LayoutFile | null,
+  ignoring: Ignoring,
+  pace?: Pace,
+): Promise<FilesFindings> {
+  return judgeFiles(dumps, layout, ignoring, pace).catch((error) => {
+    if (!(error instanceof NothingCompared)) throw error;
+    return judgeFiles(dumps, layout, { ...ignoring, only: [] }, pace);
+  });
 }
 
 /**
@@ -91,8 +108,8 @@ export function judgeRecordedHash(
   };
 }
 
-function nameOfRight({ name }: RecordedCase, { provenance }: RightDump): string {
-  return provenance === "recorded" ? goldenFile(name) : "the reference's dump";
+function nameOfRight({ name, expected }: RecordedCase, { provenance }: RightDump): string {
+  return provenance === "recorded" ? (expected?.path ?? goldenFile(name)) : "the reference's dump";
 }
 
 /** `saved_at may differ`: a part of a sentence about the ignored fields. */

@@ -8,6 +8,7 @@ import { filesOf } from "../../scripts/exam/examples.ts";
 import { servedFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { orchardDump, orchardFiles, writeOrchard } from "../support/orchard.ts";
+import { COPY, ENDINGS, FILES, ODD_NAME, PATTERNS, writeLab } from "./input_lab.ts";
 import {
   flip,
   program,
@@ -32,6 +33,16 @@ const PASSED = `${ALL_OK}Run SUITE=thorough next: it catches far more bugs.\n6 o
 const ECHO = script(folder, "echo.sh", `printf '<%s>' "$@"`);
 const ODD_FLAGS = String.raw`#fff $5 * "a b" 'it'\''s' '' "a\\b" "\"" \c %s é0 :x`;
 
+const COPIER = script(folder, "copy.sh", COPY);
+const ORDER = { "ok/order.in": '{"b":1,"a":2}', "ok/order.out": '{"a":2,"b":1}' };
+const inputs = writeLab(`${PATTERNS}\nignore: member order`, {
+  ...FILES,
+  ...ORDER,
+  "ok/notes.txt": "private",
+});
+const invalid = writeLab("rejected: bad/*.in", FILES, "invalid");
+const changing = writeLab("input: ok/*.in", FILES, "changing");
+
 let oracle: Oracle;
 beforeAll(async () => {
   const orchard = join(folder, "orchard");
@@ -40,7 +51,10 @@ beforeAll(async () => {
   mkdirSync(odd);
   write(odd, "cases.tsv", `--name ${ODD_FLAGS}\tquotes\n`);
   await within(["record", "--lab", odd, "--program", ECHO]);
-  oracle = await startOracle({ hasPage: false, labs: await servedFolders([orchard, odd]) });
+  oracle = await startOracle({
+    hasPage: false,
+    labs: await servedFolders([orchard, odd, inputs, invalid, changing]),
+  });
 });
 afterAll(() => oracle.stop());
 
@@ -211,3 +225,55 @@ test.each(["rust", "go", "cpp"])(
     expect(ended).toMatchObject({ code: 0, stdout: PASSED });
   },
 );
+
+test.each(["", " {input}"])(
+  "a lab's inputs and options reach the job: PROGRAM%s",
+  async (place) => {
+    expect(await job({ LAB: "suite", PROGRAM: COPIER + place })).toEqual({
+      code: 0,
+      stdout: `ok  ${Buffer.from(ODD_NAME).toString("latin1")}\nok  ok/empty\nok  ok/order\nok  bad/no\n4 of 4 passed, 0 failed, 0 not checked\n`,
+      stderr: "",
+    });
+  },
+);
+
+test("wrong rejections and acceptances fail the job", async () => {
+  const { code, stdout } = await job({ LAB: "suite", PROGRAM: "grep -q no" });
+  expect([code, stdout.match(/^FAILED/gm)?.length]).toEqual([1, 4]);
+});
+
+test.each(ENDINGS)("%s is a rejection in the job: %s", async (body, isRejection) => {
+  const { code } = await job({ LAB: "invalid", PROGRAM: script(folder, "end.sh", body) });
+  expect(code).toBe(isRejection ? 0 : 1);
+});
+
+test("a gateway's page isn't taken for an input", async () => {
+  const ORACLE = await gateway((path) => (path.includes("lab-files") ? page(200) : undefined));
+  expect((await job({ ORACLE, LAB: "invalid", PROGRAM: "false" })).stdout).toContain(
+    "UNCHECKED  bad/no",
+  );
+});
+
+test("a job that knows only flags gets no case of a lab with inputs, and no empty suite", async () => {
+  const url = `${oracle.url}/v1/labs/suite/suites/published?format=`;
+  expect((await fetch(`${url}text`)).ok).toBe(false);
+  expect(await (await fetch(`${url}job`)).text()).toMatch(/^total 4\n((accept|reject) .*\n){4}$/);
+});
+
+test("exam fetches inputs from an oracle, which keeps other files private", async () => {
+  const exam = await within(["exam", "--endpoint", oracle.url, "--lab=suite", "--program", COPIER]);
+  expect([exam.code, exam.stdout]).toEqual([0, expect.stringContaining("4 passed")]);
+  for (const path of ["ok/notes.txt", "bad/../ok/notes.txt"]) {
+    expect((await fetch(`${oracle.url}/v1/lab-files?lab=suite&path=${path}`)).status).toBe(404);
+  }
+});
+
+test("the job is told what changed in a served folder", async () => {
+  await within(["record", "--lab", changing, "--program", "cat"]);
+  const again = () => job({ LAB: "changing", PROGRAM: "cat" });
+  expect((await again()).code).toBe(0);
+  write(changing, "ok/empty.in", "full");
+  expect((await again()).stdout).toContain("ok/empty.in: the input changed");
+  write(changing, "lab.yaml", "assay: 1\ninput: none/*");
+  expect((await again()).stdout).toContain("finds no file");
+});

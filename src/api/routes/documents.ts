@@ -27,6 +27,10 @@ export const scenarioSchema = z
     title: z.string(),
     parameters: parametersSchema,
     command: z.string().describe("The command line of a program under exam"),
+    input: z
+      .string()
+      .optional()
+      .describe("The path that returns the input file, if the scenario has one"),
     sha256: sha256Schema.describe("The right hash, from the suite"),
     size_bytes: z.int(),
     digests_sha256: sha256Schema
@@ -94,6 +98,10 @@ export const labSchema = z
       .array(z.string())
       .optional()
       .describe("The layout of a recorded lab, with its imports, for GET /v1/lab-files"),
+    options: z
+      .array(z.strictObject({ name: z.string(), value: z.string() }))
+      .optional()
+      .describe("The options of the comparison in lab.yaml, if any. A file is given by its path"),
     scope: scopeSchema.describe("What a trace shows of each node after each step"),
     runbook: z.array(
       z.strictObject({
@@ -128,6 +136,10 @@ export const suiteSummarySchema = z
     title: z.string(),
     sha256: z.string().describe("SHA-256 of the suite: its scenarios and hashes"),
     scenarios: z.array(z.string()).describe("Ids"),
+    rejected: z
+      .array(z.strictObject({ id: z.string(), input: z.string() }))
+      .optional()
+      .describe("Further cases, if any: the program must reject the file at the path `input`"),
     mutation: mutationScoreSchema
       .nullable()
       .describe(

@@ -3,7 +3,13 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
 import { readDigests } from "../../diagnose/recorded/digest_list.ts";
-import { LabFileError, type ServedLab } from "../../diagnose/recorded/lab_files.ts";
+import { copyName, inputHref, queryValue } from "../../diagnose/recorded/input_cases.ts";
+import {
+  CONFIG_FILE,
+  FILE_LIST,
+  LabFileError,
+  type ServedLab,
+} from "../../diagnose/recorded/lab_files.ts";
 import { MANIFEST } from "../../diagnose/recorded/manifest.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import {
@@ -12,6 +18,7 @@ import {
   goldenDigestsOf,
   goldenFile,
   goldenOf,
+  inputFault,
   type RecordedLab,
   recordedCase,
 } from "../../diagnose/recorded/recorded_lab.ts";
@@ -20,6 +27,7 @@ import {
   judgeRecordedHash,
   recordedVersions,
 } from "../../front_door/judge_recorded.ts";
+import { labIgnoring } from "../../front_door/lab_ignoring.ts";
 import { recordedListingReport } from "../../front_door/listing_of_recorded.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import { dumpFileLine } from "../../labs/parts/dumping_line.ts";
@@ -34,6 +42,7 @@ import { find } from "./declarations.ts";
 import type { ScenarioDocument } from "./documents.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
 import {
+  commandOf,
   recordedLabDocument,
   recordedScenarios,
   recordedSuite,
@@ -62,10 +71,12 @@ export async function fileOfRecorded(
   path: string,
 ): Promise<Response> {
   const { id } = served;
-  const { cases, layout } = await usable(id, openServedLab(c, served));
+  const { cases, layout, options, hasInputs } = await usable(id, openServedLab(c, served));
   const isOfLab =
-    path === CASES ||
-    path === MANIFEST ||
+    [CASES, MANIFEST, CONFIG_FILE].includes(path) ||
+    (hasInputs && path === FILE_LIST) ||
+    cases.some(({ input, expected }) => path === input?.path || path === expected?.path) ||
+    options.proto?.some(({ name }) => path === name) ||
     cases.some(({ name }) => path === goldenFile(name) || path === goldenFile(name, "digests")) ||
     [...(layout?.files.values() ?? [])].some(({ file }) => path === file);
   const file = isOfLab ? await labFile(c, id, path) : null;
@@ -107,6 +118,7 @@ export async function offerRecorded(
       summary: find([recordedSuite(lab)], name, "suite", `${id} has no suite`),
       scenarios: allScenarios(lab),
     }),
+    ...(lab.hasInputs && { inputs: lab.cases }),
     flagsOf: (name) => recordedCase(lab, name).flags,
     parameters: () => ["scenario", "after"],
     runOf: (given) => recordedRun(c, lab, caseOf(lab, given), pace),
@@ -125,10 +137,14 @@ function describeCases(cases: readonly RecordedCase[]): string {
 function allScenarios(lab: RecordedLab): ScenarioDocument[] {
   const scenarios = recordedScenarios(lab);
   const recorded = new Set(scenarios.map(({ id }) => id));
-  const missing = lab.cases.filter(({ name }) => !recorded.has(name));
+  const missing = lab.cases.filter(({ name, isRejected }) => !isRejected && !recorded.has(name));
   if (missing.length === 0) return scenarios;
   const count = `${missing.length} of ${plural(lab.cases.length, "case")}`;
-  const detail = `${lab.id}/${CASES}: no dump is recorded for the flags of ${count} (${describeCases(missing)}); run assay record`;
+  const [file, what] = lab.hasInputs ? [CONFIG_FILE, "inputs"] : [CASES, "flags"];
+  const fault =
+    missing.map((one) => inputFault(lab, one)).find((text) => text !== null) ??
+    `${file}: no dump is recorded for the ${what} of ${count} (${describeCases(missing)}); run assay record`;
+  const detail = `${lab.id}/${fault}`;
   throw new Problem("lab-file", [{ detail }]);
 }
 
@@ -163,9 +179,9 @@ function recordedRun(
   pace: RequestPace,
 ): OfferedRun {
   const { id, ignored } = lab;
-  const command = `PROGRAM ${one.flags}`.trimEnd();
+  const command = commandOf(one);
   const urlOf = (path: string, format: string): string =>
-    `'${originOf(c.req.url)}/v1/labs/${id}/${path}?scenario=${one.name}&format=${format}'`;
+    `'${originOf(c.req.url)}/v1/labs/${id}/${path}?scenario=${queryValue(one.name)}&format=${format}'`;
   const dump = () => usable(id, goldenOf(lab, one));
   const rightDigests = async (): Promise<DigestList> => {
     const digests = await usable(id, goldenDigestsOf(lab, one));
@@ -192,7 +208,9 @@ function recordedRun(
     },
     async judge(isHash) {
       const reproduce = {
-        program: dumpFileLine(command),
+        program: one.input
+          ? `curl -fsS -o ${copyName(one.input)} '${originOf(c.req.url)}${inputHref(id, one.input)}' && ${command} > dump.bin`
+          : dumpFileLine(command),
         curl: `curl -sS --data-binary @dump.bin ${urlOf("verify", "text")}`,
         expected_dump: `curl -sS -o expected.bin ${urlOf("expected", "dump")}`,
         page: null,
@@ -205,7 +223,10 @@ function recordedRun(
       const remedy = 'send its hash: --json \'{"sha256": "…"}\'';
       const body = await readWhole(c.req.raw, LIMITS.recorded_body_bytes, pace, remedy);
       await pace.queue();
-      return answer(await judgeRecorded(lab, one, await dump(), body, "dump.bin", reproduce, pace));
+      const ignoring = await usable(id, labIgnoring(lab, pace));
+      return answer(
+        await judgeRecorded(lab, one, await dump(), body, "dump.bin", reproduce, pace, ignoring),
+      );
     },
     async judgeListing() {
       const expected = await rightDigests();

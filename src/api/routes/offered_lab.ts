@@ -1,4 +1,5 @@
 import type { Stage } from "../../diagnose/judge/judge.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { AnyLab, RightDump } from "../../labs/any_lab.ts";
 import type { StepDigest } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
@@ -26,6 +27,8 @@ export interface OfferedLab {
   scenario(id: string): ScenarioDocument;
   suites(): Promise<SuiteDocument[]>;
   suite(id: string): Promise<{ summary: SuiteDocument; scenarios: ScenarioDocument[] }>;
+  /** All cases, if they are input files. Those that must be rejected have no dump, so they are no scenarios. */
+  readonly inputs?: readonly RecordedCase[];
   /** The flags of the program for a scenario of a suite. */
   flagsOf(id: string): string;
   /** The query parameters that name a run, or a state within one. */

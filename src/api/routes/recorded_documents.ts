@@ -1,7 +1,10 @@
 import type * as z from "zod";
 import { plural } from "../../base/text/plural.ts";
+import { copyName, inputHref, queryValue } from "../../diagnose/recorded/input_cases.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { goldenOf, type RecordedLab } from "../../diagnose/recorded/recorded_lab.ts";
 import { readDump } from "../../formats/kaitai/read_dump.ts";
+import { givenValues } from "../../front_door/compare_options.ts";
 import { recordedVersions } from "../../front_door/judge_recorded.ts";
 import type {
   LabDocument,
@@ -16,7 +19,8 @@ import type {
 const ALL = "published";
 
 export function recordedSummary(lab: RecordedLab): z.infer<typeof labSummarySchema> {
-  const { id, cases } = lab;
+  const { id } = lab;
+  const cases = lab.cases.filter(({ isRejected }) => !isRejected);
   const scenarios = recordedScenarios(lab).map((one) => one.id);
   const part = scenarios.length < cases.length ? `${scenarios.length} of ` : "";
   const summary = `Recorded dumps of ${part}${plural(cases.length, "case")}.`;
@@ -31,33 +35,45 @@ export function summaryOf(
   return { id, title: id, summary, kind: "recorded", scenarios, href: `/v1/labs/${id}` };
 }
 
+export function commandOf({ flags, input }: RecordedCase): string {
+  return input ? `PROGRAM < ${copyName(input)}` : `PROGRAM ${flags}`.trimEnd();
+}
+
 /** The cases that have a recorded dump. */
 export function recordedScenarios({ id: lab, cases, manifest }: RecordedLab): ScenarioDocument[] {
-  return cases.flatMap(({ name, flags }) => {
-    const known = manifest?.cases.get(name);
-    if (known === undefined || known.flags !== flags) return [];
+  return cases.flatMap((one) => {
+    const { name, flags, input, expected } = one;
+    const recorded = manifest?.cases.get(name);
+    const isCurrent = recorded?.flags === flags && recorded.input_sha256 === input?.sha256;
+    const known = expected ?? (isCurrent ? recorded : undefined);
+    if (known === undefined || one.isRejected) return [];
     const { size_bytes, sha256 } = known;
     return {
       id: name,
       title: name,
       parameters: {},
-      command: `PROGRAM ${flags}`.trimEnd(),
+      command: commandOf(one),
+      ...(input && { input: inputHref(lab, input) }),
       sha256,
       size_bytes,
       digests_sha256: null,
       provenance: "recorded",
-      expected: `/v1/labs/${lab}/expected?scenario=${name}`,
+      expected: `/v1/labs/${lab}/expected?scenario=${queryValue(name)}`,
     };
   });
 }
 
 export function recordedSuite(lab: RecordedLab): SuiteDocument {
+  const rejected = lab.cases.flatMap(({ name, input, isRejected }) =>
+    input && isRejected ? { id: name, input: inputHref(lab.id, input) } : [],
+  );
   return {
     id: ALL,
     version: "1",
     title: "All recorded cases",
     sha256: lab.sha256,
-    scenarios: lab.cases.map(({ name }) => name),
+    scenarios: lab.cases.filter(({ isRejected }) => !isRejected).map(({ name }) => name),
+    ...(rejected.length > 0 && { rejected }),
     mutation: null,
     href: `/v1/labs/${lab.id}/suites/${ALL}`,
   };
@@ -67,6 +83,7 @@ export async function recordedLabDocument(lab: RecordedLab): Promise<LabDocument
   const { id, title, summary, kind } = recordedSummary(lab);
   const leaves = await leavesOf(lab);
   const suite = recordedSuite(lab);
+  const options = givenValues(lab.options).map(([{ name }, value]) => ({ name, value }));
   return {
     id,
     title,
@@ -83,6 +100,7 @@ export async function recordedLabDocument(lab: RecordedLab): Promise<LabDocument
       note: doc ?? "",
     })),
     layout_files: [...new Set([...(lab.layout?.files.values() ?? [])].map(({ file }) => file))],
+    ...(options.length > 0 && { options }),
     scope: { row_name: "", columns: [] },
     runbook: leaves.flatMap(({ kind: where, culprit }) =>
       culprit === null ? [] : { id: where, where, culprit, source: "published" as const },

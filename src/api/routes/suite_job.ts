@@ -1,6 +1,9 @@
 import { Problem } from "../../base/errors.ts";
 import { hex } from "../../base/hex.ts";
 import { shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
+import { copyName, inputHref, queryValue } from "../../diagnose/recorded/input_cases.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import { visible } from "../../report/words/visible.ts";
 import type { OfferedLab } from "./offered_lab.ts";
 
 /**
@@ -8,6 +11,7 @@ import type { OfferedLab } from "./offered_lab.ts";
  * The total comes first, so that a cut-off answer can't pass for a smaller suite.
  */
 export function renderJob(lab: OfferedLab, ids: readonly string[]): string {
+  if (lab.inputs !== undefined) return renderInputs(lab.id, lab.inputs);
   const cases = ids.map((id) => ({ id, words: argumentsOf(lab, id) }));
   const used = new Set(cases.flatMap(({ words }) => words));
   const optional = Object.values(lab.simulation?.parameters ?? {})
@@ -22,6 +26,16 @@ export function renderJob(lab: OfferedLab, ids: readonly string[]): string {
     ...cases.map(({ id, words }) => `case ${id} ${words.map(encodeWord).join(" ")}`),
   ];
   return `${lines.join("\n")}\n`;
+}
+
+/** These lines have their own kinds, so that a job that knows no inputs never reaches the total. */
+function renderInputs(lab: string, cases: readonly RecordedCase[]): string {
+  const lines = cases.flatMap(({ name, input, isRejected }) => {
+    if (input === undefined) return [];
+    const words = [visible(name), inputHref(lab, input), copyName(input)].map(encodeWord);
+    return `${isRejected ? "reject" : "accept"} ${queryValue(name)} ${words.join(" ")}\n`;
+  });
+  return `total ${cases.length}\n${lines.join("")}`;
 }
 
 /** The words that an exam gives the program. Throws a Problem if only a shell knows them. */

@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { Problem } from "../../base/errors.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
 import { variesBy } from "../http/conditional.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
@@ -45,7 +46,8 @@ export const getSuite = defineEndpoint({
   description:
     "As JSON, or as text/plain with one line for each scenario: the program's flags, the size, the hash and the scenario's id, " +
     "separated by tabs. digests=1 adds the hash of the output of --digests. format=job is for post_dumps.sh: a line `total N`, " +
-    "then a line `case ID :WORD :WORD …` for each scenario, with the program's arguments escaped for printf %b. Skip other lines. " +
+    "then a line `case ID :WORD :WORD …` for each scenario, with the program's arguments escaped for printf %b. " +
+    "A lab with input files has no text form, and its lines are `accept` or `reject`, then `ID :NAME :INPUT_PATH :FILE_NAME`. Skip other lines. " +
     "A suite with a case that isn't recorded is an error.",
   query: {
     format: { ...formatOf(JSON_OR_TEXT), type: choice("json", "text", "job") },
@@ -60,6 +62,11 @@ export const getSuite = defineEndpoint({
   async handle({ c, lab, query }) {
     const { summary, scenarios } = await lab.suite(c.req.param("suite") ?? "");
     const { format } = query;
+    // A job that reads only flags would run the program without its input, and skip the rejections.
+    if (format === "text" && lab.inputs !== undefined) {
+      const detail = `the cases of ${lab.id} are input files, which this format can't list; update post_dumps.sh, or use format=json`;
+      throw new Problem("invalid-parameters", [{ parameter: "format", detail }]);
+    }
     const headers = variesBy(c);
     return lab.tagged([summary.id, format], async () => {
       if (format === "json")

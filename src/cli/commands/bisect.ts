@@ -55,6 +55,10 @@ export async function run(call: Invocation): Promise<number> {
   ]);
   const { line, lab } = asked;
   checkOutputs(line);
+  if (lab.hasInputs)
+    throw new UsageError(
+      `the cases of ${lab.id} are input files, which have no steps; run assay exam`,
+    );
   const program = new OwnProgram(programOf(line), timeoutOf(line));
   const one = caseOfLine(asked);
   const found = await bisectInFolder(asked, program, one);

@@ -1,7 +1,9 @@
 import { plural } from "../../base/text/plural.ts";
+import { shellWord } from "../../base/text/shell_word.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import { needsRecording } from "../../diagnose/recorded/recorded_lab.ts";
 import type { Case, ListingCheck } from "../../report/exam/exam.ts";
-import { caseLines } from "../../report/exam/summary.ts";
+import { caseLines, shownName } from "../../report/exam/summary.ts";
 import { type Paint, paragraphs } from "../../report/words/labelled.ts";
 import { matchingCases, select } from "../exam/cases.ts";
 import { inParallel } from "../exam/examine.ts";
@@ -34,8 +36,9 @@ then on, assay exam --lab FOLDER compares other programs with them.
 FOLDER has cases.tsv, a case a line: the program's flags, a tab, a name. layout.ksy names the fields, if there is one.
 Quotes keep a word of the flags together, and nothing is expanded. The program takes the flags and --dump, and writes its
 dump to standard output. Each case runs twice, to find fields that change from run to run.
+If lab.yaml names input files instead, the program gets each on standard input, or its path for {input}, and no flags.
 
-A dump that layout.ksy doesn't fit isn't recorded. A recorded dump stays until --update names it, or its flags change.
+A dump that layout.ksy doesn't fit isn't recorded. A recorded dump stays until --update names it, or its case changes.
 A change in ignored fields alone is no change. If another assay record works in the folder, this one waits.
 
   --program CMD         the command that starts the reference program, as a shell takes it
@@ -51,6 +54,7 @@ const OUTCOMES = {
   new: "passed",
   updated: "passed",
   unchanged: "passed",
+  rejected: "passed",
   changed: "failed",
   trouble: "trouble",
 } as const;
@@ -72,6 +76,11 @@ export async function run(call: Invocation): Promise<number> {
 
 async function recordIn(folder: string, line: CommandLine, program: OwnProgram): Promise<number> {
   const lab = await openLabFolder(folder);
+  if (!lab.cases.some(needsRecording)) {
+    throw new UsageError(
+      `${folder} has nothing to record: lab.yaml says what is expected; run assay exam`,
+    );
+  }
   const all = lab.cases.map((one) => folderCase(lab, one));
   const updated = line.texts("update").flatMap((glob) => matchingCases("--update", glob, all));
   const asked = await folderLineOf(line, folder, lab);
@@ -83,7 +92,7 @@ async function recordIn(folder: string, line: CommandLine, program: OwnProgram):
   const recorded = await inParallel(selected, jobsOf(line), async ({ one, name }) => {
     const recording = await recordCase(recorder, one);
     progress(++done, selected.length);
-    return { name, recording, result: caseOf(name, program, one, recording) };
+    return { name: shownName(name), recording, result: caseOf(name, program, one, recording) };
   });
   const listings = await golden.annotate();
   const cases = recorded.map(({ result }) => result);
@@ -154,7 +163,9 @@ function textOf(
     blocks.push([`and ${bad.length - FULL_REPORTS} more: --format json has all of them`]);
   }
   const changed = recorded.filter(({ recording }) => recording.kind === "changed");
-  const [first, ...others] = changed.map(({ name }) => name.slice(name.indexOf("/") + 1));
+  const [first, ...others] = changed.map(({ name }) =>
+    shellWord(name.slice(name.indexOf("/") + 1)),
+  );
   const next =
     first === undefined
       ? []

@@ -1,6 +1,7 @@
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import { needsRecording } from "../../diagnose/recorded/recorded_lab.ts";
 import { recordedVersions } from "../../front_door/judge_recorded.ts";
-import type { Case } from "../../report/exam/exam.ts";
+import type { Case, Trouble } from "../../report/exam/exam.ts";
 import type { Interruption } from "../interruption.ts";
 import { randomIn } from "../lab_folder/changing_dumps.ts";
 import {
@@ -20,6 +21,7 @@ import type { RightCase } from "../lab_folder/right_dumps.ts";
 import { jobsOf, type OptionName, timeoutOf } from "../options.ts";
 import { checkOutputs } from "../output.ts";
 import { OwnProgram } from "../program/own_program.ts";
+import { ACCEPTED } from "../program/program_failure.ts";
 import { type Invocation, UsageError } from "../usage.ts";
 import {
   type ConcludingExaminer,
@@ -50,7 +52,7 @@ export async function examInFolder(
     cases: lab.cases.map((one) => folderCase(lab, one)),
     commandOf: (program, { one }) => own(program).dumpCommand(one),
     async examinersOf(programs) {
-      if (right.reference === null && lab.manifest === null) {
+      if (right.reference === null && lab.manifest === null && lab.cases.some(needsRecording)) {
         throw new UsageError(
           `${folder} has no recorded dumps; run assay record, or give --reference CMD`,
         );
@@ -76,6 +78,12 @@ function keeping<T>(
     for (const oldest of kept.keys()) if (kept.size > cases) kept.delete(oldest);
     return made;
   };
+}
+
+/** A rejection is an answer, which is right or wrong. Any other end without a dump is trouble. */
+function judgeFailure(one: RecordedCase, trouble: Trouble): Pick<Case, "outcome" | "trouble"> {
+  if (trouble.kind !== "rejected") return { outcome: "trouble", trouble };
+  return one.isRejected ? { outcome: "passed", trouble: null } : { outcome: "failed", trouble };
 }
 
 /** A program under exam in a lab in a folder. */
@@ -104,9 +112,9 @@ export class ProgramInFolder implements ConcludingExaminer<FolderCase> {
   async run({ one }: FolderCase) {
     const { asked, program } = this;
     const command = program.dumpCommand(one);
-    let right: RightCase;
+    let right: RightCase | null;
     try {
-      right = await this.rightOf(one);
+      right = one.isRejected ? null : await this.rightOf(one);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       const trouble = { kind: "oracle", message: error.message, stderr: "" } as const;
@@ -115,7 +123,8 @@ export class ProgramInFolder implements ConcludingExaminer<FolderCase> {
     const start = performance.now();
     const dump = await program.dump(one);
     const seconds = (performance.now() - start) / 1000;
-    if (!Buffer.isBuffer(dump)) return { command, trouble: dump, seconds };
+    if (!Buffer.isBuffer(dump)) return { command, seconds, ...judgeFailure(one, dump) };
+    if (right === null) return { command, seconds, outcome: "failed", trouble: ACCEPTED } as const;
     const report = await judgeInFolder(asked, program, one, right.dump, dump);
     const compareDigests = async () => {
       const isCovered = right.digests !== null && !ignoresNothing(asked.ignoring);
@@ -146,7 +155,7 @@ export class ProgramInFolder implements ConcludingExaminer<FolderCase> {
     const { asked, program } = this;
     const facts = { versions: recordedVersions(asked.lab), lacks: this.digests.lacks };
     const folder = (lacks_steps: boolean) => ({ ...folderOf(asked), lacks_steps });
-    const failed = results.find(({ result }) => result.outcome === "failed");
+    const failed = results.find(({ result }) => result.outcome === "failed" && result.report);
     if (failed === undefined || interruption.isOver) return { ...facts, folder: folder(false) };
     const { one } = failed.one;
     const random = await randomIn(asked, program, one, failed.result);

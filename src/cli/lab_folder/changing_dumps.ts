@@ -2,10 +2,10 @@ import { areEqual } from "../../base/bytes.ts";
 import { compareDigests } from "../../diagnose/recorded/digest_list.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { Ignoring } from "../../diff/files/files_findings.ts";
-import { judgeFiles } from "../../diff/files/judge_files.ts";
 import { haveSameValues } from "../../diff/files/read_both.ts";
 import { LEFTOVER_MARK } from "../../formats/kaitai/layout/field_type.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
+import { judgeLabDumps } from "../../front_door/judge_recorded.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isListingFailure } from "../../report/exam/summary.ts";
 import { placeInWords } from "../../report/files/difference_words.ts";
@@ -18,11 +18,7 @@ import { digestsOfProgram } from "./program_digests.ts";
 const LISTED_NAMES = 8;
 
 /** Whether two dumps are equal, apart from fields that may differ. */
-export function agree(
-  layout: LayoutFile | null,
-  expected: Uint8Array,
-  actual: Uint8Array,
-): boolean {
+function agree(layout: LayoutFile | null, expected: Uint8Array, actual: Uint8Array): boolean {
   if (areEqual(expected, actual)) return true;
   return layout !== null && haveSameValues(layout, expected, actual);
 }
@@ -42,7 +38,7 @@ export async function changedBetween(
   ignoring: Ignoring = { fields: [], spans: [] },
 ): Promise<ChangeOfRuns | null> {
   if (agree(layout, dump, again)) return null;
-  const findings = await judgeFiles([dump, again], layout, ignoring);
+  const findings = await judgeLabDumps([dump, again], layout, ignoring);
   if (findings.comparison.verdict === "match") return null;
   if (layout === null && !findings.binary && dump.length !== again.length) {
     const what = `the size of the dump, ${dump.length} and ${again.length} bytes,`;

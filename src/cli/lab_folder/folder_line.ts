@@ -8,9 +8,7 @@ import {
   recordedCase,
 } from "../../diagnose/recorded/recorded_lab.ts";
 import type { Ignoring } from "../../diff/files/files_findings.ts";
-import { splitAs } from "../../formats/pasted/encodings.ts";
-import { ignoringOf } from "../../front_door/chosen_names.ts";
-import { withProto } from "../../front_door/with_proto.ts";
+import { ignoringWith, labIgnoring } from "../../front_door/lab_ignoring.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { compareOptionsIn } from "../compare_flags.ts";
 import { readText } from "../files.ts";
@@ -26,7 +24,7 @@ import { OwnProgram } from "../program/own_program.ts";
 import { programWord } from "../program/program_word.ts";
 import { type Invocation, UsageError } from "../usage.ts";
 import { endOfOptions, isServedLab } from "./lab_option.ts";
-import { openLabFolder, tellWarnings } from "./open_folder.ts";
+import { inFolder, openLabFolder, tellWarnings } from "./open_folder.ts";
 import { RightDumps } from "./right_dumps.ts";
 
 /** A command line about a lab in a folder. */
@@ -66,20 +64,10 @@ export async function folderLineOf(
   const reference = typed === undefined ? null : new OwnProgram(programWord(typed), timeout);
   tellWarnings(folder, lab);
   const right = new RightDumps(folder, lab, reference);
-  const given = { ...compareOptionsIn(line), ignore: line.texts("ignore"), lab: undefined };
-  if (splitAs(given.as).encoding !== undefined) {
-    throw new UsageError(
-      `--as is ${JSON.stringify(given.as)}; expected a format: the dumps of a lab aren't decoded`,
-    );
-  }
-  if (lab.layout !== null && given.proto !== undefined) {
-    throw new UsageError(`--proto is given, but ${folder} has a layout; expected one or the other`);
-  }
-  const { options, reader } = await withProto(given);
-  const ignoring = {
-    ...ignoringOf({ ...options, tolerance: line.texts("tolerance") }, lab.layout),
-    ...(reader && { reader }),
-  };
+  // The lab's options are checked alone first, so that an error names the file and not a flag.
+  await inFolder(folder, labIgnoring(lab));
+  const lists = { ignore: line.texts("ignore"), tolerance: line.texts("tolerance") };
+  const ignoring = await ignoringWith(lab, { ...compareOptionsIn(line), ...lists, lab: undefined });
   return { line, folder, isGiven, lab, right, ignoring };
 }
 
@@ -133,8 +121,8 @@ export function caseOfFlags(flags: string): RecordedCase {
 }
 
 /** Whether nothing is ignored. Otherwise digests can't be compared, because they also cover what may differ. */
-export function ignoresNothing({ fields, spans, tolerance }: Ignoring): boolean {
-  return fields.length + spans.length === 0 && tolerance === undefined;
+export function ignoresNothing({ fields, only = [], spans, tolerance }: Ignoring): boolean {
+  return fields.length + only.length + spans.length === 0 && tolerance === undefined;
 }
 
 /** What reports need for commands about the lab. */

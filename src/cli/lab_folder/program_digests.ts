@@ -72,7 +72,8 @@ export class ProgramDigests {
     dump: Uint8Array | null = null,
     steps: number | null = null,
   ): Promise<DigestList | Trouble | null> {
-    if (this.isLacking === true) return null;
+    // A program that reads inputs gets no flags from us.
+    if (this.isLacking === true || one.input !== undefined) return null;
     const printed = await this.program.listing(one);
     if (!Buffer.isBuffer(printed)) {
       this.failures.set(one, printed);

@@ -45,6 +45,7 @@ export class RightDumps implements AnyLab<RecordedCase> {
 
   /** The right digest of each step; null if there are none. Throws a UsageError if they can't be read. */
   async digestsOf(one: RecordedCase): Promise<DigestList | null> {
+    if (one.input !== undefined) return null;
     if (this.digests === null) return inFolder(this.folder, goldenDigestsOf(this.lab, one));
     const digests = await this.digests.of(one);
     if (digests === null || "words" in digests) return digests;

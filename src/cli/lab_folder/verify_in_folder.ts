@@ -1,4 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
+import { ignoredBy } from "../../diagnose/recorded/recorded_lab.ts";
 import { judgeRecordedHash } from "../../front_door/judge_recorded.ts";
 import { checkOutputs } from "../output.ts";
 import { OwnProgram } from "../program/own_program.ts";
@@ -23,8 +24,7 @@ export async function verifyInFolder(folder: string, call: Invocation): Promise<
   const expected = await right.dumpOf(one, after);
   const ignored = [
     ...lab.ignored,
-    ...line.texts("ignore"),
-    ...(asked.ignoring.tolerance ? ["floats"] : []),
+    ...ignoredBy({ ignore: line.texts("ignore"), tolerance: line.texts("tolerance") }),
   ];
   const report =
     "sha256" in given

@@ -16,6 +16,8 @@ interface Start {
   readonly line: string;
   readonly cwd: string;
   readonly env: NodeJS.ProcessEnv;
+  /** The file for standard input, if any. */
+  readonly stdin: string | undefined;
   /** The paths of the pipes for standard output and standard error. A stream without one gets a connection. */
   readonly pipes: readonly (string | null)[];
 }
@@ -50,19 +52,21 @@ function launcher(folder: string, address: string, headerBytes: number): void {
       const socket = connect(address).on("error", reject);
       socket.write(header.padStart(headerBytes), () => resolve(socket));
     });
-  const start = async ({ id, line, cwd, env, pipes }: Start): Promise<void> => {
+  const start = async ({ id, line, cwd, env, stdin, pipes }: Start): Promise<void> => {
     const outputs: (number | Socket)[] = [];
+    let input: number | undefined;
     // Never waits for a reader that has gone. Node makes a child's standard streams blocking again.
     const mode = constants.O_WRONLY | constants.O_NONBLOCK;
     try {
       for (const [i, path] of pipes.entries()) {
         outputs.push(path === null ? await connection(`${id} ${i + 1}`) : openSync(path, mode));
       }
+      if (stdin !== undefined) input = openSync(stdin, "r");
       // Its own process group, so that all its children can be ended with it.
       const child = spawn(line, {
         shell: true,
         detached: true,
-        stdio: ["ignore", ...outputs],
+        stdio: [input ?? "ignore", ...outputs],
         cwd,
         env,
       });
@@ -73,6 +77,7 @@ function launcher(folder: string, address: string, headerBytes: number): void {
         tell({ id, pid: child.pid });
       }
     } finally {
+      if (input !== undefined) closeSync(input);
       // If they stayed open after a refused start, our process would never end.
       for (const output of outputs) {
         if (typeof output === "number") closeSync(output);
@@ -206,7 +211,12 @@ class Launcher {
     this.child.channel?.unref();
   }
 
-  async start(line: string, env: NodeJS.ProcessEnv, cwd: string): Promise<StartedProgram> {
+  async start(
+    line: string,
+    env: NodeJS.ProcessEnv,
+    cwd: string,
+    stdin?: string,
+  ): Promise<StartedProgram> {
     const id = ++this.last;
     const expected = new Expected();
     this.expected.set(id, expected);
@@ -222,7 +232,7 @@ class Launcher {
     try {
       for (const _ of expected.streams) unread.push(this.pipes.take());
       const pipes = unread.map((pipe) => pipe?.path ?? null);
-      this.child.send({ id, line, cwd, env, pipes } satisfies Start);
+      this.child.send({ id, line, cwd, env, stdin, pipes } satisfies Start);
       const group = await expected.group.promise;
       for (const stream of expected.streams) {
         const pipe = unread.shift();
@@ -271,14 +281,15 @@ class Launcher {
 
 let current: Launcher | null = null;
 
-/** Starts a program: a line for the shell, without standard input. */
+/** Starts a program: a line for the shell. Its standard input is the file `stdin`, or empty. */
 export function startProgram(
   line: string,
   env: NodeJS.ProcessEnv,
   cwd = process.cwd(),
+  stdin?: string,
 ): Promise<StartedProgram> {
   current ??= new Launcher();
-  return current.start(line, env, cwd);
+  return current.start(line, env, cwd, stdin);
 }
 
 /** Ends all programs that run. Ctrl-C doesn't reach them. */

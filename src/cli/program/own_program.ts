@@ -1,10 +1,22 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import { copyName } from "../../diagnose/recorded/input_cases.ts";
+import type { CaseInput, RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { Trouble } from "../../report/exam/exam.ts";
-import { runProgram } from "./program.ts";
+import { OracleError, UsageError } from "../usage.ts";
+import { commandWithInput, fitsIn, takesPath, withPath } from "./case_input.ts";
+import { type ProgramResult, runProgram } from "./program.ts";
+import { isErrorExit, otherEnd } from "./program_failure.ts";
 import { badOutput } from "./program_feed.ts";
 
 /** Stands in a command for the path of the file that the program writes its dump to. */
@@ -12,7 +24,7 @@ const PLACE = "{dump}";
 /** The file in commands that a reader repeats. */
 const SHOWN_FILE = "dump.bin";
 
-type Flags = Pick<RecordedCase, "flags">;
+type Flags = Pick<RecordedCase, "flags" | "input" | "isRejected">;
 
 /** A user's own program, for a lab in a folder. It may print more than a built-in lab's program may. */
 export class OwnProgram {
@@ -27,10 +39,10 @@ export class OwnProgram {
     this.timeoutMilliseconds = timeoutMilliseconds;
   }
 
-  /** Its dump of a case: the final one, or that after a step. An empty one is trouble. */
+  /** Its dump of a case: the final one, or that after a step. An empty one is trouble, unless the case has an input. */
   async dump(one: Flags, after: number | null = null): Promise<Buffer | Trouble> {
-    const dump = await this.run(this.dumpFlags(one, after), writtenDump);
-    if (!Buffer.isBuffer(dump) || dump.length > 0) return dump;
+    const dump = await this.run(one, this.dumpFlags(one, after), writtenDump);
+    if (!Buffer.isBuffer(dump) || dump.length > 0 || one.input) return dump;
     return badOutput(
       this.writesFile
         ? "the program wrote an empty dump"
@@ -39,13 +51,14 @@ export class OwnProgram {
   }
 
   /** What it prints for a case with --digests. */
-  listing({ flags }: Flags): Promise<Buffer | Trouble> {
-    return this.run(words(flags, "--digests"));
+  listing(one: Flags): Promise<Buffer | Trouble> {
+    return this.run(one, words(one.flags, "--digests"));
   }
 
   /** The command with which a reader gets {@link dump}. */
   dumpCommand(one: Flags, after: number | null = null): string {
-    return words(this.command.replaceAll(PLACE, SHOWN_FILE), this.dumpFlags(one, after));
+    const command = words(this.command.replaceAll(PLACE, SHOWN_FILE), this.dumpFlags(one, after));
+    return one.input ? commandWithInput(command, one.input) : command;
   }
 
   /** The command with which a reader gets {@link listing}. */
@@ -53,25 +66,67 @@ export class OwnProgram {
     return words(this.command, flags, "--digests");
   }
 
-  /** A command with a file says by itself that a dump is wanted, so `--dump` isn't added. */
-  private dumpFlags({ flags }: Flags, after: number | null): string {
-    return this.writesFile && after === null ? flags : words(flags, outputFlag(after));
+  /** A command with a file or an input says by itself that a dump is wanted, so `--dump` isn't added. */
+  private dumpFlags({ flags, input }: Flags, after: number | null): string {
+    return (this.writesFile || input) && after === null ? flags : words(flags, outputFlag(after));
   }
 
   /** Returns what it prints. If it writes a file, and `read` is given, returns what that finds there. */
-  private async run(args: string, read?: typeof writtenDump): Promise<Buffer | Trouble> {
-    const folder = this.writesFile ? mkdtempSync(join(tmpdir(), "assay-dump-")) : null;
+  private async run(
+    one: Flags,
+    args: string,
+    read?: typeof writtenDump,
+  ): Promise<Buffer | Trouble> {
+    let folder: string | undefined;
+    const temporary = (name: string): string => {
+      folder ??= mkdtempSync(join(tmpdir(), "assay-dump-"));
+      return join(folder, name);
+    };
     try {
-      const path = join(folder ?? "", SHOWN_FILE);
+      const path = this.writesFile ? temporary(SHOWN_FILE) : "";
       const program = this.command.replaceAll(PLACE, path);
-      const timed = { program, timeoutMilliseconds: this.timeoutMilliseconds };
+      const fed = one.input && (await feed(program, one.input, temporary));
+      const timed = { program, timeoutMilliseconds: this.timeoutMilliseconds, ...fed };
       const ended = await runProgram(timed, args, LIMITS.file_bytes);
-      if (ended.kind === "trouble") return ended.trouble;
-      return folder === null || read === undefined ? ended.stdout : read(path);
+      if (ended.kind === "trouble") return troubleIn(one, ended);
+      return this.writesFile && read && !one.isRejected ? read(path) : ended.stdout;
+    } catch (error) {
+      if (!(error instanceof UsageError || error instanceof OracleError)) throw error;
+      return { kind: "oracle", message: error.message, stderr: "" };
     } finally {
-      if (folder !== null) rmSync(folder, { recursive: true, force: true });
+      if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
     }
   }
+}
+
+/** Gives a command its input: the file where it is, if that is possible, or else a temporary copy. */
+async function feed(program: string, input: CaseInput, temporary: (name: string) => string) {
+  // The command may change its folder.
+  let file = resolve(input.file ?? input.path);
+  // The program would fail, and that would count as a rejection.
+  if (!input.download && !existsSync(file)) throw new UsageError(`${file}: the input is gone`);
+  if (input.download || !fitsIn(program, file)) {
+    const bytes = (await input.download?.read()) ?? readFileSync(file);
+    file = temporary(copyName(input));
+    writeFileSync(file, bytes);
+  }
+  return takesPath(program) ? { program: withPath(program, file) } : { stdin: file };
+}
+
+/** With an input, an error exit is no crash: the program has `rejected` it. */
+function troubleIn(
+  { input, isRejected }: Flags,
+  { trouble, ending }: Extract<ProgramResult, { kind: "trouble" }>,
+): Trouble {
+  if (input === undefined || ending === undefined || trouble.kind === "not-started") return trouble;
+  if (!isErrorExit(ending))
+    return { ...trouble, message: otherEnd(ending, isRejected ? "a rejection" : 0) };
+  const what = isRejected ? "the input" : "a valid input";
+  return {
+    ...trouble,
+    kind: "rejected",
+    message: `the program rejected ${what} (exit code ${ending.code})`,
+  };
 }
 
 export function outputFlag(after: number | null): string {

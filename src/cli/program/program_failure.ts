@@ -41,11 +41,27 @@ export function failureOf(
   return { kind: "crashed", message: otherEnd({ code, signal }, 0) };
 }
 
+/** The exit code of the `timeout` command. */
+const TIMED_OUT = 124;
+const MAX_SIGNAL = 64;
+
+/** Whether a program that started ended with an error of its own. post_dumps.sh has the same rule. */
+export function isErrorExit({ code }: ProcessEnd): boolean {
+  if (code === null || code === TIMED_OUT) return false;
+  return code <= SHELL.signal || code > SHELL.signal + MAX_SIGNAL;
+}
+
+export const ACCEPTED: Trouble = {
+  kind: "accepted",
+  message: "the program accepted an invalid input; expected an error exit",
+  stderr: "",
+};
+
 /** Says that a program didn't end with the `expected` exit code. */
-export function otherEnd({ code, signal }: ProcessEnd, expected: number): string {
+export function otherEnd({ code, signal }: ProcessEnd, expected: number | "a rejection"): string {
   const name = signal ?? signalName((code ?? 0) - SHELL.signal);
   const how = name === null ? `ended with exit code ${code}` : `was killed by ${name}`;
-  return `the program ${how}; expected exit code ${expected}`;
+  return `the program ${how}; expected ${typeof expected === "number" ? "exit code " : ""}${expected}`;
 }
 
 const faults = new Map<string, string | null>();

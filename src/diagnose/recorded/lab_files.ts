@@ -1,10 +1,27 @@
 import { GivenText } from "../../base/text/given_text.ts";
+import type { FilePattern } from "./file_pattern.ts";
 
 /** Reads a lab's files, from a disk or from a Worker's assets. */
 export interface LabFiles {
   /** Reads a path in the lab's folder, `golden/opening.bin`; null if there is no such file. */
   read(path: string): Promise<Uint8Array | null>;
+  /** Finds the files that match any pattern. Only a disk can; a served lab has {@link FILE_LIST}. */
+  list?(patterns: readonly FilePattern[]): ListedFile[];
 }
+
+/** An input or an expected output. */
+export interface ListedFile {
+  /** The path in the lab's folder. */
+  readonly path: string;
+  readonly size_bytes: number;
+  readonly sha256: string;
+}
+
+/** Optional: says which files are the cases, and how dumps are compared. */
+export const CONFIG_FILE = "lab.yaml";
+
+/** Lists the inputs and expected outputs of a served lab. It is made for the oracle, and isn't in the folder. */
+export const FILE_LIST = "lab.yaml.files";
 
 /** Describes the fields of a lab's dumps. */
 export const LAYOUT_FILE = "layout.ksy";
@@ -38,16 +55,20 @@ export const LAB_ID = /^[A-Za-z0-9_][A-Za-z0-9._-]{0,79}$/;
 
 /** Replaces `..`, which URLs can't have. Labs need it for layouts that they share, outside their folders. */
 const UP = "_up";
+/** A folder that really has such a name gets one more underscore. */
+const LIKE_UP = /^_+up$/;
 
 /** The asset that holds a file of a lab. */
 export function labAsset(id: string, path: string): string {
-  const parts = path.split("/").map((part) => (part === ".." ? UP : part));
+  const parts = path.split("/").map((part) => (part === ".." ? UP : part.replace(LIKE_UP, "_$&")));
   return `/labs/${id}/${parts.join("/")}`;
 }
 
 /** The lab and the path in its folder for an asset; null for other assets. */
 export function fileOfAsset(asset: string): { readonly id: string; readonly path: string } | null {
-  const [, id = "", path = ""] = /^\/labs\/([^/]+)\/(.+)$/.exec(asset) ?? [];
-  const parts = path.split("/").map((part) => (part === UP ? ".." : part));
+  const [, id = "", path = ""] = /^\/labs\/([^/]+)\/(.+)$/s.exec(asset) ?? [];
+  const parts = path
+    .split("/")
+    .map((part) => (part === UP ? ".." : part.replace(LIKE_UP, (name) => name.slice(1))));
   return id === "" ? null : { id, path: parts.join("/") };
 }

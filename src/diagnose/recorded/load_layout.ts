@@ -13,7 +13,7 @@ import {
   readLayout,
 } from "../../formats/kaitai/layout/read_layout.ts";
 import { readYaml, textOf } from "../../formats/kaitai/layout/yaml_node.ts";
-import { LAYOUT_FILE, LabFileError, type LabFiles, readLabText } from "./lab_files.ts";
+import { CONFIG_FILE, LAYOUT_FILE, LabFileError, type LabFiles, readLabText } from "./lab_files.ts";
 
 /** A lab's layout, and the texts of all its files. */
 export interface LoadedLayout {
@@ -21,12 +21,15 @@ export interface LoadedLayout {
   readonly texts: readonly string[];
 }
 
-/** Reads `layout.ksy` and its imports; null if there is no layout. */
-export async function loadLayout(files: LabFiles): Promise<LoadedLayout | null> {
-  const main = await readLabText(files, LAYOUT_FILE);
+/** Reads `layout.ksy`, or the layout that is `named`, and its imports; null if there is no layout. */
+export async function loadLayout(files: LabFiles, named?: string): Promise<LoadedLayout | null> {
+  const mainFile = named ?? LAYOUT_FILE;
+  const main = await readLabText(files, mainFile);
+  if (main === null && named)
+    throw new LabFileError(`${named}: no such file; ${CONFIG_FILE} names it`);
   if (main === null) return null;
   const texts = new Map<string, string | null>();
-  const unread = [{ file: LAYOUT_FILE, text: main }];
+  const unread = [{ file: mainFile, text: main }];
   try {
     // The loop also visits the files that it adds.
     for (const { file, text } of unread) {
@@ -37,7 +40,7 @@ export async function loadLayout(files: LabFiles): Promise<LoadedLayout | null> 
         if (found !== null) unread.push({ file: imported, text: found });
       }
     }
-    const layout = readLayout(LAYOUT_FILE, main, (path, from) => {
+    const layout = readLayout(mainFile, main, (path, from) => {
       const file = importedFile(path, from);
       const text = texts.get(file) ?? null;
       return text === null ? null : { file, text };

@@ -9,6 +9,8 @@ export const MANIFEST = "golden/manifest.json";
 /** A recorded dump. */
 export interface ManifestCase {
   readonly flags: string;
+  /** The hash of the input from which the dump was made, if the case has one. */
+  readonly input_sha256?: string | undefined;
   readonly size_bytes: number;
   readonly sha256: string;
 }
@@ -32,7 +34,10 @@ export function manifestText({ program, revision, layout_sha256, cases }: Manife
     revision,
     layout_sha256,
     cases: Object.fromEntries(
-      sorted.map(([name, { flags, size_bytes, sha256 }]) => [name, { flags, size_bytes, sha256 }]),
+      sorted.map(([name, { flags, input_sha256, size_bytes, sha256 }]) => [
+        name,
+        { flags, input_sha256, size_bytes, sha256 },
+      ]),
     ),
   };
   return `${JSON.stringify(document, null, 2)}\n`;
@@ -48,10 +53,10 @@ export function readManifest(text: string): Manifest {
   if (!isObject(cases)) refuse('"cases" is missing; expected an object');
   const isHash = (value: unknown) => typeof value === "string" && /^[0-9a-f]{64}$/.test(value);
   const entries = Object.entries(cases).map(([name, one]) => {
-    const { flags, size_bytes, sha256 } = isObject(one) ? one : {};
+    const { flags, input_sha256, size_bytes, sha256 } = isObject(one) ? one : {};
     const isWhole = typeof flags === "string" && Number.isSafeInteger(size_bytes) && isHash(sha256);
     if (!isWhole) refuse(`the case ${name} is damaged; expected flags, size_bytes and sha256`);
-    return [name, { flags, size_bytes, sha256 } as ManifestCase] as const;
+    return [name, { flags, input_sha256, size_bytes, sha256 } as ManifestCase] as const;
   });
   return {
     program: typeof program === "string" ? program : "",

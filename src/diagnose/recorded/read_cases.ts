@@ -2,13 +2,25 @@ import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { type FlagRow, readFlagTable } from "../../base/text/flag_table.ts";
 import { shellWord } from "../../base/text/shell_word.ts";
 import { OpenQuoteError, shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
-import { LabFileError } from "./lab_files.ts";
+import { LabFileError, type ListedFile } from "./lab_files.ts";
 
-/** A case of a lab in a folder: the flags of one run. */
+/** A case of a lab in a folder: the flags of one run, or its input. */
 export interface RecordedCase {
+  /** With an input, it is a path, and may have any character. */
   readonly name: string;
   /** The end of a shell command, quoted so that the shell expands nothing. See {@link quotedFlags} for the exception. */
   readonly flags: string;
+  readonly input?: CaseInput;
+  /** The expected output, unless it is recorded in `golden/`. */
+  readonly expected?: ListedFile;
+  /** Whether the program must reject the input. Such a case has no dump. */
+  readonly isRejected?: boolean;
+}
+
+/** The command line adds where a program gets the input from: a `file` on this machine, or a `download` from an oracle. */
+export interface CaseInput extends ListedFile {
+  readonly file?: string;
+  readonly download?: { readonly url: string; read(): Promise<Uint8Array> };
 }
 
 /** Names are parts of file names and URLs. */

@@ -2,13 +2,22 @@ import { Problem } from "../../base/errors.ts";
 import { sha256Hex, textSha256 } from "../../base/sha256.ts";
 import { GivenText } from "../../base/text/given_text.ts";
 import { didYouMean } from "../../base/text/near_names.ts";
+import type { CompareOptions } from "../../diff/compare_options.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
 import { annotatedText } from "../../formats/kaitai/naming/annotate_dump.ts";
 import { ignoredNames } from "../../formats/kaitai/naming/ignored_fields.ts";
 import type { AnyLab, DigestList, RightDump } from "../../labs/any_lab.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import { readDigests } from "./digest_list.ts";
-import { LabFileError, type LabFiles, readLabText } from "./lab_files.ts";
+import { findInputCases } from "./input_cases.ts";
+import { type CasePatterns, readConfig } from "./lab_config.ts";
+import {
+  CONFIG_FILE,
+  LabFileError,
+  type LabFiles,
+  type ListedFile,
+  readLabText,
+} from "./lab_files.ts";
 import { loadLayout } from "./load_layout.ts";
 import { MANIFEST, type Manifest, readManifest } from "./manifest.ts";
 import { type RecordedCase, readCases } from "./read_cases.ts";
@@ -24,14 +33,18 @@ export function goldenFile(name: string, kind: "bin" | "txt" | "digests" = "bin"
 export interface RecordedLab {
   readonly id: string;
   readonly cases: readonly RecordedCase[];
+  /** Whether its own cases are input files, not lines of flags. */
+  readonly hasInputs: boolean;
+  /** The options of the comparison in `lab.yaml`, but for the layout. */
+  readonly options: CompareOptions;
   readonly layout: LayoutFile | null;
   /** SHA-256 of the layout with its imports; null without a layout. */
   readonly layout_sha256: string | null;
-  /** Fields that may differ, such as `saved_at`. If there are any, a different hash proves nothing. */
+  /** What may differ by the layout or the options, such as `saved_at`. If there are any, a different hash proves nothing. */
   readonly ignored: readonly string[];
   /** null if nothing is recorded. */
   readonly manifest: Manifest | null;
-  /** Changes whenever the cases, the recorded dumps or the layout do, so it can be an ETag. */
+  /** Changes whenever the cases, the recorded dumps, the options or the layout do, so it can be an ETag. */
   readonly sha256: string;
   readonly files: LabFiles;
 }
@@ -47,35 +60,72 @@ export async function openRecordedLab(
 ): Promise<RecordedLab> {
   const recorded = await readLabText(files, MANIFEST);
   const manifest = recorded === null ? null : readManifest(recorded);
-  const all = cases?.(manifest?.cases) ?? (await casesOf(files, manifest));
-  const loaded = await loadLayout(files);
+  const config = await readLabText(files, CONFIG_FILE);
+  const {
+    patterns,
+    options: { layout, proto, ...others },
+  } = readConfig(config);
+  if (patterns !== null && cases !== undefined) {
+    throw new LabFileError(
+      `${CONFIG_FILE}: the cases are input files, so flags can't replace them; choose cases with assay exam --scenario`,
+    );
+  }
+  const all = cases?.(manifest?.cases) ?? (await casesOf(files, manifest, patterns));
+  const loaded = await loadLayout(files, layout);
+  const schema = proto && (await (await import("./load_proto.ts")).loadProto(files, proto));
+  const options = { ...others, ...(schema && { proto: schema }) };
   const layout_sha256 = loaded && (await textSha256(loaded.texts.join("\n")));
-  const parts = [all, recorded, layout_sha256];
+  const parts = [all, recorded, layout_sha256, ...(config === null ? [] : [options])];
   return {
     id,
     cases: all,
+    hasInputs: patterns !== null,
+    options,
     layout: loaded?.layout ?? null,
     layout_sha256,
-    ignored: loaded === null ? [] : ignoredNames(loaded.layout),
+    ignored: [...(loaded === null ? [] : ignoredNames(loaded.layout)), ...ignoredBy(options)],
     manifest,
     sha256: await textSha256(JSON.stringify(parts)),
     files,
   };
 }
 
-async function casesOf(files: LabFiles, manifest: Manifest | null): Promise<RecordedCase[]> {
+/** Names what these options let differ. */
+export function ignoredBy({ ignore = [], only = [], tolerance = [] }: CompareOptions): string[] {
+  return [
+    ...ignore,
+    ...(only.length > 0 ? [`all but ${only.join(", ")}`] : []),
+    ...(tolerance.length > 0 ? ["floats"] : []),
+  ];
+}
+
+async function casesOf(
+  files: LabFiles,
+  manifest: Manifest | null,
+  patterns: CasePatterns | null,
+): Promise<RecordedCase[]> {
   const bytes = await files.read(CASES);
+  if (patterns !== null) {
+    if (bytes === null) return findInputCases(files, patterns);
+    throw new LabFileError(
+      `${CASES}: ${CONFIG_FILE} names input files too; expected one source of cases`,
+    );
+  }
   if (bytes !== null) {
     const { text, isUnicode } = new GivenText(bytes);
     return readCases(CASES, text, { recorded: manifest?.cases, isUnicode });
   }
-  throw new LabFileError(`${CASES}: no such file; expected the lab's cases, FLAGS<TAB>NAME`);
+  throw new LabFileError(
+    `${CASES}: no such file; expected the lab's cases, FLAGS<TAB>NAME, or a ${CONFIG_FILE} with input`,
+  );
 }
 
 /** Finds a case by name, with or without the lab's id before it. Throws a Problem that lists the known cases. */
 export function recordedCase(lab: RecordedLab, name: string): RecordedCase {
   const wanted = idInLab(lab, name);
-  const found = lab.cases.find((one) => one.name === wanted);
+  // A folder of inputs may have the name of the lab.
+  const found =
+    lab.cases.find((one) => one.name === name) ?? lab.cases.find((one) => one.name === wanted);
   if (found !== undefined) return found;
   const names = lab.cases.map((one) => one.name);
   const listed = `${names.slice(0, 12).join(", ")}${names.length > 12 ? ", …" : ""}`;
@@ -84,11 +134,46 @@ export function recordedCase(lab: RecordedLab, name: string): RecordedCase {
   throw new Problem("invalid-parameters", [{ parameter: "scenario", detail }]);
 }
 
-/** Reads the recorded dump of a case. Throws a LabFileError if it is missing or has changed since. */
-export async function goldenOf(
-  { manifest, files }: RecordedLab,
-  { name, flags }: RecordedCase,
-): Promise<RightDump> {
+/** Whether the dump of a case comes from `assay record`. */
+export function needsRecording({ expected, isRejected }: RecordedCase): boolean {
+  return expected === undefined && !isRejected;
+}
+
+/** Says that the dump of a case was recorded from another input; null if it wasn't. */
+export function inputFault({ manifest }: RecordedLab, one: RecordedCase): string | null {
+  const known = needsRecording(one) ? manifest?.cases.get(one.name) : undefined;
+  if (known === undefined || one.input === undefined || known.input_sha256 === one.input.sha256)
+    return null;
+  return `${one.input.path}: the input changed after recording; restore it, or run assay record`;
+}
+
+/** Reads an input or an expected output. Throws a LabFileError if it has changed since the lab was opened. */
+export async function readListed(
+  files: LabFiles,
+  { path, sha256 }: ListedFile,
+): Promise<Uint8Array> {
+  const bytes = await files.read(path);
+  if (bytes !== null && (await sha256Hex(bytes)) === sha256) return bytes;
+  throw new LabFileError(`${path}: the file changed while the lab was in use; try again`);
+}
+
+/** Reads the expected dump of a case. Throws a LabFileError if it is missing or has changed, and a Problem if the case has none. */
+export async function goldenOf(lab: RecordedLab, one: RecordedCase): Promise<RightDump> {
+  const { manifest, files } = lab;
+  const { name, flags, expected } = one;
+  if (one.isRejected) {
+    const detail = `${name} has no expected output: the program must reject its input`;
+    throw new Problem("invalid-parameters", [{ parameter: "scenario", detail }]);
+  }
+  if (expected !== undefined) {
+    return {
+      dump: await readListed(files, expected),
+      sha256: expected.sha256,
+      provenance: "recorded",
+    };
+  }
+  const fault = inputFault(lab, one);
+  if (fault !== null) throw new LabFileError(fault);
   const file = goldenFile(name);
   const refuse = (message: string): never => {
     throw new LabFileError(`${file}: ${message}`);
@@ -132,6 +217,5 @@ export function annotating(layout: LayoutFile | null): AnyLab<unknown>["annotate
 const LFS_POINTER = "version https://git-lfs.github.com/spec/";
 
 export function isLfsPointer(dump: Uint8Array): boolean {
-  const start = new TextDecoder("latin1").decode(dump.subarray(0, LFS_POINTER.length));
-  return start === LFS_POINTER;
+  return [...LFS_POINTER].every((character, i) => dump[i] === character.charCodeAt(0));
 }

@@ -100,7 +100,7 @@ function result(one: Case): string | null {
   if (!isBad(outcome)) return null;
   const element = outcome === "trouble" ? "error" : "failure";
   const verdict = isListingFailure(one) ? "listing" : report?.verdict;
-  const type = outcome === "failed" ? verdict : trouble?.kind;
+  const type = trouble?.kind ?? (outcome === "failed" ? verdict : null);
   const body = caseLines(one, { isDetailed: true }).join("\n");
   return `<${element}${attributes({ message, type: type ?? outcome })}>${content(body)}</${element}>`;
 }

@@ -1,0 +1,5 @@
+assay: 1
+input: valid/**/*.conf
+expected: valid/**/*.json
+rejected: invalid/*.conf
+ignore: [member order]

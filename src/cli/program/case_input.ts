@@ -1,0 +1,45 @@
+import { fileWord, shellWord } from "../../base/text/shell_word.ts";
+import { copyName } from "../../diagnose/recorded/input_cases.ts";
+import type { CaseInput } from "../../diagnose/recorded/read_cases.ts";
+
+/** Stands in a command for the path of the input. Without it, the program gets the input on standard input. */
+const PLACE = "{input}";
+/** The place, and the quoted or escaped parts of a command. */
+const PARTS = /\{input\}|'[^']*'|"(?:\\.|[^"\\])*"|\\./gs;
+
+export function takesPath(command: string): boolean {
+  return command.includes(PLACE);
+}
+
+/** Whether a part is the place alone, with or without quotes. */
+function isPlace(part: string): boolean {
+  return part === PLACE || part.slice(1, -1) === PLACE;
+}
+
+/** Whether a path can stand in a command. Within a longer quote, as in `sh -c 'cat {input}'`, nobody knows how to escape it. */
+export function fitsIn(command: string, path: string): boolean {
+  return shellWord(path) === path || (command.match(PARTS) ?? []).filter(takesPath).every(isPlace);
+}
+
+export function withPath(command: string, path: string): string {
+  const word = fileWord(path);
+  return command.replace(PARTS, (part) =>
+    isPlace(part) ? word : part.replaceAll(PLACE, () => word),
+  );
+}
+
+/** The command with which a reader gives a program its input. */
+export function commandWithInput(command: string, input: CaseInput): string {
+  const { file = input.path, download } = input;
+  const copy = copyName(input);
+  if (download)
+    return `curl -fsS -o ${copy} ${shellWord(download.url)} && ${reading(command, copy)}`;
+  if (fitsIn(command, file)) return reading(command, file);
+  return `cp ${fileWord(file)} ${copy} && ${reading(command, copy)}`;
+}
+
+function reading(command: string, path: string): string {
+  if (takesPath(command)) return withPath(command, path);
+  const isCompound = /[|;&\n]/.test(command.replace(PARTS, ""));
+  return `${isCompound ? `( ${command} )` : command} < ${shellWord(path)}`;
+}

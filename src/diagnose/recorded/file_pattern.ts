@@ -1,0 +1,45 @@
+/** Any number of folders, or any text within one name. */
+const STARS = /\*\*\/|\*/g;
+
+/** A path with stars, in a lab's folder. A star that is a whole name skips hidden names, such as `.git` and `.gitkeep`. */
+export class FilePattern {
+  readonly text: string;
+  /** Two patterns can be paired if their stars are equal. */
+  readonly stars: string;
+  /** The extension that all its files have, such as `.toml`; empty if there is none. */
+  readonly extension: string;
+  private readonly file: RegExp;
+  private readonly folder: RegExp;
+
+  constructor(text: string) {
+    this.text = text.replace(/(^|\/)\*\*$/, "$1**/*");
+    this.stars = this.text.match(STARS)?.join(" ") ?? "";
+    this.extension = /(?<=[^/])\.\w+$/.exec(text)?.[0] ?? "";
+    const parts = this.text.split(/(?<=\/)/).map(sourceOf);
+    this.file = new RegExp(`^${parts.join("")}$`);
+    const folders = parts.slice(0, -1).reduceRight((rest, part) => `(?:${part}${rest})?`, "");
+    this.folder = new RegExp(`^${folders}$`);
+  }
+
+  matches(path: string): boolean {
+    return this.file.test(path);
+  }
+
+  /** Whether a file in this folder, or below it, could match. */
+  reaches(folder: string): boolean {
+    return this.folder.test(`${folder}/`);
+  }
+
+  /** The path that `other` names if its stars stand for what ours match in `path`. */
+  pair(path: string, other: FilePattern): string {
+    const matched = this.file.exec(path)?.slice(1) ?? [];
+    return other.text.replace(STARS, () => matched.shift() ?? "");
+  }
+}
+
+/** The regular expression for one name with its slash. It has a group for each star. */
+function sourceOf(part: string): string {
+  if (part === "**/") return "((?:[^./][^/]*/)*)";
+  const source = part.replace(/[\\^$.+?()[\]{}|]/g, "\\$&").replaceAll("*", "([^/]*)");
+  return /^\*\/?$/.test(part) ? `(?!\\.)${source}` : source;
+}

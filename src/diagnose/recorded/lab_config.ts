@@ -1,0 +1,129 @@
+import { didYouMean } from "../../base/text/near_names.ts";
+import {
+  COMPARE_OPTIONS,
+  listItems,
+  type OptionsBy,
+  type OptionValues,
+  optionsFrom,
+} from "../../diff/compare_options.ts";
+import { LayoutError, refuse } from "../../formats/kaitai/layout/layout_error.ts";
+import {
+  flagOf,
+  membersOf,
+  readYaml,
+  textOf,
+  type YamlNode,
+} from "../../formats/kaitai/layout/yaml_node.ts";
+import { FilePattern } from "./file_pattern.ts";
+import { CONFIG_FILE, LabFileError } from "./lab_files.ts";
+
+/** The version of the format. Raise it when an older Assay would misread the file. */
+const FORMAT = "1";
+
+const PATTERN_KEYS = ["input", "expected", "rejected"] as const;
+const KEYS = ["assay", ...PATTERN_KEYS, ...COMPARE_OPTIONS.map(({ name }) => name)];
+
+export type CasePatterns = { [Key in (typeof PATTERN_KEYS)[number]]?: FilePattern };
+
+/** The contents of `lab.yaml`. */
+export interface LabConfig {
+  /** null if the cases are in `cases.tsv`. */
+  readonly patterns: CasePatterns | null;
+  /** A file is given by its path in the lab's folder. */
+  readonly options: OptionsBy<Omit<OptionValues, "file"> & { readonly file: string }>;
+}
+
+/** Reads `lab.yaml`; `text` is null for a lab without one. Throws a LabFileError that names the line. */
+export function readConfig(text: string | null): LabConfig {
+  if (text === null) return { patterns: null, options: {} };
+  try {
+    const entries = readEntries(text);
+    return { patterns: readPatterns(entries), options: readOptions(entries) };
+  } catch (error) {
+    throw error instanceof LayoutError ? new LabFileError(error.message) : error;
+  }
+}
+
+type Entries = ReadonlyMap<string, YamlNode>;
+
+function readEntries(text: string): Entries {
+  const line = text.split("\n").findIndex((one) => /^\w+:\s+\*/.test(one)) + 1;
+  if (line > 0) {
+    refuse(
+      { file: CONFIG_FILE, line },
+      "YAML takes a leading * for an alias; put the value in quotes",
+    );
+  }
+  const root = readYaml(CONFIG_FILE, text);
+  const entries = membersOf(root, "the file");
+  const version =
+    entries.get("assay") ??
+    refuse(root, `the version is missing; expected the line "assay: ${FORMAT}"`);
+  if (textOf(version, "assay") !== FORMAT) {
+    refuse(
+      version,
+      `assay is ${JSON.stringify(textOf(version, "assay"))}; expected ${FORMAT}. A newer Assay may read it`,
+    );
+  }
+  for (const [key, node] of entries) {
+    if (!KEYS.includes(key)) {
+      const remedy = didYouMean(key, KEYS, `expected one of ${KEYS.join(", ")}`);
+      refuse(node, `unknown key ${JSON.stringify(key)}; ${remedy}`);
+    }
+    if (node.kind === "text" && node.text === "") refuse(node, `${key} has no value`);
+  }
+  return entries;
+}
+
+function readPatterns(entries: Entries): CasePatterns | null {
+  const patterns: CasePatterns = {};
+  for (const key of PATTERN_KEYS) {
+    const node = entries.get(key);
+    if (node === undefined) continue;
+    const path = readPath(node, key);
+    if (/[^/]\*\*|\*\*[^/]/.test(path)) {
+      refuse(
+        node,
+        `${key} has ** within a name; expected it between slashes, as in valid/**/*.toml`,
+      );
+    }
+    const pattern = new FilePattern(path);
+    if (key === "expected" && pattern.stars !== patterns.input?.stars) {
+      refuse(node, "expected needs an input with the same stars, because they pair the files");
+    }
+    patterns[key] = pattern;
+  }
+  return Object.keys(patterns).length > 0 ? patterns : null;
+}
+
+function readOptions(entries: Entries): LabConfig["options"] {
+  return optionsFrom(({ name, kind }) => {
+    const node = entries.get(name);
+    if (node === undefined) return undefined;
+    if (name === "lab") {
+      refuse(
+        node,
+        "a built-in lab can't name the fields here; expected a layout, which assay export writes",
+      );
+    }
+    if (kind === "flag") return flagOf(node, name, false);
+    if (kind === "file") return readPath(node, name);
+    if (kind === "text") return textOf(node, name);
+    const items = node.kind === "list" ? node.items : [node];
+    return items.flatMap((item) => listItems(textOf(item, name))).map((item) => item.trim());
+  }) as LabConfig["options"];
+}
+
+function readPath(node: YamlNode, key: string): string {
+  const path = textOf(node, key);
+  if (/^([\\/]|~\/|[A-Za-z]:[\\/])/.test(path) || path.split(/[\\/]/).includes("..")) {
+    refuse(
+      node,
+      `${key} is ${JSON.stringify(path)}, which leads outside the lab's folder; expected a path within it`,
+    );
+  }
+  return path
+    .split("/")
+    .filter((part) => part !== "" && part !== ".")
+    .join("/");
+}

@@ -1,0 +1,58 @@
+import { Problem } from "../base/errors.ts";
+import { LIMITS } from "../base/limits.ts";
+import type { Pace } from "../base/pace.ts";
+import { CONFIG_FILE, LabFileError } from "../diagnose/recorded/lab_files.ts";
+import type { RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
+import type { CompareOptions } from "../diff/compare_options.ts";
+import type { Ignoring } from "../diff/files/files_findings.ts";
+import { splitAs } from "../formats/pasted/encodings.ts";
+import { ignoringOf } from "./chosen_names.ts";
+import { OptionError } from "./option_error.ts";
+import { withProto } from "./with_proto.ts";
+
+/** How a lab's dumps are compared by its own options. Throws a LabFileError if they can't be used. */
+export async function labIgnoring(lab: RecordedLab, pace?: Pace): Promise<Ignoring> {
+  try {
+    return await ignoringWith(lab, {}, pace);
+  } catch (error) {
+    throw error instanceof Problem ? new LabFileError(`${CONFIG_FILE}: ${error.message}`) : error;
+  }
+}
+
+/** The same with more options, which were `given` for one command. Throws a Problem. */
+export async function ignoringWith(
+  { layout, options: own }: RecordedLab,
+  given: CompareOptions,
+  pace?: Pace,
+): Promise<Ignoring> {
+  const merged = mergeOptions(own, given);
+  if (splitAs(merged.as).encoding !== undefined) {
+    throw new OptionError(
+      "as",
+      merged.as ?? null,
+      "is an encoding; expected a format: the dumps of a lab aren't decoded",
+    );
+  }
+  if (layout !== null && merged.proto !== undefined) {
+    throw new OptionError(
+      "proto",
+      null,
+      "is given, but the lab has a layout; expected one or the other",
+    );
+  }
+  const { options, reader } = await withProto(merged, pace);
+  return {
+    ...ignoringOf(options, layout),
+    ...(reader && { reader }),
+    ...(own.details && { listed: LIMITS.listed_details }),
+  };
+}
+
+/** What is given to `ignore` adds to the lab's own list. Any other option replaces the lab's. */
+export function mergeOptions(own: CompareOptions, given: CompareOptions): CompareOptions {
+  const set = Object.entries(given).filter(([, value]) =>
+    Array.isArray(value) ? value.length > 0 : value,
+  );
+  const ignore = [...(own.ignore ?? []), ...(given.ignore ?? [])];
+  return { ...own, ...Object.fromEntries(set), ignore };
+}

@@ -1,0 +1,154 @@
+import { symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { examSchema } from "../../src/report/exam/exam.ts";
+import { COPY, ENDINGS, FILES, type Files, ODD_NAME, PATTERNS, writeLab } from "./input_lab.ts";
+import { ROOT, run, script, temporaryFolder, within, write } from "./support.ts";
+
+/** Labs with a lab.yaml, on the command line. post_dumps.node.test.ts serves them. */
+
+const folder = temporaryFolder();
+const copy = script(folder, "copy.sh", COPY);
+const suite = writeLab(PATTERNS, FILES);
+
+const assay = (command: string, lab: string, program: string, ...more: string[]) =>
+  within([command, "--lab", lab, "--program", program, ...more]);
+
+async function exam(lab: string, program: string, ...more: string[]) {
+  const { code, stdout, stderr } = await assay("exam", lab, program, "--format=json", ...more);
+  expect(stdout, stderr).not.toBe("");
+  const { cases } = examSchema.parse(JSON.parse(stdout));
+  return { code, cases, stderr, outcomes: cases.map(({ outcome }) => outcome) };
+}
+
+test("the example passes", async () => {
+  const lab = join(ROOT, "conformance/examples/settings");
+  const { outcomes } = await exam(lab, `node '${lab}/settings.mjs'`);
+  expect(outcomes).toEqual(["passed", "passed", "passed"]);
+});
+
+test.each(["COPY", "cat | COPY", "COPY {input}", 'COPY "{input}"', "sh -c 'COPY {input}'"])(
+  "%s gets each input whatever its name, and so does the rerun command",
+  async (command) => {
+    const { code, cases } = await exam(suite, command.replace("COPY", copy));
+    expect(cases.map(({ name }) => name)).toEqual([
+      `suite/${ODD_NAME}`,
+      "suite/ok/empty",
+      "suite/bad/no",
+    ]);
+    expect(code).toBe(0);
+    const rerun = await run("sh", ["-c", cases[0]?.command ?? ""], { cwd: folder });
+    expect(rerun.stdout).toBe("\0\xff\r\n\0");
+  },
+);
+
+test.each([...ENDINGS, ["if", false]])("%s is a rejection: %s", async (program, isRejection) => {
+  const { outcomes } = await exam(suite, program, "--scenario", "bad/*");
+  expect(outcomes).toEqual([isRejection ? "passed" : "trouble"]);
+});
+
+test("a timeout is no rejection", { tags: "deep" }, async () => {
+  const { cases } = await exam(suite, "sleep 9", "--scenario", "bad/*", "--timeout", "1");
+  expect(cases).toMatchObject([{ outcome: "trouble", trouble: { kind: "timed-out" } }]);
+});
+
+test.each(["text", "junit", "tap", "sarif", "markdown", "html", "github"])(
+  "%s reports wrong rejections and acceptances as failures",
+  async (format) => {
+    const { code, stdout } = await assay(
+      "exam",
+      suite,
+      "grep -q no",
+      "--details",
+      "--format",
+      format,
+    );
+    expect(code).toBe(1);
+    expect(stdout).toContain("the program rejected a valid input");
+    expect(stdout).toContain("the program accepted an invalid input");
+  },
+);
+
+test("they can be known failures, and a corrected list can be read again", async () => {
+  const known = (text: string) => ["--known-failing", write(folder, "known.txt", text)];
+  expect((await exam(suite, "cat", ...known("bad/no"))).code).toBe(0);
+  const { outcomes, stderr } = await exam(suite, "false", ...known("*"));
+  expect(outcomes).toEqual(["known-failing", "known-failing", "unexpectedly-passed"]);
+  expect((await exam(suite, "false", ...known(stderr))).code).toBe(0);
+});
+
+test.each<[string, Files, string]>([
+  ["input: ok/*.toml", {}, 'lab.yaml: input is "ok/*.toml", which finds no file'],
+  [PATTERNS, { "ok/new.in": "" }, "ok/new.out: no such file; expected the output for ok/new.in"],
+  ["inputs: ok/*", {}, 'lab.yaml:2: unknown key "inputs"'],
+  ["input: ok/../../*", {}, "leads outside the lab's folder"],
+  ["input: /ok/*", {}, "leads outside the lab's folder"],
+  ["input: **/*.in", {}, "put the value in quotes"],
+  ["input: ok/**.in", {}, "** within a name"],
+  ["input: ok/**/*.in\nexpected: ok/*.out", {}, "the same stars"],
+  ["input: '*/*.in'\nrejected: bad/*", {}, "bad/no.in: both input and rejected find it"],
+  [PATTERNS, { "cases.tsv": "-n\ta" }, "expected one source of cases"],
+  [`${PATTERNS}\ntolerance: much`, {}, 'lab.yaml: tolerance is "much"'],
+  [`${PATTERNS}\nlayout: a.ksy`, {}, "a.ksy: no such file"],
+  ["", { "lab.yaml": PATTERNS }, "the version is missing"],
+  ["", { "lab.yaml": "assay: 2\nnew: key" }, "A newer Assay may read it"],
+])("%j with %j is an error", async (config, files, message) => {
+  const ended = await assay("exam", writeLab(config, { ...FILES, ...files }), "cat");
+  expect(ended).toEqual({ code: 2, stdout: "", stderr: expect.stringContaining(message) });
+});
+
+test("links are followed, but not in circles or out of the folder", async () => {
+  const lab = writeLab("rejected: bad/**", { ...FILES, "bad/.gitkeep": "" });
+  symlinkSync("no.in", join(lab, "bad/again"));
+  symlinkSync(".", join(lab, "bad/circle"));
+  expect((await exam(lab, copy)).outcomes).toEqual(["passed", "passed"]);
+  symlinkSync(folder, join(lab, "bad/out"));
+  expect((await assay("exam", lab, copy)).stderr).toContain("bad/out: this link leads outside");
+});
+
+test.each(["*.out.txt", "*.txt"])("expected: %s may overlap the inputs", async (pattern) => {
+  const files = { "a.txt": "1", [pattern.replace("*", "a")]: "1" };
+  const lab = writeLab(`input: "*.txt"\nexpected: "${pattern}"`, files);
+  expect((await exam(lab, "cat")).outcomes).toEqual(["passed"]);
+});
+
+test("outputs can be recorded, and an input that changed since isn't the program's failure", async () => {
+  const lab = writeLab("input: ok/**/*.in\nrejected: bad/*", FILES);
+  expect(await assay("record", lab, copy)).toMatchObject({ code: 0, stderr: "" });
+  write(lab, "ok/empty.in", "full");
+  const { outcomes, cases } = await exam(lab, copy);
+  expect(outcomes).toEqual(["passed", "trouble", "passed"]);
+  expect(cases[1]?.trouble?.message).toContain("ok/empty.in: the input changed after recording");
+  await assay("record", lab, copy);
+  expect((await exam(lab, copy)).code).toBe(0);
+  expect((await assay("record", lab, "cat")).code).toBe(2);
+});
+
+const PROTO = {
+  "p/a.proto": 'syntax = "proto3"; import "b.proto"; message A { int32 id = 1; B b = 2; }',
+  "b.proto": 'syntax = "proto3"; message B {}',
+};
+
+test.each([
+  ["ignore: member order", '{"a":1,"b":2}', '{"b":2,"a":1}', "passed"],
+  ["ignore: member order", '{"a":1,"b":2}', '{"b":3,"a":1}', "failed"],
+  ["only: a", '{"a":1,"b":2}', '{"a":1,"b":3}', "passed"],
+  ["only: c", '{"a":1,"b":2}', '{"a":1,"b":3}', "failed"],
+  ["tolerance: [abs=0.1]", "[1.5]", "[1.55]", "passed"],
+  ["proto: p/a.proto\nignore: id", "\x08\x01", "\x08\x02", "passed"],
+])("with %j, %j against %j has %s", async (option, expected, actual, outcome) => {
+  const lab = writeLab(`input: in\nexpected: out\n${option}`, {
+    ...PROTO,
+    in: actual,
+    out: expected,
+  });
+  expect((await exam(lab, "cat")).outcomes).toEqual([outcome]);
+});
+
+test("options also hold for cases.tsv, and while recording", async () => {
+  const lab = writeLab("ignore: [pid]", { "cases.tsv": "-n\ta" });
+  const program = script(folder, "pid.sh", `echo '{"a":1,"pid":'$$}`);
+  for (const command of ["record", "record", "exam"]) {
+    expect((await assay(command, lab, program)).code).toBe(0);
+  }
+});
