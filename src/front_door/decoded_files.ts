@@ -3,6 +3,7 @@ import { LIMITS } from "../base/limits.ts";
 import type { Pace } from "../base/pace.ts";
 import { BINARY_FORMATS } from "../formats/index.ts";
 import { splitAs } from "../formats/pasted/encodings.ts";
+import type { PrintedFile } from "./own_bytes.ts";
 
 export interface NamedFile {
   readonly name: string;
@@ -27,7 +28,8 @@ export function isDecoding(as: string | undefined): boolean {
 }
 
 /**
- * The bytes that one or two files stand for under `as`. An encoding decodes every text, and a binary format those that have a form.
+ * The bytes that one or two files stand for under `as`. An encoding decodes every text, and a binary format those that have a form
+ * and aren't in that format already.
  * Throws a Problem with an item for each text that has a fault; its parameter is `expected` for the first file, else `actual`.
  */
 export async function decodedFiles<const Files extends readonly NamedFile[]>(
@@ -64,6 +66,7 @@ async function decode(files: readonly NamedFile[], as: string | undefined, pace:
   }
   const forms = reader.formsOf(texts, encoding);
   const decoded: DecodedFile[] = [];
+  const printed: PrintedFile[] = [];
   const faults: { parameter: string; detail: string }[] = [];
   for (const [i, file] of files.entries()) {
     const [text, form] = [texts[i] ?? "", forms[i] ?? null];
@@ -79,6 +82,7 @@ async function decode(files: readonly NamedFile[], as: string | undefined, pace:
     }
     if (pace?.pieces.isFull(text.length)) await pace.pause();
     const bytes = reader.readPasted(text, form, mostBytes);
+    printed.push({ ...file, decoded: bytes instanceof Uint8Array ? bytes : null });
     if (bytes instanceof Uint8Array) {
       const argument = isPasted && { argument: reader.inOneLine(text, form, bytes) };
       decoded.push({ name, bytes, form: form.name, ...argument });
@@ -89,6 +93,11 @@ async function decode(files: readonly NamedFile[], as: string | undefined, pace:
     const other = own !== null && own !== form && reader.readPasted(text, own, mostBytes);
     const advice = other instanceof Uint8Array ? `. It reads with --as ${own?.encodings[0]}` : "";
     refuse(`can't be read as ${form.name}: line ${line}, column ${column}: ${message}${advice}`);
+  }
+  const row = BINARY_FORMATS.find(({ name }) => name === as);
+  if (row && printed.length > 0 && !files.some(({ isPasted }) => isPasted)) {
+    const { areOwnBytes } = await import("./own_bytes.ts");
+    if (await areOwnBytes(printed, row, pace)) return files.map(undecoded);
   }
   if (faults.length > 0) throw new Problem("invalid-parameters", faults);
   return decoded;

@@ -38,13 +38,59 @@ export function formOf(text: string, named?: Encoding): Form | null {
 export function formsOf(texts: readonly (string | null)[], named?: Encoding): (Form | null)[] {
   const areHexLists =
     named === "hex" && texts.every((text) => text === null || HEX_NUMBERS.fits(text));
-  const own = texts.map((text) => {
+  const alone = texts.map((text) => {
     if (text === null) return null;
     return areHexLists ? HEX_NUMBERS : formOf(text, named);
   });
+  const own = inOneBase(texts, alone, named);
   if (named === undefined) return own;
   const isMet = own.some((form) => form?.encodings.includes(named));
   return own.map((form, i) => (texts[i] === null ? null : (isMet && form) || PLAINEST[named]));
+}
+
+/** Texts that fit a second form, and take it if the other text evidently has it. */
+const SECOND_FORMS: readonly {
+  first: Form;
+  second: Form;
+  fits(text: string, other: string): boolean;
+}[] = [
+  // `[10, 11]` beside `[a, b]`
+  { first: NUMBERS, second: HEX_NUMBERS, fits: (text) => !/[^\d\s,()[\]{}]|\d{3}/.test(text) },
+  // `10, 20` beside `10, 130`
+  {
+    first: HEX_DIGITS,
+    second: NUMBERS,
+    fits: (text, other) =>
+      /^[-\d]/.test(other) && /[\s,]/.test(text) && !/[^\d\s,]|\b0|\d{3}/.test(text),
+  },
+  // `AAAA` beside `AAAQ`. In hex, the same bytes would be longer by half.
+  {
+    first: HEX_DIGITS,
+    second: BASE64,
+    fits: (text, other) =>
+      text.length === other.length &&
+      text.length % 4 === 0 &&
+      !/[^\da-f]/i.test(text) &&
+      !/[=:]/.test(other),
+  },
+];
+
+/** Two texts of one shape come from the same kind of printer, so they are read in one base. */
+function inOneBase(
+  texts: readonly (string | null)[],
+  forms: readonly (Form | null)[],
+  named?: Encoding,
+): (Form | null)[] {
+  return forms.map((form, i) => {
+    const shared = SECOND_FORMS.find(
+      ({ first, second, fits }) =>
+        first === form &&
+        second === forms[1 - i] &&
+        (named === undefined || second.encodings.includes(named)) &&
+        fits(texts[i]?.trim() ?? "", texts[1 - i]?.trim() ?? ""),
+    );
+    return shared?.second ?? form;
+  });
 }
 
 /** Where and why a text can't be decoded. Lines and columns count from 1. */

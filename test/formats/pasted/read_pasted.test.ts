@@ -127,8 +127,13 @@ test.each([
 describe("where a text fits two forms", () => {
   test.each([
     [undefined, ["deadbeef", "3q2+7w=="], ["deadbeef", "deadbeef"]],
-    [undefined, ["10 20", "10 4"], ["1020", "0a04"]],
-    [undefined, ["[10, 20]", "[10, 2a]"], ["0a14", "102a"]],
+    [undefined, ["10 20", "10 4"], ["0a14", "0a04"]],
+    [undefined, ["[10, 20]", "[10, 2a]"], ["1020", "102a"]],
+    [undefined, ["[a, b]", "[10, 11]"], ["0a0b", "1011"]],
+    [undefined, ["[10, 200]", "[a, c8]"], ["0ac8", "0ac8"]],
+    [undefined, ["[10, 11]", "[0xa, 0xb]"], ["0a0b", "0a0b"]],
+    [undefined, ["10 20", "[16 32]"], ["1020", "1020"]],
+    [undefined, ["AAAA", "AAAQ"], ["000000", "000010"]],
     [undefined, ["AAAA", "base64:AAAA"], ["aaaa", "000000"]],
     [undefined, ["b'0a'"], ["3061"]],
     ["base64", ["AAAA", "b'CgQI'"], ["000000", "0a0408"]],

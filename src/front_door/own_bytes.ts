@@ -1,0 +1,40 @@
+import { areEqual } from "../base/bytes.ts";
+import type { Pace } from "../base/pace.ts";
+import { recognise } from "../diff/binary/recognise.ts";
+import { TOP } from "../formats/binary/node_table.ts";
+import { type BinaryRow, isPromised } from "../formats/index.ts";
+
+/** A file that looks like printed bytes. `decoded` is null if its text has a fault. */
+export interface PrintedFile {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+  readonly decoded: Uint8Array | null;
+}
+
+/** Whether files only look like hex or base64, and have the named format as they are: `cabc` is CBOR for "abc". */
+export async function areOwnBytes(
+  files: readonly PrintedFile[],
+  row: BinaryRow,
+  pace?: Pace,
+): Promise<boolean> {
+  const readAll = async (all: readonly Uint8Array[]) => {
+    const { read } = await recognise(all, [{ row, sign: "option" }], undefined, pace);
+    return read?.files.every(({ fault }) => fault === null) ? read.files : null;
+  };
+  const own = await readAll(files.map(({ bytes }) => bytes));
+  if (own === null) return false;
+  // Nearly any text is a row of small numbers, so parsing alone is no sign.
+  const areSingle = own.every(({ table }) => table.parts(TOP, 2).length === 1);
+  const areNamed = isPromised(
+    row,
+    files.map(({ name }) => name),
+  );
+  if (areSingle && areNamed) return true;
+  if (!areSingle && !areNamed) return false;
+  // In doubt, decoding must give valid files, and must not be what makes them match.
+  const decoded = files.flatMap((file) => file.decoded ?? []);
+  const [expected, actual] = decoded;
+  if (decoded.length < files.length || (expected && actual && areEqual(expected, actual)))
+    return true;
+  return (await readAll(decoded)) === null;
+}
