@@ -34,6 +34,8 @@ export interface Difference {
   readonly count: number;
   /** Whether it only says something about a packed file, as its time does. */
   readonly isMetadata?: true;
+  /** Whether a schema might show that both values are the same. */
+  readonly mayBeSame?: true;
   /** Whether all these places have the same two values. */
   readonly isUniform: boolean;
   /** Of missing or added elements: the paths of the next ones, as many as are listed. */

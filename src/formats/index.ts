@@ -105,7 +105,7 @@ export const BINARY_FORMATS: readonly BinaryRow[] = [
   {
     name: "pem",
     // A line begins with "-----BEGIN ", but doesn't go on with "PGP". Only text comes before it.
-    magic: /^((0[9ad]|[^01].)*0a)?(2d){5}424547494e20(?!504750)/,
+    magic: /^((0[9ad]|[^01].)*0a|efbbbf)?(2d){5}424547494e20(?!504750)/,
     isText: true,
     isWrapper: true,
     load: () => import("./binary/pem.ts").then(({ PEM }) => PEM),

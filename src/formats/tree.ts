@@ -98,6 +98,10 @@ export interface About {
   readonly doc?: string;
   /** Records that have the same names but are of different variants are compared as whole values. */
   readonly variant?: string;
+  /** Two nodes that differ, but agree in this, may be the same value. Only a schema would tell. */
+  readonly otherReading?: string;
+  /** This value only equals one with the same bytes. If two look alike, reports show their styles. */
+  readonly isVerbatim?: true;
   /** How a record or list is written. Another style is another spelling. */
   readonly style?: string;
   /** Where other members stand between this list's elements. It belongs to the order of members. */

@@ -200,6 +200,9 @@ export class Findings {
     if (form !== null || what === "moved") this.otherwise++;
     if (ranked.length === this.listed) return null;
     const [expected, actual] = isStyled ? this.stylesOf(finding) : this.sidesOf(finding);
+    const otherReading = what === "changed" ? about?.otherReading : undefined;
+    const mayBeSame =
+      otherReading !== undefined && otherReading === this.theirs.about?.(other).otherReading;
     const group = {
       what,
       path: pathOf(place),
@@ -210,6 +213,7 @@ export class Findings {
       form,
       follows,
       ...(about?.isMetadata && { isMetadata: about.isMetadata }),
+      ...(mayBeSame && { mayBeSame }),
       count: 1,
       isUniform: true,
       others: [],
@@ -237,7 +241,8 @@ export class Findings {
     ];
   }
 
-  private sidesOf({ one, other, spans }: Finding): readonly [Side | null, Side | null] {
+  private sidesOf(finding: Finding): readonly [Side | null, Side | null] {
+    const { one, other, spans } = finding;
     const { ours, theirs } = this;
     if (one === NONE) return [null, this.sideOf(theirs, other)];
     if (other === NONE) return [this.sideOf(ours, one), null];
@@ -253,7 +258,10 @@ export class Findings {
       ];
     }
     const whole = [this.sideOf(ours, one), this.sideOf(theirs, other)] as const;
-    if (!whole.some(({ text }) => text.endsWith("…"))) return whole;
+    if (!whole.some(({ text }) => text.endsWith("…"))) {
+      const isStyled = ours.about?.(one).isVerbatim && whole[0].text === whole[1].text;
+      return isStyled ? this.stylesOf(finding) : whole;
+    }
     // Long values are shown from where they differ.
     const [start, otherStart] = [Math.floor(ours.start(one)), Math.floor(theirs.start(other))];
     const most = Math.floor(Math.min(ours.end(one) - start, theirs.end(other) - otherStart));

@@ -101,7 +101,24 @@ export class BinaryTree implements Tree {
     const value = this.table.valueOf(key);
     return value instanceof Uint8Array && this.table.type(key).isText
       ? losslessText(value)
-      : this.show(key);
+      : this.wholeText(key);
+  }
+
+  /** A key with nothing cut off or rounded, because members are paired by this text. */
+  private wholeText(node: number): string {
+    const { variant, isText, shape } = this.table.type(node);
+    const before = variant === undefined ? "" : `${variant} `;
+    const value = this.table.valueOf(node) as Exclude<Value, Packed> | null;
+    if (value instanceof Uint8Array) {
+      return before + (isText ? JSON.stringify(losslessText(value)) : hexText(value, 0, Infinity));
+    }
+    if (value !== null) return before + exactText(value);
+    const parts = this.parts(node).map((part) => {
+      if (shape === "list") return this.wholeText(part);
+      const key = this.table.nameOf(part);
+      return `${typeof key === "string" ? key : this.wholeText(key)}: ${this.wholeText(part)}`;
+    });
+    return before + (shape === "list" ? `[${parts.join(", ")}]` : `{${parts.join(", ")}}`);
   }
 
   /** null unless the node is a file in the file. */
@@ -116,21 +133,19 @@ export class BinaryTree implements Tree {
 
   value(node: number, into: ValueSink): void {
     const value = this.table.valueOf(node) as Value;
-    const { isText, float, variant = "" } = this.table.type(node);
+    const { isText, isVerbatim, float, variant = "" } = this.table.type(node);
     // So that elements are paired with those of their variant.
     for (let i = 0; i < variant.length; i++) into.add(variant.charCodeAt(i));
-    if (value instanceof Uint8Array) {
+    if (isVerbatim || isPacked(value)) {
+      into.addBytes(this.bytes, this.start(node), this.end(node));
+    } else if (value instanceof Uint8Array) {
       into.add(isText ? A_TEXT : SOME_BYTES);
       into.addBytes(value, 0, value.length);
-    } else if (isPacked(value)) {
-      into.addBytes(this.bytes, this.start(node), this.end(node));
     } else if (typeof value === "number" && into.wantsNumbers) {
       into.number(value, float ?? "integer");
     } else {
       if (typeof value === "string") into.add(A_WORD);
-      // All digits, so that a float is the same as the integer of its value.
-      const isWhole = typeof value === "number" && Number.isInteger(value);
-      const text = isWhole && !Number.isSafeInteger(value) ? `${BigInt(value)}` : numberText(value);
+      const text = exactText(value);
       for (let i = 0; i < text.length; i++) into.add(text.charCodeAt(i));
     }
   }
@@ -150,7 +165,10 @@ export class BinaryTree implements Tree {
     if (value instanceof Uint8Array && otherValue instanceof Uint8Array) {
       return one.isText === two.isText && areEqual(value, otherValue);
     }
-    if (isPacked(value) && isPacked(otherValue)) return value.check === otherValue.check;
+    if (isPacked(value) && isPacked(otherValue)) {
+      if (value.shared && otherValue.shared) return value.shared.equals(otherValue.shared);
+      return value.check === otherValue.check;
+    }
     return Object.is(value, otherValue);
   }
 
@@ -158,9 +176,11 @@ export class BinaryTree implements Tree {
     // A part of the style may stand after a fault.
     const isPartlyRead = this.isPacked(ours.node) || this.about(ours.node).isScattered;
     if (isPartlyRead && (this.fault ?? theirs.tree.fault) !== null) return [];
-    if (piece !== "lead") return [VALUE_SPELLING];
-    const [one, other] = [ours, theirs].map((side) => shownKey(side));
-    return [one === other && !one?.endsWith("…") ? VALUE_SPELLING : KEY_TYPES];
+    if (piece !== "lead") return [this.table.type(ours.node).form ?? VALUE_SPELLING];
+    const [one, other] = [ours, theirs].map(({ tree, node }) =>
+      (tree as BinaryTree).wholeText(keyOf(tree, node)),
+    );
+    return [one === other ? VALUE_SPELLING : KEY_TYPES];
   }
 
   styles(piece: Piece, ours: Spelled, theirs: Spelled, form?: string): [string, string] {
@@ -241,6 +261,12 @@ function shownKey({ tree, node }: Spelled): string {
 
 function isPacked(value: Value | null): value is Packed {
   return typeof value === "object" && value !== null && "unpack" in value;
+}
+
+/** All digits, so that a float is the same as the integer of its value. */
+function exactText(value: number | bigint | string): string {
+  const isLarge = Number.isInteger(value) && !Number.isSafeInteger(value);
+  return isLarge ? `${BigInt(value)}` : numberText(value);
 }
 
 function numberText(value: number | bigint | string): string {

@@ -52,7 +52,19 @@ function typeOf(major: number, info: number, isShortest: boolean): NodeType {
   return major === TEXT ? { style, isText: true } : { style };
 }
 
+/** The tag 55799 only says that CBOR follows, and leaves the value as it is (RFC 8949, 3.4.6). */
 function readItem(input: Cursor, out: NodeTable): void {
+  const { bytes, at: start } = input;
+  let tags = 0;
+  while (bytes[input.at] === 0xd9 && bytes[input.at + 1] === 0xd9 && bytes[input.at + 2] === 0xf7) {
+    input.skip(3);
+    tags++;
+  }
+  if (tags === 0) readBareItem(input, out);
+  else out.prefix(start, `after ${plural(tags, "tag")} 55799`, () => readBareItem(input, out));
+}
+
+function readBareItem(input: Cursor, out: NodeTable): void {
   const start = input.at;
   const first = input.byte();
   const [major, info] = [first >> 5, first & 31];

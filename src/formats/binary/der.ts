@@ -102,27 +102,34 @@ function takesEnd(input: Cursor): boolean {
   return isEnd;
 }
 
-function readItem(input: Cursor, out: NodeTable, looksInside: boolean): void {
+/** The DER that `isInString` is a guess, and the string's value is its bytes. There, another spelling or order is another value. */
+function readItem(input: Cursor, out: NodeTable, looksInside: boolean, isInString = false): void {
   const head = readHead(input);
   const { start, type, name, size, form } = head;
   if (type >= 0) out.evidence += KNOWN_TAG;
   if (head.isConstructed && !isInPieces(head)) {
     const style = `${withArticle(name)}${form || " of definite length"}`;
-    const variant = type === SEQUENCE ? {} : { variant: name };
+    const kind = isInString ? name + form : name;
+    const variant = kind === "SEQUENCE" ? {} : { variant: kind };
     out.open(
-      { shape: "list", style, ...variant, ...(type === SET && { isUnordered: true }) },
+      {
+        shape: "list",
+        style,
+        ...variant,
+        ...(type === SET && !isInString && { isUnordered: true }),
+      },
       start,
     );
-    readParts(input, size, () => readItem(input, out, looksInside));
+    readParts(input, size, () => readItem(input, out, looksInside, isInString));
     out.close(input.at);
     if (size !== 0) out.evidence += FITTING_LENGTH;
     return;
   }
   const content = head.isConstructed ? readPieces(input, head) : input.take(size as number);
-  if (looksInside && readsInside(input, out, head, content)) return;
+  if (looksInside && !(isInString && form) && readsInside(input, out, head, content)) return;
   const { value, spelling = "", ...about } = valueOfType(type, name, content);
   const style = `${withArticle(name)}${spelling}${head.isConstructed ? " in pieces" : ""}${form}`;
-  out.value({ ...about, style }, start, input.at, value);
+  out.value({ ...about, style, ...(isInString && { isVerbatim: true }) }, start, input.at, value);
 }
 
 /** A value that is cut off is read up to the end of the file, to find all that is right before it. */
@@ -194,7 +201,7 @@ function readsInside(outer: Cursor, out: NodeTable, head: Head, content: Uint8Ar
   try {
     const style = `${withArticle(head.name)}${head.form}`;
     out.open({ shape: "list", variant: head.name, style }, head.start);
-    readItem(input, out, true);
+    readItem(input, out, true, true);
     out.close(input.at);
     if (input.isAtEnd) return true;
   } catch (error) {

@@ -54,6 +54,15 @@ export class NodeTable {
     this.nextName = row;
   }
 
+  /** The node that `read` adds begins at `start`, with bytes that only change its style. `phrase` describes them. */
+  prefix(start: number, phrase: string, read: () => void): void {
+    const row = this.size;
+    read();
+    const type = this.type(row);
+    this.types[row] = { ...type, style: `${type.style ?? "a value"}, ${phrase}` };
+    this.places.set(row, START, start);
+  }
+
   /** Two values that mean the same but have other bytes in their spans differ in spelling. */
   value(type: NodeType, start: number, end: number, value: Value): void {
     if (!(value instanceof Uint8Array)) {

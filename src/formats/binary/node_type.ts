@@ -14,6 +14,12 @@ export interface NodeType {
   readonly interleaving?: string;
   /** Nodes of different variants are different, whatever they hold. It is shown before them: "[0]". */
   readonly variant?: string;
+  /** Its type is a guess, and this stands for its value in another type. Two nodes that agree in it may be the same value. */
+  readonly otherReading?: string;
+  /** The name for `--ignore` that covers its style. The default is "value spelling". */
+  readonly form?: string;
+  /** This value only equals one with the same bytes. */
+  readonly isVerbatim?: true;
   /** Its bytes are UTF-8. */
   readonly isText?: true;
   readonly float?: "f4" | "f8";
@@ -45,8 +51,16 @@ export interface Packed {
   readonly as?: string;
   /** What else decides whether it unpacks, such as a checksum that is stored elsewhere. */
   readonly check?: string;
+  /** Its bytes, if they stand elsewhere, as those of a hard link do. */
+  readonly shared?: SharedContent;
   /** Throws Broken; its offset doesn't matter. */
   unpack(inflate: Inflate): Promise<Uint8Array> | Uint8Array;
+}
+
+/** The content of several nodes. `equals` remembers its answers, because each of them asks. */
+export interface SharedContent {
+  readonly bytes: Uint8Array;
+  equals(other: SharedContent): boolean;
 }
 
 /** The name of a packed member. At the top of a file, paths leave it out: `hp` in a.json.gz means what it does in a.json. */

@@ -1,11 +1,15 @@
+import { TEXT_ENCODING } from "../contents.ts";
 import { METADATA_TEXT, phrases } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { Broken } from "./broken.ts";
 import type { NodeTable } from "./node_table.ts";
 import { CONTENT, type NodeType } from "./node_type.ts";
 
-const BLOCK: NodeType = { shape: "record" };
-const BEGIN = /^-----BEGIN ([ -~]{0,200}?)-----(?=[ \t]*[\r\n])/gm;
+const BLOCK: NodeType = { shape: "record", style: "plain text", form: TEXT_ENCODING };
+const MARKED_BLOCK: NodeType = { ...BLOCK, style: "text after a byte order mark (BOM)" };
+/** In files that were joined, each block may have one. */
+const BOM = "\xef\xbb\xbf";
+const BEGIN = /(?<=^|^\xef\xbb\xbf)-----BEGIN ([ -~]{0,200}?)-----(?=[ \t]*[\r\n])/gm;
 /** Those of RFC 1421, which OpenSSL's old encrypted keys have. An empty line follows them. */
 const FIRST_HEADER = /[ \t]*\r?\n[\w-]+:/y;
 const EMPTY_LINE = /\n\r?\n/g;
@@ -20,8 +24,9 @@ export const PEM: BinaryFormat = {
     let [at, begin] = [0, find(BEGIN, text, 0)];
     if (begin === null) throw new Broken(0, "no line begins with -----BEGIN");
     while (begin !== null) {
-      out.open(BLOCK, at);
-      addText(out, "text_before", at, begin.index);
+      const hasMark = text.startsWith(BOM, at);
+      out.open(hasMark ? MARKED_BLOCK : BLOCK, at);
+      addText(out, "text_before", hasMark ? at + BOM.length : at, begin.index);
       at = readBlock(text, begin, out);
       begin = find(BEGIN, text, at);
       if (begin === null) addText(out, "text_after", at, text.length);

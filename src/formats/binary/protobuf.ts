@@ -1,3 +1,4 @@
+import { hex } from "../../base/hex.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { Broken, TooLarge } from "./broken.ts";
 import type { NodeTable } from "./node_table.ts";
@@ -70,7 +71,8 @@ class Reader {
     out.open(UNPACKED, starts[0] as number);
     const packs: string[] = [];
     const breaks: string[] = [];
-    let [count, end, padding] = [0, 0, ""];
+    const isDoubtful = member.field.doubt === "packed";
+    let [count, end, padding, payloads] = [0, 0, "", ""];
     for (const start of starts) {
       const record = wire.recordAt(start) as WireRecord;
       const field = fieldOf(wire, message, record);
@@ -84,6 +86,7 @@ class Reader {
         this.readRecord(field, record, "element");
         count++;
       }
+      if (isDoubtful) payloads += this.payloadHex(record);
       end = record.end;
     }
     const packed =
@@ -91,6 +94,8 @@ class Reader {
     out.close(end, {
       ...UNPACKED,
       ...(packs.length > 0 && { style: packed }),
+      // Without a schema, the packed numbers may as well be a text or bytes.
+      ...(isDoubtful && { otherReading: payloads, ...(packs.length > 0 && { variant: packed }) }),
       ...(breaks.length > 0 && { interleaving: `a list with ${breaks.join(", ")}` }),
       ...(count === 0 && { isDefault: true }),
       ...(member.field.isMap && !hasKeyTwice(wire, member) && { key: "key", isUnordered: true }),
@@ -151,19 +156,25 @@ class Reader {
     isEmpty: boolean,
     number?: number | bigint,
   ): NodeType {
-    const { kind, showsKind } = field;
+    const { kind, showsKind, doubt } = field;
     const padding = this.paddingOf(record);
     const isDefault = isEmpty && field.isImplicit;
     // The standard extends the sign to 64 bits, but some encoders stop at 32.
     const isNegative = kind === KINDS.int32 && (number as number) < 0;
-    if (padding === "" && !isDefault && !isNegative && !showsKind) return kind.type;
+    if (padding === "" && !isDefault && !isNegative && !showsKind && !doubt) return kind.type;
     const noun = isNegative ? `a negative int32 in ${record.until - record.from} bytes` : kind.noun;
     return {
       ...kind.type,
       ...((padding !== "" || isNegative) && { style: noun + padding }),
       ...(isDefault && { isDefault }),
       ...(showsKind && { variant: kind.name }),
+      ...(doubt === "packed" && { otherReading: this.payloadHex(record) }),
+      ...(doubt === "int32" && { otherReading: `${Number(number) | 0}` }),
     };
+  }
+
+  private payloadHex({ from, until }: WireRecord): string {
+    return hex(this.wire.bytes.subarray(from, until));
   }
 
   /** Names the varints of a record that are longer than they need to be: " with its length padded to 4 bytes". */

@@ -1,4 +1,5 @@
 import { concatenated } from "../../base/bytes.ts";
+import { losslessText } from "../../base/text/lossless_text.ts";
 import { plural } from "../../base/text/plural.ts";
 import { Pieces } from "../../base/work.ts";
 import {
@@ -19,6 +20,7 @@ import type { NodeTable } from "./node_table.ts";
 import { CONTENT } from "./node_type.ts";
 import { ExtendedHeader, IS_TIME } from "./tar_extensions.ts";
 import { BLOCK, type Header, isAtEnd, readData } from "./tar_header.ts";
+import { LinkTargets } from "./tar_links.ts";
 
 /** Most writers fill up the file to a multiple of this. */
 const RECORD = 20 * BLOCK;
@@ -30,8 +32,11 @@ export const TAR: BinaryFormat<boolean> = {
     const { bytes } = input;
     const entries = new Entries(out);
     const pieces = new Pieces();
+    const targets = new LinkTargets(bytes.length);
+    let extended: ExtendedHeader | undefined;
     while (!isAtEnd(input)) {
-      readEntry(input, out, entries);
+      extended = new ExtendedHeader(input, extended);
+      readEntry(input, extended, out, entries, targets);
       if (pieces.isFull(UNITS_OF_AN_ENTRY)) yield;
     }
     out.close(bytes.length);
@@ -59,10 +64,14 @@ const TYPES: Readonly<Record<string, string>> = {
   6: "FIFO",
 };
 
-function readEntry(input: Cursor, out: NodeTable, entries: Entries): void {
-  const start = input.at;
-  const extended = new ExtendedHeader(input);
-  const { header } = extended;
+function readEntry(
+  input: Cursor,
+  extended: ExtendedHeader,
+  out: NodeTable,
+  entries: Entries,
+  targets: LinkTargets,
+): void {
+  const { start, header, records } = extended;
   const size = extended.takeText("size");
   if (size !== undefined && !/^0*\d{1,15}$/.test(size))
     throw new Broken(start, "the size is no number");
@@ -76,8 +85,19 @@ function readEntry(input: Cursor, out: NodeTable, entries: Entries): void {
     (size !== undefined || !hasData) && header.size !== 0 && `the unused size ${header.size}`,
     padding,
   ]);
-  const fileName = entries.open({ shape: "record", style }, start, ...nameOf(extended));
-  out.member(CONTENT).value(STORED, from, from + data.length, { fileName, unpack: () => data });
+  const link = records.findLast(({ key }) => key === "linkpath")?.value ?? header.link;
+  const shared = header.type === "1" ? targets.get(losslessText(link)) : undefined;
+  const isScattered = shared !== undefined || extended.inherits;
+  const fileName = entries.open(
+    { shape: "record", style, ...(isScattered && { isScattered }) },
+    start,
+    ...nameOf(extended),
+  );
+  const content = shared
+    ? { fileName, shared, unpack: () => targets.unpack(shared) }
+    : { fileName, unpack: () => data };
+  out.member(CONTENT).value(shared ? LINKED : STORED, from, from + data.length, content);
+  targets.add(fileName, shared ?? data);
   for (const [name, offset, read] of MEMBERS) {
     const [value, style = ""] = read(extended);
     entries.describe(name, header.start + offset, value, { ...METADATA, style });
@@ -90,6 +110,7 @@ function readEntry(input: Cursor, out: NodeTable, entries: Entries): void {
 }
 
 const STORED = { style: "stored" };
+const LINKED = { style: "a hard link" };
 
 /** A member has its own style, so that whoever ignores the member also ignores how it is written. */
 type Written = readonly [value: string, style?: string];

@@ -1,7 +1,7 @@
 import { escaped, phrases } from "./archive.ts";
 import { Broken } from "./broken.ts";
 import type { Cursor } from "./cursor.ts";
-import { type Header, isAtEnd, readData, readHeader } from "./tar_header.ts";
+import { BLOCK, type Header, isAtEnd, readData, readHeader } from "./tar_header.ts";
 
 /** Headers that describe the next one. GNU's long names are read as the PAX records of the same meaning. */
 const KINDS: Readonly<Record<string, { readonly kind: string; readonly key?: string }>> = {
@@ -10,6 +10,7 @@ const KINDS: Readonly<Record<string, { readonly kind: string; readonly key?: str
   L: { kind: "a long name", key: "path" },
   K: { kind: "a long link", key: "linkpath" },
 };
+const MAX_INHERITED_BYTES = 4 * BLOCK;
 export const IS_TIME = /^(global_)?([acm]time|LIBARCHIVE\.creationtime)$/;
 
 /** It replaces a field of the header, or adds one. The keys of a global header begin with `global_`. */
@@ -28,14 +29,21 @@ interface Extension {
 
 /** The header of an entry, with the extensions before it. */
 export class ExtendedHeader {
+  readonly start: number;
   readonly header: Header;
   /** The keys of all records, in their order. */
   readonly keys: readonly string[];
+  /** Whether it has a global header that stands before an earlier entry. */
+  readonly inherits: boolean;
   /** Those that nobody has taken yet. */
   records: readonly PaxRecord[];
-  private readonly extensions: Extension[] = [];
+  private readonly extensions: Extension[];
 
-  constructor(input: Cursor) {
+  /** A global header holds for all later entries, so each entry takes over those of the `previous` one. */
+  constructor(input: Cursor, previous?: ExtendedHeader) {
+    this.start = input.at;
+    this.extensions = previous?.globals() ?? [];
+    this.inherits = this.extensions.length > 0;
     let header = readHeader(input);
     while (header.type in KINDS) {
       const { at } = input;
@@ -51,6 +59,13 @@ export class ExtendedHeader {
     this.header = header;
     this.records = this.extensions.flatMap(({ records }) => records);
     this.keys = this.records.map(({ key }) => key);
+  }
+
+  /** Large ones are only compared at their first entry: repeating them would take quadratic time. */
+  private globals(): Extension[] {
+    const globals = this.extensions.filter(({ header }) => header.type === "g");
+    const size = globals.reduce((sum, { header }) => sum + BLOCK + Number(header.size), 0);
+    return size <= MAX_INHERITED_BYTES ? globals : [];
   }
 
   /** The last record of a key counts. */

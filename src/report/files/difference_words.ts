@@ -182,6 +182,7 @@ function isEntry(step: Step | undefined): boolean {
 
 /** What explains two numbers, or two lines that differ in one number. */
 export function apartInWords(difference: Difference): string {
+  if (difference.mayBeSame) return " (may be the same value; --proto would tell)";
   const isLine = isAllLines(difference.path.slice(0, -1));
   return (isLine ? linesApartInWords : numbersApartInWords)(...textsOf(difference));
 }

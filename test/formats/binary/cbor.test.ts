@@ -129,3 +129,34 @@ test("every byte counts", () =>
     { as },
     [1, 8, 32, 128],
   ));
+
+test.each([
+  ["a1616101", "d9d9f7 a1616101"],
+  ["81 f5", "81 d9d9f7 d9d9f7 f5"],
+])("the tag 55799 is a spelling: %s, %s", async (one, other) => {
+  expect(await verdictOn(one, other, { as: "cbor", ignore: ["member order"] })).toBe("mismatch");
+  expect(await verdictOn(one, other, { as: "cbor", ignore: ["value spelling"] })).toBe("match");
+});
+
+test.each([
+  ["long bytes", ...["01", "02"].map((last) => `591000 ${"00".repeat(4095)}${last}`)],
+  ["long lists", ...["01", "02"].map((last) => `98c8 ${"00".repeat(199)}${last}`)],
+  ["a float and the integer that it prints as", "fa5f000000", "1b80000000000000c0"],
+])("keys are compared whole: %s", async (_, one, other) => {
+  const options = { as: "cbor", ignore: ["key types", "value spelling"] };
+  expect(await verdictOn(`a1 ${one} 00`, `a1 ${other} 00`, options)).toBe("mismatch");
+});
+
+test.each([
+  ["cabc", "cABC", "", '"ABC"'],
+  ["caf5", "caF5", "", '"aF5"'],
+  ["caf5", "caf4", ".cbor", '"af4"'],
+  ["820102", "820103", ".cbor", "3"],
+])("--as cbor tells CBOR from hex: %s, %s", async (one, other, ending, actual) => {
+  const found = await differencesOf(Buffer.from(one), Buffer.from(other), { as: "cbor", ending });
+  expect(found.map((difference) => difference[3])).toEqual([actual]);
+});
+
+test.each(["a", "tag55799.a"])("--ignore %s leads through the tag 55799", async (name) => {
+  expect(await verdictOn("d9d9f7 a1616101", "d9d9f7 a1616102", { ignore: [name] })).toBe("match");
+});

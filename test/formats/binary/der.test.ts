@@ -214,3 +214,13 @@ test.each([
 test.each(["3080", "2480"])("nesting with %s has a limit", (head) => {
   expect(readAs(DER, fromHex(head.repeat(50_000))).fault.isLimit).toBe(true);
 });
+
+test.each([
+  ["0403 020105", "0404 02020005", "an INTEGER with 1 needless leading byte"],
+  ["0403 0c0161", "0403 130161", "a PrintableString"],
+  ["0402 3000", "0403 308100", "SEQUENCE with its length in 2 bytes []"],
+  ["0408 3106 020101 020102", "0408 3106 020102 020101", "2"],
+])("the strings %s and %s differ, though their bytes parse alike", async (one, other, actual) => {
+  const found = await differencesOf(one, other, { as, ignore: ["value spelling", "member order"] });
+  expect(found[0][3]).toBe(actual);
+});

@@ -88,3 +88,14 @@ test.each([
 ])("other texts with such a line are no PEM: %#", async (write) => {
   expect((await reportOn(...files(write("01"), write("02")))).files.recognised_by).toBeUndefined();
 });
+
+test.each([undefined, "pem"])(
+  "a byte order mark is named, and can be ignored (--as %s)",
+  async (as) => {
+    const block = "-----BEGIN THING-----\nMAMCAQE=\n-----END THING-----\n";
+    const files = [block, `\ufeff${block}`].map((text) => Buffer.from(text));
+    expect((await reportOn(...files, { as })).files.finding).toContain("byte order mark");
+    expect(await verdictOn(...files, { as, ignore: ["value spelling"] })).toBe("mismatch");
+    expect(await verdictOn(...files, { as, ignore: ["text encoding"] })).toBe("match");
+  },
+);

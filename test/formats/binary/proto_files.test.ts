@@ -38,6 +38,22 @@ const ORDER = {
     }`),
 };
 
+test("a oneof may have a group", async () => {
+  const proto = [
+    schema("message M { oneof o { int32 a = 1; group G = 2 { optional int32 x = 3; } } }"),
+  ];
+  expect((await read(proto, "0801 13 1805 14", "M")).values).toEqual([
+    record({ "overwritten-a": 1, g: record({ x: 5 }) }),
+  ]);
+});
+
+test.each([
+  ["08 ffffffffffffffffff01", "08 ffffffff0f"],
+  ["2801 2802", "2a02 0102"],
+])("the schema tells that %s and %s are the same", async (one, other) => {
+  expect(await verdictOn(one, other, { ...ORDER, ignore: ["value spelling"] })).toBe("match");
+});
+
 const integer = (bits, isSigned) =>
   isSigned
     ? fc.bigInt(-(2n ** (bits - 1n)), 2n ** (bits - 1n) - 1n)

@@ -131,17 +131,6 @@ test.each([
     "a group in its shortest form",
     "a group with its end tag padded to 2 bytes",
   ],
-  [
-    "08 ffffffffffffffffff01",
-    "08 ffffffff0f",
-    "1",
-    "a negative int32 in 10 bytes",
-    "a negative int32 in 5 bytes",
-  ],
-  ["0a 03 019601", "0801 089601", "1", "a packed list", "an unpacked list"],
-  ["0a 01 05", "08 05", "1", "a packed list", "an unpacked list"],
-  ["0a 08 0000803f00000040", "0d0000803f 0d00000040", "1", "a packed list", "an unpacked list"],
-  ["0801 0802 0803", "0801 0a020203", "1", "an unpacked list", "a list of 2 packed at [1]"],
 ])("%s and %s differ in spelling", async (one, other, path, expected, actual) => {
   expect(await differencesOf(one, other, { as })).toEqual([
     ["respelled", path, expected, actual, "value spelling"],
@@ -178,6 +167,8 @@ test.each([
   ["a zero in a list", "0805", "0805 0800"],
   ["another wire type", "0801", "0d01000000"],
   ["an empty message", "0a020801 0a00", "0a020801"],
+  ["a bit beyond 64", "08ffffffffffffffffff01", "08ffffffffffffffffff03"],
+  ["an integer that is NaN as a float", "0d0000803f 0dffffffff", "0d0000803f 0dfeffffff"],
   ["minus zero", "0d0000803f 1500000080", "0d0000803f"],
   ["a large number beside a negative one", "08ffffffffffffffffff01", "08ffffffff1f"],
 ])("%s is no form", async (_, one, other) => {
@@ -203,6 +194,27 @@ test.each([
   ],
 ])("%s", async (_, one, other, differences) => {
   expect(await differencesOf(one, other, { as })).toEqual(differences);
+});
+
+test.each([
+  ["08 ffffffffffffffffff01", "08 ffffffff0f", "-1", "4294967295"],
+  ["08 35", "0a 01 35", "53", '"5"'],
+  ["0801 089601", "0a 03 019601", "[1, 150]", "a packed list [1, 150]"],
+  ["0d0000803f 0d00000040", "0a 08 0000803f00000040", "[1, 2]", "a packed list [1, 2]"],
+  ["0801 0802 0803", "0801 0a020203", "[1, 2, 3]", "a list of 2 packed at [1] [1, 2, 3]"],
+])("only a schema tells whether %s and %s are the same", async (one, other, expected, actual) => {
+  const { files } = await reportOn(one, other, { as, ignore: FORMS });
+  expect(files.differences).toMatchObject([{ what: "changed", expected, actual }]);
+  expect(files.finding).toContain("(may be the same value; --proto would tell)");
+});
+
+test.each([
+  ["08 ffffffffffffffffff01", "08 feffffff0f"],
+  ["08 35", "0a 01 36"],
+  ["0801 0802", "0a 02 0103"],
+])("%s and %s differ under every schema", async (one, other) => {
+  const { verdict, files } = await reportOn(one, other, { as });
+  expect([verdict, files.finding.includes("--proto")]).toEqual(["mismatch", false]);
 });
 
 test("guessed floats take a tolerance", async () => {

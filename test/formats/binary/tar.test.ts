@@ -162,6 +162,22 @@ test("the zeros that fill the last record only follow from the entries", async (
   expect(await differencesOf(filled(A, B), filled(A))).toHaveLength(1);
 });
 
+test("a hard link has the content of its target", async () => {
+  const linked = (link, a = A) => tar(a, B, entry({ name: "c", type: "1", link }));
+  const changed = [["changed", '[name="c"].content.line[1]', '"1"', '"2"']];
+  const likeB = entry({}, "2\n");
+  const only = ["content"];
+  expect(await differencesOf(linked("a"), linked("b"), { only })).toEqual(changed);
+  expect(await differencesOf(linked("a"), linked("a", likeB), { only: ["c"] })).toEqual(changed);
+  expect(await verdictOn(linked("a", likeB), linked("b", likeB), { only })).toBe("match");
+});
+
+test("a global header holds for every entry", async () => {
+  const [one, other] = ["1", "2"].map((id) => pax([`comment=${id}`], { type: "g" }));
+  expect(await verdictOn(tar(one, B), tar(one, A, B), { ignore: ["a"] })).toBe("match");
+  expect(await verdictOn(tar(one, A, B), tar(other, A, B), { ignore: ["a"] })).toBe("mismatch");
+});
+
 test("tar.gz", async () => {
   const files = [A, entry({ mode: "0000600" }, "1\n")].map((one) => gzipSync(tar(one, B)));
   expect(await sentencesOn(...files)).toEqual([

@@ -98,19 +98,23 @@ class Guesser {
     let previous = 0;
     for (const [number, seen] of [...this.fieldsIn(payloads)].sort(([a], [b]) => a - b)) {
       const { byWireType } = seen;
-      const packed = packedWireType(seen);
+      const packable = packedWireType(seen);
+      // A text of one letter is likelier than a packed list of one number.
+      const packed = seen.isRepeated ? packable : null;
       if (packed !== null) byWireType.delete(LEN);
       const isMixed = byWireType.size > 1;
       for (const [wireType, ofTag] of byWireType) {
         const kind = kindOf(wireType, ofTag, depth);
         const isRecord = kind.type.shape === "record";
+        const mayBeInt32 = wireType === VARINT && areInt32(ofTag);
         const field: Field = {
           name: String(number),
           kind,
-          isRepeated: seen.isRepeated || packed !== null,
+          isRepeated: seen.isRepeated,
           isImplicit: !isRecord,
-          showsKind: isMixed && kind.read !== undefined,
+          showsKind: isMixed && packable === null && kind.read !== undefined,
           isGuessed: true,
+          doubt: packable !== null ? "packed" : mayBeInt32 ? "int32" : undefined,
           ...(isRecord && { message: this.message(ofTag, depth + 1) }),
         };
         message.set(tagOf(number, wireType), field);
@@ -119,7 +123,7 @@ class Guesser {
         const bits = bitsOfNumber(number, previous) + (fits ? BITS.fittingLength : 0);
         // Two unrelated files would add up their luck.
         const share = ofTag.isInAllFiles || packed !== null ? 1 : 1 / 2;
-        this.evidence += isMixed ? BITS.otherWireType : bits * share;
+        this.evidence += isMixed && packable === null ? BITS.otherWireType : bits * share;
       }
       previous = number;
     }
@@ -162,7 +166,7 @@ function bitsOfNumber(number: number, previous: number): number {
   return number < 16 ? BITS.smallNumber : BITS.largeNumber;
 }
 
-/** The wire type of the numbers that are packed in some places and not in others; null if there are none. */
+/** The wire type of the numbers that may be packed in some places and not in others; null if there are none. */
 function packedWireType({ byWireType, isRepeated }: Seen): number | null {
   const wireType = [VARINT, I32, I64].find((one) => byWireType.has(one));
   if (wireType === undefined || byWireType.size !== 2) return null;
@@ -178,7 +182,7 @@ function packedWireType({ byWireType, isRepeated }: Seen): number | null {
 
 function kindOf(wireType: number, payloads: Payloads, depth: number): Kind {
   if (wireType === GROUP) return KINDS.group;
-  if (wireType === VARINT) return areInt32(payloads) ? KINDS.int32 : KINDS.int64;
+  if (wireType === VARINT) return KINDS.int64;
   if (wireType === I32) return areFloats(payloads, KINDS.float, 1e10) ? KINDS.float : KINDS.fixed32;
   if (wireType === I64)
     return areFloats(payloads, KINDS.double, 1e30) ? KINDS.double : KINDS.fixed64;
@@ -194,7 +198,7 @@ function kindOf(wireType: number, payloads: Payloads, depth: number): Kind {
   return 2 * texts >= filled ? KINDS.string : KINDS.bytes;
 }
 
-/** Whether all fit 32 bits, and one is negative in 10 bytes. Then one in 5 bytes is negative too. */
+/** Whether all fit 32 bits, and one is negative in 10 bytes. Then one in 5 bytes may be negative too. */
 function areInt32(payloads: Payloads): boolean {
   const isNegative: Test = (wire, from, until) =>
     until - from === 10 && wire.varint(from, until) >= 2n ** 64n - 2n ** 31n;
@@ -206,12 +210,15 @@ function areInt32(payloads: Payloads): boolean {
 /** The bits of counters and times are floats of absurd sizes, and so are those of most hashes. */
 function areFloats(payloads: Payloads, { read }: Kind, largest: number): boolean {
   let lead = 0;
+  const nans = new Set<string>();
   payloads.each((wire, from, until) => {
     const value = read?.(wire, from, until) as number;
+    if (Number.isNaN(value) && nans.size < 2) nans.add(wire.bytes.subarray(from, until).join());
     const size = Math.max(value, -value);
     if (size > 0 && size < Infinity) lead += size < largest && size > 1 / largest ? 1 : -1;
   });
-  return lead > 0;
+  // All NaNs are one value, but as integers they are -1, -2 and so on.
+  return lead > 0 && nans.size < 2;
 }
 
 const isLongText: Test = (_, from, until) => until - from >= 4;

@@ -95,9 +95,30 @@ function parseInto(root: Root, { name, text }: ProtoFile): string[] {
   return guarded(name, () => {
     // Each definition remembers this name.
     Object.assign(protobuf.parse, { filename: name });
-    const { imports = [], weakImports = [] } = protobuf.parse(text, root, { keepCase: true });
+    const { imports = [], weakImports = [] } = withGroupsInOneofs(() =>
+      protobuf.parse(text, root, { keepCase: true }),
+    );
     return [...imports, ...weakImports];
   });
+}
+
+/** The library adds a group's message to the oneof around it, which refuses all but fields. It belongs to the oneof's message. */
+function withGroupsInOneofs<Result>(parse: () => Result): Result {
+  const { prototype } = protobuf.OneOf;
+  const { add } = prototype;
+  const groups = new Map<protobuf.Type, protobuf.OneOf>();
+  prototype.add = function (part: protobuf.Field | protobuf.Type) {
+    if (!(part instanceof protobuf.Type)) return add.call(this, part);
+    groups.set(part, this);
+    return this;
+  };
+  try {
+    const result = parse();
+    for (const [group, oneof] of groups) oneof.parent?.add(group);
+    return result;
+  } finally {
+    prototype.add = add;
+  }
 }
 
 /** The library compares each field of a message with all fields and reserved numbers before it. Throws a ProtoError if that would take long. */

@@ -22,6 +22,8 @@ export interface Field {
   readonly words?: ReadonlyMap<number, string>;
   /** Its kind is shown before its values, because the same name may have another wire type elsewhere. */
   readonly showsKind?: boolean;
+  /** A guessed field whose different values may be one value: a negative int32 in 5 and in 10 bytes, or numbers that are packed and not. */
+  readonly doubt?: "int32" | "packed" | undefined;
   /** It only seems to hold messages, so bytes that are none aren't a fault. */
   readonly isGuessed?: boolean;
 }

@@ -80,19 +80,21 @@ export class Wire {
     return { tag, start, tagEnd, from, until: end, end };
   }
 
-  /** Where a number ends; -1 if it is cut off, or is a varint of more than 10 bytes. */
+  /** Where a number ends; -1 if it is cut off, or is a varint of more than 64 bits. */
   scalarEnd(wireType: number, from: number, limit: number): number {
     if (wireType === I32 || wireType === I64) {
       const end = from + (wireType === I32 ? 4 : 8);
       return end <= limit ? end : -1;
     }
     for (let at = from; at < limit && at < from + MOST_VARINT_BYTES; at++) {
-      if ((this.bytes[at] as number) < 0x80) return at + 1;
+      // The tenth byte has room for one bit.
+      const bound = at - from === MOST_VARINT_BYTES - 1 ? 2 : 0x80;
+      if ((this.bytes[at] as number) < bound) return at + 1;
     }
     return -1;
   }
 
-  /** The low 64 bits, unsigned. It is a bigint only if a number can't hold it. */
+  /** Unsigned. It is a bigint only if a number can't hold it. */
   varint(from: number, until: number): number | bigint {
     const { bytes } = this;
     if (until - from <= 7) {
@@ -102,7 +104,7 @@ export class Wire {
       return value;
     }
     const high = BigInt(this.varint(from + 7, until)) << 49n;
-    return narrowed(BigInt.asUintN(64, high + BigInt(this.varint(from, from + 7))));
+    return narrowed(high + BigInt(this.varint(from, from + 7)));
   }
 
   /** Whether a varint is longer than its value needs. */
