@@ -44,7 +44,15 @@ export function selectionIn(trees: readonly BinaryTree[], parts: NamedParts): Se
     const each = wrapped === "entries" && name !== null ? [ANY] : [];
     return isOwn ? rule : { ...rule, path: [{ name: CONTENT }, ...each, ...rule.path] };
   };
-  return selectionOf(parts).mapRules(placed);
+  return selectionOf(parts).mapRules((rule) => placed(withoutMagicTag(rule, trees)));
+}
+
+/** CBOR's magic tag is no node, but stored paths may begin with it. */
+function withoutMagicTag(rule: Rule, trees: readonly BinaryTree[]): Rule {
+  const isAlias =
+    /^tag55799[.[]/.test(rule.text) &&
+    trees.every((tree) => memberOf(tree, tree.root, "tag55799") === NONE);
+  return isAlias ? { ...rule, path: rule.path?.slice(1) ?? null } : rule;
 }
 
 /** `README` is short for `[name="README"]`, unless entries have a member of that name. */

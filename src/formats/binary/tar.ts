@@ -86,18 +86,22 @@ function readEntry(
     padding,
   ]);
   const link = records.findLast(({ key }) => key === "linkpath")?.value ?? header.link;
-  const shared = header.type === "1" ? targets.get(losslessText(link)) : undefined;
+  const isLink = header.type === "1";
+  const shared = isLink ? targets.get(losslessText(link)) : undefined;
   const isScattered = shared !== undefined || extended.inherits;
   const fileName = entries.open(
     { shape: "record", style, ...(isScattered && { isScattered }) },
     start,
     ...nameOf(extended),
   );
+  // If the archive lacks the target, only its name stands for the content.
   const content = shared
     ? { fileName, shared, unpack: () => targets.unpack(shared) }
-    : { fileName, unpack: () => data };
-  out.member(CONTENT).value(shared ? LINKED : STORED, from, from + data.length, content);
-  targets.add(fileName, shared ?? data);
+    : isLink
+      ? `that of "${escaped(link)}"`
+      : { fileName, unpack: () => data };
+  out.member(CONTENT).value(isLink ? LINKED : STORED, from, from + data.length, content);
+  if (shared || !isLink) targets.add(fileName, shared ?? data);
   for (const [name, offset, read] of MEMBERS) {
     const [value, style = ""] = read(extended);
     entries.describe(name, header.start + offset, value, { ...METADATA, style });

@@ -167,6 +167,7 @@ test("a hard link has the content of its target", async () => {
   const changed = [["changed", '[name="c"].content.line[1]', '"1"', '"2"']];
   const likeB = entry({}, "2\n");
   const only = ["content"];
+  expect(await verdictOn(linked("x"), linked("y"), { only })).toBe("mismatch");
   expect(await differencesOf(linked("a"), linked("b"), { only })).toEqual(changed);
   expect(await differencesOf(linked("a"), linked("a", likeB), { only: ["c"] })).toEqual(changed);
   expect(await verdictOn(linked("a", likeB), linked("b", likeB), { only })).toBe("match");
