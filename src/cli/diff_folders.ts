@@ -11,6 +11,7 @@ import {
   type WrongFile,
   wrongFilesTable,
 } from "../report/files/folder_words.ts";
+import { describeAlikeNames } from "../report/files/told_apart.ts";
 import type { Report } from "../report/schema.ts";
 import { renderText } from "../report/text.ts";
 import type { Paint } from "../report/words/labelled.ts";
@@ -66,6 +67,7 @@ export async function diffFolders(
       leaveOut(name, finding, `${name} ${finding}`);
     }
   }
+  const alike = describeAlikeNames(...only);
   if (wrong.length === 0) comparer.confirmMatch();
   const isMatch = shown.verdict === "match";
   const agreeing = cases.length - wrong.length;
@@ -76,9 +78,12 @@ export async function diffFolders(
   const total = others.length > 0 ? `, ${wrong.length} don't` : alone;
   const [tone, verdict] =
     first === undefined ? (["good", "MATCH"] as const) : (["bad", "MISMATCH"] as const);
-  const end = [...(isMatch ? [] : [agree + total]), ...notes, ...partlyInWords(partly)].map(
-    (text) => `  ${visible(text)}\n`,
-  );
+  const end = [
+    ...(isMatch ? [] : [agree + total]),
+    ...notes,
+    ...(alike === null ? [] : [alike]),
+    ...partlyInWords(partly),
+  ].map((text) => `  ${visible(text)}\n`);
   const told = (paint: Paint) => [
     isMatch
       ? `${paint(tone, verdict)}  ${visible(`${b}: ${agree}${total}`)}\n`

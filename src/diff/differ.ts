@@ -22,6 +22,7 @@ import { Members } from "./walk/members.ts";
 import { NodeHashes, reasonToDiffer } from "./walk/node_hashes.ts";
 import { ListPairer, type ListPairing, pairedByIndex } from "./walk/pair_lists.ts";
 import { Kind, memberPlace, type Place, pathOf } from "./walk/place.ts";
+import { looksSorted } from "./walk/sorted_parts.ts";
 import { Values } from "./walk/values.ts";
 
 /** What differs deeper is told as one value: the stack has no room for more. */
@@ -396,7 +397,10 @@ class Differ {
         sideOf(this.ours, ours.parts[ours.from + i] as number),
         sideOf(this.theirs, theirs.parts[theirs.from + j] as number),
       ] as const;
-      listed = { of, count: theirs.parts.length, isWhole: false, key, parting };
+      const areSorted =
+        looksSorted(this.ours, one, ours.parts, ours.from + i, key) &&
+        looksSorted(this.theirs, other, theirs.parts, theirs.from + j, key);
+      listed = { of, count: theirs.parts.length, isWhole: false, key, areSorted, parting };
       return listed;
     };
     const finding = {

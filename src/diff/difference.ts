@@ -63,6 +63,10 @@ export interface Order {
   readonly isWhole: boolean;
   /** The member by which elements were paired; null if by their whole values. */
   readonly key: string | null;
+  /** Whether each file looks sorted, by a rule of its own. */
+  readonly areSorted: boolean;
+  /** Whether a name that is a number stands for a field of protobuf. */
+  readonly hasFieldNumbers?: boolean;
   /** Where the two orders part: the element, or the member's name, that each file has there. */
   readonly parting: readonly [expected: Side, actual: Side];
 }

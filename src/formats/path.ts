@@ -1,7 +1,7 @@
 /** One step from a node to a part of it. */
 export type Step =
   /** `repeat` counts the earlier parts of the same name. */
-  | { readonly name: string; readonly repeat?: number }
+  | { readonly name: string; readonly repeat?: number; readonly isFieldNumber?: true }
   | { readonly index: number }
   /** The element whose member `key` is shown as `value`. It may be an entry of an archive. */
   | { readonly key: string; readonly value: string; readonly isEntry?: true }

@@ -33,7 +33,12 @@ export async function compareBytes(
   const findings = await judgeFiles(dumps, layout, parts, pace);
   const known = layout && { name: layout.main.name, sha256: await textSha256(layout.text) };
   const files = { expected: names[0], actual: names[1], layout: known };
-  const report = reportOfFiles(findings, files, command);
+  // Damage explains the bytes better than what they have in common.
+  const report = reportOfFiles(
+    damage === null ? findings : { ...findings, observation: null },
+    files,
+    command,
+  );
   if (damage !== null && report.verdict !== "match") {
     report.files?.notes.unshift(
       `${names[1]} is exactly ${names[0]} after this damage: ${damageInWords(damage)}`,

@@ -1,4 +1,5 @@
 import { LIMITS } from "../base/limits.ts";
+import { DIGEST_BYTES } from "../diff/causes/digests.ts";
 import { ENCODINGS } from "../formats/pasted/encodings.ts";
 import type { Form } from "../formats/pasted/form.ts";
 import { formOf, readPasted, textIn } from "../formats/pasted/read_pasted.ts";
@@ -39,14 +40,12 @@ function decodedAlone(file: NamedFile) {
   return { ...file, bytes, form, isEvident: isEvident(text.trim(), form, bytes.length) };
 }
 
-/** MD5, SHA-1, and the sizes of SHA-2. */
-const HASH_BYTES = [16, 20, 28, 32, 48, 64];
 /** A word of up to so many bytes may be a number, a checksum or an id. */
 const NUMBER_BYTES = 8;
 
 /** Whether a text is hardly anything but printed bytes. */
 function isEvident(text: string, form: Form, size: number): boolean {
-  if (!/\s/.test(text) && (size <= NUMBER_BYTES || HASH_BYTES.includes(size))) return false;
+  if (!/\s/.test(text) && (size <= NUMBER_BYTES || DIGEST_BYTES.includes(size))) return false;
   if (form.name === "base64") return /[A-Z]/.test(text) && /\d.*\d|[+=]/s.test(text);
   // A column or a row of numbers.
   if (/^\w{3,19}([\s,]+\w+)*$/.test(text.slice(0, 64).trimEnd()) && text.includes("\n"))

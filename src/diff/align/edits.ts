@@ -40,6 +40,8 @@ export type EditDetail =
   | { readonly what: "fields-missing"; readonly last: string; readonly isWhole: boolean }
   | { readonly what: "value-replaced"; readonly leaf: Leaf }
   | { readonly what: "fields-replaced"; readonly last: string }
+  /** Bytes without a name are missing or replaced, up to and including `last`. */
+  | { readonly what: "bytes"; readonly last: string }
   /** An integer has another width. */
   | { readonly what: "width-changed"; readonly isSameValue: boolean };
 
@@ -131,13 +133,22 @@ function described(
   const { kind, fields } = root;
   if (fields === null) return insertionBetween(table, root, bytes.actual, insertions);
   const site = siteOfField(table, fields.first);
+  const last = pathOfByte(table, fields.last, root.expected_offset + root.expected_size - 1);
+  if (isUnnamed(site.kind)) {
+    const path = pathOfByte(table, fields.first, root.expected_offset);
+    const detail: EditDetail =
+      kind === "inserted"
+        ? { what: "inserted-beside", relation: "before", isAtEnd: false, copied: null }
+        : { what: "bytes", last };
+    return { site: { ...site, path }, detail };
+  }
   if (kind === "removed") return removal(table, root, fields);
   if (kind === "inserted") {
     const passed = root.expected_offset - table.start(fields.first);
     return { site, detail: { what: "inserted-inside", passed } };
   }
   if (fields.first !== fields.last) {
-    return { site, detail: { what: "fields-replaced", last: table.path(fields.last) } };
+    return { site, detail: { what: "fields-replaced", last } };
   }
   if (kind === "replaced") {
     return { site, detail: { what: "value-replaced", leaf: table.leaf(fields.first) } };
@@ -157,10 +168,13 @@ function insertionBetween(
   const offset = root.expected_offset;
   const copied = table.elementsCopied(offset, bytes) ?? [];
   const isAfter = belongsToFieldBefore(table, root, bytes, insertions);
-  const field = table.fieldAt(isAfter ? offset - 1 : offset);
+  const beside = isAfter ? offset - 1 : offset;
+  const field = table.fieldAt(beside);
   const [element] = isAfter ? [] : table.elements.at(offset);
   return {
-    site: element ? siteOfElement(table, element, field) : siteOfField(table, field),
+    site: element
+      ? siteOfElement(table, element, field)
+      : { ...siteOfField(table, field), path: pathOfByte(table, field, beside) },
     detail: {
       what: "inserted-beside",
       relation: isAfter ? "after" : "before",
@@ -221,7 +235,16 @@ function removal(table: FieldTable, root: Root, fields: NonNullable<Root["fields
   if (end === table.dump.length) {
     return { site, detail: { what: "rest-missing", kept: start - table.start(fields.first) } };
   }
-  return { site, detail: { what: "fields-missing", last: table.path(fields.last), isWhole } };
+  return {
+    site,
+    detail: { what: "fields-missing", last: pathOfByte(table, fields.last, end - 1), isWhole },
+  };
+}
+
+/** The field with a byte. Without a name, the byte's own offset: the start of its row would read as another place. */
+function pathOfByte(table: FieldTable, field: number, offset: number): string {
+  const { kind, place } = table.leaf(field);
+  return isUnnamed(kind) && place !== undefined ? place(offset) : table.path(field);
 }
 
 function siteOfField(table: FieldTable, field: number): Site {

@@ -1,6 +1,7 @@
 import { areEqual } from "../../base/bytes.ts";
 import type { Work } from "../../base/work.ts";
 import type { FieldSource } from "../../formats/dump/field_source.ts";
+import { isUnnamed } from "../../formats/dump/unnamed_bytes.ts";
 import { isNumberType } from "../../formats/dump/value.ts";
 import {
   type AlignmentLimits,
@@ -18,8 +19,8 @@ import { haveSameFields, isOfFields } from "./field_bounds.ts";
 import { pairingFields } from "./field_partners.ts";
 import { FieldTable } from "./field_table.ts";
 import { findOrder, type Order } from "./order.ts";
-import { rootsOf } from "./roots.ts";
-import { extentsOf, slideGaps } from "./slide.ts";
+import { rootsOf, rootsOfBytes } from "./roots.ts";
+import { extentsOf, slideGaps, slideGapsRight } from "./slide.ts";
 import type { Costs, Meter } from "./wavefront.ts";
 
 /**
@@ -120,8 +121,9 @@ export function* readChanges(
   isPlaced = false,
 ): Work<Reading> {
   const table = yield* FieldTable.of(map, expected, extentsOf(expected, actual, found));
-  const changes = isPlaced ? found : slideGaps(table, actual, found);
-  const edits = editsOf(table, actual, rootsOf(table, actual, changes));
+  const isRaw = map.leaves.every(({ kind }) => isUnnamed(kind));
+  const changes = isPlaced ? found : (isRaw ? slideGapsRight : slideGaps)(table, actual, found);
+  const edits = editsOf(table, actual, (isRaw ? rootsOfBytes : rootsOf)(table, actual, changes));
   return { table, changes, edits, patterns: patternsOf(edits) };
 }
 

@@ -33,6 +33,15 @@ export function rootsOf(table: FieldTable, actual: Uint8Array, changes: readonly
   return clusters.map((cluster) => rootOf(table, actual, cluster));
 }
 
+/** The roots in a file without names. Its fields are only rows of a listing, so they neither split nor join changes. */
+export function rootsOfBytes(
+  table: FieldTable,
+  actual: Uint8Array,
+  changes: readonly Change[],
+): Root[] {
+  return changes.map((change) => ({ ...change, fields: fieldsOf(table, actual, change) }));
+}
+
 /** Changes in the same fields. */
 interface Cluster {
   readonly pieces: Change[];

@@ -188,3 +188,20 @@ function spotOfRemoval(table: FieldTable, offset: number, size: number): Spot {
   const rank = starts || ends ? 2 : 3;
   return { offset, rank, label: `part ${kind} ${size}`, preference: starts ? 1 : 2 };
 }
+
+/** Without names there are no ends of fields to move a gap to, so each goes to its first wrong byte. */
+export function slideGapsRight(
+  { dump: expected }: FieldTable,
+  actual: Uint8Array,
+  changes: readonly Change[],
+): Change[] {
+  return changes.map((change, i) => {
+    if (change.kind === "replaced") return change;
+    const { expected_offset, actual_offset } = change;
+    // An equal byte stays between two changes.
+    const max = (changes[i + 1]?.expected_offset ?? expected.length) - endOf(change) - 1;
+    let by = 0;
+    while (by < max && expected[expected_offset + by] === actual[actual_offset + by]) by++;
+    return { ...change, expected_offset: expected_offset + by, actual_offset: actual_offset + by };
+  });
+}

@@ -24,6 +24,7 @@ import type { TwoFiles } from "../files/files_findings.ts";
 import { type FormatNote, isAboutLines, type NamedParts } from "../files/format_diff.ts";
 import { recogniseFiles } from "../files/recognise_files.ts";
 import type { BinaryDiff, BinaryFindings, FileFault } from "./binary_diff.ts";
+import { withFieldNumbers } from "./field_numbers.ts";
 import {
   namesInside,
   namesOfMembers,
@@ -131,7 +132,8 @@ class Comparison {
       await (waiting ?? pace?.pause());
       waiting = null;
     }
-    const found = withPaths(step.value, (path) => this.shown(path));
+    const named = read.name === "protobuf" ? withFieldNumbers(step.value) : step.value;
+    const found = withPaths(named, (path) => this.shown(path));
     return {
       format: read.name,
       sign: read.sign,

@@ -1,3 +1,4 @@
+import { byCodePoints } from "../../base/text/code_points.ts";
 import { isWhole } from "../../formats/kaitai/expressions/arithmetic.ts";
 import {
   EnumValue,
@@ -53,17 +54,8 @@ function byBytes(a: ElementKey, b: ElementKey): number {
   return 0;
 }
 
-/**
- * Compares texts by code point, which is also the order of their UTF-8 bytes. UTF-16 puts code points above 0xffff before some
- * others.
- */
-function byCodePoints(a: ElementKey, b: ElementKey): number {
-  const [x, y] = [String(a), String(b)];
-  let at = 0;
-  while (at < x.length && x.charCodeAt(at) === y.charCodeAt(at)) at++;
-  // Go back to the first half of a surrogate pair.
-  if (at > 0 && /[\ud800-\udbff]/.test(x.charAt(at - 1))) at--;
-  return (x.codePointAt(at) ?? -1) - (y.codePointAt(at) ?? -1);
+function byUtf8(a: ElementKey, b: ElementKey): number {
+  return byCodePoints(String(a), String(b));
 }
 
 const NUMBERS: readonly NamedOrder[] = [
@@ -78,7 +70,7 @@ const NUMBERS: readonly NamedOrder[] = [
 ];
 
 const TEXTS: readonly NamedOrder[] = [
-  { name: "UTF-8", compare: byCodePoints },
+  { name: "UTF-8", compare: byUtf8 },
   { name: "UTF-16", compare: plain },
   { name: "numbers", compare: (a, b) => Number(a) - Number(b) },
   {
@@ -87,9 +79,9 @@ const TEXTS: readonly NamedOrder[] = [
   },
   {
     name: "length",
-    compare: (a, b) => String(a).length - String(b).length || byCodePoints(a, b),
+    compare: (a, b) => String(a).length - String(b).length || byUtf8(a, b),
   },
-  { name: "descending", compare: (a, b) => byCodePoints(b, a) },
+  { name: "descending", compare: (a, b) => byUtf8(b, a) },
 ];
 
 /** Finds out how lists are sorted, key by key. */

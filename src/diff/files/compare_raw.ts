@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type Pace, paced } from "../../base/pace.ts";
 import { countLines } from "../../base/text/given_text.ts";
-import type { Work } from "../../base/work.ts";
+import { Pieces, type Work } from "../../base/work.ts";
 import {
   type Alignment,
   aligningBy,
@@ -11,6 +11,9 @@ import {
 } from "../align/align.ts";
 import { type Change, endOf, equalEnds } from "../align/edit_script.ts";
 import type { Alignable } from "../align/reading.ts";
+import { findDigestLines, findDigests } from "../causes/digests.ts";
+import type { Digests, RawObservation } from "../causes/observation.ts";
+import { observeRaw } from "../causes/observe_raw.ts";
 import { Comparator, type Comparison } from "../stream/comparator.ts";
 import { lineAt, RawFields } from "../stream/raw_fields.ts";
 import { compareFormats } from "./compare_formats.ts";
@@ -49,9 +52,12 @@ export async function compareRaw(
   const actual = isSame ? expected : given;
   const { prefix, suffix } = isSame ? equalEnds(expected, actual) : ends;
   const line = areTexts ? expected.lastIndexOf(0x0a, Math.max(0, prefix - 1)) + 1 : prefix;
-  // Changes of whole lines may reach into the equal ends.
-  const ofLines = isSame ? null : text?.changes;
-  const [earliest, latest] = [ofLines?.[0], ofLines?.at(-1)];
+  const isUnexplained = !isEqual && !isSame && binary === null && ignoring.start === undefined;
+  const observation = isUnexplained ? await observe([expected, actual], text, pace) : null;
+  const observed = observation !== null && "changes" in observation ? observation.changes : null;
+  // Changes of whole lines or prefixes may reach into the equal ends.
+  const known = isSame ? null : (text?.changes ?? observed);
+  const [earliest, latest] = [known?.[0], known?.at(-1)];
   const begin = Math.min(
     Math.max(line, prefix - LINE_BYTES),
     earliest?.expected_offset ?? Infinity,
@@ -68,7 +74,7 @@ export async function compareRaw(
   const fields = new RawFields(ours, theirs, start.offset + base, linesBefore);
   const comparison = await compared(fields, ours, theirs, pace);
   const { first } = comparison;
-  const changes = ofLines?.map((change) => ({
+  const changes = known?.map((change) => ({
     ...change,
     expected_offset: change.expected_offset - base,
     actual_offset: change.actual_offset - base,
@@ -79,6 +85,10 @@ export async function compareRaw(
     { map: fields, expected: ours, actual: theirs },
     pace,
   );
+  // The zeros of reversed numbers would look like a shift.
+  const isInPlace = observation?.kind === "byte-order";
+  const skipped = isSame ? "equal" : isInPlace ? "by-offset-is-as-good" : null;
+  const mayBeMoved = text === null && first !== null && observation === null;
   return {
     read_as: areTexts ? "text" : "bytes",
     base: start.offset + base,
@@ -88,18 +98,19 @@ export async function compareRaw(
       areTexts && first !== null
         ? { ...comparison, first: { ...first, actual: lineAt(theirs, first.field_offset) } }
         : comparison,
-    alignment: isSame ? { skipped: "equal" } : await paced(aligning, pace),
+    alignment: skipped === null ? await paced(aligning, pace) : { skipped },
     changes: changes ?? null,
     wrong: null,
     cause: null,
     keyed: null,
     counted: null,
     widths: null,
-    moved:
-      text === null && first !== null ? movedBytes(expected, actual, { prefix, suffix }) : null,
+    moved: mayBeMoved ? movedBytes(expected, actual, { prefix, suffix }) : null,
     // A part of a file says nothing about all of its differences.
     recurring:
       text === null && ignoring.start === undefined ? recurringBytes(expected, actual, ends) : null,
+    observation,
+    ...(!areTexts && { differing_runs: countDifferingRuns(ours, theirs) }),
     text,
     binary,
     doubts,
@@ -107,10 +118,35 @@ export async function compareRaw(
   };
 }
 
+async function observe(
+  files: TwoFiles,
+  text: FormatDiff | null,
+  pace: Pace | undefined,
+): Promise<RawObservation | Digests | null> {
+  if (text === null) {
+    return (
+      (await paced(observeRaw(files, pace?.pieces ?? new Pieces()), pace)) ?? findDigests(files)
+    );
+  }
+  const [first] = text.diff.differences;
+  const isLine = text.format === "text" && first?.what === "changed";
+  return isLine ? findDigestLines(files, first.offsets) : null;
+}
+
+/** The comparator counts fields, and those also end with each row of 16 bytes. */
+function countDifferingRuns(expected: Uint8Array, actual: Uint8Array): number {
+  const end = Math.min(expected.length, actual.length);
+  let runs = 0;
+  for (let at = 0; at < end; at++) {
+    if (expected[at] !== actual[at] && (at === 0 || expected[at - 1] === actual[at - 1])) runs++;
+  }
+  return runs;
+}
+
 /** The whole search can take seconds, which is too long for files that a format has already explained. */
 const STEPS_BESIDE_A_FORMAT = LIMITS.align_steps / 64;
 
-/** Takes the `changes` of lines if there are any. Otherwise it searches the bytes, unless the format has found another order. */
+/** Takes the `changes` if they are known. Otherwise it searches the bytes, unless the format has found another order. */
 function* aligningRaw(
   text: FormatDiff | null,
   changes: readonly Change[] | undefined,
@@ -118,7 +154,11 @@ function* aligningRaw(
   pace: Pace | undefined,
 ): Work<Alignment | NoAlignment> {
   const limits = alignmentLimits(pace?.diagnosis_work);
-  if (text === null) return yield* aligningFields(map, expected, actual, limits);
+  if (text === null) {
+    return yield* changes === undefined
+      ? aligningFields(map, expected, actual, limits)
+      : aligningBy(changes, map, expected, actual);
+  }
   // The format has told the differences, so a long search would add little.
   const steps = Math.min(limits.steps, STEPS_BESIDE_A_FORMAT);
   const search = aligningFields(map, expected, actual, { ...limits, steps });

@@ -3,6 +3,7 @@ import type { Change } from "../align/edit_script.ts";
 import type { IgnoredField } from "../align/layout_differences.ts";
 import type { ReorderedList } from "../align/layout_orders.ts";
 import type { BinaryFindings } from "../binary/binary_diff.ts";
+import type { Digests, RawObservation } from "../causes/observation.ts";
 import type { Diff } from "../difference.ts";
 import type { Comparison } from "../stream/comparator.ts";
 import type { FormatDiff, NamedParts } from "./format_diff.ts";
@@ -64,6 +65,10 @@ export interface FilesFindings extends Omit<WrittenOtherwise, "moved">, Partial<
   readonly extra?: { readonly path: string; readonly count: number } | null;
   /** Without a layout: the fixed distance at which bytes differ, if there is one. */
   readonly recurring?: RecurringBytes | null;
+  /** Without a layout: what the differing bytes have in common. */
+  readonly observation?: RawObservation | Digests | null;
+  /** For plain bytes: how many runs of them differ, compared offset by offset. */
+  readonly differing_runs?: number;
   /** Numbers of another width; then `comparison` lists what differs apart from that. */
   readonly widths: DifferentWidths | null;
   /** The first ignored fields that differ. */

@@ -172,6 +172,13 @@ function sentence(
         ? `${range} (${removed}) are missing`
         : `${removed} are missing, from inside ${range}`;
     }
+    case "bytes": {
+      const isOne = expected.length === 1;
+      const [range, verb] = isOne ? [subject, "is"] : [`${subject} to ${detail.last}`, "are"];
+      if (actual.length === 0) return `${amount(expected)} ${verb} missing at ${range}`;
+      const show = actual.length === expected.length ? shown : amount;
+      return `${range} ${verb} ${show(actual)} instead of ${show(expected)}`;
+    }
     case "fields-replaced":
       return `${removed} from ${subject} to ${detail.last} are replaced by ${plural(actual.length, "byte")}`;
     case "value-replaced":

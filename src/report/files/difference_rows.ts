@@ -3,6 +3,7 @@ import { isSameStep, kindOf, pathText } from "../../formats/path.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
 import {
   apartInWords,
+  describeLookAlike,
   diffInWords,
   isAllLines,
   othersInWords,
@@ -32,7 +33,7 @@ export interface DifferenceRows {
 }
 
 export function differenceRows(diff: Diff): DifferenceRows {
-  const rows = diff.differences.map(rowOf);
+  const rows = diff.differences.map((one) => rowOf(one, diff.differences));
   return { rows, more: diff.total - rows.length, sentences: diffInWords(diff).length };
 }
 
@@ -59,7 +60,7 @@ export function ignorableNames({ differences, total }: Diff): (string | null)[] 
 const CELL_CHARACTERS = 200;
 
 /** Of parts in another order, a row has the first two that don't belong together. */
-function rowOf(difference: Difference): DifferenceRow {
+function rowOf(difference: Difference, all: readonly Difference[]): DifferenceRow {
   const { what, path, count, order, isUniform } = difference;
   const [expected = "", actual = ""] =
     order?.parting.map(({ text }) => text) ?? textsOf(difference);
@@ -72,6 +73,7 @@ function rowOf(difference: Difference): DifferenceRow {
     ...(othersInWords(difference) ?? [
       count === 1 ? "" : what === "changed" && !isUniform ? `differs in ${among}` : `in ${among}`,
     ]),
+    describeLookAlike(difference, all) ?? "",
   ];
   const remark = remarks.filter((one) => one !== "").join(", ");
   return {

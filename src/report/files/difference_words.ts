@@ -8,7 +8,7 @@ import { MEMBER_ORDER, VALUE_SPELLING } from "../../formats/selection.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
 import { shorten } from "../words/visible.ts";
 import { linesApartInWords, numbersApartInWords } from "./numbers_apart.ts";
-import { toldApart } from "./told_apart.ts";
+import { describeAlikeNames, toldApart } from "./told_apart.ts";
 
 /** The sentences for the differences of every format. */
 
@@ -17,6 +17,8 @@ const STYLE_CHARACTERS = 90;
 
 /** What to do if parts come in another order. Either file may be the unsorted one. */
 export const FROM_A_MAP = "; if they come from a hash map, sort them in both programs";
+export const BOTH_SORTED =
+  "; both look sorted, so check that both programs sort by the same rule and locale";
 
 /** A sentence for each difference. Only the first one about an order says what to do. `inWords` may add to a sentence. */
 export function diffInWords(
@@ -32,10 +34,21 @@ export function diffInWords(
     return [`the values are the same, but ${form}`, ...rest.map((one) => inWords(one))];
   }
   const advised = differences.find(({ what }) => what === "moved");
+  const advice = advised?.order?.areSorted ? BOTH_SORTED : FROM_A_MAP;
   return differences.flatMap((one) => [
-    inWords(one) + (one === advised ? FROM_A_MAP : ""),
+    [inWords(one) + (one === advised ? advice : ""), describeLookAlike(one, differences)]
+      .filter(Boolean)
+      .join("; "),
     ...(othersInWords(one) ?? []),
   ]);
+}
+
+/** Shows the code points if a missing name prints like one that isn't expected; otherwise null. */
+export function describeLookAlike(missing: Difference, all: readonly Difference[]): string | null {
+  if (missing.what !== "missing") return null;
+  const namesIn = ({ path, others }: Difference) => [path, ...others].map(pathText);
+  const added = all.filter(({ what }) => what === "added").flatMap(namesIn);
+  return describeAlikeNames(namesIn(missing), added);
 }
 
 /** What recurs is told once: `hp is missing in all 62 lines`. */
@@ -69,7 +82,7 @@ export function formNotes({ differences }: Pick<Diff, "differences">): string[] 
 }
 
 const ADVICE: Readonly<Record<string, string>> = {
-  [MEMBER_ORDER]: "sort the members in both programs, or ignore their order",
+  [MEMBER_ORDER]: "sort the members the same way in both programs, or ignore their order",
   [LINE_ENDS]: "end lines the same way in both programs, or ignore their ends",
   [VALUE_SPELLING]: "write values the same way in both programs, or ignore their spelling",
 };
@@ -105,9 +118,14 @@ function roundedUp(value: number): string {
   return bound < 0.001 ? bound.toExponential() : String(bound);
 }
 
+/** A path that begins with a bare number would read like a value. */
+function describePath(path: Path): string {
+  return ("isFieldNumber" in (path[0] ?? {}) ? "field " : "") + pathText(path);
+}
+
 /** The root has no path. */
 export function placeInWords(path: Path): string {
-  return pathText(path) || "the file";
+  return describePath(path) || "the file";
 }
 
 /** Whether a path is that of all lines of a file. */
@@ -212,9 +230,9 @@ function presenceInWords(difference: Difference): string {
   }
   // If a key names the element, that says enough.
   const value = "key" in last ? "" : `: ${shorten(textsOf(difference).join(""), SHOWN_CHARACTERS)}`;
-  if (count === 1) return `${pathText(path)} is ${presence}${value}`;
+  if (count === 1) return `${describePath(path)} is ${presence}${value}`;
   const elements = elementsOf(path, count);
-  return `${elements} are ${presence}; the first is ${pathText(path)}${value}`;
+  return `${elements} are ${presence}; the first is ${describePath(path)}${value}`;
 }
 
 /** A member that one file leaves out, because it has its default value. */
@@ -222,14 +240,14 @@ function defaultInWords(difference: Difference): string {
   const { what, path, count } = difference;
   const presence = what === "missing" ? "expected, but not written" : "written, but not expected";
   const more = count === 1 ? "" : `, in ${whereInWords(difference)[1]}`;
-  return `${pathText(path)} = ${textsOf(difference).join("")} is ${presence}: a default value${more}`;
+  return `${describePath(path)} = ${textsOf(difference).join("")} is ${presence}: a default value${more}`;
 }
 
 /** Names the elements after the first that only one file has; null if there are none. */
 export function othersInWords({ what, others, count }: Difference): [string] | null {
   if (others.length === 0) return null;
   const more = count - 1 - others.length;
-  const paths = `${others.map(pathText).join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
+  const paths = `${others.map(describePath).join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
   return [`also ${what === "missing" ? "missing" : "not expected"}: ${paths}`];
 }
 
@@ -262,8 +280,10 @@ function orderInWords(difference: Difference, isWhole: boolean): string {
 /** The first two members that are out of order, as the actual file has them. They often show how each program sorts. */
 function describeFirstKeys({ order, path, count }: Difference): string {
   if (order?.of !== "members") return "";
-  const [expected, actual] = order.parting;
-  const [early, late] = toldApart(partsThatDiffer(actual.text, expected.text, SHOWN_CHARACTERS));
+  const [expected = "", actual = ""] = order.parting.map(({ text }) =>
+    order.hasFieldNumbers ? text.replace(/^"(\d+)"$/, "field $1") : text,
+  );
+  const [early, late] = toldApart(partsThatDiffer(actual, expected, SHOWN_CHARACTERS));
   const where = count > 1 ? `in ${placeInWords(path)}, ` : "";
   return `: ${where}${late} should come before ${early}`;
 }
@@ -271,8 +291,8 @@ function describeFirstKeys({ order, path, count }: Difference): string {
 /** The member within its element, and in how many elements it is: `hp`, `all 62 lines`. The member is empty for the element itself. */
 export function whereInWords({ path, count, among }: Difference): [member: string, among: string] {
   const list = path.findLastIndex((step) => !("name" in step));
-  const member = pathText(path.slice(list + 1));
-  if (among === null) return [member && pathText(kindOf(path)), plural(count, "place")];
+  const member = describePath(path.slice(list + 1));
+  if (among === null) return [member && describePath(kindOf(path)), plural(count, "place")];
   const shared = among.hasAdded ? " that both files have" : "";
   const all = elementsOf(path.slice(0, list + 1), among.elements) + shared;
   return [member, count === among.elements ? `all ${all}` : `${count} of ${all}`];
@@ -285,5 +305,5 @@ function elementsOf(element: Path, count: number): string {
   const elements = isEntry(element.at(-1))
     ? plural(count, "entry", "entries")
     : plural(count, "element");
-  return `${elements}${list.length === 0 ? "" : ` of ${pathText(kindOf(list))}`}`;
+  return `${elements}${list.length === 0 ? "" : ` of ${describePath(kindOf(list))}`}`;
 }

@@ -18,6 +18,7 @@ import { encodingPlace, formatPlace } from "./format_place.ts";
 import { formatDocument, formatNotes, noteInWords } from "./format_words.ts";
 import { layoutDocument } from "./layout_document.ts";
 import { offByOneInWords } from "./numbers_apart.ts";
+import { observationDocument } from "./observation_words.ts";
 import { orderDocument } from "./order_words.ts";
 
 /** What two files are called. */
@@ -87,6 +88,8 @@ export function reportOfFiles(
       ...widthsDocument(findings),
       ...extraDocument(findings),
       ...layoutDocument(findings),
+      ...observationDocument(findings),
+      ...(findings.differing_runs ? { differing_runs: findings.differing_runs } : {}),
       ignored: ignored.map(({ path, reason }) => ({ field: path, reason })),
       ignored_total: findings.ignored_total,
       is_misfit: isMisread(readings?.[0].unread ?? null, first),
@@ -120,7 +123,7 @@ export function reportOfFiles(
       ],
     },
   } satisfies Report;
-  const hint = binary ? null : offByOneInWords(report, text);
+  const hint = binary || findings.observation ? null : offByOneInWords(report, text);
   return hint === null ? report : { ...report, files: { ...report.files, hint } };
 }
 

@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import type { FilesFindings } from "../../diff/files/files_findings.ts";
 import type { Report } from "../schema.ts";
-import { FROM_A_MAP } from "./difference_words.ts";
+import { BOTH_SORTED, FROM_A_MAP } from "./difference_words.ts";
 import { differenceInWords } from "./files_cause_words.ts";
 import { formatOrder } from "./format_words.ts";
 
@@ -20,7 +20,7 @@ export function orderDocument({ moved, cause, text, keyed }: FilesFindings): Ord
       const { key, expected } = cause;
       const [list = ""] = cause.fields;
       const isSorted = expected === "numbers" || expected === "UTF-8";
-      const description = `${list} has the same elements in another order${adviceOf(key, isSorted)}`;
+      const description = `${list} has the same elements in another order${adviceOf(key, isSorted, cause)}`;
       return { of: list, count: null, description };
     }
     case "bytes": {
@@ -42,13 +42,16 @@ export function orderDocument({ moved, cause, text, keyed }: FilesFindings): Ord
       return {
         of: path,
         count,
-        description: what + (isAnything ? "" : adviceOf(key, isSorted)),
+        description: what + (isAnything ? "" : adviceOf(key, isSorted, cause)),
       };
     }
   }
 }
 
-function adviceOf(key: string | null, isSorted: boolean): string {
+function adviceOf(key: string | null, isSorted: boolean, cause: FilesFindings["cause"]): string {
   const by = key === null ? "" : ` by ${key}`;
-  return isSorted ? `; sort them${by} before you write them` : FROM_A_MAP;
+  if (isSorted) return `; sort them${by} before you write them`;
+  return cause?.kind === "element-order" && cause.expected && cause.actual
+    ? BOTH_SORTED
+    : FROM_A_MAP;
 }

@@ -1,16 +1,43 @@
 import { visible } from "../words/visible.ts";
 
+/** Cyrillic and Greek letters, and the Latin ones that they print like. */
+const TWINS = "аеіорсухАВЕКМНОРСТХοΑΒΕΖΗΙΚΜΝΟΡΤΥΧ";
+const LATIN = "aeiopcyxABEKMHOPCTXoABEZHIKMNOPTYX";
+
 /** Reduces a text to what a reader can see. */
 function lookOf(text: string): string {
   return visible(text)
     .replace(/\p{Default_Ignorable_Code_Point}/gu, "")
     .replace(/\p{Zs}/gu, " ")
-    .normalize();
+    .normalize("NFKC")
+    .replace(/[^ -~]/g, (letter) => LATIN[TWINS.indexOf(letter)] ?? letter);
+}
+
+/** Shows the code points of an expected name that only prints like an actual one; null if none does. */
+export function describeAlikeNames(
+  expected: readonly string[],
+  actual: readonly string[],
+): string | null {
+  // A path quotes a name that isn't plain ASCII, and that alone doesn't show what differs.
+  const keyOf = (name: string) =>
+    lookOf(name.replace(/\p{Cf}/gu, ""))
+      .replace(/\["(.*?)"\]/g, ".$1")
+      .replace(/^\./, "");
+  const byLook = new Map(actual.map((name) => [keyOf(name), name]));
+  for (const name of expected) {
+    const twin = byLook.get(keyOf(name)) ?? name;
+    if (twin !== name && /[^ -~]/.test(twin + name))
+      return `two names only look alike: ${withCodePoints(twin, name).join(", expected ")}`;
+  }
+  return null;
 }
 
 /** Two texts to print side by side. If they look alike, the characters that differ are given by number, unless they are plain ASCII. */
 export function toldApart([one = "", other = ""]: readonly string[]): [string, string] {
-  if (lookOf(one) !== lookOf(other)) return [one, other];
+  return lookOf(one) === lookOf(other) ? withCodePoints(one, other) : [one, other];
+}
+
+function withCodePoints(one: string, other: string): [string, string] {
   const [before, after] = equalWords([...one], [...other]);
   const spelled = (text: string) =>
     [...text]

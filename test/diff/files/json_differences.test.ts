@@ -7,7 +7,7 @@ import { told } from "../../support/told.ts";
 
 const MAP = "; if they come from a hash map, sort them in both programs";
 const ORDER_NOTE =
-  "note      sort the members in both programs, or ignore their order: --ignore 'member order'";
+  "note      sort the members the same way in both programs, or ignore their order: --ignore 'member order'";
 const SAME = "everything that is compared agrees";
 const STATE = {
   tick: 9,

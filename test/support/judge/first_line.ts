@@ -85,8 +85,8 @@ const FORMS: readonly Reader[] = [
     ({ path = "", until = path }) => ({ what: "lost", path, until }),
   ],
   [
-    /^\d+ bytes? \([^)]*\) (is|are) missing (at the start of|at the end of|inside) (?<path>.+)$/,
-    ({ path = "" }) => ({ what: "lost", path, until: path }),
+    /^\d+ bytes? \([^)]*\) (is|are) missing (at the start of|at the end of|inside|at) (?<path>.+?)( to (?<until>@.+))?$/,
+    ({ path = "", until = path }) => ({ what: "lost", path, until }),
   ],
   [
     /^\d+ bytes? are missing, from inside (?<path>.+) to (?<until>.+)$/,

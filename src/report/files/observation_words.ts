@@ -1,0 +1,38 @@
+import { plural } from "../../base/text/plural.ts";
+import type { FilesFindings } from "../../diff/files/files_findings.ts";
+import { unnamedPath } from "../../formats/dump/unnamed_bytes.ts";
+
+type Observation = NonNullable<FilesFindings["observation"]>;
+
+/** An observation is a hint: what it says of the bytes is certain, but the reason isn't. */
+export function observationDocument({ observation, ignored }: FilesFindings) {
+  if (observation == null) return {};
+  const isPartial = ignored.length > 0 && observation.kind !== "digests";
+  const except = isPartial ? "apart from ignored bytes, " : "";
+  return { observation: observation.kind, hint: except + describeObservation(observation) };
+}
+
+function describeObservation(observation: Observation): string {
+  switch (observation.kind) {
+    case "byte-order": {
+      const groups = observation.width === null ? "several sizes" : `${observation.width} bytes`;
+      return `all differing bytes are reversed in groups of ${groups}: likely the same numbers in the other byte order`;
+    }
+    case "length-prefix": {
+      const { isAdded, type, count, first } = observation;
+      const what = isAdded ? "added" : "missing";
+      const others = count === 1 ? "" : ` (the first of ${count} such lengths)`;
+      return `the ${what} ${type} at ${unnamedPath(first.offset)} is the length of the ${plural(first.length, "byte")} after it${others}, and nothing else differs: likely ${isAdded ? "an" : "a"} ${what} length prefix`;
+    }
+    case "zeros":
+      return `only zero bytes were ${describeZeros(observation)}: likely numbers of another width, or other padding`;
+    case "digests":
+      return `both look like digests of ${observation.bits} bits, which don't show where their inputs differ; compare the bytes that were hashed`;
+  }
+}
+
+function describeZeros({ added, lost }: { readonly added: number; readonly lost: number }): string {
+  if (added === lost) return "moved";
+  if (added > 0 && lost > 0) return `added (${added}) and lost (${lost})`;
+  return `${added > 0 ? "added" : "lost"} (${added + lost} in all)`;
+}

@@ -1,0 +1,82 @@
+import type { Report } from "./schema.ts";
+import { type Block, block } from "./words/block.ts";
+
+type First = NonNullable<Report["first_divergence"]>;
+type Edit = NonNullable<Report["alignment"]>["edits"][number];
+
+/** A byte of each file in hex; empty after its end. `offset` is that of the expected one. */
+interface Column {
+  readonly offset: number;
+  readonly expected: string;
+  readonly actual: string;
+}
+
+const ROW_BYTES = 16;
+/** Stands opposite an inserted or lost byte. */
+const GAP = "--";
+
+/** A block for each row of bytes, with its offset as the label. Only the first wrong row and one beside it are no details. */
+export function hexBlocks(report: Report): Block[] {
+  const { first_divergence: first, files } = report;
+  // Bytes of two different elements say nothing.
+  if (first === null || (files?.order && files.read_as === "layout")) return [];
+  const columns = alignColumns(report, first);
+  const rows = [...Map.groupBy(columns, (_, i) => Math.floor(i / ROW_BYTES)).values()].filter(
+    (row) => row[0]?.actual !== "",
+  );
+  const wrong = first.context.findLastIndex(({ offset }) => offset <= first.offset);
+  const from = Math.max(0, Math.min(wrong, rows.length - 1) - 1);
+  return rows.map((row, i) => ({ ...hexBlock(row), isDetail: i < from || i > from + 1 }));
+}
+
+/** The edits that shift the bytes after them, where the report tells them beside the rows. */
+function shiftingEdits({ verdict, files, alignment }: Report): Edit[] {
+  if (verdict !== "mismatch" || files === undefined || files.order || alignment === null) return [];
+  // In a text, the edits are whole lines.
+  if (files.read_as === "text") return [];
+  // Then the edits are those that remain after the order is restored.
+  if (alignment.reordered.length + alignment.swapped.length > 0) return [];
+  return alignment.edits.filter((edit) => edit.size_expected !== edit.size_actual);
+}
+
+/** Pairs the bytes around the first difference. Gaps make them line up again after each edit. */
+function alignColumns(report: Report, { context }: First): Column[] {
+  const start = context[0]?.offset ?? 0;
+  const expected = context.flatMap((row) => row.expected.match(/../g) ?? []);
+  const actual = context.flatMap((row) => row.actual.match(/../g) ?? []);
+  const edits = shiftingEdits(report);
+  const columns: Column[] = [];
+  let [i, j] = [0, 0];
+  // How far the edits so far have shifted the actual bytes.
+  let shift = 0;
+  while (i < expected.length || j < actual.length) {
+    const [edit] = edits;
+    const isAtGap =
+      edit && start + i >= edit.offset + Math.min(edit.size_expected, edit.size_actual);
+    if (isAtGap && j - i === shift) {
+      shift += edit.size_actual - edit.size_expected;
+      edits.shift();
+    }
+    const [offset, toInsert] = [start + i, shift - (j - i)];
+    const one = toInsert > 0 ? GAP : (expected[i++] ?? "");
+    const other = toInsert < 0 ? GAP : (actual[j++] ?? "");
+    // The report has only a few rows of each file, and their end must not look like the end of the file.
+    const isCut =
+      (one === "" && start + i <= report.expected.size_bytes) ||
+      (other === "" && start + j <= (report.actual.size_bytes ?? 0));
+    if (isCut && i !== j) break;
+    columns.push({ offset, expected: one, actual: other });
+  }
+  return columns;
+}
+
+/** A row of both dumps (one line where they agree), with the differing bytes marked below. */
+function hexBlock(row: readonly Column[]): Block {
+  const label = (row[0]?.offset ?? 0).toString(16).padStart(8, "0");
+  const expected = row.map((column) => column.expected).join(" ");
+  const actual = row.map((column) => column.actual).join(" ");
+  if (expected === actual) return block(label, `  ${expected}`);
+  const marks = row.map((column) => (column.expected === column.actual ? "  " : "^^"));
+  const lines = [`- ${expected}`, `+ ${actual}`, `  ${marks.join(" ")}`];
+  return { label, lines: lines.map((line) => line.trimEnd()), painted: [2, "mark"] };
+}
