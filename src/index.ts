@@ -8,6 +8,7 @@ export { type CompareContext, Comparer, compare, type NamedFile } from "./front_
 export { COMPARE_OPTIONS, type CompareOptions } from "./front_door/compare_options.ts";
 export { expected } from "./front_door/expected.ts";
 export { explain } from "./front_door/explain.ts";
+export { groupOutputs } from "./front_door/group_outputs.ts";
 export { OptionError } from "./front_door/option_error.ts";
 export { type VerifyContext, verify } from "./front_door/verify.ts";
 export { verifyDigests } from "./front_door/verify_digests.ts";

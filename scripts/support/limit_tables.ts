@@ -46,6 +46,7 @@ const SECTIONS: Readonly<Record<string, Bounded>> = {
   },
   "Your own files": {
     file_bytes: "a file on the command line",
+    grouped_files: "files that are compared with each other",
     shown_dump_bytes: "a dump that the web UI shows byte by byte",
     asset_bytes: "a file of a deployed lab",
     layout_characters: "a layout",

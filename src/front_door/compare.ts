@@ -1,13 +1,13 @@
 import { LIMITS } from "../base/limits.ts";
 import { type Pace, paced } from "../base/pace.ts";
-import { labOfDumps, labsApart } from "../diagnose/judge/judge_dumps.ts";
+import { isDumpOf, labOfDumps, labsApart } from "../diagnose/judge/judge_dumps.ts";
 import type { Ignoring } from "../diff/files/files_findings.ts";
 import { NothingCompared } from "../diff/files/format_diff.ts";
 import type { BinaryFormat } from "../formats/binary/binary_format.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import { mayBePasted } from "../formats/pasted/first_look.ts";
 import type { Lab } from "../labs/lab.ts";
-import { findLabIn, type Registry } from "../labs/lab_entry.ts";
+import { findLabIn, labBegunIn, type Registry } from "../labs/lab_entry.ts";
 import { decodingInWords } from "../report/files/files_summary.ts";
 import type { Report } from "../report/schema.ts";
 import { formatIn, haveFormat, ignoringOf, needsFormat, OnlyNames } from "./chosen_names.ts";
@@ -35,6 +35,8 @@ export interface CompareContext {
   readonly listed?: number;
   /** The user didn't say which file is the expected one, so a lab's known correct dump is. */
   readonly isUnordered?: boolean;
+  /** As `isUnordered`, and both files may have outgrown their lab's layout. They are then compared without it. */
+  readonly arePeers?: boolean;
   /** Ignored names that the files can't have are dropped, not refused: the front end shows which. */
   readonly isLenient?: boolean;
 }
@@ -101,6 +103,8 @@ export class Comparer {
   /** The lab that names the fields of these files; null if a layout does, or if they are from another program. */
   async labOf(dumps: readonly Uint8Array[]): Promise<Lab | null> {
     if (this.layout !== null) return null;
+    const { lab } = this;
+    if (lab && this.context.arePeers && !dumps.some((dump) => isDumpOf(lab, dump))) return null;
     if (this.lab !== null || this.format !== undefined) return this.lab;
     return labOfDumps(this.context.registry, dumps);
   }
@@ -142,10 +146,24 @@ export class Comparer {
     );
     const options = { ...this.options, ignore };
     if (lab === null) {
-      const command = diffCommand([a, b].map(wordOf), options, context.assay);
+      const command = diffCommand(
+        [a, b].map(wordOf),
+        { ...options, lab: undefined },
+        context.assay,
+      );
       const files = { names, dumps, layout, ignoring: this.ignoring(options, hasFormat), command };
       const found = await compareBytes(files, pace).catch(refuseNothing);
       await this.only.take(found.report, [a], pace, found.findings.binary?.notes);
+      const outgrown =
+        context.arePeers &&
+        layout === null &&
+        this.format === undefined &&
+        (this.lab ?? labBegunIn(context.registry, a.bytes));
+      if (outgrown) {
+        found.report.files?.notes.push(
+          `neither dump fits the built-in layout of ${outgrown.id}; to name the fields, edit the layout that assay export writes`,
+        );
+      }
       return { ...found, lab, ignored: ignore ?? [] };
     }
     const { spans } = ignoringOf(options, lab);
@@ -155,7 +173,7 @@ export class Comparer {
         { ...options, lab: lab.id },
         context.assay,
       );
-    const isOrdered = context.isUnordered !== true;
+    const isOrdered = !context.isUnordered && !context.arePeers;
     const { compareInLab } = await import("./compare_in_lab.ts");
     const found = await compareInLab(lab, { names, dumps, spans, isOrdered, commandFor }, pace);
     const apart = this.lab === null ? labsApart(context.registry, dumps) : null;

@@ -22,7 +22,7 @@ export function recordedVersions({ sha256 }: RecordedLab): Versions {
 export async function judgeRecorded(
   lab: RecordedLab,
   one: RecordedCase,
-  right: RightDump,
+  right: RightDump & { readonly name?: string },
   dump: Uint8Array,
   name: string,
   reproduce: Report["reproduce"],
@@ -34,7 +34,7 @@ export async function judgeRecorded(
   const named = one.expected && { fileNames: [one.expected.path, one.expected.path] as const };
   const findings = await judgeLabDumps([right.dump, dump], layout, { ...ignoring, ...named }, pace);
   const names = {
-    expected: nameOfRight(one, right),
+    expected: right.name ?? nameOfRight(one, right),
     actual: name,
     layout: layout && { name: lab.id, sha256: layout_sha256 ?? "" },
   };

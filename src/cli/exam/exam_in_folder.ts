@@ -51,6 +51,7 @@ export async function examInFolder(
     suite,
     cases: lab.cases.map((one) => folderCase(lab, one)),
     commandOf: (program, { one }) => own(program).dumpCommand(one),
+    crossLab: async () => (await import("../cross/cross_in_folder.ts")).folderCrossLab(asked),
     async examinersOf(programs) {
       if (right.reference === null && lab.manifest === null && lab.cases.some(needsRecording)) {
         throw new UsageError(

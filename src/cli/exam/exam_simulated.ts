@@ -47,6 +47,8 @@ export async function simulatedExam(
     cases: suiteCases(lab, suite),
     large: suite === "thorough" ? largeCaseOf(lab) : null,
     commandOf: (program, { scenario }) => commandOf(program, scenario),
+    crossLab: async () =>
+      (await import("../cross/cross_simulated.ts")).simulatedCrossLab(lab, line),
     async examinersOf(programs) {
       const judge = await judgeOf(line);
       return programs.map((program) => {

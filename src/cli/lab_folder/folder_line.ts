@@ -93,7 +93,7 @@ export async function readFolderLine(
     .map(shellWord)
     .join(" ");
   const isGiven = end < args.length;
-  if (isGiven && line.text("reference") === undefined) {
+  if (isGiven && line.text("reference") === undefined && !line.has("cross")) {
     throw new UsageError(
       "flags after -- need --reference CMD, which gives the right dump for them",
     );

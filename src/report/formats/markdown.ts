@@ -2,6 +2,7 @@ import { plural } from "../../base/text/plural.ts";
 import { utf8Length } from "../../base/utf8_bytes.ts";
 import { listed } from "../../labs/parts/narration.ts";
 import { concludingLines } from "../exam/conclusion.ts";
+import { crossTable } from "../exam/cross_words.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
 import {
   adviceLines,
@@ -83,8 +84,16 @@ function verdict(exam: Exam): string {
 }
 
 function casesTable(cases: readonly Case[]): string {
+  const isFirst = (index: number) => cases[index]?.outcome !== "passed";
+  const [crossHead, ...rows] = crossTable(cases);
+  if (crossHead)
+    return table(
+      crossHead,
+      rows.map((cells) => cells.map(code)),
+      isFirst,
+    );
   const head = ["case", "outcome", "offset", "field", "expected", "actual", "cause"];
-  return table(head, cases.map(row), (index) => cases[index]?.outcome !== "passed");
+  return table(head, cases.map(row), isFirst);
 }
 
 /** A table with a row for each case. Where not all rows fit, those that are `isFirst` are kept. */

@@ -1,0 +1,95 @@
+import { listed } from "../../labs/parts/narration.ts";
+import type { Case, Exam } from "../../report/exam/exam.ts";
+import { examOf } from "../../report/exam/exam_of.ts";
+import { renderExamText } from "../../report/exam/exam_text.ts";
+import { isBad } from "../../report/exam/summary.ts";
+import { artifactOf } from "../artifact.ts";
+import type { NamedCase } from "../exam/cases.ts";
+import type { ExaminedLab, Row } from "../exam/examine.ts";
+import { knownFailingIn } from "../exam/known_failing.ts";
+import { writeOutputs } from "../exam_output.ts";
+import type { Interruption } from "../interruption.ts";
+import { type CommandLine, jobsOf } from "../options.ts";
+import { EXIT, exitCodeOf, notice } from "../usage.ts";
+import { CrossExaminer } from "./cross_examiner.ts";
+
+/** `assay exam --cross`. Returns the exit code. */
+export async function runCrossExam<One extends NamedCase>(
+  lab: ExaminedLab<One>,
+  selected: readonly One[],
+  interruption: Interruption,
+): Promise<number> {
+  const { line, suite, large } = lab;
+  const examiner = new CrossExaminer(await lab.crossLab(), line);
+  const names = examiner.programs.map(({ name }) => name);
+  const all = [...lab.cases, ...(large ? [large] : [])];
+  const known = knownFailingIn(line.text("known-failing"), all, names);
+  const rowOf = (result: Case): Row => names.map(() => result);
+  const judge = (result: Case) => (known ? mergeJudged(known.judge(rowOf(result)), names) : result);
+
+  const isLast = ([result]: Row) => line.has("fail-fast") && isBad(judge(result as Case).outcome);
+  const results = await examiner.examineAll(selected, { jobs: jobsOf(line), interruption, isLast });
+  const not_run = selected.length - results.size;
+  const notes: string[] = [];
+  if (large && lab.cases.every((one) => results.get(one)?.outcome === "passed")) {
+    const result = await examiner.examine(large, () => interruption.isOver);
+    // As in any exam, a program may be too slow for the large run.
+    if (result !== null && isOnlySlow(result))
+      notes.push(`${large.name} is left out: it took too long`);
+    else if (result !== null) results.set(large, result);
+  }
+
+  const others = all.filter((one) => !results.has(one)).map(({ name }) => name);
+  const judged = known?.apply([...results.values()].map(rowOf), others);
+  const cases = [...results.values()].map(judge);
+  const found = { suite, cases, not_run, notes, stale_entries: [...(judged?.stale ?? [])] };
+  const code = writeCrossExam(line, examiner, found, interruption);
+  if (judged && known?.isWrong(judged)) {
+    notice(
+      `\n# The known-failing list corrected by this run\n${known.corrected(judged.rows, others).trimEnd()}`,
+    );
+  }
+  return code;
+}
+
+function isOnlySlow({ outcome, cross }: Case): boolean {
+  if (outcome !== "trouble" || cross?.differences.length !== 0) return false;
+  return (cross.failures ?? []).every(({ trouble }) => trouble.kind === "timed-out");
+}
+
+/** `row` has the same case for each program, judged by the known-failing list. A failure is known if the unlisted programs agree. */
+function mergeJudged(row: Row, names: readonly string[]): Case {
+  const find = (outcome: Case["outcome"]) => row.find((one) => one?.outcome === outcome);
+  const first = row[0] as Case;
+  const unlisted = names.filter((_, i) => row[i]?.outcome === "failed");
+  const agreeing = [...(first.cross?.groups ?? []), ...(first.cross?.also_agree ?? [])];
+  const isKnown = agreeing.some((group) => unlisted.every((name) => group.includes(name)));
+  return find("unexpectedly-passed") ?? find(isKnown ? "known-failing" : "failed") ?? first;
+}
+
+type CrossResults = Pick<Exam, "suite" | "cases" | "not_run"> &
+  Partial<Pick<Exam, "notes" | "stale_entries">> & { readonly isRandom?: boolean };
+
+/** Writes the reports, and returns the exit code. */
+export function writeCrossExam<One extends NamedCase>(
+  line: CommandLine,
+  { lab, programs }: CrossExaminer<One>,
+  { suite, cases, not_run, notes = [], stale_entries, isRandom = false }: CrossResults,
+  interruption: Interruption,
+): number {
+  const program = listed(programs.map(({ name }) => name));
+  const facts = { program, lab: lab.id, suite, versions: lab.versions, assay: line.assay };
+  const differing = cases.flatMap(({ cross }) => cross?.differences ?? [])[0]?.name;
+  const alerted = programs.find(({ name }) => name === differing) ?? programs[0];
+  const exam = examOf(facts, cases, stale_entries, {
+    cross: {
+      programs: programs.map(({ name, command }) => ({ name, command })),
+      is_random: isRandom,
+    },
+    artifact: artifactOf(alerted?.command ?? "", [line.text("known-failing"), line.text("suite")]),
+    not_run,
+    ...(notes.length > 0 && { notes }),
+  });
+  writeOutputs(line, exam, (paint, isDetailed) => renderExamText(exam, { paint, isDetailed }));
+  return cases.length === 0 ? EXIT.trouble : exitCodeOf(exam, interruption.isOver);
+}

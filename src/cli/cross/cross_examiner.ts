@@ -1,0 +1,133 @@
+import { groupOutputs, type PairDifference } from "../../front_door/group_outputs.ts";
+import { crossCase } from "../../report/exam/cross_case.ts";
+import type { Case, Cross } from "../../report/exam/exam.ts";
+import type { NamedCase } from "../exam/cases.ts";
+import { inParallel, joinedNotes, type Pacing } from "../exam/examine.ts";
+import { type NamedProgram, programsOf } from "../exam/program_names.ts";
+import { ProgramDigests } from "../lab_folder/program_digests.ts";
+import { type CommandLine, timeoutOf } from "../options.ts";
+import { progress } from "../output.ts";
+import { OwnProgram } from "../program/own_program.ts";
+import { UsageError } from "../usage.ts";
+import { type CrossLab, firstDifferentStep, type ProgramOutput } from "./cross_lab.ts";
+
+interface Participant extends NamedProgram {
+  readonly program: OwnProgram;
+  readonly digests: ProgramDigests;
+}
+
+/** Runs several programs on the cases of a lab, and groups them by their output. */
+export class CrossExaminer<One extends NamedCase> {
+  readonly lab: CrossLab<One>;
+  readonly programs: readonly Participant[];
+
+  /** Throws a UsageError unless the command line has several programs and no reference. */
+  constructor(lab: CrossLab<One>, line: CommandLine) {
+    if (line.text("reference") !== undefined) {
+      throw new UsageError("--cross takes no program as correct; give --reference as a --program");
+    }
+    this.lab = lab;
+    this.programs = programsOf(line).map((named) => {
+      const program = new OwnProgram(named.command, timeoutOf(line));
+      return { ...named, program, digests: new ProgramDigests(program) };
+    });
+    if (this.programs.length < 2) {
+      throw new UsageError(
+        "--cross compares programs with each other; expected --program at least twice",
+      );
+    }
+  }
+
+  /** The results in the order of the cases. Those that didn't run have none. */
+  async examineAll(cases: readonly One[], pacing: Pacing): Promise<Map<One, Case>> {
+    const { jobs, interruption, isLast } = pacing;
+    const results = new Map<One, Case>();
+    let isStopped = false;
+    const examine = async (one: One): Promise<void> => {
+      const result = await this.examine(one, () => interruption?.isOver === true);
+      if (result === null) return;
+      results.set(one, result);
+      isStopped ||= isLast?.([result]) === true;
+      progress(results.size, cases.length);
+    };
+    await inParallel(cases, jobs, async (one) => (isStopped ? undefined : examine(one)));
+    // A failure of --digests is only known to be one once the program has printed digests in another case.
+    const doubtful = [...results].flatMap(([one, { outcome, cross }]) => {
+      const lacksDigests = ({ digests }: Participant, i: number) =>
+        digests.hasListed && cross?.outputs?.[i]?.digests_command === null;
+      const isAsked = outcome !== "trouble" && this.lab.comparesDigests(one);
+      return isAsked && this.programs.some(lacksDigests) ? [one] : [];
+    });
+    await inParallel(doubtful, jobs, examine);
+    progress(cases.length, cases.length);
+    return new Map(
+      cases.flatMap((one) => (results.has(one) ? [[one, results.get(one) as Case]] : [])),
+    );
+  }
+
+  /** Runs every program on a case; null after Ctrl-C, which ends the programs too. */
+  async examine(one: One, isInterrupted: () => boolean): Promise<Case | null> {
+    const { lab } = this;
+    const start = performance.now();
+    const outputs: ProgramOutput[] = [];
+    const failures: NonNullable<Cross["failures"]> = [];
+    for (const participant of this.programs) {
+      if (isInterrupted()) return null;
+      const output = await this.outputOf(participant, one);
+      if ("trouble" in output) failures.push(output);
+      else outputs.push(output);
+    }
+    const notes = new Set<string>();
+    const grouping = await groupOutputs(outputs, (a, b) => this.compare(one, a, b, notes));
+    const baseline = await lab.baselineOf(one, outputs, grouping.groups.length > 1);
+    if (isInterrupted()) return null;
+    const ran = outputs.map(({ name, program, sha256, digests }) => ({
+      name,
+      command: lab.commandOf(program, one),
+      sha256,
+      digests_command: digests && program.digestsCommand(lab.caseOf(one)),
+    }));
+    const { flags } = lab.caseOf(one);
+    const cross = { ...grouping, flags, outputs: ran, failures, ...(baseline && { baseline }) };
+    const shown = ran.find(({ name }) => name === grouping.differences[0]?.name) ?? ran[0];
+    return {
+      ...crossCase(one.name, shown?.command ?? "", cross),
+      note: joinedNotes(...notes),
+      seconds: (performance.now() - start) / 1000,
+    };
+  }
+
+  private async outputOf({ name, program, digests }: Participant, one: One) {
+    const { lab } = this;
+    const state = await lab.run(program, one);
+    if ("kind" in state) return { name, command: lab.commandOf(program, one), trouble: state };
+    const output: ProgramOutput = { ...state, name, program, digests: null };
+    if (!lab.comparesDigests(one)) return output;
+    const given = lab.caseOf(one);
+    const list = await digests.of(given, state.dump);
+    if (list !== null && "words" in list) return { ...output, digests: list };
+    // A program may lack --digests, but not for some cases alone: their steps would pass unseen.
+    const failure = digests.hasListed ? digests.failureOf(given) : null;
+    const trouble = failure ?? (list?.kind === "bad-output" ? list : null);
+    return trouble === null ? output : { name, command: program.digestsCommand(given), trouble };
+  }
+
+  /** Compares the final states and the digests. Adds to `notes` what couldn't be compared. */
+  private async compare(
+    one: One,
+    a: ProgramOutput,
+    b: ProgramOutput,
+    notes: Set<string>,
+  ): Promise<PairDifference | null> {
+    const { lab } = this;
+    const atEnd = a.sha256 === b.sha256 ? null : await lab.compare(one, a, b);
+    if (a.digests === null || b.digests === null) return atEnd;
+    const step = await firstDifferentStep(a.digests, b.digests, lab.hasSpecifiedDigests);
+    if (step === "incomparable") {
+      notes.add(`${a.name} and ${b.name} share no digest, so only their final dumps were compared`);
+    }
+    if (typeof step !== "number") return atEnd;
+    const digests = { step_name: lab.stepName, first_step: step, has_equal_end: atEnd === null };
+    return { report: null, is_swapped: false, ...atEnd, digests };
+  }
+}

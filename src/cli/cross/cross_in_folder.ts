@@ -1,0 +1,100 @@
+import { sha256Hex } from "../../base/sha256.ts";
+import { shellWord } from "../../base/text/shell_word.ts";
+import { differenceIn, fitsOnlySecond } from "../../front_door/compare_peers.ts";
+import { judgeRecorded, recordedVersions } from "../../front_door/judge_recorded.ts";
+import {
+  dumpOptionsIn,
+  type FolderCase,
+  type FolderLine,
+  ignoresNothing,
+} from "../lab_folder/folder_line.ts";
+import { judgeInFolder } from "../lab_folder/folder_report.ts";
+import { UsageError } from "../usage.ts";
+import {
+  type CrossLab,
+  dumpFileOf,
+  firstDifferentStep,
+  type ProgramOutput,
+  saveDumpsCommand,
+} from "./cross_lab.ts";
+
+/** A lab in a folder for --cross. It needs no recorded dumps; those that it has only say who agrees with them. */
+export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
+  const { lab, ignoring } = asked;
+  return {
+    id: lab.id,
+    versions: recordedVersions(lab),
+    stepName: "step",
+    hasSpecifiedDigests: false,
+    caseOf: ({ one }) => one,
+    commandOf: (program, { one }) => program.dumpCommand(one),
+    comparesDigests: () => ignoresNothing(ignoring),
+
+    async run(program, { one }) {
+      const dump = await program.dump(one);
+      return Buffer.isBuffer(dump) ? { dump, sha256: await sha256Hex(dump) } : dump;
+    },
+
+    async compare({ one }, a, b) {
+      const isSwapped = fitsOnlySecond(lab.layout, dumpOf(a), dumpOf(b));
+      const [expected, actual] = isSwapped ? [b, a] : [a, b];
+      const { name, sha256 } = expected;
+      const side = { name, sha256, dump: dumpOf(expected), provenance: "reference" } as const;
+      const reproduce = {
+        program: saveDumpsCommand([expected, actual], one),
+        assay: diffCommandOf(asked, [expected, actual]),
+        curl: null,
+        expected_dump: null,
+        page: null,
+      };
+      const report = await judgeRecorded(
+        lab,
+        one,
+        side,
+        dumpOf(actual),
+        actual.name,
+        reproduce,
+        undefined,
+        ignoring,
+      );
+      return differenceIn(report, isSwapped);
+    },
+
+    async baselineOf({ one }, outputs, isDisputed) {
+      const recorded = asked.isGiven ? null : await asked.right.of(one).catch(unlessUnrecorded);
+      if (recorded === null) return undefined;
+      const { dump, digests } = recorded;
+      const agrees = async (output: ProgramOutput): Promise<boolean> => {
+        if (isDisputed && digests !== null && output.digests !== null) {
+          const step = await firstDifferentStep(digests, output.digests, false);
+          if (typeof step === "number") return false;
+        }
+        if (output.sha256 === dump.sha256) return true;
+        const report = await judgeInFolder(asked, output.program, one, dump, dumpOf(output));
+        return report.verdict === "match";
+      };
+      const agreeing: string[] = [];
+      for (const output of outputs) if (await agrees(output)) agreeing.push(output.name);
+      return { provenance: "recorded", sha256: dump.sha256, agreeing };
+    },
+  };
+}
+
+/** In a folder, every run gives a dump. */
+function dumpOf({ dump }: ProgramOutput): Uint8Array {
+  return dump as Uint8Array;
+}
+
+function unlessUnrecorded(error: unknown): null {
+  if (error instanceof UsageError) return null;
+  throw error;
+}
+
+function diffCommandOf({ line, lab, folder }: FolderLine, sides: readonly ProgramOutput[]): string {
+  const options = [
+    ...(lab.layout === null ? [] : [["lab", folder] as const]),
+    ...dumpOptionsIn(line),
+  ];
+  const flags = options.map(([name, value]) => `--${name} ${shellWord(value)}`);
+  return [line.assay, "diff", ...sides.map(dumpFileOf), ...flags].join(" ");
+}

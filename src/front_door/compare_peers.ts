@@ -1,0 +1,40 @@
+import { Problem } from "../base/errors.ts";
+import { LIMITS } from "../base/limits.ts";
+import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
+import { readDump } from "../formats/kaitai/read_dump.ts";
+import type { Report } from "../report/schema.ts";
+import type { Comparer, NamedFile } from "./compare.ts";
+import type { PairDifference } from "./group_outputs.ts";
+
+/** Compares two files of which neither is known to be correct; null if they agree. */
+export async function comparePeers(
+  comparer: Comparer,
+  a: NamedFile,
+  b: NamedFile,
+): Promise<PairDifference | null> {
+  const isSwapped = fitsOnlySecond(comparer.layout, a.bytes, b.bytes);
+  const found = await (isSwapped ? comparer.compare(b, a) : comparer.compare(a, b));
+  const isSwappedByLab = found.lab !== null && found.findings.swapped !== null;
+  return differenceIn(found.report, isSwapped || isSwappedByLab);
+}
+
+export function differenceIn(report: Report, is_swapped = false): PairDifference | null {
+  return report.verdict === "match" ? null : { report, is_swapped };
+}
+
+/** The expected side names the fields, so it should be one that the layout can read. */
+export function fitsOnlySecond(layout: LayoutFile | null, a: Uint8Array, b: Uint8Array): boolean {
+  return (
+    layout !== null && readDump(layout, a).fault !== null && readDump(layout, b).fault === null
+  );
+}
+
+/** Numbers the files if a name occurs twice. Throws a Problem if there are too many files to compare every pair. */
+export function namePeers<File extends { readonly name: string }>(files: readonly File[]): File[] {
+  if (files.length > LIMITS.grouped_files) {
+    const detail = `${files.length} files at once; expected at most ${LIMITS.grouped_files}, or two folders`;
+    throw new Problem("invalid-parameters", [{ detail }]);
+  }
+  const isUnique = new Set(files.map(({ name }) => name)).size === files.length;
+  return files.map((file, i) => (isUnique ? file : { ...file, name: `(${i + 1}) ${file.name}` }));
+}

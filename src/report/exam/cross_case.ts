@@ -1,0 +1,12 @@
+import type { Case, Cross } from "./exam.ts";
+
+/** A comparison of several as a case, so that every format can render it. It passes only if all answered and all agree. */
+export function crossCase(name: string, command: string, cross: Cross): Case {
+  const { differences, failures: [failure] = [] } = cross;
+  const common = { name, command, report: null, trouble: null, note: null, seconds: null, cross };
+  if (failure !== undefined) {
+    return { ...common, outcome: "trouble", command: failure.command, trouble: failure.trouble };
+  }
+  const report = differences.find((one) => one.report !== null)?.report ?? null;
+  return { ...common, outcome: differences.length === 0 ? "passed" : "failed", report };
+}

@@ -1,0 +1,148 @@
+import { hexOffset } from "../../base/hex.ts";
+import { plural } from "../../base/text/plural.ts";
+import { listed } from "../../labs/parts/narration.ts";
+import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";
+import { type Block, block } from "../words/block.ts";
+import { shownValue } from "../words/shown_value.ts";
+import { visible } from "../words/visible.ts";
+import type { Case, Cross, Exam, GroupDifference } from "./exam.ts";
+import { foundInFiles, offsetInFiles } from "./verdict_text.ts";
+
+/** Words for programs or files that were compared with each other. None of them calls a side right. */
+
+const BASELINES = {
+  published: { source: "the built-in specification", hash: "the published hash" },
+  computed: { source: "the built-in specification", hash: "the built-in hash" },
+  recorded: { source: "the recorded dump", hash: "the recorded dump" },
+};
+
+/** `rust and go agree; cpp differs at 0x19: …`, then who agrees with the lab's own dump. A sentence a line. */
+export function describeCross(cross: Cross): string[] {
+  const overlaps = cross.also_agree.map((names) => `${listed(names)} also agree with each other`);
+  return [describeGroups(cross, describeDifference), ...overlaps, ...describeBaseline(cross)];
+}
+
+/** Who agrees, who differs and who gave no answer. `describePlace` goes on after "differs". */
+export function describeGroups(
+  { groups, differences, also_agree, failures = [] }: Cross,
+  describePlace = (_: GroupDifference) => "",
+): string {
+  const [largest = [], ...others] = groups;
+  const isPlain = largest.length > 1 && others.length === 1 && also_agree.length === 0;
+  const differing = differences.map((difference, i) => {
+    const { name, from } = difference;
+    const group = others[i] ?? [];
+    const place = `${isPlain ? "" : ` from ${from}`}${describePlace(difference)}`;
+    if (group.length === 1) return `${name} differs${place}`;
+    const verb = also_agree.length === 0 ? "differ" : `${name} differs`;
+    return `${listed(group)} agree with each other, but ${verb}${place}`;
+  });
+  const failed = failures.map(({ name, trouble }) => `${name} gave no answer (${trouble.kind})`);
+  return [...describeLargest(groups), ...differing, ...failed].join("; ");
+}
+
+function describeLargest(groups: Cross["groups"]): string[] {
+  const [largest = []] = groups;
+  if (largest.length > 1) return [`${listed(largest)} agree`];
+  if (groups.length > 2) return [`${listed(groups.flat())} all differ`];
+  return groups.length === 1 ? [`only ${listed(largest)} answered`] : [];
+}
+
+function describeBaseline({ baseline, groups }: Cross): string[] {
+  if (baseline === undefined || groups.length === 0) return [];
+  const { agreeing, provenance } = baseline;
+  const who = agreeing.length === 0 ? "none" : listed(agreeing);
+  return [
+    `${who} ${agreeing.length > 1 ? "agree" : "agrees"} with ${BASELINES[provenance].source}`,
+  ];
+}
+
+/** The names of the expected and the actual side of the report. */
+export function sidesOfDifference({ name, from, is_swapped }: GroupDifference): [string, string] {
+  return is_swapped ? [name, from] : [from, name];
+}
+
+function describeDifference(difference: GroupDifference): string {
+  const { report, is_swapped, digests } = difference;
+  if (digests?.has_equal_end) {
+    return ` in ${digests.step_name} ${digests.first_step}, though the final dumps agree`;
+  }
+  if (report === null) return " in the hash";
+  const { first_divergence: first, files } = report;
+  if (first === null) return files?.finding === undefined ? "" : `: ${files.finding}`;
+  const [expected, actual] = sidesOfDifference(difference);
+  const at = ` at ${hexOffset(offsetInFiles(report, first))}: `;
+  const shift = describeShift(report, { isReversed: is_swapped, hasFullPath: true });
+  if (shift !== null) return at + shift;
+  const found = files && foundInFiles(report, first);
+  if (found) return `${at}${is_swapped ? `in ${actual}, ` : ""}${found}`;
+
+  const both = (inActual: string, inExpected: string): string => {
+    const parts = [`${inActual} in ${actual}`, `${inExpected} in ${expected}`];
+    return (is_swapped ? parts.toReversed() : parts).join(", ");
+  };
+  if (report.verdict !== "mismatch") {
+    const size = (side: "actual" | "expected") => plural(report[side].size_bytes ?? 0, "byte");
+    return `${at}the dump has ${both(size("actual"), size("expected"))}`;
+  }
+  const width = files === undefined ? wrongWidthIn(report) : null;
+  if (width !== null) {
+    const other = `${plural(Number(width.expected), "byte")} wide`;
+    return `${at}${width.field} is ${both(width.actual, other)}`;
+  }
+  const value = (side: "actual" | "expected") =>
+    shownValue(first.type, first[`${side}_value`], first[`${side}_bytes`]);
+  return `${at}${first.field} is ${both(value("actual"), value("expected"))}`;
+}
+
+/** What stands above the report on two sides. */
+export function differenceBlocks(difference: GroupDifference): Block[] {
+  const { name, from, report, digests, note } = difference;
+  const [expected, actual] = sidesOfDifference(difference);
+  const step = digests && `${digests.step_name} ${digests.first_step}`;
+  return [
+    block("digests", step && `${from} and ${name} first differ in ${step}`),
+    block("note", note),
+    block(
+      "sides",
+      report &&
+        `The report compares ${actual} with ${expected} as "expected". Either may be wrong.`,
+    ),
+  ];
+}
+
+/** The table of an exam, with its heading: the hashes if all programs agree, else the groups. */
+export function crossTable(cases: readonly Case[]): string[][] {
+  const isAgreed = cases.every(({ outcome }) => outcome === "passed");
+  const rows = cases.flatMap(({ name, outcome, cross }) => {
+    if (cross === undefined) return [];
+    if (!isAgreed) return [[name, outcome.replace("-", " "), describeGroups(cross)]];
+    const [hash = "", ...others] = new Set(cross.outputs?.map(({ sha256 }) => sha256));
+    const shown = others.length === 0 ? hash : "(the dumps differ in what is ignored)";
+    return [[name, cross.flags ?? "", shown, describeChange(cross) ?? ""]];
+  });
+  const head = isAgreed ? ["case", "flags", "sha256", ""] : ["case", "outcome", "programs"];
+  return rows.length === 0 ? [] : [head, ...rows.map((row) => row.map((cell) => visible(cell)))];
+}
+
+/** The mark for an output that all programs share, but not the lab; null if it needs none. */
+function describeChange({ baseline, groups }: Cross): string | null {
+  if (baseline === undefined || baseline.agreeing.length === groups.flat().length) return null;
+  return `differs from ${BASELINES[baseline.provenance].hash}`;
+}
+
+/** Whose steps went unseen, and how often each grouping occurred, the most frequent first. */
+export function crossBlocks(cases: Exam["cases"]): Block[] {
+  const sentences = cases.flatMap(({ cross }) =>
+    cross ? [describeGroups(cross), ...describeBaseline(cross)].join("; ") : [],
+  );
+  const lines = [...Map.groupBy(sentences, (sentence) => sentence)]
+    .sort(([, a], [, b]) => b.length - a.length)
+    .map(([sentence, { length }]) => `${plural(length, "case")}: ${sentence}`);
+  const undigested = cases
+    .map(({ cross }) => (cross?.outputs ?? []).filter((output) => output.digests_command === null))
+    .filter((outputs) => outputs.length > 0);
+  const names = [...new Set(undigested.flat().map(({ name }) => name))];
+  const note = `${plural(undigested.length, "case")}: only the final state of ${listed(names)} was compared, without --digests`;
+  return [block("note", names.length > 0 ? note : null), block("groups", ...lines)];
+}
