@@ -14,6 +14,9 @@ inputs:
   names:
     description: "Names for several programs: rust,go. Empty for names taken from their commands."
     default: ""
+  cross:
+    description: "true compares the programs with each other, and takes none as correct."
+    default: "false"
   suite:
     description: "thorough (recommended), catalogue, published (in a folder: all cases), or a file with the program's flags, one scenario a line."
     default: published
@@ -69,6 +72,7 @@ runs:
         ASSAY_PROGRAM: ${{ inputs.program }}
         ASSAY_PROGRAMS: ${{ inputs.programs }}
         ASSAY_NAMES: ${{ inputs.names }}
+        ASSAY_CROSS: ${{ inputs.cross }}
         ASSAY_SUITE: ${{ inputs.suite }}
         ASSAY_SCENARIO: ${{ inputs.scenario }}
         ASSAY_KNOWN_FAILING: ${{ inputs.known-failing }}

@@ -6,20 +6,22 @@ import type { Report } from "../report/schema.ts";
 import type { Comparer, NamedFile } from "./compare.ts";
 import type { PairDifference } from "./group_outputs.ts";
 
-/** Compares two files of which neither is known to be correct; null if they agree. */
+type ComparedPeers = PairDifference & { readonly report: Report };
+
+/** Compares two files of which neither is known to be correct. */
 export async function comparePeers(
   comparer: Comparer,
   a: NamedFile,
   b: NamedFile,
-): Promise<PairDifference | null> {
+): Promise<ComparedPeers> {
   const isSwapped = fitsOnlySecond(comparer.layout, a.bytes, b.bytes);
   const found = await (isSwapped ? comparer.compare(b, a) : comparer.compare(a, b));
   const isSwappedByLab = found.lab !== null && found.findings.swapped !== null;
-  return differenceIn(found.report, isSwapped || isSwappedByLab);
+  return { report: found.report, is_swapped: isSwapped || isSwappedByLab };
 }
 
-export function differenceIn(report: Report, is_swapped = false): PairDifference | null {
-  return report.verdict === "match" ? null : { report, is_swapped };
+export function differenceIn(compared: ComparedPeers): PairDifference | null {
+  return compared.report.verdict === "match" ? null : compared;
 }
 
 /** The expected side names the fields, so it should be one that the layout can read. */

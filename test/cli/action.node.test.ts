@@ -251,6 +251,16 @@ describe.concurrent("scripts/action.sh", () => {
     expect(found.map(({ name }) => name)).toEqual(["rust", "go"]);
   });
 
+  test("compares programs with each other", { tags: "deep" }, async () => {
+    const acted = await act({
+      programs: `${WRONG}\nenv ${WRONG}`,
+      names: "rust,go",
+      cross: "true",
+    });
+    expect(acted).toMatchObject({ code: 0, outputs: { outcome: "match" } });
+    expect(acted.summary).toContain("differs from the published hash");
+  });
+
   test("examines programs that only write dumps, on a lab in the repository", {
     tags: "deep",
   }, async () => {

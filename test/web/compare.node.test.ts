@@ -402,8 +402,6 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     // The bytes are there before any verdict.
     const isEarly = (text: string) => !text.includes("MISMATCH") && text.includes("in this part");
     expect((await shown()).some(isEarly)).toBe(true);
-    await dropFiles(page, { "1": RIGHT, "2": RIGHT, "3": RIGHT });
-    await page.getByText("3 files at once; expected two, and their layout").waitFor();
   });
 
   test("can be a recorded dump from the oracle and a new one", { tags: "deep" }, async () => {

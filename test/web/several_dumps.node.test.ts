@@ -200,3 +200,18 @@ test("events that can no longer be read are not called right", { tags: "deep" },
   await settled(page);
   expect(await page.locator(".dump-set").textContent()).toMatch(/right\.But .* unreadable:B$/);
 });
+
+test("three dumps of one scenario are compared with each other", async () => {
+  const page = await open("#verify");
+  const old = dumpOf("A");
+  const changed = Uint8Array.from([...old].toSpliced(16, 0, 7, 7, 7, 7));
+  await dropFiles(page, { "rust.bin": changed, "go.bin": changed, "cpp.bin": old });
+  await page
+    .getByRole("heading", { name: "rust.bin and go.bin agree; cpp.bin differs at 0x10" })
+    .waitFor();
+  await page.getByRole("button", { name: "cpp.bin and rust.bin", pressed: true }).waitFor();
+  await page.getByText("MISMATCH").first().waitFor();
+  expect(await violations(page)).toEqual([]);
+  await dropFiles(page, { a: old, b: old, c: old });
+  await page.getByRole("heading", { name: "a, b and c agree" }).waitFor();
+});

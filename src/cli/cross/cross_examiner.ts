@@ -87,7 +87,7 @@ export class CrossExaminer<One extends NamedCase> {
       sha256,
       digests_command: digests && program.digestsCommand(lab.caseOf(one)),
     }));
-    const { flags } = lab.caseOf(one);
+    const flags = lab.caseOf(one).input ? undefined : lab.caseOf(one).flags;
     const cross = { ...grouping, flags, outputs: ran, failures, ...(baseline && { baseline }) };
     const shown = ran.find(({ name }) => name === grouping.differences[0]?.name) ?? ran[0];
     return {

@@ -57,7 +57,7 @@ export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
         undefined,
         ignoring,
       );
-      return differenceIn(report, isSwapped);
+      return differenceIn({ report, is_swapped: isSwapped });
     },
 
     async baselineOf({ one }, outputs, isDisputed) {

@@ -67,7 +67,7 @@ export async function simulatedCrossLab(lab: Lab, line: CommandLine): Promise<Cr
       const byHash = { report: null, is_swapped: false, ...(note !== null && { note }) };
       const found =
         first.file && second.file && (await comparePeers(comparer, first.file, second.file));
-      if (!found?.report) return byHash;
+      if (found === null || found.report.verdict === "match") return byHash;
       const { reproduce } = found.report;
       const commands = { program: saveDumpsCommand([a, b], caseOf(one)), assay: reproduce.program };
       const report = { ...found.report, reproduce: { ...reproduce, ...commands } };

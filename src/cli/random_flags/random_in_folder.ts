@@ -22,7 +22,7 @@ import {
 } from "../options.ts";
 import { checkOutputs } from "../output.ts";
 import { OwnProgram } from "../program/own_program.ts";
-import { EXIT, type Invocation } from "../usage.ts";
+import { EXIT, type Invocation, UsageError } from "../usage.ts";
 import { drawFlags, flagText } from "./drawn_flags.ts";
 import { examOfRuns } from "./exam_of_runs.ts";
 import { type FlagPattern, readPatternOf } from "./flag_pattern.ts";
@@ -31,7 +31,7 @@ import { randomRuns } from "./random_runs.ts";
 
 const OPTIONS = [
   ...(["program", "lab", "jobs", "timeout", "names", "reference"] as const),
-  ...(["count", "minutes", "seed", "list", "keep"] as const),
+  ...(["count", "minutes", "seed", "list", "keep", "cross"] as const),
   ...OF_DUMPS,
   ...OF_REPORTS,
 ] as const;
@@ -61,6 +61,12 @@ export async function randomInFolder(
     jobs: jobsOf(line),
     ...boundsOf(line, interruption),
   };
+  if (line.has("cross")) {
+    if (line.has("keep"))
+      throw new UsageError("--keep records a reference's dumps; expected no --cross beside it");
+    const { crossRandomFlags } = await import("../cross/cross_random.ts");
+    return crossRandomFlags(plan, interruption);
+  }
   const found = await randomRuns(plan);
   const exams: Exam[] = [];
   for (const i of programs.keys()) {
@@ -106,6 +112,6 @@ async function askedOf(folder: string, line: CommandLine): Promise<FolderLine> {
     ? `, such as ${JSON.stringify(recordedBy)}, which wrote the recorded dumps`
     : "";
   const right = `the program that is right in ${basename(resolve(folder))}${hint}`;
-  requireText(line, "reference", right);
+  if (!line.has("cross")) requireText(line, "reference", right);
   return folderLineOf(line, folder, lab, true);
 }

@@ -52,7 +52,7 @@ export interface RandomPlan {
 }
 
 /** Runs that begin together. Whether to go on is decided between batches, so the same seed gives the same runs. */
-const BATCH = 64;
+export const BATCH = 64;
 /** Draws of known flags in a row after which there are probably no others. */
 const MOST_REPEATS = 1_000;
 
@@ -85,7 +85,11 @@ export async function randomRuns(plan: RandomPlan): Promise<RandomRuns> {
 }
 
 /** Draws flags that weren't tried yet. There are fewer than `count` if the pattern seems to have no others. */
-function newFlags({ pattern, draws }: RandomPlan, known: Set<string>, count: number): DrawnFlags[] {
+export function newFlags(
+  { pattern, draws }: Pick<RandomPlan, "pattern" | "draws">,
+  known: Set<string>,
+  count: number,
+): DrawnFlags[] {
   const batch: DrawnFlags[] = [];
   for (let repeats = 0; batch.length < count && repeats < MOST_REPEATS; repeats++) {
     const flags = drawFlags(pattern, draws);

@@ -139,7 +139,9 @@ export function crossBlocks(cases: Exam["cases"]): Block[] {
   const lines = [...Map.groupBy(sentences, (sentence) => sentence)]
     .sort(([, a], [, b]) => b.length - a.length)
     .map(([sentence, { length }]) => `${plural(length, "case")}: ${sentence}`);
+  // A case without flags has no steps.
   const undigested = cases
+    .filter(({ cross }) => cross?.flags !== undefined)
     .map(({ cross }) => (cross?.outputs ?? []).filter((output) => output.digests_command === null))
     .filter((outputs) => outputs.length > 0);
   const names = [...new Set(undigested.flat().map(({ name }) => name))];

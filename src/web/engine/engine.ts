@@ -118,6 +118,8 @@ export const HANDLERS = {
 
   compare: loaded(async () => (await import("./compare_files.ts")).comparedFiles),
 
+  group: loaded(async () => (await import("./group_files.ts")).groupFiles),
+
   async timeline(given: Suspected) {
     const { timelineOf } = await import("../model/timeline.ts");
     return timelineOf(await scenarioOfRun(given, "simulated"));

@@ -9,10 +9,11 @@ import { exampleFiles } from "../../model/example_files.ts";
 import { type FileSet, NO_FILES } from "../../model/packed_files.ts";
 import "../../style/compare.css";
 import { DumpBrowser } from "../bytes/browser.tsx";
-import { FileButton, FilesButton, useDrop, Veil } from "../parts/drop.tsx";
+import { FileButton, FilesButton, pathOf, useDrop, Veil } from "../parts/drop.tsx";
 import type { ViewProps } from "../parts/props.ts";
 import { TwoFiles } from "../verify/welcome.tsx";
 import { ComparedResult } from "./compare_result.tsx";
+import { FileGroups } from "./file_groups.tsx";
 import { FileSlot } from "./file_slot.tsx";
 import { FolderList, type Folders, foldersIn } from "./folders.tsx";
 import { LayoutButtons, LayoutEditor } from "./layout_editor.tsx";
@@ -23,11 +24,12 @@ import { RecordedDumps } from "./recorded_dumps.tsx";
 const LAYOUT = /\.ksy$/i;
 const PROTO = /\.proto$/i;
 
-/** Compares two files of any program, or all files of two folders. */
+/** Compares two or more files of any program, or all files of two folders. */
 export function CompareView(view: ViewProps) {
   const held = useFiles(view);
   const { set, put, setFault } = held;
   const [folders, setFolders] = useState<Folders | null>(null);
+  const [peers, setPeers] = useState<readonly GivenFile[] | null>(null);
   const [edited, onEdit] = useState<string | null>(null);
   const { compared, percent, fault: jobFault } = useCompared(set);
   const [a, b] = set.files;
@@ -40,15 +42,20 @@ export function CompareView(view: ViewProps) {
       const protos =
         two === null && others.length > 2 ? others.filter(({ name }) => PROTO.test(name)) : [];
       const files = others.filter((file) => !protos.includes(file));
-      if (two === null && files.length > 2) {
-        throw new Error(`${files.length} files at once; expected two, and their layout`);
-      }
+      if (two === null) checkPeers(files);
       const [given, layouts, proto] = await Promise.all([
         Promise.all((two === null ? files : []).map(readGiven)),
         Promise.all(dropped.filter(isLayout).map(readNamedText)),
         Promise.all(protos.map(readNamedText)),
       ]);
-      if (files.length > 0) setFolders(two);
+      if (files.length > 0) {
+        setFolders(two);
+        setPeers(
+          given.length > 2
+            ? given.map((one, i) => ({ ...one, name: pathOf(files[i] as File) }))
+            : null,
+        );
+      }
       put((before) => ({
         ...withLayouts(two === null ? withGiven(before, given, side) : NO_FILES, layouts),
         ...(proto.length > 0 && { proto }),
@@ -58,12 +65,14 @@ export function CompareView(view: ViewProps) {
     }
   }, []);
   const isOver = useDrop(take);
-  const isEmpty = a === null && b === null && set.layouts.length === 0 && folders === null;
+  const hasMany = folders !== null || peers !== null;
+  const isEmpty = a === null && b === null && set.layouts.length === 0 && !hasMany;
   // Pasted texts stay in their place, so that the user can go on typing.
   const hasPasted = set.files.some((file) => file?.isPasted);
-  const hasSlots = folders === null && (a === null || b === null || hasPasted);
+  const hasSlots = !hasMany && (a === null || b === null || hasPasted);
   const clear = () => {
     setFolders(null);
+    setPeers(null);
     put(() => NO_FILES);
   };
   const { layouts } = set;
@@ -87,6 +96,7 @@ export function CompareView(view: ViewProps) {
         </p>
       )}
       {folders !== null && <FolderList {...{ folders, layouts, put }} />}
+      {peers !== null && <FileGroups {...{ peers, set, put }} />}
       <div class="intake">
         {hasSlots && (
           <div class="slots">
@@ -150,7 +160,7 @@ export function CompareView(view: ViewProps) {
           </div>
         )}
       </div>
-      {a === null && b === null && layouts.length > 0 && folders === null && (
+      {a === null && b === null && layouts.length > 0 && !hasMany && (
         <p class="about">
           <b>{layouts.map(({ name }) => name).join(", ")}</b> can name the fields of a dump. Now
           drop the dump, or two to compare.
@@ -172,6 +182,16 @@ export function CompareView(view: ViewProps) {
       </ComparedResult>
     </div>
   );
+}
+
+/** Throws unless the files can be compared with each other. Whole folders are only compared in pairs. */
+function checkPeers(files: readonly File[]): void {
+  const { size: folders } = new Set(files.map((file) => pathOf(file).slice(0, -file.name.length)));
+  if (folders > 2 && files.length > folders)
+    throw new Error(`${folders} folders at once; expected two`);
+  if (files.length > LIMITS.grouped_files) {
+    throw new Error(`${files.length} files at once; expected at most ${LIMITS.grouped_files}`);
+  }
 }
 
 /** Shown while two files are compared. The first byte that differs is known at once: large files show it until there is a verdict. */
@@ -284,6 +304,8 @@ function withGiven(before: FileSet, given: readonly GivenFile[], side: 0 | 1 | n
   const [first, second] = given;
   const [a, b] = before.files;
   if (first === undefined) return before;
+  // Their groups decide which two are shown.
+  if (given.length > 2) return { ...NO_FILES, layouts: before.layouts };
   if (second !== undefined) return { files: [first, second], layouts: before.layouts };
   const isFirst = (side ?? (a === null ? 0 : 1)) === 0;
   return { ...before, files: isFirst ? [first, b] : [a, first] };

@@ -1,0 +1,71 @@
+import type { Comparer, NamedFile } from "../../front_door/compare.ts";
+import type { CompareOptions } from "../../front_door/compare_options.ts";
+import { comparePeers, differenceIn, namePeers } from "../../front_door/compare_peers.ts";
+import { diffCommand } from "../../front_door/diff_command.ts";
+import { groupOutputs } from "../../front_door/group_outputs.ts";
+import { crossCase } from "../../report/exam/cross_case.ts";
+import { examOf } from "../../report/exam/exam_of.ts";
+import { caseLines } from "../../report/exam/summary.ts";
+import type { Report } from "../../report/schema.ts";
+import { artifactOf } from "../artifact.ts";
+import { writeOutputs } from "../exam_output.ts";
+import { isFolder, isLong, readFileDump } from "../files.ts";
+import { longText } from "../long_files.ts";
+import type { CommandLine } from "../options.ts";
+import { exitCodeOf, notice, UsageError } from "../usage.ts";
+
+/** `assay diff A B C`. `pasted` has the arguments that are bytes. Returns the exit code. */
+export async function diffSeveral(
+  line: CommandLine,
+  options: CompareOptions,
+  comparer: Comparer,
+  pasted: readonly (NamedFile | null)[],
+): Promise<number> {
+  const words = line.positionals;
+  const folder = words.find(isFolder);
+  if (folder !== undefined) {
+    throw new UsageError(`${folder} is a folder; expected only files, or exactly two folders`);
+  }
+  const peers = namePeers(
+    words.map((word, i) => ({ name: pasted[i]?.name ?? word, word, file: pasted[i] })),
+  );
+  type Peer = (typeof peers)[number];
+  const read = (peer: Peer): NamedFile => {
+    // A pipe can be read only once.
+    peer.file ??= { name: peer.word, bytes: readFileDump(peer.word) };
+    return peer.file;
+  };
+  const reports: Report[] = [];
+  const cross = await groupOutputs(peers, async (a, b) => {
+    const isStreamed =
+      comparer.takesLongTexts && pasted.length === 0 && (isLong(a.word) || isLong(b.word));
+    const found = isStreamed
+      ? {
+          report: await comparer.compareLong(longText(a.word), longText(b.word)),
+          is_swapped: false,
+        }
+      : await comparePeers(comparer, read(a), read(b));
+    reports.push(found.report);
+    return differenceIn(found);
+  });
+  comparer.confirmMatch();
+  if (peers.every(({ file }) => file?.bytes.length === 0))
+    notice("assay diff: all dumps are empty");
+
+  const { lab, versions } = cross.differences[0]?.report ?? (reports[0] as Report);
+  const isPartial = reports.some(
+    ({ verdict, expected, actual }) => verdict === "match" && expected.sha256 !== actual.sha256,
+  );
+  const one = {
+    ...crossCase(`${lab}/diff`, diffCommand(words, options, line.assay), cross),
+    note: isPartial ? "some files only agree apart from what is ignored or tolerated" : null,
+  };
+  const artifact = artifactOf("", [cross.differences[0]?.name, ...words]);
+  const exam = examOf({ program: "", lab, suite: "files", versions }, [one], [], { artifact });
+  writeOutputs(
+    line,
+    exam,
+    (paint, isDetailed) => `${caseLines(one, { paint, isDetailed }).join("\n")}\n`,
+  );
+  return exitCodeOf(exam);
+}

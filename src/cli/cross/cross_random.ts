@@ -1,0 +1,125 @@
+import { plural } from "../../base/text/plural.ts";
+import type { Lab } from "../../labs/lab.ts";
+import type { Case } from "../../report/exam/exam.ts";
+import type { NamedCase, SuiteCase } from "../exam/cases.ts";
+import { joinedNotes } from "../exam/examine.ts";
+import { SHRUNK_FAILURES, shrink } from "../exam/shrink.ts";
+import type { Interruption } from "../interruption.ts";
+import { caseOfFlags, type FolderCase, folderCase } from "../lab_folder/folder_line.ts";
+import { type CommandLine, jobsOf } from "../options.ts";
+import { lastWords } from "../program/program_failure.ts";
+import { type DrawnFlags, flagText, shrinkFlags } from "../random_flags/drawn_flags.ts";
+import { BATCH, newFlags, type RandomPlan } from "../random_flags/random_runs.ts";
+import { writeCrossExam } from "./cross_exam.ts";
+import { CrossExaminer } from "./cross_examiner.ts";
+import { folderCrossLab } from "./cross_in_folder.ts";
+import { simulatedCrossLab } from "./cross_simulated.ts";
+
+/** `assay random --cross` in a built-in lab. Returns the exit code. */
+export async function crossRandomScenarios(
+  lab: Lab,
+  line: CommandLine,
+  suite: string,
+  scenarios: readonly SuiteCase[],
+  interruption: Interruption,
+): Promise<number> {
+  const examiner = new CrossExaminer(await simulatedCrossLab(lab, line), line);
+  const results = await examiner.examineAll(scenarios, {
+    jobs: jobsOf(line),
+    interruption,
+    isLast,
+  });
+  const cases = await shrinkFailures(
+    examiner,
+    results,
+    interruption,
+    async ({ name, scenario }, fails) => ({
+      name,
+      scenario: await shrink(scenario, (simpler) => fails({ name, scenario: simpler })),
+    }),
+  );
+  const not_run = scenarios.length - cases.length;
+  return writeCrossExam(line, examiner, { suite, cases, not_run, isRandom: true }, interruption);
+}
+
+type DrawnCase = FolderCase & { readonly drawn: DrawnFlags };
+
+/** `assay random --cross` in a lab in a folder. Returns the exit code. */
+export async function crossRandomFlags(
+  plan: Omit<RandomPlan, "reference" | "programs">,
+  interruption: Interruption,
+): Promise<number> {
+  const { asked, count, jobs } = plan;
+  const examiner = new CrossExaminer<DrawnCase>(folderCrossLab(asked), asked.line);
+  const caseOf = (drawn: DrawnFlags) => ({
+    ...folderCase(asked.lab, caseOfFlags(flagText(drawn))),
+    drawn,
+  });
+  const tried = new Set<string>();
+  const results = new Map<DrawnCase, Case>();
+  const refused: Case[] = [];
+  while (tried.size < count && !plan.isOver()) {
+    const batch = newFlags(plan, tried, Math.min(BATCH, count - tried.size)).map(caseOf);
+    const found = await examiner.examineAll(batch, { jobs, interruption, isLast });
+    for (const [one, result] of found) {
+      if (isRefusedByAll(result)) refused.push(result);
+      else results.set(one, result);
+    }
+    if (batch.length === 0 || isLast([...found.values()])) break;
+  }
+  const cases = await shrinkFailures(examiner, results, interruption, async ({ drawn }, fails) =>
+    caseOf(await shrinkFlags(drawn, jobs, (simpler) => fails(caseOf(simpler)))),
+  );
+  const reason = lastWords(refused[0]?.trouble?.stderr ?? "");
+  const note = `every program refused the flags of ${plural(refused.length, "run")}${reason && ` (${reason})`}`;
+  const suite = `random --seed ${asked.line.text("seed") ?? "1"}`;
+  const notes = refused.length === 0 ? [] : [note];
+  return writeCrossExam(
+    asked.line,
+    examiner,
+    { suite, cases, not_run: 0, notes, isRandom: true },
+    interruption,
+  );
+}
+
+/** No other flags help a program that the shell can't start. */
+function isLast(results: readonly (Case | null)[]): boolean {
+  return results.some((one) =>
+    one?.cross?.failures?.some(({ trouble }) => trouble.kind === "not-started"),
+  );
+}
+
+/** A pattern may draw invalid flags. Such a run neither passes nor fails. */
+function isRefusedByAll({ cross }: Case): boolean {
+  if (cross?.groups.length !== 0) return false;
+  return (cross.failures ?? []).every(({ trouble }) => trouble.kind === "refused");
+}
+
+/** Replaces the first failures by simpler cases that split the programs into the same groups. */
+async function shrinkFailures<One extends NamedCase>(
+  examiner: CrossExaminer<One>,
+  results: ReadonlyMap<One, Case>,
+  interruption: Interruption,
+  simplify: (one: One, fails: (simpler: One) => Promise<boolean>) => Promise<One>,
+): Promise<Case[]> {
+  const shrunk = new Map(results);
+  const failures = [...results].filter(([, { outcome }]) => outcome === "failed");
+  for (const [one, { name, cross }] of failures.slice(0, SHRUNK_FAILURES)) {
+    const sameFailureIn = async (simpler: One): Promise<Case | null> => {
+      const result = await examiner.examine(simpler, () => interruption.isOver);
+      return JSON.stringify(result?.cross?.groups) === JSON.stringify(cross?.groups)
+        ? result
+        : null;
+    };
+    const result = await sameFailureIn(
+      await simplify(one, async (simpler) => (await sameFailureIn(simpler)) !== null),
+    );
+    if (result === null || result.cross?.flags === cross?.flags) continue;
+    const note = joinedNotes(
+      `shrunk from ${cross?.flags} to ${result.cross?.flags || "no flags"}`,
+      result.note,
+    );
+    shrunk.set(one, { ...result, name, note });
+  }
+  return [...shrunk.values()];
+}

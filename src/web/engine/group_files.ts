@@ -1,0 +1,26 @@
+import { Comparer } from "../../front_door/compare.ts";
+import { comparePeers, differenceIn, namePeers } from "../../front_door/compare_peers.ts";
+import { groupOutputs } from "../../front_door/group_outputs.ts";
+import { REGISTRY } from "../../labs/registry.ts";
+import { describeCross, sidesOfDifference } from "../../report/exam/cross_words.ts";
+import type { FileSet } from "../model/packed_files.ts";
+import type { GivenFile, GroupedFiles } from "./protocol.ts";
+
+/** Compares more than two files as `assay diff A B C` does. */
+export async function groupFiles(
+  given: Omit<FileSet, "files"> & { readonly files: readonly GivenFile[] },
+): Promise<GroupedFiles> {
+  const peers = namePeers(given.files);
+  const context = { registry: REGISTRY, arePeers: true, isLenient: true };
+  const comparer = await Comparer.of({ ...given, layout: given.layouts }, context);
+  const grouping = await groupOutputs(peers, async (a, b) =>
+    differenceIn(await comparePeers(comparer, a, b)),
+  );
+  comparer.confirmMatch();
+  const indexOf = (name: string) => peers.findIndex((peer) => peer.name === name);
+  const pairs = grouping.differences.map(sidesOfDifference).map(([a, b]) => ({
+    label: `${a} and ${b}`,
+    indexes: [indexOf(a), indexOf(b)] as const,
+  }));
+  return { sentences: describeCross(grouping), pairs };
+}

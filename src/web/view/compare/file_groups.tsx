@@ -1,0 +1,62 @@
+import { useEffect, useRef, useState } from "preact/hooks";
+import { ask } from "../../engine/client.ts";
+import type { GivenFile, GroupedFiles } from "../../engine/protocol.ts";
+import type { FilesState } from "./linked_files.ts";
+
+/** Says which of several files agree, and opens a pair of them in the comparison below. That comparison's options hold for all. */
+export function FileGroups({
+  peers,
+  set,
+  put,
+}: Pick<FilesState, "set" | "put"> & { peers: readonly GivenFile[] }) {
+  const [found, setFound] = useState<GroupedFiles | Error | null>(null);
+  const opened = useRef<typeof peers | null>(null);
+  const open = ([a, b]: readonly [number, number]) =>
+    put((before) => ({ ...before, files: [peers[a] ?? null, peers[b] ?? null] }));
+  const { files: shown, ...options } = set;
+  useEffect(() => {
+    let isWanted = true;
+    setFound(null);
+    ask("group", { ...options, files: peers }).then(
+      (grouped) => {
+        if (!isWanted) return;
+        setFound(grouped);
+        if (opened.current !== peers) open(grouped.pairs[0]?.indexes ?? [0, 1]);
+        opened.current = peers;
+      },
+      (error: Error) => isWanted && setFound(error),
+    );
+    return () => {
+      isWanted = false;
+    };
+  }, [peers, JSON.stringify(options)]);
+  if (found === null) return <p role="status">Comparing {peers.length} files…</p>;
+  if (!("pairs" in found)) {
+    return (
+      <p class="fault" role="alert">
+        {found.message}
+      </p>
+    );
+  }
+  const { sentences, pairs } = found;
+  return (
+    <section class="file-groups" aria-labelledby="file-groups">
+      <h2 id="file-groups">{sentences.join(". ")}</h2>
+      {pairs.length > 0 && (
+        <p class="actions">
+          Any of them may be wrong. Compared below:
+          {pairs.map(({ label, indexes }) => (
+            <button
+              key={label}
+              type="button"
+              aria-pressed={indexes.every((i) => shown.includes(peers[i] as GivenFile))}
+              onClick={() => open(indexes)}
+            >
+              {label}
+            </button>
+          ))}
+        </p>
+      )}
+    </section>
+  );
+}
