@@ -1,0 +1,84 @@
+import type { Context } from "hono";
+import { cors } from "hono/cors";
+import { isOwnOrigin } from "./origin.ts";
+
+/** What all endpoints of one path accept. */
+export interface PathAccess {
+  readonly methods: readonly string[];
+  /** Whether the oracle's own pages, and pages on the user's machine, may read answers to POST. */
+  readonly isForOwnPages: boolean;
+}
+
+/** Pages of any origin may read answers to GET, and to a POST of a scenario that is too long for a URL. Only programs post dumps. */
+const ORIGIN = "*";
+const EXPOSED = ["ETag", "Repr-Digest", "Assay-Provenance", "Assay-Expected", "Assay-Ignored"];
+const EXPOSED_TEXT = EXPOSED.join(",");
+const BODY_HEADERS = ["Content-Type", "Content-Encoding"];
+/** Answers a browser's preflight request. */
+const preflightOf = (allowMethods: string[]) =>
+  cors({
+    origin: ORIGIN,
+    allowMethods,
+    // Without a fixed list, the middleware would echo what the caller asks for into a header.
+    allowHeaders: [
+      "Accept",
+      "If-None-Match",
+      ...(allowMethods.includes("POST") ? BODY_HEADERS : []),
+    ],
+    exposeHeaders: EXPOSED,
+    maxAge: 86_400,
+  });
+/** Answers preflight requests of the oracle's own pages and of pages on the user's machine. Clients of agents send these headers. */
+const preflightOfOwnPages = cors({
+  origin: (origin, { req }) => (isOwnOrigin(origin, req.url) ? origin : null),
+  allowMethods: ["POST"],
+  allowHeaders: [
+    "Accept",
+    "Authorization",
+    ...BODY_HEADERS,
+    "Last-Event-ID",
+    "MCP-Protocol-Version",
+    "Mcp-Method",
+    "Mcp-Name",
+    "Mcp-Session-Id",
+  ],
+  maxAge: 86_400,
+});
+/** The origin of the pages that may read the answer to a POST. */
+const readers = new WeakMap<Request, string>();
+
+/** The handler of OPTIONS for a path. */
+export function preflight({ methods, isForOwnPages }: PathAccess) {
+  const allow = [...methods, "OPTIONS"].join(", ");
+  const others = isForOwnPages ? preflightOfOwnPages : null;
+  const invite = methods.includes("GET") ? preflightOf([...methods]) : others;
+  return async (c: Context): Promise<Response> => {
+    const response = (await invite?.(c, async () => {})) ?? c.body(null, 204);
+    response.headers.set("Allow", allow);
+    return response;
+  };
+}
+
+/** Notes whose pages may read the answer to a POST, even if it is an error. */
+export function allowReaders({ req }: Context, { methods, isForOwnPages }: PathAccess): void {
+  if (methods.includes("GET")) {
+    readers.set(req.raw, ORIGIN);
+    return;
+  }
+  const origin = req.header("Origin");
+  if (isForOwnPages && origin !== undefined && isOwnOrigin(origin, req.url)) {
+    readers.set(req.raw, origin);
+  }
+}
+
+export function isRead({ req }: Context): boolean {
+  return req.method === "GET" || req.method === "HEAD";
+}
+
+export function setCorsHeaders(c: Context, { headers }: Response): void {
+  const reader = isRead(c) ? ORIGIN : readers.get(c.req.raw);
+  if (reader === undefined) return;
+  headers.set("Access-Control-Allow-Origin", reader);
+  headers.set("access-control-expose-headers", EXPOSED_TEXT);
+  if (reader !== ORIGIN) headers.append("Vary", "Origin");
+}

@@ -1,0 +1,73 @@
+import type { Context } from "hono";
+import { CLIENT_GONE, Problem } from "../../base/errors.ts";
+import type { Registry } from "../../labs/lab_entry.ts";
+import { SPECIFICATION } from "../../report/diagnosis/specification_address.ts";
+import { isRead, setCorsHeaders } from "./cors.ts";
+import { API_HEADERS, DRAWING_HEADERS, PAGE_HEADERS, setHeaders } from "./headers.ts";
+import { requireUrl } from "./origin.ts";
+import { PAGE_FILES } from "./page.ts";
+import { isLogged, logRequest } from "./request_log.ts";
+import { problemResponse } from "./respond.ts";
+
+/** What happens around every handler. These are plain functions: Hono's `app.use` would take longer than a small answer itself. */
+
+/** Checks the URL, and adds the common headers to a handler's answer. */
+export function complete(handle: (c: Context) => Response | Promise<Response>) {
+  return async (c: Context): Promise<Response> => {
+    requireUrl(c.req.url);
+    return withHeaders(c, await handle(c));
+  };
+}
+
+/** Adds the headers for security, caching and CORS. */
+export function withHeaders(c: Context, response: Response): Response {
+  setHeaders(response, headersOf(c.req.path));
+  // Without the header, Cloudflare would cache the answer for two hours, and for all host names.
+  if (isRead(c) && !response.headers.has("Cache-Control")) {
+    response.headers.set("Cache-Control", "no-store");
+  }
+  setCorsHeaders(c, response);
+  return response;
+}
+
+function headersOf(path: string) {
+  if (path === "/" || path.startsWith(PAGE_FILES)) return PAGE_HEADERS;
+  if (path.startsWith(SPECIFICATION) && !path.endsWith(".txt")) return PAGE_HEADERS;
+  return path.endsWith(".svg") ? DRAWING_HEADERS : API_HEADERS;
+}
+
+/** The answer to an error. */
+export function failed(error: Error, c: Context): Response {
+  if (error instanceof Problem) return withHeaders(c, problemResponse(error));
+  // The client has disconnected. That is no failure, so don't log one.
+  if (c.req.raw.signal.aborted) return new Response(null, { status: CLIENT_GONE });
+  console.error(error);
+  const problem = new Problem("internal-error", [
+    { detail: "the oracle failed; your request is not the cause" },
+  ]);
+  return withHeaders(c, problemResponse(problem));
+}
+
+/** Writes a line to the log for each request, if there is a log. */
+export function logged(
+  operation: string,
+  registry: Registry,
+  answer: (c: Context) => Promise<Response>,
+) {
+  return async (c: Context): Promise<Response> => {
+    if (!isLogged(c)) return answer(c);
+    const id = c.req.param("lab");
+    const lab = registry.find((one) => one.id === id)?.id ?? null;
+    try {
+      const response = await answer(c);
+      const { status, headers } = response;
+      logRequest(c, { operation, lab, status, code: null }, headers);
+      return response;
+    } catch (error) {
+      const code = error instanceof Problem ? error.code : "internal-error";
+      const response = failed(error as Error, c);
+      logRequest(c, { operation, lab, status: response.status, code }, response.headers);
+      return response;
+    }
+  };
+}
