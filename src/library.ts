@@ -9,8 +9,8 @@ import { checkedFile, checkedOptions, refused } from "./front_door/checked_argum
 import type { OptionsBy } from "./front_door/compare_options.ts";
 import * as assay from "./index.ts";
 import { afterStep, scenarioById } from "./labs/define.ts";
-import { findLab } from "./labs/index.ts";
 import type { Scenario } from "./labs/lab.ts";
+import { findLabIn } from "./labs/lab_entry.ts";
 import { REGISTRY } from "./labs/registry.ts";
 import type { Report } from "./report/schema.ts";
 import { renderText } from "./report/text.ts";
@@ -47,7 +47,7 @@ export interface ExpectedDump {
 
 /** Computes the right dump of a scenario. Throws a {@link Problem} that names what is wrong with the request. */
 export async function expected(request: ScenarioRequest): Promise<ExpectedDump> {
-  const { sha256, dump, provenance } = await assay.expected(scenarioOf(request));
+  const { sha256, dump, provenance } = await assay.expected(await scenarioOf(request));
   return { sha256, dump, provenance };
 }
 
@@ -59,7 +59,7 @@ export async function verify(
   request: ScenarioRequest,
   submission: Uint8Array | string,
 ): Promise<Report> {
-  const scenario = scenarioOf(request);
+  const scenario = await scenarioOf(request);
   if (typeof submission !== "string" && !(submission instanceof Uint8Array)) {
     throw refused("submission", submission, "a Uint8Array, or 64 hex digits");
   }
@@ -96,8 +96,14 @@ export function asText(report: Report, options: { readonly details?: boolean } =
   return renderText(report, undefined, options.details);
 }
 
-function scenarioOf({ lab: id, scenario, parameters, after }: ScenarioRequest): Scenario {
-  const lab = findLab(String(id));
+async function scenarioOf({
+  lab: id,
+  scenario,
+  parameters,
+  after,
+}: ScenarioRequest): Promise<Scenario> {
+  // Loaded on first use: `require` refuses a module that awaits at its top level.
+  const lab = await findLabIn(REGISTRY, String(id)).load();
   if (scenario !== undefined && parameters !== undefined) {
     throw refused("parameters", parameters, "either scenario or parameters");
   }
