@@ -18,13 +18,13 @@ export interface Versions {
   readonly suite_sha256: string;
 }
 
-const hashes = new WeakMap<Suite, Promise<string>>();
+const hashes = new WeakMap<Suite, string>();
 
 /**
  * SHA-256 of a suite's scenarios and the hashes of their dumps, as canonical JSON. Hashes of listings are left out, because no lab
  * publishes them.
  */
-export function suiteSha256(suite: Suite): Promise<string> {
+export async function suiteSha256(suite: Suite): Promise<string> {
   const known = hashes.get(suite);
   if (known !== undefined) return known;
   const canonical = JSON.stringify(
@@ -35,7 +35,7 @@ export function suiteSha256(suite: Suite): Promise<string> {
       size_bytes,
     })),
   );
-  const hash = textSha256(canonical);
+  const hash = await textSha256(canonical);
   hashes.set(suite, hash);
   return hash;
 }

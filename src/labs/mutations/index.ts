@@ -52,16 +52,20 @@ export interface MutantClass {
   readonly bugs: readonly BugVariant[];
 }
 
-const loaded = new Map<string, Promise<Mutants | null>>();
+/** Keeps values, not promises: the promise of a request that the runtime has killed never settles. */
+const loaded = new Map<string, Mutants | null>();
 
 /**
  * The mutants of a lab's simulation; null if the lab hasn't declared its sources. They are loaded on first use and kept, so
  * programs that don't need them pay nothing.
  */
-export function mutantsOf(lab: Lab): Promise<Mutants | null> {
-  const known = loaded.get(lab.id) ?? load(lab);
-  loaded.set(lab.id, known);
-  return known;
+export async function mutantsOf(lab: Lab): Promise<Mutants | null> {
+  if (!loaded.has(lab.id)) {
+    const mutants = await load(lab);
+    // If several callers have loaded them at once, all use the first.
+    if (!loaded.has(lab.id)) loaded.set(lab.id, mutants);
+  }
+  return loaded.get(lab.id) ?? null;
 }
 
 async function load(lab: Lab): Promise<Mutants | null> {
@@ -77,8 +81,8 @@ export class Mutants {
   private readonly generated: GeneratedLab;
   private readonly made: InstrumentedLab;
   private readonly ids: readonly string[];
-  private texts: Promise<readonly Mutant[]> | null = null;
-  private classified: Promise<readonly MutantClass[]> | null = null;
+  private texts: readonly Mutant[] | null = null;
+  private classified: readonly MutantClass[] | null = null;
 
   constructor(generated: GeneratedLab, made: InstrumentedLab) {
     this.generated = generated;
@@ -109,19 +113,20 @@ export class Mutants {
   }
 
   /** The descriptions of all mutants; mutant n is at index n - 1. Loaded on first use. */
-  inWords(): Promise<readonly Mutant[]> {
-    this.texts ??= this.generated.texts().then(({ texts }) => {
-      const columns = readColumns(texts);
-      return this.ids
-        .slice(1)
-        .map((id, i) => mutantOf(i + 1, id, (name) => columns[name][i] ?? ""));
-    });
+  async inWords(): Promise<readonly Mutant[]> {
+    if (this.texts !== null) return this.texts;
+    const columns = readColumns((await this.generated.texts()).texts);
+    this.texts ??= this.ids
+      .slice(1)
+      .map((id, i) => mutantOf(i + 1, id, (name) => columns[name][i] ?? ""));
     return this.texts;
   }
 
   /** The classes worth trying: without mutants that are known to change no dump, or to crash or never end. */
-  classes(): Promise<readonly MutantClass[]> {
-    this.classified ??= this.generated.classes().then(({ classes }) => classesOf(classes));
+  async classes(): Promise<readonly MutantClass[]> {
+    if (this.classified !== null) return this.classified;
+    const { classes } = await this.generated.classes();
+    this.classified ??= classesOf(classes);
     return this.classified;
   }
 

@@ -37,6 +37,8 @@ export class Switch {
   private readonly bodies: Uint16Array;
   private on: readonly number[] = [];
   private isWatching = false;
+  /** Stays true if the runtime kills a request in the middle of {@link select}. The next call then starts afresh. */
+  private isSelecting = false;
 
   constructor({ slots, bodies, in_constants, region_count, body_count }: MutantPlaces) {
     this.s = new Uint16Array(slots.length);
@@ -57,13 +59,18 @@ export class Switch {
   /** Switches these mutants on, at most one per slot, and all others off. */
   select(mutants: readonly number[]): void {
     const before = this.on;
-    if (before === mutants) return;
+    const wasCutShort = this.isSelecting;
+    if (before === mutants && !wasCutShort) return;
+    this.isSelecting = true;
+    if (wasCutShort) this.s.fill(0);
     this.on = mutants;
     for (const mutant of before) this.s[this.slotOf(mutant)] = 0;
     for (const mutant of mutants) this.s[this.slotOf(mutant)] = mutant;
     this.chooseBodies();
-    if (!this.changeConstants(before) && !this.changeConstants(mutants)) return;
-    for (const make of this.constants) make();
+    if (wasCutShort || this.changeConstants(before) || this.changeConstants(mutants)) {
+      for (const make of this.constants) make();
+    }
+    this.isSelecting = false;
   }
 
   /** Starts or stops recording which regions are executed. Only the instrumented copies record that. */

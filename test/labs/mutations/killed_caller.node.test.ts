@@ -1,0 +1,26 @@
+import { expect, test, vi } from "vitest";
+import { GENERATED } from "../../../src/labs/mutations/generated/index.js";
+import { Mutants } from "../../../src/labs/mutations/index.ts";
+
+const { zab } = GENERATED;
+
+test("a load that never ends doesn't hold up the next caller", async () => {
+  const stuckOnce = (load) => vi.fn(load).mockReturnValueOnce(new Promise(() => {}));
+  const generated = { ...zab, texts: stuckOnce(zab.texts), classes: stuckOnce(zab.classes) };
+  const mutants = new Mutants(generated, await zab.simulation());
+  void [mutants.inWords(), mutants.classes()];
+  expect(await mutants.inWords()).toHaveLength(mutants.count);
+  expect(await mutants.classes()).toBe(await mutants.classes());
+});
+
+test("a switch that was cut short leaves no mutation on", async () => {
+  const { $ } = await zab.simulation();
+  $.select([1]);
+  const slotOf = vi.spyOn($, "slotOf").mockImplementationOnce(() => {
+    throw new Error("killed");
+  });
+  expect(() => $.select([])).toThrow("killed");
+  slotOf.mockRestore();
+  $.select([]);
+  expect($.s).not.toContain(1);
+});
