@@ -18,7 +18,8 @@ import {
 import { dirname, join } from "node:path";
 import { build, type Plugin } from "vite";
 import { toJSONSchema } from "zod";
-import { PAGE as BUILT_PAGE, buildPage, LICENSES } from "../src/build/build_page.ts";
+import { PAGE as BUILT_PAGE, buildPage } from "../src/build/build_page.ts";
+import { LICENSES_FILE, licensePlugins } from "../src/build/licenses.ts";
 import { PROTO_PARSER_ALONE } from "../src/build/proto_parser_alone.ts";
 import { bundle, compatibility, ROOT } from "../src/cli/oracles/local_oracle.ts";
 import { PAGE, SETTINGS, WORKER } from "../src/cli/packaged/local_oracle.ts";
@@ -60,14 +61,13 @@ async function buildCommands(): Promise<void> {
     configFile: false,
     logLevel: "warn",
     publicDir: false,
-    plugins: [standIns, PROTO_PARSER_ALONE],
+    plugins: [standIns, PROTO_PARSER_ALONE, licensePlugins()],
     ssr: { noExternal: true, external: ["miniflare"] },
     build: {
       ssr: true,
       outDir: DIST,
       target: "node22",
       minify: "oxc",
-      license: LICENSES,
       rolldownOptions: {
         input: { assay: join(SRC, "cli/start.js"), library: join(SRC, "library.ts") },
         output: {
@@ -93,7 +93,7 @@ async function buildWorker(): Promise<void> {
     mkdirSync(dirname(join(into, module)), { recursive: true });
     writeFileSync(join(into, module), code.replace(/\n\/\/# sourceMappingURL=.*\n?$/, ""));
   }
-  cpSync(join(folder, LICENSES.fileName), join(into, LICENSES.fileName));
+  cpSync(join(folder, LICENSES_FILE), join(into, LICENSES_FILE));
   writeFileSync(join(DIST, SETTINGS), `${JSON.stringify(compatibility())}\n`);
 }
 

@@ -1,7 +1,8 @@
 import { renameSync, rmSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import type { Plugin } from "vite";
-import { LICENSES, QUIET, stampOf } from "./build_page.ts";
+import { QUIET, stampOf } from "./build_page.ts";
+import { licensePlugins } from "./licenses.ts";
 import { PROTO_PARSER_ALONE } from "./proto_parser_alone.ts";
 import { VERSION_ALONE } from "./version_alone.ts";
 import { PURE_SCHEMAS, WITHOUT_SCHEMAS } from "./without_schemas.ts";
@@ -75,7 +76,13 @@ export async function buildWorker(main = "src/api/worker.ts"): Promise<string> {
     configFile: false,
     logLevel: "warn",
     publicDir: false,
-    plugins: [WITHOUT_SCHEMAS, WITHOUT_DOCUMENTATION, VERSION_ALONE, PROTO_PARSER_ALONE],
+    plugins: [
+      WITHOUT_SCHEMAS,
+      WITHOUT_DOCUMENTATION,
+      VERSION_ALONE,
+      PROTO_PARSER_ALONE,
+      licensePlugins(),
+    ],
     // A Worker has no node_modules, so all packages are bundled.
     ssr: { noExternal: true, resolve: { conditions: ["workerd", "worker", "browser"] } },
     build: {
@@ -85,7 +92,6 @@ export async function buildWorker(main = "src/api/worker.ts"): Promise<string> {
       target: "es2024",
       minify: true,
       sourcemap: true,
-      license: LICENSES,
       rolldownOptions: {
         treeshake: PURE_SCHEMAS,
         checks: QUIET,

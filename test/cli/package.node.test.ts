@@ -69,6 +69,7 @@ describe("the tarball", () => {
     ["dist", "js-yaml"],
     ["dist/worker", "hono"],
     ["dist/web", "preact"],
+    ["dist/web", "protobufjs"],
   ])("has in %s the licence of %s", (bundle, library) => {
     const notices = readFileSync(join(folder, "node_modules/assay", bundle, "LICENSES.md"), "utf8");
     expect(notices).toContain(`\n## ${library} - `);
@@ -86,6 +87,13 @@ describe("the tarball", () => {
     });
     expect(pages).toContain("docs/own_programs.md");
     expect(broken).toEqual([]);
+  });
+
+  test("can be loaded with require", async () => {
+    const script =
+      'require("assay").expected({ lab: "zab", scenario: "A" }).then((one) => console.log(one.provenance))';
+    const { code, stdout } = await run(process.execPath, ["-e", script], { cwd: folder });
+    expect({ code, stdout }).toEqual({ code: 0, stdout: "published\n" });
   });
 
   test("has no dependencies", () => {
