@@ -26,7 +26,7 @@ const CONTENT = {
  * parameters stay in the query.
  */
 export function byBody(endpoint: Endpoint): Endpoint {
-  const { path, operationId, summary, query, responses } = endpoint;
+  const { path, operationId, summary, query, responses, isForAnyLab } = endpoint;
   const doc: EndpointDoc = {
     method: "POST",
     path,
@@ -37,6 +37,7 @@ export function byBody(endpoint: Endpoint): Endpoint {
       "Send the scenario's parameters as a form or as a JSON object. The answer is the same as for GET.",
     query,
     takes: "lab",
+    isForAnyLab,
     requestBody: {
       description: `The parameters of the scenario, at most ${LIMITS.scenario_body_bytes} bytes.`,
       content: CONTENT,

@@ -41,6 +41,8 @@ export interface EndpointDoc<
   readonly summary: string;
   readonly description: string;
   readonly takes: T;
+  /** Whether it also answers for labs without a simulation. */
+  readonly isForAnyLab?: boolean | undefined;
   /** The endpoint's own query parameters, in addition to those that `takes` implies. */
   readonly query: Q;
   /** The accepted media types of a body. Others are refused. */
@@ -85,12 +87,12 @@ export function defineEndpoint<
   Any extends boolean = false,
 >(
   declared: EndpointDoc<T, Q> & {
-    /** Whether it also answers for labs without a simulation. */
     readonly isForAnyLab?: Any;
     handle(call: Call<T, Q, Any>): Response | Promise<Response>;
   },
 ): Endpoint {
-  const { handle, isForAnyLab = false, ...doc } = declared;
+  const { handle, ...doc } = declared;
+  const { isForAnyLab } = doc;
   return {
     ...doc,
     async answer(c, registry, readScenario) {

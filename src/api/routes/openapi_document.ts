@@ -7,6 +7,7 @@ import { type ParameterType, u32 } from "../../labs/parts/parameter_types.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import { examSchema, programsExamSchema } from "../../report/exam/exam.ts";
 import { traceLineSchema } from "../../report/runs/trace_schema.ts";
+import { JSON_TYPE } from "../http/media_type.ts";
 import { jsonText } from "../http/respond.ts";
 import { AFTER } from "../http/scenario_query.ts";
 import type { Content } from "./declarations.ts";
@@ -22,14 +23,13 @@ const COMPONENTS = "#/components/schemas/";
 
 /**
  * The OpenAPI 3.1 document, made from the same declarations that the app uses. An endpoint for a lab appears once for each lab,
- * because the parameters are the lab's.
+ * because the parameters are the lab's. If it answers for users' own labs too, it appears once more, with the lab as a parameter.
  */
 function openApiDocument(endpoints: readonly Endpoint[], labs: Labs): Json {
   const paths: Record<string, Json> = {};
   for (const endpoint of endpoints) {
-    const ofEach: readonly (Lab | null)[] = endpoint.takes === "nothing" ? [null] : labs;
-    for (const lab of ofEach) {
-      const path = endpoint.path.replace(":lab", lab?.id ?? "").replace(/:(\w+)/g, "{$1}");
+    for (const lab of labsOf(endpoint, labs)) {
+      const path = endpoint.path.replace(":lab", lab?.id ?? ":lab").replace(/:(\w+)/g, "{$1}");
       paths[path] = { ...paths[path], [endpoint.method.toLowerCase()]: operation(endpoint, lab) };
     }
   }
@@ -50,6 +50,16 @@ function openApiDocument(endpoints: readonly Endpoint[], labs: Labs): Json {
   };
 }
 
+/** The labs for which an endpoint has an operation. Null stands for no lab in particular. */
+function labsOf({ takes, isForAnyLab }: Endpoint, labs: Labs): readonly (Lab | null)[] {
+  if (takes === "nothing") return [null];
+  return isForAnyLab ? [...labs, null] : labs;
+}
+
+function isOfAnyLab({ takes }: Endpoint, lab: Lab | null): boolean {
+  return lab === null && takes !== "nothing";
+}
+
 function operation(endpoint: Endpoint, lab: Lab | null): Json {
   return {
     operationId: lab === null ? endpoint.operationId : `${endpoint.operationId}_${lab.id}`,
@@ -64,7 +74,7 @@ function operation(endpoint: Endpoint, lab: Lab | null): Json {
       requestBody: {
         required: true,
         description: endpoint.requestBody.description,
-        content: contents(endpoint.requestBody.content, lab),
+        content: requestContents(endpoint, lab),
       },
     }),
     responses: {
@@ -87,13 +97,21 @@ function operation(endpoint: Endpoint, lab: Lab | null): Json {
 }
 
 function pathParameters(endpoint: Endpoint, lab: Lab | null): Json[] {
-  if (lab === null) return [];
-  return Object.entries(PATH_VALUES).flatMap(([name, valuesOf]) => {
+  const others = Object.entries(PATH_VALUES).flatMap(([name, valuesOf]) => {
     if (!endpoint.path.split("/").includes(`:${name}`)) return [];
-    const schema = { type: "string", enum: valuesOf(lab) };
+    const schema = { type: "string", ...(lab !== null && { enum: valuesOf(lab) }) };
     return [{ name, in: "path", required: true, schema }];
   });
+  return isOfAnyLab(endpoint, lab) ? [ANY_LAB, ...others] : others;
 }
+
+const ANY_LAB = {
+  name: "lab",
+  in: "path",
+  required: true,
+  description: "Any lab that GET /v1/labs lists, including your own",
+  schema: { type: "string" },
+};
 
 /** The valid values of path parameters other than the lab. */
 const PATH_VALUES: Readonly<Record<string, (lab: Lab) => string[]>> = {
@@ -131,7 +149,17 @@ function queryParameters(endpoint: Endpoint, lab: Lab | null): Json[] {
     const instead = `An older name of ${name}. Don't send both. ${expected}`;
     return [declared, { ...declared, name: older, deprecated: true, description: instead }];
   });
-  if (lab === null || endpoint.takes === "nothing" || endpoint.takes === "lab") return own;
+  if (endpoint.takes === "nothing" || endpoint.takes === "lab") return own;
+  const step = `Use the state after this ${lab?.step_name ?? "step"}, counted from 0. Default: the final state.`;
+  const after = optional(AFTER, "query", step, textSchema(u32()));
+  return [...scenarioParameters(lab), ...(endpoint.takes === "state" ? [after] : []), ...own];
+}
+
+function scenarioParameters(lab: Lab | null): Json[] {
+  if (lab === null) {
+    const scenario = optional("scenario", "query", "A scenario of the lab", { type: "string" });
+    return [{ ...scenario, required: true }];
+  }
   const scenario = optional(
     "scenario",
     "query",
@@ -144,14 +172,29 @@ function queryParameters(endpoint: Endpoint, lab: Lab | null): Json[] {
     const words = `${description} Expected: ${type.expected}. ${need}`;
     return { ...optional(name, "query", words, textSchema(type)), example };
   });
-  const step = `Use the state after this ${lab.step_name}, counted from 0. Default: the final state.`;
-  const after = optional(AFTER, "query", step, textSchema(u32()));
-  return [scenario, ...ofLab, ...(endpoint.takes === "state" ? [after] : []), ...own];
+  return [scenario, ...ofLab];
 }
 
 function textSchema({ pattern, values }: ParameterType<unknown>): Json {
   return values === undefined ? { type: "string", pattern } : { type: "string", enum: values };
 }
+
+/** The media types of a body. Generators make a call for the first one only, so those with a schema come first. */
+function requestContents(endpoint: Endpoint, lab: Lab | null): Json {
+  const content = contents(endpoint.requestBody?.content ?? {}, lab);
+  // OpenAPI Generator's Go client labels even a dump as JSON if exactly that type is listed. The older paths keep it, because
+  // other generators name their calls after it.
+  const isJsonRespelled = BYTES_TYPE in content && isOfAnyLab(endpoint, lab);
+  const spell = (type: string) =>
+    isJsonRespelled && type === JSON_TYPE ? `${type}; charset=utf-8` : type;
+  const rank = (type: string) => ("schema" in (content[type] as Json) ? 0 : 1);
+  const types = Object.keys(content).toSorted((a, b) => rank(a) - rank(b));
+  return Object.fromEntries(types.map((type) => [spell(type), content[type]]));
+}
+
+const BYTES_TYPE = "application/octet-stream";
+/** OpenAPI 3.1 needs no schema for raw bytes, but without this one, generators make a call that has no body. */
+const BYTES = { type: "string", format: "binary" };
 
 function contents(content: Readonly<Record<string, Content>>, lab: Lab | null): Json {
   return Object.fromEntries(
@@ -165,7 +208,7 @@ function contents(content: Readonly<Record<string, Content>>, lab: Lab | null): 
         const { example } = representation;
         return [mediaType, { schema: { type: "string" }, ...(example !== null && { example }) }];
       }
-      return [mediaType, {}];
+      return [mediaType, mediaType === BYTES_TYPE ? { schema: BYTES } : {}];
     }),
   );
 }

@@ -14,10 +14,10 @@ const OFFERS = (["json", ...FORMAT_NAMES] as const)
   Offer<FormatName>,
 ];
 
-/** Written out, because the Worker is built without schemas. */
+/** Written out, because the Worker is built without schemas. Generated clients expect the first. */
 const REPORT_CONTENT = {
-  "text/plain": { example: null },
   "application/json": { schema: reportSchema },
+  "text/plain": { example: null },
   "text/markdown": { example: null },
   "application/xml": { example: null },
   "application/sarif+json": { example: null },

@@ -44,3 +44,20 @@ test("no documented header is one that OpenAPI tools ignore", () => {
     expect(headers).not.toContain(ignored);
   }
 });
+
+test("a generated client can post a dump to a user's own lab, and read the report", () => {
+  const { paths } = JSON.parse(builtDocuments(LABS).get("/openapi.json") as string);
+  const { parameters, requestBody, responses } = paths["/v1/labs/{lab}/verify"].post;
+  expect(parameters.filter(({ required }) => required)).toMatchObject([
+    { name: "lab", in: "path" },
+    { name: "scenario", in: "query" },
+  ]);
+  // Generators take the first media type.
+  expect(Object.entries(requestBody.content)[0]).toEqual([
+    "application/octet-stream",
+    { schema: { type: "string", format: "binary" } },
+  ]);
+  expect(requestBody.content).not.toHaveProperty("application/json");
+  expect(Object.keys(responses[200].content)[0]).toBe("application/json");
+  expect(paths["/v1/labs/{lab}/trace"]).toBeUndefined();
+});
