@@ -3,7 +3,7 @@ import { LIMITS, RATE_PERIOD_SECONDS } from "../../base/limits.ts";
 import type { Pace } from "../../base/pace.ts";
 import { Pieces } from "../../base/work.ts";
 import { decompress } from "./body.ts";
-import { type Claim, type Pool, Scheduler, SILENT_MS, Task } from "./scheduler.ts";
+import { type Claim, type Pool, Scheduler, Task } from "./scheduler.ts";
 
 const scheduler = new Scheduler();
 
@@ -96,11 +96,11 @@ export class RequestPace implements Pace {
     if (bytes <= SMALL_BODY) return read();
     await this.turn({ pool: bytes > LARGE_BODY ? LARGE_BODIES : BODIES, amount: bytes });
     const { promise: tooSlow, reject } = Promise.withResolvers<never>();
-    this.expectBack(TRANSFER_MS, () => reject(busy("your request arrived too slowly")));
+    this.task.expectBack(TRANSFER_MS, () => reject(busy("your request arrived too slowly")));
     try {
       return await Promise.race([read(), tooSlow]);
     } finally {
-      this.expectBack(SILENT_MS, null);
+      this.task.expectBack();
     }
   }
 
@@ -111,7 +111,7 @@ export class RequestPace implements Pace {
   sending(breakOff: () => void): () => void {
     this.isSending = true;
     scheduler.hold(this.task, MUCH_MEMORY);
-    this.expectBack(TRANSFER_MS, breakOff);
+    this.task.expectBack(TRANSFER_MS, breakOff);
     return () => this.end(true);
   }
 
@@ -142,11 +142,6 @@ export class RequestPace implements Pace {
     const isGranted = await scheduler.turn(this.task, claim, LIMITS.waiting_seconds * 1_000);
     this.signal.throwIfAborted();
     if (!isGranted) throw busy(`this request waited ${LIMITS.waiting_seconds} seconds for others`);
-  }
-
-  private expectBack(milliseconds: number, onOverdue: (() => void) | null): void {
-    this.task.deadline = Date.now() + milliseconds;
-    this.task.onOverdue = onOverdue;
   }
 }
 

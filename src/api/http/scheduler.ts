@@ -7,6 +7,9 @@
  *
  * Nobody polls for a turn: workerd resumes a request whose promise another request resolves (`handle_cross_request_promise_resolution`, on since
  * 2024-10-14). A timer, though, ends with the request that set it, so each request sets its own.
+ *
+ * The runtime kills a request that exceeds its CPU limit, and tells nobody. So waiting requests watch those that they wait for. They
+ * count their own heartbeats and never compare times: deployed, each request has its own clock, which may stand still.
  */
 
 /** Memory that requests share. A claim that is larger than the pool gets it alone. */
@@ -19,6 +22,13 @@ export interface Claim {
   readonly amount: number;
 }
 
+/** How often a waiting request shows that it is alive, and looks at the others. Without a timer, workerd would also end it as hung. */
+const HEARTBEAT_MS = 40;
+/** How long a request may be silent between two turns, for example to fetch a file, while another waits for its memory. */
+export const SILENT_MS = 2_000;
+/** A turn lasts one {@link afterSockets}. If it outlasts this many, its timers are gone. */
+const MAX_ROUNDS_OF_A_TURN = 4;
+
 /** One request, as the scheduler sees it. */
 export class Task {
   turns = 0;
@@ -27,16 +37,41 @@ export class Task {
   /** Whether much work is known to come. Then it gives way as if it had done that work. */
   isCostly = false;
   readonly held = new Map<Pool, number>();
-  /** When it is overdue, unless it asks for a turn before. */
-  deadline = 0;
+  /** Whether it seems to be dead, or its client too slow. Then others may take its memory. */
+  isOverdue = false;
   /** Called if it loses its memory because it is overdue. */
   onOverdue: (() => void) | null = null;
+  private timer: ReturnType<typeof setTimeout> | null = null;
+  private maxSilentMs = SILENT_MS;
+  /** For how long each waiting task has seen no sign of life. */
+  private readonly silentMs = new Map<Task, number>();
+
+  /** Shows that it is alive, and says how soon it will show that again. */
+  expectBack(milliseconds = SILENT_MS, onOverdue: (() => void) | null = null): void {
+    this.isOverdue = false;
+    this.silentMs.clear();
+    this.maxSilentMs = milliseconds;
+    this.onOverdue = onOverdue;
+    if (this.timer !== null) clearTimeout(this.timer);
+    this.timer = null;
+    if (onOverdue === null) return;
+    // It times a slow client itself, so that the time before anybody waits counts too.
+    this.timer = setTimeout(() => {
+      this.isOverdue = true;
+    }, milliseconds);
+  }
+
+  /** Counts one heartbeat of a task that waits for this one's memory. */
+  countSilence(observer: Task): void {
+    const silentMs = (this.silentMs.get(observer) ?? 0) + HEARTBEAT_MS;
+    this.silentMs.set(observer, silentMs);
+    this.isOverdue ||= silentMs >= this.maxSilentMs;
+  }
 }
 
 interface Wait {
   readonly task: Task;
   readonly claim: Claim | null;
-  readonly giveUpAt: number;
   /** Null while it lasts. */
   isGranted: boolean | null;
   wake(): void;
@@ -46,15 +81,12 @@ interface Wait {
 const TURNS_IN_PLACE = 2;
 /** A request gives way for at most this many turns, so a flood of cheap requests can't starve it. */
 const MOST_TURNS_GIVEN = 20;
-/** The runtime ends a request that exceeds its CPU limit, and tells nobody. A request that is silent for this long is overdue. */
-export const SILENT_MS = 2_000;
-/** How often a waiting request shows that it is alive. Without a timer of its own, workerd would also end it as hung. */
-const HEARTBEAT_MS = SILENT_MS / 4;
 
 export class Scheduler {
   private readonly waiting = new Map<Task, Wait>();
   private readonly holders = new Set<Task>();
-  private running: Task | null = null;
+  /** The wait that was granted the current turn. */
+  private running: Wait | null = null;
   /** How many turns have been asked for. */
   private asked = 0;
 
@@ -64,17 +96,11 @@ export class Scheduler {
     const wait: Wait = {
       task,
       claim: claim === null || task.held.has(claim.pool) ? null : claim,
-      giveUpAt: Date.now() + patienceMs,
       isGranted: null,
       wake() {},
     };
-    this.waiting.set(task, wait);
-    const beat = (): void => {
-      task.deadline = Date.now() + SILENT_MS;
-      this.dispatch();
-    };
-    const heartbeat = setInterval(beat, HEARTBEAT_MS);
-    beat();
+    this.standInLine(wait);
+    const heartbeat = this.startHeartbeat(wait, patienceMs);
     while (wait.isGranted === null) {
       await new Promise<void>((resolve) => {
         wait.wake = resolve;
@@ -83,7 +109,7 @@ export class Scheduler {
       if (wait.isGranted === null) afterSockets().then(() => this.dispatch());
     }
     clearInterval(heartbeat);
-    if (wait.isGranted) afterSockets().then(() => this.endTurn(task));
+    if (wait.isGranted) afterSockets().then(() => this.endTurn(wait));
     return wait.isGranted;
   }
 
@@ -109,10 +135,41 @@ export class Scheduler {
 
   /** Ends the turn of a task that has its answer. Its timers end with it, so a waiting task is woken to set one. */
   handOver(task: Task): void {
-    if (this.running === task) this.running = null;
-    if (this.running !== null) return;
-    const now = Date.now();
-    [...this.waiting.values()].find((wait) => now < wait.task.deadline)?.wake();
+    if (this.running?.task === task) this.running = null;
+    if (this.running === null) this.waiting.values().next().value?.wake();
+  }
+
+  private standInLine(wait: Wait): void {
+    wait.task.expectBack();
+    this.waiting.set(wait.task, wait);
+    this.dispatch();
+  }
+
+  private startHeartbeat(wait: Wait, patienceMs: number) {
+    const { task, claim } = wait;
+    const giveUpAt = Date.now() + patienceMs;
+    let lastSeen = this.running;
+    return setInterval(() => {
+      if (wait.isGranted !== null) return;
+      if (lastSeen !== null && lastSeen === this.running) void this.endTurnIfKilled(lastSeen);
+      if (claim !== null)
+        for (const holder of this.holdersOf(claim.pool)) holder.countSilence(task);
+      this.standInLine(wait);
+      lastSeen = this.running;
+      if (Date.now() >= giveUpAt) this.endWait(task, false);
+    }, HEARTBEAT_MS);
+  }
+
+  /** The time since the last heartbeat proves nothing: one long piece of work may have taken all of it. */
+  private async endTurnIfKilled(turn: Wait): Promise<void> {
+    for (let round = 0; round < MAX_ROUNDS_OF_A_TURN; round++) {
+      await afterSockets();
+      if (this.running !== turn) return;
+    }
+    // If the task is alive after all, its next heartbeat undoes both.
+    turn.task.isOverdue = true;
+    this.waiting.delete(turn.task);
+    this.endTurn(turn);
   }
 
   private rankOf({ turns, isCostly, rank }: Task): number {
@@ -122,41 +179,36 @@ export class Scheduler {
     return this.asked + Math.min(turns, MOST_TURNS_GIVEN);
   }
 
-  private endTurn(task: Task): void {
-    if (this.running === task) this.running = null;
+  private endTurn(turn: Wait): void {
+    if (this.running === turn) this.running = null;
     this.dispatch();
   }
 
   /** Gives the turn to the first task that can run, unless somebody has it. */
   private dispatch(): void {
-    const now = Date.now();
-    if (this.running !== null && now < this.running.deadline) return;
-    this.running = null;
+    if (this.running !== null) return;
     // Later claims don't pass one that has to wait: small ones would keep a large one out for ever.
     const full = new Set<Pool>();
     const line = [...this.waiting.values()].sort((a, b) => a.task.rank - b.task.rank);
-    for (const { task, claim, giveUpAt } of line) {
-      if (now >= giveUpAt) this.endWait(task, false);
-      // A silent task keeps its place: its heartbeat may only be late, after somebody's long piece of work.
-      else if (now >= task.deadline) continue;
-      else if (claim !== null && (full.has(claim.pool) || !this.makeRoom(claim, now)))
-        full.add(claim.pool);
+    for (const wait of line) {
+      const { claim } = wait;
+      if (claim !== null && (full.has(claim.pool) || !this.makeRoom(claim))) full.add(claim.pool);
       else {
-        this.grant(task, claim);
+        this.grant(wait);
         return;
       }
     }
   }
 
   /** Whether the claim fits. If it doesn't, overdue tasks lose their part of the pool. */
-  private makeRoom({ pool, amount }: Claim, now: number): boolean {
-    const holders = [...this.holders].filter(({ held }) => held.has(pool));
+  private makeRoom({ pool, amount }: Claim): boolean {
+    const holders = this.holdersOf(pool);
     const fits = (): boolean => {
       const used = holders.reduce((sum, { held }) => sum + (held.get(pool) ?? 0), 0);
       return used === 0 || used + amount <= pool.capacity;
     };
     for (const holder of holders) {
-      if (now < holder.deadline || fits()) continue;
+      if (!holder.isOverdue || fits()) continue;
       holder.held.delete(pool);
       if (holder.held.size === 0) this.holders.delete(holder);
       holder.onOverdue?.();
@@ -164,9 +216,14 @@ export class Scheduler {
     return fits();
   }
 
-  private grant(task: Task, claim: Claim | null): void {
+  private holdersOf(pool: Pool): Task[] {
+    return [...this.holders].filter(({ held }) => held.has(pool));
+  }
+
+  private grant(wait: Wait): void {
+    const { task, claim } = wait;
     if (claim !== null) this.hold(task, claim);
-    this.running = task;
+    this.running = wait;
     task.turns++;
     this.endWait(task, true);
   }

@@ -140,16 +140,42 @@ test.each(["goes on", "leaves"])(
   },
 );
 
-test("a request that the runtime has ended in silence loses its turn and its memory", async () => {
-  const scheduler = new Scheduler();
-  const claim = { pool: { capacity: 1 }, amount: 1 };
-  await scheduler.turn(new Task(), claim, PATIENCE_MS);
+const ALL_MEMORY = { pool: { capacity: 1 }, amount: 1 };
+
+/** How long a new request waits for a turn with all memory. */
+async function waitOfNext(scheduler: Scheduler): Promise<number> {
+  const start = Date.now();
+  const waited = scheduler.turn(new Task(), ALL_MEMORY, PATIENCE_MS).then(() => Date.now() - start);
+  await vi.advanceTimersByTimeAsync(2 * SILENT_MS);
+  return waited;
+}
+
+test.each([
+  ["in its turn", 100, () => {}],
+  ["as it asks for the next turn", 100, (ask) => void ask()],
+  ["between two turns", SILENT_MS, () => vi.advanceTimersByTimeAsync(PIECE_MS)],
+])("a request that is killed %s loses its memory within %i ms", async (_, maxMs, goOn) => {
+  const [scheduler, task] = [new Scheduler(), new Task()];
+  const ask = () => scheduler.turn(task, ALL_MEMORY, PATIENCE_MS);
+  await ask();
+  await goOn(ask);
   // Its timers end with it.
   vi.clearAllTimers();
-  const start = Date.now();
-  const granted = scheduler.turn(new Task(), claim, PATIENCE_MS).then(() => Date.now() - start);
-  await vi.advanceTimersByTimeAsync(2 * SILENT_MS);
-  expect(await granted).toBe(SILENT_MS);
+  expect(await waitOfNext(scheduler)).toBeLessThanOrEqual(maxMs);
+});
+
+test("a request whose clock stands still keeps its memory while it works", async () => {
+  const [scheduler, task] = [new Scheduler(), new Task()];
+  const frozen = Date.now();
+  const granted = vi.fn();
+  for (let piece = 0; piece < 10; piece++) {
+    const clock = vi.spyOn(Date, "now").mockReturnValue(frozen);
+    const turn = scheduler.turn(task, ALL_MEMORY, PATIENCE_MS);
+    clock.mockRestore();
+    if (piece === 0) scheduler.turn(new Task(), ALL_MEMORY, PATIENCE_MS).then(granted);
+    await Promise.all([turn, vi.advanceTimersByTimeAsync(SILENT_MS / 2)]);
+  }
+  expect(granted).not.toHaveBeenCalled();
 });
 
 test("a waiting request goes on after somebody's very long piece of work", async () => {
