@@ -15,12 +15,19 @@ import { isWithinTolerance } from "../formats/tolerance.ts";
 import { NONE, type Piece, type Span, type Tree } from "../formats/tree.ts";
 import type { Diff, DiffOptions, Order } from "./difference.ts";
 import { isRising } from "./stream/pairing.ts";
-import { type Elements, elementAt, type TwoLists, withoutEqualEnds } from "./walk/elements.ts";
+import {
+  type Elements,
+  elementAt,
+  scopeAt,
+  type TwoLists,
+  withoutEqualEnds,
+} from "./walk/elements.ts";
 import { EqualBytes } from "./walk/equal_bytes.ts";
 import { type Finding, Findings } from "./walk/findings.ts";
 import { Members } from "./walk/members.ts";
 import { NodeHashes, reasonToDiffer } from "./walk/node_hashes.ts";
-import { ListPairer, type ListPairing, pairedByIndex } from "./walk/pair_lists.ts";
+import { areKeysAbsent, ListPairer, type ListPairing, pairedByIndex } from "./walk/pair_lists.ts";
+import { mayBeAbsent, pairSelected } from "./walk/pair_selected.ts";
 import { Kind, memberPlace, type Place, pathOf } from "./walk/place.ts";
 import { looksSorted } from "./walk/sorted_parts.ts";
 import { Values } from "./walk/values.ts";
@@ -29,6 +36,8 @@ import { Values } from "./walk/values.ts";
 export const MOST_DEPTH = 256;
 /** Locating and telling a part that differs takes as long as passing this many equal ones. */
 const UNITS_OF_A_DIFFERENCE = 16;
+/** Trial comparisons may read the files this many times. Small files count as having MIN_TRIAL_BYTES. */
+const [TRIAL_PASSES, MIN_TRIAL_BYTES] = [8, 1 << 15];
 
 /** Compares two trees. It only reads the nodes whose bytes differ, and their direct parts. */
 export function diff(
@@ -67,12 +76,13 @@ class Differ {
   private readonly selection: Selection;
   private readonly mostPaired: number;
   private readonly mostDepth: number;
-  private readonly options: DiffOptions;
+  private options: DiffOptions;
   private readonly pieces: Pieces;
   private readonly bytes: EqualBytes;
   private readonly values: Values;
   private readonly hashes: readonly [NodeHashes, NodeHashes];
-  private readonly findings: Findings;
+  private findings: Findings;
+  private trialBytesLeft: number;
 
   constructor(ours: Tree, theirs: Tree, selection: Selection, options: DiffOptions) {
     this.ours = ours;
@@ -88,6 +98,8 @@ class Differ {
       new NodeHashes(tree, selection.tolerance !== null, this.pieces);
     this.hashes = [hashesOf(ours), hashesOf(theirs)];
     this.findings = new Findings(ours, theirs, this.bytes, options);
+    this.trialBytesLeft =
+      TRIAL_PASSES * Math.max(MIN_TRIAL_BYTES, ours.bytes.length + theirs.bytes.length);
   }
 
   *run(): Work<Diff> {
@@ -117,7 +129,9 @@ class Differ {
     const reason = reasonToDiffer(theirs, other, scope);
     if (reason !== null && reasonToDiffer(ours, one, scope) !== null) {
       // Bit fields share their bytes with others.
-      const isSame = !this.areWholeBytes(given) && ours.show(one) === theirs.show(other);
+      const isSame = this.areWholeBytes(given)
+        ? this.haveSameScatteredBytes(one, other)
+        : ours.show(one) === theirs.show(other);
       if (!isSame) this.ignore({ what: "changed", one, other, place }, reason, scope);
       return null;
     }
@@ -125,7 +139,7 @@ class Differ {
     const shape = ours.shape(one);
     const isAlike =
       shape === theirs.shape(other) && ours.about?.(one).variant === theirs.about?.(other).variant;
-    if (isAlike && shape !== "value") this.compareStyles(pair);
+    if (isAlike && shape !== "value" && !this.isCutShort(pair)) this.compareStyles(pair);
     const { packed } = this.options;
     if (packed !== undefined && ours.isPacked?.(one) && theirs.isPacked?.(other)) {
       return this.comparePacked(pair, packed);
@@ -135,6 +149,30 @@ class Differ {
       this.findings.add({ what: "changed", one, other, place });
     } else return shape === "record" ? this.compareRecords(pair) : this.compareLists(pair);
     return null;
+  }
+
+  /** Whether the options might excuse a difference in two values, if those weren't nested too deep to look inside. */
+  private isTooDeep({ one, other, scope }: Pair): boolean {
+    if (!this.ours.isDeep?.(one) || !this.theirs.isDeep?.(other)) return false;
+    const { selection } = this;
+    const ignoresForm = [VALUE_SPELLING, MEMBER_ORDER].some((form) => selection.ignoresForm(form));
+    return scope !== WHOLE || ignoresForm || selection.tolerance !== null;
+  }
+
+  /** Compares two nodes on trial, without reporting or unpacking anything. Returns null if the budget is spent. */
+  private *agree(pair: Pair): Work<boolean | null> {
+    const { ours, theirs, findings, options } = this;
+    const { one, other } = pair;
+    this.trialBytesLeft -=
+      1 + ours.end(one) - ours.start(one) + theirs.end(other) - theirs.start(other);
+    if (this.trialBytesLeft < 0) return null;
+    if (this.haveSameBytes(one, other)) return true;
+    this.options = { listed: 0 };
+    this.findings = new Findings(ours, theirs, this.bytes, this.options);
+    yield* this.compare(pair) ?? [];
+    const { isSame } = this.findings;
+    [this.findings, this.options] = [findings, options];
+    return isSame;
   }
 
   /** `isRespelled` says that the bytes differ for no other reason, whatever the styles are. */
@@ -178,6 +216,7 @@ class Differ {
     if (!isSame) {
       const finding = { what: "changed", one, other, place } as const;
       if (isTolerated) findings.ignore(finding, marked ? "tolerance" : "--tolerance", null);
+      else if (this.isTooDeep(pair)) findings.isTooDeep = true;
       else findings.add(finding);
     }
     if (!(isSame || isTolerated) || !this.areWholeBytes(pair)) return;
@@ -236,19 +275,22 @@ class Differ {
     const lists = withoutEqualEnds(
       [whole(this.ours, pair.one, this.hashes[0]), whole(this.theirs, pair.other, this.hashes[1])],
       this.bytes,
-      isByIndex,
+      isByIndex || scope.namesElements || this.isCutShort(pair),
     );
     const [ours, theirs] = lists;
     // Listing the elements may have visited each of them.
     if (this.pieces.isFull((ours.parts.length + theirs.parts.length) >>> 3)) yield;
     const isTooLong = !isByIndex && lists.some(({ size }) => size > this.mostPaired);
-    const { partners, isMoved, isGivenUp, key } =
-      isByIndex || isTooLong ? pairedByIndex(lists) : yield* this.pairElements(lists, scope);
+    const pairing =
+      isByIndex || isTooLong ? pairedByIndex(lists) : yield* this.pairLists(lists, pair);
+    const { partners, isMoved, isGivenUp, ordered = partners } = pairing;
+    let { key } = pairing;
+    if (key !== null && this.options.listed !== 0) {
+      if (!(yield* areKeysAbsent(lists, partners, key, this.pieces))) key = null;
+    }
     this.findings.isGivenUp ||= isGivenUp || isTooLong;
     const elements = partners.reduce((sum, j) => sum - (j < 0 ? 1 : 0), ours.parts.length);
     const kind = above.kind.element({ elements, hasAdded: elements < theirs.parts.length });
-    const scopeOf = ({ tree, list, parts, from }: Elements, i: number) =>
-      scope.element(tree, list, from + i, parts[from + i] as number);
     const locate = (i: number, j: number) => {
       const step = () => (j < 0 ? stepTo(ours, i, key) : stepTo(theirs, j, key));
       const place = {
@@ -262,19 +304,37 @@ class Differ {
         isTooLong,
         step,
       };
-      // A path names the actual element, so that one decides; but what --only chooses in either file is compared.
-      const inner = j < 0 ? null : scopeOf(theirs, j);
-      const isOurs = inner === null || (inner.leftOutBy === THE_REST && i >= 0);
-      return { place, scope: isOurs ? scopeOf(ours, i) : inner };
+      return { place, scope: scopeOfPair(lists, i, j, scope) };
     };
     const paired = { ours, theirs, partners, isMoved, locate };
     const of = this.ours.about?.(pair.one).hasEntries ? "entries" : "elements";
-    const order = isMoved ? this.addOrder(pair, paired, of, key) : null;
+    const order =
+      isMoved && !isRising(ordered)
+        ? this.addOrder(pair, { ...paired, partners: ordered }, of, key)
+        : null;
     yield* this.compareParts(pair, paired, order);
     releaseLarge(partners);
   }
 
-  private *pairElements(lists: TwoLists, scope: Scope): Work<ListPairing> {
+  private pairLists(lists: TwoLists, whole: Pair): Work<ListPairing> {
+    const { scope, place: above } = whole;
+    const pair = (some: TwoLists) => this.pairElements(some, whole);
+    if (!scope.namesElements) return pair(lists);
+    const agree = (i: number, j: number) =>
+      this.agree({
+        one: elementAt(lists[0], i),
+        other: elementAt(lists[1], j),
+        // A kind holds the groups of its findings, so each trial needs its own.
+        place: { ...above, kind: new Kind(), depth: above.depth + 1 },
+        scope: scopeOfPair(lists, i, j, scope),
+      });
+    return pairSelected(lists, scope, { pair, agree, pieces: this.pieces });
+  }
+
+  private *pairElements(lists: TwoLists, whole: Pair): Work<ListPairing> {
+    const { scope } = whole;
+    // The search would take the places where a limit cut the lists for their ends.
+    if (this.isCutShort(whole) && !this.ours.about?.(whole.one).key) return pairedByIndex(lists);
     const { partnersOf, isInOrder } = this.options;
     if (partnersOf !== undefined) {
       const nodesOf = (list: Elements) =>
@@ -350,6 +410,8 @@ class Differ {
     const [tree, lacking] = isMissing ? [this.ours, this.theirs] : [this.theirs, this.ours];
     const [has, lacks] = isMissing ? [paired.ours, paired.theirs] : [paired.theirs, paired.ours];
     const around = isMissing ? whole.other : whole.one;
+    // The part may stand after the limit.
+    if (isCutShort(lacking, around)) return;
     const after = lacks.parts[lacks.from + next];
     const side = isMissing ? "theirEnd" : "ourEnd";
     if (after === undefined && paired[side] === undefined) {
@@ -368,15 +430,31 @@ class Differ {
       at,
       beside: [lacks.parts[lacks.from + next - 1] ?? NONE, after ?? NONE],
     };
-    const reason = reasonToDiffer(tree, node, scope);
-    // `units[]` lets each element differ, but not their number.
-    const isCounted =
-      reason === "--ignore" &&
-      (scope.leftOutBy?.path?.at(-1) === ANY || tree.about?.(node).mustBeThere);
-    if (reason === null && tree.about?.(node).isDefault) {
-      this.addForm({ ...finding, form: VALUE_SPELLING });
-    } else if (reason === null || isCounted) this.findings.add(finding);
-    else this.ignore(finding, reason, scope);
+    const about = tree.about?.(node);
+    if (mayBeAbsent(tree, node, scope)) {
+      this.ignore(finding, reasonToDiffer(tree, node, scope) as string, scope);
+    } else if (about?.isDefault) this.addForm({ ...finding, form: VALUE_SPELLING });
+    else if (!about?.isImplicit) this.findings.add(finding);
+    else if (tree.shape(node) === "list") this.compareWithEmpty(finding, tree, node, scope);
+    else this.compareWithZero(finding, tree, node);
+  }
+
+  private compareWithEmpty(finding: Finding, tree: Tree, list: number, scope: Scope): void {
+    const parts = Array.from(tree.parts(list));
+    const scopeOf = (i: number) => scope.element(tree, list, i, parts[i] as number);
+    if (!parts.every((part, i) => mayBeAbsent(tree, part, scopeOf(i)))) this.findings.add(finding);
+    else if (parts[0] !== undefined) {
+      this.ignore(finding, reasonToDiffer(tree, parts[0], scopeOf(0)) as string, scopeOf(0));
+    }
+  }
+
+  private compareWithZero(finding: Finding, tree: Tree, float: number): void {
+    const { tolerance } = this.selection;
+    const distance = this.values.distanceFromZero(tree, float);
+    if (tolerance !== null && isWithinTolerance(distance, tolerance)) {
+      this.findings.measure(distance, finding.place, "tolerated");
+      this.findings.ignore(finding, "--tolerance", null);
+    } else this.findings.add(finding);
   }
 
   /** Returns the order if it is listed, so that it can learn later whether anything else differs. */
@@ -478,6 +556,25 @@ class Differ {
     );
   }
 
+  /** The span of an archive's entry doesn't hold all its bytes, so its parts decide. */
+  private haveSameScatteredBytes(one: number, other: number): boolean {
+    const { ours, theirs } = this;
+    const about = ours.about?.(one);
+    if (!about?.isScattered || ours.shape(one) !== "record") return false;
+    if (about.style !== theirs.about?.(other).style) return false;
+    const [parts, otherParts] = [Array.from(ours.parts(one)), theirs.parts(other)];
+    const isSame = (part: number, otherPart: number) =>
+      ours.name(part) === theirs.name(otherPart) && this.haveSameBytes(part, otherPart);
+    return (
+      parts.length === otherParts.length &&
+      parts.every((part, i) => isSame(part, otherParts[i] as number))
+    );
+  }
+
+  private isCutShort({ one, other }: Pair): boolean {
+    return isCutShort(this.ours, one) || isCutShort(this.theirs, other);
+  }
+
   private haveSameLead(one: number, other: number): boolean {
     const { ours, theirs } = this;
     return (
@@ -527,6 +624,23 @@ function pairedMembers(
   return { ours: all(ours), theirs: all(theirs), partners, isMoved, locate };
 }
 
+/** One index may be -1. */
+function scopeOfPair([expected, actual]: TwoLists, i: number, j: number, around: Scope): Scope {
+  if (j < 0) return scopeAt(expected, i, around);
+  const scope = scopeAt(actual, j, around);
+  return i < 0 || !around.namesElements ? scope : scopeAt(expected, i, around).pairedWith(scope);
+}
+
+/** Whether a limit may have kept some parts of a node from being read. */
+function isCutShort(tree: Tree, node: number): boolean {
+  return tree.fault?.isLimit === true && reachesFault(tree, node);
+}
+
+function reachesFault(tree: Tree, node: number): boolean {
+  const { fault } = tree;
+  return fault !== null && (tree.end(node) >= fault.offset || !!tree.about?.(node).isScattered);
+}
+
 function spanOf(tree: Tree, node: number): Span {
   return { start: tree.start(node), end: tree.end(node) };
 }
@@ -541,8 +655,7 @@ function leadOf(tree: Tree, part: number): number {
 
 /** Where another part would stand. null after a fault: nobody knows what follows it. */
 function endOfParts(tree: Tree, whole: number, parts: ArrayLike<number>): number | null {
-  const { fault } = tree;
-  if (fault && (tree.end(whole) >= fault.offset || tree.about?.(whole).isScattered)) return null;
+  if (reachesFault(tree, whole)) return null;
   const last = parts[parts.length - 1];
   return last === undefined ? tree.start(whole) : tree.end(last);
 }
@@ -555,9 +668,11 @@ function gapBefore(tree: Tree, whole: number, parts: ArrayLike<number>, i: numbe
 }
 
 function stepTo({ tree, list, parts, from }: Elements, i: number, key: string | null): Step {
-  if (key === null || tree.about?.(list).isNumbered)
+  // An ignored element need not have the key.
+  const part = key === null ? NONE : memberOf(tree, parts[from + i] as number, key);
+  if (key === null || part === NONE || tree.about?.(list).isNumbered)
     return { index: tree.index?.(list, from + i) ?? from + i };
-  const value = tree.show(memberOf(tree, parts[from + i] as number, key));
+  const value = tree.show(part);
   return tree.about?.(list).hasEntries ? { key, value, isEntry: true } : { key, value };
 }
 

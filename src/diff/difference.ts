@@ -110,6 +110,8 @@ export interface Diff {
   readonly tolerated: FloatSummary | null;
   /** Whether too much differs to find all elements that were inserted or lost. */
   readonly isGivenUp: boolean;
+  /** Whether the bytes differ in values that are nested too deep to apply the options. Then the diff is never the same. */
+  readonly isTooDeep?: true;
 }
 
 export const NO_DIFF: Diff = {

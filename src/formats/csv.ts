@@ -5,9 +5,9 @@ import type { Work } from "../base/work.ts";
 import { writeDecimal } from "./decimal.ts";
 import type { Format, Reading } from "./format.ts";
 import { type Dialect, dialectOf, numberedColumn } from "./lines/dialect.ts";
-import { closingQuote, readRow } from "./lines/rows.ts";
+import { closingQuote, MOST_COLUMNS, readRow } from "./lines/rows.ts";
 import { LINE_ENDS, LINE_FEED, RETURN, TextValues, textEnd } from "./lines/text_value.ts";
-import { ANY, type Path, type Step } from "./path.ts";
+import { ALL_LINES, ANY, type Path, type Step } from "./path.ts";
 import { type Rule, VALUE_SPELLING } from "./selection.ts";
 import type { About, Piece, Shape, Spelled, Tree, ValueSink } from "./tree.ts";
 
@@ -34,6 +34,9 @@ export const CSV: Format = {
       dialectOf(other, fileNames?.[1]),
     );
     const hasColumns = [ours, theirs].every(({ columns }) => columns.length > 1);
+    if (!hasColumns && !isNamed && isTooWide(one, ours)) {
+      return { trees: null, selection, limit: `a table may have ${MOST_COLUMNS} columns` };
+    }
     // A part of a file lacks the header.
     if (linesBefore !== undefined || !(hasColumns || isNamed)) return { trees: null, selection };
     const ambiguous = [ours, theirs].find((one) => one.fittingSeparators.length > 1);
@@ -57,6 +60,12 @@ export const CSV: Format = {
     return { trees, selection: selection.mapRules(inTable), shownPath };
   },
 };
+
+function isTooWide(bytes: Uint8Array, dialect: Dialect): boolean {
+  const edges: number[] = [];
+  readRow(bytes, 0, dialect, edges);
+  return edges.length > 2 * MOST_COLUMNS;
+}
 
 /** First rows with numbers may be data, so their cells that differ name no columns. */
 function withCommonHeader(expected: Dialect, actual: Dialect): [Dialect, Dialect] {
@@ -95,7 +104,7 @@ function pathOf({ text, path }: Rule, columns: readonly string[]): Path | null {
 
 function shownPath(path: Path): Path {
   const [first] = path;
-  return first !== undefined && "key" in first ? path : [{ name: "line" }, ...path];
+  return first !== undefined && "key" in first ? path : [ALL_LINES, ...path];
 }
 
 function* treeOf(bytes: Uint8Array, dialect: Dialect, { masks, pieces }: Reading): Work<Tree> {

@@ -3,8 +3,6 @@ import type { ValueSink } from "./tree.ts";
 const [PLUS, MINUS, POINT, ZERO, E] = [0x2b, 0x2d, 0x2e, 0x30, 0x65] as const;
 /** A number with a longer exponent counts as it is written. */
 const EXPONENT_DIGITS = 9;
-/** A double holds every integer of so many digits. */
-const EXACT_DIGITS = 15;
 /** No byte or character, so that a number equals no text. */
 const NUMBER = -1;
 
@@ -26,12 +24,13 @@ export function writeDecimal(
   const power = end === until ? 0 : exponentOf(bytes, end, until);
   if (end === point + 1 || Number.isNaN(power)) return false;
   const isInteger = point === until;
-  if (into.wantsNumbers && (!isInteger || point - first <= EXACT_DIGITS)) {
+  if (into.wantsNumbers) {
     let text = "";
     for (let at = start; at < until; at++) text += String.fromCharCode(bytes[at] as number);
     const value = Number(text);
     if (Number.isFinite(value)) {
-      into.number(value, isInteger ? "integer" : "f8");
+      if (!isInteger) into.number(value, "f8");
+      else into.number(value, "integer", Number.isSafeInteger(value) ? undefined : text);
       return true;
     }
   }

@@ -35,7 +35,11 @@ export interface Opened {
   readonly broken?: BrokenJson | null;
   /** Whether some lines among those of JSON are plain text. */
   readonly hasText?: boolean;
+  /** Whether the files were refused because parts of their lines are ignored. */
+  readonly isLog?: boolean;
   readonly isTooDeep?: boolean;
+  /** The limit that kept the format from reading the files. */
+  readonly limit?: string;
   /** These separators fit a table equally well, so it wasn't read. */
   readonly separators?: readonly string[];
 }

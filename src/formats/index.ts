@@ -57,7 +57,7 @@ export interface BinaryRow {
   readonly hasWeakMagic?: true;
   /** Its files are text. */
   readonly isText?: true;
-  /** In files with its magic, `--as` with another binary format means their content. */
+  /** In files with its magic, `--as` with another format means their content. */
   readonly isWrapper?: true;
   load(): Promise<BinaryFormat>;
 }
@@ -187,7 +187,11 @@ function candidatesFor(
   const allFit = (pattern?: RegExp) => heads.every((head) => pattern?.test(head));
   const named = BINARY_FORMATS.find(({ name }) => name === as);
   const wrapper = BINARY_FORMATS.find((row) => row.isWrapper && allFit(row.magic));
-  if (named && wrapper && wrapper !== named) return [{ row: wrapper, sign: "magic" }];
+  // PEM is a text itself, so a format of text means the file as it is.
+  const isOfContent = named
+    ? wrapper !== named
+    : !wrapper?.isText && FORMATS.some(({ name }) => name === as);
+  if (wrapper && isOfContent) return [{ row: wrapper, sign: "magic" }];
   if (as !== undefined) return named === undefined ? [] : [{ row: named, sign: "option" }];
   const by = (sign: Sign, fits: (row: BinaryRow) => boolean) =>
     BINARY_FORMATS.filter(fits).map((row) => ({ row, sign }));

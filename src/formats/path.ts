@@ -3,9 +3,26 @@ export type Step =
   /** `repeat` counts the earlier parts of the same name. */
   | { readonly name: string; readonly repeat?: number; readonly isFieldNumber?: true }
   | { readonly index: number }
-  /** The element whose member `key` is shown as `value`. It may be an entry of an archive. */
-  | { readonly key: string; readonly value: string; readonly isEntry?: true }
+  | KeyStep
   | typeof ANY;
+
+/** The elements whose member `key` is shown as `value`. */
+export interface KeyStep {
+  readonly key: string;
+  readonly value: string;
+  /** The element is an entry of an archive. */
+  readonly isEntry?: true;
+  /** The key only begins with `value`, as the names in a folder do. */
+  readonly isPrefix?: true;
+}
+
+/** The lines of a file. It is known by its identity, because a member may be named `line` too. */
+export const ALL_LINES: Step = { name: "line" };
+
+/** Marks the first step of a path in a file that is read line by line. */
+export function inLines(path: Path): Path {
+  return path.length === 0 ? path : [ALL_LINES, ...path.slice(1)];
+}
 
 /** Every element of a list. */
 export const ANY = { any: true } as const;

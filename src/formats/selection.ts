@@ -1,5 +1,13 @@
 import { Pieces, type Work } from "../base/work.ts";
-import { isCertainElement, isSameStep, type Path, readPath, type Step } from "./path.ts";
+import {
+  ANY,
+  isCertainElement,
+  isSameStep,
+  type KeyStep,
+  type Path,
+  readPath,
+  type Step,
+} from "./path.ts";
 import type { Tolerance } from "./tolerance.ts";
 import { NONE, type Tree } from "./tree.ts";
 
@@ -22,6 +30,9 @@ export const KEY_TYPES = "key types";
 
 /** Stands for all that `--only` leaves out. */
 export const THE_REST: Rule = { text: "the rest", path: null };
+
+/** Whether a packed file has what a rule names in it. Its tree doesn't know. */
+export type IsInPacked = (rule: Rule, tree: Tree, node: number, scope: Scope) => boolean;
 
 /** What is compared of two files. */
 export class Selection {
@@ -72,10 +83,14 @@ export class Selection {
   }
 
   /** The rules of `only` that compare nothing in these trees. If that is all of them, a match means nothing. */
-  *uncompared(trees: readonly Tree[], pieces = new Pieces()): Work<Rule[]> {
+  *uncompared(
+    trees: readonly Tree[],
+    pieces = new Pieces(),
+    isInPacked?: IsInPacked,
+  ): Work<Rule[]> {
     const idle: Rule[] = [];
     for (const rule of this.only) {
-      if (!(yield* isInAny(trees, rule, this.root, pieces))) idle.push(rule);
+      if (!(yield* isInAny(trees, rule, this.root, pieces, isInPacked))) idle.push(rule);
     }
     return idle;
   }
@@ -108,6 +123,8 @@ export interface Reached {
 export class Scope {
   /** The rule that leaves the whole node out; null if any of it is compared. */
   readonly leftOutBy: Rule | null;
+  /** False if `--only` leaves the node out, even if it is ignored too. */
+  readonly isChosen: boolean;
   /** Whether only some chosen parts are compared. Then their order and the bytes between them don't count. */
   readonly isOnly: boolean;
   /** Whether `--only` chooses elements by their index. Then they are paired by it. */
@@ -123,7 +140,13 @@ export class Scope {
   /** The scopes of parts, by the steps that fit them. */
   private readonly known = new Map<string, Scope>();
 
-  constructor(ignored: readonly Reached[], only: readonly Reached[], leftOutBy: Rule | null) {
+  constructor(
+    ignored: readonly Reached[],
+    only: readonly Reached[],
+    leftOutBy: Rule | null,
+    isChosen = true,
+  ) {
+    this.isChosen = isChosen;
     this.ignored = ignored;
     this.only = only;
     this.leftOutBy = leftOutBy;
@@ -153,6 +176,22 @@ export class Scope {
     return this.steps.length === 0 ? this : this.follow((step) => "any" in step);
   }
 
+  /** The scope of two paired elements. A part is only left out if it is left out of both. */
+  pairedWith(other: Scope): Scope {
+    if (this === other || this.leftOutBy !== null) return other;
+    if (other.leftOutBy !== null) return this;
+    const coveredBy =
+      ({ ignored }: Scope) =>
+      (inner: Reached) =>
+        ignored.some(({ rest }) => covers(rest, inner.rest));
+    const ignored = [
+      ...other.ignored.filter(coveredBy(this)),
+      ...this.ignored.filter(coveredBy(other)),
+    ];
+    const only = this.isOnly && other.isOnly ? [...this.only, ...other.only] : [];
+    return scopeOf(ignored, only, only.length > 0);
+  }
+
   private follow(fits: (step: Step) => boolean): Scope {
     let key = "";
     for (let i = 0; i < this.steps.length; i++) if (fits(this.steps[i] as Step)) key += `${i} `;
@@ -173,19 +212,29 @@ export const WHOLE = new Scope([], [], null);
 
 function scopeOf(ignored: readonly Reached[], only: readonly Reached[], isOnly: boolean): Scope {
   const isEnd = ({ rest }: Reached) => rest.length === 0;
-  const by = ignored.find(isEnd)?.rule ?? (isOnly && only.length === 0 ? THE_REST : null);
+  const isChosen = !isOnly || only.length > 0;
+  const rules = ignored.filter(isEnd).map(({ rule }) => rule);
+  // `units[3]` allows more than `units[]`: the element may be absent.
+  const widest = rules.find(({ path }) => path?.at(-1) !== ANY) ?? rules[0];
+  const by = widest ?? (isChosen ? null : THE_REST);
   if (by === null && ignored.length === 0 && (!isOnly || only.some(isEnd))) return WHOLE;
   return by === null
     ? new Scope(ignored, only.some(isEnd) ? [] : only, null)
-    : new Scope([], [], by);
+    : new Scope([], [], by, isChosen);
 }
 
 function fitsElement(step: Step, tree: Tree, list: number, i: number, part: number): boolean {
   if ("index" in step) return step.index === (tree.index?.(list, i) ?? i);
   if (!("key" in step)) return "any" in step;
-  const key = memberOf(tree, part, step.key);
+  return hasKey(tree, part, step);
+}
+
+export function hasKey(tree: Tree, element: number, { key, value, isPrefix }: KeyStep): boolean {
+  const part = memberOf(tree, element, key);
+  if (part === NONE) return false;
+  const shown = tree.show(part);
   // People leave out the quotes of a text.
-  return key !== NONE && [step.value, `"${step.value}"`].includes(tree.show(key));
+  return isPrefix ? shown.startsWith(value) : shown === value || shown === `"${value}"`;
 }
 
 /** The first part of this name; NONE if there is none, or if the node is no record. */
@@ -202,14 +251,17 @@ export function memberOf(tree: Tree, node: number, name: string): number {
 /** Whether a tree has the rule's path. With a scope, only what is compared counts. */
 function* isInAny(
   trees: readonly Tree[],
-  { path }: Rule,
+  rule: Rule,
   scope: Scope | null,
   pieces: Pieces,
+  isInPacked: IsInPacked = () => true,
 ): Work<boolean> {
+  const { path } = rule;
   function* has(tree: Tree, node: number, rest: Path, at: Scope | null): Work<boolean> {
     if (at !== null && (at.leftOutBy !== null || tree.about?.(node).mayDiffer)) return false;
     const [step] = rest;
-    if (step === undefined || tree.isPacked?.(node)) return true;
+    if (step === undefined) return true;
+    if (tree.isPacked?.(node)) return isInPacked(rule, tree, node, at ?? WHOLE);
     if (tree.shape(node) !== ("name" in step ? "record" : "list")) return false;
     const parts = tree.parts(node);
     for (let i = 0, repeat = -1; i < parts.length; i++) {

@@ -13,6 +13,8 @@ export interface Span {
 export interface Fault {
   readonly offset: number;
   readonly message: string;
+  /** The file may be valid, but is too large. */
+  readonly isLimit?: boolean;
 }
 
 /** No node. */
@@ -66,6 +68,8 @@ export interface Tree {
   styles?(piece: Piece, ours: Spelled, theirs: Spelled, form?: string): readonly [string, string];
   /** Whether a value is a file in the file. The differ leaves it to its caller, and paths lead into it. */
   isPacked?(node: number): boolean;
+  /** Whether a value has parts, but is nested too deep to give them. */
+  isDeep?(node: number): boolean;
 }
 
 /** The bytes of a value; those from a part's lead to its start; or those of a record or list before, between or after its parts. */
@@ -85,8 +89,8 @@ export interface ValueSink {
   add(unit: number): void;
   /** The same as {@link add} for each byte. */
   addBytes(bytes: Uint8Array, start: number, end: number): void;
-  /** "integer" is for text, where 1 may be a float: it is measured against a float, but two integers must be equal. */
-  number(value: number, type: NumberType): void;
+  /** An integer is measured against a float, but two integers must be equal. So one beyond the safe integers gives its `digits` too. */
+  number(value: number, type: NumberType, digits?: string): void;
 }
 
 export type { NumberType };
@@ -114,6 +118,8 @@ export interface About {
   readonly isScattered?: true;
   /** An absent member has this value too, so writing it is a matter of spelling. */
   readonly isDefault?: true;
+  /** A file that lacks this float has zero there, and one that lacks this list has an empty one. */
+  readonly isImplicit?: true;
   /** The member that names this list's elements, even if it is ignored. Without it, the differ looks for one. */
   readonly key?: string;
   /** Paths name this list's elements by index, even if a key pairs them. */

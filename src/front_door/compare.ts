@@ -1,3 +1,4 @@
+import { areEqual } from "../base/bytes.ts";
 import { LIMITS } from "../base/limits.ts";
 import { type Pace, paced } from "../base/pace.ts";
 import { isDumpOf, labOfDumps, labsApart } from "../diagnose/judge/judge_dumps.ts";
@@ -138,7 +139,9 @@ export class Comparer {
     const names = [a.name, b.name] as const;
     const dumps = [a.bytes, b.bytes] as const;
     const lab = await this.labOf(dumps);
-    const isAsked = lab === null && layout === null && needsFormat(this.options);
+    // Identical files match, whatever their format.
+    const isAsked =
+      lab === null && layout === null && needsFormat(this.options) && !areEqual(...dumps);
     const hasFormat =
       !isAsked || (await haveFormat(dumps, { as: this.format, fileNames: names }, pace));
     const ignore = this.options.ignore?.filter(

@@ -1,6 +1,7 @@
 import { areEqual, concatenated } from "../base/bytes.ts";
+import { LIMITS } from "../base/limits.ts";
 import type { Ignoring } from "../diff/files/files_findings.ts";
-import { NothingCompared } from "../diff/files/format_diff.ts";
+import { CutShort, isUnappliedName, NothingCompared } from "../diff/files/format_diff.ts";
 import { judgeFiles } from "../diff/files/judge_files.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
@@ -121,6 +122,7 @@ class BlockComparer {
       if (await this.agrees(cut(block, 0, middle))) right = middle;
       else wrong = middle;
     }
+    await this.confirmDifference(cut(block, 0, wrong));
     const [one, other] = block.map((entries) => entries[right - 1]?.lines.at(-1));
     const after = cut(longer, right, wrong + ENTRIES_AFTER);
     const shared = block[1].slice(Math.max(0, right - 1), right);
@@ -134,6 +136,23 @@ class BlockComparer {
       other === undefined ? "the first lines differ" : `${before}: ${shownLine(other)}`,
       `nothing was compared after line ${last}; the hashes are those of the bytes read until there`,
     ]);
+  }
+
+  /** Throws if the block may only differ because it is a block: it has no header, and its lines are taken in step. */
+  private async confirmDifference(block: Block): Promise<void> {
+    const { text } = await this.judge(block);
+    const { fields, only = [], as } = this.ignoring;
+    const limit = `text above ${LIMITS.file_bytes / 2 ** 20} MiB is compared line by line`;
+    const isTable = as === "csv" || this.files.some(({ name }) => /\.[ct]sv$/i.test(name));
+    if (isTable && text?.notes.some(isUnappliedName))
+      throw new CutShort(`${limit}, without columns`);
+    const dropsLines = [...fields, ...only].some((name) => /^line\[[^\]]+=/.test(name));
+    const isOutOfStep = text?.diff.differences.every(
+      ({ what, path }) => what !== "changed" && path.length === 2,
+    );
+    if (dropsLines && isOutOfStep && block[0].length === block[1].length) {
+      throw new CutShort(`${limit}, so a line that is left out must be in both files`);
+    }
   }
 
   /** The report on a block, with the sizes of the whole files and all that was ignored before. */

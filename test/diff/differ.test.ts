@@ -138,8 +138,8 @@ describe("lines of text among JSON lines", () => {
   });
 });
 
-test("a lone number is JSON if its spelling may differ", () => {
-  expect(jsonDiff("1.0\n", "1\n", { fields: ["value spelling"] }).isSame).toBe(true);
+test("a lone string is JSON if its spelling may differ", () => {
+  expect(jsonDiff('"\\u0061"', '"a"', { fields: ["value spelling"] }).isSame).toBe(true);
 });
 
 describe("floats", () => {

@@ -6,9 +6,15 @@ import { type BinaryTree, faultOf, hexText, treesOf } from "../../formats/binary
 import { Broken, TooLarge } from "../../formats/binary/broken.ts";
 import { inflaterFor } from "../../formats/binary/inflate.ts";
 import type { Inflate, Packed } from "../../formats/binary/node_type.ts";
-import type { Candidate } from "../../formats/index.ts";
-import type { Path } from "../../formats/path.ts";
-import type { Selection } from "../../formats/selection.ts";
+import { type Candidate, TEXT_ROW } from "../../formats/index.ts";
+import { type Path, pathText } from "../../formats/path.ts";
+import {
+  type IsInPacked,
+  type Rule,
+  type Scope,
+  type Selection,
+  THE_REST,
+} from "../../formats/selection.ts";
 import { NONE } from "../../formats/tree.ts";
 import { diff } from "../differ.ts";
 import {
@@ -21,7 +27,14 @@ import {
 } from "../difference.ts";
 import { compareFormats, idleNames } from "../files/compare_formats.ts";
 import type { TwoFiles } from "../files/files_findings.ts";
-import { type FormatNote, isAboutLines, type NamedParts } from "../files/format_diff.ts";
+import {
+  CutShort,
+  type FormatNote,
+  isAboutLines,
+  type NamedParts,
+  NothingCompared,
+  selectionOf,
+} from "../files/format_diff.ts";
 import { recogniseFiles } from "../files/recognise_files.ts";
 import type { BinaryDiff, BinaryFindings, FileFault } from "./binary_diff.ts";
 import { withFieldNumbers } from "./field_numbers.ts";
@@ -43,13 +56,19 @@ interface Shared {
   readonly depth: number;
   /** The members of entries that are ignored in an archive around the file. */
   readonly ofEntries: readonly string[];
+  /** A file is compared with itself, only to learn which names it has. */
+  readonly isLookup?: true;
 }
 
-/** What it costs to recognise and compare two packed files, however small they are. */
-const UNITS_OF_A_PAIR = 1000;
+/** What it costs to recognise and compare a packed file, however small it is. */
+const UNITS_OF_A_FILE = 500;
+const NOT_CHOSEN: Diff = {
+  ...NO_DIFF,
+  ignored: [{ name: THE_REST.text, reason: "--only", count: 1 }],
+};
 const SIDES = ["expected", "actual"] as const;
 
-/** Compares two different files in a binary format, if they have one. Throws NothingCompared. */
+/** Compares two different files in a binary format, if they have one. Throws NothingCompared and CutShort. */
 export async function compareBinary(
   files: TwoFiles,
   candidates: readonly Candidate[],
@@ -59,6 +78,8 @@ export async function compareBinary(
 ): Promise<BinaryFindings> {
   const { read, possible, failed } = await recognise(files, candidates, parts.reader, pace);
   const binary = read && (await new Comparison(read, parts, shared).run());
+  // A packed file leaves this to the outermost one, which may have a difference elsewhere.
+  if (binary !== null && shared.depth === 0 && !selectionOf(parts).isEmpty) refuseCutShort(binary);
   // If neither content unpacks, the magic may have been chance.
   const wrapped = binary?.faults.filter(
     ({ path, format, isLimit }) => path?.length === 0 && format === binary.format && !isLimit,
@@ -73,6 +94,29 @@ export async function compareBinary(
   return { binary: null, doubts };
 }
 
+function refuseCutShort({ diff: { total }, faults }: BinaryDiff): void {
+  const [first] = faults;
+  if (first === undefined || total > 0 || !faults.every(({ isLimit }) => isLimit)) return;
+  const part = first.path === null ? "" : `${pathText(first.path) || "the content"} of `;
+  throw new CutShort(`${first.message} (${part}the ${first.file} file)`);
+}
+
+/** Compares two unpacked files in their own format. */
+async function compareContents(files: TwoFiles, parts: NamedParts, shared: Shared) {
+  const { pace, depth } = shared;
+  const kind = await recogniseFiles(files, parts, pace);
+  const text = await compareFormats(files, kind, parts, pace);
+  const { binary, doubts } =
+    isAboutLines(text, parts) && !shared.isLookup
+      ? { binary: null, doubts: [] }
+      : await compareBinary(files, kind.binary, parts, pace, { ...shared, depth: depth + 1 });
+  return { found: binary ?? text, text, binary, doubts };
+}
+
+function lacks(notes: readonly FormatNote[], name: string): boolean {
+  return notes.some((note) => note.why === "not-found" && note.name === name);
+}
+
 class Comparison {
   private readonly read: Recognised;
   private readonly trees: readonly [BinaryTree, BinaryTree];
@@ -83,7 +127,10 @@ class Comparison {
   private readonly faults: FileFault[];
   private readonly notes = new Map<string, FormatNote>();
   private readonly inner = new Set<string>();
+  /** The names of `--only` that a packed file has. */
+  private readonly comparedInside = new Set<string>();
   private sameContent: number | null = null;
+  private hasOtherContent = false;
   private hasSameEntries: boolean;
 
   constructor(read: Recognised, parts: NamedParts, shared: Shared) {
@@ -106,9 +153,6 @@ class Comparison {
     const { trees, parts, faults, read, selection } = this;
     const { pace } = this.shared;
     const pieces = pace?.pieces ?? new Pieces();
-    // Nobody knows which names follow a fault.
-    const idle =
-      faults.length > 0 ? [] : await paced(idleNames(trees, selection, true, pieces), pace);
     // The differ can't wait for a promise, so it pauses until the packed files have been compared.
     let waiting: Promise<void> | null = null;
     const compare = (pair: PackedPair) => this.comparePacked(pair);
@@ -134,21 +178,78 @@ class Comparison {
     }
     const named = read.name === "protobuf" ? withFieldNumbers(step.value) : step.value;
     const found = withPaths(named, (path) => this.shown(path));
+    // Nobody knows which names follow a fault.
+    const uncompared = faults.length > 0 ? [] : await this.findUncompared(found.isSame, pieces);
+    const idle =
+      faults.length > 0
+        ? []
+        : await paced(idleNames(trees, selection, uncompared, true, pieces), pace);
     return {
       format: read.name,
       sign: read.sign,
       inner: [...this.inner],
       diff: found,
       faults,
-      isSame: found.isSame && faults.length === 0 && found.ignored.length > 0,
+      isSame: found.isSame && faults.length === 0 && !selection.isEmpty,
       sameContent: this.wrapped === "file" ? this.sameContent : null,
       hasSameEntries: this.hasSameEntries,
       notes: [
-        ...idle,
+        // The content's own note may know which name was meant.
+        ...idle.filter((note) => !("name" in note) || !lacks([...this.notes.values()], note.name)),
         ...this.notes.values(),
         ...(found.isGivenUp ? [{ why: "given-up" } as const] : []),
       ],
     };
+  }
+
+  /** The rules of `--only` that compare nothing. Before a match, that takes a look into the packed files that the differ passed over. */
+  private async findUncompared(isSame: boolean, pieces: Pieces): Promise<Rule[]> {
+    const { trees, selection, comparedInside, shared } = this;
+    const isAllEqual = this.wrapped === "file" && !this.hasOtherContent && !shared.isLookup;
+    const places: { rule: Rule; file: Packed; scope: Scope }[] = [];
+    const isInPacked: IsInPacked = (rule, tree, node, scope) => {
+      if (!isSame || isAllEqual || !scope.isOnly || comparedInside.has(rule.text)) return true;
+      places.push({ rule, file: (tree as BinaryTree).packed(node) as Packed, scope });
+      return false;
+    };
+    const absent = await paced(selection.uncompared(trees, pieces, isInPacked), shared.pace);
+    for (const { rule, file, scope } of places) {
+      if (absent.includes(rule) && !comparedInside.has(rule.text)) await this.lookUp(file, scope);
+    }
+    return absent.filter(({ text }) => !comparedInside.has(text));
+  }
+
+  /** Notes which chosen names a packed file has. Comparing it with itself tells that. */
+  private async lookUp(file: Packed, scope: Scope): Promise<void> {
+    const { givenAs, ...parts } = this.partsInside([file, file], scope);
+    try {
+      const bytes = await this.unpack(file);
+      const { found } = await compareContents([bytes, bytes], parts, {
+        ...this.shared,
+        isLookup: true,
+      });
+      if (found === null || found.format === TEXT_ROW.name) return;
+      this.noteCompared(parts.only.filter((name) => !lacks(found.notes, name)).map(givenAs));
+    } catch (error) {
+      if (error instanceof TooLarge) throw new CutShort(error.message);
+      if (!(error instanceof Broken || error instanceof NothingCompared)) throw error;
+    }
+  }
+
+  private noteCompared(names: readonly string[]): void {
+    for (const name of names) this.comparedInside.add(name);
+  }
+
+  private partsInside(packed: readonly Packed[], scope: Scope) {
+    const { parts, read } = this;
+    return { ...parts, ...namesInside(scope, parts), ...readingInside(packed, read.name, parts) };
+  }
+
+  private async unpack(file: Packed): Promise<Uint8Array> {
+    const { pace, depth, inflate } = this.shared;
+    if (pace?.pieces.isFull(UNITS_OF_A_FILE)) await pace.pause();
+    if (depth === LIMITS.nested_files) throw tooDeep();
+    return file.unpack(inflate);
   }
 
   private shown(path: Path): Path {
@@ -157,21 +258,22 @@ class Comparison {
 
   /** null if both unpack to the same bytes. */
   private async comparePacked({ nodes, scope, path }: PackedPair): Promise<Diff | null> {
-    const { trees, parts, shared } = this;
+    const { trees } = this;
     const packed = trees.map((tree, i) => tree.packed(nodes[i] as number) as Packed);
     const starts = trees.map((tree, i) => tree.start(nodes[i] as number));
     const addFault = (fault: Omit<FileFault, "offset">) => {
       const offset = starts[SIDES.indexOf(fault.file)] as number;
       const whole = [...this.shown(path), ...(fault.path ?? [])];
-      if (this.faults.length < LIMITS.listed_elements)
+      // Once a limit is reached, every later file would repeat it.
+      const isRepeat =
+        fault.isLimit && this.faults.some(({ message }) => message === fault.message);
+      if (!isRepeat && this.faults.length < LIMITS.listed_elements)
         this.faults.push({ ...fault, offset, path: whole });
     };
-    if (shared.pace?.pieces.isFull(UNITS_OF_A_PAIR)) await shared.pace.pause();
     const files: Uint8Array[] = [];
     for (const [i, file] of SIDES.entries()) {
       try {
-        if (shared.depth === LIMITS.nested_files) throw tooDeep();
-        files.push(await (packed[i] as Packed).unpack(shared.inflate));
+        files.push(await this.unpack(packed[i] as Packed));
       } catch (error) {
         if (!(error instanceof Broken)) throw error;
         addFault({ ...faultOf(error, 0), file, format: this.read.name, path: null });
@@ -184,30 +286,44 @@ class Comparison {
       this.sameContent = actual.length;
       return null;
     }
-    const { givenAs, ...names } = namesInside(scope, parts);
-    const inside = { ...parts, ...names, ...readingInside(packed, this.read.name, parts) };
-    const found = await this.compareUnpacked([expected, actual], inside, addFault);
-    return { ...found, ignored: found.ignored.map((one) => ({ ...one, name: givenAs(one.name) })) };
+    this.hasOtherContent = true;
+    this.hasSameEntries = false;
+    const { givenAs, ...inside } = this.partsInside(packed, scope);
+    try {
+      const found = await this.compareUnpacked([expected, actual], inside, givenAs, addFault);
+      return {
+        ...found,
+        ignored: found.ignored.map((one) => ({ ...one, name: givenAs(one.name) })),
+      };
+    } catch (error) {
+      // Another packed file may have the chosen names, or a difference.
+      if (error instanceof NothingCompared) return NOT_CHOSEN;
+      if (!(error instanceof CutShort)) throw error;
+      addFault({
+        message: error.limit,
+        isLimit: true,
+        file: "actual",
+        format: this.read.name,
+        path: null,
+      });
+      return NO_DIFF;
+    }
   }
 
   /** Compares two different files as if they had been given. */
   private async compareUnpacked(
     files: TwoFiles,
     parts: NamedParts,
+    givenAs: (name: string) => string,
     addFault: (fault: FileFault) => void,
   ): Promise<Diff> {
-    const { pace, depth } = this.shared;
-    const kind = await recogniseFiles(files, parts, pace);
-    const text = await compareFormats(files, kind, parts, pace);
-    const { binary, doubts } = isAboutLines(text, parts)
-      ? { binary: null, doubts: [] }
-      : await compareBinary(files, kind.binary, parts, pace, { ...this.shared, depth: depth + 1 });
-    const found = binary ?? text;
+    const { found, text, binary, doubts } = await compareContents(files, parts, this.shared);
     // In an archive, a name that one entry lacks may be meant for another.
     const notes = this.wrapped === "file" ? [...doubts, ...(found?.notes ?? [])] : [];
     for (const note of notes) this.notes.set(JSON.stringify(note), note);
     this.hasSameEntries = this.wrapped === "file" && binary?.hasSameEntries === true;
     if (found === null) return asBytes(files, NO_DIFF);
+    this.noteCompared((parts.only ?? []).filter((name) => !lacks(found.notes, name)).map(givenAs));
     for (const name of [found.format, ...(binary?.inner ?? [])]) this.inner.add(name);
     for (const fault of binary?.faults ?? []) addFault(fault);
     const ignored = text !== null && binary === null ? text.ignored : found.diff.ignored;

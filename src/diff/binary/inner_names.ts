@@ -29,9 +29,10 @@ export function wrappedIn(trees: readonly BinaryTree[]): "file" | "entries" | nu
 export function selectionIn(trees: readonly BinaryTree[], parts: NamedParts): Selection {
   const wrapped = wrappedIn(trees);
   const areLists = trees.every((tree) => tree.shape(tree.root) === "list");
-  const placed = (rule: Rule): Rule => {
-    const entry = wrapped === "entries" ? entryNamed(trees, rule.text) : null;
-    if (entry !== null) return { ...rule, path: [{ name: CONTENT }, entry] };
+  const placed = (rule: Rule): Rule | Rule[] => {
+    const entries = wrapped === "entries" ? entriesNamed(trees, rule.text) : [];
+    if (entries.length > 0)
+      return entries.map((step) => ({ ...rule, path: [{ name: CONTENT }, step] }));
     const [first] = rule.path ?? [];
     if (rule.path === null || first === undefined) return rule;
     const name = "name" in first ? first.name : null;
@@ -55,19 +56,22 @@ function withoutMagicTag(rule: Rule, trees: readonly BinaryTree[]): Rule {
   return isAlias ? { ...rule, path: rule.path?.slice(1) ?? null } : rule;
 }
 
-/** `README` is short for `[name="README"]`, unless entries have a member of that name. */
-function entryNamed(trees: readonly BinaryTree[], text: string): Step | null {
+/** `README` is short for `[name="README"]`, and `lib` or `lib/` for all entries in that folder, unless entries have a member of that name. */
+function entriesNamed(trees: readonly BinaryTree[], text: string): Step[] {
   const value = JSON.stringify(text);
-  let step: Step | null = null;
+  const folder = JSON.stringify(text.replace(/\/?$/, "/")).slice(0, -1);
+  const steps = new Map<string, Step>();
   for (const tree of trees) {
     const list = memberOf(tree, tree.root, CONTENT);
     const { key = "" } = tree.about(list);
     for (const entry of tree.parts(list)) {
-      if (memberOf(tree, entry, text) !== NONE) return null;
-      if (tree.show(memberOf(tree, entry, key)) === value) step = { key, value };
+      if (memberOf(tree, entry, text) !== NONE) return [];
+      const name = tree.show(memberOf(tree, entry, key));
+      if (name.startsWith(folder)) steps.set(folder, { key, value: folder, isPrefix: true });
+      else if (name === value) steps.set(value, { key, value });
     }
   }
-  return step;
+  return [...steps.values()];
 }
 
 /** The ignored names of members, such as `time`. They hold for the entries of archives in an archive too, but not for its other files. */

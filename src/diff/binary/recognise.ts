@@ -62,9 +62,12 @@ export async function recognise(
   return { read: null, possible: possible.map(({ name }) => name), failed };
 }
 
-/** Nearly any bytes are a row of plain values, so those don't count. */
+/** Nearly any bytes are a row of plain values, so those don't count. A limit doesn't speak against a format. */
 function isWhole({ table, fault }: ReadFile): boolean {
-  return fault === null && table.parts(TOP).every((row) => table.type(row).shape !== undefined);
+  return (
+    (fault === null || fault.isLimit) &&
+    table.parts(TOP).every((row) => table.type(row).shape !== undefined)
+  );
 }
 
 /** Two compared files are mostly alike, so the second one adds nothing. */

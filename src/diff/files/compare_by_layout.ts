@@ -18,7 +18,7 @@ import { confirmChosen, uncomparedIn } from "./chosen_fields.ts";
 import { BLOCK_BYTES } from "./equal_stretches.ts";
 import type { FilesFindings, Ignoring, LayoutReading, TwoFiles } from "./files_findings.ts";
 import type { FirstDifference } from "./first_wrong_field.ts";
-import { selectionOf } from "./format_diff.ts";
+import { CutShort, selectionOf } from "./format_diff.ts";
 import { comparingFields } from "./layout_diff.ts";
 import { readingBoth } from "./read_both.ts";
 import { resizedField } from "./resized_field.ts";
@@ -47,6 +47,9 @@ export function* comparingByLayout(
   const read = yield* readingBoth(kinds, [expected, actual], blockBytes);
   const { difference, differences, isFit } = read;
   const { ours, theirs } = differences;
+  const mayDiffer =
+    kinds.hasIgnored || !selection.isEmpty || kinds.all.some(({ field }) => field?.tolerance);
+  if (mayDiffer) refuseCutShort(differences, difference);
   if (difference === null && kinds.hasIgnored && !haveSameUnread(ours, theirs)) {
     for (const one of [ours, theirs]) one.release();
     const [whole, nothing] = [
@@ -111,6 +114,20 @@ export function* comparingByLayout(
     one?.release();
   }
   return found;
+}
+
+/** Throws if only bytes beyond a limit differ: nobody knows whether they belong to fields that may. */
+function refuseCutShort(
+  { ours: expected, theirs: actual }: LayoutDifferences,
+  first: FirstDifference | null,
+): void {
+  const isBeyondLimit = (fields: ReadFields, offset = Infinity) =>
+    fields.isCutShort && offset >= fields.start(fields.unread) >>> 3;
+  const offsets = [first?.expected_offset, first?.actual_offset];
+  const cut = [expected, actual].find((fields, i) => isBeyondLimit(fields, offsets[i]));
+  if (cut === undefined || (first === null && haveSameUnread(expected, actual))) return;
+  for (const fields of [expected, actual]) fields.release();
+  throw new CutShort(cut.fault as string);
 }
 
 /** An extra or missing end may begin with ignored fields. Their bytes count as extra or missing too. */

@@ -15,9 +15,11 @@ import { diff } from "../differ.ts";
 import { type Diff, type Difference, type Found, type Ignored, withPaths } from "../difference.ts";
 import type { TwoFiles } from "./files_findings.ts";
 import {
+  CutShort,
   FORMS,
   type FormatDiff,
   type FormatNote,
+  isUnappliedName,
   type NamedParts,
   NothingCompared,
   type Pass,
@@ -34,7 +36,7 @@ interface Read extends Opened {
   readonly format: Format;
 }
 
-/** Compares two different files in the first format that reads both; null if none does. Throws {@link NothingCompared}. */
+/** Compares two different files in the first format that reads both; null if none does. Throws {@link NothingCompared} and {@link CutShort}. */
 export async function compareFormats(
   files: TwoFiles,
   kind: Kind,
@@ -86,6 +88,19 @@ export async function compareFormats(
   ];
   // Without options, white space in JSON counts too.
   const isSame = pass.diff.isSame && !selection.isEmpty && !hasOtherEncoding;
+  if (!isSame && refusals.some(({ isLog }) => isLog)) {
+    const asJson = await matchAsJson(files, parts, pace);
+    if (asJson !== null) return asJson;
+  }
+  // As text, JSON has no members or forms that the options could apply to.
+  const isUnapplied = !isSame && !selection.isEmpty && refusals.some(({ isTooDeep }) => isTooDeep);
+  if (isUnapplied || (pass.diff.isTooDeep && pass.diff.total === 0)) {
+    throw new CutShort(
+      `options only apply to values that are nested up to ${LIMITS.nested_values} deep`,
+    );
+  }
+  const { limit } = refusals.find((one) => one.limit) ?? {};
+  if (limit && !isSame && notes.some(isUnappliedName)) throw new CutShort(limit);
   const isOfFiles = row === TEXT_ROW && both.every(({ length }, i) => length === files[i]?.length);
   const lines = isOfFiles ? pass : isSame ? null : await linesOf(files, contents, pieces, pace);
   return {
@@ -104,6 +119,14 @@ export async function compareFormats(
     notes,
     start: start ?? null,
   };
+}
+
+/** `--ignore timestamps` makes a log of JSON Lines with a banner. That must not undo a match that the other options give. */
+async function matchAsJson(files: TwoFiles, given: NamedParts, pace: Pace | undefined) {
+  const parts = { ...given, fields: given.fields.filter((name) => !isMaskName(name)) };
+  if (selectionOf(parts).isEmpty) return null;
+  const found = await compareFormats(files, kindOfFiles(files, parts), parts, pace);
+  return found?.isSame ? found : null;
 }
 
 /** Those of `only` that a file, or some whole lines of one, doesn't have. Plain text has no names. */
@@ -191,7 +214,8 @@ function* unappliedNames({ trees, selection, row }: Read, given: Reading): Work<
       ...only.map(({ text }) => ({ why: "all-lines", name: text }) as const),
     ];
   }
-  return yield* idleNames(trees, selection, row.hasLines, given.pieces);
+  const uncompared = yield* selection.uncompared(trees, given.pieces);
+  return yield* idleNames(trees, selection, uncompared, row.hasLines, given.pieces);
 }
 
 /** Whether a name is meant as a path, and not as a form or as a part of lines. */
@@ -203,10 +227,10 @@ function isPath({ text }: Rule, hasLines: boolean): boolean {
 export function* idleNames(
   trees: readonly Tree[],
   selection: Selection,
+  uncompared: readonly Rule[],
   hasLines: boolean,
   pieces: Pieces,
 ): Work<FormatNote[]> {
-  const uncompared = yield* selection.uncompared(trees, pieces);
   if (uncompared.length > 0 && uncompared.length === selection.only.length) {
     throw new NothingCompared(uncompared.map(({ text }) => text));
   }

@@ -1,3 +1,4 @@
+import { Problem } from "../../base/errors.ts";
 import type { BinaryFormat } from "../../formats/binary/binary_format.ts";
 import { type Contents, TEXT_ENCODING } from "../../formats/contents.ts";
 import type { BrokenJson } from "../../formats/json/json_fault.ts";
@@ -46,7 +47,7 @@ export function selectionOf({ fields, only = [], tolerance }: NamedParts): Selec
 /** Whether the user's names are about the lines of two texts. They would mean nothing in a binary format of those, such as PEM. */
 export function isAboutLines(text: FormatDiff | null, { fields, only = [] }: NamedParts): boolean {
   const namesLines = [...fields, ...only].some((name) => /^line(\[|$)/.test(name));
-  return text !== null && (text.ignored.length > 0 || namesLines);
+  return text !== null && (text.isSame || namesLines);
 }
 
 /** Why less was compared, or more, than the files and the options let expect. */
@@ -73,6 +74,11 @@ export type FormatNote =
   | { readonly why: "too-deep" }
   /** Not all inserted and missing lines or elements were searched for. */
   | { readonly why: "given-up" };
+
+/** Whether a note says that a name did nothing, because the files were read as plain text. */
+export function isUnappliedName({ why }: FormatNote): boolean {
+  return why === "no-names" || why === "all-lines";
+}
 
 /** One run of the differ. */
 export interface Pass {
@@ -103,6 +109,17 @@ export interface FormatDiff extends Pass {
   readonly notes: readonly FormatNote[];
   /** What comes before the compared parts; null for whole files. Counts of parts say nothing about their files. */
   readonly start: NonNullable<NamedParts["start"]> | null;
+}
+
+/** A limit ended a comparison before it saw a difference. The bytes differ, but the options may allow that, so there is no verdict. */
+export class CutShort extends Problem {
+  readonly limit: string;
+
+  constructor(limit: string) {
+    const detail = `no verdict: a limit ended the comparison before it found a difference: ${limit}`;
+    super("work-limit-exceeded", [{ detail }]);
+    this.limit = limit;
+  }
 }
 
 /** Neither file has what the user wants to compare. */

@@ -8,6 +8,7 @@ import type { IgnoredField } from "../align/layout_differences.ts";
 import type { Comparison } from "../stream/comparator.ts";
 import { compareRaw } from "./compare_raw.ts";
 import type { ByteSpan, Compared, FilesFindings, Ignoring, TwoFiles } from "./files_findings.ts";
+import { CutShort, isUnappliedName, NothingCompared, selectionOf } from "./format_diff.ts";
 
 /** Compares two files of any program, with a layout if there is one. The time is proportional to their sizes. */
 export async function judgeFiles(
@@ -15,6 +16,24 @@ export async function judgeFiles(
   layout: LayoutFile | null,
   ignoring: Ignoring,
   pace?: Pace,
+): Promise<FilesFindings> {
+  const found = await judgeOnce(files, layout, ignoring, pace);
+  const ignoresParts = layout?.hasIgnored || !selectionOf(ignoring).isEmpty;
+  if (found.comparison.verdict === "match" || ignoring.spans.length === 0 || !ignoresParts)
+    return found;
+  // An ignored part of another size shifts what follows. Then the expected bytes of a range overwrite the wrong place.
+  const whole = await judgeOnce(files, layout, { ...ignoring, spans: [] }, pace).catch((error) => {
+    if (error instanceof NothingCompared || error instanceof CutShort) return found;
+    throw error;
+  });
+  return whole.comparison.verdict === "match" ? whole : found;
+}
+
+async function judgeOnce(
+  files: TwoFiles,
+  layout: LayoutFile | null,
+  ignoring: Ignoring,
+  pace: Pace | undefined,
 ): Promise<FilesFindings> {
   const [expected, actual] = files;
   const given = {
@@ -62,10 +81,7 @@ export async function judgeFiles(
 /** Whether the report would say that the actual file may be no JSON. */
 function isTakenForNoJson({ text }: Compared): boolean {
   if (text === null || text.isSame) return false;
-  return (
-    text.broken?.file === "actual" ||
-    text.notes.some(({ why }) => why === "no-names" || why === "all-lines")
-  );
+  return text.broken?.file === "actual" || text.notes.some(isUnappliedName);
 }
 
 /** Shows the file's real bytes. For the comparison, ignored ones were replaced with the expected ones. */

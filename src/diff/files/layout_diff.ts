@@ -22,8 +22,13 @@ export function* comparingFields(ours: ReadFields, theirs: ReadFields): Work<Lay
   return yield* new LayoutDiff(ours, theirs, []).run(false);
 }
 
+/** The ignored elements without which the lists of two dumps agree, if any do. Here the differ gets the rules, and searches by them. */
+export function* findExcused(expected: ReadFields, actual: ReadFields): Work<LayoutDifference[]> {
+  return (yield* new LayoutDiff(expected, actual, []).run(false, true)).excused;
+}
+
 /**
- * The same with elements paired by their indexes, as if their lists lacked the `excused` ones. It ends soon after the first difference,
+ * Compares with elements paired by their indexes, as if their lists lacked the `excused` ones. It ends soon after the first difference,
  * so it only has all if there is none.
  */
 export function* comparingInOrder(
@@ -59,13 +64,13 @@ class LayoutDiff {
     for (const one of excused) this.excuse(one);
   }
 
-  *run(isInOrder: boolean): Work<LayoutDifferences> {
+  *run(isInOrder: boolean, hasRules = false): Work<LayoutDifferences> {
     const { ours, theirs, found } = this;
     // A server has no memory to search long lists for other explanations.
     const isServed = ours.fields.kinds.layout.most_steps !== undefined;
     // The kinds of the fields already say what the selection leaves out.
     const { selection } = ours.fields.kinds;
-    const work = diff(ours, theirs, selection.withRules([], []), {
+    const work = diff(ours, theirs, hasRules ? selection : selection.withRules([], []), {
       listed: 0,
       each: (one) => this.take(one),
       isByIndex:

@@ -11,7 +11,7 @@ import type { LayoutDifferences } from "../align/layout_differences.ts";
 import { equalStretches } from "./equal_stretches.ts";
 import type { TwoFiles } from "./files_findings.ts";
 import { type FirstDifference, firstWrong } from "./first_wrong_field.ts";
-import { comparingFields, comparingInOrder } from "./layout_diff.ts";
+import { comparingFields, comparingInOrder, findExcused } from "./layout_diff.ts";
 import { needingAllFields } from "./written_otherwise.ts";
 
 interface ReadBoth {
@@ -50,8 +50,10 @@ export function* readingBoth(
       let inOrder = yield* comparingInOrder(ours, theirs);
       let difference = firstWrong(inOrder);
       const paired = difference && (yield* comparingFields(ours, theirs));
-      if (isFit && paired !== null && paired.excused.length > 0) {
-        inOrder = yield* comparingInOrder(ours, theirs, paired.excused);
+      if (isFit && paired !== null && kinds.selection.root.namesElements) {
+        inOrder = yield* comparingInOrder(ours, theirs, yield* findExcused(ours, theirs));
+        // A mismatch is reported by the likeliest pairing, so its first difference must be too.
+        if (firstWrong(inOrder)) inOrder = yield* comparingInOrder(ours, theirs, paired.excused);
         difference = firstWrong(inOrder);
       }
       const differences = (difference && paired) ?? inOrder;

@@ -1,4 +1,5 @@
 import { firstOf } from "../../base/search.ts";
+import type { Scope } from "../../formats/selection.ts";
 import type { Tree } from "../../formats/tree.ts";
 import type { EqualBytes } from "./equal_bytes.ts";
 import type { NodeHashes } from "./node_hashes.ts";
@@ -10,6 +11,8 @@ export interface Elements {
   readonly list: number;
   /** All elements of the list. */
   readonly parts: ArrayLike<number>;
+  /** If `parts` has only some of them, their indexes in the list. */
+  readonly indexes?: ArrayLike<number>;
   readonly from: number;
   readonly size: number;
   /** How many of these are known to be equal, and only stay as a margin. */
@@ -20,6 +23,11 @@ export type TwoLists = readonly [ours: Elements, theirs: Elements];
 
 export function elementAt({ parts, from }: Elements, i: number): number {
   return parts[from + i] as number;
+}
+
+export function scopeAt(list: Elements, i: number, around: Scope): Scope {
+  const index = list.indexes?.[list.from + i] ?? list.from + i;
+  return around.element(list.tree, list.list, index, elementAt(list, i));
 }
 
 /** So many equal records stay on both sides of what differs. They show whether a member is a key. */

@@ -52,6 +52,7 @@ export class Findings {
   /** The number of places with a wrong, missing or added value. */
   wrong = 0;
   isGivenUp = false;
+  isTooDeep = false;
   private total = 0;
   private otherwise = 0;
   private readonly ranked: Difference[][] = Object.values(RANKS).map(() => []);
@@ -75,6 +76,11 @@ export class Findings {
     this.bytes = bytes;
     this.options = options;
     this.listed = options.listed ?? LIMITS.listed_elements;
+  }
+
+  /** Whether all was compared so far, and agrees. */
+  get isSame(): boolean {
+    return this.total === 0 && !this.isTooDeep;
   }
 
   add(finding: Finding): void {
@@ -155,7 +161,7 @@ export class Findings {
   }
 
   result(isRestSame: boolean, rules: readonly Rule[]): Diff {
-    const { total, wrong, otherwise, isGivenUp } = this;
+    const { total, wrong, otherwise, isGivenUp, isTooDeep } = this;
     const differences = this.ranked.flat().slice(0, this.listed);
     const [first, second] = differences;
     // A wrong member of an element may be the reason for another order.
@@ -166,8 +172,18 @@ export class Findings {
     // Given names stay in the user's order.
     const keys = new Set([...rules.flatMap((rule) => [rule, rule.text]), ...this.ignored.keys()]);
     const ignored = [...keys].flatMap((key) => this.ignored.get(key) ?? []);
-    const isSame = total === 0 && isRestSame;
-    return { isSame, differences, total, wrong, otherwise, ignored, ...this.floats, isGivenUp };
+    const isSame = this.isSame && isRestSame;
+    return {
+      isSame,
+      differences,
+      total,
+      wrong,
+      otherwise,
+      ignored,
+      ...this.floats,
+      isGivenUp,
+      ...(isTooDeep && { isTooDeep }),
+    };
   }
 
   /** A node with its text. */

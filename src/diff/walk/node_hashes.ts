@@ -49,7 +49,8 @@ export class Hash implements ValueSink {
     this.low = low;
   }
 
-  number(value: number, type: NumberType): void {
+  number(value: number, type: NumberType, digits = ""): void {
+    for (let i = 0; this.isOfKeys && i < digits.length; i++) this.add(digits.charCodeAt(i));
     this.hasFloat ||= type !== "integer";
     this.add(this.isOfKeys ? value | 0 : 0);
     this.add(this.isOfKeys ? (value / 2 ** 32) | 0 : 0);
@@ -148,7 +149,10 @@ export class NodeHashes {
 
   private isLeftOut(node: number, scope: Scope): boolean {
     const { tree } = this;
-    return reasonToDiffer(tree, node, scope) !== null || tree.about?.(node).isDefault === true;
+    const about = tree.about?.(node);
+    // A float within the tolerance of zero may be absent.
+    if (this.hasTolerance && about?.isImplicit && tree.shape(node) === "value") return true;
+    return reasonToDiffer(tree, node, scope) !== null || about?.isDefault === true;
   }
 
   /** Opens a node and returns true, or leaves its hash. */

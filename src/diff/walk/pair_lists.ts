@@ -4,13 +4,15 @@ import { memberOf, type Scope, WHOLE } from "../../formats/selection.ts";
 import { NONE } from "../../formats/tree.ts";
 import { Numbering } from "../stream/numbering.ts";
 import { isRising, type Pairing, pairItems } from "../stream/pairing.ts";
-import { type Elements, elementAt, type TwoLists } from "./elements.ts";
+import { type Elements, elementAt, scopeAt, type TwoLists } from "./elements.ts";
 import { Hash, type IsCounted, reasonToDiffer } from "./node_hashes.ts";
 
 /** Indexes count from the first of the {@link Elements}. */
 export interface ListPairing extends Pairing {
   /** The member that names the elements; null if their indexes do. */
   readonly key: string | null;
+  /** The partners whose order counts, if not all. */
+  readonly ordered?: Int32Array;
 }
 
 /** The elements of two lists by numbers below `distinct`: those that are alike have the same. */
@@ -28,6 +30,45 @@ export function pairedByIndex([ours, theirs]: TwoLists, key: string | null = nul
   const partners = new Int32Array(ours.size);
   for (let i = 0; i < ours.size; i++) partners[i] = i < theirs.size ? i : -1;
   return { partners, isMoved: false, isGivenUp: false, key };
+}
+
+/**
+ * Whether the first unmatched elements have keys that the other list lacks, so that "[id=7] is missing" is true. The pairing doesn't
+ * know: it hasn't read the equal ends of the lists, or the ignored elements.
+ */
+export function* areKeysAbsent(
+  [expected, actual]: TwoLists,
+  partners: Int32Array,
+  key: string,
+  pieces: Pieces,
+): Work<boolean> {
+  const hash = new Hash();
+  const keyOf = ({ tree }: Elements, element: number) => {
+    const part = memberOf(tree, element, key);
+    if (part === NONE || tree.shape(part) !== "value") return null;
+    hash.ofValue(tree, part, false);
+    return hash.high * 2 ** 20 + (hash.low >>> 12);
+  };
+  function* lacks(other: Elements, list: Elements, isUnmatched: (i: number) => boolean) {
+    const keys = new Set<number | null>();
+    for (let i = 0; i < list.size && keys.size < SAMPLE; i++) {
+      if (!isUnmatched(i)) continue;
+      if (pieces.isFull(4)) yield;
+      keys.add(keyOf(list, elementAt(list, i)));
+    }
+    keys.delete(null);
+    for (let i = 0; keys.size > 0 && i < other.parts.length; i++) {
+      if (pieces.isFull(4)) yield;
+      if (keys.has(keyOf(other, other.parts[i] as number))) return false;
+    }
+    return true;
+  }
+  const isTaken = new Uint8Array(actual.size);
+  for (const j of partners) if (j >= 0) isTaken[j] = 1;
+  return (
+    (yield* lacks(actual, expected, (i) => partners[i] === -1)) &&
+    (yield* lacks(expected, actual, (j) => isTaken[j] === 0))
+  );
 }
 
 /** Finds out which elements of two lists belong together. */
@@ -70,7 +111,7 @@ export class ListPairer {
     for (const name of areRecords && declared === undefined ? this.candidates() : []) {
       const part = memberOf(ours.tree, elementAt(ours, 0), name);
       const isCompared =
-        reasonToDiffer(ours.tree, part, this.scopeOf(ours, 0).member(name)) === null;
+        reasonToDiffer(ours.tree, part, scopeAt(ours, 0, this.scope).member(name)) === null;
       if (isCompared && (yield* this.isKeyInPlace(name))) return pairedByIndex(lists);
       const keys = yield* this.keysOf(name);
       if (keys === null) continue;
@@ -239,11 +280,7 @@ export class ListPairer {
   }
 
   private hash(list: Elements, i: number, isCounted: IsCounted | null): boolean {
-    return list.hashes.begin(elementAt(list, i), this.scopeOf(list, i), isCounted);
-  }
-
-  private scopeOf(list: Elements, i: number): Scope {
-    return this.scope.element(list.tree, list.list, list.from + i, elementAt(list, i));
+    return list.hashes.begin(elementAt(list, i), scopeAt(list, i, this.scope), isCounted);
   }
 
   private rows(): Numbered["numbers"] {

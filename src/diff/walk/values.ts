@@ -14,6 +14,7 @@ class Meaning implements ValueSink {
   count = 0;
   readonly numbers: number[] = [];
   readonly types: NumberType[] = [];
+  readonly digits: (string | undefined)[] = [];
   private units = new Uint8Array(256);
   private size = 0;
 
@@ -44,8 +45,9 @@ class Meaning implements ValueSink {
     }
   }
 
-  number(value: number, type: NumberType): void {
+  number(value: number, type: NumberType, digits?: string): void {
     this.add(A_NUMBER);
+    this.digits[this.count] = digits;
     this.numbers[this.count] = value;
     this.types[this.count++] = type;
   }
@@ -86,6 +88,13 @@ export class Values {
     return true;
   }
 
+  /** How far a float is from zero. */
+  distanceFromZero(tree: Tree, node: number): Distance {
+    const { one } = this;
+    one.read(tree, node, true);
+    return distanceOf(one.numbers[0] as number, 0, one.types[0] as NumberType);
+  }
+
   /** How far apart the floats are that differ in two values; null if anything else differs, or if they have no floats. */
   distances(node: number, otherNode: number): Distance[] | null {
     const { one, other } = this;
@@ -99,6 +108,7 @@ export class Values {
       const [value, otherValue] = [one.numbers[i] as number, other.numbers[i] as number];
       const type = (one.types[i] === "integer" ? other.types[i] : one.types[i]) as NumberType;
       hasFloat ||= type !== "integer";
+      if (type === "integer" && one.digits[i] !== other.digits[i]) return null;
       if (value === otherValue || Object.is(value, otherValue)) continue;
       if (type === "integer") return null;
       distances.push(distanceOf(value, otherValue, type));

@@ -143,6 +143,8 @@ export class BinaryTree implements Tree {
       into.addBytes(value, 0, value.length);
     } else if (typeof value === "number" && into.wantsNumbers) {
       into.number(value, float ?? "integer");
+    } else if (typeof value === "bigint" && into.wantsNumbers && Number.isFinite(Number(value))) {
+      into.number(Number(value), "integer", String(value));
     } else {
       if (typeof value === "string") into.add(A_WORD);
       const text = exactText(value);
@@ -270,6 +272,8 @@ function exactText(value: number | bigint | string): string {
 }
 
 function numberText(value: number | bigint | string): string {
+  // Below 1e21, JavaScript fills a float up with zeros, so that it looks like another integer.
+  if (typeof value === "number" && Math.abs(value) > 2 ** 53) return value.toFixed();
   return Object.is(value, -0) ? "-0" : String(value);
 }
 

@@ -17,7 +17,10 @@ export function inflaterFor(pace: Pace | undefined): Inflate {
   const spend = async (bytes: number) => {
     left -= bytes;
     if (left < 0)
-      throw new TooLarge(0, `unpacking has reached its limit of ${mib(inAll)} for one comparison`);
+      throw new TooLarge(
+        0,
+        `unpacking has reached its limit of ${mib(inAll)} for one comparison, where each packed file adds ${BYTES_OF_A_START / 1024} KiB`,
+      );
     if (pace?.pieces.isFull(bytes >>> 3)) await pace.pause();
   };
   return async (bytes, method) => {

@@ -31,6 +31,8 @@ export interface NodeType {
   readonly hasEntries?: true;
   /** It has the value that a reader assumes if it is absent, so writing it is a matter of spelling. */
   readonly isDefault?: true;
+  /** It wouldn't be written if it were zero, or an empty list. */
+  readonly isImplicit?: true;
   /** Some of its parts lie outside its span, so equal bytes in the span prove nothing. */
   readonly isScattered?: true;
   /** It only says something about a content, such as its time or mode. Its difference is told after those of contents. */

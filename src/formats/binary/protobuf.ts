@@ -17,8 +17,8 @@ export function protobufBy(declared?: Message): BinaryFormat<Known> {
       const schema = declared ? { message: declared, evidence: 0 } : guessSchema(files, mostNodes);
       return { ...schema, mostNodes };
     },
-    read({ bytes }, out, { message, evidence, mostNodes }) {
-      const reader = new Reader(new Wire(bytes), out, mostNodes);
+    read({ bytes }, out, { message, evidence, mostNodes, isPartial = false }) {
+      const reader = new Reader(new Wire(bytes), out, mostNodes, isPartial);
       out.evidence += evidence;
       out.open(KINDS.message.type, 0);
       const fault = reader.readFields(message, { from: 0, until: bytes.length }, false);
@@ -30,7 +30,7 @@ export function protobufBy(declared?: Message): BinaryFormat<Known> {
 
 export const PROTOBUF = protobufBy();
 
-const UNPACKED: NodeType = { shape: "list", style: "an unpacked list" };
+const UNPACKED: NodeType = { shape: "list", style: "an unpacked list", isImplicit: true };
 
 /** "element" is one of a list. "explicit" stands beside other records of its field, so even a zero has an effect. */
 type Role = "member" | "element" | "explicit";
@@ -39,8 +39,10 @@ class Reader {
   private readonly wire: Wire;
   private readonly out: NodeTable;
   private readonly mostNodes: number;
+  private readonly isSchemaPartial: boolean;
 
-  constructor(wire: Wire, out: NodeTable, mostNodes: number) {
+  constructor(wire: Wire, out: NodeTable, mostNodes: number, isSchemaPartial: boolean) {
+    this.isSchemaPartial = isSchemaPartial;
     this.wire = wire;
     this.out = out;
     this.mostNodes = mostNodes;
@@ -55,6 +57,9 @@ class Reader {
     const { members, fault } = membersOf(this.wire, message, payload, this.mostNodes);
     for (const member of members) {
       const { field, fate, starts } = member;
+      if (this.isSchemaPartial && !field.isGuessed) {
+        throw new TooLarge(starts[0] as number, `it has more than ${this.mostNodes} values`);
+      }
       this.out.member(fate === "overwritten" ? `overwritten-${field.name}` : field.name);
       if (field.isRepeated) this.readList(message, member);
       else {
@@ -127,8 +132,15 @@ class Reader {
     const isEmpty = number === undefined ? from === until : Object.is(number, 0);
     const type = this.typeOf(field, record, isEmpty && role === "member", number);
     const value = field.words?.get(number as number) ?? number ?? wire.bytes.subarray(from, until);
+    // Only a schema tells that an absent float is zero.
+    const isImplicit = type.float && role === "member" && !field.isGuessed && field.isImplicit;
     // Without its tag, a number has the same bytes in a packed list and in an unpacked one.
-    out.value(type, role === "element" && number !== undefined ? from : start, end, value);
+    out.value(
+      isImplicit ? { ...type, isImplicit } : type,
+      role === "element" && number !== undefined ? from : start,
+      end,
+      value,
+    );
     // A row of equal bytes is a list too.
     if (role === "element" && !type.isText && end - from > 1) out.evidence--;
   }

@@ -1,4 +1,5 @@
 import { firstDifference } from "../../base/bytes.ts";
+import { LIMITS } from "../../base/limits.ts";
 import { enlarged, releaseLarge } from "../../base/memory.ts";
 import { firstOf } from "../../base/search.ts";
 import { hasUtf8Mark } from "../../base/text/given_text.ts";
@@ -18,7 +19,7 @@ import {
 /** Values are nested at most this deep. */
 const MOST_LEVELS = 10_000;
 /** What lies deeper is one value. */
-const TREE_LEVELS = 200;
+const TREE_LEVELS = LIMITS.nested_values;
 /** An object or array is kept if finding its parts again would take so many bytes. */
 export const KEPT_BYTES = 2048;
 /** In these top levels, every long one is kept, so that another file can go on from there. */

@@ -207,7 +207,7 @@ export class JsonTree implements Tree {
     return this.scan.others.size > 0 && this.scan.others.has(node);
   }
 
-  private isDeep(node: number): boolean {
+  isDeep(node: number): boolean {
     return this.scan.deep.size > 0 && this.scan.deep.has(node);
   }
 

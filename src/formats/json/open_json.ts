@@ -1,14 +1,20 @@
 import type { Format } from "../format.ts";
-import { memberOf, type Rule, type Selection, VALUE_SPELLING } from "../selection.ts";
+import { inLines, type Step } from "../path.ts";
+import { hasKey, memberOf, type Rule, type Selection, VALUE_SPELLING } from "../selection.ts";
 import { NONE } from "../tree.ts";
 import { type BrokenJson, jsonFault } from "./json_fault.ts";
 import { JsonScan } from "./json_scan.ts";
 import { JsonTree, LINE } from "./json_tree.ts";
 
+const QUOTE = 0x22;
+
 /** JSON, or JSON lines if either file has several texts. */
 export const JSON_FORMAT: Format = {
-  *open([one, other], { selection, masks, linesBefore = 0, isNamed, pieces }) {
-    const takesScalar = isNamed === true || selection.ignoresForm(VALUE_SPELLING);
+  *open([one, other], { selection, masks, linesBefore = 0, isNamed, fileNames = [], pieces }) {
+    // A lone 1.10 may be a version, so it takes a file name or quotes to make JSON of a scalar.
+    const isEvident =
+      fileNames.some((name) => /\.(json|jsonl|ndjson)$/i.test(name)) || one[0] === QUOTE;
+    const takesScalar = isNamed === true || (isEvident && selection.ignoresForm(VALUE_SPELLING));
     const ours = yield* JsonScan.of(one, takesScalar, pieces);
     const theirs = one === other ? ours : yield* JsonScan.of(other, takesScalar, pieces, ours);
     const scans = [ours, theirs];
@@ -22,29 +28,45 @@ export const JSON_FORMAT: Format = {
     // Timestamps are parts of text, so a log with some lines of JSON stays a log.
     const isLog = hasText && masks.length > 0 && !isNamed;
     if (isLog || scans.some(({ texts }) => texts.length === 0)) {
-      return { trees: null, selection, broken, isTooDeep };
+      return { trees: null, selection, broken, isTooDeep, isLog };
     }
     const isLines = scans.some(({ texts }) => texts.length > 1);
     const treeOf = (scan: JsonScan) => new JsonTree(scan, isLines, linesBefore);
     const trees = [treeOf(ours), treeOf(theirs)] as const;
-    const isAsked = [...selection.ignored, ...selection.only].some(isInFirstLine);
-    const isOneStep = isAsked && !isLines && !trees.some(hasLines);
-    return { trees, selection: isOneStep ? inOneStep(selection) : selection, broken, hasText };
+    if (isLines) return { trees, selection, broken, hasText, shownPath: inLines };
+    const isAsked = [...selection.ignored, ...selection.only].some((rule) => lineOf(rule));
+    const isOneStep = isAsked && !trees.some(hasLines);
+    return {
+      trees,
+      selection: isOneStep ? inOneStep(selection, trees) : selection,
+      broken,
+      hasText,
+    };
   },
 };
 
-function inOneStep(selection: Selection): Selection {
+/** A trace of one step looks like a plain file. There, `line[].x` means its `x`. */
+function inOneStep(selection: Selection, trees: readonly JsonTree[]): Selection {
+  const fitsIn = (rule: Rule) => trees.filter((tree) => namesOnlyLine(rule, tree)).length;
   const inFile = (rule: Rule) =>
-    isInFirstLine(rule) ? { ...rule, path: rule.path?.slice(2) ?? null } : rule;
-  return selection.mapRules(inFile);
+    fitsIn(rule) === trees.length ? { ...rule, path: rule.path?.slice(2) ?? null } : rule;
+  // If only one file has the chosen line, the whole lines show why.
+  const chosen = (rule: Rule) => (fitsIn(rule) === 1 ? { ...rule, path: [] } : inFile(rule));
+  return selection.withRules(selection.ignored.map(inFile), selection.only.map(chosen));
 }
 
-/** A trace of one step looks like a plain file. There, `line[].x` means its `x`. */
-function isInFirstLine({ path }: Rule): boolean {
-  const [list, line, inner] = path ?? [];
-  if (list === undefined || line === undefined || inner === undefined) return false;
-  const isFirst = "any" in line || ("index" in line && line.index === 1);
-  return "name" in list && list.name === LINE && isFirst;
+/** The step after `line`. */
+function lineOf({ path }: Rule): Step | undefined {
+  const [list, line] = path ?? [];
+  return list !== undefined && "name" in list && list.name === LINE ? line : undefined;
+}
+
+function namesOnlyLine(rule: Rule, tree: JsonTree): boolean {
+  const step = lineOf(rule);
+  if (step === undefined || "name" in step) return false;
+  if ("key" in step) return hasKey(tree, tree.root, step);
+  // `line[1]` alone may mean the first line of an indented file.
+  return rule.path?.length !== 2 && ("any" in step || step.index === 1);
 }
 
 function hasLines(tree: JsonTree): boolean {

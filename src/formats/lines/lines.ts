@@ -2,6 +2,7 @@ import { firstOf } from "../../base/search.ts";
 import { countLines } from "../../base/text/given_text.ts";
 import type { Work } from "../../base/work.ts";
 import type { Format, Reading } from "../format.ts";
+import { inLines } from "../path.ts";
 import type { About, Piece, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
 import { LINE_ENDS, LINE_FEED, TextValues, textEnd } from "./text_value.ts";
 
@@ -20,7 +21,7 @@ export const LINES: Format = {
       /^line\[\d+\]$/.test(rule.text) ? rule : { ...rule, path: null },
     );
     const trees = [yield* treeOf(one, reading), yield* treeOf(other, reading)] as const;
-    return { trees, selection: selection.withRules(rules, []) };
+    return { trees, selection: selection.withRules(rules, []), shownPath: inLines };
   },
 };
 

@@ -20,23 +20,32 @@ export function binaryDocument(found: BinaryDiff): Partial<Files> {
     ...(faults.length > 0 && { faults: faults.map(faultDocument) }),
   };
   if (isSame) return { ...read, finding: "everything that is compared agrees" };
-  return { ...read, ...diffDocument(diff, 0, binaryInWords(found), faults.length) };
+  return { ...read, ...diffDocument(diff, 0, binaryInWords(found), damageIn(found).length) };
 }
 
-/** A sentence for each fault and each difference. */
+/** The faults of the files themselves. A limit is no finding, so it only gets a note. */
+function damageIn({ faults }: BinaryDiff): FileFault[] {
+  return faults.filter(({ isLimit }) => !isLimit);
+}
+
+/** A sentence for each damaged file and each difference. */
 export function binaryInWords(found: BinaryDiff): string[] {
   const { diff, faults, sameContent, hasSameEntries, format } = found;
+  const damage = damageIn(found);
   // The verdict's line has the offset of the first sentence, and the bytes of a packed file have no place in the outer one.
   const inWords = (one: Difference) => {
     const isPlaced =
-      (one === diff.differences[0] && faults.length === 0) ||
+      (one === diff.differences[0] && damage.length === 0) ||
       one.innerOffsets ||
       one.path.length === 0;
     return (isPlaced ? "" : `byte ${one.offsets[1]}: `) + differenceInWords(one);
   };
   const each = diff.differences.map(inWords);
+  if (faults.length > 0 && damage.length + each.length === 0) {
+    return ["the bytes differ; a limit ended the comparison of their values"];
+  }
   // After a fault, nobody knows whether the values are the same.
-  if (faults.length > 0) return [...faults.map(faultInWords), ...each];
+  if (faults.length > 0) return [...damage.map(faultInWords), ...each];
   const [first, ...rest] = each;
   if (first === undefined) return [`the bytes differ, but no value of ${format} does`];
   if (hasSameEntries) return [`the contents are the same; ${first}`, ...rest];
@@ -57,5 +66,6 @@ function faultInWords({ file, format, offset, path, message, isLimit }: FileFaul
 
 export function binaryNotes({ diff, faults, notes }: BinaryDiff): string[] {
   const forms = faults.length > 0 ? [] : formNotes(diff);
-  return [...forms, ...floatNotes(diff), ...notes.map(noteInWords)];
+  const limits = faults.filter(({ isLimit }) => isLimit).map(faultInWords);
+  return [...limits, ...forms, ...floatNotes(diff), ...notes.map(noteInWords)];
 }

@@ -3,7 +3,7 @@ import type { Diff, Difference, FloatSummary } from "../../diff/difference.ts";
 import { isMaskName } from "../../formats/lines/line_mask.ts";
 import { LINE_ENDS } from "../../formats/lines/text_value.ts";
 import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
-import { kindOf, type Path, pathText, type Step } from "../../formats/path.ts";
+import { ALL_LINES, kindOf, type Path, pathText, type Step } from "../../formats/path.ts";
 import { MEMBER_ORDER, VALUE_SPELLING } from "../../formats/selection.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
 import { shorten } from "../words/visible.ts";
@@ -130,7 +130,7 @@ export function placeInWords(path: Path): string {
 
 /** Whether a path is that of all lines of a file. */
 export function isAllLines(path: Path): boolean {
-  return pathText(path) === "line";
+  return path.length === 1 && path[0] === ALL_LINES;
 }
 
 export function spelled({ piece }: Difference): string {

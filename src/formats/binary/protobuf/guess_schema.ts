@@ -7,6 +7,8 @@ export interface Guess {
   readonly message: Message;
   /** Bits against chance, from the numbers of the fields and from lengths that fit. */
   readonly evidence: number;
+  /** Whether the files have too many records, so that the schema lacks some fields. */
+  readonly isPartial?: boolean;
 }
 
 /** Guesses one schema for all files, so that a field has the same path and type in each. */
@@ -15,7 +17,7 @@ export function guessSchema(files: readonly Uint8Array[], mostNodes: number): Gu
   for (const [file, { length }] of files.entries()) whole.add(file, 0, length);
   const guesser = new Guesser(files.length * mostNodes);
   const message = guesser.message(whole, 0);
-  return { message, evidence: guesser.evidence };
+  return { message, evidence: guesser.evidence, isPartial: guesser.recordsLeft < 0 };
 }
 
 type Test = (wire: Wire, from: number, until: number) => boolean;
@@ -87,7 +89,7 @@ const BITS = {
 class Guesser {
   /** The last record ends with the file. */
   evidence = 3;
-  private recordsLeft: number;
+  recordsLeft: number;
 
   constructor(mostRecords: number) {
     this.recordsLeft = mostRecords;
@@ -152,7 +154,7 @@ class Guesser {
         });
       });
     } catch (error) {
-      // The reader will reach the same limit, and name it.
+      // The reader names the limit when it meets a field that the schema lacks.
       if (error !== ENOUGH) throw error;
     }
     return fields;

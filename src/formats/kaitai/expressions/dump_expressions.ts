@@ -20,6 +20,9 @@ export class DumpFault extends Error {
   }
 }
 
+/** The dump may be valid, but reading it exceeds a limit. */
+export class LimitFault extends DumpFault {}
+
 interface FaultPlace {
   readonly holder: ReadStruct;
   readonly field: LayoutField;

@@ -3,7 +3,7 @@ import { releaseLarge } from "../../../base/memory.ts";
 import type { Work } from "../../../base/work.ts";
 import { unnamedPath } from "../../dump/unnamed_bytes.ts";
 import { decodeValue } from "../../dump/value.ts";
-import { DumpFault } from "../expressions/dump_expressions.ts";
+import { DumpFault, LimitFault } from "../expressions/dump_expressions.ts";
 import type { LayoutValue, ReadStruct } from "../expressions/layout_value.ts";
 import {
   type FieldKind,
@@ -58,6 +58,8 @@ export class ReadFields {
   private end = 0;
   /** Why it can't be read any further; null if it was read to its end. */
   fault: string | null = null;
+  /** Whether the fault is a limit. */
+  isCutShort = false;
   breaches: readonly LayoutBreach[] = [];
   wrongConstant: LayoutBreach | null = null;
   /** How many bytes come after the last field. */
@@ -116,6 +118,7 @@ export class ReadFields {
     } catch (error) {
       if (!(error instanceof DumpFault)) throw error;
       fields.fault = error.message;
+      fields.isCutShort = error instanceof LimitFault;
       fields.addUnread(error.place);
     }
     fields.breaches = walk.breaches;

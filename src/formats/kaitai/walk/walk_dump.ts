@@ -2,6 +2,7 @@ import {
   DumpExpressions,
   DumpFault,
   faultAt,
+  LimitFault,
   UnreadInstance,
 } from "../expressions/dump_expressions.ts";
 import { type LayoutValue, pathIn, type ReadStruct } from "../expressions/layout_value.ts";
@@ -334,7 +335,7 @@ export class DumpWalk {
   private refuse(): never {
     const { found, effort, layout } = this;
     const last = found.field === null ? "" : `; it stopped at ${found.path()}, byte ${found.start}`;
-    throw new DumpFault(
+    throw new LimitFault(
       effort.isCapped
         ? `the dump takes more than ${layout.most_steps} steps to read${last}. Only that many are made here (served_layout_steps)`
         : `the layout asks for far more than the dump has bytes${last} (layout_steps). Is a count read from the wrong place?`,

@@ -1,0 +1,141 @@
+import { FORMS } from "../../src/diff/files/format_diff.ts";
+import { compare } from "../../src/front_door/compare.ts";
+import type { CompareOptions } from "../../src/front_door/compare_options.ts";
+import { OptionError } from "../../src/front_door/option_error.ts";
+import { Draws } from "../../src/labs/kernel/draws.ts";
+import { REGISTRY } from "../../src/labs/registry.ts";
+import type { Report } from "../../src/report/schema.ts";
+import { LAW_FORMATS, type LawFormat, PACKERS } from "./formats.ts";
+import {
+  type Column,
+  drawRule,
+  drawTables,
+  hasChosen,
+  type ModelOptions,
+  type ModelRule,
+  mayMatch,
+  mustMatch,
+  TOLERANCE,
+  type TwoTables,
+} from "./model.ts";
+
+export type Outcome = "match" | "mismatch" | "refused";
+
+/** Values of `--ignore` that are no paths. A layout refuses them. */
+const ALL_FORMS = [...FORMS, "timestamps", "pid="];
+
+/** Checks every law on the pair of files with this number. Each violation names its law, and has the options and the tables. */
+export async function checkLaws(
+  formatName: string,
+  seed: number,
+  pair: number,
+): Promise<{ outcome: Outcome; violations: string[] }> {
+  const format = LAW_FORMATS[formatName] as LawFormat;
+  const { fileName, form = "", keepsRows = false } = format;
+  const draws = new Draws({ hi: seed, lo: pair });
+  const model = drawOptions(draws, format);
+  const tables = drawTables(draws, model);
+  const expected = format.write(tables[0], false);
+  const actual = format.write(tables[1], model.forms.includes(form));
+  const options = optionsOf(model, format);
+  const { outcome, report } = await run(expected, actual, fileName, options);
+  const violations: string[] = [];
+  const law = (name: string, holds: boolean) => {
+    if (holds) return;
+    const { ignore, only, tolerance } = options;
+    const rows = tables.map((table) => table.map(Object.values).join(" "));
+    const input = JSON.stringify({ ignore, only, tolerance, rows });
+    violations.push(`${name}: ${formatName}, pair ${pair}, ${outcome}, ${input}`);
+  };
+
+  if (outcome === "match") law("no other change matches", mayMatch(tables, model));
+  else if (outcome === "refused") law("options work", !hasChosen(tables, model));
+  // If `--only` chooses nothing in a log, all its lines are compared.
+  else if (hasChosen(tables, model))
+    law("ignored parts don't count", !mustMatch(tables, model, keepsRows));
+  law("the report is true", report === null || isTrue(report, tables));
+  law("swapping", (await run(actual, expected, fileName, options)).outcome === outcome);
+  law(
+    "identical files",
+    (await run(actual, actual, fileName, { ...options, only: [] })).outcome === "match",
+  );
+
+  if (outcome === "match") {
+    const from = draws.below(expected.length);
+    const path = format.path(drawRuleFor(draws, format)) as string;
+    const more = draws.pick([path, path, draws.pick(ALL_FORMS), `${from}..${from + 3}`]);
+    const ignore = [...options.ignore, more];
+    const again = await run(expected, actual, fileName, { ...options, ignore });
+    law(`ignoring more (${more})`, again.outcome !== "mismatch");
+  }
+
+  const [packing, { pack, isArchive }] = draws.pick(Object.entries(PACKERS));
+  // A layout describes the file as it is given. So does a schema, unless that file is gzip.
+  if (options.layout === undefined && (options.proto === undefined || packing === "gzip")) {
+    const files = [await pack(expected, fileName), await pack(actual, fileName)] as const;
+    const inside = optionsOf(model, format, isArchive ? "content" : "");
+    const packed = await run(...files, `${fileName}.${packing}`, inside);
+    law(`packing (${packing})`, packed.outcome === outcome);
+  }
+  return { outcome, violations };
+}
+
+function drawRuleFor(draws: Draws, format: LawFormat): ModelRule {
+  for (;;) {
+    const rule = drawRule(draws);
+    if (format.path(rule) !== null) return rule;
+  }
+}
+
+function drawOptions(draws: Draws, format: LawFormat): ModelOptions {
+  const rules = (length: number) => Array.from({ length }, () => drawRuleFor(draws, format));
+  const forms = format.options?.layout ? [] : [format.form ?? [], draws.pick(ALL_FORMS)].flat();
+  return {
+    ignore: rules(draws.below(4)),
+    only: rules(!format.lacksOnly && draws.below(4) === 0 ? 1 : 0),
+    forms: forms.filter(() => draws.below(3) === 0),
+    hasTolerance: !format.lacksFloats && draws.below(3) === 0,
+  };
+}
+
+function optionsOf(model: ModelOptions, format: LawFormat, above = "") {
+  const pathOf = (rule: ModelRule) => {
+    const path = format.path(rule) as string;
+    if (above === "" || path.endsWith("=")) return path;
+    return path.startsWith("[") ? above + path : `${above}.${path}`;
+  };
+  return {
+    ...format.options,
+    ignore: [...model.ignore.map(pathOf), ...model.forms],
+    only: model.only.map(pathOf),
+    tolerance: model.hasTolerance ? [`abs=${TOLERANCE}`] : [],
+  };
+}
+
+async function run(
+  expected: Uint8Array,
+  actual: Uint8Array,
+  name: string,
+  options: CompareOptions,
+): Promise<{ outcome: Outcome; report: Report | null }> {
+  const fileOf = (bytes: Uint8Array) => ({ name, bytes: new Uint8Array(bytes) });
+  try {
+    const report = await compare(fileOf(expected), fileOf(actual), options, { registry: REGISTRY });
+    return { outcome: report.verdict === "match" ? "match" : "mismatch", report };
+  } catch (error) {
+    if (!(error instanceof OptionError)) throw error;
+    return { outcome: "refused", report: null };
+  }
+}
+
+/** Whether changed values differ, and a row that is missing or added by its key is absent from the other table. */
+function isTrue({ files }: Report, tables: TwoTables): boolean {
+  return (files?.differences ?? []).every(({ what, path, expected, actual }) => {
+    if (what === "changed") return expected !== actual;
+    const [, column, value] = /\[([a-z]+)=([\d.]+)\]$/.exec(path) ?? [];
+    if (column === undefined || (what !== "missing" && what !== "added")) return true;
+    return !tables[what === "missing" ? 1 : 0].some(
+      (row) => row[column as Column] === Number(value),
+    );
+  });
+}

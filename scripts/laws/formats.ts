@@ -1,0 +1,184 @@
+import { deflateSync, gzipSync } from "node:zlib";
+import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
+import { encode as msgpack } from "@msgpack/msgpack";
+import * as asn1 from "asn1js";
+import { encode as cbor } from "cbor2";
+import { zipSync } from "fflate";
+import { packTar } from "modern-tar";
+import type { CompareOptions } from "../../src/front_door/compare_options.ts";
+import { COLUMNS, type Column, type ModelRule, type Row } from "./model.ts";
+
+/** Writes the model's tables and rules in each format. */
+
+export interface LawFormat {
+  readonly fileName: string;
+  readonly options?: CompareOptions;
+  /** An ignored row must be in both files. */
+  readonly keepsRows?: true;
+  readonly lacksFloats?: true;
+  readonly lacksOnly?: true;
+  /** The value of `--ignore` that covers the second way to write a table. */
+  readonly form?: string;
+  write(rows: readonly Row[], isOtherForm: boolean): Uint8Array;
+  /** null if the format has no name for it. */
+  path(rule: ModelRule): string | null;
+}
+
+function pathIn(list: string, firstIndex = 0, nameOf = (column: Column): string => column) {
+  return ({ index, key, column }: ModelRule) => {
+    const row = key ? `${nameOf(key[0])}=${key[1]}` : index === undefined ? "" : index + firstIndex;
+    return `${list}[${row}]${column ? `.${nameOf(column)}` : ""}`;
+  };
+}
+
+const lines = (texts: string[], end = "\n") => Buffer.from(texts.join(end) + end);
+const reversed = (row: Row) => Object.fromEntries(Object.entries(row).reverse());
+const jsonLines = (rows: readonly Row[]) => rows.map((row) => JSON.stringify(row));
+
+/** A declared zero is left out, as proto3 does. Without a schema, a zero wouldn't look like a float. */
+function protobuf(rows: readonly Row[], isDeclared: boolean): Uint8Array {
+  const out = new BinaryWriter();
+  for (const { id, level, hp, x } of rows) {
+    out.tag(1, WireType.LengthDelimited).fork();
+    for (const [i, value] of [id, level, hp].entries())
+      out.tag(i + 1, WireType.Varint).int32(value);
+    if (x !== 0 || !isDeclared) out.tag(4, WireType.Bit64).double(isDeclared ? x : x + 1);
+    out.join();
+  }
+  return out.finish();
+}
+
+function der(rows: readonly Row[]): Uint8Array {
+  const cells = (row: Row) =>
+    COLUMNS.map((name) => new asn1.Utf8String({ value: name + row[name] }));
+  const value = rows.map((row) => new asn1.Sequence({ value: cells(row) }));
+  return new Uint8Array(new asn1.Sequence({ value }).toBER());
+}
+
+function derPath({ index, key, column }: ModelRule): string | null {
+  return key ? null : `[${index ?? ""}]${column ? `[${COLUMNS.indexOf(column)}]` : ""}`;
+}
+
+function struct({ id, level, hp, x }: Row): Uint8Array {
+  const bytes = Buffer.from([id, level, hp, 0, 0, 0, 0]);
+  bytes.writeFloatLE(x, 3);
+  return bytes;
+}
+
+const PROTO = `syntax = "proto3";
+message Table { repeated Row rows = 1; }
+message Row { int32 id = 1; int32 level = 2; int32 hp = 3; double x = 4; }`;
+
+const LAYOUT = `meta: {id: table, endian: le}
+seq: [{id: rows, type: row, repeat: eos}]
+types:
+  row:
+    seq: [{id: id, type: u1}, {id: level, type: u1}, {id: hp, type: u1}, {id: x, type: f4}]`;
+
+export const LAW_FORMATS: Readonly<Record<string, LawFormat>> = {
+  json: {
+    fileName: "table.json",
+    form: "value spelling",
+    write: (rows, isIndented) => Buffer.from(JSON.stringify({ rows }, null, isIndented ? 1 : 0)),
+    path: pathIn("rows"),
+  },
+  "json lines": {
+    fileName: "table.jsonl",
+    write: (rows) => lines(jsonLines(rows)),
+    path: pathIn("line", 1),
+  },
+  "json lines after a banner": {
+    fileName: "table.log",
+    write: (rows) => lines(["started at 10:00:00", ...jsonLines(rows)]),
+    path: pathIn("line", 2),
+  },
+  csv: {
+    fileName: "table.csv",
+    keepsRows: true,
+    form: "line ends",
+    write: (rows, isWindows) =>
+      lines([COLUMNS, ...rows.map(Object.values)].map(String), isWindows ? "\r\n" : "\n"),
+    path: pathIn("line", 2),
+  },
+  text: {
+    fileName: "table.txt",
+    keepsRows: true,
+    lacksOnly: true,
+    form: "timestamps",
+    write(rows, isLater) {
+      const words = (row: Row) => COLUMNS.map((name) => `${name}=${row[name]}`).join(" ");
+      return lines(rows.map((row) => `${isLater ? "11:22:33" : "10:00:00"} ${words(row)}`));
+    },
+    path({ index, key, column }) {
+      if (key || (column && index !== undefined)) return null;
+      return index === undefined ? `${column}=` : `line[${index + 1}]`;
+    },
+  },
+  cbor: {
+    fileName: "table.cbor",
+    form: "member order",
+    write: (rows, isReversed) => cbor({ rows: isReversed ? rows.map(reversed) : rows }),
+    path: pathIn("rows"),
+  },
+  msgpack: {
+    fileName: "table.msgpack",
+    form: "value spelling",
+    write: (rows, forceIntegerToFloat) => msgpack(rows, { forceIntegerToFloat }),
+    path: pathIn(""),
+  },
+  protobuf: {
+    fileName: "table.pb",
+    options: { proto: [{ name: "table.proto", text: PROTO }], message: "Table" },
+    write: (rows) => protobuf(rows, true),
+    path: pathIn("rows"),
+  },
+  "protobuf without a schema": {
+    fileName: "table.pb",
+    lacksFloats: true,
+    write: (rows) => protobuf(rows, false),
+    path: pathIn("1", 0, (column) => String(COLUMNS.indexOf(column) + 1)),
+  },
+  der: { fileName: "table.der", lacksFloats: true, write: der, path: derPath },
+  pem: {
+    fileName: "table.pem",
+    lacksFloats: true,
+    form: "value spelling",
+    write(rows, isWindows) {
+      const body =
+        Buffer.from(der(rows))
+          .toString("base64")
+          .match(/.{1,64}/g) ?? [];
+      return lines(
+        ["-----BEGIN DATA-----", ...body, "-----END DATA-----"],
+        isWindows ? "\r\n" : "\n",
+      );
+    },
+    path: derPath,
+  },
+  layout: {
+    fileName: "table.bin",
+    options: { layout: [{ name: "table.ksy", text: LAYOUT }] },
+    write: (rows) => Buffer.concat(rows.map(struct)),
+    path: pathIn("rows"),
+  },
+};
+
+export interface Packer {
+  /** Paths lead into an archive's entries through `content`. */
+  readonly isArchive?: true;
+  pack(bytes: Uint8Array, name: string): Uint8Array | Promise<Uint8Array>;
+}
+
+const mtime = new Date(2020, 1, 2);
+/** No option can be used on this entry, and none needs to: it is the same in both archives. */
+const IMAGE = Uint8Array.of(0xff, 0xd8, 0, 1);
+
+export const PACKERS: Readonly<Record<string, Packer>> = {
+  gzip: { pack: (bytes) => gzipSync(bytes) },
+  zlib: { pack: (bytes) => deflateSync(bytes) },
+  zip: { isArchive: true, pack: (bytes, name) => zipSync({ [name]: bytes, IMAGE }, { mtime }) },
+  tar: {
+    isArchive: true,
+    pack: (body, name) => packTar([{ header: { name, size: body.length, mtime }, body }]),
+  },
+};
