@@ -272,9 +272,10 @@ function exactText(value: number | bigint | string): string {
 }
 
 function numberText(value: number | bigint | string): string {
-  // Below 1e21, JavaScript fills a float up with zeros, so that it looks like another integer.
-  if (typeof value === "number" && Math.abs(value) > 2 ** 53) return value.toFixed();
-  return Object.is(value, -0) ? "-0" : String(value);
+  const text = Object.is(value, -0) ? "-0" : String(value);
+  // JavaScript fills a large float up with zeros, so that it looks like another integer.
+  const isPadded = Number.isInteger(value) && !Number.isSafeInteger(value) && !text.includes("e");
+  return isPadded ? String(BigInt(value)) : text;
 }
 
 /** Bytes from `from` on, as `0x12ab`; `…` stands for what is cut off. */
