@@ -157,6 +157,7 @@ export class Comparer {
       const files = { names, dumps, layout, ignoring: this.ignoring(options, hasFormat), command };
       const found = await compareBytes(files, pace).catch(refuseNothing);
       await this.only.take(found.report, [a], pace, found.findings.binary?.notes);
+      // A format that the user has named is no sign of a misfit.
       const outgrown =
         context.arePeers &&
         layout === null &&

@@ -1,7 +1,10 @@
 import { Problem } from "../base/errors.ts";
 import { LIMITS } from "../base/limits.ts";
+import { sha256Hex } from "../base/sha256.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import { readDump } from "../formats/kaitai/read_dump.ts";
+import { listedScenarios } from "../labs/define.ts";
+import type { Cross } from "../report/exam/exam.ts";
 import type { Report } from "../report/schema.ts";
 import type { Comparer, NamedFile } from "./compare.ts";
 import type { PairDifference } from "./group_outputs.ts";
@@ -22,6 +25,23 @@ export async function comparePeers(
 
 export function differenceIn(compared: ComparedPeers): PairDifference | null {
   return compared.report.verdict === "match" ? null : compared;
+}
+
+/** The files that are a built-in lab's dump of a listed scenario. Nothing if there are none, or they are of several scenarios. */
+export async function baselineOfPeers(
+  comparer: Comparer,
+  files: readonly NamedFile[],
+): Promise<Pick<Cross, "baseline">> {
+  const lab = await comparer.labOf(files.map(({ bytes }) => bytes));
+  if (lab === null) return {};
+  const hashes = await Promise.all(files.map(({ bytes }) => sha256Hex(bytes)));
+  const found = listedScenarios(lab).filter(({ sha256 }) => hashes.includes(sha256));
+  const [first] = found;
+  if (first === undefined || found.some(({ sha256 }) => sha256 !== first.sha256)) return {};
+  const { id: scenario, sha256 } = first;
+  const provenance = lab.scenarios.some(({ id }) => id === scenario) ? "published" : "computed";
+  const agreeing = files.filter((_, i) => hashes[i] === sha256).map(({ name }) => name);
+  return { baseline: { provenance, sha256, agreeing, scenario } };
 }
 
 /** The expected side names the fields, so it should be one that the layout can read. */

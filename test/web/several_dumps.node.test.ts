@@ -211,6 +211,8 @@ test("three dumps of one scenario are compared with each other", async () => {
     .waitFor();
   await page.getByRole("button", { name: "cpp.bin and rust.bin", pressed: true }).waitFor();
   await page.getByText("MISMATCH").first().waitFor();
+  await page.getByText("cpp.bin agrees with the built-in specification, in scenario A").waitFor();
+  expect(await page.locator(".compare").textContent()).not.toContain("is wrong in");
   expect(await violations(page)).toEqual([]);
   await dropFiles(page, { a: old, b: old, c: old });
   await page.getByRole("heading", { name: "a, b and c agree" }).waitFor();

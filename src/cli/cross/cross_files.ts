@@ -1,6 +1,11 @@
 import type { Comparer, NamedFile } from "../../front_door/compare.ts";
 import type { CompareOptions } from "../../front_door/compare_options.ts";
-import { comparePeers, differenceIn, namePeers } from "../../front_door/compare_peers.ts";
+import {
+  baselineOfPeers,
+  comparePeers,
+  differenceIn,
+  namePeers,
+} from "../../front_door/compare_peers.ts";
 import { diffCommand } from "../../front_door/diff_command.ts";
 import { groupOutputs } from "../../front_door/group_outputs.ts";
 import { crossCase } from "../../report/exam/cross_case.ts";
@@ -36,7 +41,7 @@ export async function diffSeveral(
     return peer.file;
   };
   const reports: Report[] = [];
-  const cross = await groupOutputs(peers, async (a, b) => {
+  const grouping = await groupOutputs(peers, async (a, b) => {
     const isStreamed =
       comparer.takesLongTexts && pasted.length === 0 && (isLong(a.word) || isLong(b.word));
     const found = isStreamed
@@ -49,6 +54,8 @@ export async function diffSeveral(
     return differenceIn(found);
   });
   comparer.confirmMatch();
+  const held = peers.flatMap(({ name, file }) => (file ? { ...file, name } : []));
+  const cross = { ...grouping, ...(await baselineOfPeers(comparer, held)) };
   if (peers.every(({ file }) => file?.bytes.length === 0))
     notice("assay diff: all dumps are empty");
 

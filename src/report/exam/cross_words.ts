@@ -50,10 +50,11 @@ function describeLargest(groups: Cross["groups"]): string[] {
 
 function describeBaseline({ baseline, groups }: Cross): string[] {
   if (baseline === undefined || groups.length === 0) return [];
-  const { agreeing, provenance } = baseline;
+  const { agreeing, provenance, scenario } = baseline;
+  const where = scenario === undefined ? "" : `, in scenario ${scenario}`;
   const who = agreeing.length === 0 ? "none" : listed(agreeing);
   return [
-    `${who} ${agreeing.length > 1 ? "agree" : "agrees"} with ${BASELINES[provenance].source}`,
+    `${who} ${agreeing.length > 1 ? "agree" : "agrees"} with ${BASELINES[provenance].source}${where}`,
   ];
 }
 

@@ -1,5 +1,10 @@
 import { Comparer } from "../../front_door/compare.ts";
-import { comparePeers, differenceIn, namePeers } from "../../front_door/compare_peers.ts";
+import {
+  baselineOfPeers,
+  comparePeers,
+  differenceIn,
+  namePeers,
+} from "../../front_door/compare_peers.ts";
 import { groupOutputs } from "../../front_door/group_outputs.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { describeCross, sidesOfDifference } from "../../report/exam/cross_words.ts";
@@ -22,5 +27,6 @@ export async function groupFiles(
     label: `${a} and ${b}`,
     indexes: [indexOf(a), indexOf(b)] as const,
   }));
-  return { sentences: describeCross(grouping), pairs };
+  const baseline = await baselineOfPeers(comparer, peers);
+  return { sentences: describeCross({ ...grouping, ...baseline }), pairs };
 }

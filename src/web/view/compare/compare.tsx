@@ -177,7 +177,7 @@ export function CompareView(view: ViewProps) {
       {a !== null && b !== null && (compared === null || percent !== null) && jobFault === null && (
         <Progress {...view} {...{ a, b, percent }} isDecoded={hasPasted || set.as !== undefined} />
       )}
-      <ComparedResult {...{ view, held, compared }}>
+      <ComparedResult {...{ view, held, compared }} arePeers={peers !== null}>
         <LayoutEditor {...editing} />
       </ComparedResult>
     </div>

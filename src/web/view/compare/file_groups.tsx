@@ -41,7 +41,10 @@ export function FileGroups({
   const { sentences, pairs } = found;
   return (
     <section class="file-groups" aria-labelledby="file-groups">
-      <h2 id="file-groups">{sentences.join(". ")}</h2>
+      <h2 id="file-groups">{sentences[0]}</h2>
+      {sentences.slice(1).map((sentence) => (
+        <p key={sentence}>{sentence}.</p>
+      ))}
       {pairs.length > 0 && (
         <p class="actions">
           Any of them may be wrong. Compared below:
