@@ -146,7 +146,13 @@ function isSame(one: Leaf | undefined, other: Leaf | undefined): boolean {
   if (one === undefined || other === undefined) return false;
   // A field that can't be read isn't an empty one.
   const areRead = (one.kind === null) === (other.kind === null);
-  return one.path === other.path && one.raw === other.raw && areRead;
+  return one.path === other.path && haveSameBytes(one, other) && areRead;
+}
+
+/** The bytes after a terminator may be ignored, but the fixed size of their text still counts. */
+export function haveSameBytes(one: Leaf | null, other: Leaf | null): boolean {
+  const ignoredBytes = (leaf: Leaf | null) => leaf && withSize(leaf).end - leaf.end;
+  return one?.raw === other?.raw && ignoredBytes(one) === ignoredBytes(other);
 }
 
 /** The paths of fields with other bytes, and if `areInBoth` is false, of fields that only one file has. */

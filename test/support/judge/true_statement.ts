@@ -1,7 +1,7 @@
 import type { Said } from "./first_line.ts";
 import { countOf, elementsOf, isCompared, leafNamed, listOf, placesIn } from "./named_elements.ts";
 import type { Leaf } from "./read_values.ts";
-import { GIVEN, isIn, type RightAnswer } from "./right_answer.ts";
+import { GIVEN, haveSameBytes, isIn, type RightAnswer } from "./right_answer.ts";
 import { isShownAs, isUnclear } from "./shown_value.ts";
 
 /** Whether a statement is true, and speaks of the first place that differs. */
@@ -25,7 +25,7 @@ export function isTrue(
       if (isCut && said.actual === "incomplete") return isQuoted(one, said.expected);
       return (
         isIn(place, listOf(said.path) ?? said.path) &&
-        one?.raw !== other?.raw &&
+        !haveSameBytes(one, other) &&
         (isUnclear(one, other) || (isQuoted(one, said.expected) && isQuoted(other, said.actual))) &&
         said.expected !== said.actual
       );
