@@ -9,6 +9,7 @@ cd "$(dirname "$0")/.."
 counted judge node scripts/judge.ts 1000000 --seed "$(date +%s)"
 counted laws node scripts/laws.ts 100000 --seed "$(date +%s)"
 counted deep_exam node scripts/deep_exam.ts mistakes
+step "the cause index is current" node scripts/causes.ts --check
 step "planted bugs: nothing else is called proven" node scripts/planted.ts
 finish nightly
 echo "=== OK ==="

@@ -1,10 +1,11 @@
-import { unstable_readConfig } from "wrangler";
 import { scenarioOfSuite } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { sample, sized } from "./bench_size.ts";
+import { freePlanBindings } from "./free_plan.ts";
 import { type Counted, type Cpu, IS_COUNTED, startCounted } from "./workerd_cpu.ts";
+import { wrongDumps } from "./wrong_dumps.ts";
 
 /**
  * The CPU time of a request to each endpoint. Most requests use the parameters of published scenarios with new seeds, so that each is
@@ -43,6 +44,8 @@ function wrong(scenario: Scenario): Uint8Array {
 
 const at = ({ lab }: Scenario, path: string): string => `/v1/labs/${lab.id}/${path}`;
 
+const CORRECT = "verify, match, simulated";
+
 const ENDPOINTS: readonly Endpoint[] = [
   ["GET /v1/labs", () => ({ path: "/v1/labs" })],
   ["GET /healthz", () => ({ path: "/healthz" })],
@@ -55,7 +58,7 @@ const ENDPOINTS: readonly Endpoint[] = [
     "verify, match, kept by the isolate",
     (one) => ({ path: at(one, `verify?${queryOf(one)}`), body: simulate(one) }),
   ],
-  ["verify, match, simulated", (one, seed) => posted(reseeded(one, seed), "", simulate)],
+  [CORRECT, (one, seed) => posted(reseeded(one, seed), "", simulate)],
   [
     "verify, where only, simulated",
     (one, seed) => posted(reseeded(one, seed), "&diagnosis=0", wrong),
@@ -100,16 +103,37 @@ const SCENARIOS = sample(LABS).flatMap((lab) =>
   })),
 );
 
+/** Dumps that the cause index has. They take turns, so that no diagnosis is kept from an earlier request. */
+async function lookUpEndpoints(): Promise<Endpoint[]> {
+  const endpoints: Endpoint[] = [];
+  for (const kind of ["known bug", "mutation"] as const) {
+    const dumps = new Map<Scenario, Uint8Array[]>();
+    for (const { scenario } of SCENARIOS)
+      dumps.set(scenario, await wrongDumps(scenario, kind, 3 * REQUESTS));
+    const ask = (scenario: Scenario, serial: number): Ask => {
+      const all = dumps.get(scenario) ?? [];
+      return posted(scenario, "", () => all[serial % all.length] as Uint8Array);
+    };
+    endpoints.push([`verify, ${kind}, looked up`, ask]);
+  }
+  return endpoints;
+}
+
 /** Prints a row for each endpoint. */
 export async function cpuRows(): Promise<void> {
   if (!IS_COUNTED) {
     console.log("CPU per endpoint: left out, there is no /proc here");
     return;
   }
-  const { vars } = unstable_readConfig({ config: "wrangler.toml", env: "" });
-  const free = { DIAGNOSIS_WORK: Number(vars["DIAGNOSIS_WORK"]) };
+  const free = freePlanBindings();
+  const lookUps = await lookUpEndpoints();
   const deployments = [
-    [`the free plan's budget (${free.DIAGNOSIS_WORK} units)`, free, ENDPOINTS, REQUESTS],
+    [
+      `the free plan's budget (${free.DIAGNOSIS_WORK} units)`,
+      free,
+      [...ENDPOINTS, ...lookUps],
+      REQUESTS,
+    ],
     ["the full budget", {}, ENDPOINTS.filter(([name]) => name.includes("why")), LONG_REQUESTS],
   ] as const;
   for (const [what, bindings, endpoints, requests] of deployments) {
@@ -117,17 +141,27 @@ export async function cpuRows(): Promise<void> {
     console.log(`${"".padEnd(62)}${"all".padStart(8)}${"own".padStart(8)}  the dearest`);
     const oracle = await startCounted(bindings);
     try {
-      for (const endpoint of endpoints) await row(oracle, endpoint, requests);
+      const means = new Map<string, number>();
+      for (const endpoint of endpoints)
+        means.set(endpoint[0], await row(oracle, endpoint, requests));
+      for (const [name] of lookUps.filter(([name]) => means.has(name))) {
+        const ratio = Number(means.get(name)) / Number(means.get(CORRECT));
+        console.log(`  ${name}: ${ratio.toFixed(1)} times "${CORRECT}"`);
+      }
     } finally {
       await oracle.stop();
     }
-    for (const endpoint of sample(endpoints.filter(([name]) => name.includes("simulated")))) {
+    for (const endpoint of sample(endpoints.filter(([name]) => /simulated|looked up/.test(name)))) {
       await firstRow(bindings, endpoint);
     }
   }
 }
 
-async function row({ url, cpu }: Counted, [name, ask]: Endpoint, requests: number): Promise<void> {
+async function row(
+  { url, cpu }: Counted,
+  [name, ask]: Endpoint,
+  requests: number,
+): Promise<number> {
   const warmUps = requests / 3;
   const means: Figure[] = [];
   for (const { name: scenario, scenario: one } of SCENARIOS) {
@@ -138,6 +172,7 @@ async function row({ url, cpu }: Counted, [name, ask]: Endpoint, requests: numbe
     means.push({ name: scenario, ...since(before, cpu(), requests - warmUps) });
   }
   print(`  ${name}`, means);
+  return meanOf(means, "own");
 }
 
 /** Measures the first request to a new isolate, with the last published scenario of each lab. */
@@ -174,12 +209,14 @@ function since(before: Cpu, now: Cpu, requests: number): Cpu {
   return { own: (now.own - before.own) / requests, all: (now.all - before.all) / requests };
 }
 
+function meanOf(figures: readonly Figure[], of: keyof Cpu): number {
+  return figures.reduce((sum, figure) => sum + figure[of], 0) / figures.length;
+}
+
 /** Prints the mean values, with and without the other threads, and the highest one. */
 function print(what: string, figures: readonly Figure[]): void {
-  const mean = (of: "own" | "all"): number =>
-    figures.reduce((sum, figure) => sum + figure[of], 0) / figures.length;
   const [dearest] = figures.toSorted((a, b) => b.own - a.own);
-  const shown = [mean("all"), mean("own"), dearest?.own ?? 0];
+  const shown = [meanOf(figures, "all"), meanOf(figures, "own"), dearest?.own ?? 0];
   const columns = shown.map((cpu) => cpu.toFixed(2).padStart(8)).join("");
   console.log(`${what.padEnd(62)}${columns}  ${dearest?.name ?? ""}`);
 }

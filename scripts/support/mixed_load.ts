@@ -1,14 +1,17 @@
+import { scenarioById } from "../../src/labs/define.ts";
+import { zab } from "../../src/labs/zab/index.ts";
 import { formOf } from "../worst/two_files.ts";
 import { sized } from "./bench_size.ts";
 import { type Counted, IS_COUNTED, startCounted } from "./workerd_cpu.ts";
+import { wrongDumps } from "./wrong_dumps.ts";
 
 /** What many CI jobs ask of one oracle. Every number of clients gets the same requests, so the rates can be compared. */
 
 const CLIENTS = [1, 8, 128];
 /** Enough that most are sent after the first rush, in which all clients ask at the same moment. */
-const REQUESTS = sized(1_240, 31);
+const REQUESTS = sized(1_360, 34);
 /** These compile the code and fill the caches first. */
-const WARM_UP = sized(124, 1);
+const WARM_UP = sized(136, 1);
 
 interface Kind {
   readonly name: string;
@@ -27,6 +30,7 @@ async function kindsOf(url: string): Promise<Kind[]> {
   const wrongDigests = digests.replace(/[0-9a-f]{64}\n$/, `${"0".repeat(64)}\n`);
   const changed = (serial: number) =>
     dump.map((byte, at) => (at === 50 + (serial % 800) ? ~byte : byte));
+  const buggy = await wrongDumps(scenarioById(zab, "F"), "known bug");
   const rows = Array.from({ length: 2_000 }, (_, id) => ({ id, height: id % 300 }));
   const expected = JSON.stringify(rows);
   const actual = JSON.stringify(rows.with(1_500, { id: 1_500, height: 7 }));
@@ -49,6 +53,15 @@ async function kindsOf(url: string): Promise<Kind[]> {
       share: 8,
       isCheap: true,
       request: () => [`${lab}/verify?scenario=F`, dump],
+    },
+    {
+      name: "known bug",
+      share: 3,
+      isCheap: true,
+      request: (serial) => [
+        `${lab}/verify?scenario=F`,
+        Uint8Array.from(buggy[serial % buggy.length] ?? []),
+      ],
     },
     {
       name: "wrong dump",

@@ -33,6 +33,7 @@ export const SHORT_RUNS: readonly ShortRun[] = [
   { command: "node scripts/support/build_commands.js", isWriting: true },
   { command: "npm run golden", prints: /: mismatch/, isWriting: true },
   { command: "npm run format", prints: /Checked [1-9]/, isWriting: true },
+  { command: "node scripts/causes.ts kv --check", prints: /^kv: 0 of/ },
   // These change data/, after which the others would build everything again.
   { command: "npm run suites -- keep src/labs/kv", isWriting: true },
   { command: "node scripts/mutants.ts update kv", prints: /changes are new/, isWriting: true },

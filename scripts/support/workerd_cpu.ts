@@ -68,9 +68,9 @@ async function counted(start: () => Promise<Oracle>): Promise<Counted> {
   };
 }
 
-/** Starts the built Worker in a new isolate. */
+/** Starts the built Worker in a new isolate, with the static assets: they have the cause index. */
 export function startCounted(bindings: Readonly<Record<string, number>>): Promise<Counted> {
-  return counted(() => startOracle({ bindings, hasPage: false }));
+  return counted(() => startOracle({ bindings }));
 }
 
 /** Starts a Worker that does nothing. */

@@ -17,6 +17,8 @@ export interface Pace {
   readonly isServed?: true;
   /** For a platform whose decoder must be held back, because it keeps all its output in memory. */
   readonly decompress?: Decompress;
+  /** Reads a file of the cause index, which saves a diagnosis most of its work; null if it is missing. */
+  readonly readIndex?: ((path: string) => Promise<string | null>) | undefined;
   /** Multiplies the limits for searching single changes; 1 by default. */
   readonly patience?: number;
   /**

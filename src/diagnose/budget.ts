@@ -19,6 +19,8 @@ export type Part =
   | "more-observations"
   | "more-events"
   | "more-sets"
+  | "more-lines"
+  | "effects"
   /** The ids of a bug or a pair. `reading` is the variant, from 0; null if the bug has only one. */
   | { readonly bugs: readonly string[]; readonly reading: number | null }
   /** Another scenario, in the lab's words. */
@@ -44,6 +46,13 @@ export type Reason =
 export interface LeftOut {
   readonly what: Part;
   readonly why: Reason;
+}
+
+/** The causes of one kind that give a submission, the likeliest first, and how far the budget reached. */
+export interface Matches<T> {
+  readonly found: readonly T[];
+  readonly tried: number;
+  readonly leftOut: readonly LeftOut[];
 }
 
 /**

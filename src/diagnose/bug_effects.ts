@@ -57,7 +57,13 @@ export async function withEffects<D extends Diagnosis>(
   const name = first && isReproducing(first) ? nameOfRun(first) : null;
   const isSmall =
     (options.pace?.diagnosis_work ?? Number.POSITIVE_INFINITY) < LIMITS.diagnosis_work;
-  if (name === null || isSmall) return diagnosis;
+  if (name === null) return diagnosis;
+  if (isSmall) {
+    return {
+      ...diagnosis,
+      left_out: [...diagnosis.left_out, { what: "effects", why: "small-budget" }],
+    };
+  }
   try {
     const { departure, harm } = await effectsOfBug(scenario, name, options);
     if (departure === null) return diagnosis;

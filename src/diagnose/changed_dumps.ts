@@ -5,7 +5,7 @@ import { sha256Hex } from "../base/sha256.ts";
 import { unitsOfDump } from "../base/work.ts";
 import { type Expected, workOf } from "../labs/expected.ts";
 import type { Run } from "../labs/lab.ts";
-import type { LeftOut } from "./budget.ts";
+import type { LeftOut, Matches } from "./budget.ts";
 import { LEAST_RUNS } from "./changed_runs.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { dumpOfHypothesis } from "./hypothesis_dump.ts";
@@ -18,14 +18,6 @@ interface Made {
   readonly bytes: number;
 }
 
-/** The single changes that give a submission, the likeliest first. */
-interface Giving {
-  readonly found: readonly Hypothesis[];
-  /** The number of changes that were tried, or are known from the lab's table. */
-  readonly tried: number;
-  readonly leftOut: LeftOut | null;
-}
-
 /** Finds single changes that give a wrong dump. The results of all runs are kept with the expected dump, for later submissions. */
 export class ChangedDumps {
   private readonly expected: Expected;
@@ -36,11 +28,11 @@ export class ChangedDumps {
   }
 
   /** `right` is the right run at its end; null if it is too large to repeat with changes. */
-  async giving(sha256: string, right: Run | null, pace?: Pace): Promise<Giving> {
+  async giving(sha256: string, right: Run | null, pace?: Pace): Promise<Matches<Hypothesis>> {
     const found: Hypothesis[] = [];
     let tried = 0;
-    const ended = (what: "every-change" | "more-changes", why: LeftOut["why"]): Giving => {
-      return { found, tried, leftOut: { what, why } };
+    const ended = (what: "every-change" | "more-changes", why: LeftOut["why"]) => {
+      return { found, tried, leftOut: [{ what, why }] };
     };
     // This takes some hundred runs, so it needs the full budget.
     if (pace?.diagnosis_work !== undefined) return ended("every-change", "small-budget");
@@ -64,7 +56,14 @@ export class ChangedDumps {
       }
       tried += change.changes;
     }
-    return { found, tried, leftOut: null };
+    return { found, tried, leftOut: [] };
+  }
+
+  /** The hash of the wrong dump that a change gives; null if it gives none. */
+  async hashOf(change: Hypothesis, right: Run): Promise<string | null> {
+    const outcome = this.tabled === null ? null : change.tabled(this.tabled);
+    if (outcome !== null && outcome !== "d") return null;
+    return (await this.make(change, right, undefined)).sha256;
   }
 
   /** The scenario's id if tables contain its final dumps; otherwise null. */

@@ -1,4 +1,4 @@
-import { areEqual, firstDifference } from "../base/bytes.ts";
+import { firstDifference } from "../base/bytes.ts";
 import { HASH_OF_NOTHING } from "../base/hash_text.ts";
 import { LIMITS } from "../base/limits.ts";
 import { type Pace, paced } from "../base/pace.ts";
@@ -12,22 +12,16 @@ import type { Bug } from "../labs/parts/bug.ts";
 import { bySmallSuites, tellingApart } from "../labs/parts/suite.ts";
 import { LOSSLESS_BUGS, POWERSHELL } from "./arrival_bugs.ts";
 import { type Arrival, printedByPowerShell, waysOf } from "./arrivals.ts";
-import { Budget, type LeftOut } from "./budget.ts";
+import { Budget, type LeftOut, type Matches } from "./budget.ts";
+import { lookUpCauses } from "./cause_index/look_up.ts";
 import { bestScenario } from "./causes_apart.ts";
 import { type ChangeClass, classesOf, failedBy, inWords, sharedOf } from "./classes.ts";
 import { type DifferenceShape, impossibleNumber } from "./difference_shape.ts";
 import type { Diagnosis, Finding, NextObservation, Support } from "./findings.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { recognise } from "./recognise.ts";
-import {
-  giveBackSuspects,
-  type Lineup,
-  type Mistaken,
-  type State,
-  type Suspect,
-  type Suspects,
-  takeSuspects,
-} from "./suspects.ts";
+import { type SingleCauses, searchedCauses } from "./single_causes.ts";
+import { giveBackSuspects, type Lineup, type Suspect, Suspects, takeSuspects } from "./suspects.ts";
 import {
   carriedDumps,
   EMPTY,
@@ -63,7 +57,7 @@ export interface DiagnosisOptions {
 /**
  * Finds known bugs and single changes that give exactly the submission, within the budget of limits.ts. Known bugs of all kinds come
  * first, including related scenarios and neighbouring steps, then single changes. If nothing fits, all other steps and pairs of bugs are
- * tried too.
+ * tried too. If the cause index has the submission, it stands in for the simulations.
  */
 export async function diagnose(
   expected: Expected,
@@ -71,16 +65,16 @@ export async function diagnose(
   registry: Registry,
   { pace, changes = true }: DiagnosisOptions = {},
 ): Promise<Diagnosis> {
+  const diagnosing = (suspects: Suspects) =>
+    new Diagnosing(expected, mismatch, registry, suspects, pace, changes);
+  const indexed = await lookUpCauses(expected.scenario, mismatch.sha256, pace);
+  if (indexed !== null && (changes || indexed.hasKnownBug)) {
+    // No suspect will be made, so this needn't wait for memory.
+    return diagnosing(new Suspects(expected, pace?.diagnosis_work)).run(indexed);
+  }
   await pace?.queue?.();
   const suspects = takeSuspects(expected, pace?.diagnosis_work);
-  const diagnosis = await new Diagnosing(
-    expected,
-    mismatch,
-    registry,
-    suspects,
-    pace,
-    changes,
-  ).run();
+  const diagnosis = await diagnosing(suspects).run(null);
   // If the diagnosis was aborted, the suspects are incomplete and aren't returned.
   giveBackSuspects(expected, suspects);
   return diagnosis;
@@ -131,18 +125,20 @@ class Diagnosing {
     this.suspects = suspects;
   }
 
-  async run(): Promise<Diagnosis> {
-    const foreign = await this.foreign();
+  async run(indexed: SingleCauses | null): Promise<Diagnosis> {
+    const foreign = await this.foreign(indexed !== null);
     if (foreign !== null) return this.concluded([foreign], []);
     this.ways = this.arrived === null ? [] : await waysOf(this.arrived, this.registry);
     const trial = this.trial();
     if (trial === null) this.recogniseWays();
     else {
-      await this.singles(trial);
-      await this.mistaken(trial);
-      await this.nextSteps(trial);
-      if (this.reproducing.length === 0) await this.allSteps(trial);
-      await this.singleChanges();
+      const isSubmitted = (dump: Uint8Array) => this.isOf(trial, dump);
+      const { suspects, mismatch, pace } = this;
+      await this.damage(trial);
+      await this.singles(
+        trial,
+        indexed ?? searchedCauses(suspects, mismatch.sha256, isSubmitted, pace),
+      );
       if (this.isUnexplained) await this.pairs(trial);
     }
     const classes = classesOf(
@@ -191,10 +187,11 @@ class Diagnosing {
   }
 
   /** If the dump begins like those of another lab, no bug of this lab explains it. */
-  private async foreign(): Promise<Finding | null> {
-    if (this.arrived === null || labBegunIn(this.registry, this.arrived)?.id === this.lab.id) {
-      return null;
-    }
+  private async foreign(isIndexed: boolean): Promise<Finding | null> {
+    if (this.arrived === null) return null;
+    const begun = labBegunIn(this.registry, this.arrived);
+    // Without a magic it may still be another lab's dump as text or compressed, unless a bug of this lab gives it.
+    if (begun === null ? isIndexed : begun.id === this.lab.id) return null;
     const found = await recognise(this.arrived, this.registry, this.pace);
     if (found === null || !found.is_certain || found.lab.id === this.lab.id) return null;
     const { lab, scenario, is_right } = found;
@@ -270,7 +267,8 @@ class Diagnosing {
     return null;
   }
 
-  private async singles(trial: Trial): Promise<void> {
+  /** Tries damage to the expected dump in transport. */
+  private async damage(trial: Trial): Promise<void> {
     this.recognise();
     const { dump } = this.expected;
     this.tried.bugs += TRANSPORT_BUGS.length;
@@ -279,11 +277,26 @@ class Diagnosing {
     if (printed !== null && (await this.isOf(trial, printed))) {
       this.reproduce([POWERSHELL], trial.support);
     }
-    for (const { bugs, bytes } of [...(await this.encodings()), ...(await this.protocols())]) {
-      if (await this.isOf(trial, bytes)) this.reproduce(bugs, trial.support);
-    }
-    this.tried.bugs += this.suspects.ran.size;
+  }
+
+  private async singles(trial: Trial, causes: SingleCauses): Promise<void> {
+    for (const bug of this.counted("bugs", await causes.bugs()))
+      this.reproduce([bug], trial.support);
     await this.recogniseByHash();
+    const found = this.counted("scenarios", await causes.scenarios());
+    if (found.length > 0) this.reproduce([WRONG_SCENARIO], { kind: "other-scenarios", found });
+    this.otherSteps(await causes.nearSteps());
+    this.hasTriedAllSteps = this.reproducing.length === 0;
+    if (this.hasTriedAllSteps) this.otherSteps(await causes.allSteps());
+    if (this.isOnItsWay || !this.triesChanges) return;
+    this.changes.push(...this.counted("changes", await causes.mutations()));
+  }
+
+  /** Records what was tried and what was left out. */
+  private counted<T>(kind: keyof Diagnosis["tried"], matches: Matches<T>): readonly T[] {
+    this.tried[kind] += matches.tried;
+    for (const one of matches.leftOut) this.leftOut.add(one);
+    return matches.found;
   }
 
   private async isOf(trial: Trial, bytes: Uint8Array): Promise<boolean> {
@@ -366,47 +379,8 @@ class Diagnosing {
     }
   }
 
-  /** Compares the submission with the dumps of related scenarios. */
-  private async mistaken(trial: Trial): Promise<void> {
-    const found: Omit<Mistaken, "bytes">[] = [];
-    for (const { bytes, ...other } of await this.use(this.suspects.mistaken())) {
-      this.tried.scenarios++;
-      if (await this.isOf(trial, bytes)) found.push(other);
-    }
-    if (found.length === 0) return;
-    this.reproduce([WRONG_SCENARIO], { kind: "other-scenarios", found });
-  }
-
-  private async singleChanges(): Promise<void> {
-    if (this.isOnItsWay || !this.triesChanges) return;
-    const right = await paced(this.suspects.right(), this.pace);
-    const { changed } = this.suspects;
-    const { found, tried, leftOut } = await changed.giving(this.mismatch.sha256, right, this.pace);
-    this.changes.push(...found);
-    this.tried.changes = tried;
-    if (leftOut !== null) this.leftOut.add(leftOut);
-  }
-
-  private async nextSteps(trial: Trial): Promise<void> {
-    await this.otherStates(trial, await this.use(this.suspects.neighbours()));
-  }
-
-  private async allSteps(trial: Trial): Promise<void> {
-    this.hasTriedAllSteps = true;
-    await this.otherStates(trial, await this.use(this.suspects.states()));
-  }
-
-  private async otherStates(trial: Trial, states: readonly State[]): Promise<void> {
-    const found: number[] = [];
-    let previous: Uint8Array | null = null;
-    let isFound = false;
-    for (const { step, bytes } of states) {
-      this.tried.steps++;
-      // Most steps change nothing.
-      if (previous === null || !areEqual(previous, bytes)) isFound = await this.isOf(trial, bytes);
-      if (isFound) found.push(step);
-      previous = bytes;
-    }
+  private otherSteps(matches: Matches<number>): void {
+    const found = this.counted("steps", matches);
     if (found.length === 0) return;
     const total = this.expected.scenario.steps;
     this.reproduce([WRONG_STEP], { kind: "other-steps", found, total });

@@ -3,7 +3,7 @@ import { type Pace, paced } from "../base/pace.ts";
 import { Pieces, type Work } from "../base/work.ts";
 import { workOf } from "../labs/expected.ts";
 import type { Scenario } from "../labs/lab.ts";
-import { isWriting, limitedBy } from "./changed_runs.ts";
+import { isWriting, limitedBy, PATIENT } from "./changed_runs.ts";
 import { classesAmong, findingsOfClasses, sharedOf } from "./classes.ts";
 import { firstOtherStep, type SeenEvents, unlessEnded } from "./events/first_other_step.ts";
 import type { FittedTimers } from "./events/fit_timers.ts";
@@ -23,12 +23,15 @@ export async function diagnoseEvents(
 ): Promise<Diagnosis> {
   await pace?.queue?.();
   const { bugs, changes } = await hypothesesOf(scenario.lab);
-  const options = limitedBy(await workOfRight(scenario, pace), 1);
+  const correctWork = await workOfRight(scenario, pace);
+  const briefly = limitedBy(correctWork, 1);
+  // A run that ends at its limit looks like one that differs. So one that gives the first wrong step may send all that the log has.
+  const patiently = limitedBy(correctWork + seen.events.count, PATIENT);
   const tried = { bugs: new Set<unknown>(), changes: 0 };
   const share = Math.min(1, (pace?.diagnosis_work ?? Infinity) / LIMITS.diagnosis_work);
   let work = share * (pace?.patience ?? 1) * LIMITS.changed_work;
   const pieces = pace?.pieces ?? new Pieces();
-  function* comparedFrom(hypothesis: Hypothesis, from: number): Work<number> {
+  function* comparedFrom(hypothesis: Hypothesis, from: number, options = briefly): Work<number> {
     // There are thousands of runs, and most are too short to yield by themselves.
     if (pieces.isFull(UNITS_OF_A_RUN)) yield;
     const run = unlessEnded(() => hypothesis.start(scenario, options));
@@ -46,7 +49,7 @@ export async function diagnoseEvents(
     for (const one of hypotheses) {
       // Nearly all runs fail in the wrong step, and observing the steps before it would take the most time.
       const isBeyond = (yield* comparedFrom(one, seen.wrong)) > seen.wrong;
-      reaches.push(isBeyond ? yield* comparedFrom(one, seen.from) : seen.wrong);
+      reaches.push(isBeyond ? yield* comparedFrom(one, seen.from, patiently) : seen.wrong);
     }
     return reaches;
   }

@@ -35,8 +35,8 @@ export type Support =
   | { readonly kind: "other-steps"; readonly found: readonly number[]; readonly total: number }
   /** The bug explains all evidence in `extent`. That may be less than all `seen` scenarios if there was no work left. */
   | { readonly kind: "evidence"; readonly extent: EvidenceExtent; readonly seen: number }
-  /** The bug gives the listing's steps before `until`, or every line if `until` is null. */
-  | { readonly kind: "listing"; readonly until: number | null }
+  /** The bug gives the listing's steps before `until`, or every line if `until` is null. `isCutShort`: the rest wasn't compared. */
+  | { readonly kind: "listing"; readonly until: number | null; readonly isCutShort?: true }
   | { readonly kind: "partial"; readonly explanation: Explanation }
   /** The differences have a pattern. */
   | { readonly kind: "shape"; readonly shape: DifferenceShape }

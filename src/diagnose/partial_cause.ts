@@ -5,51 +5,76 @@ import { StateHashes } from "../labs/digests/state_hashes.ts";
 import { workOf } from "../labs/expected.ts";
 import type { Scenario } from "../labs/lab.ts";
 import type { Bug } from "../labs/parts/bug.ts";
-import { Budget } from "./budget.ts";
+import { Budget, type LeftOut } from "./budget.ts";
 import { changedScenarios } from "./changed_scenario.ts";
 import type { SeenState } from "./evidence.ts";
-import type { Finding } from "./findings.ts";
+import type { Diagnosis, Finding } from "./findings.ts";
+
+/** A run gives the states before the step `until`, which is infinite if it gives all. */
+interface Agreement {
+  readonly until: number;
+  /** Whether the budget ended the comparison, and no difference was seen. */
+  readonly isCutShort: boolean;
+}
 
 /**
- * For digests that no cause explains: the known bug that gives the most of them, the first wrong one included. A program with several
- * bugs follows its first one until the next acts. Null if the budget finds none.
+ * Adds to a diagnosis without findings the known bug that gives the most digests, the first wrong one included. A program with several
+ * bugs follows its first one until the next acts.
  */
-export async function partialCause(
+export async function withPartialCause(
+  diagnosis: Diagnosis,
   scenario: Scenario,
   states: readonly SeenState[],
   pace?: Pace,
-): Promise<Finding | null> {
+): Promise<Diagnosis> {
   const wrong = states.find(({ agrees }) => !agrees);
-  if (wrong === undefined) return null;
+  if (wrong === undefined) return diagnosis;
   const budget = new Budget(pace?.diagnosis_work);
-  let [best, most]: [Bug | null, number] = [null, wrong.step];
+  const tried = new Set<Bug>();
+  let best: (Agreement & { readonly bug: Bug }) | null = null;
   for (const bug of scenario.lab.bugs) {
     if (bug.kind === "transport") continue;
     for (const { scenario: changed } of await changedScenarios(scenario, bug.id)) {
       // One state is much quicker to compare than all.
-      if ((await firstOtherStep(changed, [wrong], budget, pace)) <= wrong.step) continue;
-      const until = await firstOtherStep(changed, states, budget, pace);
-      if (until > most) [best, most] = [bug, until];
+      const first = await agreementOf(changed, [wrong], budget, pace);
+      if (!first.isCutShort) tried.add(bug);
+      if (first.until <= wrong.step) continue;
+      const all = await agreementOf(changed, states, budget, pace);
+      if (all.until > (best?.until ?? wrong.step)) best = { ...all, bug };
     }
   }
-  if (best === null) return null;
-  const rest = { changes: [], changes_total: 0, confirm: [] };
+  if (best === null) return diagnosis;
+  const { bug, isCutShort } = best;
+  // A bug may give every line if the diagnosis had no budget to try it.
+  const until = Number.isFinite(best.until) ? best.until : null;
+  const finding: Finding = {
+    certainty: until === null ? "reproduces" : "consistent",
+    bugs: [bug],
+    support: { kind: "listing", until, ...(isCutShort && { isCutShort }) },
+    changes: [],
+    changes_total: 0,
+    confirm: [],
+  };
+  if (isCutShort) budget.skip("more-lines", "work-spent");
+  const untried = diagnosis.left_out.map(
+    (one): LeftOut => (one.what === "every-hypothesis" ? { ...one, what: "more-hypotheses" } : one),
+  );
   return {
-    certainty: "consistent",
-    bugs: [best],
-    support: { kind: "listing", until: most },
-    ...rest,
+    ...diagnosis,
+    findings: [finding],
+    ...(until === null && { shared: { bugs: 1, changes: 0, classes: 1 } }),
+    tried: { ...diagnosis.tried, bugs: diagnosis.tried.bugs || tried.size },
+    left_out: [...untried, ...budget.leftOut],
   };
 }
 
-/** The step of the first state that a run doesn't give, or isn't known to give within the budget; else the step after the last. */
-async function firstOtherStep(
+async function agreementOf(
   scenario: Scenario,
   states: readonly SeenState[],
   budget: Budget,
   pace: Pace | undefined,
-): Promise<number> {
-  if (budget.work < 0) return 0;
+): Promise<Agreement> {
+  if (budget.work < 0) return { until: 0, isCutShort: true };
   const run = scenario.start({ message_limit: Math.min(LIMITS.messages, budget.work) });
   const bytesOf = () => {
     const bytes = run.digestInput();
@@ -60,13 +85,14 @@ async function firstOtherStep(
   let next = 0;
   try {
     for (const { step, sha256 } of states) {
-      if (step >= run.steps || budget.bytes < 0) return next;
-      if ((await hashes.after(step)) !== sha256) return step;
+      if (step >= run.steps) return { until: next, isCutShort: false };
+      if (budget.bytes < 0) return { until: next, isCutShort: true };
+      if ((await hashes.after(step)) !== sha256) return { until: step, isCutShort: false };
       next = step + 1;
     }
-    return next;
+    return { until: Number.POSITIVE_INFINITY, isCutShort: false };
   } catch (error) {
-    if (error instanceof WorkLimitError) return next;
+    if (error instanceof WorkLimitError) return { until: next, isCutShort: true };
     throw error;
   } finally {
     budget.spendWork(workOf(run));

@@ -190,6 +190,10 @@ async function inLab(
     ? await cutOffFrom(lab, possible, dump, pace)
     : await scenarioBeforeText(dump, listed);
   if (whole !== null) return { ...found, scenario: whole, is_right: false, is_guess: false };
+  // A small budget allows none of the runs below.
+  const indexed =
+    pace?.diagnosis_work === undefined ? null : await byIndex(lab, possible, sha256, pace);
+  if (indexed !== null) return { ...found, ...indexed, is_right: false };
   const similar = await mostSimilar(lab, possible, dump, isCut ? null : shown, pace);
   const fitting: SuiteScenario[] = [];
   if (
@@ -221,6 +225,22 @@ async function inLab(
   // With a damaged magic it is wrong whatever the parameters.
   const is_guess = is_certain && fitting.length === 0;
   return { ...found, scenario, others, is_right: false, is_guess };
+}
+
+/** The scenarios in which the cause index has a wrong dump; null if there are none. */
+async function byIndex(
+  lab: Lab,
+  possible: readonly SuiteScenario[],
+  sha256: string,
+  pace: Pace,
+): Promise<Pick<Recognised, "scenario" | "others" | "is_guess" | "is_fitting"> | null> {
+  const { lookUpScenarios } = await import("./cause_index/look_up.ts");
+  const { byBug, byMutation } = await lookUpScenarios(lab, possible, sha256, pace);
+  const [scenario, ...others] = byBug.length > 0 ? byBug : byMutation;
+  if (scenario === undefined) return null;
+  return byBug.length > 0 && lab.scenarios.includes(scenario)
+    ? { scenario, others, is_guess: false }
+    : { scenario, others, is_guess: true, is_fitting: true };
 }
 
 /** Whether a known bug gives a dump that fits in a scenario. */

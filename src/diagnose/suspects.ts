@@ -13,6 +13,8 @@ import { ChangedDumps } from "./changed_dumps.ts";
 export interface Suspect {
   /** The bugs that give it: one, or a protocol bug and an encoding bug. */
   readonly bugs: readonly Bug[];
+  /** The variant of the last of them. */
+  readonly variant: number;
   /** The reading of the encoding bug, if there is one. The dump is decoded by it. */
   readonly encoding: BugVariant | null;
   readonly bytes: Uint8Array;
@@ -209,7 +211,7 @@ export class Suspects {
       if (!this.budget.spendBytes(bytes.length, what)) continue;
       const isKept = !(yield* this.isLarge()) && this.keeps(workOf(run));
       if (!isKept) run.release?.();
-      found.push({ bugs: [bug], encoding: null, bytes, run: isKept ? run : null });
+      found.push({ bugs: [bug], variant, encoding: null, bytes, run: isKept ? run : null });
     }
     return found;
   }
@@ -242,7 +244,8 @@ export class Suspects {
         const bytes = this.attempt(what, () => run.dump(encoding));
         if (this.pieces.isFull(unitsOfDump(plain.length))) yield;
         if (bytes !== null) this.ran.add(bug);
-        if (bytes !== null && !areEqual(bytes, plain)) found.push({ bugs: both, encoding, bytes });
+        if (bytes !== null && !areEqual(bytes, plain))
+          found.push({ bugs: both, variant, encoding, bytes });
       }
     }
     return found;

@@ -4,6 +4,7 @@ import { type RuleId, ruleOfSection } from "../labs/parts/rule_id.ts";
 import { isOfOwnFiles, isOnlyHint } from "./diagnosis/field_hint.ts";
 import { bugOf, isOnlyCause, likelyIn } from "./diagnosis/findings.ts";
 import { describeShiftCause } from "./diagnosis/shift_words.ts";
+import { leftOutInWords } from "./diagnosis/tried_words.ts";
 import type { Fault, QuotedRule } from "./explain/explain_schema.ts";
 import { causeOfFiles } from "./files/files_cause_words.ts";
 import type { DiagnosisDocument, FindingDocument, Report } from "./schema.ts";
@@ -21,6 +22,8 @@ export interface Answer {
   readonly causes: readonly Cause[];
   /** What a cause has to explain, such as `this dump`; null if no cause was looked for. */
   readonly seen: string | null;
+  /** What a limit kept the search from trying, if that may hide the real cause. */
+  readonly untried?: string | undefined;
   readonly next: Next | null;
 }
 
@@ -136,7 +139,14 @@ export function answerOf(report: Report): Answer {
   if (report.verdict === "match") return NO_ANSWER;
   const what = report.actual.size_bytes === null ? "this hash" : "this dump";
   const seen = report.diagnosis === null ? null : what;
-  return { ...NO_ANSWER, seen, causes: causesOfDump(report) };
+  return { ...NO_ANSWER, seen, causes: causesOfDump(report), untried: untriedOf(report.diagnosis) };
+}
+
+/** Unless one cause gives everything, a cause that wasn't tried may be better than what was found. */
+export function untriedOf(diagnosis: DiagnosisDocument | null): string | undefined {
+  if (diagnosis === null || diagnosis.left_out.length === 0) return undefined;
+  const isFound = diagnosis.findings.some((one) => isReproducing(one) && one.with === null);
+  return isFound ? undefined : leftOutInWords(diagnosis);
 }
 
 function causesOfDump(report: Report): Cause[] {

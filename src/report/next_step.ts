@@ -7,6 +7,7 @@ import {
   isOfWriting,
   type Next,
   NO_ANSWER,
+  untriedOf,
 } from "./answer.ts";
 import { isSure } from "./blocks.ts";
 import { runToTellApart } from "./diagnosis/diagnosis_words.ts";
@@ -179,7 +180,12 @@ export function answerOfDiagnosis(
   hasAssay: boolean,
 ): Answer {
   if (diagnosis === null) return NO_ANSWER;
-  const answer = { ...NO_ANSWER, seen, causes: closestCauses(diagnosis) };
+  const answer = {
+    ...NO_ANSWER,
+    seen,
+    causes: closestCauses(diagnosis),
+    untried: untriedOf(diagnosis),
+  };
   return isExplained(answer)
     ? { ...answer, next: moreEvidence(diagnosis, answer, hasAssay) }
     : answer;
@@ -201,10 +207,9 @@ export function answerOfListing(
   const answer = answerOfDiagnosis(diagnosis, `these ${of}`, hasAssay);
   if (diagnosis === null || isExplained(answer)) return answer;
   if (answer.causes.length > 0) {
-    return {
-      ...answer,
-      next: said(`${fixOf(answer)} and check again. Another bug may then show.`),
-    };
+    // Only a complete search shows that one bug isn't enough.
+    const more = answer.untried === undefined ? " Another bug may then show." : "";
+    return { ...answer, next: said(`${fixOf(answer)} and check again.${more}`) };
   }
   if (hasAssay) return { ...answer, next: explain({ lab, program: programIn(reproduce.program) }) };
   const next = said("Submit the program's --events to see the first wrong event and its rule.");

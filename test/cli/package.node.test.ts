@@ -57,6 +57,7 @@ describe("the tarball", () => {
       "dist/library.d.ts",
       "dist/worker/worker.js",
       "dist/web/index.html",
+      "dist/web/causes/zab/A.txt",
     ]) {
       expect(existsSync(join(root, file)), file).toBe(true);
     }

@@ -23,7 +23,7 @@ test.each(LABS)("single changes of $id are found by their dumps", async (lab) =>
     // Some changes don't affect the final dump.
     if (sha256 === expected.sha256) continue;
     const giving = await dumps.giving(sha256, right);
-    expect(giving).toMatchObject({ tried: total, leftOut: null });
+    expect(giving).toMatchObject({ tried: total, leftOut: [] });
     expect(giving.found.map(({ id }) => id)).toContain(change.id);
   }
   expect((await dumps.giving("0".repeat(64), right)).found).toEqual([]);

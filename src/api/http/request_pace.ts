@@ -39,6 +39,7 @@ export class RequestPace implements Pace {
   readonly decompress = decompress;
   readonly pieces = new Pieces();
   readonly diagnosis_work: number | undefined;
+  readonly readIndex: Pace["readIndex"];
   /** How many pieces of work have ended. */
   worked = 0;
   private readonly signal: AbortSignal;
@@ -47,9 +48,10 @@ export class RequestPace implements Pace {
   private isHeavy = false;
   private isSending = false;
 
-  constructor(signal: AbortSignal, diagnosis_work?: number) {
+  constructor(signal: AbortSignal, diagnosis_work?: number, readIndex?: Pace["readIndex"]) {
     this.signal = signal;
     this.diagnosis_work = diagnosis_work;
+    this.readIndex = readIndex;
     // After this event the runtime runs no more code of the request, not even a `finally`.
     signal.addEventListener("abort", () => scheduler.leave(this.task));
   }

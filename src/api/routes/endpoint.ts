@@ -3,6 +3,7 @@ import { Problem } from "../../base/errors.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { findLabIn, type Registry } from "../../labs/lab_entry.ts";
 import { diagnosisWorkOf } from "../http/bindings.ts";
+import { readIndexFile } from "../http/index_files.ts";
 import { type InWords, requireMediaType } from "../http/media_type.ts";
 import { negotiate } from "../http/negotiate.ts";
 import { type QueryDeclaration, type QueryValues, readQuery } from "../http/query.ts";
@@ -96,7 +97,9 @@ export function defineEndpoint<
   return {
     ...doc,
     async answer(c, registry, readScenario) {
-      const pace = new RequestPace(c.req.raw.signal, diagnosisWorkOf(c));
+      const pace = new RequestPace(c.req.raw.signal, diagnosisWorkOf(c), (path) =>
+        readIndexFile(c, path),
+      );
       try {
         await pace.arrive();
         const lab = doc.takes === "nothing" ? null : await offeredLab(c, registry, pace);

@@ -18,6 +18,7 @@ import {
   shapeOf,
 } from "../difference_shape.ts";
 import type { Diagnosis } from "../findings.ts";
+import { recentDiagnosis } from "./recent_diagnoses.ts";
 import { kindsOf, type RunbookRows, rowOfForeign, rowsOf } from "./runbook_row.ts";
 import type { Submission } from "./submission.ts";
 import { type Violation, violationsOf } from "./violations.ts";
@@ -182,9 +183,13 @@ async function diagnosed(
     comparison,
   };
   const isWhole = stage === "diagnosis";
-  const found = await diagnose(expected, mismatch, registry, { pace, changes: isWhole });
-  const { withEffects } = await import("../bug_effects.ts");
-  const diagnosis = isWhole ? await withEffects(found, expected.scenario, { sha256, pace }) : found;
+  const search = async (): Promise<Diagnosis> => {
+    const found = await diagnose(expected, mismatch, registry, { pace, changes: isWhole });
+    const { withEffects } = await import("../bug_effects.ts");
+    return isWhole ? withEffects(found, expected.scenario, { sha256, pace }) : found;
+  };
+  const key = `${kind} ${sha256} ${stage} ${pace?.diagnosis_work}`;
+  const diagnosis = await (pace?.isServed ? recentDiagnosis(expected, key, search) : search());
   // A dump of another lab breaks this lab's invariants only by accident.
   const isForeign = diagnosis.findings.some(({ bugs }) => bugs.some(({ id }) => id === WRONG_LAB));
   const violations = isForeign ? [] : findings.violations;

@@ -70,7 +70,6 @@ async function diagnoseListing(
 ): Promise<Diagnosis> {
   const diagnosis = await diagnoseStates(scenario, states, pace);
   if (diagnosis.findings.length > 0) return diagnosis;
-  const { partialCause } = await import("../partial_cause.ts");
-  const partial = await partialCause(scenario, states, pace);
-  return partial === null ? diagnosis : { ...diagnosis, findings: [partial] };
+  const { withPartialCause } = await import("../partial_cause.ts");
+  return withPartialCause(diagnosis, scenario, states, pace);
 }

@@ -283,18 +283,18 @@ function supportInWords(lab: Lab, support: Support): string {
     case "listing":
       return support.until === null
         ? "gives every line of your listing"
-        : `gives your listing before ${lab.step_name} ${support.until}, including its first wrong line, but not the rest`;
+        : `gives your listing before ${lab.step_name} ${support.until}, including its first wrong line${support.isCutShort ? `; later ${lab.step_name}s were not compared` : ", but not the rest"}`;
     case "partial":
       return explanationInWords(support.explanation);
     case "shape":
       if (support.shape.kind === "other-order" && support.shape.isAll) {
         return "with the order restored, it is the expected dump";
       }
-      return "the differences look like it, but no known bug or single change fits";
+      return "the differences look like it, but nothing that was tried fits";
     case "undone":
       return "without that, your dump begins right";
     case "runbook":
-      return "the first difference lies there; no known bug fits";
+      return "the first difference lies there; nothing that was tried fits";
   }
 }
 
@@ -355,6 +355,8 @@ const PARTS: Readonly<Record<Extract<Part, string>, string>> = {
   "more-observations": "some of the scenarios",
   "more-events": "the events of some scenarios",
   "more-sets": "some sets of changes",
+  "more-lines": "the later lines",
+  effects: "the effect and the harm of the cause",
 };
 
 const REASONS: Readonly<Record<Reason, string>> = {

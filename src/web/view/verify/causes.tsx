@@ -9,11 +9,11 @@ import { RuleText } from "../parts/rule_text.tsx";
 
 /** Why a dump or a listing is wrong: the likeliest cause, and one folded line for all others. */
 export function Causes({
-  answer: { causes, seen },
+  answer: { causes, seen, untried },
   lab,
   isWorking,
 }: {
-  answer: Pick<Answer, "causes" | "seen">;
+  answer: Pick<Answer, "causes" | "seen" | "untried">;
   lab: LabSummary;
   isWorking: boolean;
 }) {
@@ -32,6 +32,7 @@ export function Causes({
           ))}
         </details>
       )}
+      {untried !== undefined && !isWorking && <p class="hint">Not tried: {untried}.</p>}
       {isWorking && <p class="searching">Still searching for the exact cause…</p>}
     </section>
   );

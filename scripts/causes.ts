@@ -1,0 +1,46 @@
+/**
+ * `node scripts/causes.ts [LAB]` writes the cause index, data/causes/. It runs every known bug and mutation in every listed scenario,
+ * which takes a few minutes. With --check it writes nothing, and fails if a file would change.
+ */
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { parseArgs } from "node:util";
+import { DATA } from "../src/build/build_cause_index.ts";
+import { buildMutants } from "../src/build/build_mutants.ts";
+import { indexPath } from "../src/diagnose/cause_index/index_file.ts";
+import { makeIndex } from "../src/diagnose/cause_index/make_index.ts";
+import { listedScenarios, scenarioOfSuite } from "../src/labs/define.ts";
+import { LABS } from "../src/labs/index.ts";
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { check: { type: "boolean" } },
+});
+const labs = LABS.filter(({ id }) => positionals.every((name) => name === id));
+if (labs.length === 0) {
+  console.error(`usage: node scripts/causes.ts [${LABS.map(({ id }) => id).join("|")}] [--check]`);
+  process.exit(2);
+}
+
+await buildMutants();
+for (const lab of labs) {
+  const files = new Map<string, string>();
+  for (const listed of listedScenarios(lab)) {
+    const path = join(DATA, indexPath(lab.id, listed.id));
+    files.set(path, await makeIndex(scenarioOfSuite(lab, listed)));
+  }
+  const stale = [...files].filter(
+    ([path, text]) => !existsSync(path) || readFileSync(path, "utf8") !== text,
+  );
+  console.log(
+    `${lab.id}: ${stale.length} of ${files.size} files ${values.check ? "are stale" : "changed"}`,
+  );
+  if (values.check) {
+    if (stale.length > 0) process.exitCode = 1;
+    continue;
+  }
+  const folder = dirname(join(DATA, indexPath(lab.id, "*")));
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  for (const [path, text] of files) writeFileSync(path, text);
+}

@@ -1,0 +1,26 @@
+import { sha256Hex } from "../../src/base/sha256.ts";
+import { hypothesesOf } from "../../src/diagnose/hypotheses.ts";
+import { dumpOfHypothesis } from "../../src/diagnose/hypothesis_dump.ts";
+import { runOf } from "../../src/labs/expected.ts";
+import type { Scenario } from "../../src/labs/lab.ts";
+
+/** The different wrong dumps that known bugs or mutations give in a listed scenario. At most `max` are run, evenly spread over all. */
+export async function wrongDumps(
+  scenario: Scenario,
+  kind: "known bug" | "mutation",
+  max = Number.POSITIVE_INFINITY,
+): Promise<Uint8Array[]> {
+  const { id = "", sha256 = "" } = scenario.listed ?? {};
+  const { bugs, changes } = await hypothesesOf(scenario.lab);
+  const all =
+    kind === "known bug" ? bugs : changes.filter((one) => (one.tabled(id) ?? "d") === "d");
+  const stride = Math.ceil(all.length / max) || 1;
+  const correct = runOf(scenario);
+  const dumps = new Map<string, Uint8Array>();
+  for (const one of all.filter((_, i) => i % stride === 0)) {
+    const { dump } = await dumpOfHypothesis(one, scenario, correct, undefined, {});
+    if (dump !== null) dumps.set(await sha256Hex(dump), dump);
+  }
+  dumps.delete(sha256);
+  return [...dumps.values()];
+}

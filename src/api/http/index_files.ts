@@ -1,0 +1,22 @@
+import type { Context } from "hono";
+import { bindingsOf } from "./bindings.ts";
+
+/** By path. All files together have less than 2 MB, and they change only with a deployment. */
+const files = new Map<string, string>();
+
+/** Reads a file of the cause index from the static assets. Null if that fails: a diagnosis can do without it. */
+export async function readIndexFile(c: Context, path: string): Promise<string | null> {
+  const { ASSETS } = bindingsOf(c);
+  if (ASSETS === undefined) return null;
+  const known = files.get(path);
+  if (known !== undefined) return known;
+  try {
+    const answer = await ASSETS.fetch(new Request(`https://assets.invalid${path}`));
+    const text = await answer.text();
+    if (!answer.ok) return null;
+    files.set(path, text);
+    return text;
+  } catch {
+    return null;
+  }
+}

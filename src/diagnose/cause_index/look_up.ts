@@ -1,0 +1,125 @@
+import { LIMITS } from "../../base/limits.ts";
+import { type Pace, paced } from "../../base/pace.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import { unitsOfDump } from "../../base/work.ts";
+import { scenarioOfSuite } from "../../labs/define.ts";
+import { running } from "../../labs/expected.ts";
+import type { Lab, Run, Scenario } from "../../labs/lab.ts";
+import type { SuiteScenario } from "../../labs/parts/suite.ts";
+import type { Matches } from "../budget.ts";
+import type { Hypothesis } from "../hypotheses.ts";
+import { dumpOfHypothesis } from "../hypothesis_dump.ts";
+import type { SingleCauses } from "../single_causes.ts";
+import {
+  directoryPath,
+  type Extent,
+  indexPath,
+  readDirectory,
+  readEntry,
+  readHeader,
+} from "./index_file.ts";
+import { fingerprintOf, numberingOf } from "./numbering.ts";
+
+export interface IndexedCauses extends SingleCauses {
+  /** The variants of known bugs that give the dump, then the mutations. */
+  readonly hypotheses: readonly Hypothesis[];
+  readonly hasKnownBug: boolean;
+}
+
+/** The causes of a wrong dump, by its hash. Null if the index lacks it, is missing or is stale: then search. */
+export async function lookUpCauses(
+  scenario: Scenario,
+  sha256: string,
+  pace: Pace | undefined,
+): Promise<IndexedCauses | null> {
+  const causes = await readCauses(scenario, sha256, pace);
+  return causes && (await isRefuted(causes.hypotheses, scenario, sha256, pace)) ? null : causes;
+}
+
+/** Those of `candidates` in which a known bug gives a wrong dump, and those in which only a mutation does. */
+export async function lookUpScenarios(
+  lab: Lab,
+  candidates: readonly SuiteScenario[],
+  sha256: string,
+  pace: Pace | undefined,
+): Promise<Record<"byBug" | "byMutation", SuiteScenario[]>> {
+  const ids = readDirectory((await pace?.readIndex?.(directoryPath(lab.id))) ?? "", sha256);
+  const byBug: SuiteScenario[] = [];
+  const byMutation: SuiteScenario[] = [];
+  for (const listed of candidates.filter(({ id }) => ids.includes(id))) {
+    const causes = await readCauses(scenarioOfSuite(lab, listed), sha256, pace);
+    if (causes !== null) (causes.hasKnownBug ? byBug : byMutation).push(listed);
+  }
+  return { byBug, byMutation };
+}
+
+const fingerprints = new WeakMap<SuiteScenario, string>();
+
+async function readCauses(
+  scenario: Scenario,
+  sha256: string,
+  pace: Pace | undefined,
+): Promise<IndexedCauses | null> {
+  const { lab, listed, after } = scenario;
+  if (listed === null || after !== null) return null;
+  const file = (await pace?.readIndex?.(indexPath(lab.id, listed.id))) ?? "";
+  const entry = readEntry(file, sha256);
+  if (entry === null) return null;
+  const fingerprint =
+    fingerprints.get(listed) ?? (await fingerprintOf(scenarioOfSuite(lab, listed)));
+  fingerprints.set(listed, fingerprint);
+  const header = readHeader(file, fingerprint);
+  if (header === null) return null;
+
+  const [, ofBugs, ofScenarios, ofNearSteps, ofAllSteps, ofMutations] = header;
+  const [numbers, relatives, nearSteps, allSteps] = entry;
+  const numbering = await numberingOf(lab);
+  const named = new Set(numbers.map((number) => numbering.hypotheses[number]));
+  const hypotheses = numbering.searched.filter((one) => named.has(one));
+  const bugs = hypotheses.flatMap((one) => (one.changes === 0 ? one.bugs : []));
+  const mutations = hypotheses.filter((one) => one.changes > 0);
+  const scenarios = relatives
+    .flatMap((number) => scenario.relatives()[number] ?? [])
+    .map((other) => ({ ...other, command: other.scenario.command }));
+  const lastStep = (count: number): number => count - 1;
+  return {
+    hypotheses,
+    hasKnownBug: bugs.length > 0,
+    bugs: async () => matches(ofBugs, bugs),
+    scenarios: async () => matches(ofScenarios, scenarios),
+    nearSteps: async () => matches(ofNearSteps, nearSteps.map(lastStep)),
+    allSteps: async () => matches(ofAllSteps, allSteps.map(lastStep)),
+    mutations: async () => matches(ofMutations, mutations),
+  };
+}
+
+function matches<T>([tried, leftOut]: Extent, found: readonly T[]): Matches<T> {
+  return { found, tried, leftOut: leftOut.map(([what, why]) => ({ what, why })) };
+}
+
+/** Finished, and kept as long as the scenario's expected dump. */
+const correctRuns = new WeakMap<Scenario, Run>();
+
+/**
+ * Whether a cause no longer gives the dump. The fingerprint covers the code of the simulation's mutations, but other causes keep their
+ * ids when somebody edits them. So these are run again, the likeliest first, as far as the budget allows.
+ */
+async function isRefuted(
+  hypotheses: readonly Hypothesis[],
+  scenario: Scenario,
+  sha256: string,
+  pace: Pace | undefined,
+): Promise<boolean> {
+  let budget = pace?.diagnosis_work ?? LIMITS.changed_work;
+  for (const one of hypotheses.filter(({ part }) => part.of !== "simulation")) {
+    const correct = correctRuns.get(scenario) ?? (await paced(running(scenario), pace));
+    correctRuns.set(scenario, correct);
+    const limits = { message_limit: budget };
+    const { dump, work } = await dumpOfHypothesis(one, scenario, correct, pace, limits);
+    if (dump === null) return work < budget;
+    if ((await sha256Hex(dump)) !== sha256) return true;
+    budget -= work + unitsOfDump(dump.length);
+    if (budget <= 0) break;
+  }
+  return false;
+}

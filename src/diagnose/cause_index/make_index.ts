@@ -1,0 +1,67 @@
+import { sha256Hex } from "../../base/sha256.ts";
+import { finished } from "../../base/work.ts";
+import { runOf, seal } from "../../labs/expected.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import type { LeftOut } from "../budget.ts";
+import { hypothesesOf } from "../hypotheses.ts";
+import { Suspects } from "../suspects.ts";
+import { type Extent, formatIndex, type IndexEntry, type IndexHeader } from "./index_file.ts";
+import { fingerprintOf, numberingOf } from "./numbering.ts";
+
+/** The index file of a listed scenario: every dump that the search would compare with a submission, by its hash. */
+export async function makeIndex(scenario: Scenario): Promise<string> {
+  const correct = runOf(scenario);
+  const suspects = new Suspects(await seal(scenario, correct.dump()));
+  // These share one budget, so make them in the order of the search.
+  const bugs = [finished(suspects.encodings()), finished(suspects.protocols())];
+  const related = finished(suspects.mistaken());
+  const near = finished(suspects.neighbours());
+  const all = finished(suspects.states());
+
+  const hashes = new Map<string, string | null>();
+  for (const one of bugs.flatMap((kind) => kind.suspects)) {
+    hashes.set(`bug:${one.bugs[0]?.id}/${one.variant}`, await sha256Hex(one.bytes));
+  }
+  const { changes } = await hypothesesOf(scenario.lab);
+  for (const one of changes) hashes.set(one.id, await suspects.changed.hashOf(one, correct));
+
+  const { hypotheses } = await numberingOf(scenario.lab);
+  const commands = scenario.relatives().map(({ what, scenario }) => what + scenario.command);
+  const scenarios = await byHash(related.suspects, (one) =>
+    commands.indexOf(one.what + one.command),
+  );
+  const nearSteps = await byHash(near.suspects, ({ step }) => step + 1);
+  const allSteps = await byHash(all.suspects, ({ step }) => step + 1);
+  const entries = new Map<string, IndexEntry>();
+  for (const [number, { id }] of hypotheses.entries()) {
+    const sha256 = hashes.get(id);
+    if (!sha256) continue;
+    const numbers = [...(entries.get(sha256)?.[0] ?? []), number];
+    entries.set(sha256, [numbers, scenarios(sha256), nearSteps(sha256), allSteps(sha256)]);
+  }
+  const skippedBugs = bugs.flatMap(({ leftOut }) => leftOut);
+  const mutations = changes.reduce((sum, one) => sum + one.changes, 0);
+  const header: IndexHeader = [
+    await fingerprintOf(scenario),
+    extent(suspects.ran.size, skippedBugs),
+    extent(related.suspects.length, related.leftOut),
+    extent(near.suspects.length, near.leftOut),
+    extent(all.suspects.length, all.leftOut),
+    extent(mutations, []),
+  ];
+  return formatIndex(header, entries);
+}
+
+function extent(tried: number, leftOut: readonly LeftOut[]): Extent {
+  return [tried, leftOut.map(({ what, why }) => [what, why])];
+}
+
+/** Returns a function that gives the numbers of the dumps with a hash. */
+async function byHash<T extends { readonly bytes: Uint8Array }>(
+  dumps: readonly T[],
+  numberOf: (dump: T) => number,
+): Promise<(sha256: string) => number[]> {
+  const hashes = await Promise.all(dumps.map(({ bytes }) => sha256Hex(bytes)));
+  const groups = Map.groupBy(dumps, (_, i) => hashes[i]);
+  return (sha256) => groups.get(sha256)?.map(numberOf) ?? [];
+}

@@ -1,0 +1,39 @@
+import { textSha256 } from "../../base/sha256.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import { mutantsOf } from "../../labs/mutations/index.ts";
+import { type Hypothesis, hypothesesOf } from "../hypotheses.ts";
+
+/** What the numbers in a lab's index mean. */
+export interface Numbering {
+  /** Sorted by id, so that the index survives another order of the sources. */
+  readonly hypotheses: readonly Hypothesis[];
+  /** The same in the order of the search. */
+  readonly searched: readonly Hypothesis[];
+  readonly sha256: string;
+}
+
+const numberings = new WeakMap<Lab, Numbering>();
+
+export async function numberingOf(lab: Lab): Promise<Numbering> {
+  const known = numberings.get(lab);
+  if (known !== undefined) return known;
+  const { bugs, changes } = await hypothesesOf(lab);
+  const ofKind = (kind: string) => bugs.filter(({ part }) => part.of === kind);
+  const searched = [...ofKind("encoding"), ...ofKind("rules"), ...changes];
+  const hypotheses = searched.toSorted((a, b) => (a.id < b.id ? -1 : 1));
+  // A mutation's id has a hash of its code, without comments and with published names. So an edit of the simulation changes these ids, and
+  // a rename doesn't.
+  const mutants = await mutantsOf(lab);
+  const code = Array.from({ length: mutants?.count ?? 0 }, (_, i) => mutants?.idOf(i + 1)).sort();
+  const classes = hypotheses.map(({ id, changes }) => `${id} ${changes}`);
+  const numbering = { hypotheses, searched, sha256: await textSha256(`${classes} ${code}`) };
+  numberings.set(lab, numbering);
+  return numbering;
+}
+
+/** Identifies what a listed scenario's index was made from. An index with another fingerprint is stale. */
+export async function fingerprintOf(scenario: Scenario): Promise<string> {
+  const { sha256 } = await numberingOf(scenario.lab);
+  const relatives = scenario.relatives().map((other) => other.scenario.query);
+  return textSha256(JSON.stringify([sha256, scenario.query, scenario.listed?.sha256, relatives]));
+}

@@ -1,0 +1,64 @@
+import { areEqual } from "../base/bytes.ts";
+import { type Pace, paced } from "../base/pace.ts";
+import type { Work } from "../base/work.ts";
+import type { Bug } from "../labs/parts/bug.ts";
+import type { Matches } from "./budget.ts";
+import type { Hypothesis } from "./hypotheses.ts";
+import type { Lineup, Mistaken, State, Suspects } from "./suspects.ts";
+
+/** The causes that give a submission alone and take a simulation to find. They are searched for, or read from the cause index. */
+export interface SingleCauses {
+  bugs(): Promise<Matches<Bug>>;
+  /** Related scenarios whose expected dump it is. */
+  scenarios(): Promise<Matches<Omit<Mistaken, "bytes">>>;
+  /** The steps next to the expected one whose state it is. */
+  nearSteps(): Promise<Matches<number>>;
+  allSteps(): Promise<Matches<number>>;
+  mutations(): Promise<Matches<Hypothesis>>;
+}
+
+/** Finds them by simulation. `isSubmitted` compares a dump with the submission, whose hash is `sha256`. */
+export function searchedCauses(
+  suspects: Suspects,
+  sha256: string,
+  isSubmitted: (dump: Uint8Array) => Promise<boolean>,
+  pace: Pace | undefined,
+): SingleCauses {
+  async function matches<T extends { readonly bytes: Uint8Array }>(
+    work: Work<Lineup<T>>,
+  ): Promise<Matches<T>> {
+    const { suspects: all, leftOut } = await paced(work, pace);
+    const found: T[] = [];
+    let previous: Uint8Array | null = null;
+    let isFound = false;
+    for (const one of all) {
+      // Most steps change nothing.
+      if (!previous || !areEqual(previous, one.bytes)) isFound = await isSubmitted(one.bytes);
+      if (isFound) found.push(one);
+      previous = one.bytes;
+    }
+    return { found, tried: all.length, leftOut };
+  }
+  async function steps(work: Work<Lineup<State>>): Promise<Matches<number>> {
+    const states = await matches(work);
+    return { ...states, found: states.found.map(({ step }) => step) };
+  }
+  return {
+    async bugs() {
+      const kinds = [await matches(suspects.encodings()), await matches(suspects.protocols())];
+      return {
+        found: kinds.flatMap(({ found }) => found.flatMap(({ bugs }) => bugs)),
+        tried: suspects.ran.size,
+        leftOut: kinds.flatMap(({ leftOut }) => leftOut),
+      };
+    },
+    async scenarios() {
+      const others = await matches(suspects.mistaken());
+      return { ...others, found: others.found.map(({ bytes: _, ...other }) => other) };
+    },
+    nearSteps: () => steps(suspects.neighbours()),
+    allSteps: () => steps(suspects.states()),
+    mutations: async () =>
+      suspects.changed.giving(sha256, await paced(suspects.right(), pace), pace),
+  };
+}

@@ -1,0 +1,94 @@
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { wrongDumps } from "../../scripts/support/wrong_dumps.ts";
+import type { Pace } from "../../src/base/pace.ts";
+import { sha256Hex } from "../../src/base/sha256.ts";
+import { Pieces } from "../../src/base/work.ts";
+import { DATA } from "../../src/build/build_cause_index.ts";
+import { indexPath, readHeader } from "../../src/diagnose/cause_index/index_file.ts";
+import { lookUpCauses } from "../../src/diagnose/cause_index/look_up.ts";
+import { makeIndex } from "../../src/diagnose/cause_index/make_index.ts";
+import { fingerprintOf } from "../../src/diagnose/cause_index/numbering.ts";
+import { diagnose } from "../../src/diagnose/diagnose.ts";
+import { listedScenarios, scenarioById } from "../../src/labs/define.ts";
+import { type Expected, seal, simulate } from "../../src/labs/expected.ts";
+import { LABS } from "../../src/labs/index.ts";
+import { kv } from "../../src/labs/kv/index.ts";
+import type { Lab } from "../../src/labs/lab.ts";
+import { REGISTRY } from "../../src/labs/registry.ts";
+import { diagnosisDocument } from "../../src/report/diagnosis/diagnosis_words.ts";
+
+const REMEDY = "run node scripts/causes.ts";
+
+/** Empty for a lab's directory, which only the build makes. */
+function stored(path: string): string {
+  return existsSync(join(DATA, path)) ? readFileSync(join(DATA, path), "utf8") : "";
+}
+
+function paceWith(read: (path: string) => string | null, diagnosis_work?: number): Pace {
+  const readIndex = async (path: string) => read(path);
+  return { pieces: new Pieces(), pause: async () => undefined, readIndex, diagnosis_work };
+}
+
+function expectedIn(lab: Lab, id: string): Promise<Expected> {
+  const scenario = scenarioById(lab, id);
+  return seal(scenario, simulate(scenario));
+}
+
+async function diagnosisOf(expected: Expected, dump: Uint8Array, isHash: boolean, pace?: Pace) {
+  const sha256 = await sha256Hex(dump);
+  const mismatch = { sha256, bytes: isHash ? null : dump, isHash, row: null, shape: null };
+  const diagnosis = await diagnose(expected, mismatch, REGISTRY, { pace });
+  return diagnosisDocument(expected.scenario.lab, diagnosis);
+}
+
+async function expectSameAsSearch(lab: Lab, id: string, max: number): Promise<void> {
+  const expected = await expectedIn(lab, id);
+  const dumps = [
+    ...(await wrongDumps(expected.scenario, "known bug", max)),
+    ...(await wrongDumps(expected.scenario, "mutation", max)),
+  ];
+  expect(dumps.length).toBeGreaterThan(0);
+  for (const [i, dump] of dumps.entries()) {
+    const isHash = i % 2 === 0;
+    const searched = await diagnosisOf(expected, dump, isHash);
+    expect(await diagnosisOf(expected, dump, isHash, paceWith(stored))).toEqual(searched);
+    const { findings, shared, tried } = searched;
+    const free = await diagnosisOf(expected, dump, isHash, paceWith(stored, 8_000));
+    expect(free).toMatchObject({ findings, shared, tried });
+  }
+}
+
+describe.each(LABS)("the cause index of $id", (lab) => {
+  test("was made for today's mutations and scenarios", async () => {
+    for (const { id } of listedScenarios(lab)) {
+      const fingerprint = await fingerprintOf(scenarioById(lab, id));
+      expect(readHeader(stored(indexPath(lab.id, id)), fingerprint), REMEDY).not.toBeNull();
+    }
+  });
+
+  test("gives the diagnosis of the search", () => expectSameAsSearch(lab, "T04", 8));
+
+  test.each(["A", "T05"])("is what the search finds in %s", { tags: "deep" }, async (id) => {
+    expect(await makeIndex(scenarioById(lab, id)), REMEDY).toBe(stored(indexPath(lab.id, id)));
+    await expectSameAsSearch(lab, id, 70);
+  });
+});
+
+test.each<[string, (file: string) => string | null]>([
+  ["is missing", () => null],
+  ["is an error page", () => "<html>\n"],
+  ["has another fingerprint", (file) => file.replace('["', '["0')],
+  ["names a bug that no longer gives the dump", (file) => file.replace(/^(\w+) .*/gm, "$1 0")],
+])("an index that %s isn't used", async (_, change) => {
+  const expected = await expectedIn(kv, "T02");
+  const dump = (await wrongDumps(expected.scenario, "known bug")).at(-1) as Uint8Array;
+  const sha256 = await sha256Hex(dump);
+  const pace = paceWith((path) => change(stored(path)));
+  expect(await lookUpCauses(expected.scenario, sha256, paceWith(stored))).not.toBeNull();
+  expect(await lookUpCauses(expected.scenario, sha256, pace)).toBeNull();
+  expect(await diagnosisOf(expected, dump, false, pace)).toEqual(
+    await diagnosisOf(expected, dump, false),
+  );
+});
