@@ -122,6 +122,15 @@ describe("in a built-in lab", () => {
     });
   });
 
+  test("a shared timer change is marked, though only digests show it", {
+    tags: "deep",
+  }, async () => {
+    const changed = mutantProgram("zab timers-40-150-150");
+    const { code, cross, stdout } = await exam(changed, changed);
+    expect([code, cross?.baseline?.agreeing]).toEqual([0, []]);
+    expect(stdout).toContain("the published hash, but other digests");
+  });
+
   test("random scenarios are grouped and shrunk", { tags: "deep" }, async () => {
     const [late, other] = [mutantProgram("kv commit-late"), mutantProgram("kv value-unreduced")];
     const found = await reported("random", "--lab=kv", "--count=1", ...crossing(late, other, late));

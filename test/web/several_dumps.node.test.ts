@@ -201,7 +201,7 @@ test("events that can no longer be read are not called right", { tags: "deep" },
   expect(await page.locator(".dump-set").textContent()).toMatch(/right\.But .* unreadable:B$/);
 });
 
-test("three dumps of one scenario are compared with each other", async () => {
+test("three dumps of one scenario are compared with each other", { tags: "deep" }, async () => {
   const page = await open("#verify");
   const old = dumpOf("A");
   const changed = Uint8Array.from([...old].toSpliced(16, 0, 7, 7, 7, 7));

@@ -79,7 +79,7 @@ export class CrossExaminer<One extends NamedCase> {
     }
     const notes = new Set<string>();
     const grouping = await groupOutputs(outputs, (a, b) => this.compare(one, a, b, notes));
-    const baseline = await lab.baselineOf(one, outputs, grouping.groups.length > 1);
+    const baseline = await lab.baselineOf(one, outputs);
     if (isInterrupted()) return null;
     const ran = outputs.map(({ name, program, sha256, digests }) => ({
       name,

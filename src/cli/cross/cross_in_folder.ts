@@ -60,12 +60,12 @@ export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
       return differenceIn({ report, is_swapped: isSwapped });
     },
 
-    async baselineOf({ one }, outputs, isDisputed) {
+    async baselineOf({ one }, outputs) {
       const recorded = asked.isGiven ? null : await asked.right.of(one).catch(unlessUnrecorded);
       if (recorded === null) return undefined;
       const { dump, digests } = recorded;
       const agrees = async (output: ProgramOutput): Promise<boolean> => {
-        if (isDisputed && digests !== null && output.digests !== null) {
+        if (digests !== null && output.digests !== null) {
           const step = await firstDifferentStep(digests, output.digests, false);
           if (typeof step === "number") return false;
         }

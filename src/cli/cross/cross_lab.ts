@@ -24,12 +24,8 @@ export interface CrossLab<One> {
   comparesDigests(one: One): boolean;
   /** Compares final states with different hashes; null if they agree all the same. */
   compare(one: One, a: ProgramOutput, b: ProgramOutput): Promise<PairDifference | null>;
-  /** Who agrees with the lab's own dump, if it has one. If the programs disagree, their digests count too. */
-  baselineOf(
-    one: One,
-    outputs: readonly ProgramOutput[],
-    isDisputed: boolean,
-  ): Promise<Cross["baseline"]>;
+  /** Who agrees with the lab's own dump and digests, if it has them. */
+  baselineOf(one: One, outputs: readonly ProgramOutput[]): Promise<Cross["baseline"]>;
 }
 
 interface FinalState {

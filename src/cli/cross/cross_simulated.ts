@@ -1,6 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
+import { digestText } from "../../diagnose/recorded/digest_list.ts";
 import { Comparer } from "../../front_door/compare.ts";
 import { comparePeers } from "../../front_door/compare_peers.ts";
 import { expected } from "../../front_door/expected.ts";
@@ -12,7 +13,6 @@ import { joinedNotes } from "../exam/examine.ts";
 import { commandOf } from "../exam/examine_scenario.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
 import { stateOracleOf } from "../oracles/oracles.ts";
-import { Listings } from "../program/listings.ts";
 import type { OwnProgram } from "../program/own_program.ts";
 import { readPrintedHash } from "../program/printed_hash.ts";
 import { runProgram } from "../program/program.ts";
@@ -74,15 +74,16 @@ export async function simulatedCrossLab(lab: Lab, line: CommandLine): Promise<Cr
       return { ...byHash, ...found, report };
     },
 
-    async baselineOf(one, outputs, isDisputed) {
-      const { scenario } = one;
+    async baselineOf({ scenario }, outputs) {
       const sha256 = await builtInHashOf(scenario);
       if (sha256 === null) return undefined;
       const agreeing: string[] = [];
-      for (const output of outputs.filter((output) => output.sha256 === sha256)) {
-        const listings = new Listings(timed(output.program, one), stateOracleOf(undefined));
-        const compared = isDisputed && output.digests ? await listings.compare(scenario) : null;
-        if (compared === null || compared.check?.verdict === "match") agreeing.push(output.name);
+      const verdicts = new Map<string, boolean>();
+      for (const { name, digests } of outputs.filter((output) => output.sha256 === sha256)) {
+        const text = digests && digestText(digests).toLowerCase();
+        if (text !== null && !verdicts.has(text))
+          verdicts.set(text, await areBuiltInDigests(scenario, text));
+        if (text === null || verdicts.get(text)) agreeing.push(name);
       }
       return { provenance: scenario.published ? "published" : "computed", sha256, agreeing };
     },
@@ -99,6 +100,19 @@ async function builtInHashOf(scenario: Scenario): Promise<string | null> {
     return scenario.listed?.sha256 ?? (await expected(scenario)).sha256;
   } catch (error) {
     if (error instanceof Problem) return null;
+    throw error;
+  }
+}
+
+async function areBuiltInDigests(scenario: Scenario, text: string): Promise<boolean> {
+  const bytes = Buffer.from(text);
+  const known = scenario.listed?.digests_sha256;
+  if (known) return known === (await sha256Hex(bytes));
+  try {
+    const report = await stateOracleOf(undefined).onListing(scenario, (push) => push(bytes), false);
+    return report.verdict === "match";
+  } catch (error) {
+    if (error instanceof Problem) return false;
     throw error;
   }
 }

@@ -127,9 +127,11 @@ export function crossTable(cases: readonly Case[]): string[][] {
 }
 
 /** The mark for an output that all programs share, but not the lab; null if it needs none. */
-function describeChange({ baseline, groups }: Cross): string | null {
+function describeChange({ baseline, groups, outputs = [] }: Cross): string | null {
   if (baseline === undefined || baseline.agreeing.length === groups.flat().length) return null;
-  return `differs from ${BASELINES[baseline.provenance].hash}`;
+  const { hash } = BASELINES[baseline.provenance];
+  const isSame = outputs.every(({ sha256 }) => sha256 === baseline.sha256);
+  return isSame ? `${hash}, but other digests` : `differs from ${hash}`;
 }
 
 /** Whose steps went unseen, and how often each grouping occurred, the most frequent first. */
