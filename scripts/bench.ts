@@ -9,7 +9,7 @@
  *   -- verify: the CPU time of `assay verify` for wrong dumps, until its first line and until its end.
  *   -- random: how long `assay random` takes, beside the same runs from a shell loop.
  *   -- diff: the CPU time and the memory of `assay diff`, for files of 5 and of 50 MB, beside `JSON.parse`, cmp, diff and git.
- *     `-- diff JSON`: only for JSON.
+ *     `-- diff JSON`: only for JSON. `-- diff options`: a log, CSV and MessagePack, beside sed, Python and a decoder.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";

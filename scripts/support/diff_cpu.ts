@@ -3,25 +3,11 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { sample, sized } from "./bench_size.ts";
+import { optionRows } from "./diff_options_cpu.ts";
+import { ROOT, secondsOfTool, type Used, usedBy } from "./used_cpu.ts";
 
 /** The sizes of the compared files. */
 const MEGABYTES = sized([5, 50], [0.01, 0.1]);
-const ROOT = join(import.meta.dirname, "../..");
-
-/** Is loaded into the command to print what it used to file descriptor 3. */
-const MARKS = `
-  import { writeSync } from "node:fs";
-  process.on("exit", () => {
-    const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
-    writeSync(3, JSON.stringify({ seconds: (userCPUTime + systemCPUTime) / 1e6, memory: maxRSS / 1024 }));
-  });
-`;
-
-interface Used {
-  readonly seconds: number;
-  /** In MB. */
-  readonly memory: number;
-}
 
 /** The `i`-th of `count` parts in the expected and in the actual file. */
 type Part = (i: number, count: number) => readonly [expected: string, actual: string];
@@ -177,9 +163,8 @@ const SHAPES: readonly Shape[] = [
   },
 ];
 
-/** Other tools, for comparison. They get this many seconds of CPU. */
+/** Other tools, for comparison. */
 const TOOLS = { cmp: ["cmp"], diff: ["diff", "-r"], "git diff": ["git", "diff", "--no-index"] };
-const TOOL_SECONDS = 10;
 const PARSE = "for (const path of process.argv.slice(1)) JSON.parse(fs.readFileSync(path, 'utf8'))";
 /** Two tiny files may take this many times as long as Node's start. */
 const START_GOAL = 4;
@@ -192,6 +177,9 @@ export function diffRows(word = ""): void {
   // After a change of the source, the command would build or run without its bundle.
   spawnSync(process.execPath, [join(ROOT, "scripts/support/build_commands.js")]);
   spawnSync(join(ROOT, "bin/assay"), ["--version"]);
+  optionRows(word);
+  const shapes = SHAPES.filter(({ name }) => name.includes(word));
+  if (shapes.length === 0) return;
   const [few, many] = MEGABYTES.map((size) => size * 1_000_000) as [number, number];
   const parse = withFiles(JSON_RECORDS, many, (paths) =>
     usedBy(process.execPath, ["-e", PARSE, ...paths], 0),
@@ -206,7 +194,7 @@ export function diffRows(word = ""): void {
     "goal",
     ...Object.keys(TOOLS),
   ]);
-  for (const shape of sample(SHAPES.filter(({ name }) => name.includes(word)))) {
+  for (const shape of sample(shapes)) {
     const small = withFiles(shape, few, usedByAssay);
     const [large, tools] = withFiles(
       shape,
@@ -276,26 +264,7 @@ function usedByAssay(paths: readonly string[], options: readonly string[]): Used
   return usedBy(join(ROOT, "bin/assay"), ["diff", ...paths, ...options], 1);
 }
 
-/** Runs a program that starts Node, and must end with `code`. */
-function usedBy(program: string, words: readonly string[], code: number): Used {
-  const marks = `data:text/javascript,${encodeURIComponent(MARKS)}`;
-  // Linux counts the parent's memory as that of a child that it has forked, so a small shell stands between them.
-  const { output, status } = spawnSync("bash", ["-c", '"$@"; exit', "bash", program, ...words], {
-    env: { ...process.env, NODE_OPTIONS: `--import=${marks}` },
-    stdio: ["ignore", "ignore", "inherit", "pipe"],
-    encoding: "utf8",
-  });
-  if (status !== code) throw new Error(`${program} ${words.join(" ")} ended with ${status}`);
-  return JSON.parse(output[3] ?? "");
-}
-
-/** Its CPU time; "-" if it isn't installed, can't compare these files, or takes too long. */
 function timeOfTool(words: readonly string[]): string {
-  const script = `ulimit -t ${TOOL_SECONDS}; TIMEFORMAT='%U %S'; time "$@" >/dev/null 2>&1`;
-  const { status, stderr } = spawnSync("bash", ["-c", script, "bash", ...words], {
-    env: { ...process.env, LC_ALL: "C" },
-    encoding: "utf8",
-  });
-  const [user = 0, system = 0] = stderr.split(" ").map(Number);
-  return status === 1 ? `${(user + system).toFixed(2)} s` : "-";
+  const seconds = secondsOfTool(words, 1);
+  return seconds === null ? "-" : `${seconds.toFixed(2)} s`;
 }

@@ -83,6 +83,20 @@ export function areEqual(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && firstDifference(a, b) === a.length;
 }
 
+/** For short spans, two subarrays would take longer than the comparison. */
+export function areEqualSpans(
+  a: Uint8Array,
+  start: number,
+  end: number,
+  b: Uint8Array,
+  otherStart: number,
+  otherEnd: number,
+): boolean {
+  if (end - start !== otherEnd - otherStart) return false;
+  for (let i = 0; i < end - start; i++) if (a[start + i] !== b[otherStart + i]) return false;
+  return true;
+}
+
 /** How many bytes differ at the same offsets. All bytes differ that only one sequence has. */
 export function countDifferences(a: Uint8Array, b: Uint8Array): number {
   const common = Math.min(a.length, b.length);

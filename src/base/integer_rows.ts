@@ -1,6 +1,9 @@
 import { enlarged, releaseLarge } from "./memory.ts";
 
 const FIRST_ROWS = 64;
+/** A large table grows by chunks of 2^16 rows, because a copy would need its memory twice. */
+const CHUNK_BITS = 16;
+const CHUNK_ROWS = 1 << CHUNK_BITS;
 
 /**
  * A growing table of 32-bit integers. It lies outside the JavaScript heap, where the engine lets garbage grow to several times the
@@ -9,29 +12,39 @@ const FIRST_ROWS = 64;
 export class IntegerRows {
   size = 0;
   private readonly width: number;
-  private cells: Int32Array;
+  private readonly chunks: Int32Array[];
+  private capacity = FIRST_ROWS;
 
   constructor(width: number) {
     this.width = width;
-    this.cells = new Int32Array(FIRST_ROWS * width);
+    this.chunks = [new Int32Array(FIRST_ROWS * width)];
   }
 
   /** Adds a row of zeros, and returns its number. */
   add(): number {
-    const { length } = this.cells;
-    if (this.size * this.width === length) this.cells = enlarged(this.cells, 2 * length);
+    if (this.size === this.capacity) this.grow();
     return this.size++;
   }
 
   release(): void {
-    releaseLarge(this.cells);
+    releaseLarge(...this.chunks);
   }
 
   get(row: number, column: number): number {
-    return this.cells[row * this.width + column] as number;
+    return this.chunks[row >>> CHUNK_BITS]?.[
+      (row & (CHUNK_ROWS - 1)) * this.width + column
+    ] as number;
   }
 
   set(row: number, column: number, value: number): void {
-    this.cells[row * this.width + column] = value;
+    const chunk = this.chunks[row >>> CHUNK_BITS] as Int32Array;
+    chunk[(row & (CHUNK_ROWS - 1)) * this.width + column] = value;
+  }
+
+  private grow(): void {
+    const { chunks, width } = this;
+    this.capacity += Math.min(this.capacity, CHUNK_ROWS);
+    if (this.capacity > CHUNK_ROWS) chunks.push(new Int32Array(CHUNK_ROWS * width));
+    else chunks[0] = enlarged(chunks[0] as Int32Array, this.capacity * width);
   }
 }

@@ -205,8 +205,10 @@ class Differ {
     const { one, other, place } = pair;
     const marked = ours.about?.(one).tolerance;
     const tolerance = marked ?? this.selection.tolerance;
-    const isSame = values.areSame(one, other);
-    const distances = isSame && tolerance === null ? null : values.distances(one, other);
+    // With a tolerance the distances are needed anyway, and one of them already shows that the values differ.
+    let distances = tolerance === null ? null : values.distances(one, other);
+    const isSame = !distances?.length && values.areSame(one, other);
+    if (tolerance === null && !isSame) distances = values.distances(one, other);
     let isTolerated = tolerance !== null && distances !== null;
     for (const distance of distances ?? []) {
       const isNear = tolerance !== null && isWithinTolerance(distance, tolerance);

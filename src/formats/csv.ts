@@ -1,3 +1,4 @@
+import { areEqualSpans } from "../base/bytes.ts";
 import { GrowingRow } from "../base/growing_row.ts";
 import { excerpt } from "../base/text/excerpt.ts";
 import { countLines } from "../base/text/given_text.ts";
@@ -9,7 +10,15 @@ import { closingQuote, MOST_COLUMNS, readRow } from "./lines/rows.ts";
 import { LINE_ENDS, LINE_FEED, RETURN, TextValues, textEnd } from "./lines/text_value.ts";
 import { ALL_LINES, ANY, type Path, type Step } from "./path.ts";
 import { type Rule, VALUE_SPELLING } from "./selection.ts";
-import type { About, Piece, Shape, Spelled, Tree, ValueSink } from "./tree.ts";
+import {
+  type About,
+  NONE,
+  type Piece,
+  type Shape,
+  type Spelled,
+  type Tree,
+  type ValueSink,
+} from "./tree.ts";
 
 const QUOTE = 0x22;
 const LIST = -2;
@@ -144,6 +153,8 @@ class CsvTree implements Tree {
   /** The row that was read last, and where each of its cells starts and ends. */
   private row = -1;
   private readonly edges: number[] = [];
+  /** The table that this one is compared with, and whether it has the same columns. */
+  private partner: { readonly tree: CsvTree; readonly isAlike: boolean } | null = null;
 
   constructor(bytes: Uint8Array, dialect: Dialect, rows: Rows, values: TextValues) {
     this.bytes = bytes;
@@ -175,6 +186,39 @@ class CsvTree implements Tree {
     return this.columns.map((_, column) => start + column);
   }
 
+  partNamed(row: number, name: string): number {
+    const column = this.columns.indexOf(name);
+    this.read(-3 - row);
+    return column < 0 ? NONE : this.start(row) + column;
+  }
+
+  changedParts(row: number, other: this, otherRow: number): number[] | null {
+    if (this.partner?.tree !== other)
+      this.partner = { tree: other, isAlike: this.hasSameColumns(other) };
+    if (!this.partner.isAlike) return null;
+    this.read(-3 - row);
+    other.read(-3 - otherRow);
+    const { bytes, edges } = this;
+    const isEqual = (edge: number, end: number, otherEnd: number) =>
+      areEqualSpans(
+        bytes,
+        edges[edge] as number,
+        end,
+        other.bytes,
+        other.edges[edge] as number,
+        otherEnd,
+      );
+    // Other line ends are a gap that the differ must look at.
+    if (!isEqual(edges.length - 1, this.end(row), other.end(otherRow))) return null;
+    const changed: number[] = [];
+    for (let column = 0; column < this.columns.length; column++) {
+      const end = 2 * column + 1;
+      if (isEqual(end - 1, edges[end] as number, other.edges[end] as number)) continue;
+      changed.push(this.start(row) + column, other.start(otherRow) + column);
+    }
+    return changed;
+  }
+
   name(cell: number): string {
     return this.columns[this.columnOf(cell)] as string;
   }
@@ -189,9 +233,12 @@ class CsvTree implements Tree {
   }
 
   value(node: number, into: ValueSink): void {
+    if (this.isPlainCell(node)) {
+      this.writeCell(this.bytes, this.start(node), this.end(node), into);
+      return;
+    }
     for (const text of this.textsOf(node)) {
-      const isNumber = writeDecimal(text, 0, text.length, into);
-      if (!isNumber) this.values.write(text, 0, text.length, into);
+      this.writeCell(text, 0, text.length, into);
       if (node < 0) into.add(END_OF_CELL);
     }
   }
@@ -212,6 +259,14 @@ class CsvTree implements Tree {
 
   spelling(piece: Piece, ours: Spelled, theirs: Spelled): string[] {
     if (ours.node === LIST) return [];
+    const { values } = this;
+    const their = theirs.tree as CsvTree;
+    if (this.isPlainCell(ours.node) && their.isPlainCell(theirs.node)) {
+      return values.forms(
+        values.read(this.bytes, ours.start, ours.end),
+        values.read(their.bytes, theirs.start, theirs.end),
+      );
+    }
     const [one, other] = [ours, theirs].map(({ tree, start, end }) =>
       tree.bytes.subarray(start, end),
     ) as [Uint8Array, Uint8Array];
@@ -223,12 +278,33 @@ class CsvTree implements Tree {
       this.read(-3 - ours.node);
       return isEnd ? [LINE_ENDS] : ours.start === this.edges[1] ? [VALUE_SPELLING] : [];
     }
-    const their = theirs.tree as CsvTree;
     const [texts, otherTexts] = [this.textsOf(ours.node), their.textsOf(theirs.node)];
-    const forms = texts.flatMap((text, i) => this.values.forms(text, otherTexts[i] ?? text));
+    const forms = texts.flatMap((text, i) =>
+      values.forms(values.read(text), values.read(otherTexts[i] ?? text)),
+    );
     if (this.marksOf(ours.node) !== their.marksOf(theirs.node)) forms.push(VALUE_SPELLING);
     if (endsOf(one) !== endsOf(other)) forms.push(LINE_ENDS);
     return [...new Set(forms)];
+  }
+
+  /** Most cells have no quotes, and can be read where they stand. */
+  private isPlainCell(node: number): boolean {
+    return node >= 0 && this.bytes[this.start(node)] !== QUOTE;
+  }
+
+  private writeCell(bytes: Uint8Array, start: number, end: number, into: ValueSink): void {
+    const isNumber = writeDecimal(bytes, start, end, into);
+    if (!isNumber) this.values.write(this.values.read(bytes, start, end), into);
+  }
+
+  /** Whether cells can be paired by their columns, with equal separators between them. */
+  private hasSameColumns({ columns, dialect }: CsvTree): boolean {
+    return (
+      dialect.separator === this.dialect.separator &&
+      new Set(columns).size === columns.length &&
+      columns.length === this.columns.length &&
+      columns.every((name, i) => name === this.columns[i])
+    );
   }
 
   /** The bytes of a cell, or of all cells of a row. */
@@ -258,10 +334,12 @@ class CsvTree implements Tree {
   /** Also reads the cell's row. */
   private columnOf(cell: number): number {
     const { starts, lines } = this.rows;
-    const isIn = (row: number) =>
+    const { row } = this;
+    const isInRow =
+      row >= 0 &&
       (starts[row] as number) <= cell &&
       (row === lines.length - 1 || cell < (starts[row + 1] as number));
-    if (!isIn(this.row)) {
+    if (!isInRow) {
       let [low, high] = [0, lines.length - 1];
       while (low < high) {
         const middle = (low + high + 1) >>> 1;

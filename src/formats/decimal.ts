@@ -1,8 +1,11 @@
+import { charactersOf } from "../base/text/byte_characters.ts";
 import type { ValueSink } from "./tree.ts";
 
 const [PLUS, MINUS, POINT, ZERO, E] = [0x2b, 0x2d, 0x2e, 0x30, 0x65] as const;
 /** A number with a longer exponent counts as it is written. */
 const EXPONENT_DIGITS = 9;
+/** A double holds every integer of so many digits. */
+const EXACT_DIGITS = 15;
 /** No byte or character, so that a number equals no text. */
 const NUMBER = -1;
 
@@ -24,9 +27,13 @@ export function writeDecimal(
   const power = end === until ? 0 : exponentOf(bytes, end, until);
   if (end === point + 1 || Number.isNaN(power)) return false;
   const isInteger = point === until;
+  if (into.wantsNumbers && power === 0 && end - first <= EXACT_DIGITS) {
+    const value = shortValue(bytes, first, point, end);
+    into.number(first > start ? -value : value, isInteger ? "integer" : "f8");
+    return true;
+  }
   if (into.wantsNumbers) {
-    let text = "";
-    for (let at = start; at < until; at++) text += String.fromCharCode(bytes[at] as number);
+    const text = charactersOf(bytes, start, until);
     const value = Number(text);
     if (Number.isFinite(value)) {
       if (!isInteger) into.number(value, "f8");
@@ -45,6 +52,17 @@ export function writeDecimal(
   into.add(POINT);
   into.add(head === tail ? 0 : power + point - head + (head > point ? 1 : 0));
   return true;
+}
+
+/** Needs no string. The digits and the power of ten are both exact, so the division rounds as `Number` does. */
+function shortValue(bytes: Uint8Array, first: number, point: number, end: number): number {
+  let digits = 0;
+  let scale = 1;
+  for (let at = first; at < end; at++) {
+    if (at !== point) digits = 10 * digits + (bytes[at] as number) - ZERO;
+    if (at > point) scale *= 10;
+  }
+  return digits / scale;
 }
 
 /** The value of `e-7`; NaN for anything else. */

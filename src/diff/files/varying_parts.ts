@@ -21,7 +21,11 @@ export function* noticingVarying(
   lineCount: () => number,
 ): Work<Pass> {
   const plain = yield* compare([]);
-  let names = suspectsIn(plain.diff).filter((name) => !ignored.includes(name));
+  // Each round compares all lines again, and a word can't vary in nearly all of them if few differ.
+  const mayVary = (name: string) =>
+    name === TIMESTAMPS ||
+    (plain.diff.wrong >= FEWEST_LINES && plain.diff.wrong >= NEARLY_ALL * lineCount());
+  let names = suspectsIn(plain.diff).filter((name) => !ignored.includes(name) && mayVary(name));
   // The second round is without the suspects that proved wrong.
   for (let round = 0; round < 2 && names.length > 0; round++) {
     const grouped = yield* compare(names);

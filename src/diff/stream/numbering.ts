@@ -6,11 +6,22 @@ export class Numbering {
   /** For each slot the number of an item, plus 1. */
   private slots = new Int32Array(64);
   private hashes = new Int32Array(128);
+  private last = 0;
 
   numberOf(high: number, low: number): number {
+    // A second list mostly has the order of the first. Trying the next item saves a jump through a large table.
+    const next = this.last + 1;
+    const isNext =
+      next < this.size &&
+      this.hashes[2 * next] === (high | 0) &&
+      this.hashes[2 * next + 1] === (low | 0);
+    this.last = isNext ? next : this.lookUp(high | 0, low | 0);
+    return this.last;
+  }
+
+  private lookUp(a: number, b: number): number {
     if (4 * this.size >= 3 * this.slots.length) this.grow();
     const mask = this.slots.length - 1;
-    const [a, b] = [high | 0, low | 0];
     let slot = (a ^ (b >>> 7)) & mask;
     for (;;) {
       const number = (this.slots[slot] as number) - 1;

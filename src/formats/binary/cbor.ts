@@ -80,13 +80,16 @@ function readBareItem(input: Cursor, out: NodeTable): void {
   if (major === LIST || major === MAP) {
     out.open(type, start);
     for (let i = 0; argument === null ? !takesBreak(input) : i < argument; i++) {
-      if (major === MAP) out.key(() => readItem(input, out));
+      if (major === MAP) out.key(readItem, input);
       readItem(input, out);
     }
     out.close(input.at);
-  } else if (argument === null || major === BYTES || major === TEXT) {
-    const value = argument === null ? readChunks(input, major) : input.take(argument);
+  } else if (argument === null) {
+    const value = readChunks(input, major);
     out.value(type, start, input.at, value);
+  } else if (major === BYTES || major === TEXT) {
+    const from = input.skip(argument);
+    out.valueInPlace(type, start, from, input.at);
   } else if (major !== TAG) {
     out.value(
       type,

@@ -85,15 +85,15 @@ function readItem(input: Cursor, out: NodeTable): void {
     const isShortest = size === 0 || length >= (size === 2 ? 16 : 2 ** 16);
     out.open(isShortest ? (SHORTEST[family] as NodeType) : type, start);
     for (let i = 0; i < length; i++) {
-      if (family === "map") out.key(() => readItem(input, out));
+      if (family === "map") out.key(readItem, input);
       readItem(input, out);
     }
     out.close(input.at);
   } else if (family === "ext") readExtension(input, out, start, type, length);
-  else {
-    const value = family === "str" || family === "bin" ? input.take(length) : number;
-    out.value(type, start, input.at, value);
-  }
+  else if (family === "str" || family === "bin") {
+    const from = input.skip(length);
+    out.valueInPlace(type, start, from, input.at);
+  } else out.value(type, start, input.at, number);
 }
 
 const TIMESTAMP = -1;

@@ -1,15 +1,21 @@
 import { IntegerRows } from "../../base/integer_rows.ts";
 import { LIMITS } from "../../base/limits.ts";
+import { Pool } from "../../base/pool.ts";
 import { TooLarge } from "./broken.ts";
 import type { NodeType, Value } from "./node_type.ts";
 
 /** Row 0 holds the values at the top of the file. */
 export const TOP = 0;
 const TOP_TYPE: NodeType = { shape: "list" };
-/** In place of a name: the row is the key of the next part, and no part itself. */
-const IS_KEY = -1;
-/** The columns of a node. AFTER is the row after its parts. FROM is where its value begins if that ends with the node, or else -1. */
-const [START, END, AFTER, FROM] = [0, 1, 2, 3];
+/** The columns of a node. A file may have a node for every few bytes, so a node is five integers and no object. */
+const [START, END, NAME, TYPE, CONTENT] = [0, 1, 2, 3, 4];
+/** NAME is the row of a key, one of these, or a name's number counted down from FIRST_NAME. A key names the next part, and is no part itself. */
+const [IS_KEY, NO_NAME, FIRST_NAME] = [-1, -2, -3];
+/**
+ * The two low bits of TYPE say what CONTENT is: the row after the node's parts; where its value begins, which ends with the node;
+ * the value itself; or its index among the other values.
+ */
+const [HAS_PARTS, IN_PLACE, INTEGER, OTHER_VALUE] = [0, 1, 2, 3];
 
 /** The nodes that a reader finds in one file, each before its parts. A node is a row. */
 export class NodeTable {
@@ -20,13 +26,12 @@ export class NodeTable {
    */
   evidence = 0;
   private readonly mostNodes: number;
-  private readonly types: NodeType[] = [];
-  /** A name, the row of a key, or IS_KEY. */
-  private readonly names: (string | number)[] = [];
-  private readonly values: (Value | null)[] = [];
-  private readonly places = new IntegerRows(FROM + 1);
+  private readonly types = new Pool<NodeType>();
+  private readonly names = new Pool<string>();
+  private readonly values: Value[] = [];
+  private readonly places = new IntegerRows(CONTENT + 1);
   private readonly opened: number[] = [];
-  private nextName: string | number = "";
+  private nextName = NO_NAME;
 
   constructor(bytes: Uint8Array, mostNodes: number) {
     this.bytes = bytes;
@@ -40,15 +45,15 @@ export class NodeTable {
 
   /** Names the next node, which is a member of a record. */
   member(name: string): this {
-    this.nextName = name;
+    this.nextName = FIRST_NAME - this.names.add(name);
     return this;
   }
 
   /** The node that `readKey` adds names the next one. */
-  key(readKey: () => void): void {
+  key<Input>(readKey: (input: Input, out: NodeTable) => void, input: Input): void {
     const row = this.size;
     this.nextName = IS_KEY;
-    readKey();
+    readKey(input, this);
     // One first byte in eight begins a text, and nearly all real keys are texts.
     if (this.type(row).isText) this.evidence += 3;
     this.nextName = row;
@@ -59,22 +64,30 @@ export class NodeTable {
     const row = this.size;
     read();
     const type = this.type(row);
-    this.types[row] = { ...type, style: `${type.style ?? "a value"}, ${phrase}` };
+    this.setType(row, { ...type, style: `${type.style ?? "a value"}, ${phrase}` });
     this.places.set(row, START, start);
   }
 
   /** Two values that mean the same but have other bytes in their spans differ in spelling. */
   value(type: NodeType, start: number, end: number, value: Value): void {
-    if (!(value instanceof Uint8Array)) {
-      this.add(type, start, end, value, -1);
-      if (end - start > 1) this.evidence++;
-      return;
-    }
-    if (type.isText) this.evidence += evidenceOfText(value);
-    // An array for each text would take more memory than the file.
-    const from = value.byteOffset - this.bytes.byteOffset;
-    const isInPlace = value.buffer === this.bytes.buffer && from + value.length === end;
-    this.add(type, start, end, isInPlace ? null : value, isInPlace ? from : -1);
+    if (value instanceof Uint8Array) {
+      const from = value.byteOffset - this.bytes.byteOffset;
+      if (value.buffer === this.bytes.buffer && from + value.length === end) {
+        this.valueInPlace(type, start, from, end);
+        return;
+      }
+      if (type.isText) this.evidence += evidenceOfText(value, 0, value.length);
+    } else if (end - start > 1) this.evidence++;
+    // Object.is, because -0 is no integer of the table.
+    if (typeof value === "number" && Object.is(value | 0, value))
+      this.add(type, start, end, INTEGER, value);
+    else this.add(type, start, end, OTHER_VALUE, this.values.push(value) - 1);
+  }
+
+  /** A value that is the file's bytes from `from` to its end. An array for each text would take more memory than the file. */
+  valueInPlace(type: NodeType, start: number, from: number, end: number): void {
+    if (type.isText) this.evidence += evidenceOfText(this.bytes, from, end);
+    this.add(type, start, end, IN_PLACE, from);
   }
 
   /** Begins a record or list. The next nodes are its parts, until {@link close}. */
@@ -82,15 +95,15 @@ export class NodeTable {
     if (this.opened.length > LIMITS.nested_values) {
       throw new TooLarge(start, `values are nested more than ${LIMITS.nested_values} deep`);
     }
-    this.opened.push(this.add(type, start, start, null, -1));
+    this.opened.push(this.add(type, start, start, HAS_PARTS, this.size + 1));
   }
 
   /** `type` replaces the first one, if the style only shows at the end. */
   close(end: number, type?: NodeType): void {
     const row = this.opened.pop() as number;
     this.places.set(row, END, end);
-    this.places.set(row, AFTER, this.size);
-    if (type !== undefined) this.types[row] = type;
+    this.places.set(row, CONTENT, this.size);
+    if (type !== undefined) this.setType(row, type);
     if (row !== TOP && this.size > row + 1) this.evidence += 2;
   }
 
@@ -105,7 +118,11 @@ export class NodeTable {
   mark(): () => void {
     const { size, evidence, nextName, opened } = this;
     const depth = opened.length;
+    const values = this.values.length;
+    const pools = [this.types.mark(), this.names.mark()];
     return () => {
+      for (const takeBack of pools) takeBack();
+      this.values.length = values;
       Object.assign(this, { evidence, nextName });
       this.places.size = size;
       opened.length = depth;
@@ -113,7 +130,7 @@ export class NodeTable {
   }
 
   type(row: number): NodeType {
-    return this.types[row] as NodeType;
+    return this.types.get(this.places.get(row, TYPE) >>> 2);
   }
 
   start(row: number): number {
@@ -126,38 +143,59 @@ export class NodeTable {
 
   /** A name, or the row of a key. */
   nameOf(row: number): string | number {
-    return this.names[row] as string | number;
+    const name = this.places.get(row, NAME);
+    if (name === NO_NAME) return "";
+    return name > FIRST_NAME ? name : this.names.get(FIRST_NAME - name);
   }
 
   /** null for a record or list. */
   valueOf(row: number): Value | null {
-    const from = this.places.get(row, FROM);
-    return from < 0 ? (this.values[row] ?? null) : this.bytes.subarray(from, this.end(row));
+    const content = this.places.get(row, CONTENT);
+    switch (this.storageOf(row)) {
+      case IN_PLACE:
+        return this.bytes.subarray(content, this.end(row));
+      case INTEGER:
+        return content;
+      case OTHER_VALUE:
+        return this.values[content] as Value;
+      default:
+        return null;
+    }
   }
 
   parts(row: number, most = Infinity): number[] {
     const parts: number[] = [];
-    const after = (at: number) => this.places.get(at, AFTER);
-    for (let at = row + 1; at < after(row) && parts.length < most; at = after(at)) {
-      if (this.names[at] !== IS_KEY) parts.push(at);
+    const end = this.rowAfter(row);
+    for (let at = row + 1; at < end && parts.length < most; at = this.rowAfter(at)) {
+      if (this.places.get(at, NAME) !== IS_KEY) parts.push(at);
     }
     return parts;
   }
 
-  private add(type: NodeType, start: number, end: number, value: Value | null, from: number) {
+  private rowAfter(row: number): number {
+    return this.storageOf(row) === HAS_PARTS ? this.places.get(row, CONTENT) : row + 1;
+  }
+
+  private storageOf(row: number): number {
+    return this.places.get(row, TYPE) & 3;
+  }
+
+  private setType(row: number, type: NodeType, storage = this.storageOf(row)): void {
+    this.places.set(row, TYPE, (this.types.add(type) << 2) | storage);
+  }
+
+  private add(type: NodeType, start: number, end: number, storage: number, content: number) {
     const row = this.size;
     if (row > this.mostNodes)
       throw new TooLarge(start, `it has more than ${this.mostNodes} values`);
-    this.types[row] = type;
-    this.names[row] = this.nextName;
-    this.values[row] = value;
-    this.nextName = "";
     const { places } = this;
     places.add();
     places.set(row, START, start);
     places.set(row, END, end);
-    places.set(row, AFTER, row + 1);
-    places.set(row, FROM, from);
+    places.set(row, NAME, this.nextName);
+    places.set(row, CONTENT, content);
+    this.setType(row, type, storage);
+    this.nextName = NO_NAME;
     return row;
   }
 }
@@ -166,11 +204,11 @@ export class NodeTable {
 const COUNTED_CHARACTERS = 8;
 
 /** A random byte is printable in three cases of eight. Control characters speak against a text. */
-function evidenceOfText(text: Uint8Array): number {
-  const size = Math.min(text.length, COUNTED_CHARACTERS);
+function evidenceOfText(bytes: Uint8Array, start: number, end: number): number {
+  const size = Math.min(end - start, COUNTED_CHARACTERS);
   let evidence = 0;
   for (let i = 0; i < size; i++) {
-    const byte = text[i] as number;
+    const byte = bytes[start + i] as number;
     evidence += byte >= 0x80 ? -1 : byte >= 0x20 || byte === 0x0a ? 1 : -COUNTED_CHARACTERS;
   }
   return evidence;

@@ -1,3 +1,4 @@
+import { charactersOf } from "../../base/text/byte_characters.ts";
 import { AFTER_COLOUR, TIMESTAMP, TIMESTAMPS } from "./timestamps.ts";
 
 /** The name of a word such as `pid=4033`, with its `=`. */
@@ -9,8 +10,6 @@ const VALUE = String.raw`(?:${TIMESTAMP}|[\w.+-]+)`;
 const IS_WORD = new RegExp(`^${WORD}$`);
 const WORDS = new RegExp(`${WORD_START}(${WORD})${VALUE}`, "g");
 
-/** Reads a character for each byte, so that indexes are offsets. */
-const DECODER = new TextDecoder("latin1");
 /** Stands for a masked part: no line has a line feed in its text. */
 const ANY = "\n";
 
@@ -23,6 +22,18 @@ export function isMaskName(name: string): boolean {
 export function wordsIn(line: string): Map<string, string> {
   return new Map(Array.from(line.matchAll(WORDS), ([word, name = ""]) => [name, word]));
 }
+
+/** A masked part takes three numbers in a table: its start, its end, and a number for {@link LineMask.nameOf}. */
+export const PART_SIZE = 3;
+
+/** The masked parts of one text, from index `from` of a table. Other texts may share the table. */
+export interface Parts {
+  readonly table: Int32Array;
+  readonly from: number;
+  readonly until: number;
+}
+
+export const NO_PARTS: Parts = { table: new Int32Array(0), from: 0, until: 0 };
 
 /** The parts of lines that vary from run to run: timestamps, and the values of words such as `pid=`. */
 export class LineMask {
@@ -45,6 +56,24 @@ export class LineMask {
       ...(names.includes(TIMESTAMPS) ? [TIMESTAMP] : []),
     ];
     this.pattern = new RegExp(parts.join("|"), "g");
+  }
+
+  /** No part reaches over the end of a line, so many lines can be searched at once. */
+  search(bytes: Uint8Array, start: number, end: number): Parts {
+    const { pattern, words } = this;
+    const text = charactersOf(bytes, start, end);
+    const table: number[] = [];
+    pattern.lastIndex = 0;
+    for (let found = pattern.exec(text); found !== null; found = pattern.exec(text)) {
+      table.push(start + found.index, start + pattern.lastIndex, words.indexOf(found[1] ?? "") + 1);
+    }
+    return table.length === 0
+      ? NO_PARTS
+      : { table: new Int32Array(table), from: 0, until: table.length };
+  }
+
+  nameOf(number: number): string {
+    return number === 0 ? TIMESTAMPS : (this.words[number - 1] as string);
   }
 
   /** Replaces each masked part of a line with one byte. */
@@ -87,7 +116,7 @@ export class LineMask {
   }
 
   private *partsIn(line: Uint8Array): Generator<RegExpExecArray, undefined> {
-    const text = DECODER.decode(line);
+    const text = charactersOf(line, 0, line.length);
     for (let from = 0; ; ) {
       // Another search may have moved it meanwhile.
       this.pattern.lastIndex = from;

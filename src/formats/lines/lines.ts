@@ -4,14 +4,14 @@ import type { Work } from "../../base/work.ts";
 import type { Format, Reading } from "../format.ts";
 import { inLines } from "../path.ts";
 import type { About, Piece, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
-import { LINE_ENDS, LINE_FEED, TextValues, textEnd } from "./text_value.ts";
+import { NO_PARTS } from "./line_mask.ts";
+import { MaskedLines } from "./masked_lines.ts";
+import { LINE_ENDS, LINE_FEED, type MaskedText, TextValues, textEnd } from "./text_value.ts";
 
 const [ROOT, LIST] = [-2, -3];
 const ABOUT: About = { mustBeThere: true, areDistinctive: true };
 /** The search for line ends may pause after this many bytes. */
 const PIECE_BYTES = 1 << 16;
-/** Up to this size, reading a line finds its end sooner than searching the starts. */
-const SHORT_LINE = 128;
 
 /** Any text, as the list `line`. Only a certain line can be ignored, and nothing can be chosen. */
 export const LINES: Format = {
@@ -62,11 +62,16 @@ class LineTree implements Tree {
   private readonly starts: Int32Array;
   private readonly values: TextValues;
   private readonly linesBefore: number;
+  private readonly masked: MaskedLines | null;
+  /** The differ mostly asks about the same line as before, or about the next. */
+  private line = 0;
+  private lastText: MaskedText | null = null;
 
   constructor(bytes: Uint8Array, starts: Int32Array, reading: Reading) {
     this.bytes = bytes;
     this.starts = starts;
     this.values = new TextValues(reading.masks);
+    this.masked = this.values.mask && new MaskedLines(bytes, this.values.mask);
     this.linesBefore = reading.linesBefore ?? 0;
   }
 
@@ -81,11 +86,10 @@ class LineTree implements Tree {
   end(node: number): number {
     const { bytes, starts } = this;
     if (node < 0) return bytes.length;
-    for (let at = node; at < node + SHORT_LINE && at < bytes.length; at++) {
-      if (bytes[at] === LINE_FEED) return at + 1;
+    if (starts[this.line] !== node) {
+      this.line = starts[this.line + 1] === node ? this.line + 1 : this.indexOf(node);
     }
-    // The end of one long line may be asked for each line that the other file has after it.
-    return starts[firstOf(starts.length, (i) => (starts[i] as number) > node)] ?? bytes.length;
+    return starts[this.line + 1] ?? bytes.length;
   }
 
   parts(node: number): ArrayLike<number> {
@@ -105,7 +109,7 @@ class LineTree implements Tree {
   }
 
   value(line: number, into: ValueSink): void {
-    this.values.write(this.bytes, line, textEnd(this.bytes, line, this.end(line)), into);
+    this.values.write(this.textOf(line), into);
   }
 
   show(node: number, from = 0): string {
@@ -114,18 +118,23 @@ class LineTree implements Tree {
     return this.values.show(this.bytes.subarray(start, end), from);
   }
 
-  spelling(_piece: Piece, ...both: [Spelled, Spelled]): string[] {
-    const [ours, theirs] = both.map(({ tree: { bytes }, start, end }) => {
-      const until = textEnd(bytes, start, end);
-      return { text: bytes.subarray(start, until), end: end - until };
-    }) as [Ended, Ended];
-    const forms = this.values.forms(ours.text, theirs.text);
-    return ours.end === theirs.end ? forms : [...forms, LINE_ENDS];
+  spelling(_piece: Piece, ours: Spelled, theirs: Spelled): string[] {
+    const expected = this.textOf(ours.node);
+    const actual = (theirs.tree as LineTree).textOf(theirs.node);
+    const forms = this.values.forms(expected, actual);
+    return ours.end - expected.end === theirs.end - actual.end ? forms : [...forms, LINE_ENDS];
   }
-}
 
-/** The text of a line, and the size of its end. */
-interface Ended {
-  readonly text: Uint8Array;
-  readonly end: number;
+  private indexOf(line: number): number {
+    const { starts } = this;
+    return firstOf(starts.length, (i) => (starts[i] as number) >= line);
+  }
+
+  private textOf(start: number): MaskedText {
+    if (this.lastText?.start === start) return this.lastText;
+    const { bytes } = this;
+    const end = textEnd(bytes, start, this.end(start));
+    this.lastText = { bytes, start, end, parts: this.masked?.partsIn(start, end) ?? NO_PARTS };
+    return this.lastText;
+  }
 }

@@ -20,9 +20,10 @@ export function readRow(bytes: Uint8Array, start: number, syntax: RowSyntax, edg
   const { length } = bytes;
   const { separator, lineEnd } = syntax;
   let plainEnd: number | undefined;
-  edges.length = 0;
+  // Emptying the array would free its memory, for each row.
+  let count = 0;
   for (let at = start; ; at++) {
-    edges.push(at);
+    edges[count++] = at;
     const after = bytes[at] === QUOTE ? closingQuote(bytes, at) + 1 : 0;
     if (after > 0 && (bytes[after] === separator || isLineEnd(bytes, after, lineEnd))) {
       // Plain TSV has no quoting, so quotes enclose nothing if their lines are whole rows as they stand.
@@ -31,15 +32,17 @@ export function readRow(bytes: Uint8Array, start: number, syntax: RowSyntax, edg
         at < plainEnd && (after <= plainEnd || endOfPlainRow(bytes, after, syntax) >= 0);
       if (!isPlain) at = after;
     }
-    const stop = edges.length > 2 * MOST_COLUMNS ? LINE_FEED : separator;
+    const stop = count > 2 * MOST_COLUMNS ? LINE_FEED : separator;
     for (; at < length; at++) {
       const byte = bytes[at];
       if (byte === stop || byte === LINE_FEED || byte === lineEnd) break;
     }
     if (bytes[at] === RETURN && bytes[at + 1] === LINE_FEED) at++;
     const isCrLf = bytes[at] === LINE_FEED && bytes[at - 1] === RETURN && at > start;
-    edges.push(isCrLf ? at - 1 : at);
-    if (bytes[at] !== separator) return Math.min(length, at + 1);
+    edges[count++] = isCrLf ? at - 1 : at;
+    if (bytes[at] === separator) continue;
+    if (edges.length > count) edges.length = count;
+    return Math.min(length, at + 1);
   }
 }
 

@@ -1,10 +1,11 @@
-import { areEqual } from "../../base/bytes.ts";
+import { areEqualSpans } from "../../base/bytes.ts";
+import { charactersOf } from "../../base/text/byte_characters.ts";
 import { excerpt, SHOWN_BYTES } from "../../base/text/excerpt.ts";
 import { quoted } from "../../base/text/quoted.ts";
 import { writeDecimal } from "../decimal.ts";
 import { VALUE_SPELLING } from "../selection.ts";
-import type { ValueSink } from "../tree.ts";
-import { LineMask } from "./line_mask.ts";
+import type { Span, ValueSink } from "../tree.ts";
+import { LineMask, NO_PARTS, PART_SIZE, type Parts } from "./line_mask.ts";
 
 /** Ignoring this name lets lines end in LF or CR LF, and the last one in nothing. */
 export const LINE_ENDS = "line ends";
@@ -20,17 +21,6 @@ export function textEnd(bytes: Uint8Array, start: number, end: number): number {
 /** A unit may follow it. Versions, addresses, times of day, hex and codes such as 007 have no numbers in them. */
 const NUMBER =
   /(?<![\w.]|\d:)-?(?:0|[1-9]\d{0,400})(?:\.\d{1,400})?(?:[eE][-+]?\d{1,4})?(?![\w.]{0,64}\d)/g;
-const DECODER = new TextDecoder("latin1");
-/** For fewer bytes, calling the decoder takes longer than a loop. */
-const DECODED_BYTES = 13;
-
-/** A character for each byte, so that indexes count bytes. */
-function charactersOf(bytes: Uint8Array, start: number, end: number): string {
-  if (end - start >= DECODED_BYTES) return DECODER.decode(bytes.subarray(start, end));
-  let text = "";
-  for (let at = start; at < end; at++) text += String.fromCharCode(bytes[at] as number);
-  return text;
-}
 
 function writeText(bytes: Uint8Array, start: number, end: number, into: ValueSink): void {
   let done = start;
@@ -47,27 +37,62 @@ function writeText(bytes: Uint8Array, start: number, end: number, into: ValueSin
   into.addBytes(bytes, done, end);
 }
 
+/** No byte, so that no text equals it. */
+const A_MASKED_PART = -4;
+
+/** A line or a cell, with its masked parts. */
+export interface MaskedText extends Span {
+  readonly bytes: Uint8Array;
+  readonly parts: Parts;
+}
+
 /** What the text of a line or of a cell means: masked parts are left out, and numbers are numbers. */
 export class TextValues {
-  private readonly mask: LineMask | null;
+  readonly mask: LineMask | null;
 
   constructor(masks: readonly string[]) {
     this.mask = LineMask.of(masks);
   }
 
-  write(bytes: Uint8Array, start: number, end: number, into: ValueSink): void {
-    if (this.mask === null) writeText(bytes, start, end, into);
-    else {
-      const text = this.masked(bytes.subarray(start, end));
-      writeText(text, 0, text.length, into);
+  /** Finds the masked parts of a text. */
+  read(bytes: Uint8Array, start = 0, end = bytes.length): MaskedText {
+    return { bytes, start, end, parts: this.mask?.search(bytes, start, end) ?? NO_PARTS };
+  }
+
+  write({ bytes, start, end, parts: { table, from, until } }: MaskedText, into: ValueSink): void {
+    let done = start;
+    for (let i = from; i < until; i += PART_SIZE) {
+      writeText(bytes, done, table[i] as number, into);
+      into.add(A_MASKED_PART);
+      done = table[i + 1] as number;
     }
+    writeText(bytes, done, end, into);
   }
 
   /** The forms in which two texts differ that mean the same. */
-  forms(ours: Uint8Array, theirs: Uint8Array): string[] {
-    const masks = [...(this.mask?.differing(ours, theirs).keys() ?? [])];
-    const isPlain = areEqual(this.masked(ours), this.masked(theirs));
-    return isPlain ? masks : [...masks, VALUE_SPELLING];
+  forms(expected: MaskedText, actual: MaskedText): string[] {
+    const forms: string[] = [];
+    const { table, until } = expected.parts;
+    const { table: others, until: otherUntil } = actual.parts;
+    let at = expected.start;
+    let otherAt = actual.start;
+    // Compares the next stretch of both texts, and moves past it.
+    const areEqualUntil = (end: number, otherEnd: number): boolean => {
+      const isEqual = areEqualSpans(expected.bytes, at, end, actual.bytes, otherAt, otherEnd);
+      at = end;
+      otherAt = otherEnd;
+      return isEqual;
+    };
+    let isPlain = true;
+    let j = actual.parts.from;
+    for (let i = expected.parts.from; i < until && j < otherUntil; i += PART_SIZE, j += PART_SIZE) {
+      if (!areEqualUntil(table[i] as number, others[j] as number)) isPlain = false;
+      if (areEqualUntil(table[i + 1] as number, others[j + 1] as number)) continue;
+      const name = (this.mask as LineMask).nameOf(table[i + 2] as number);
+      if (!forms.includes(name)) forms.push(name);
+    }
+    if (!isPlain || !areEqualUntil(expected.end, actual.end)) forms.push(VALUE_SPELLING);
+    return forms;
   }
 
   /** In quotes, with `<time>` for a masked timestamp. A long text is cut, and ends in `…`. */

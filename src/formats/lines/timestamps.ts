@@ -18,10 +18,12 @@ const OFFSET = String.raw`[+-](?:0\d|1[0-4]):?(?:00|30|45)`;
 /** After a space, a signed number may be an amount, unless it stands in the brackets of the time. */
 const ZONE = String.raw`(?:Z|${OFFSET}| ${OFFSET}(?=\]))?`;
 const TIME = String.raw`(?:[01]?\d|2[0-3]):[0-5]\d:(?:[0-5]\d|60)`;
+/** Every form begins like this. The test rules out most places sooner than looking behind them and trying each form. */
+const BEGINNING = String.raw`(?=[\dA-Z])(?=\d{1,8}[-/.:T]|\d\d? [A-Z]|[A-Z][a-z]{2}[ ,])`;
 /** The code of a colour ends in a letter, but is no word. */
 export const AFTER_COLOUR = String.raw`(?<=\x1b\[[\d;]{0,32}m)`;
 /**
  * A time of day with seconds, and its date if it has one. A date alone or a count of seconds may be data, and so may a part of a longer
  * row such as a MAC address. After a time alone, a comma or a sign may begin the next value.
  */
-export const TIMESTAMP = String.raw`(?:(?<!\w|::|\b[\da-fA-F]{1,4}:)|${AFTER_COLOUR})(?:(?:${DATES.join("|")})${TIME}${FRACTION}${ZONE}|\d{8}T\d{6}(?:\.\d{1,9})?Z?|${TIME}(?:\.\d{1,9})?Z?)(?!\w|:[\da-fA-F]{2}\b)`;
+export const TIMESTAMP = String.raw`${BEGINNING}(?:(?<!\w|::|\b[\da-fA-F]{1,4}:)|${AFTER_COLOUR})(?:(?:${DATES.join("|")})${TIME}${FRACTION}${ZONE}|\d{8}T\d{6}(?:\.\d{1,9})?Z?|${TIME}(?:\.\d{1,9})?Z?)(?!\w|:[\da-fA-F]{2}\b)`;

@@ -1,0 +1,46 @@
+import { spawnSync } from "node:child_process";
+import { join } from "node:path";
+
+export const ROOT = join(import.meta.dirname, "../..");
+
+/** Is loaded into the command to print what it used to file descriptor 3. */
+const MARKS = `
+  import { writeSync } from "node:fs";
+  process.on("exit", () => {
+    const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
+    writeSync(3, JSON.stringify({ seconds: (userCPUTime + systemCPUTime) / 1e6, memory: maxRSS / 1024 }));
+  });
+`;
+
+export interface Used {
+  readonly seconds: number;
+  /** In MB. */
+  readonly memory: number;
+}
+
+/** Other tools get this many seconds of CPU. */
+const TOOL_SECONDS = 10;
+
+/** Runs a program that starts Node, and must end with `code`. */
+export function usedBy(program: string, words: readonly string[], code: number): Used {
+  const marks = `data:text/javascript,${encodeURIComponent(MARKS)}`;
+  // Linux counts the parent's memory as that of a child that it has forked, so a small shell stands between them.
+  const { output, status } = spawnSync("bash", ["-c", '"$@"; exit', "bash", program, ...words], {
+    env: { ...process.env, NODE_OPTIONS: `--import=${marks}` },
+    stdio: ["ignore", "ignore", "inherit", "pipe"],
+    encoding: "utf8",
+  });
+  if (status !== code) throw new Error(`${program} ${words.join(" ")} ended with ${status}`);
+  return JSON.parse(output[3] ?? "");
+}
+
+/** Its CPU time; null if it isn't installed, can't compare these files, or takes too long. */
+export function secondsOfTool(words: readonly string[], code: number): number | null {
+  const script = `ulimit -t ${TOOL_SECONDS}; TIMEFORMAT='%U %S'; time "$@" >/dev/null 2>&1`;
+  const { status, stderr } = spawnSync("bash", ["-c", script, "bash", ...words], {
+    env: { ...process.env, LC_ALL: "C" },
+    encoding: "utf8",
+  });
+  const [user = 0, system = 0] = stderr.split(" ").map(Number);
+  return status === code ? user + system : null;
+}
