@@ -1,5 +1,5 @@
 /**
- * The main CI job. It starts the oracle under Miniflare, builds the ports, and examines them on all published scenarios, the
+ * The main CI job. It starts the oracle under Miniflare, builds the ports, runs their own tests, and examines them on all published scenarios, the
  * suite `catalogue` and the vectors in fixtures/. The oracle judges over HTTP. It must find one damaged byte in a dump of
  * each port, and the manual's curl job must pass the ports and fail a wrong one. deep_exam.ts has the slower checks.
  */
@@ -10,7 +10,7 @@ import { Draws } from "../src/labs/kernel/draws.ts";
 import { examineCurlJob } from "./exam/curl_job.ts";
 import { examineExampleLab } from "./exam/example_lab.ts";
 import { examineDamage, missedBy, refusedBy, reportOn } from "./exam/judged.ts";
-import { build, missingTool, PORTS, type Port, programOf } from "./exam/ports.ts";
+import { build, missingTool, PORTS, type Port, programOf, runOwnTests } from "./exam/ports.ts";
 import { findByRandomFlags } from "./exam/random_flags.ts";
 import { groupsOf, type Recorded } from "./exam/recorded.ts";
 import { mark, row, secondsSince } from "./exam/table.ts";
@@ -71,6 +71,11 @@ try {
       }
     }
   }
+  const failures = await Promise.all(built.map(runOwnTests));
+  const marks = failures.map((failure) =>
+    mark(Number(tally.check(failure === null, failure ?? "")), 1),
+  );
+  row("their own tests", ["", ...marks]);
   console.log();
   const draws = new Draws(SEED);
   for (const [i, port] of built.entries()) {

@@ -120,6 +120,11 @@ describe("the installed command line", () => {
     expect({ code, stdout }).toEqual({ code: 0, stdout: `${ENGINE_VERSION}\n` });
   });
 
+  test("exports a lab with its tests", async () => {
+    expect((await assay(["export", "--lab=kv", "--test=go,rust,cpp", "store"])).code).toBe(0);
+    expect(globSync("store/assay_test.*", { cwd: elsewhere })).toHaveLength(3);
+  });
+
   test("has every lab of the registry", async () => {
     const { stdout } = await assay(["labs"]);
     const ids = [...stdout.matchAll(/^(\w+) {2}/gm)].map(([, id]) => id);

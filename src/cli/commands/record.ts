@@ -8,6 +8,7 @@ import { type Paint, paragraphs } from "../../report/words/labelled.ts";
 import { matchingCases, select } from "../exam/cases.ts";
 import { inParallel } from "../exam/examine.ts";
 import { writeOutputs } from "../exam_output.ts";
+import { renewOffsetTable } from "../export/offset_table.ts";
 import { folderCase, folderLineOf } from "../lab_folder/folder_line.ts";
 import { alone } from "../lab_folder/folder_lock.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
@@ -94,7 +95,7 @@ async function recordIn(folder: string, line: CommandLine, program: OwnProgram):
     progress(++done, selected.length);
     return { name: shownName(name), recording, result: caseOf(name, program, one, recording) };
   });
-  const listings = await golden.annotate();
+  const listings = (await golden.annotate()) + Number(await renewOffsetTable(folder, golden));
   const cases = recorded.map(({ result }) => result);
   const exam = examOfFolder(asked, program, "recording", cases);
   tellOrphans("record", folder, lab);

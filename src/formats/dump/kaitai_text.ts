@@ -4,12 +4,15 @@ import { INTEGERS } from "./numbers.ts";
 
 type Mapping = Record<string, unknown>;
 
+/** The hint for each kind of field, such as `nodes[].role`. */
+type Hints = ReadonlyMap<string, string>;
+
 /** A lab's layout in the language of Kaitai Struct, with the same path for every field. */
-export function kaitaiText(id: string, layout: Layout<never>): string {
-  const writer = new KaitaiWriter();
+export function kaitaiText(id: string, layout: Layout<never>, hints: Hints = new Map()): string {
+  const writer = new KaitaiWriter(hints);
   const seq = writer.sequence([layout as readonly AnyField[]], "");
   const magic = magicOf(layout);
-  if (magic !== null) seq[0] = { id: "magic", contents: magic };
+  if (magic !== null) seq[0] = { id: "magic", contents: magic, ...writer.hint("magic") };
   const sections = Object.entries({ types: writer.types, enums: writer.enums }).filter(
     ([, section]) => Object.keys(section).length > 0,
   );
@@ -24,13 +27,24 @@ type Scopes = readonly [readonly AnyField[], ...(readonly AnyField[])[]];
 class KaitaiWriter {
   readonly types: Mapping = {};
   readonly enums: Mapping = {};
+  private readonly hints: Hints;
+
+  constructor(hints: Hints) {
+    this.hints = hints;
+  }
 
   sequence(scopes: Scopes, prefix: string): Mapping[] {
     return scopes[0].map((field) => ({
       id: field.name,
       ...this.attributes(field, scopes, prefix),
       ...("note" in field && field.note !== "" && { doc: field.note }),
+      ...(field.kind === "repeat" && field.key !== null && { "-assay-key": field.key }),
+      ...this.hint(prefix + field.name),
     }));
+  }
+
+  hint(kind: string): Mapping {
+    return this.hints.has(kind) ? { "-assay-culprit": this.hints.get(kind) } : {};
   }
 
   private attributes(field: AnyField, scopes: Scopes, prefix: string): Mapping {

@@ -1,0 +1,114 @@
+use labs::cluster::{Member, program};
+use labs::flags::Flags;
+use labs::kv::cluster::Workload;
+use labs::kv::dump::snapshot;
+use labs::kv::parameters::{FLAGS, Parameters};
+
+fn cluster_dump<N: Member>(flags: &[String]) -> Result<Vec<u8>, String> {
+    let mut dump = Vec::new();
+    let words = [flags, &["--dump".into()]].concat();
+    program::run::<N>(words, &mut dump).map_err(|failure| format!("{failure:?}"))?;
+    Ok(dump)
+}
+
+fn kv_dump(flags: &[String]) -> Result<Vec<u8>, String> {
+    let parameters = Flags::parse(flags.to_vec(), &FLAGS)
+        .and_then(|flags| Parameters::from_flags(&flags))
+        .map_err(|refusal| refusal.to_string())?;
+    let mut workload = Workload::new(&parameters);
+    workload.run(parameters.ops);
+    let replica = &workload.cluster.replicas[parameters.replica as usize];
+    Ok(snapshot(replica))
+}
+
+#[test]
+fn zab() {
+    check("../testdata/zab", cluster_dump::<labs::zab::node::Node>);
+}
+
+#[test]
+fn raft() {
+    check("../testdata/raft", cluster_dump::<labs::raft::node::Node>);
+}
+
+#[test]
+fn paxos() {
+    check("../testdata/paxos", cluster_dump::<labs::paxos::node::Node>);
+}
+
+#[test]
+fn kv() {
+    check("../testdata/kv", kv_dump);
+}
+
+// Written by assay export --test. Nothing below needs editing.
+
+fn check(lab: &str, dump: fn(&[String]) -> Result<Vec<u8>, String>) {
+    let read = |file: &str| {
+        std::fs::read(format!("{lab}/{file}"))
+            .unwrap_or_else(|error| panic!("can't read {lab}/{file}: {error}"))
+    };
+    let table = String::from_utf8(read("golden/offsets.tsv")).unwrap();
+    let rows: Vec<Vec<&str>> = table.lines().map(|row| row.split('\t').collect()).collect();
+    let has_cases = rows.iter().any(|row| row[0] == "case");
+    assert!(has_cases, "{lab}/golden/offsets.tsv has no cases {table}");
+    for row in rows.iter().filter(|row| row[0] == "file") {
+        if checksum(&read(row[1])).to_string() != row[2] {
+            let (file, remedy) = (row[1], row[3]);
+            panic!("{lab}/{file} has changed; restore it, or {remedy}");
+        }
+    }
+    let mut failures = String::new();
+    for (i, row) in rows.iter().enumerate().filter(|(_, row)| row[0] == "case") {
+        let (name, file, input) = (row[1], row[2], row[3]);
+        let mut flags: Vec<String> = row[5..].iter().map(|flag| flag.to_string()).collect();
+        flags.extend((!input.is_empty()).then(|| format!("{lab}/{input}")));
+        let failure = match std::panic::catch_unwind(|| dump(&flags)) {
+            Ok(Err(_)) if file.is_empty() => continue,
+            Ok(Ok(_)) if file.is_empty() => "accepted, but it must be rejected".into(),
+            Ok(Ok(actual)) if actual == read(file) => continue,
+            Ok(Ok(actual)) => describe(&rows, i, &actual, &read(file)),
+            Ok(Err(error)) => error,
+            Err(_) => "panicked".into(),
+        };
+        failures += &format!("{name}: {failure}\n");
+    }
+    assert!(failures.is_empty(), "{}", failures);
+}
+
+fn describe(rows: &[Vec<&str>], case: usize, actual: &[u8], expected: &[u8]) -> String {
+    let number = |text: &str| text.parse::<usize>().unwrap();
+    let pairs = actual.iter().zip(expected);
+    let at = pairs.take_while(|(a, b)| a == b).count();
+    let contains = |field: &&Vec<&str>| number(field[1]) <= at && at < number(field[2]);
+    let field = rows[case + 1..].iter().find(contains).unwrap();
+    let start = number(field[1]).max(at.saturating_sub(16));
+    let end = number(field[2]).min(at + 16);
+    let [got, want] = [actual, expected].map(|dump| value(dump, start, end, field[3]));
+    let (path, hint, url) = (field[4], rows[number(field[5])][1], rows[case][4]);
+    let saved = std::env::temp_dir().join(format!("assay-{}.bin", checksum(actual)));
+    std::fs::write(&saved, actual).unwrap_or_else(|error| println!("{saved:?}: {error}"));
+    format!("first divergence at {at:#x}, {path} is {got}, expected {want}\n")
+        + &format!("size   {} bytes, expected {}", actual.len(), expected.len())
+        + &format!("\nhint   {hint}\n")
+        + &format!("cause  curl -sS --data-binary '@{}' {url}", saved.display())
+}
+
+fn value(dump: &[u8], start: usize, end: usize, kind: &str) -> String {
+    let mut bytes = dump[start..end.min(dump.len())].to_vec();
+    if kind == "text" {
+        return format!("\"{}\"", bytes.escape_ascii());
+    } else if kind == "hex" || end > dump.len() {
+        return format!("{bytes:02x?}").replace(", ", "");
+    } else if kind.ends_with("le") {
+        bytes.reverse();
+    }
+    let sign = -i128::from(kind.starts_with('s') && bytes[0] >= 0x80);
+    let value = bytes.iter().fold(sign, |n, &b| n * 256 + i128::from(b));
+    value.to_string()
+}
+
+fn checksum(bytes: &[u8]) -> u32 {
+    let add = |sum: u32, &b: &u8| sum.wrapping_mul(65599).wrapping_add(b.into());
+    bytes.iter().filter(|&&b| b != b'\r').fold(1, add)
+}

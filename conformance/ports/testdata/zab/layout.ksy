@@ -1,0 +1,85 @@
+meta:
+  id: zab
+  endian: le
+seq:
+  - id: magic
+    contents: DSEZAB01
+    -assay-culprit: The magic must be DSEZAB01, not DSEZAB1 or DSEZAB02.
+  - id: node_count
+    type: u4
+    -assay-culprit: It can't differ if --nodes is read correctly.
+  - id: nodes
+    type: nodes
+    repeat: expr
+    repeat-expr: node_count
+types:
+  nodes_last_zxid:
+    seq:
+      - id: epoch
+        type: u4
+        -assay-culprit: 'The change to a new epoch: the counter must go to 0, so that the first proposal has counter 1.'
+      - id: counter
+        type: u4
+        -assay-culprit: 'The change to a new epoch: the counter must go to 0, so that the first proposal has counter 1.'
+  nodes_last_committed:
+    seq:
+      - id: epoch
+        type: u4
+        -assay-culprit: try_commit counts the quorum wrongly, or propose() does not call try_commit (the n = 1 case).
+      - id: counter
+        type: u4
+        -assay-culprit: try_commit counts the quorum wrongly, or propose() does not call try_commit (the n = 1 case).
+  nodes_history_zxid:
+    seq:
+      - id: epoch
+        type: u4
+        -assay-culprit: 'Row "a wrong value in a history entry": A zxid is the leader''s epoch, then a counter that begins at 1 in each epoch and has no gaps. Row "inside a history entry": The order of a broadcast: it must send to the peers by ascending id.'
+      - id: counter
+        type: u4
+        -assay-culprit: 'Row "a wrong value in a history entry": A zxid is the leader''s epoch, then a counter that begins at 1 in each epoch and has no gaps. Row "inside a history entry": The order of a broadcast: it must send to the peers by ascending id.'
+  nodes_history:
+    seq:
+      - id: zxid
+        type: nodes_history_zxid
+      - id: payload_len
+        type: u4
+        -assay-culprit: 'Row "a wrong value in a history entry": payload_len is a u32 that counts the payload''s bytes, without a NUL. Row "inside a history entry": The order of a broadcast: it must send to the peers by ascending id.'
+      - id: payload
+        type: str
+        size: payload_len
+        encoding: ASCII
+        doc: 'ASCII: the client command, zab-0, zab-1, …'
+        -assay-culprit: 'Row "a wrong value in a history entry": A payload is zab- and the number of the proposal, counted from 0. If only the number is wrong, a proposal was lost or came in another order. Row "inside a history entry": The order of a broadcast: it must send to the peers by ascending id.'
+  nodes:
+    seq:
+      - id: id
+        type: u4
+        doc: nodes stand in ascending id order
+        -assay-culprit: The nodes aren't sorted by id, or the bytes before them are too many or too few.
+      - id: role
+        type: u1
+        enum: nodes_role
+        doc: Looking = 0, Following = 1, Leading = 2
+        -assay-culprit: 'Row "a node''s role, which is one of the three": The node is in another state because of an election, a timer or a message. The numbers of the roles look right. Row "a node''s role": The enum mapping: Looking = 0, Following = 1, Leading = 2.'
+      - id: current_epoch
+        type: u4
+        -assay-culprit: 'The discovery handshake: the leader''s new epoch must also be above its current_epoch.'
+      - id: accepted_epoch
+        type: u4
+        -assay-culprit: 'The discovery handshake: the leader''s new epoch must also be above its current_epoch.'
+      - id: last_zxid
+        type: nodes_last_zxid
+      - id: last_committed
+        type: nodes_last_committed
+      - id: history_len
+        type: u4
+        -assay-culprit: A follower doesn't drop a Propose with an out-of-order zxid, or NewLeader doesn't adopt the leader's history.
+      - id: history
+        type: nodes_history
+        repeat: expr
+        repeat-expr: history_len
+enums:
+  nodes_role:
+    '0': looking
+    '1': following
+    '2': leading

@@ -1,0 +1,29 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { exportLab } from "../../src/cli/export/exported_lab.ts";
+import { LANGUAGES } from "../../src/cli/export/languages.ts";
+import type { NewFiles } from "../../src/cli/export/new_files.ts";
+import { OFFSET_TABLE, offsetTable } from "../../src/cli/export/offset_table.ts";
+import { BODY_MARK } from "../../src/cli/export/test_language.ts";
+import { LABS } from "../../src/labs/index.ts";
+
+const PORTS = join(import.meta.dirname, "../../conformance/ports");
+
+/** What `assay export` writes for the ports' own tests. Each test keeps the part that a user fills in. */
+export async function portTestFiles(): Promise<NewFiles> {
+  const all: NewFiles = new Map();
+  for (const lab of LABS) {
+    const { files, recorded } = await exportLab(lab, lab.suites[0].id, lab.id);
+    files.set(OFFSET_TABLE, await offsetTable(recorded));
+    for (const [path, content] of files) {
+      // These are large, and no test reads them.
+      if (!/\.(digests|txt)$/.test(path)) all.set(join(PORTS, "testdata", lab.id, path), content);
+    }
+  }
+  for (const [name, { file, body }] of LANGUAGES) {
+    const path = join(PORTS, name, "tests", file);
+    const [head] = readFileSync(path, "utf8").split(BODY_MARK);
+    all.set(path, head + body);
+  }
+  return all;
+}

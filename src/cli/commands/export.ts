@@ -1,0 +1,84 @@
+import { basename, join, resolve } from "node:path";
+import { plural } from "../../base/text/plural.ts";
+import { LAB_ID } from "../../diagnose/recorded/lab_files.ts";
+import { REGISTRY } from "../../labs/registry.ts";
+import { type ExportedLab, exportLab } from "../export/exported_lab.ts";
+import { LANGUAGES } from "../export/languages.ts";
+import { type NewFiles, writeNewFiles } from "../export/new_files.ts";
+import { OFFSET_TABLE, offsetTable } from "../export/offset_table.ts";
+import type { TestLanguage } from "../export/test_language.ts";
+import { labFolderOf } from "../lab_folder/lab_option.ts";
+import { inFolder, openLabFolder } from "../lab_folder/open_folder.ts";
+import { type CommandLine, labOf, readCommandLine } from "../options.ts";
+import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
+
+export const help = `assay export --lab LAB [--suite NAME] [--test go|rust|cpp] FOLDER
+assay export --lab LAB_FOLDER [--test go|rust|cpp [FOLDER]]
+
+Writes a built-in lab into FOLDER: cases.tsv, golden/, and a layout.ksy with the runbook as its hints. If your
+specification changes, edit the layout and run assay record --update '*'. No file is ever overwritten.
+
+  --suite NAME      one of the lab's suites, or a suite file (default: the lab's first suite)
+  --test LANGUAGE   add a test for go test, cargo test or ctest, which runs offline and without Node. You fill in one
+                    function, from flags to bytes. The test reads golden/offsets.tsv, which assay record renews.
+
+The second form adds a test to any lab in a folder that compares exact bytes. It goes into FOLDER, or else into the lab.
+Without --test, it writes only golden/offsets.tsv.
+`;
+
+export async function run(call: Invocation): Promise<number> {
+  const line = readCommandLine(call, ["lab", "suite", "test"], { positionals: 1 });
+  const languages = [...new Set(line.texts("test"))].map(languageOf);
+  const existing = labFolderOf(line.text("lab"));
+  const folder = line.positionals[0] ?? existing;
+  if (!folder) throw new UsageError("no folder is given; expected assay export --lab LAB FOLDER");
+  const labFolder = existing ?? folder;
+  const { files, recorded } = await (existing === null ? newLab : existingLab)(line, labFolder);
+
+  const all: NewFiles = new Map();
+  const table = join(labFolder, OFFSET_TABLE);
+  const lines = [
+    `${existing === null ? folder : table} has ${plural(recorded.cases.length, "case")}.`,
+  ];
+  for (const language of languages) {
+    const file = join(folder, language.file);
+    all.set(file, language.head(folder, labFolder) + language.body);
+    lines.push(`Wrote ${file}. ${language.nextStep(file)}`);
+  }
+  if (languages.length > 0 || existing !== null) {
+    all.set(table, await inFolder(labFolder, offsetTable(recorded)));
+  }
+  for (const [path, content] of files) all.set(join(labFolder, path), content);
+  writeNewFiles(all);
+  process.stdout.write(`${lines.join("\n")}\n`);
+  if (!LAB_ID.test(recorded.id) || REGISTRY.some(({ id }) => id === recorded.id)) {
+    notice(
+      `assay export: to serve this lab, rename its folder: an oracle can't take the name ${recorded.id}`,
+    );
+  }
+  return EXIT.match;
+}
+
+function languageOf(name: string): TestLanguage {
+  const language = LANGUAGES.get(name);
+  if (language !== undefined) return language;
+  throw new UsageError(
+    `--test is ${JSON.stringify(name)}; expected one of ${[...LANGUAGES.keys()].join(", ")}`,
+  );
+}
+
+async function newLab(line: CommandLine, folder: string): Promise<ExportedLab> {
+  const lab = await labOf(line);
+  const suite = line.text("suite") ?? lab.suites[0].id;
+  return inFolder(folder, exportLab(lab, suite, basename(resolve(folder))));
+}
+
+async function existingLab(line: CommandLine, folder: string): Promise<ExportedLab> {
+  if (line.texts("test").length === 0 && line.positionals.length > 0) {
+    throw new UsageError(`${folder} is a lab in a folder already; expected --test LANGUAGE`);
+  }
+  if (line.text("suite") !== undefined) {
+    throw new UsageError(`--suite is for built-in labs; a test runs all cases of ${folder}`);
+  }
+  return { files: new Map(), recorded: await openLabFolder(folder) };
+}

@@ -1,0 +1,128 @@
+import { dirname } from "node:path";
+import { BODY_MARK, pathLiteral, projectOf, type TestLanguage } from "./test_language.ts";
+
+const BUILD_FILE = "CMakeLists.txt";
+
+export const cpp: TestLanguage = {
+  file: "assay_test.cpp",
+  nextStep: (
+    file,
+  ) => `Fill in dump, add these lines to ${BUILD_FILE}, link your code, and run ctest:
+  enable_testing()
+  add_executable(assay_test ${pathLiteral(projectOf(dirname(file), BUILD_FILE), file)})
+  target_compile_features(assay_test PRIVATE cxx_std_17)
+  add_test(NAME assay COMMAND assay_test WORKING_DIRECTORY \${CMAKE_CURRENT_SOURCE_DIR})`,
+  head: (folder, labFolder) => `#include <algorithm>
+#include <cstdint>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <iostream>
+#include <sstream>
+#include <string>
+#include <vector>
+
+using Words = std::vector<std::string>;
+static int check(const std::string& lab, std::string (*run)(const Words&));
+
+// Returns your program's bytes for the flags of a case.
+// If cases are input files, the only flag is the file's path, and a std::exception rejects it.
+static std::string dump([[maybe_unused]] const Words& flags) {
+    std::cerr << "fill in dump\\n";
+    std::exit(1);
+}
+
+// The lab's folder is relative to the working directory.
+int main(int argc, char* argv[]) { return check(argc > 1 ? argv[1] : ${pathLiteral(projectOf(folder, BUILD_FILE), labFolder)}, dump); }
+
+`,
+  body: String.raw`${BODY_MARK}
+
+// Not assert(), which release builds leave out.
+static void require(bool holds, const std::string& message) {
+    if (holds) return;
+    std::cout << message << '\n';
+    std::exit(1);
+}
+
+static std::string read_file(const std::string& path) {
+    std::ifstream file(path, std::ios::binary);
+    require(file.is_open(), "can't read " + path);
+    return {std::istreambuf_iterator<char>(file), {}};
+}
+
+static std::string checksum(const std::string& bytes) {
+    std::uint32_t sum = 1;
+    for (char c : bytes) sum = c == '\r' ? sum : sum * 65599 + static_cast<unsigned char>(c);
+    return std::to_string(sum);
+}
+
+static std::string value(const std::string& all, std::size_t start, std::size_t end, const std::string& kind) {
+    std::string bytes = all.substr(start, end - start), hex, text;
+    if (kind.substr(1) == "le" && end <= all.size()) std::reverse(bytes.begin(), bytes.end());
+    for (char c : bytes) {
+        const std::string digits{"0123456789abcdef"[c >> 4 & 15], "0123456789abcdef"[c & 15]};
+        hex += digits;
+        text += c >= ' ' && c <= '~' ? std::string(1, c) : "\\x" + digits;
+    }
+    if (kind == "text") return '"' + text + '"';
+    if (kind == "hex" || end > all.size()) return '[' + hex + ']';
+    const std::uint64_t number = std::stoull(hex, nullptr, 16), unused = 64 - 8 * bytes.size();
+    return kind[0] == 'u' ? std::to_string(number) : std::to_string(static_cast<std::int64_t>(number << unused) >> unused);
+}
+
+static std::string describe(const std::vector<Words>& rows, std::size_t i, const std::string& actual, const std::string& expected) {
+    if (actual == expected) return "";
+    std::size_t at = 0, row = i + 1;
+    while (at < actual.size() && at < expected.size() && actual[at] == expected[at]) ++at;
+    while (at < std::stoul(rows.at(row).at(1)) || at >= std::stoul(rows[row].at(2))) ++row;
+    const Words& field = rows[row];
+    const auto start = std::max<std::size_t>(std::stoul(field[1]) + 16, at) - 16;
+    const auto end = std::min<std::size_t>(std::stoul(field[2]), at + 16);
+    const auto saved = std::filesystem::temp_directory_path() / ("assay-" + checksum(actual) + ".bin");
+    std::ostringstream out;
+    out << "first divergence at 0x" << std::hex << at << std::dec << ", " << field.at(4) << " is "
+        << value(actual, start, end, field[3]) << ", expected " << value(expected, start, end, field[3])
+        << "\nsize   " << actual.size() << " bytes, expected " << expected.size()
+        << "\nhint   " << rows.at(std::stoul(field.at(5))).at(1)
+        << "\ncause  curl -sS --data-binary '@" << saved.string() << "' " << rows[i][4];
+    if (!(std::ofstream(saved, std::ios::binary) << actual)) out << "\ncan't write " << saved;
+    return out.str();
+}
+
+static int check(const std::string& lab, std::string (*run)(const Words&)) {
+    std::vector<Words> rows{{""}};
+    const std::string table = read_file(lab + "/golden/offsets.tsv");
+    for (char c : table) {
+        if (c == '\n') rows.push_back({""});
+        else if (c == '\t') rows.back().emplace_back();
+        else if (c != '\r') rows.back().back() += c;
+    }
+    require(table.find("\ncase\t") != table.npos, lab + "/golden/offsets.tsv has no cases " + rows[0][0]);
+    int exit_code = 0;
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        const Words& row = rows[i];
+        if (row[0] == "file") {
+            const std::string path = lab + '/' + row.at(1);
+            require(checksum(read_file(path)) == row.at(2), path + " has changed; restore it, or " + row.at(3));
+        }
+        if (row[0] != "case") continue;
+        require(row.size() >= 5, lab + "/golden/offsets.tsv is damaged");
+        const std::string &name = row[1], &file = row[2], &input = row[3];
+        Words flags(row.begin() + 5, row.end());
+        if (!input.empty()) flags.push_back(lab + '/' + input);
+        std::cout << name << ": " << std::flush;
+        std::string failure;
+        try {
+            const std::string actual = run(flags);
+            failure = file.empty() ? "accepted, but it must be rejected" : describe(rows, i, actual, read_file(lab + '/' + file));
+        } catch (const std::exception& error) {
+            if (!file.empty()) failure = std::string("threw ") + error.what();
+        }
+        std::cout << (failure.empty() ? "ok" : failure) << '\n';
+        if (!failure.empty()) exit_code = 1;
+    }
+    return exit_code;
+}
+`,
+};

@@ -1,0 +1,56 @@
+import { LIMITS } from "../../base/limits.ts";
+import { digestText } from "../../diagnose/recorded/digest_list.ts";
+import { LAYOUT_FILE } from "../../diagnose/recorded/lab_files.ts";
+import { MANIFEST, type ManifestCase, manifestText } from "../../diagnose/recorded/manifest.ts";
+import {
+  CASES,
+  goldenFile,
+  openRecordedLab,
+  type RecordedLab,
+} from "../../diagnose/recorded/recorded_lab.ts";
+import { kaitaiText } from "../../formats/dump/kaitai_text.ts";
+import { simulatedLab } from "../../front_door/local_judge.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { idInLab } from "../../labs/parts/suite.ts";
+import { suiteCases } from "../exam/cases.ts";
+import { ATTRIBUTES, ATTRIBUTES_TEXT, shownDump } from "../lab_folder/golden_folder.ts";
+import type { NewFiles } from "./new_files.ts";
+import { runbookHints } from "./runbook_hints.ts";
+
+export interface ExportedLab {
+  /** By their paths in the lab's folder. */
+  readonly files: NewFiles;
+  readonly recorded: RecordedLab;
+}
+
+/** A suite of a built-in lab as `assay record` would keep it in a folder called `id`. Writes nothing. */
+export async function exportLab(lab: Lab, suite: string, id: string): Promise<ExportedLab> {
+  const scenarios = suiteCases(lab, suite).map(
+    ({ name, scenario }) => [idInLab(lab, name), scenario] as const,
+  );
+  const files: NewFiles = new Map([
+    [CASES, scenarios.map(([name, { flags }]) => `${flags}\t${name}\n`).join("")],
+    [LAYOUT_FILE, kaitaiText(lab.id, lab.layout, runbookHints(lab))],
+    [ATTRIBUTES, ATTRIBUTES_TEXT],
+  ]);
+  const read = async (path: string) => {
+    const content = files.get(path) ?? null;
+    return typeof content === "string" ? Buffer.from(content) : content;
+  };
+  const { layout, layout_sha256 } = await openRecordedLab(id, { read });
+  const simulated = simulatedLab(lab);
+  const cases = new Map<string, ManifestCase>();
+  for (const [name, scenario] of scenarios) {
+    const { dump, sha256 } = await simulated.dumpOf(scenario);
+    cases.set(name, { flags: scenario.flags, size_bytes: dump.length, sha256 });
+    files.set(goldenFile(name), dump);
+    const fields = dump.length > LIMITS.reviewed_dump_bytes ? null : shownDump(layout, dump);
+    if (fields !== null) files.set(goldenFile(name, "txt"), fields);
+    const hasDigests = scenario.steps > 0 && scenario.steps <= LIMITS.digest_lines;
+    const digests = hasDigests ? await simulated.digestsOf(scenario) : null;
+    if (digests !== null) files.set(goldenFile(name, "digests"), digestText(digests));
+  }
+  const program = `assay export --lab ${lab.id}`;
+  files.set(MANIFEST, manifestText({ program, revision: null, layout_sha256, cases }));
+  return { files, recorded: await openRecordedLab(id, { read }) };
+}

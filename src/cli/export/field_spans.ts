@@ -1,0 +1,68 @@
+import { LIMITS } from "../../base/limits.ts";
+import { isText } from "../../formats/contents.ts";
+import { DumpFault } from "../../formats/kaitai/expressions/dump_expressions.ts";
+import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
+import type { FoundField } from "../../formats/kaitai/walk/found_field.ts";
+import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
+
+/** The bytes from `start` up to `end`, and what an exported test says if they differ. */
+export interface FieldSpan {
+  readonly start: number;
+  readonly end: number;
+  /** How the test shows them. An integer is unsigned or signed, and little- or big-endian. */
+  readonly type: "hex" | "text" | `${"u" | "s"}${"le" | "be"}`;
+  readonly path: string;
+  readonly hint: string;
+}
+
+/** How many surplus bytes a test shows. */
+const SURPLUS_BYTES = 16;
+
+/** The first span that contains an offset names it. Every offset has one, the end of the dump included. */
+export function fieldSpans(layout: LayoutFile | null, dump: Uint8Array): FieldSpan[] {
+  const { length } = dump;
+  const type = layout === null && isText(dump) ? "text" : "hex";
+  const hint = "Something was written after the dump, such as a trailing newline.";
+  return [
+    ...(layout === null ? [] : namedSpans(layout, dump)),
+    { start: 0, end: length, type, path: "the data", hint: "" },
+    { start: length, end: length + SURPLUS_BYTES, type, path: "end_of_dump", hint },
+  ];
+}
+
+function namedSpans(layout: LayoutFile, dump: Uint8Array): FieldSpan[] {
+  const spans: FieldSpan[] = [];
+  const walk = new DumpWalk(layout, dump).withInstances().withValues();
+  try {
+    while (spans.length < LIMITS.exported_fields && walk.next()) {
+      const { found } = walk;
+      const { start, end } = found;
+      const span = { start, end, type: typeOf(found), path: found.path(), hint: hintOf(found) };
+      const last = spans.at(-1);
+      // An offset can't tell apart the bit fields of one byte.
+      if (found.type.kind === "bits" && last?.end === start + 1) {
+        spans[spans.length - 1] = { ...last, end: start };
+        const hint = [...new Set([last.hint, span.hint])].join(" ").trim();
+        spans.push({ ...span, end: start + 1, path: `${last.path} or ${span.path}`, hint });
+        if (end > start + 1) spans.push(span);
+      } else spans.push(span);
+    }
+  } catch (error) {
+    // `assay record --update` takes a dump that the layout doesn't fit. The rest of it has no names.
+    if (!(error instanceof DumpFault)) throw error;
+  }
+  return spans.filter(({ start, end }) => start < end);
+}
+
+function typeOf(found: FoundField): FieldSpan["type"] {
+  const { type } = found;
+  if (type.kind === "integer")
+    return `${type.isSigned ? "s" : "u"}${type.isLittleEndian ? "le" : "be"}`;
+  const text = type.kind === "contents" ? type.expected : found.utf8();
+  return text !== null && isText(text) ? "text" : "hex";
+}
+
+/** The field's own hint, or that of the nearest structure around it. */
+function hintOf({ field, holder }: Pick<FoundField, "field" | "holder">): string {
+  return field?.culprit ?? (holder === null ? "" : hintOf(holder));
+}

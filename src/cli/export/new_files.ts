@@ -1,0 +1,39 @@
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { isAbsent, isFile } from "../files.ts";
+import { UsageError } from "../usage.ts";
+
+/** Contents by path. */
+export type NewFiles = Map<string, string | Uint8Array>;
+
+/**
+ * Writes files, or none if one would replace another. Files that are already there with the same bytes are fine, so that a test can
+ * be added later; but at least one must be new.
+ */
+export function writeNewFiles(files: NewFiles): void {
+  const missing = [...files].filter(([path]) => isAbsent(path));
+  for (const [path, content] of files) {
+    if (isAbsent(path)) continue;
+    const isSame = isFile(path) && readFileSync(path).equals(Buffer.from(content));
+    if (isSame && missing.length > 0) continue;
+    throw new UsageError(
+      `${inTheWay(path)} exists already, so nothing was written; remove it to export it again`,
+    );
+  }
+  for (const [path, content] of missing) {
+    try {
+      mkdirSync(dirname(path), { recursive: true });
+      writeFileSync(path, content, { flag: "wx" });
+    } catch (error) {
+      throw new UsageError(`${path} can't be written: ${(error as Error).message}`);
+    }
+  }
+}
+
+/** The path itself, or the file that stands where one of its folders should be. */
+function inTheWay(path: string): string {
+  for (let above = path; above !== dirname(above); above = dirname(above)) {
+    if (isFile(above)) return above;
+  }
+  return path;
+}

@@ -1,0 +1,169 @@
+/**
+ * The table that exported tests read. Users keep their copies of those tests, so its rows can never change their meaning:
+ *
+ *     hint   TEXT
+ *     file   PATH  CHECKSUM  REMEDY                a file that the table was made from
+ *     case   NAME  EXPECTED  INPUT  URL  FLAG...   no EXPECTED file: the program must fail
+ *     field  START  END  TYPE  PATH  HINT          of the case above; HINT is the index of a row
+ */
+import { areEqual } from "../../base/bytes.ts";
+import { shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
+import {
+  CONFIG_FILE,
+  LAYOUT_FILE,
+  LabFileError,
+  readLabText,
+} from "../../diagnose/recorded/lab_files.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import {
+  CASES,
+  goldenFile,
+  goldenOf,
+  ignoredBy,
+  needsRecording,
+  type RecordedLab,
+} from "../../diagnose/recorded/recorded_lab.ts";
+import { isDecoding } from "../../front_door/decoded_files.ts";
+import { simulatedLab } from "../../front_door/local_judge.ts";
+import { scenarioOfFlags } from "../../labs/define.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import { labBegunIn } from "../../labs/lab_entry.ts";
+import { REGISTRY } from "../../labs/registry.ts";
+import { DEFAULT_PORT } from "../../report/words/local_commands.ts";
+import type { GoldenFolder } from "../lab_folder/golden_folder.ts";
+import { openLabFolder } from "../lab_folder/open_folder.ts";
+import { notice } from "../usage.ts";
+import { type FieldSpan, fieldSpans } from "./field_spans.ts";
+
+export const OFFSET_TABLE = "golden/offsets.tsv";
+
+const HEADING = "# For the tests of assay export --test. Generated: don't edit.";
+
+type Row = readonly (string | number)[];
+
+interface TestCase extends RecordedCase {
+  /** The expected dump and its path. Both are empty for an input that must be rejected. */
+  readonly dump: Uint8Array;
+  readonly file: string;
+}
+
+/** Throws a LabFileError if a test that compares bytes can't give the lab's verdicts. */
+export async function offsetTable(lab: RecordedLab): Promise<string> {
+  requireExactBytes(lab);
+  const cases: TestCase[] = [];
+  for (const one of lab.cases) cases.push(await testCase(lab, one));
+  const builtIn = await builtInRequests(cases);
+  const hints = new Map<string, number>();
+  const fieldRow = ({ start, end, type, path, hint }: FieldSpan): Row => {
+    const hintRow = hints.get(hint) ?? hints.size + 1;
+    hints.set(hint, hintRow);
+    return ["field", start, end, type, path, hintRow];
+  };
+  const caseRows = cases.flatMap((one, i) => [
+    caseRow(one, builtIn?.[i] ?? `${inUrl(lab.id)}/verify?scenario=${inUrl(one.name)}`),
+    ...(one.isRejected ? [] : fieldSpans(lab.layout, one.dump).map(fieldRow)),
+  ]);
+  const rows = [
+    [HEADING],
+    ...[...hints.keys()].map((hint) => ["hint", oneLine(hint) || "none"]),
+    ...(await fileRows(lab, cases)),
+    ...caseRows,
+  ];
+  return rows.map((row) => `${row.join("\t")}\n`).join("");
+}
+
+/** Brings a lab's table up to date after a recording, if it has one. Returns whether it changed. */
+export async function renewOffsetTable(folder: string, golden: GoldenFolder): Promise<boolean> {
+  const before = await readLabText(golden.lab.files, OFFSET_TABLE);
+  if (before === null) return false;
+  const table = await offsetTable(await openLabFolder(folder)).catch((error) => {
+    if (!(error instanceof LabFileError)) throw error;
+    notice(`assay record: the exported tests of ${folder} will fail: ${error.message}`);
+    // A test without cases fails, and shows this line.
+    return `# ${oneLine(error.message)}\n`;
+  });
+  if (table !== before) golden.write(OFFSET_TABLE, table);
+  return table !== before;
+}
+
+function requireExactBytes({ ignored, options }: RecordedLab): void {
+  const spelling = isDecoding(options.as) ? [`the spelling of ${options.as}`] : [];
+  const names = [...ignored, ...spelling];
+  if (names.length === 0) return;
+  const file = ignoredBy(options).length + spelling.length > 0 ? CONFIG_FILE : LAYOUT_FILE;
+  throw new LabFileError(
+    `${file}: ${names.join(", ")} may differ, but an exported test compares exact bytes; use assay exam`,
+  );
+}
+
+async function testCase(lab: RecordedLab, one: RecordedCase): Promise<TestCase> {
+  if (one.isRejected) return { ...one, dump: new Uint8Array(0), file: "" };
+  const { dump } = await goldenOf(lab, one);
+  return { ...one, dump, file: one.expected?.path ?? goldenFile(one.name) };
+}
+
+function caseRow({ name, flags, file, input }: TestCase, request: string): Row {
+  const refuse = (why: string): never => {
+    const source = input === undefined ? CASES : CONFIG_FILE;
+    throw new LabFileError(`${source}: an exported test can't run ${JSON.stringify(name)}: ${why}`);
+  };
+  if (shellSyntaxIn(flags) !== null) {
+    refuse("its flags go through a shell; quote them, and run assay record");
+  }
+  const url = `"\${ORACLE:-http://127.0.0.1:${DEFAULT_PORT}}/v1/labs/${request}&format=text"`;
+  const row = ["case", name, file, input?.path ?? "", url, ...splitWords(flags)];
+  return /[\t\r\n]/.test(row.join("")) ? refuse("a flag or path has a tab or a line break") : row;
+}
+
+/** The URL is pasted into a shell, which expands `!` inside double quotes. */
+function inUrl(text: string): string {
+  return encodeURIComponent(text).replaceAll("!", "%21");
+}
+
+/** Only a built-in lab can find the cause, so tests ask it for as long as all dumps are its own. Otherwise null. */
+async function builtInRequests(cases: readonly TestCase[]): Promise<string[] | null> {
+  const requests: string[] = [];
+  for (const { flags, dump } of cases) {
+    const lab = await labBegunIn(REGISTRY, dump)?.load();
+    const scenario = lab && knownScenario(lab, flags);
+    if (!scenario || !areEqual(dump, (await simulatedLab(lab).dumpOf(scenario)).dump)) return null;
+    const query = scenario.query.map(([name, text]) => `${name}=${text}`).join("&");
+    requests.push(`${lab.id}/verify?${query}`);
+  }
+  return requests;
+}
+
+function knownScenario(lab: Lab, flags: string): Scenario | null {
+  try {
+    return scenarioOfFlags(lab, flags);
+  } catch {
+    // A changed specification may have flags of its own.
+    return null;
+  }
+}
+
+/** With these, a test notices a line of cases.tsv that isn't recorded, or a damaged dump. */
+async function fileRows({ files }: RecordedLab, cases: readonly TestCase[]): Promise<Row[]> {
+  const remedy = cases.some(needsRecording)
+    ? "run assay record"
+    : `delete ${OFFSET_TABLE} and run assay export --lab FOLDER`;
+  const paths = cases.flatMap(({ input, file }) => [input?.path ?? "", file]).filter(Boolean);
+  const rows: Row[] = [];
+  for (const path of [CASES, CONFIG_FILE, LAYOUT_FILE, ...paths]) {
+    const bytes = await files.read(path);
+    if (bytes !== null) rows.push(["file", path, checksum(bytes), remedy]);
+  }
+  return rows;
+}
+
+/** One line in any language: Rust and C++ have no standard hash. Skips carriage returns, which git may add to text files. */
+function checksum(bytes: Uint8Array): number {
+  return bytes.reduce(
+    (sum, byte) => (byte === 0x0d ? sum : (Math.imul(sum, 65599) + byte) >>> 0),
+    1,
+  );
+}
+
+function oneLine(text: string): string {
+  return text.replaceAll(/\s+/g, " ").trim();
+}
