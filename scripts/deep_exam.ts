@@ -5,6 +5,7 @@
 import { startOracle } from "../src/cli/oracles/local_oracle.ts";
 import { Draws } from "../src/labs/kernel/draws.ts";
 import { examineBrokenPorts } from "./exam/broken_ports.ts";
+import { examineChanges } from "./exam/changed_specification.ts";
 import { examineCheckedPorts } from "./exam/checked_ports.ts";
 import type { DeepRun } from "./exam/deep_part.ts";
 import { examineExamples } from "./exam/examples.ts";
@@ -33,6 +34,7 @@ const PARTS: Readonly<Record<string, Part>> = {
   random: { title: "the ports: random runs, digests, events", examine: examineRandomRuns },
   mistakes: { title: "common mistakes are explained", examine: examineMistakes },
   bisect: { title: "broken Go ports are bisected", examine: examineBrokenPorts },
+  change: { title: "a changed specification, and a forgotten port", examine: examineChanges },
 };
 
 async function examineBodies(run: DeepRun): Promise<void> {

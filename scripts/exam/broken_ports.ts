@@ -15,7 +15,7 @@ import { row } from "./table.ts";
 
 const JOBS = 2;
 
-/** Replaces a piece of the Go port's source. */
+/** Replaces a piece of a port's source. */
 export interface Edit {
   readonly file: string;
   readonly from: string;
@@ -92,7 +92,7 @@ interface Ended {
 }
 
 /** Runs a program to its end. Any exit code is accepted. */
-function run(file: string, words: readonly string[], cwd: string): Promise<Ended> {
+export function run(file: string, words: readonly string[], cwd: string): Promise<Ended> {
   const options = { cwd, maxBuffer: 64 * 1024 * 1024 };
   return new Promise((resolve) => {
     const child = execFile(file, words, options, (_, stdout, stderr) => {

@@ -29,10 +29,16 @@ interface Job {
 }
 
 /** Runs the job as docs/ci.md prints it. `program` is relative to `cwd`, because the job splits it at spaces. */
-function runJob(origin: string, lab: Lab, cwd: string, program: string): Promise<Job> {
+export function runJob(
+  origin: string,
+  lab: Pick<Lab, "id">,
+  cwd: string,
+  program: string,
+  suite = SUITE,
+): Promise<Job> {
   const job = filesOf(readFileSync(join(ROOT, "docs/ci.md"), "utf8")).get("post_dumps.sh");
   if (job === undefined) throw new Error("docs/ci.md doesn't print post_dumps.sh");
-  const env = { ...process.env, ORACLE: origin, LAB: lab.id, SUITE, PROGRAM: program };
+  const env = { ...process.env, ORACLE: origin, LAB: lab.id, SUITE: suite, PROGRAM: program };
   const options = { cwd, env, timeout: TIMEOUT_MILLISECONDS };
   return new Promise((resolve) => {
     const child = execFile("bash", ["-c", job], options, (_, stdout, stderr) => {
