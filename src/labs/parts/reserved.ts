@@ -56,6 +56,8 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "ignore",
   "update",
   "reference",
+  "test",
+  "cross",
   "steps",
   "details",
   "minutes",
