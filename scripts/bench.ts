@@ -8,6 +8,7 @@
  *   -- load: requests a second for a mixed load from 1, 8 and 128 clients at once.
  *   -- verify: the CPU time of `assay verify` for wrong dumps, until its first line and until its end.
  *   -- random: how long `assay random` takes, beside the same runs from a shell loop.
+ *   -- exam: the CPU time of `assay exam` for 1000 small input files, beside a bash loop with cmp.
  *   -- diff: the CPU time and the memory of `assay diff`, for files of 5 and of 50 MB, beside `JSON.parse`, cmp, diff and git.
  *     `-- diff JSON`: only for JSON. `-- diff options`: a log, CSV and MessagePack, beside sed, Python and a decoder.
  */
@@ -22,6 +23,7 @@ import { PORTS, programOf } from "./exam/ports.ts";
 import { sample, sized } from "./support/bench_size.ts";
 import { cpuRows } from "./support/cpu_per_endpoint.ts";
 import { diffRows } from "./support/diff_cpu.ts";
+import { examRows } from "./support/exam_cpu.ts";
 import { loadRows } from "./support/mixed_load.ts";
 import { randomRows } from "./support/random_speed.ts";
 import { verifyRows } from "./support/verify_cpu.ts";
@@ -207,6 +209,7 @@ const PARTS: Readonly<Record<string, Part>> = {
   verify: { run: verifyRows, isOptional: true },
   diff: { run: diffRows },
   random: { run: randomRows },
+  exam: { run: examRows },
   load: { run: loadRows },
   cpu: { run: cpuRows },
 };

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { startProgram } from "../../src/cli/program/launcher.ts";
+import { plainWords } from "../../src/cli/program/program_word.ts";
 import { ROOT, run, temporaryFolder } from "./support.ts";
 
 /** program.node.test.ts tests how Assay reads and ends a program under exam. */
@@ -27,4 +28,13 @@ test("a line that can't be started gets an error, and leaves nothing to wait for
     await startProgram("echo \\0", process.env).catch(() => console.log("refused"));`;
   const ended = await run(process.execPath, ["--input-type=module", "-e", script]);
   expect(ended).toMatchObject({ code: 0, stdout: "refused\n" });
+});
+
+test.each([
+  ["./sim --name 'Old Tom' '' ", ["./sim", "--name", "Old Tom", ""]],
+  ...["A=1 ./sim", "echo -e a", "./sim | cat", "~/sim", './sim "$A"', "./sim 'a", "a\nb"].map(
+    (line) => [line, null] as const,
+  ),
+] as const)("%j starts without a shell as %j", (line, words) => {
+  expect(plainWords(line)).toEqual(words);
 });

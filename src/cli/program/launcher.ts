@@ -1,10 +1,11 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process";
 import { mkdtempSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { type NamedPipe, NamedPipes } from "./named_pipes.ts";
 import type { ProcessEnd } from "./program_failure.ts";
+import { plainWords } from "./program_word.ts";
 
 /**
  * Starts programs from a small process, the launcher. Node copies the page tables of its whole process for each program that it
@@ -14,6 +15,8 @@ import type { ProcessEnd } from "./program_failure.ts";
 interface Start {
   readonly id: number;
   readonly line: string;
+  /** The words of the line, if it needs no shell. A shell costs as much as a short program. */
+  readonly words: readonly string[] | null;
   readonly cwd: string;
   readonly env: NodeJS.ProcessEnv;
   /** The file for standard input, if any. */
@@ -35,6 +38,14 @@ const HEADER_BYTES = 16;
 /** The address of a socket has 108 characters at most. */
 const LONGEST_FOLDER = 80;
 
+/** The less memory and the fewer threads the launcher has, the sooner a program starts. */
+const SMALL_NODE = [
+  "--jitless",
+  "--single-threaded",
+  "--max-semi-space-size=1",
+  "--v8-pool-size=1",
+];
+
 /**
  * Runs in the launcher process, which gets this function as text, so it can't use anything else in this module. A program writes
  * directly into two pipes or connections to our process. When our process ends, however that happens, the launcher ends all programs and itself.
@@ -52,7 +63,17 @@ function launcher(folder: string, address: string, headerBytes: number): void {
       const socket = connect(address).on("error", reject);
       socket.write(header.padStart(headerBytes), () => resolve(socket));
     });
-  const start = async ({ id, line, cwd, env, stdin, pipes }: Start): Promise<void> => {
+  const withoutShell = ([file = "", ...args]: readonly string[], options: SpawnOptions) => {
+    try {
+      // A shell would set it too.
+      const env = { ...options.env, PWD: `${options.cwd}` };
+      const child = spawn(file, args, { ...options, env }).on("error", () => {});
+      return child.pid === undefined ? null : child;
+    } catch {
+      return null;
+    }
+  };
+  const start = async ({ id, line, words, cwd, env, stdin, pipes }: Start): Promise<void> => {
     const outputs: (number | Socket)[] = [];
     let input: number | undefined;
     // Never waits for a reader that has gone. Node makes a child's standard streams blocking again.
@@ -63,13 +84,15 @@ function launcher(folder: string, address: string, headerBytes: number): void {
       }
       if (stdin !== undefined) input = openSync(stdin, "r");
       // Its own process group, so that all its children can be ended with it.
-      const child = spawn(line, {
-        shell: true,
+      const options: SpawnOptions = {
         detached: true,
         stdio: [input ?? "ignore", ...outputs],
         cwd,
         env,
-      });
+      };
+      // If the words don't start, the shell may know the command, or else it says why not.
+      const child =
+        (words && withoutShell(words, options)) ?? spawn(line, { ...options, shell: true });
       child.on("error", ({ message }) => tell({ id, error: message }));
       child.on("exit", (code, signal) => tell({ id, code, signal }));
       if (child.pid !== undefined) {
@@ -199,7 +222,7 @@ class Launcher {
     const given = [folder, address, HEADER_BYTES].map((one) => JSON.stringify(one));
     const { NODE_OPTIONS: _, ...env } = process.env;
     // In its own session, so that Ctrl-C in a terminal doesn't end it before the programs.
-    this.child = spawn(process.execPath, ["-e", `(${launcher})(${given})`], {
+    this.child = spawn(process.execPath, [...SMALL_NODE, "-e", `(${launcher})(${given})`], {
       stdio: ["ignore", "ignore", "ignore", "ipc"],
       detached: true,
       env,
@@ -232,7 +255,8 @@ class Launcher {
     try {
       for (const _ of expected.streams) unread.push(this.pipes.take());
       const pipes = unread.map((pipe) => pipe?.path ?? null);
-      this.child.send({ id, line, cwd, env, stdin, pipes } satisfies Start);
+      const words = plainWords(line);
+      this.child.send({ id, line, words, cwd, env, stdin, pipes } satisfies Start);
       const group = await expected.group.promise;
       for (const stream of expected.streams) {
         const pipe = unread.shift();

@@ -7,16 +7,23 @@ import { join } from "node:path";
 export class NamedPipe {
   readonly path: string;
   private readonly fd: number;
+  private readonly reuse: () => void;
 
-  constructor(path: string) {
+  constructor(path: string, reuse: () => void) {
+    this.reuse = reuse;
     this.path = path;
     this.fd = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
   }
 
   /** Starts to read. The writer must have opened the pipe, or it would seem to have ended. */
   read(): Socket {
-    rmSync(this.path, { force: true });
-    return new Socket({ fd: this.fd, readable: true, writable: false }).on("error", () => {});
+    const socket = new Socket({ fd: this.fd, readable: true, writable: false });
+    return socket
+      .on("error", () => {})
+      .on("close", () => {
+        if (socket.readableEnded) this.reuse();
+        else rmSync(this.path, { force: true });
+      });
   }
 
   /** Call this instead of {@link read} if no program has started. */
@@ -27,11 +34,11 @@ export class NamedPipe {
 }
 
 /** One call of mkfifo makes this many pipes, because the call costs more than a short program's run. */
-const BATCH = 128;
+const BATCH = 16;
 
 /**
- * Makes pipes in a folder. On Linux, a program can't open /dev/stdout if that is a socket, and Node's own "pipes" are sockets. No pipe
- * is used twice: a child of an earlier program may still write into it.
+ * Makes pipes in a folder. On Linux, a program can't open /dev/stdout if that is a socket, and Node's own "pipes" are sockets. A pipe
+ * is only used again if it was read to its end: otherwise a child of an earlier program may still write into it.
  */
 export class NamedPipes {
   private readonly folder: string;
@@ -51,6 +58,6 @@ export class NamedPipes {
       if (this.isPossible) this.unused.push(...paths);
     }
     const path = this.unused.pop();
-    return path === undefined ? null : new NamedPipe(path);
+    return path === undefined ? null : new NamedPipe(path, () => this.unused.push(path));
   }
 }

@@ -15,7 +15,7 @@ import type { CaseInput, RecordedCase } from "../../diagnose/recorded/read_cases
 import type { Trouble } from "../../report/exam/exam.ts";
 import { OracleError, UsageError } from "../usage.ts";
 import { commandWithInput, fitsIn, takesPath, withPath } from "./case_input.ts";
-import { type ProgramResult, runProgram } from "./program.ts";
+import { type ProgramResult, programEnvironment, runProgram } from "./program.ts";
 import { isErrorExit, otherEnd } from "./program_failure.ts";
 import { badOutput } from "./program_feed.ts";
 
@@ -32,6 +32,7 @@ export class OwnProgram {
   /** Whether it writes its dump to a file, not to standard output. */
   readonly writesFile: boolean;
   private readonly timeoutMilliseconds: number;
+  private readonly environment = { ...programEnvironment() };
 
   constructor(command: string, timeoutMilliseconds: number) {
     this.command = command;
@@ -86,7 +87,8 @@ export class OwnProgram {
       const path = this.writesFile ? temporary(SHOWN_FILE) : "";
       const program = this.command.replaceAll(PLACE, path);
       const fed = one.input && (await feed(program, one.input, temporary));
-      const timed = { program, timeoutMilliseconds: this.timeoutMilliseconds, ...fed };
+      const { timeoutMilliseconds, environment } = this;
+      const timed = { program, timeoutMilliseconds, environment, ...fed };
       const ended = await runProgram(timed, args, LIMITS.file_bytes);
       if (ended.kind === "trouble") return troubleIn(one, ended);
       return this.writesFile && read && !one.isRejected ? read(path) : ended.stdout;

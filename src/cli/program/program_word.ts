@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { shellWord } from "../../base/text/shell_word.ts";
+import { shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
 import { isFile, isFolder } from "../files.ts";
 import { type CommandLine, requireText } from "../options.ts";
 
@@ -18,6 +19,16 @@ export function programWord(command: string): string {
   const ends = [...command.matchAll(/ |$/g)].map(({ index }) => index);
   const end = ends.find((one) => isFile(command.slice(0, one)));
   return end === undefined ? command : shellWord(command.slice(0, end)) + command.slice(end);
+}
+
+/** Commands of the shell that also exist as files, which may behave differently; and assignments. */
+const SHELLS_OWN = /^(echo|printf|test|true|false|kill|pwd|time|command|cd|read|type)$|=/;
+
+/** The words of a line that runs in the same way without a shell; null for any other line. */
+export function plainWords(line: string): string[] | null {
+  if (process.platform === "win32" || shellSyntaxIn(line) !== null) return null;
+  const words = splitWords(line);
+  return SHELLS_OWN.test(words[0] ?? "") ? null : words;
 }
 
 /** A shell's message on a syntax error in a command line; null if there is none. */
