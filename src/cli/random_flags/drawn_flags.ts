@@ -55,8 +55,11 @@ function drawWord(word: PatternWord, draws: Draws): DrawnWord {
 }
 
 const PLAIN = [..."abcxyzABC019_ "];
-/** Characters of two, three and four bytes in UTF-8, the last of which are two units in UTF-16, and some that need quotes. */
-const OTHERS = [..."éßж日한€😀𝄞'\"\\$%"];
+/**
+ * Characters of two, three and four bytes in UTF-8, the last of which are two units in UTF-16, and some that need quotes. Those from
+ * U+E000 to U+FFFF sort after 😀 in UTF-16, but before it in UTF-8.
+ */
+const OTHERS = [..."éßж日한€\ufb01\uff21😀𝄞'\"\\$%"];
 
 /** Powers of two up to those of 64 bits. */
 const POWERS = Array.from({ length: 65 }, (_, bit) => 1n << BigInt(bit));

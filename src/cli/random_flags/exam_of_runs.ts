@@ -70,11 +70,15 @@ export async function examOfRuns(
 function smallestFlags(
   plan: RandomPlan,
   program: OwnProgram,
-  { way, flags }: FoundWay,
+  { way, place, flags }: FoundWay,
 ): Promise<DrawnFlags> {
   return shrinkFlags(flags, plan.jobs, async (candidate) => {
     if (plan.isInterrupted()) return false;
     const [comparison] = await compareRun(plan, [program], candidate);
-    return comparison?.kind === "differ" && comparison.way === way;
+    return (
+      comparison?.kind === "differ" &&
+      comparison.way === way &&
+      (place === undefined || comparison.place === place)
+    );
   });
 }

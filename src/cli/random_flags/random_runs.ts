@@ -17,6 +17,8 @@ import type { FlagPattern } from "./flag_pattern.ts";
 /** A way in which a program goes wrong, with the first run that showed it. */
 export interface FoundWay {
   readonly way: string;
+  /** The first wrong byte or line, if that tells it from other ways. */
+  readonly place?: string | undefined;
   readonly flags: DrawnFlags;
   runs: number;
 }
@@ -81,7 +83,23 @@ export async function randomRuns(plan: RandomPlan): Promise<RandomRuns> {
     progress(Math.min(runs, count - 1), count);
   }
   progress(count, count);
-  return { runs, isWhole, programs: results };
+  return {
+    runs,
+    isWhole,
+    programs: results.map((one) => ({ ...one, ways: mergePlaces(one.ways) })),
+  };
+}
+
+/** A difference in more places than these is likely one field that moves, or is in a list. */
+const MAX_PLACES = 5;
+
+/** Without a layout, only their places tell fields apart. Makes one way of those with too many places. */
+function mergePlaces(ways: readonly FoundWay[]): FoundWay[] {
+  return [...Map.groupBy(ways, ({ way }) => way).values()].flatMap((group) => {
+    if (group.length > 1 && group.length <= MAX_PLACES) return group;
+    const runs = group.reduce((sum, one) => sum + one.runs, 0);
+    return { ...(group[0] as FoundWay), place: undefined, runs };
+  });
 }
 
 /** Draws flags that weren't tried yet. There are fewer than `count` if the pattern seems to have no others. */
@@ -126,9 +144,9 @@ function enter(result: ProgramRuns, comparison: ComparedRun, flags: DrawnFlags):
     result.both_failed++;
     result.failure ??= lastWords(stderr) || message;
   } else {
-    const { way } = comparison;
-    const known = result.ways.find((one) => one.way === way);
-    if (known === undefined) result.ways.push({ way, flags, runs: 1 });
+    const { way, place } = comparison;
+    const known = result.ways.find((one) => one.way === way && one.place === place);
+    if (known === undefined) result.ways.push({ way, place, flags, runs: 1 });
     else known.runs++;
   }
 }
@@ -142,7 +160,7 @@ type ComparedRun =
   /** Both programs refused the flags or crashed, so there was nothing to compare. */
   | { readonly kind: "both-failed"; readonly trouble: Trouble }
   /** `way` is the same for all runs that go wrong in the same field, or fail in the same way. */
-  | { readonly kind: "differ"; readonly way: string };
+  | { readonly kind: "differ"; readonly way: string; readonly place?: string };
 
 const AGREE: ComparedRun = { kind: "agree" };
 
@@ -173,6 +191,8 @@ async function compareEndings(
   const report = await judgeInFolder(asked, program, one, golden, actual);
   if (report.verdict === "match") return AGREE;
   const field = report.first_divergence?.field ?? "";
-  // trees[3].height and trees[5].height are the same field, and so are two lines of a text.
+  const [unnamed] = /^(@0x|line )/.exec(field) ?? [];
+  if (unnamed !== undefined) return { kind: "differ", way: unnamed, place: field };
+  // trees[3].height and trees[5].height are the same field.
   return { kind: "differ", way: `field ${field.replaceAll(/\d+/g, "#")}` };
 }

@@ -25,6 +25,36 @@ describe("random flags", () => {
     expect(stdout).toMatch(/random runs agree; \d+ differ, in 1 way; seed 1\n$/);
   });
 
+  test("tell two bugs apart without a layout", async () => {
+    const right = script(folder, "zeros.sh", String.raw`printf '\0a\0b'`);
+    const wrong = script(
+      folder,
+      "two.sh",
+      String.raw`[ "$1" = 3 ] && printf '\0a\0X' || printf '\0X\0b'`,
+    );
+    const programs = ["--reference", right, "--program", wrong];
+    const { stdout } = await within([
+      "random",
+      "--lab",
+      temporaryFolder(),
+      ...programs,
+      "--format=json",
+      "--",
+      "1..3",
+    ]);
+    expect(JSON.parse(stdout).random).toMatchObject({
+      differed: 3,
+      ways: 2,
+      found: expect.arrayContaining([{ flags: "3", runs: 1 }]),
+    });
+  });
+
+  test("have texts that UTF-8 and UTF-16 sort differently", async () => {
+    const { stdout } = await within(["random", "--lab", lab, "--list", "--", "text:20..20"]);
+    expect(stdout).toMatch(/[\ue000-\uffff]/);
+    expect(stdout).toMatch(/[\u{10000}-\u{10ffff}]/u);
+  });
+
   test("come from random.txt, and the same seed gives the same", async () => {
     write(lab, "random.txt", "--days 0..200\n");
     const [once, again, other] = [
