@@ -227,14 +227,11 @@ describe("exam", () => {
     );
   });
 
-  test("names the number of steps as missing where no program tells it", async () => {
+  test("suggests no bisection if no program has shown any steps", async () => {
     const plain = script(folder, "late_plain.sh", `exec ${late} --days "$2" --dump`);
     const other = script(folder, "right_plain.sh", `exec ${reference} --days "$2" --dump`);
     const wrong = await exam("--program", plain, "--reference", other, "--", "--days", "70");
-    expect(wrong.stdout).toContain(
-      "next      Find the first wrong of N steps, if both programs have --dump-after:\n",
-    );
-    expect(wrong.stdout).toContain(` --program '${plain}' --steps N -- --days 70\n`);
+    expect([wrong.code, wrong.stdout]).toEqual([1, expect.not.stringContaining("bisect")]);
   });
 
   test("runs several programs, and any cases if there is a reference", async () => {

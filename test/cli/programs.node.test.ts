@@ -169,6 +169,10 @@ describe("programs get short names", () => {
       ["sim.py", "sim.mjs", "port"],
     ],
     [
+      ["python tools/x.py", "node js/main.js", "ruby rb/sim.rb", "./go/sim"],
+      ["x", "js", "rb", "go"],
+    ],
+    [
       ["./sim --fast", "./sim"],
       ["fast", "sim"],
     ],

@@ -1,6 +1,6 @@
 import { sharedRows } from "../../labs/parts/runbook.ts";
 import type { Report } from "../schema.ts";
-import { visible } from "../words/visible.ts";
+import { unwrapped, visible } from "../words/visible.ts";
 import { isReproduced } from "./findings.ts";
 import { hasMoved } from "./shift_words.ts";
 
@@ -60,5 +60,5 @@ export function hintsInWords(report: Report): string[] {
   const culprit = report.first_divergence?.culprit ?? null;
   if (culprit === null || report.files === undefined || isKnown)
     return runbookNote(report, isKnown);
-  return [`hint: ${visible(culprit.text)}`];
+  return [`hint: ${visible(unwrapped(culprit.text))}`];
 }

@@ -9,6 +9,7 @@ import {
   sharedCases,
 } from "../exam/programs_exam.ts";
 import { faultsOf, outcomeWords, shownName, totalsLine } from "../exam/summary.ts";
+import { offsetInFiles } from "../exam/verdict_text.ts";
 import { columnLines, labelled, paragraphs, UNPAINTED } from "../words/labelled.ts";
 
 /** Cases up to which the table lists those that every program passed as well. */
@@ -51,6 +52,9 @@ export function programsTable(value: ProgramsExam): string[][] {
 
 function cell(one: Case | null): string {
   if (one === null) return "not run";
-  const offset = one.report?.first_divergence?.offset;
+  const { report } = one;
+  const offset = report?.first_divergence
+    ? offsetInFiles(report, report.first_divergence)
+    : undefined;
   return `${outcomeWords(one)}${offset === undefined ? "" : `, byte ${offset}`}`;
 }

@@ -60,14 +60,13 @@ export function folderCommand(
   { assay = "assay", program }: Pick<Exam, "assay" | "program">,
   { path, flags, ignored = [], options: others = [] }: NonNullable<Exam["folder"]>,
   scenario: string,
-  { reference, steps = null }: { reference: string | null; steps?: string | null },
+  { reference }: { reference: string | null },
 ): string {
   const options = [
     ["lab", path],
     ...(flags === null ? [["scenario", scenario]] : []),
     ...(reference === null ? [] : [["reference", reference]]),
     ["program", program],
-    ...(steps === null ? [] : [["steps", steps]]),
     ...ignored.map((one) => ["ignore", one]),
     ...others.map(({ name, value }) => [name, value]),
   ].map(([option, value = ""]) => `--${option} ${shellWord(visible(value))}`);

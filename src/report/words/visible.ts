@@ -36,3 +36,12 @@ export function shorten(text: string, length: number): string {
   // Don't cut a surrogate pair.
   return `${text.slice(0, length).replace(/[\ud800-\udbff]$/, "")}...`;
 }
+
+/** Joins the lines of a layout's prose, whose author wrapped it for the layout's file. */
+export function unwrapped(text: string): string {
+  return text
+    .split("\n")
+    .map((line) => line.trim())
+    .filter((line) => line !== "")
+    .join(" ");
+}
