@@ -2,11 +2,11 @@ import { Problem } from "../base/errors.ts";
 import { LIMITS } from "../base/limits.ts";
 import type { Pace } from "../base/pace.ts";
 import { CONFIG_FILE, LabFileError } from "../diagnose/recorded/lab_files.ts";
-import type { RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
+import { goldenOf, type RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
 import type { CompareOptions } from "../diff/compare_options.ts";
 import type { Ignoring } from "../diff/files/files_findings.ts";
 import { splitAs } from "../formats/pasted/encodings.ts";
-import { ignoringOf } from "./chosen_names.ts";
+import { absentMembers, ignoringOf } from "./chosen_names.ts";
 import { OptionError } from "./option_error.ts";
 import { withProto } from "./with_proto.ts";
 
@@ -49,10 +49,29 @@ export async function ignoringWith(
 }
 
 /** What is given to `ignore` adds to the lab's own list. Any other option replaces the lab's. */
-export function mergeOptions(own: CompareOptions, given: CompareOptions): CompareOptions {
+function mergeOptions(own: CompareOptions, given: CompareOptions): CompareOptions {
   const set = Object.entries(given).filter(([, value]) =>
     Array.isArray(value) ? value.length > 0 : value,
   );
   const ignore = [...(own.ignore ?? []), ...(given.ignore ?? [])];
   return { ...own, ...Object.fromEntries(set), ignore };
+}
+
+/** Throws a LabFileError if a lab's options can't be used. A mistyped name among several of `only` would hide differences. */
+export async function checkLabOptions(lab: RecordedLab): Promise<void> {
+  const { only = [] } = await labIgnoring(lab);
+  if (lab.layout !== null || only.length < 2) return;
+  let absent = only;
+  for (const one of lab.cases.filter(({ isRejected }) => !isRejected)) {
+    // A dump that is still to be recorded may have the name.
+    const golden = await goldenOf(lab, one).catch(() => null);
+    if (golden === null) return;
+    absent = await absentMembers(absent, [{ bytes: golden.dump, name: one.expected?.path ?? "" }]);
+    if (absent.length === 0) return;
+  }
+  // Without any of the names, the dumps are in a format whose names aren't known here.
+  if (absent.length === only.length) return;
+  throw new LabFileError(
+    `${CONFIG_FILE}: only has ${JSON.stringify(absent[0])}, which is in no expected dump`,
+  );
 }

@@ -1,8 +1,19 @@
-import { mkdirSync, readdirSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { buildLabs } from "../../src/build/build_labs.ts";
+import { filesOfCases } from "../../src/diagnose/recorded/input_cases.ts";
+import { labAsset } from "../../src/diagnose/recorded/lab_files.ts";
+import { openRecordedLab, readListed } from "../../src/diagnose/recorded/recorded_lab.ts";
 import { orchardFiles, writeOrchard } from "../support/orchard.ts";
+import { FILES, PATTERNS, writeLab } from "./input_lab.ts";
 import { temporaryFolder } from "./support.ts";
 
 /** Tests how a fork's own labs are deployed with the page. */
@@ -45,4 +56,18 @@ test("an error names a file that can't be served", async () => {
   writeOrchard(join(labs, "zab"));
   await expect(buildLabs(labs, page)).rejects.toThrow();
   expect(readdirSync(page)).toEqual([]);
+});
+
+test("a lab with inputs opens from its deployed files, which are only those of its cases", async () => {
+  const page = temporaryFolder();
+  await buildLabs(join(writeLab(PATTERNS, { ...FILES, "ok/unpaired.out": "private" }), ".."), page);
+  const read = async (path: string) => {
+    const file = join(page, labAsset("suite", path));
+    return existsSync(file) ? readFileSync(file) : null;
+  };
+  const { cases, files } = await openRecordedLab("suite", { read });
+  expect(await Promise.all(filesOfCases(cases).map((one) => readListed(files, one)))).toHaveLength(
+    5,
+  );
+  expect(await read("ok/unpaired.out")).toBeNull();
 });

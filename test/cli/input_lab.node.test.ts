@@ -90,6 +90,7 @@ test.each<[string, Files, string]>([
   [PATTERNS, { "cases.tsv": "-n\ta" }, "expected one source of cases"],
   [`${PATTERNS}\ntolerance: much`, {}, 'lab.yaml: tolerance is "much"'],
   [`${PATTERNS}\nlayout: a.ksy`, {}, "a.ksy: no such file"],
+  ["input: j\nexpected: j\nonly: [a, c]", { j: '{"a":1,"b":2}' }, 'only has "c"'],
   ["", { "lab.yaml": PATTERNS }, "the version is missing"],
   ["", { "lab.yaml": "assay: 2\nnew: key" }, "A newer Assay may read it"],
 ])("%j with %j is an error", async (config, files, message) => {
@@ -150,5 +151,58 @@ test("options also hold for cases.tsv, and while recording", async () => {
   const program = script(folder, "pid.sh", `echo '{"a":1,"pid":'$$}`);
   for (const command of ["record", "record", "exam"]) {
     expect((await assay(command, lab, program)).code).toBe(0);
+  }
+});
+
+test("diff and verify take the lab's options, and a flag adds to them", async () => {
+  const lab = writeLab("input: in\nexpected: out\nignore: a", {
+    in: '{"a":1,"b":1}',
+    out: '{"a":2,"b":2}',
+  });
+  for (const words of [
+    ["diff", "out", "in"],
+    ["verify", "in"],
+  ]) {
+    expect((await within([...words, "--lab=."], { cwd: lab })).code).toBe(1);
+    expect((await within([...words, "--lab=.", "--ignore=b"], { cwd: lab })).code).toBe(0);
+  }
+});
+
+test("tables and summaries have the report's offset, not that of white space", async () => {
+  const lab = writeLab("input: in\nexpected: out\nignore: member order", {
+    in: '{"a":1}',
+    out: '{ "a": 2 }',
+  });
+  for (const more of [[], ["--program", "cat -"]]) {
+    const { stdout } = await assay("exam", lab, "cat", ...more);
+    expect(new Set(stdout.match(/byte \d+/g))).toEqual(new Set(["byte 5"]));
+  }
+});
+
+test("a layout's texts of several lines are printed without escapes", async () => {
+  const layout =
+    'meta: {id: a}\nseq: [{id: n, type: u1, doc: "One\\ntwo", -assay-culprit: "Three\\nfour"}]';
+  const lab = writeLab("input: in\nexpected: out\nlayout: a.ksy", {
+    in: "1",
+    out: "2",
+    "a.ksy": layout,
+  });
+  expect((await assay("exam", lab, "cat")).stdout).toMatch(/Three\s+four.*One\s+two/s);
+});
+
+test("a known failure may name a script by its file or by its folder", async () => {
+  const lab = writeLab(PATTERNS, { ...FILES, "tools/x.sh": "cat" });
+  for (const name of ["x", "tools"]) {
+    const known = write(folder, "named.txt", `${name}:bad/no`);
+    const words = [
+      "exam",
+      "--lab=.",
+      "--program=sh tools/x.sh",
+      "--program",
+      copy,
+      "--known-failing",
+      known,
+    ];
+    expect((await within(words, { cwd: lab })).code).toBe(0);
   }
 });

@@ -407,7 +407,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
   test("can be a recorded dump from the oracle and a new one", { tags: "deep" }, async () => {
     const page = await open("#verify");
     const answers: Record<string, object | string | Buffer> = {
-      "/v1/labs": { labs: [{ id: "orchard", kind: "recorded", scenarios: ["spring"] }] },
+      "/v1/labs": { labs: [{ id: "orchard", kind: "recorded", scenarios: ["old/spring"] }] },
       "/v1/labs/orchard": { layout_files: ["layout.ksy", "../common/tree.ksy"] },
       "/v1/labs/orchard/expected": Buffer.from(RIGHT),
       "layout.ksy": LAYOUT,
@@ -424,11 +424,14 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     await page.evaluate(() => {
       location.hash = "#compare";
     });
-    await page.getByLabel("Or compare with a recorded dump").selectOption("orchard/spring");
+    await page.getByLabel("Or compare with a recorded dump").selectOption("orchard/old/spring");
     await page.getByText("spring.bin, 11 bytes").waitFor();
     expect(await violations(page)).toEqual([]);
     await dropFile(page, "b.bin", WRONG);
     await said(page, "MISMATCH b.bin, byte 7: trees[1].height is 251, expected 250");
+    answers["/v1/labs/orchard"] = { options: [{ name: "ignore", value: "0..10" }] };
+    await page.getByLabel("Or compare with a recorded dump").selectOption("orchard/old/spring");
+    await said(page, "MATCH b.bin: all bytes agree, except in ignored fields");
   });
 
   test("from the example give the verdict that the page promises, and axe finds nothing", {

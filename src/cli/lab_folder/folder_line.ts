@@ -8,7 +8,7 @@ import {
   recordedCase,
 } from "../../diagnose/recorded/recorded_lab.ts";
 import type { Ignoring } from "../../diff/files/files_findings.ts";
-import { ignoringWith, labIgnoring } from "../../front_door/lab_ignoring.ts";
+import { checkLabOptions, ignoringWith } from "../../front_door/lab_ignoring.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { compareOptionsIn } from "../compare_flags.ts";
 import { readText } from "../files.ts";
@@ -65,7 +65,7 @@ export async function folderLineOf(
   tellWarnings(folder, lab);
   const right = new RightDumps(folder, lab, reference);
   // The lab's options are checked alone first, so that an error names the file and not a flag.
-  await inFolder(folder, labIgnoring(lab));
+  await inFolder(folder, checkLabOptions(lab));
   const lists = { ignore: line.texts("ignore"), tolerance: line.texts("tolerance") };
   const ignoring = await ignoringWith(lab, { ...compareOptionsIn(line), ...lists, lab: undefined });
   return { line, folder, isGiven, lab, right, ignoring };

@@ -1,10 +1,8 @@
 import { existsSync } from "node:fs";
-import { join } from "node:path";
-import { LAYOUT_FILE } from "../../diagnose/recorded/lab_files.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { isFolder } from "../files.ts";
 import { readEndpoint } from "../oracles/http_oracle.ts";
-import { type Invocation, UsageError } from "../usage.ts";
+import { UsageError } from "../usage.ts";
 
 /** The folder that `--lab` names; null for anything else. A name without a slash means a built-in lab if there is one. */
 export function labFolderOf(lab: string | undefined): string | null {
@@ -36,17 +34,8 @@ export function isServedLab(lab: string): boolean {
   return /^https?:\/\//.test(lab) && lab.includes(LABS);
 }
 
-/** Replaces `--lab FOLDER` by the folder's layout, for commands that need nothing else of the lab. */
-export function withLayoutOfFolder(call: Invocation): Invocation {
-  const option = optionIn(call.args, "lab");
-  const folder = labFolderOf(option?.value);
-  if (option === null || folder === null) return call;
-  const layout = ["--layout", join(folder, LAYOUT_FILE)];
-  return { ...call, args: call.args.toSpliced(option.at, option.size, ...layout) };
-}
-
 /** The position of an option, and the number of words that it takes with its value. */
-function optionIn(words: readonly string[], name: string) {
+export function optionIn(words: readonly string[], name: string) {
   const option = `--${name}`;
   const at = words
     .slice(0, endOfOptions(words))

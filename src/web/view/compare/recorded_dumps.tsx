@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { GivenText } from "../../../base/text/given_text.ts";
+import { type CompareOptions, optionsFrom } from "../../../front_door/compare_options.ts";
 import type { FilesState } from "./linked_files.ts";
 
 /** A lab of `GET /v1/labs`. */
@@ -7,6 +8,12 @@ interface ListedLab {
   readonly id: string;
   readonly kind?: string;
   readonly scenarios: readonly string[];
+}
+
+/** A part of `GET /v1/labs/{lab}`. */
+interface LabDetails {
+  readonly layout_files?: readonly string[];
+  readonly options?: readonly { readonly name: string; readonly value: string }[];
 }
 
 /** Offers the recorded dumps of this oracle as the right file. Shows nothing if there are none. */
@@ -23,10 +30,11 @@ export function RecordedDumps({ put, setFault }: FilesState) {
   }, []);
   if (labs.length === 0) return null;
   const take = async (name: string): Promise<void> => {
-    const [lab = "", scenario = ""] = name.split("/");
+    const [lab = "", ...path] = name.split("/");
+    const scenario = path.join("/");
     try {
-      const { bytes, layouts } = await recorded(lab, scenario);
-      put(({ files: [, b] }) => ({ files: [{ name: `${scenario}.bin`, bytes }, b], layouts }));
+      const { bytes, ...rules } = await recorded(lab, scenario);
+      put(({ files: [, b] }) => ({ files: [{ name: `${scenario}.bin`, bytes }, b], ...rules }));
     } catch (error) {
       setFault((error as Error).message);
     }
@@ -46,17 +54,28 @@ export function RecordedDumps({ put, setFault }: FilesState) {
   );
 }
 
-/** Fetches the right dump of a scenario, and the lab's layout with its imports. */
+/** Fetches the right dump of a scenario, the lab's layout with its imports, and its options. */
 async function recorded(lab: string, scenario: string) {
   const query = new URLSearchParams({ scenario, format: "dump" });
   const dump = await answerTo(`/v1/labs/${lab}/expected?${query}`);
-  const { layout_files = [] } = await (await answerTo(`/v1/labs/${lab}`)).json();
-  const layouts = (layout_files as string[]).map(async (path) => {
+  const { layout_files = [], options = [] }: LabDetails = await (
+    await answerTo(`/v1/labs/${lab}`)
+  ).json();
+  const read = async (path: string) => {
     const file = await answerTo(`/v1/lab-files?${new URLSearchParams({ lab, path })}`);
     const { text } = new GivenText(new Uint8Array(await file.arrayBuffer()));
     return { name: path.replace(/^.*\//, ""), text };
+  };
+  const valuesOf = (option: string) =>
+    options.filter(({ name }) => name === option).map(({ value }) => value);
+  const proto = await Promise.all(valuesOf("proto").map(read));
+  const rules: Omit<CompareOptions, "layout"> = optionsFrom(({ name, kind }) => {
+    const values = valuesOf(name);
+    if (values.length === 0) return undefined;
+    return { file: proto, list: values, text: values[0], flag: true }[kind];
   });
-  return { bytes: new Uint8Array(await dump.arrayBuffer()), layouts: await Promise.all(layouts) };
+  const layouts = await Promise.all(layout_files.map(read));
+  return { bytes: new Uint8Array(await dump.arrayBuffer()), layouts, ...rules };
 }
 
 /** Asks the oracle that serves this page. If it refuses, throws an Error with the oracle's message. */
