@@ -206,3 +206,38 @@ test("a known failure may name a script by its file or by its folder", async () 
     expect((await within(words, { cwd: lab })).code).toBe(0);
   }
 });
+
+test.each([
+  ["COPY", "COPY {input} || exit 3", "passed", "passed"],
+  ["COPY", "COPY && echo", "failed", "passed"],
+  ["COPY", "cat", "passed", "failed"],
+  ["COPY", "false", "failed", "passed"],
+  ["exit 1", "false", "failed", "passed"],
+  ["cat", "cat -", "passed", "failed"],
+  ["cat", "exit 139", "trouble", "trouble"],
+])(
+  "--cross of %s and %s: valid inputs have %s, the invalid one %s",
+  async (a, b, valid, invalid) => {
+    const lab = writeLab("input: ok/**/*.in\nrejected: bad/*", FILES);
+    const { outcomes } = await exam(
+      lab,
+      a.replace("COPY", copy),
+      "--cross",
+      "--program",
+      b.replace("COPY", copy),
+    );
+    expect(outcomes).toEqual([valid, valid, invalid]);
+  },
+);
+
+test("--cross says who accepted an invalid input, which can be a known failure", async () => {
+  const cross = (first: string, ...more: string[]) =>
+    assay("exam", suite, first, "--cross", "--program=cat", "--names=a,b", ...more);
+  const known = (text: string) => `--known-failing=${write(folder, "cross.txt", text)}`;
+  expect((await cross(copy)).stdout).toContain(
+    "a rejected the input; b wrongly accepted the input",
+  );
+  expect((await cross(copy, known("b:bad/no"))).code).toBe(0);
+  expect((await cross(copy, known("a:bad/no"))).code).toBe(1);
+  expect((await cross("cat -", known("bad/no"))).code).toBe(0);
+});

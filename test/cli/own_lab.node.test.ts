@@ -457,11 +457,14 @@ describe("bisect without a layout", () => {
       within(["exam", "--lab", texts, "--reference", right, "--program", program, ...options]);
     expect((await exam(right)).stdout).toContain("the program is random: id changed");
     expect((await exam(right, "--ignore", "id")).code).toBe(0);
-    const wrong = writing("wrong", `printf '{"id":%s,"pos":{"x":7,"y":2}}' "$$"`);
+    const wrong = writing(
+      "wrong",
+      `printf '{"id":%s,"pos":{"x":%s,"y":2}}' "$$" $(($# > 3 ? 0 : 7))`,
+    );
     const { code, stdout } = await exam(wrong, "--ignore", "id");
     expect(code).toBe(1);
     expect(stdout).toContain("pos.x is 7, expected 0");
-    expect(stdout).toMatch(/assay bisect .* --ignore id\n/);
+    expect(stdout).toMatch(/first wrong of N steps.*\n +assay bisect .* --steps N --ignore id\n/);
   });
 
   test("shows the lines before the first wrong one, and their heading", async () => {

@@ -63,7 +63,9 @@ function mergeJudged(row: Row, names: readonly string[]): Case {
   const first = row[0] as Case;
   const unlisted = names.filter((_, i) => row[i]?.outcome === "failed");
   const agreeing = [...(first.cross?.groups ?? []), ...(first.cross?.also_agree ?? [])];
-  const isKnown = agreeing.some((group) => unlisted.every((name) => group.includes(name)));
+  const isKnown =
+    unlisted.length === 0 ||
+    agreeing.some((group) => unlisted.every((name) => group.includes(name)));
   return find("unexpectedly-passed") ?? find(isKnown ? "known-failing" : "failed") ?? first;
 }
 

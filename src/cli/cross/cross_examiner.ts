@@ -88,7 +88,14 @@ export class CrossExaminer<One extends NamedCase> {
       digests_command: digests && program.digestsCommand(lab.caseOf(one)),
     }));
     const flags = lab.caseOf(one).input ? undefined : lab.caseOf(one).flags;
-    const cross = { ...grouping, flags, outputs: ran, failures, ...(baseline && { baseline }) };
+    const cross = {
+      ...grouping,
+      flags,
+      must_reject: lab.caseOf(one).isRejected,
+      outputs: ran,
+      failures,
+      ...(baseline && { baseline }),
+    };
     const shown = ran.find(({ name }) => name === grouping.differences[0]?.name) ?? ran[0];
     return {
       ...crossCase(one.name, shown?.command ?? "", cross),

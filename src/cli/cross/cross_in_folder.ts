@@ -9,6 +9,7 @@ import {
   ignoresNothing,
 } from "../lab_folder/folder_line.ts";
 import { judgeInFolder } from "../lab_folder/folder_report.ts";
+import { judgeRejection } from "../program/program_failure.ts";
 import { UsageError } from "../usage.ts";
 import {
   type CrossLab,
@@ -31,7 +32,9 @@ export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
     comparesDigests: () => ignoresNothing(ignoring),
 
     async run(program, { one }) {
-      const dump = await program.dump(one);
+      const ended = await program.dump(one);
+      // Programs that rightly reject an input agree, whatever they print.
+      const dump = one.isRejected ? (judgeRejection(ended) ?? Buffer.alloc(0)) : ended;
       return Buffer.isBuffer(dump) ? { dump, sha256: await sha256Hex(dump) } : dump;
     },
 
@@ -61,7 +64,8 @@ export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
     },
 
     async baselineOf({ one }, outputs) {
-      const recorded = asked.isGiven ? null : await asked.right.of(one).catch(unlessUnrecorded);
+      const recorded =
+        asked.isGiven || one.isRejected ? null : await asked.right.of(one).catch(unlessUnrecorded);
       if (recorded === null) return undefined;
       const { dump, digests } = recorded;
       const agrees = async (output: ProgramOutput): Promise<boolean> => {
@@ -92,7 +96,9 @@ function unlessUnrecorded(error: unknown): null {
 
 function diffCommandOf({ line, lab, folder }: FolderLine, sides: readonly ProgramOutput[]): string {
   const options = [
-    ...(lab.layout === null ? [] : [["lab", folder] as const]),
+    ...(lab.layout === null && Object.keys(lab.options).length === 0
+      ? []
+      : [["lab", folder] as const]),
     ...dumpOptionsIn(line),
   ];
   const flags = options.map(([name, value]) => `--${name} ${shellWord(value)}`);

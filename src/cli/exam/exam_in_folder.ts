@@ -1,9 +1,9 @@
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { needsRecording } from "../../diagnose/recorded/recorded_lab.ts";
 import { recordedVersions } from "../../front_door/judge_recorded.ts";
-import type { Case, Trouble } from "../../report/exam/exam.ts";
+import type { Case } from "../../report/exam/exam.ts";
 import type { Interruption } from "../interruption.ts";
-import { randomIn } from "../lab_folder/changing_dumps.ts";
+import { changedBetween, randomIn } from "../lab_folder/changing_dumps.ts";
 import {
   type FolderCase,
   type FolderLine,
@@ -21,7 +21,7 @@ import type { RightCase } from "../lab_folder/right_dumps.ts";
 import { jobsOf, type OptionName, timeoutOf } from "../options.ts";
 import { checkOutputs } from "../output.ts";
 import { OwnProgram } from "../program/own_program.ts";
-import { ACCEPTED } from "../program/program_failure.ts";
+import { judgeRejection } from "../program/program_failure.ts";
 import { type Invocation, UsageError } from "../usage.ts";
 import {
   type ConcludingExaminer,
@@ -81,12 +81,6 @@ function keeping<T>(
   };
 }
 
-/** A rejection is an answer, which is right or wrong. Any other end without a dump is trouble. */
-function judgeFailure(one: RecordedCase, trouble: Trouble): Pick<Case, "outcome" | "trouble"> {
-  if (trouble.kind !== "rejected") return { outcome: "trouble", trouble };
-  return one.isRejected ? { outcome: "passed", trouble: null } : { outcome: "failed", trouble };
-}
-
 /** A program under exam in a lab in a folder. */
 export class ProgramInFolder implements ConcludingExaminer<FolderCase> {
   readonly digests: ProgramDigests;
@@ -124,8 +118,8 @@ export class ProgramInFolder implements ConcludingExaminer<FolderCase> {
     const start = performance.now();
     const dump = await program.dump(one);
     const seconds = (performance.now() - start) / 1000;
-    if (!Buffer.isBuffer(dump)) return { command, seconds, ...judgeFailure(one, dump) };
-    if (right === null) return { command, seconds, outcome: "failed", trouble: ACCEPTED } as const;
+    if (right === null) return { command, seconds, trouble: judgeRejection(dump) };
+    if (!Buffer.isBuffer(dump)) return { command, seconds, trouble: dump };
     const report = await judgeInFolder(asked, program, one, right.dump, dump);
     const compareDigests = async () => {
       const isCovered = right.digests !== null && !ignoresNothing(asked.ignoring);
@@ -164,6 +158,20 @@ export class ProgramInFolder implements ConcludingExaminer<FolderCase> {
       interruption.isOver ||
       (await asked.right.digestsOf(one)) !== null ||
       (await digestsOfProgram(program, one)) !== null;
-    return { ...facts, folder: folder(!isCounted), ...(random && { differing_runs: random }) };
+    const hasSteps = isCounted || (await this.showsEarlierState(one));
+    return {
+      ...facts,
+      folder: { ...folder(!isCounted), ...(!hasSteps && { is_stepless: true }) },
+      ...(random && { differing_runs: random }),
+    };
+  }
+
+  /** Whether the program has --dump-after, and doesn't just ignore it. */
+  private async showsEarlierState(one: RecordedCase): Promise<boolean> {
+    if (one.input !== undefined) return false;
+    const { asked, program } = this;
+    const [first, last] = [await program.dump(one, 0), await program.dump(one)];
+    if (!Buffer.isBuffer(first) || !Buffer.isBuffer(last)) return false;
+    return (await changedBetween(asked.lab.layout, first, last, asked.ignoring)) !== null;
   }
 }

@@ -51,11 +51,12 @@ export function isErrorExit({ code }: ProcessEnd): boolean {
   return code <= SHELL.signal || code > SHELL.signal + MAX_SIGNAL;
 }
 
-export const ACCEPTED: Trouble = {
-  kind: "accepted",
-  message: "the program accepted an invalid input; expected an error exit",
-  stderr: "",
-};
+/** What is wrong with a run on an input that must be rejected; null if it was. */
+export function judgeRejection(ended: Buffer | Trouble): Trouble | null {
+  if (!Buffer.isBuffer(ended)) return ended.kind === "rejected" ? null : ended;
+  const message = "the program accepted an invalid input; expected an error exit";
+  return { kind: "accepted", message, stderr: "" };
+}
 
 /** Says that a program didn't end with the `expected` exit code. */
 export function otherEnd({ code, signal }: ProcessEnd, expected: number | "a rejection"): string {

@@ -6,6 +6,7 @@ import { type Block, block } from "../words/block.ts";
 import { shownValue } from "../words/shown_value.ts";
 import { visible } from "../words/visible.ts";
 import type { Case, Cross, Exam, GroupDifference } from "./exam.ts";
+import { outcomeOf } from "./outcome.ts";
 import { foundInFiles, offsetInFiles } from "./verdict_text.ts";
 
 /** Words for programs or files that were compared with each other. None of them calls a side right. */
@@ -24,7 +25,7 @@ export function describeCross(cross: Cross): string[] {
 
 /** Who agrees, who differs and who gave no answer. `describePlace` goes on after "differs". */
 export function describeGroups(
-  { groups, differences, also_agree, failures = [] }: Cross,
+  { groups, differences, also_agree, failures = [], must_reject }: Cross,
   describePlace = (_: GroupDifference) => "",
 ): string {
   const [largest = [], ...others] = groups;
@@ -37,7 +38,13 @@ export function describeGroups(
     const verb = also_agree.length === 0 ? "differ" : `${name} differs`;
     return `${listed(group)} agree with each other, but ${verb}${place}`;
   });
-  const failed = failures.map(({ name, trouble }) => `${name} gave no answer (${trouble.kind})`);
+  const failed = failures.map(({ name, trouble }) =>
+    outcomeOf(trouble) === "failed"
+      ? `${name} wrongly ${trouble.kind} the input`
+      : `${name} gave no answer (${trouble.kind})`,
+  );
+  if (must_reject && largest.length > 0)
+    return [`${listed(largest)} rejected the input`, ...failed].join("; ");
   return [...describeLargest(groups), ...differing, ...failed].join("; ");
 }
 
@@ -118,6 +125,7 @@ export function crossTable(cases: readonly Case[]): string[][] {
   const rows = cases.flatMap(({ name, outcome, cross }) => {
     if (cross === undefined) return [];
     if (!isAgreed) return [[name, outcome.replace("-", " "), describeGroups(cross)]];
+    if (cross.must_reject) return [[name, "", "(rejected)", ""]];
     const [hash = "", ...others] = new Set(cross.outputs?.map(({ sha256 }) => sha256));
     const shown = others.length === 0 ? hash : "(the dumps differ in what is ignored)";
     return [[name, cross.flags ?? "", shown, describeChange(cross) ?? ""]];

@@ -60,13 +60,14 @@ export function folderCommand(
   { assay = "assay", program }: Pick<Exam, "assay" | "program">,
   { path, flags, ignored = [], options: others = [] }: NonNullable<Exam["folder"]>,
   scenario: string,
-  { reference }: { reference: string | null },
+  { reference, steps = null }: { reference: string | null; steps?: string | null },
 ): string {
   const options = [
     ["lab", path],
     ...(flags === null ? [["scenario", scenario]] : []),
     ...(reference === null ? [] : [["reference", reference]]),
     ["program", program],
+    ...(steps === null ? [] : [["steps", steps]]),
     ...ignored.map((one) => ["ignore", one]),
     ...others.map(({ name, value }) => [name, value]),
   ].map(([option, value = ""]) => `--${option} ${shellWord(visible(value))}`);
