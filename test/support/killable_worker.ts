@@ -1,0 +1,26 @@
+import { createApp } from "../../src/api/app.ts";
+import { RequestPace } from "../../src/api/http/request_pace.ts";
+
+/**
+ * The oracle, with a stand-in for the CPU limit: the header `Kill-At: N` kills a request when it has been granted its turn number N,
+ * from 0. Like the limit, `abort` runs no `finally` and no timer.
+ */
+
+const app = createApp();
+const countdowns = new WeakMap<AbortSignal, () => void>();
+
+const { turn } = RequestPace.prototype;
+RequestPace.prototype.turn = async function (claim) {
+  await turn.call(this, claim);
+  countdowns.get(this.signal)?.();
+};
+
+export default {
+  fetch(request: Request, env: object, context: ExecutionContext) {
+    let turnsLeft = Number(request.headers.get("Kill-At") ?? Number.POSITIVE_INFINITY);
+    countdowns.set(request.signal, () => {
+      if (turnsLeft-- === 0) context.abort();
+    });
+    return app.fetch(request, env, context);
+  },
+};
