@@ -459,7 +459,7 @@ describe("bisect without a layout", () => {
     expect((await exam(right, "--ignore", "id")).code).toBe(0);
     const wrong = writing(
       "wrong",
-      `printf '{"id":%s,"pos":{"x":%s,"y":2}}' "$$" $(($# > 3 ? 0 : 7))`,
+      `printf '{"id":%s,"pos":{"x":%s,"y":2}}' "$$" $(($# > 1 ? 0 : 7))`,
     );
     const { code, stdout } = await exam(wrong, "--ignore", "id");
     expect(code).toBe(1);

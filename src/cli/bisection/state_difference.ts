@@ -1,10 +1,10 @@
 import { areEqual } from "../../base/bytes.ts";
 import { countLines } from "../../base/text/given_text.ts";
 import type { FormatDiff } from "../../diff/files/format_diff.ts";
-import { judgeFiles } from "../../diff/files/judge_files.ts";
 import { LINE_ENDS } from "../../formats/lines/text_value.ts";
 import { pathText } from "../../formats/path.ts";
 import { absentMembers } from "../../front_door/chosen_names.ts";
+import { judgeLabDumps } from "../../front_door/judge_recorded.ts";
 import type { FolderLine } from "../lab_folder/folder_line.ts";
 
 /** How two states differ. */
@@ -24,7 +24,7 @@ export async function stateDifference(
   actual: Uint8Array,
 ): Promise<StateDifference | null> {
   if (areEqual(expected, actual)) return null;
-  const { comparison, text } = await judgeFiles([expected, actual], lab.layout, ignoring);
+  const { comparison, text } = await judgeLabDumps([expected, actual], lab.layout, ignoring);
   if (comparison.verdict === "match") return null;
   if (text === null) return { kind: "values", only: [], line: null };
   const found = ofTexts(text);
