@@ -57,7 +57,7 @@ export async function checkLaws(
   law("swapping", (await run(actual, expected, fileName, options)).outcome === outcome);
   law(
     "identical files",
-    (await run(actual, actual, fileName, { ...options, only: [] })).outcome === "match",
+    (await run(actual, actual, fileName, options)).outcome === "match" || !hasChosen(tables, model),
   );
 
   if (outcome === "match") {

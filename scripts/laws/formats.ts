@@ -15,6 +15,7 @@ export interface LawFormat {
   readonly options?: CompareOptions;
   /** An ignored row must be in both files. */
   readonly keepsRows?: true;
+  /** The laws leave out `--tolerance`, or `--only`. */
   readonly lacksFloats?: true;
   readonly lacksOnly?: true;
   /** The value of `--ignore` that covers the second way to write a table. */
@@ -74,6 +75,17 @@ seq: [{id: rows, type: row, repeat: eos}]
 types:
   row:
     seq: [{id: id, type: u1}, {id: level, type: u1}, {id: hp, type: u1}, {id: x, type: f4}]`;
+
+function byLayout(text: string): LawFormat {
+  return {
+    fileName: "table.bin",
+    options: { layout: [{ name: "table.ksy", text }] },
+    // `--only` compares a declared key too, which the model doesn't know.
+    ...(text.includes("-assay-key") && { lacksOnly: true }),
+    write: (rows) => Buffer.concat(rows.map(struct)),
+    path: pathIn("rows"),
+  };
+}
 
 export const LAW_FORMATS: Readonly<Record<string, LawFormat>> = {
   json: {
@@ -155,12 +167,8 @@ export const LAW_FORMATS: Readonly<Record<string, LawFormat>> = {
     },
     path: derPath,
   },
-  layout: {
-    fileName: "table.bin",
-    options: { layout: [{ name: "table.ksy", text: LAYOUT }] },
-    write: (rows) => Buffer.concat(rows.map(struct)),
-    path: pathIn("rows"),
-  },
+  layout: byLayout(LAYOUT),
+  "layout with a key": byLayout(LAYOUT.replace("eos", "eos, -assay-key: id")),
 };
 
 export interface Packer {

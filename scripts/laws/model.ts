@@ -79,6 +79,7 @@ export function drawTables(draws: Draws, options: ModelOptions): TwoTables {
 /** A row, and the columns that the options leave of it. */
 interface Selected {
   readonly row: Row;
+  readonly isChosen: boolean;
   readonly isLeftOut: boolean;
   readonly columns: readonly Column[];
 }
@@ -91,6 +92,7 @@ function select(rows: readonly Row[], { ignore, only }: ModelOptions): Selected[
       rules.some(({ column = name }) => column === name);
     return {
       row,
+      isChosen: chosen.length > 0,
       isLeftOut: chosen.length === 0 || ignored.some(({ column }) => column === undefined),
       columns: COLUMNS.filter((name) => names(chosen, name) && !names(ignored, name)),
     };
@@ -109,7 +111,9 @@ export function mustMatch(tables: TwoTables, options: ModelOptions, keepsRows: b
     select(rows, options).filter(({ isLeftOut }) => keepsRows || !isLeftOut),
   );
   const isSame = (one: Selected, other: Selected) =>
-    one.isLeftOut === other.isLeftOut && agree(one, other, options);
+    one.isChosen === other.isChosen &&
+    one.isLeftOut === other.isLeftOut &&
+    agree(one, other, options);
   return (
     expected.length === actual.length &&
     expected.every((one, i) => isSame(one, actual[i] as Selected))

@@ -75,9 +75,14 @@ export async function diffFolders(
   const agree = `${plural(agreeing, "file")} ${agreeing === 1 ? "agrees" : "agree"}`;
   // The table has more than one, the report above the only one that differs.
   const alone = isMatch && first !== undefined ? `; ${first.name} ${first.finding}` : "";
-  const total = others.length > 0 ? `, ${wrong.length} don't` : alone;
+  // Files that weren't compared aren't known to differ.
+  const isUndecided = wrong.length === faults.length;
+  const total =
+    others.length > 0 ? `, ${wrong.length} ${isUndecided ? "not compared" : "don't"}` : alone;
   const [tone, verdict] =
-    first === undefined ? (["good", "MATCH"] as const) : (["bad", "MISMATCH"] as const);
+    first === undefined
+      ? (["good", "MATCH"] as const)
+      : (["bad", isUndecided ? "NO VERDICT" : "MISMATCH"] as const);
   const end = [
     ...(isMatch ? [] : [agree + total]),
     ...notes,

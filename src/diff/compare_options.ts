@@ -37,6 +37,10 @@ type Declaration = {
   readonly choices?: readonly string[];
   /** It only says how much of the result is listed, so rerun commands and the web UI leave it out. */
   readonly isOfOutput?: true;
+  /** It is a part of the selection, so it needs files whose parts have names and types. */
+  readonly selects?: true;
+  /** The commands for a lab in a folder don't take it. */
+  readonly isOnlyForDiff?: true;
 } & (
   | { readonly kind: "flag" | "text" | "list" }
   /** `fileName` names a text that comes without a name. */
@@ -47,6 +51,7 @@ const OPTIONS = {
   layout: {
     kind: "file",
     fileName: "layout.ksy",
+    isOnlyForDiff: true,
     label: "Layout",
     expected: "a layout, such as layout.ksy",
     forms: [["LAYOUT.ksy", "names the fields, in the language of Kaitai Struct"]],
@@ -84,6 +89,7 @@ const OPTIONS = {
   },
   ignore: {
     kind: "list",
+    selects: true,
     label: "Ignore",
     expected: "a field, or bytes as FROM..TO",
     forms: [
@@ -108,6 +114,8 @@ const OPTIONS = {
   },
   only: {
     kind: "list",
+    selects: true,
+    isOnlyForDiff: true,
     label: "Compare only",
     expected: "a field, or a member of JSON",
     forms: [
@@ -119,6 +127,7 @@ const OPTIONS = {
   },
   tolerance: {
     kind: "list",
+    selects: true,
     label: "Tolerance",
     expected: TOLERANCE_FORMS,
     forms: [
@@ -129,6 +138,7 @@ const OPTIONS = {
   },
   lab: {
     kind: "text",
+    isOnlyForDiff: true,
     label: "Lab",
     expected: "the id of a lab",
     forms: [

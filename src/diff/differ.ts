@@ -274,10 +274,16 @@ class Differ {
       return { tree, hashes, list, parts, from: 0, size: parts.length, spare: 0 };
     };
     const isByIndex = this.options.isByIndex || scope.choosesIndexes;
+    const expected = whole(this.ours, pair.one, this.hashes[0]);
+    // Equal last elements need not belong together if one of them may be left out.
+    const mayLeaveOut =
+      scope.namesElements &&
+      expected.size > 0 &&
+      !this.ours.about?.(elementAt(expected, 0)).mustBeThere;
     const lists = withoutEqualEnds(
-      [whole(this.ours, pair.one, this.hashes[0]), whole(this.theirs, pair.other, this.hashes[1])],
+      [expected, whole(this.theirs, pair.other, this.hashes[1])],
       this.bytes,
-      isByIndex || scope.namesElements || this.isCutShort(pair),
+      isByIndex || mayLeaveOut || this.isCutShort(pair),
     );
     const [ours, theirs] = lists;
     // Listing the elements may have visited each of them.
@@ -286,10 +292,9 @@ class Differ {
     const pairing =
       isByIndex || isTooLong ? pairedByIndex(lists) : yield* this.pairLists(lists, pair);
     const { partners, isMoved, isGivenUp, ordered = partners } = pairing;
-    let { key } = pairing;
-    if (key !== null && this.options.listed !== 0) {
-      if (!(yield* areKeysAbsent(lists, partners, key, this.pieces))) key = null;
-    }
+    const isKeyed =
+      pairing.key !== null && (yield* areKeysAbsent(lists, partners, pairing.key, this.pieces));
+    const key = isKeyed ? pairing.key : null;
     this.findings.isGivenUp ||= isGivenUp || isTooLong;
     const elements = partners.reduce((sum, j) => sum - (j < 0 ? 1 : 0), ours.parts.length);
     const kind = above.kind.element({ elements, hasAdded: elements < theirs.parts.length });

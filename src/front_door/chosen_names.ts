@@ -9,7 +9,7 @@ import { ENCODINGS, splitAs } from "../formats/pasted/encodings.ts";
 import { readPath } from "../formats/path.ts";
 import { readTolerance, TOLERANCE_FORMS, type Tolerance } from "../formats/tolerance.ts";
 import type { Lab } from "../labs/lab.ts";
-import type { CompareOptions } from "./compare_options.ts";
+import { type CompareOptions, givenValues } from "./compare_options.ts";
 import { OptionError } from "./option_error.ts";
 
 type Choice = "ignore" | "only";
@@ -61,8 +61,9 @@ export function formatIn(as: string | undefined): string | undefined {
 }
 
 /** Whether the options need files whose parts have names and types. */
-export function needsFormat({ ignore = [], only = [], tolerance = [] }: CompareOptions): boolean {
-  return only.length + tolerance.length > 0 || ignore.some((text) => readSpan(text) === null);
+export function needsFormat(options: CompareOptions): boolean {
+  const ignore = options.ignore?.filter((text) => readSpan(text) === null);
+  return givenValues({ ...options, ignore }).some(([{ selects }]) => selects);
 }
 
 /** Whether some format reads two files. A binary one is tried for that. */

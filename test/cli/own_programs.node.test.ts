@@ -474,6 +474,19 @@ describe("assay diff of two folders", () => {
     expect(ended).toMatchObject({ code, stdout: expect.stringMatching(text) });
   });
 
+  test.each([
+    ["identical", 1, 0, /^MATCH /],
+    ["different", 2, 2, /^NO VERDICT .* image not compared/],
+  ])("an option that doesn't fit %s images", async (name, last, code, text) => {
+    const filesWith = (t, byte) => ({
+      state: Buffer.from(`{"t":${t}}`),
+      image: Buffer.of(0xff, 0, byte),
+    });
+    const both = folders(filesWith(1, 1), filesWith(2, last), name);
+    const ended = await within(["diff", ...both, "--ignore", "t"]);
+    expect(ended).toMatchObject({ code, stdout: expect.stringMatching(text) });
+  });
+
   test("tells what a match leaves out", async () => {
     const steps = (b: number) => {
       const step = Buffer.from(`{"a":1,"b":${b}}`);

@@ -29,6 +29,18 @@ describe("a selection", () => {
     expect(await verdictOn(...files, { ignore: ["line[level=info]"] })).toBe("mismatch");
   });
 
+  test("an empty trace matches one whose lines are all ignored", async () => {
+    const ignore = ["line[level=debug]"];
+    expect(await verdictOn(...texts("", log("debug")), { ignore })).toBe("match");
+    expect(await verdictOn(...texts(log("error"), ""), { ignore })).toBe("truncated");
+  });
+
+  test("a name that a packed file can't have gets a note", async () => {
+    const files = [1, 2].map((n) => gzip(Uint8Array.of(0xff, 0, n)));
+    const { notes } = (await reportOn(...files, { ignore: ["t"] })).files;
+    expect(notes).toEqual([expect.stringContaining("t was not applied")]);
+  });
+
   test("a lost duplicate isn't named by its key, which the file still has", async () => {
     const rows = Array.from({ length: 80 }, (_, id) => ({ id }));
     const files = texts(JSON.stringify(rows.toSpliced(70, 0, { id: 1 })), JSON.stringify(rows));

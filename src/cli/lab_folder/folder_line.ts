@@ -8,6 +8,7 @@ import {
   recordedCase,
 } from "../../diagnose/recorded/recorded_lab.ts";
 import type { Ignoring } from "../../diff/files/files_findings.ts";
+import { COMPARE_OPTIONS } from "../../front_door/compare_options.ts";
 import { checkLabOptions, ignoringWith } from "../../front_door/lab_ignoring.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { compareOptionsIn } from "../compare_flags.ts";
@@ -40,7 +41,12 @@ export interface FolderLine {
 }
 
 /** The options of a comparison that apply to the dumps of a lab in a folder. */
-export const OF_DUMPS = ["ignore", "tolerance", "as", "proto", "message"] as const;
+export const OF_DUMPS = COMPARE_OPTIONS.filter(
+  (option) => !option.isOnlyForDiff && !option.isOfOutput,
+)
+  // Rerun commands have the selection first.
+  .sort((a, b) => Number(!a.selects) - Number(!b.selects))
+  .map(({ name }) => name);
 
 /** Those that were given, each with its value, for commands that repeat the comparison. */
 export function dumpOptionsIn(line: CommandLine): [option: string, value: string][] {

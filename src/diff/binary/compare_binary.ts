@@ -29,6 +29,7 @@ import { compareFormats, idleNames } from "../files/compare_formats.ts";
 import type { TwoFiles } from "../files/files_findings.ts";
 import {
   CutShort,
+  FORMS,
   type FormatNote,
   isAboutLines,
   type NamedParts,
@@ -113,6 +114,12 @@ async function compareContents(files: TwoFiles, parts: NamedParts, shared: Share
   return { found: binary ?? text, text, binary, doubts };
 }
 
+/** Bytes without a format have no names. A form may be meant for the wrapper. */
+function unappliedNotes({ fields, only = [] }: NamedParts): FormatNote[] {
+  const names = [...fields, ...only].filter((name) => !FORMS.includes(name));
+  return names.map((name) => ({ why: "no-names", name }));
+}
+
 function lacks(notes: readonly FormatNote[], name: string): boolean {
   return notes.some((note) => note.why === "not-found" && note.name === name);
 }
@@ -183,7 +190,7 @@ class Comparison {
     const idle =
       faults.length > 0
         ? []
-        : await paced(idleNames(trees, selection, uncompared, true, pieces), pace);
+        : await paced(idleNames(trees, selection, uncompared, this.wrapped !== null, pieces), pace);
     return {
       format: read.name,
       sign: read.sign,
@@ -319,7 +326,8 @@ class Comparison {
   ): Promise<Diff> {
     const { found, text, binary, doubts } = await compareContents(files, parts, this.shared);
     // In an archive, a name that one entry lacks may be meant for another.
-    const notes = this.wrapped === "file" ? [...doubts, ...(found?.notes ?? [])] : [];
+    const notes =
+      this.wrapped === "file" ? [...doubts, ...(found?.notes ?? unappliedNotes(parts))] : [];
     for (const note of notes) this.notes.set(JSON.stringify(note), note);
     this.hasSameEntries = this.wrapped === "file" && binary?.hasSameEntries === true;
     if (found === null) return asBytes(files, NO_DIFF);

@@ -232,7 +232,11 @@ export function* idleNames(
   pieces: Pieces,
 ): Work<FormatNote[]> {
   if (uncompared.length > 0 && uncompared.length === selection.only.length) {
-    throw new NothingCompared(uncompared.map(({ text }) => text));
+    const names = uncompared.map(({ text }) => text);
+    const orIgnored = selection.ignored.some((one) => isPath(one, hasLines))
+      ? ", or it is ignored"
+      : "";
+    throw new NothingCompared(names, `neither file has ${names.join(" or ")}${orIgnored}`);
   }
   const absent = (yield* selection.absent(trees, pieces)).filter((one) => isPath(one, hasLines));
   return [...absent, ...uncompared].map((rule) => ({

@@ -1,4 +1,5 @@
 import type { Format } from "../format.ts";
+import { LINE_FEED } from "../lines/text_value.ts";
 import { inLines, type Step } from "../path.ts";
 import { hasKey, memberOf, type Rule, type Selection, VALUE_SPELLING } from "../selection.ts";
 import { NONE } from "../tree.ts";
@@ -19,7 +20,12 @@ export const JSON_FORMAT: Format = {
     const theirs = one === other ? ours : yield* JsonScan.of(other, takesScalar, pieces, ours);
     const scans = [ours, theirs];
     const isTooDeep = scans.some((scan) => scan.isTooDeep);
-    const [unfit, second] = scans.filter((scan) => scan.unfit !== null || scan.texts.length === 0);
+    const rules = [...selection.ignored, ...selection.only];
+    // If rules take lines out by a key, a file without any lines may match.
+    const mayBeEmpty = rules.some((rule) => "key" in (lineOf(rule) ?? {}));
+    const isNoJson = ({ texts, bytes }: JsonScan) =>
+      texts.length === 0 && !(mayBeEmpty && bytes.length === 0);
+    const [unfit, second] = scans.filter((scan) => scan.unfit !== null || isNoJson(scan));
     const broken: BrokenJson | null =
       unfit === undefined || second !== undefined || isTooDeep
         ? null
@@ -27,14 +33,14 @@ export const JSON_FORMAT: Format = {
     const hasText = unfit !== undefined;
     // Timestamps are parts of text, so a log with some lines of JSON stays a log.
     const isLog = hasText && masks.length > 0 && !isNamed;
-    if (isLog || scans.some(({ texts }) => texts.length === 0)) {
+    if (isLog || scans.some(isNoJson)) {
       return { trees: null, selection, broken, isTooDeep, isLog };
     }
-    const isLines = scans.some(({ texts }) => texts.length > 1);
+    const isLines = scans.some(({ texts }) => texts.length !== 1);
     const treeOf = (scan: JsonScan) => new JsonTree(scan, isLines, linesBefore);
     const trees = [treeOf(ours), treeOf(theirs)] as const;
     if (isLines) return { trees, selection, broken, hasText, shownPath: inLines };
-    const isAsked = [...selection.ignored, ...selection.only].some((rule) => lineOf(rule));
+    const isAsked = rules.some((rule) => lineOf(rule));
     const isOneStep = isAsked && !trees.some(hasLines);
     return {
       trees,
@@ -66,7 +72,8 @@ function namesOnlyLine(rule: Rule, tree: JsonTree): boolean {
   if (step === undefined || "name" in step) return false;
   if ("key" in step) return hasKey(tree, tree.root, step);
   // `line[1]` alone may mean the first line of an indented file.
-  return rule.path?.length !== 2 && ("any" in step || step.index === 1);
+  const isAmbiguous = rule.path?.length === 2 && tree.bytes.subarray(0, -1).includes(LINE_FEED);
+  return !isAmbiguous && ("any" in step || step.index === 1);
 }
 
 function hasLines(tree: JsonTree): boolean {
