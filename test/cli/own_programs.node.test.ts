@@ -200,7 +200,7 @@ test.each([
   ["[1]", ["--tolerance", "1e-9"], "is no tolerance; expected rel=1e-9, abs=0.001 or ulp=4"],
   [GAME, ["--tolerance", "ulp=1"], "needs a layout: nothing says which bytes are floats"],
 ])("a refused name is told with its cause and what to write: %#", async (file, options, fault) => {
-  const { code, stderr } = await diff(file, file, ...options);
+  const { code, stderr } = await diff(file, file.slice(0, -1), ...options);
   expect(code).toBe(2);
   expect(stderr).toContain(`${options[0]} ${options[1]} ${fault}`);
 });
@@ -376,7 +376,7 @@ test.each([
   ],
   [["--only", "a..b"], "a..b is no name of a member"],
 ])("assay diff refuses %j", async (options, message) => {
-  const { code, stderr } = await diff(GAME, GAME, ...options);
+  const { code, stderr } = await diff(GAME, GAME.subarray(1), ...options);
   expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining(message) });
 });
 
