@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from "node:path";
 import { compatibility, ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { type Oracle, startWorker } from "../../src/cli/oracles/miniflare_oracle.ts";
+import { freePlanBindings } from "./free_plan.ts";
 
 /**
  * The CPU time of workerd, as the scheduler counts it. Other processes don't add to it but slow it down, so the lowest of several
@@ -108,5 +109,7 @@ export async function cpuOfStart(): Promise<number> {
     }
     return Math.min(...times);
   };
-  return (await least(() => startCounted({}))) - (await least(startEmpty));
+  // The free plan warms up the most. The static assets are no part of the start.
+  const start = () => counted(() => startOracle({ bindings: freePlanBindings(), hasPage: false }));
+  return (await least(start)) - (await least(startEmpty));
 }

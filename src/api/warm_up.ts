@@ -19,14 +19,20 @@ const DIAGNOSIS_WORK = 8_000;
  * (https://developers.cloudflare.com/workers/platform/limits/#worker-startup-time). Outside of a request there are no timers, no
  * random numbers and no responses with a body, so don't use them here.
  */
-export async function warmUp(app: Hono, registry: Registry): Promise<void> {
+export async function warmUp(app: Hono, registry: Registry, hasSmallBudget = false): Promise<void> {
   // Hono builds its router at the first match.
   app.router.match("GET", "/");
   for (const entry of registry) {
     // If a lab fails, requests for it report the error. The other labs still work.
     await entry
       .load()
-      .then((lab) => judgeTwice(lab, registry))
+      .then(async (lab) => {
+        await judgeTwice(lab, registry);
+        // With a full budget the first lookup has time for this, and `npm start` shouldn't wait for it.
+        if (!hasSmallBudget) return;
+        const { prepareLookUps } = await import("../diagnose/cause_index/look_up.ts");
+        await prepareLookUps(lab);
+      })
       .catch(() => undefined);
   }
 }

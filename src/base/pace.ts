@@ -35,6 +35,13 @@ export interface Pace {
   queue?(): Promise<void>;
   /** Is awaited between two pieces of work. An error that it throws ends the work. */
   pause(): Promise<void>;
+  /** The same for work that takes little memory however long it lasts. */
+  giveWay?(): Promise<void>;
+}
+
+/** The pace for work that takes little memory: it takes turns with others, but never waits until they have finished. */
+export function lightPace(pace: Pace | undefined): Pace | undefined {
+  return pace?.giveWay === undefined ? pace : { ...pace, pause: pace.giveWay.bind(pace) };
 }
 
 /** Runs work with the pauses of `pace`, or without any if there is none. */

@@ -1,7 +1,7 @@
 import { firstDifference } from "../base/bytes.ts";
 import { HASH_OF_NOTHING } from "../base/hash_text.ts";
 import { LIMITS } from "../base/limits.ts";
-import { type Pace, paced } from "../base/pace.ts";
+import { lightPace, type Pace, paced } from "../base/pace.ts";
 import { unitsOfDump, type Work } from "../base/work.ts";
 import type { Comparison } from "../diff/stream/comparator.ts";
 import { readingFault } from "../formats/dump/fields.ts";
@@ -13,6 +13,7 @@ import { bySmallSuites, tellingApart } from "../labs/parts/suite.ts";
 import { LOSSLESS_BUGS, POWERSHELL } from "./arrival_bugs.ts";
 import { type Arrival, printedByPowerShell, waysOf } from "./arrivals.ts";
 import { Budget, type LeftOut, type Matches } from "./budget.ts";
+import { withEffects } from "./bug_effects.ts";
 import { lookUpCauses } from "./cause_index/look_up.ts";
 import { bestScenario } from "./causes_apart.ts";
 import { type ChangeClass, classesOf, failedBy, inWords, sharedOf } from "./classes.ts";
@@ -52,6 +53,8 @@ export interface DiagnosisOptions {
   readonly pace?: Pace | undefined;
   /** Whether to try single changes too, which takes the most work. */
   readonly changes?: boolean;
+  /** Whether to simulate what the first cause does to the run. */
+  readonly effects?: boolean;
 }
 
 /**
@@ -63,18 +66,24 @@ export async function diagnose(
   expected: Expected,
   mismatch: Mismatch,
   registry: Registry,
-  { pace, changes = true }: DiagnosisOptions = {},
+  { pace, changes = true, effects = false }: DiagnosisOptions = {},
 ): Promise<Diagnosis> {
-  const diagnosing = (suspects: Suspects) =>
-    new Diagnosing(expected, mismatch, registry, suspects, pace, changes);
-  const indexed = await lookUpCauses(expected.scenario, mismatch.sha256, pace);
+  const { scenario } = expected;
+  const { sha256 } = mismatch;
+  async function run(suspects: Suspects, indexed: SingleCauses | null, pace: Pace | undefined) {
+    const diagnosing = new Diagnosing(expected, mismatch, registry, suspects, pace, changes);
+    const found = await diagnosing.run(indexed);
+    return effects ? withEffects(found, scenario, { sha256, pace }) : found;
+  }
+  const indexed = await lookUpCauses(scenario, sha256, pace);
   if (indexed !== null && (changes || indexed.hasKnownBug)) {
-    // No suspect will be made, so this needn't wait for memory.
-    return diagnosing(new Suspects(expected, pace?.diagnosis_work)).run(indexed);
+    // No suspect will be made, and the runs of known bugs in listed scenarios are small. Those of mutations may not be.
+    const unused = new Suspects(expected, pace?.diagnosis_work);
+    return run(unused, indexed, indexed.hasKnownBug ? lightPace(pace) : pace);
   }
   await pace?.queue?.();
   const suspects = takeSuspects(expected, pace?.diagnosis_work);
-  const diagnosis = await diagnosing(suspects).run(null);
+  const diagnosis = await run(suspects, null, pace);
   // If the diagnosis was aborted, the suspects are incomplete and aren't returned.
   giveBackSuspects(expected, suspects);
   return diagnosis;

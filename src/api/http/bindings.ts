@@ -14,7 +14,11 @@ export function bindingsOf(c: Context): Bindings {
 }
 
 /** The most work for a diagnosis; undefined if only LIMITS applies. Variables set in the dashboard are text. */
-export function diagnosisWorkOf(c: Context): number | undefined {
-  const work = Number(bindingsOf(c).DIAGNOSIS_WORK ?? Number.NaN);
+export function diagnosisWorkIn(bindings: Bindings): number | undefined {
+  const work = Number(bindings.DIAGNOSIS_WORK ?? Number.NaN);
   return work >= 0 && work < LIMITS.diagnosis_work ? Math.floor(work) : undefined;
+}
+
+export function diagnosisWorkOf(c: Context): number | undefined {
+  return diagnosisWorkIn(bindingsOf(c));
 }

@@ -53,6 +53,15 @@ export async function lookUpScenarios(
   return { byBug, byMutation };
 }
 
+/** Loads and computes what the first lookup in a lab would have to. */
+export async function prepareLookUps(lab: Lab): Promise<void> {
+  const { searched } = await numberingOf(lab);
+  // The texts of all mutations load together.
+  await searched.at(-1)?.inWords();
+  // Naming one change of the layout makes the runs that name all others.
+  searched.find((one) => one.part.of === "layout" && one.bugs.length > 0);
+}
+
 const fingerprints = new WeakMap<SuiteScenario, string>();
 
 async function readCauses(

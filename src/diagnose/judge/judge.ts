@@ -183,11 +183,8 @@ async function diagnosed(
     comparison,
   };
   const isWhole = stage === "diagnosis";
-  const search = async (): Promise<Diagnosis> => {
-    const found = await diagnose(expected, mismatch, registry, { pace, changes: isWhole });
-    const { withEffects } = await import("../bug_effects.ts");
-    return isWhole ? withEffects(found, expected.scenario, { sha256, pace }) : found;
-  };
+  const search = () =>
+    diagnose(expected, mismatch, registry, { pace, changes: isWhole, effects: isWhole });
   const key = `${kind} ${sha256} ${stage} ${pace?.diagnosis_work}`;
   const diagnosis = await (pace?.isServed ? recentDiagnosis(expected, key, search) : search());
   // A dump of another lab breaks this lab's invariants only by accident.
