@@ -55,6 +55,10 @@ export function* pairSelected(
     if (!hasOptional && pairing.partners.every((j, i) => j === i)) return pairing;
     const partners = yield* findAgreement(expected, actual, scope, tools);
     if (partners !== null) pairing = { partners, isMoved: false, isGivenUp: false, key: null };
+    else if (hasOptional && pairing.key === null && scope.isOnly) {
+      // `--only` may leave too few elements to show which member names them.
+      pairing = { ...pairing, key: (yield* tools.pair(lists)).key };
+    }
     pairOptional(pairing.partners, expected, actual);
   }
   const { partners } = pairing;
