@@ -30,6 +30,7 @@ import { areKeysAbsent, ListPairer, type ListPairing, pairedByIndex } from "./wa
 import { mayBeAbsent, pairSelected } from "./walk/pair_selected.ts";
 import { Kind, memberPlace, type Place, pathOf } from "./walk/place.ts";
 import { looksSorted } from "./walk/sorted_parts.ts";
+import { endOfParts, gapBefore, isCutShort, isOfBytes, leadOf, spanOf } from "./walk/spans.ts";
 import { Values } from "./walk/values.ts";
 
 /** What differs deeper is told as one value: the stack has no room for more. */
@@ -636,42 +637,6 @@ function scopeOfPair([expected, actual]: TwoLists, i: number, j: number, around:
   if (j < 0) return scopeAt(expected, i, around);
   const scope = scopeAt(actual, j, around);
   return i < 0 || !around.namesElements ? scope : scopeAt(expected, i, around).pairedWith(scope);
-}
-
-/** Whether a limit may have kept some parts of a node from being read. */
-function isCutShort(tree: Tree, node: number): boolean {
-  return tree.fault?.isLimit === true && reachesFault(tree, node);
-}
-
-function reachesFault(tree: Tree, node: number): boolean {
-  const { fault } = tree;
-  return fault !== null && (tree.end(node) >= fault.offset || !!tree.about?.(node).isScattered);
-}
-
-function spanOf(tree: Tree, node: number): Span {
-  return { start: tree.start(node), end: tree.end(node) };
-}
-
-function isOfBytes(tree: Tree, node: number): boolean {
-  return Number.isInteger(tree.start(node)) && Number.isInteger(tree.end(node));
-}
-
-function leadOf(tree: Tree, part: number): number {
-  return tree.lead?.(part) ?? tree.start(part);
-}
-
-/** Where another part would stand. null after a fault: nobody knows what follows it. */
-function endOfParts(tree: Tree, whole: number, parts: ArrayLike<number>): number | null {
-  if (reachesFault(tree, whole)) return null;
-  const last = parts[parts.length - 1];
-  return last === undefined ? tree.start(whole) : tree.end(last);
-}
-
-function gapBefore(tree: Tree, whole: number, parts: ArrayLike<number>, i: number): Span {
-  return {
-    start: i === 0 ? tree.start(whole) : tree.end(parts[i - 1] as number),
-    end: i === parts.length ? tree.end(whole) : leadOf(tree, parts[i] as number),
-  };
 }
 
 function stepTo({ tree, list, parts, from }: Elements, i: number, key: string | null): Step {

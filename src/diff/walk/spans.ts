@@ -1,0 +1,39 @@
+import type { Span, Tree } from "../../formats/tree.ts";
+
+/** Where nodes and the gaps between them lie in a file, and whether they were read to their ends. */
+
+/** Whether a limit may have kept some parts of a node from being read. */
+export function isCutShort(tree: Tree, node: number): boolean {
+  return tree.fault?.isLimit === true && reachesFault(tree, node);
+}
+
+function reachesFault(tree: Tree, node: number): boolean {
+  const { fault } = tree;
+  return fault !== null && (tree.end(node) >= fault.offset || !!tree.about?.(node).isScattered);
+}
+
+export function spanOf(tree: Tree, node: number): Span {
+  return { start: tree.start(node), end: tree.end(node) };
+}
+
+export function isOfBytes(tree: Tree, node: number): boolean {
+  return Number.isInteger(tree.start(node)) && Number.isInteger(tree.end(node));
+}
+
+export function leadOf(tree: Tree, part: number): number {
+  return tree.lead?.(part) ?? tree.start(part);
+}
+
+/** Where another part would stand. null after a fault: nobody knows what follows it. */
+export function endOfParts(tree: Tree, whole: number, parts: ArrayLike<number>): number | null {
+  if (reachesFault(tree, whole)) return null;
+  const last = parts[parts.length - 1];
+  return last === undefined ? tree.start(whole) : tree.end(last);
+}
+
+export function gapBefore(tree: Tree, whole: number, parts: ArrayLike<number>, i: number): Span {
+  return {
+    start: i === 0 ? tree.start(whole) : tree.end(parts[i - 1] as number),
+    end: i === parts.length ? tree.end(whole) : leadOf(tree, parts[i] as number),
+  };
+}
