@@ -103,7 +103,7 @@ const SCENARIOS = sample(LABS).flatMap((lab) =>
   })),
 );
 
-/** Dumps that the cause index has. They take turns, so that no diagnosis is kept from an earlier request. */
+/** Dumps that the cause index has. */
 async function lookUpEndpoints(): Promise<Endpoint[]> {
   const endpoints: Endpoint[] = [];
   for (const kind of ["known bug", "mutation"] as const) {
@@ -112,7 +112,12 @@ async function lookUpEndpoints(): Promise<Endpoint[]> {
       dumps.set(scenario, await wrongDumps(scenario, kind, 3 * REQUESTS));
     const ask = (scenario: Scenario, serial: number): Ask => {
       const all = dumps.get(scenario) ?? [];
-      return posted(scenario, "", () => all[serial % all.length] as Uint8Array);
+      // Empty parameters make each URL new, so that no answer is kept from an earlier request.
+      return posted(
+        scenario,
+        "&".repeat(serial % REQUESTS),
+        () => all[serial % all.length] as Uint8Array,
+      );
     };
     endpoints.push([`verify, ${kind}, looked up`, ask]);
   }

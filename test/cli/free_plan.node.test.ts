@@ -47,6 +47,15 @@ test.each(["known bug", "mutation"] as const)(
   },
 );
 
+test("each dump of a scenario gets its own answer again", async () => {
+  const scenario = scenarioById(zab, "C");
+  const dumps = [simulate(scenario), ...(await wrongDumps(scenario, "known bug", 12))];
+  for (const dump of [...dumps, ...dumps]) {
+    const { actual }: Report = JSON.parse(await post("/v1/labs/zab/verify?scenario=C", dump));
+    expect(actual.sha256).toBe(await sha256Hex(dump));
+  }
+});
+
 describe("a spent budget is no difference, and no second bug", () => {
   async function reportOnDigests(lines: number): Promise<string> {
     const run = (await withBug(scenarioById(zab, "A"), "counter-from-zero")).start();

@@ -24,13 +24,16 @@ interface SubmittedDump {
 
 /** Answers to larger bodies aren't kept. */
 const LARGEST_BODY = 16 * 1024;
+/** How many bodies of one URL have their answers kept: the correct dump, and wrong ones of jobs that still fail. */
+const MAX_BODIES = 16;
 
 /**
  * Recent answers of an isolate, to be sent again without being made again. Only answers that depend on nothing but the request's
  * method, URL, Accept header and body are kept; their handlers say so with {@link HotAnswers.mayKeep}.
  */
 export class HotAnswers {
-  private readonly answers = new RecentlyUsed<Answer>(KEPT_BYTES);
+  /** By key, the latest first. */
+  private readonly answers = new RecentlyUsed<readonly Answer[]>(KEPT_BYTES);
   /** Answers that may be kept, each with the submitted dump it belongs to, if there is one. */
   private readonly keepable = new WeakMap<Response, Uint8Array | null>();
 
@@ -38,7 +41,7 @@ export class HotAnswers {
   get(c: Context): Response | null {
     const { raw } = c.req;
     const key = keyOf(raw);
-    const answer = this.answers.peek(key);
+    const [answer] = this.answers.peek(key) ?? [];
     if (answer === undefined || raw.headers.has("If-None-Match")) return null;
     return this.given(key, answer);
   }
@@ -51,12 +54,14 @@ export class HotAnswers {
     const { raw } = c.req;
     const { headers } = raw;
     const key = keyOf(raw);
-    const answer = this.answers.peek(key);
-    if (answer === undefined || answer.to === null) return null;
-    const { dump, contentType } = answer.to;
+    const candidates = (this.answers.peek(key) ?? []).filter(
+      ({ to }) =>
+        to !== null &&
+        headers.get("Content-Length") === String(to.dump.length) &&
+        headers.get("Content-Type") === to.contentType,
+    );
     if (
-      headers.get("Content-Length") !== String(dump.length) ||
-      headers.get("Content-Type") !== contentType ||
+      candidates.length === 0 ||
       headers.has("Content-Encoding") ||
       headers.has("Content-Digest")
     ) {
@@ -65,14 +70,25 @@ export class HotAnswers {
     const body = await raw.arrayBuffer().catch(() => null);
     // The body broke off. The handler can't read it either and reports that.
     if (body === null) return null;
-    if (areEqual(new Uint8Array(body), dump)) return this.given(key, answer);
+    const answer = candidates.find(({ to }) => to && areEqual(new Uint8Array(body), to.dump));
+    if (answer !== undefined) return this.given(key, answer);
     const { url, method, signal } = raw;
     c.req.raw = new Request(url, { method, headers, body, signal });
     return null;
   }
 
+  /** Makes an answer the latest of its key, in place of another to the same body. */
+  private use(key: string, answer: Answer): void {
+    const others = (this.answers.peek(key) ?? []).filter(
+      ({ to }) => to && answer.to && !areEqual(to.dump, answer.to.dump),
+    );
+    const kept = [answer, ...others].slice(0, MAX_BODIES);
+    const bytes = kept.reduce((sum, one) => sum + one.bytes, 0);
+    this.answers.use(key, kept, bytes);
+  }
+
   private given(key: string, answer: Answer): Response {
-    this.answers.use(key, answer, answer.bytes);
+    this.use(key, answer);
     const { status, headers, body } = answer;
     return new Response(body, { status, headers });
   }
@@ -93,11 +109,12 @@ export class HotAnswers {
     const body = await response.arrayBuffer();
     const key = keyOf(c.req.raw);
     const contentType = c.req.raw.headers.get("Content-Type");
-    const to = dump === null ? null : { dump, contentType };
+    // A submission may be a view of a much larger buffer.
+    const to = dump === null ? null : { dump: dump.slice(), contentType };
     const size = body.byteLength + (dump?.length ?? 0);
     const bytes = size + 2 * (key.length + (contentType?.length ?? 0)) + HEADERS_BYTES;
     const answer = { status, headers: new Headers(headers), body, bytes, to };
-    if (bytes <= LARGEST_KEPT) this.answers.use(key, answer, bytes);
+    if (bytes <= LARGEST_KEPT) this.use(key, answer);
     return new Response(body, { status, headers });
   }
 }

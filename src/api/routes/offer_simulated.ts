@@ -14,6 +14,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { type SuiteScenario, withOlderIds } from "../../labs/parts/suite.ts";
 import { versionsOf } from "../../labs/version.ts";
+import { isReproduced } from "../../report/diagnosis/findings.ts";
 import { renderListingReport } from "../../report/runs/listing_report.ts";
 import { type BodyPlan, planBody, readBody } from "../http/body.ts";
 import { conditional, DOCUMENT_CACHE } from "../http/conditional.ts";
@@ -99,7 +100,15 @@ function simulatedRun(
       const given = hash ?? (await readDump(c.req.raw, plan, expected, pace));
       const context = { registry, until, pace, origin };
       const report = await verify(expected, given ?? rightDump(expected), context);
-      return { report, command, lasting: given === null ? expected.dump : null };
+      if (given === null) return { report, command, lasting: expected.dump };
+      // A CI job posts the same wrong dump until its bug is fixed. Without mutations tried, the index may only have failed to load.
+      const { diagnosis } = report;
+      const isFinal = diagnosis !== null && isReproduced(diagnosis) && diagnosis.tried.changes > 0;
+      return {
+        report,
+        command,
+        lasting: isFinal && typeof given !== "string" ? given.bytes : null,
+      };
     },
     async judgeListing(range, diagnoses) {
       const part = rangeOf(scenario, range);

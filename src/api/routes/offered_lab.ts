@@ -44,7 +44,7 @@ export interface OfferedRun extends Pick<AnyLab<never>, "annotate" | "ignored"> 
   /** `origin` is missing if the dump needn't be computed. */
   dump(): Promise<RightDump & { readonly origin?: Origin }>;
   digests(range: RangeQuery): AsyncIterable<StepDigest>;
-  /** Judges the request's body, a hash or a dump. `lasting` is the body, if it is right and always gets this report. */
+  /** Judges the request's body, a hash or a dump. `lasting` is the body, if it is likely to come again and always gets this report. */
   judge(
     isHash: boolean,
     until: Stage,

@@ -18,7 +18,6 @@ import {
   shapeOf,
 } from "../difference_shape.ts";
 import type { Diagnosis } from "../findings.ts";
-import { recentDiagnosis } from "./recent_diagnoses.ts";
 import { kindsOf, type RunbookRows, rowOfForeign, rowsOf } from "./runbook_row.ts";
 import type { Submission } from "./submission.ts";
 import { type Violation, violationsOf } from "./violations.ts";
@@ -183,10 +182,8 @@ async function diagnosed(
     comparison,
   };
   const isWhole = stage === "diagnosis";
-  const search = () =>
-    diagnose(expected, mismatch, registry, { pace, changes: isWhole, effects: isWhole });
-  const key = `${kind} ${sha256} ${stage} ${pace?.diagnosis_work}`;
-  const diagnosis = await (pace?.isServed ? recentDiagnosis(expected, key, search) : search());
+  const options = { pace, changes: isWhole, effects: isWhole };
+  const diagnosis = await diagnose(expected, mismatch, registry, options);
   // A dump of another lab breaks this lab's invariants only by accident.
   const isForeign = diagnosis.findings.some(({ bugs }) => bugs.some(({ id }) => id === WRONG_LAB));
   const violations = isForeign ? [] : findings.violations;
