@@ -237,7 +237,7 @@ function componentsOf(paths: Readonly<Record<string, Json>>): Json {
   for (let id = open.pop(); id !== undefined; id = open.pop()) {
     if (Object.hasOwn(components, id)) continue;
     const { $id: _id, $schema: _dialect, ...schema } = schemas[id] as Json;
-    components[id] = requests.has(id) ? schema : openSchema(schema);
+    components[id] = forGenerators(requests.has(id) ? schema : openSchema(schema));
     open.push(...referencesOf(schema));
   }
   return Object.fromEntries(Object.entries(components).toSorted(([a], [b]) => (a < b ? -1 : 1)));
@@ -254,6 +254,24 @@ function openSchema(schema: object): Json {
   return JSON.parse(JSON.stringify(schema), (key, value) =>
     key === "additionalProperties" && value === false ? undefined : value,
   );
+}
+
+/**
+ * The same schema, spelled so that generated Rust clients can read a report. They take a constant `number` for a string, and a list of
+ * types for an empty struct.
+ */
+function forGenerators(schema: Json): Json {
+  return JSON.parse(JSON.stringify(schema), (_, value) => {
+    if (Number.isInteger(value?.const)) return { ...value, type: "integer" };
+    if (!Array.isArray(value?.type)) return value;
+    const { type: types, ...rest } = value as { type: string[] };
+    const oneOf = types.filter((type) => type !== "null").map((type) => ({ type }));
+    if (oneOf.length < 2) return value;
+    // With null among the alternatives, the client doesn't compile.
+    return types.includes("null")
+      ? { ...rest, anyOf: [{ oneOf }, { type: "null" }] }
+      : { ...rest, oneOf };
+  });
 }
 
 function referencesOf(json: Json): string[] {

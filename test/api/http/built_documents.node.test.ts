@@ -46,7 +46,7 @@ test("no documented header is one that OpenAPI tools ignore", () => {
 });
 
 test("a generated client can post a dump to a user's own lab, and read the report", () => {
-  const { paths } = JSON.parse(builtDocuments(LABS).get("/openapi.json") as string);
+  const { paths, components } = JSON.parse(builtDocuments(LABS).get("/openapi.json") as string);
   const { parameters, requestBody, responses } = paths["/v1/labs/{lab}/verify"].post;
   expect(parameters.filter(({ required }) => required)).toMatchObject([
     { name: "lab", in: "path" },
@@ -59,5 +59,7 @@ test("a generated client can post a dump to a user's own lab, and read the repor
   ]);
   expect(requestBody.content).not.toHaveProperty("application/json");
   expect(Object.keys(responses[200].content)[0]).toBe("application/json");
+  expect(components.schemas.Report.properties.schema_version.type).toBe("integer");
+  expect(JSON.stringify(components)).not.toContain('"type":["number","string"');
   expect(paths["/v1/labs/{lab}/trace"]).toBeUndefined();
 });
