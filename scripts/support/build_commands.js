@@ -24,7 +24,7 @@ const COMMANDS = join(ROOT, "build/commands");
 const PACKAGES = join(ROOT, "build/packages");
 const hasAll = existsSync(join(ROOT, "node_modules/.installed"));
 /** The bundler, the reader of the specification, and what the sources of the command line import. */
-const NAMES = ["js-yaml", "marked", "protobufjs", "rolldown", "zod"];
+const NAMES = ["js-yaml", "marked", "pako", "protobufjs", "rolldown", "zod"];
 /** Only the oracle needs them. It isn't started from here. */
 const ELSEWHERE = ["miniflare", "vite", "wrangler"];
 

@@ -336,6 +336,13 @@ export const LAB_ROWS: readonly Row[] = [
     memory_mb: GOALS.upload_mb,
   },
   {
+    name: "verify of a gzip bomb that is sent as the dump",
+    path: "/v1/labs/zab/verify?scenario=A",
+    body: () => BOMB,
+    headers: FORM,
+    memory_mb: GOALS.upload_mb,
+  },
+  {
     name: "bisect of a gzip bomb",
     path: "/v1/labs/zab/bisect?scenario=A",
     body: () => BOMB,

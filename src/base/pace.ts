@@ -1,22 +1,11 @@
 import { finished, type Pieces, type Work } from "./work.ts";
 
-export type Compression = "gzip" | "deflate" | "deflate-raw";
-
-/** Passes the unpacked bytes to `take`, whose error ends the work. Returns false if the data is damaged. */
-export type Decompress = (
-  bytes: Uint8Array,
-  method: Compression,
-  take: (piece: Uint8Array) => Promise<void>,
-) => Promise<boolean>;
-
 /** Lets long work take turns with other work. */
 export interface Pace {
   /** The most work for a diagnosis; LIMITS.diagnosis_work by default. */
   readonly diagnosis_work?: number | undefined;
   /** Whether the work shares a Worker's memory and time with others. Then lower limits hold. */
   readonly isServed?: true;
-  /** For a platform whose decoder must be held back, because it keeps all its output in memory. */
-  readonly decompress?: Decompress;
   /** Reads a file of the cause index, which saves a diagnosis most of its work; null if it is missing. */
   readonly readIndex?: ((path: string) => Promise<string | null>) | undefined;
   /** Multiplies the limits for searching single changes; 1 by default. */

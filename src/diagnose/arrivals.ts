@@ -184,27 +184,16 @@ function hasCharactersBeyondAscii(bytes: Uint8Array): boolean {
 /** Decompresses a gzip file; null if it isn't one, or if the contents are too large for a diagnosis. */
 async function inflated(bytes: Uint8Array): Promise<Uint8Array | null> {
   if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return null;
-  const pieces: Uint8Array[] = [];
+  // Empty blocks take time and give nothing, so the input has a limit too. No compressor doubles a dump.
+  if (bytes.length > 2 * LIMITS.diagnosed_dump_bytes) return null;
+  const { Decompressor } = await import("../base/decompressor.ts");
+  const decompressor = new Decompressor("gzip");
+  const chunks: Uint8Array[] = [];
   let size = 0;
-  try {
-    const { readable, writable } = new DecompressionStream("gzip");
-    const writer = writable.getWriter();
-    // Errors also occur when reading, so ignore them here.
-    const written = writer.write(bytes.slice()).then(() => writer.close());
-    written.catch(() => undefined);
-    const reader = readable.getReader();
-    for (;;) {
-      const { done, value } = await reader.read();
-      if (done) break;
-      size += value.length;
-      if (size > LIMITS.diagnosed_dump_bytes) {
-        await reader.cancel();
-        return null;
-      }
-      pieces.push(value);
-    }
-  } catch {
-    return null;
+  for (const chunk of decompressor.push(bytes)) {
+    size += chunk.length;
+    if (size > LIMITS.diagnosed_dump_bytes) return null;
+    chunks.push(chunk.slice());
   }
-  return concatenated(pieces);
+  return decompressor.isComplete ? concatenated(chunks) : null;
 }

@@ -1,5 +1,4 @@
 import { Problem } from "../../base/errors.ts";
-import type { Compression, Decompress } from "../../base/pace.ts";
 import { checkDigest, type PromisedDigest, parseContentDigest, StreamedDigest } from "./digest.ts";
 
 /** How many bytes to read at a time. The default reader returns pieces of 4 KiB, which takes four times as long. */
@@ -41,19 +40,14 @@ export async function readBody(
   sink: Take,
 ): Promise<void> {
   const digests = promised.map(({ algorithm }) => new StreamedDigest(algorithm));
-  const inflation = isGzip ? new Inflation(new Intake(INFLATED, limit, sink)) : null;
+  const inflation = isGzip ? await inflationInto(new Intake(INFLATED, limit, sink)) : null;
   const wire = new Intake(WIRE, limit, async (piece) => {
     for (const digest of digests) await digest.write(piece);
     await (inflation === null ? sink(piece) : inflation.push(piece));
   });
-  try {
-    if (isSmall(request)) await readAtOnce(request, wire);
-    else if (request.body !== null) await readAll(request.body, wire);
-    await inflation?.finish();
-  } catch (error) {
-    await inflation?.abort(error);
-    throw error;
-  }
+  if (isSmall(request)) await readAtOnce(request, wire);
+  else if (request.body !== null) await readAll(request.body, wire);
+  inflation?.finish();
 
   for (const [i, digest] of digests.entries()) {
     const actual = await digest.finish();
@@ -62,22 +56,20 @@ export async function readBody(
   }
 }
 
-/** Unpacks bytes that are in memory, as carefully as a body. */
-export const decompress: Decompress = async (bytes, method, take) => {
-  const inflation = new Inflation(
-    new Intake(INFLATED, Infinity, (piece) => take(piece.slice())),
-    method,
-  );
-  try {
-    await inflation.push(bytes);
-    await inflation.finish();
-    return true;
-  } catch (error) {
-    await inflation.abort(error);
-    if (error instanceof Problem && error.code === "invalid-body") return false;
-    throw error;
-  }
-};
+/** Decompresses a body while it arrives. */
+async function inflationInto(intake: Intake) {
+  const { Decompressor } = await import("../../base/decompressor.ts");
+  const decompressor = new Decompressor("gzip");
+  return {
+    async push(input: Uint8Array): Promise<void> {
+      for (const chunk of decompressor.push(input)) await intake.take(chunk);
+      if (decompressor.isDamaged) throw intake.broken();
+    },
+    finish(): void {
+      if (!decompressor.isComplete) throw intake.broken();
+    },
+  };
+}
 
 function isGzipped(contentEncoding: string | null): boolean {
   const coding = (contentEncoding ?? "identity").trim().toLowerCase();
@@ -135,14 +127,18 @@ class Intake {
     await this.sink(piece);
     if (this.total < this.pause) return;
     this.pause = this.total + BYTES_AT_ONCE;
-    await afterMoment().moment;
+    await new Promise((resolve) => setTimeout(resolve, 0));
   }
 
   /** Waits for the stream. If that fails, throws a Problem that says how far it came. */
   unbroken<T>(promise: Promise<T>): Promise<T> {
     return promise.catch(() => {
-      throw new Problem("invalid-body", [{ detail: this.kind.broken, offset: this.total }]);
+      throw this.broken();
     });
+  }
+
+  broken(): Problem {
+    return new Problem("invalid-body", [{ detail: this.kind.broken, offset: this.total }]);
   }
 }
 
@@ -172,96 +168,4 @@ function isSmall({ headers }: Request): boolean {
 /** Reads a small body in one call. A reader would take longer than all checks of the body together. */
 async function readAtOnce(request: Request, intake: Intake): Promise<void> {
   await intake.take(new Uint8Array(await intake.unbroken(request.arrayBuffer())));
-}
-
-/**
- * How many compressed bytes the decompressor gets at a time. It keeps all its output in memory, up to 1032 times as much, so
- * the next bytes must wait until that has been read.
- */
-const SLICE_BYTES = 1024;
-
-type Reading = ReadableStreamReadResult<Uint8Array<ArrayBuffer>>;
-
-/** A decompressor that gets more input only after all its output has been read. */
-class Inflation {
-  private readonly writer: WritableStreamDefaultWriter<Uint8Array>;
-  private readonly reader: ReadableStreamBYOBReader;
-  private readonly intake: Intake;
-  private buffer = new Uint8Array(CHUNK_BYTES);
-  /** The current read. */
-  private reading: Promise<Reading> | null = null;
-
-  constructor(intake: Intake, method: Compression = "gzip") {
-    const { readable, writable } = new DecompressionStream(method);
-    this.writer = writable.getWriter();
-    this.reader = readable.getReader({ mode: "byob" });
-    this.intake = intake;
-  }
-
-  async push(piece: Uint8Array): Promise<void> {
-    for (let i = 0; i < piece.length; i += SLICE_BYTES) {
-      // A copy: the decompressor may keep the slice, while the piece's buffer is reused.
-      await this.pushSlice(piece.slice(i, i + SLICE_BYTES));
-    }
-  }
-
-  private async pushSlice(slice: Uint8Array): Promise<void> {
-    await this.takeWhile(this.writer.write(slice));
-    // Output is available immediately, so if a read is still waiting after a moment, there is none.
-    for (let size = CHUNK_BYTES; size === CHUNK_BYTES; ) {
-      const { moment, cancel } = afterMoment();
-      const read = await this.intake.unbroken(Promise.race([this.read(), moment]));
-      cancel();
-      if (read === null) return;
-      size = await this.take(read);
-    }
-  }
-
-  async finish(): Promise<void> {
-    await this.takeWhile(this.writer.close());
-    for (;;) {
-      const read = await this.intake.unbroken(this.read());
-      await this.take(read);
-      if (read.done) return;
-    }
-  }
-
-  async abort(reason: unknown): Promise<void> {
-    await Promise.allSettled([this.writer.abort(reason), this.reader.cancel(reason)]);
-  }
-
-  /** Passes on the output until a write has ended. */
-  private async takeWhile(writing: Promise<void>): Promise<void> {
-    const written = writing.then(() => null);
-    for (;;) {
-      const read = await this.intake.unbroken(Promise.race([written, this.read()]));
-      if (read === null) return;
-      await this.take(read);
-      if (read.done) {
-        await this.intake.unbroken(written);
-        return;
-      }
-    }
-  }
-
-  private read(): Promise<Reading> {
-    this.reading ??= this.reader.read(this.buffer);
-    return this.reading;
-  }
-
-  /** Passes on a piece of output and returns its size in bytes. */
-  private async take({ value, done }: Reading): Promise<number> {
-    if (done || value === undefined) return 0;
-    await this.intake.take(value);
-    this.buffer = new Uint8Array(value.buffer, 0, CHUNK_BYTES);
-    this.reading = null;
-    return value.length;
-  }
-}
-
-/** Resolves after everything that is ready has run. */
-function afterMoment(): { moment: Promise<null>; cancel: () => void } {
-  const { promise, resolve } = Promise.withResolvers<null>();
-  const timer = setTimeout(() => resolve(null), 0);
-  return { moment: promise, cancel: () => clearTimeout(timer) };
 }

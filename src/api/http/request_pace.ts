@@ -2,7 +2,6 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS, RATE_PERIOD_SECONDS } from "../../base/limits.ts";
 import type { Pace } from "../../base/pace.ts";
 import { Pieces } from "../../base/work.ts";
-import { decompress } from "./body.ts";
 import { type Claim, type Pool, Scheduler, Task } from "./scheduler.ts";
 
 const scheduler = new Scheduler();
@@ -36,7 +35,6 @@ const TRANSFER_MS = 10_000;
  */
 export class RequestPace implements Pace {
   readonly isServed = true;
-  readonly decompress = decompress;
   readonly pieces = new Pieces();
   readonly diagnosis_work: number | undefined;
   readonly readIndex: Pace["readIndex"];

@@ -1,7 +1,6 @@
-import { concatenated } from "../../base/bytes.ts";
 import { METADATA, METADATA_TEXT } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
-import { Broken, TooLarge } from "./broken.ts";
+import { Broken } from "./broken.ts";
 import type { Cursor } from "./cursor.ts";
 import type { NodeTable } from "./node_table.ts";
 import { CONTENT, type Inflate, type NodeType } from "./node_type.ts";
@@ -54,7 +53,8 @@ export const GZIP: BinaryFormat = {
     if (flags & HAS_CHECKSUM) input.skip(2);
     out.close(input.at);
     const method = GZIP_LEVELS[level] ?? `deflate with the extra flags ${level}`;
-    addContent(input, out, method, fileName, (inflate) => unpackMembers(input.bytes, inflate));
+    // The headers of later members, and zeros at the end, count as a part of the compressed data.
+    addContent(input, out, method, fileName, (inflate) => inflate(input.bytes, "gzip"));
   },
 };
 
@@ -77,35 +77,6 @@ function addContent(
 ): void {
   out.member(CONTENT).value({ style, isScattered: true }, at, end, { fileName, unpack });
   out.close(end);
-}
-
-/**
- * A file may have several members, as after `cat a.gz b.gz`. The platform's decoder takes one, and doesn't say where it ends. So if the
- * whole file fails, each place that looks like a header is tried as the end. Later headers count as a part of the compressed data.
- */
-async function unpackMembers(bytes: Uint8Array, inflate: Inflate): Promise<Uint8Array> {
-  const members: Uint8Array[] = [];
-  const ends = [...headersIn(bytes), bytes.length];
-  let [start, fault]: [number, unknown] = [0, null];
-  for (const end of ends.length > 1 ? [bytes.length, ...ends] : ends) {
-    try {
-      members.push(await inflate(bytes.subarray(start, end), "gzip"));
-      start = end;
-    } catch (error) {
-      if (!(error instanceof Broken) || error instanceof TooLarge) throw error;
-      fault = error;
-    }
-    if (start === bytes.length)
-      return members.length === 1 ? (members[0] as Uint8Array) : concatenated(members);
-  }
-  throw fault;
-}
-
-function* headersIn(bytes: Uint8Array): Generator<number> {
-  for (let at = bytes.indexOf(0x1f, 1); at > 0; at = bytes.indexOf(0x1f, at + 1)) {
-    const isHeader = bytes[at + 1] === 0x8b && bytes[at + 2] === DEFLATE;
-    if (isHeader && ((bytes[at + 3] ?? RESERVED) & RESERVED) === 0) yield at;
-  }
 }
 
 const ZLIB_LEVELS = ["the fastest", "a fast", "the default", "the best"];

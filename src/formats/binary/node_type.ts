@@ -1,4 +1,4 @@
-import type { Compression } from "../../base/pace.ts";
+import type { Compression } from "../../base/decompressor.ts";
 
 /** What nodes of one kind have in common. */
 export interface NodeType {

@@ -81,10 +81,17 @@ test("members follow each other", async () => {
   expect(await verdictOn(whole, parts, { ignore: ["value spelling"] })).toBe("match");
 });
 
+test("zeros after the end are a spelling", async () => {
+  const padded = `${DEFLATED} 000000`;
+  expect(await verdictOn(DEFLATED, padded, { ignore: ["gzip_header"] })).not.toBe("match");
+  expect(await verdictOn(DEFLATED, padded, { ignore: ["value spelling"] })).toBe("match");
+});
+
 test.each([
   ["a wrong checksum", STORED.replace("7a7a", "7a7b")],
   ["a cut", STORED.slice(0, -11)],
   ["other bytes after the end", `${STORED} 1234`],
+  ["other bytes after zeros", `${STORED} 0000 1234`],
 ])("%s is a fault, whatever is ignored", async (_, broken) => {
   const { verdict, files } = await reportOn(DEFLATED, broken, { ignore: ["value spelling"] });
   expect(verdict).not.toBe("match");
