@@ -14,7 +14,6 @@ import {
 import { isWithinTolerance } from "../formats/tolerance.ts";
 import { NONE, type Piece, type Span, type Tree } from "../formats/tree.ts";
 import type { Diff, DiffOptions, Order } from "./difference.ts";
-import { isRising } from "./stream/pairing.ts";
 import {
   type Elements,
   elementAt,
@@ -28,6 +27,7 @@ import { Members } from "./walk/members.ts";
 import { NodeHashes, reasonToDiffer } from "./walk/node_hashes.ts";
 import { areKeysAbsent, ListPairer, type ListPairing, pairedByIndex } from "./walk/pair_lists.ts";
 import { mayBeAbsent, pairSelected } from "./walk/pair_selected.ts";
+import { isRising } from "./walk/pairing.ts";
 import { Kind, memberPlace, type Place, pathOf } from "./walk/place.ts";
 import { looksSorted } from "./walk/sorted_parts.ts";
 import { endOfParts, gapBefore, isCutShort, isOfBytes, leadOf, spanOf } from "./walk/spans.ts";

@@ -2,7 +2,7 @@ import { areEqual } from "../../base/bytes.ts";
 import { compareDigests } from "../../diagnose/recorded/digest_list.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { Ignoring } from "../../diff/files/files_findings.ts";
-import { haveSameValues } from "../../diff/files/read_both.ts";
+import { haveSameValues } from "../../diff/layout/read_both.ts";
 import { LEFTOVER_MARK } from "../../formats/kaitai/layout/field_type.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
 import { judgeLabDumps } from "../../front_door/judge_recorded.ts";

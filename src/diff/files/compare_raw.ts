@@ -11,9 +11,9 @@ import {
 } from "../align/align.ts";
 import { type Change, endOf, equalEnds } from "../align/edit_script.ts";
 import type { Alignable } from "../align/reading.ts";
-import { findDigestLines, findDigests } from "../causes/digests.ts";
-import type { Digests, RawObservation } from "../causes/observation.ts";
-import { observeRaw } from "../causes/observe_raw.ts";
+import { findDigestLines, findDigests } from "../layout/causes/digests.ts";
+import type { Digests, RawObservation } from "../layout/causes/observation.ts";
+import { observeRaw } from "../layout/causes/observe_raw.ts";
 import { Comparator, type Comparison } from "../stream/comparator.ts";
 import { lineAt, RawFields } from "../stream/raw_fields.ts";
 import { compareFormats } from "./compare_formats.ts";

@@ -1,18 +1,18 @@
 import type { Alignment, NoAlignment } from "../align/align.ts";
 import type { Change } from "../align/edit_script.ts";
-import type { IgnoredField } from "../align/layout_differences.ts";
-import type { ReorderedList } from "../align/layout_orders.ts";
 import type { BinaryFindings } from "../binary/binary_diff.ts";
-import type { Digests, RawObservation } from "../causes/observation.ts";
 import type { Diff } from "../difference.ts";
+import type { Digests, RawObservation } from "../layout/causes/observation.ts";
+import type { IgnoredField } from "../layout/layout_differences.ts";
+import type { ReorderedList } from "../layout/layout_orders.ts";
+import type { ResizedField } from "../layout/resized_field.ts";
+import type { ToldFields } from "../layout/told_fields.ts";
+import type { DifferentWidths, WrittenOtherwise } from "../layout/written_otherwise.ts";
+import type { WrongField } from "../layout/wrong_field.ts";
 import type { Comparison } from "../stream/comparator.ts";
 import type { FormatDiff, NamedParts } from "./format_diff.ts";
 import type { MovedBytes } from "./moved_bytes.ts";
 import type { RecurringBytes } from "./recurring_bytes.ts";
-import type { ResizedField } from "./resized_field.ts";
-import type { ToldFields } from "./told_fields.ts";
-import type { DifferentWidths, WrittenOtherwise } from "./written_otherwise.ts";
-import type { WrongField } from "./wrong_field.ts";
 
 /** A dump that was given, and its hash. */
 export interface GivenDump {

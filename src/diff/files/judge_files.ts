@@ -4,7 +4,7 @@ import { type Pace, paced } from "../../base/pace.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
 import { alignmentLimits } from "../align/align.ts";
-import type { IgnoredField } from "../align/layout_differences.ts";
+import type { IgnoredField } from "../layout/layout_differences.ts";
 import type { Comparison } from "../stream/comparator.ts";
 import { compareRaw } from "./compare_raw.ts";
 import type { ByteSpan, Compared, FilesFindings, Ignoring, TwoFiles } from "./files_findings.ts";
@@ -66,7 +66,7 @@ async function judgeOnce(
     const text = found.text && { ...found.text, notes };
     return { ...given, ...found, comparison, text, ignored, ignored_total: ignored.length };
   }
-  const { comparingByLayout } = await import("./compare_by_layout.ts");
+  const { comparingByLayout } = await import("../layout/compare_by_layout.ts");
   const limits = alignmentLimits(pace?.diagnosis_work);
   const found = await paced(comparingByLayout(compared, actual, layout, ignoring, limits), pace);
   return {

@@ -2,9 +2,9 @@ import { releaseLarge } from "../../base/memory.ts";
 import type { Pieces, Work } from "../../base/work.ts";
 import { type Scope, WHOLE } from "../../formats/selection.ts";
 import type { Tree } from "../../formats/tree.ts";
-import { Numbering } from "../stream/numbering.ts";
-import { occurrences } from "../stream/pairing.ts";
 import { Hash, reasonToDiffer } from "./node_hashes.ts";
+import { Numbering } from "./numbering.ts";
+import { occurrences } from "./pairing.ts";
 
 /** Among so few names, looking at all is quicker than a table. */
 const FEW = 32;

@@ -2,10 +2,10 @@ import { releaseLarge } from "../../base/memory.ts";
 import type { Pieces, Work } from "../../base/work.ts";
 import { memberOf, type Scope, WHOLE } from "../../formats/selection.ts";
 import { NONE } from "../../formats/tree.ts";
-import { Numbering } from "../stream/numbering.ts";
-import { isRising, type Pairing, pairItems } from "../stream/pairing.ts";
 import { type Elements, elementAt, scopeAt, type TwoLists } from "./elements.ts";
 import { Hash, type IsCounted, reasonToDiffer } from "./node_hashes.ts";
+import { Numbering } from "./numbering.ts";
+import { isRising, type Pairing, pairItems } from "./pairing.ts";
 
 /** Indexes count from the first of the {@link Elements}. */
 export interface ListPairing extends Pairing {

@@ -2,10 +2,10 @@ import type { Pieces, Work } from "../../base/work.ts";
 import { ANY } from "../../formats/path.ts";
 import type { Scope } from "../../formats/selection.ts";
 import type { Tree } from "../../formats/tree.ts";
-import { isRising } from "../stream/pairing.ts";
 import { type Elements, elementAt, scopeAt, type TwoLists } from "./elements.ts";
 import { reasonToDiffer } from "./node_hashes.ts";
 import type { ListPairing } from "./pair_lists.ts";
+import { isRising } from "./pairing.ts";
 
 /** Whether a file may lack a node that the other one has. */
 export function mayBeAbsent(tree: Tree, node: number, scope: Scope): boolean {

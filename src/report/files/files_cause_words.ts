@@ -1,9 +1,9 @@
 import { plural } from "../../base/text/plural.ts";
-import type { KeyedDifference } from "../../diff/align/keyed_differences.ts";
-import type { CountedLengths } from "../../diff/causes/counted_characters.ts";
-import type { FilesCause } from "../../diff/causes/files_cause.ts";
-import type { OrderName } from "../../diff/causes/named_orders.ts";
 import type { FilesFindings } from "../../diff/files/files_findings.ts";
+import type { CountedLengths } from "../../diff/layout/causes/counted_characters.ts";
+import type { FilesCause } from "../../diff/layout/causes/files_cause.ts";
+import type { OrderName } from "../../diff/layout/causes/named_orders.ts";
+import type { KeyedDifference } from "../../diff/layout/keyed_differences.ts";
 import type { Report } from "../schema.ts";
 
 const ORDERS: Readonly<Record<OrderName, string>> = {

@@ -1,7 +1,7 @@
 import { hexOffset } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { KeyedDifferences } from "../../diff/align/keyed_differences.ts";
 import type { FilesFindings } from "../../diff/files/files_findings.ts";
+import type { KeyedDifferences } from "../../diff/layout/keyed_differences.ts";
 import { ENGINE_VERSION, SCHEMA_VERSION } from "../../labs/version.ts";
 import { differences, divergence } from "../comparison_document.ts";
 import type { Report } from "../schema.ts";

@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import type { Difference } from "../../diff/difference.ts";
 import type { FilesFindings } from "../../diff/files/files_findings.ts";
-import type { ResizedField } from "../../diff/files/resized_field.ts";
+import type { ResizedField } from "../../diff/layout/resized_field.ts";
 import type { Report } from "../schema.ts";
 import { differenceDocument, floatsDocument } from "./diff_document.ts";
 import { differenceInWords } from "./difference_words.ts";

@@ -1,4 +1,4 @@
-import { keyInPath } from "../../diff/align/field_paths.ts";
+import { keyInPath } from "../../diff/layout/field_paths.ts";
 import type { FieldSource } from "../../formats/dump/field_source.ts";
 import { rowEnd, unnamedLeaf } from "../../formats/dump/unnamed_bytes.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";

@@ -1,4 +1,4 @@
-import type { FilesCause } from "../../../src/diff/causes/files_cause.ts";
+import type { FilesCause } from "../../../src/diff/layout/causes/files_cause.ts";
 import { isOfOtherOrder } from "./applied_order.ts";
 import type { Pair } from "./file_check.ts";
 import { typeName } from "./model.ts";

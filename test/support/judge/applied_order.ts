@@ -1,5 +1,5 @@
-import type { FilesCause } from "../../../src/diff/causes/files_cause.ts";
-import type { OrderName } from "../../../src/diff/causes/named_orders.ts";
+import type { FilesCause } from "../../../src/diff/layout/causes/files_cause.ts";
+import type { OrderName } from "../../../src/diff/layout/causes/named_orders.ts";
 import type { Leaf, Reading } from "./read_values.ts";
 
 type Key = bigint | string;

@@ -1,6 +1,6 @@
 import type { Alignment } from "../../../src/diff/align/align.ts";
-import type { KeyedDifference } from "../../../src/diff/align/keyed_differences.ts";
 import type { FilesFindings } from "../../../src/diff/files/files_findings.ts";
+import type { KeyedDifference } from "../../../src/diff/layout/keyed_differences.ts";
 import type { LayoutFile } from "../../../src/formats/kaitai/layout/read_layout.ts";
 import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
 import { leadingDifference } from "../../../src/report/files/files_summary.ts";

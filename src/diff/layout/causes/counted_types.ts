@@ -1,0 +1,34 @@
+import type { LayoutField, LayoutType } from "../../../formats/kaitai/layout/field_type.ts";
+import type { PlainType } from "../../../formats/kaitai/walk/found_field.ts";
+import type { ReadFields } from "../../../formats/kaitai/walk/read_fields.ts";
+
+/** A field that holds bytes itself, and how often it occurs in a dump. */
+export interface CountedType {
+  readonly field: LayoutField;
+  readonly type: PlainType;
+  readonly within: LayoutType;
+  count: number;
+  /** Its paths without indexes: `units[].hp`. */
+  readonly kinds: string[];
+}
+
+export function countedTypes(fields: ReadFields): CountedType[] {
+  const types = new Map<PlainType, CountedType>();
+  for (const kind of fields.kinds.all) {
+    const { field, type, outer, path } = kind;
+    const count = fields.count(kind);
+    if (field === null || outer === null || "fields" in type || count === 0 || kind.isSkipped)
+      continue;
+    const within = outer.type as LayoutType;
+    const known = types.get(type) ?? { field, type, within, count: 0, kinds: [] };
+    known.count += count;
+    known.kinds.push(path);
+    types.set(type, known);
+  }
+  return [...types.values()];
+}
+
+/** The paths of some fields without indexes, each once. */
+export function placesOf(types: readonly CountedType[]): string[] {
+  return [...new Set(types.flatMap(({ kinds }) => kinds))];
+}

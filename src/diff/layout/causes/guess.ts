@@ -1,0 +1,60 @@
+import type { FoundField } from "../../../formats/kaitai/walk/found_field.ts";
+import type { FilesCause } from "./files_cause.ts";
+
+/**
+ * A guess at one mistake in how the actual dump is written. The expected dump is rewritten with that mistake, field by field,
+ * until a byte differs from the actual dump. A wrong guess mostly ends after a few fields.
+ */
+export interface Guess {
+  /** The cause to report if every byte matches; null if too few fields support it. */
+  readonly cause: () => FilesCause | null;
+  /** The field's bytes with the mistake; null if the mistake doesn't change them. */
+  readonly written?: (found: FoundField, bytes: Uint8Array) => Uint8Array | null;
+  /** Bytes of padding before the field, or at the end of the dump for null. `at` is the offset in the actual dump. */
+  readonly padding?: (found: FoundField | null, at: number) => number;
+}
+
+/** Compares a guess with the actual dump, and remembers the offset there. */
+export class GuessedDump {
+  private readonly guess: Guess;
+  private readonly expected: Uint8Array;
+  private readonly actual: Uint8Array;
+  private at = 0;
+
+  constructor(guess: Guess, expected: Uint8Array, actual: Uint8Array) {
+    this.guess = guess;
+    this.expected = expected;
+    this.actual = actual;
+  }
+
+  /** Whether the actual dump continues with these expected bytes. If so, moves past them. */
+  copies(from: number, until: number): boolean {
+    const { expected, actual, at } = this;
+    const shift = at - from;
+    if (until + shift > actual.length) return false;
+    for (let i = from; i < until; i++) if (expected[i] !== actual[i + shift]) return false;
+    this.at = until + shift;
+    return true;
+  }
+
+  /** Whether the actual dump continues with the field, as guessed. `from` leaves out bytes that an earlier bit field covered. */
+  follows(found: FoundField, from: number, mayDiffer: boolean): boolean {
+    const { guess } = this;
+    if (guess.padding !== undefined) this.at += guess.padding(found, this.at);
+    const bytes = guess.written?.(found, this.expected.subarray(from, found.end)) ?? null;
+    if (mayDiffer) {
+      this.at += bytes?.length ?? found.end - from;
+      return true;
+    }
+    if (bytes === null) return this.copies(from, found.end);
+    for (let i = 0; i < bytes.length; i++) if (bytes[i] !== this.actual[this.at + i]) return false;
+    this.at += bytes.length;
+    return true;
+  }
+
+  /** The cause, if the guess ends exactly where the actual dump does. */
+  cause(): FilesCause | null {
+    const end = this.at + (this.guess.padding?.(null, this.at) ?? 0);
+    return end === this.actual.length ? this.guess.cause() : null;
+  }
+}

@@ -1,0 +1,105 @@
+import { areEqual } from "../../../base/bytes.ts";
+import type { FoundField, PlainType } from "../../../formats/kaitai/walk/found_field.ts";
+import { type CountedType, placesOf } from "./counted_types.ts";
+import type { Guess } from "./guess.ts";
+
+export type NumberType = Extract<PlainType, { kind: "integer" | "float" }>;
+
+const WIDTHS = { integer: [1, 2, 4, 8], float: [4, 8] } as const;
+
+/** Numbers that may have another width: those of one field, or all of one type. */
+interface OtherWidth {
+  readonly group: readonly CountedType[];
+  readonly type: NumberType;
+  readonly width: number;
+}
+
+/** The widths that make a dump `more` bytes longer. */
+export function otherWidths(types: readonly CountedType[], more: number): OtherWidth[] {
+  const numbers = types.filter(({ type }) => type.kind === "integer" || type.kind === "float");
+  const groups = [
+    ...numbers.map((one) => [one]),
+    ...[...Map.groupBy(numbers, ({ type }) => type.label).values()].filter((all) => all.length > 1),
+  ];
+  return groups.flatMap((group) => {
+    const type = group[0]?.type as NumberType;
+    const count = group.reduce((sum, one) => sum + one.count, 0);
+    const width = WIDTHS[type.kind].find((one) => count * (one - type.bytes) === more);
+    return width === undefined ? [] : [{ group, type, width }];
+  });
+}
+
+/** Guesses that numbers have another width. `more` is how many bytes longer the actual dump is. */
+export function guessWidths(types: readonly CountedType[], more: number): Guess[] {
+  return otherWidths(types, more).map(guessWidth);
+}
+
+/** `u4le` for a number of the type `u2le`. */
+export function labelOf({ label, isLittleEndian }: NumberType, width: number): string {
+  return `${label.charAt(0)}${width}${width === 1 ? "" : isLittleEndian ? "le" : "be"}`;
+}
+
+function guessWidth({ group, type, width }: OtherWidth): Guess {
+  const types = new Set<PlainType>(group.map((one) => one.type));
+  // If no value fits into the smaller width, bytes were lost; the program didn't choose another type.
+  let isValueKept = type.kind === "float" || width > type.bytes;
+  return {
+    cause: () =>
+      isValueKept
+        ? {
+            kind: "width",
+            fields: placesOf(group),
+            expected: type.label,
+            actual: labelOf(type, width),
+          }
+        : null,
+    written: ({ type: found }: FoundField, bytes) => {
+      if (!types.has(found)) return null;
+      const other = otherNumber(bytes, type, width);
+      isValueKept ||= areEqual(otherNumber(other, type, type.bytes), bytes);
+      return other;
+    },
+  };
+}
+
+/** A number of a type in another width. */
+export function otherNumber(bytes: Uint8Array, type: NumberType, width: number): Uint8Array {
+  return type.kind === "float" ? otherFloat(bytes, type) : otherInteger(bytes, type, width);
+}
+
+/** Widens an integer, or keeps its lowest bytes. */
+function otherInteger(
+  bytes: Uint8Array,
+  { isSigned, isLittleEndian }: NumberType,
+  width: number,
+): Uint8Array {
+  const lowFirst = isLittleEndian ? bytes : bytes.toReversed();
+  const isNegative = isSigned && (lowFirst.at(-1) ?? 0) >= 0x80;
+  const other = new Uint8Array(width).fill(isNegative ? 0xff : 0);
+  other.set(lowFirst.subarray(0, width));
+  return isLittleEndian ? other : other.reverse();
+}
+
+function otherFloat(bytes: Uint8Array, { isLittleEndian }: NumberType): Uint8Array {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const other = new DataView(new ArrayBuffer(12 - bytes.length));
+  if (bytes.length === 4) other.setFloat64(0, view.getFloat32(0, isLittleEndian), isLittleEndian);
+  else other.setFloat32(0, view.getFloat64(0, isLittleEndian), isLittleEndian);
+  return new Uint8Array(other.buffer);
+}
+
+/** Adds 1 or -1 to an integer; null if it overflows. */
+export function counted(
+  bytes: Uint8Array,
+  isLittleEndian: boolean,
+  more: 1 | -1,
+): Uint8Array | null {
+  const other = new Uint8Array(bytes);
+  for (let i = 0; i < other.length; i++) {
+    const at = isLittleEndian ? i : other.length - 1 - i;
+    const value = (other[at] as number) + more;
+    other[at] = value;
+    if (value >= 0 && value < 256) return other;
+  }
+  return null;
+}

@@ -1,0 +1,144 @@
+import type { ReadStruct } from "../../../formats/kaitai/expressions/layout_value.ts";
+import type {
+  FieldType,
+  LayoutField,
+  LayoutType,
+} from "../../../formats/kaitai/layout/field_type.ts";
+import type { LayoutNames } from "../../../formats/kaitai/layout/layout_names.ts";
+import type { FoundField } from "../../../formats/kaitai/walk/found_field.ts";
+import type { Guess } from "./guess.ts";
+
+/** How many types are tried with padding in that type alone. */
+const MOST_TYPES = 16;
+
+/** Guesses that structures are padded as C structs are: all of them, or only those of one type. */
+export function guessPadding(types: readonly LayoutType[], names: LayoutNames): Guess[] {
+  const structs = new CStructs(names);
+  const all = types.filter((type) => structs.alignment(type) > 1);
+  if (all.length === 0) return [];
+  const alone = all.length === 1 ? [] : all.slice(0, MOST_TYPES).map((type) => new Set([type]));
+  return [new Set(all), ...alone].map((padded) => new PaddedStructs(structs, padded));
+}
+
+/** Describes each type as a C struct: its leading fields, up to the first without a fixed size. */
+class CStructs {
+  private readonly names: LayoutNames;
+  private readonly known = new Map<LayoutType, ReadonlyMap<LayoutField, number>>();
+
+  constructor(names: LayoutNames) {
+    this.names = names;
+  }
+
+  /** The members, each with its alignment in bytes. */
+  members(type: LayoutType): ReadonlyMap<LayoutField, number> {
+    const known = this.known.get(type);
+    if (known !== undefined) return known;
+    const members = new Map<LayoutField, number>();
+    // Ends the search in a type that contains itself: it has no fixed size.
+    this.known.set(type, members);
+    for (const field of type.fields) {
+      const alignment = this.alignmentOf(field, type);
+      if (alignment === null) break;
+      members.set(field, alignment);
+    }
+    return members;
+  }
+
+  alignment(type: LayoutType): number {
+    return Math.max(1, ...this.members(type).values());
+  }
+
+  isWhole(type: LayoutType): boolean {
+    return type.fields.length > 0 && this.members(type).size === type.fields.length;
+  }
+
+  private alignmentOf({ type, condition, repeat, ...place }: LayoutField, from: LayoutType) {
+    const isArray = repeat?.kind === "count" && repeat.rule.kind === "value";
+    if (condition !== null || (repeat !== null && !isArray)) return null;
+    if (type.kind === "integer" || type.kind === "float") return type.bytes;
+    if (type.kind === "contents") return 1;
+    if (type.kind === "own" && type.extent === null) {
+      const inner = this.names.typeOf(type.path, from, place);
+      return this.isWhole(inner) ? this.alignment(inner) : null;
+    }
+    return isOfFixedSize(type) ? 1 : null;
+  }
+}
+
+function isOfFixedSize(type: FieldType): boolean {
+  return (type.kind === "bytes" || type.kind === "text") && type.extent.size?.kind === "value";
+}
+
+class PaddedStructs implements Guess {
+  private readonly structs: CStructs;
+  private readonly padded: ReadonlySet<LayoutType>;
+  private readonly seen = new Set<LayoutType>();
+  /** The current outermost padded struct, its start in the actual dump, and the struct of the last field. */
+  private outer: ReadStruct | null = null;
+  private base = 0;
+  private holder: ReadStruct | null = null;
+
+  constructor(structs: CStructs, padded: ReadonlySet<LayoutType>) {
+    this.structs = structs;
+    this.padded = padded;
+  }
+
+  cause() {
+    return { kind: "padding", fields: [...this.seen].map(({ name }) => name) } as const;
+  }
+
+  padding(found: FoundField | null, start: number): number {
+    let at = start;
+    const outer = found === null ? null : this.outerOf(found);
+    if (outer !== this.outer) {
+      if (this.outer !== null) at = this.aligned(at, this.outer.type);
+      this.outer = outer;
+      this.base = at;
+    } else if (outer !== null && found?.holder !== this.holder) {
+      at = this.betweenStructs(at, this.holder as ReadStruct, found?.holder as ReadStruct);
+    }
+    this.holder = found?.holder ?? null;
+    if (outer === null || found === null) return at - start;
+    const { type } = found.holder as ReadStruct;
+    const alignment = this.structs.members(type).get(found.field as LayoutField) ?? 1;
+    return this.aligned(at, type, alignment) - start;
+  }
+
+  /** The outermost padded struct that contains a field, directly or through its members. */
+  private outerOf({ field, holder }: FoundField): ReadStruct | null {
+    let outer: ReadStruct | null = null;
+    let member = field;
+    for (let at = holder; at !== null; at = at.holder) {
+      if (member === null || !this.structs.members(at.type).has(member)) break;
+      if (this.padded.has(at.type)) outer = at;
+      if (!this.structs.isWhole(at.type)) break;
+      member = at.field;
+    }
+    return outer;
+  }
+
+  /** The offset after padding the end of one inner struct and the beginning of another. */
+  private betweenStructs(start: number, from: ReadStruct, to: ReadStruct): number {
+    let at = start;
+    let [left, entered] = [from, to];
+    let first: ReadStruct | null = null;
+    while (left !== entered) {
+      if (left.depth >= entered.depth) {
+        at = this.aligned(at, left.type);
+        left = left.holder as ReadStruct;
+      } else {
+        first = entered;
+        entered = entered.holder as ReadStruct;
+      }
+    }
+    // Padding before a struct belongs to the one around it.
+    return first === null ? at : this.aligned(at, entered.type, this.structs.alignment(first.type));
+  }
+
+  private aligned(at: number, type: LayoutType, alignment = this.structs.alignment(type)): number {
+    const size = at - this.base;
+    const padded = Math.ceil(size / alignment) * alignment;
+    if (padded !== size) this.seen.add(type);
+    return this.base + padded;
+  }
+}

@@ -1,0 +1,72 @@
+import type { LayoutField, LayoutType } from "../../../formats/kaitai/layout/field_type.ts";
+import type { FoundField } from "../../../formats/kaitai/walk/found_field.ts";
+import { type CountedType, placesOf } from "./counted_types.ts";
+import type { Guess } from "./guess.ts";
+import { counted } from "./guess_numbers.ts";
+
+/**
+ * Guesses that texts have a NUL too many or too few: those of one field, or all. `more` is how many bytes longer the actual dump
+ * is.
+ */
+export function guessTextEnds(types: readonly CountedType[], more: number): Guess[] {
+  const texts = types.filter(({ type }) => type.kind === "text" && !isOfFixedSize(type.extent));
+  const groups = [...texts.map((one) => [one]), ...(texts.length > 1 ? [texts] : [])];
+  return groups.flatMap((group) => {
+    const count = group.reduce((sum, one) => sum + one.count, 0);
+    if (count !== more && count !== -more) return [];
+    const lengths = group.flatMap(lengthOf);
+    const change = more > 0 ? 1 : -1;
+    return [
+      guess(group, change, []),
+      ...(lengths.length > 0 ? [guess(group, change, lengths)] : []),
+    ];
+  });
+}
+
+function isOfFixedSize({ size, isToEnd }: { size: unknown; isToEnd: boolean }): boolean {
+  return isToEnd || (size !== null && (size as { kind: string }).kind === "value");
+}
+
+/** A field that gives the length of a text in the same structure. */
+interface LengthField {
+  readonly field: LayoutField;
+  readonly within: LayoutType;
+}
+
+function lengthOf({ type, within }: CountedType): LengthField[] {
+  const size = type.kind === "text" ? type.extent.size : null;
+  if (size?.kind !== "name") return [];
+  const field = within.fields.find(({ id }) => id === size.name);
+  return field?.type.kind === "integer" ? [{ field, within }] : [];
+}
+
+function guess(
+  group: readonly CountedType[],
+  change: 1 | -1,
+  lengths: readonly LengthField[],
+): Guess {
+  const texts = new Set(group.map(({ type }) => type));
+  const counts = new Set(lengths.map(({ field }) => field));
+  // A text without a final NUL can't lose one.
+  let haveAllEnds = true;
+  return {
+    cause: () =>
+      haveAllEnds
+        ? {
+            kind: "nul",
+            fields: placesOf(group),
+            isAdded: change > 0,
+            isCounted: counts.size > 0,
+          }
+        : null,
+    written: ({ field, type }: FoundField, bytes) => {
+      if (texts.has(type)) {
+        if (change > 0) return Uint8Array.of(...bytes, 0);
+        haveAllEnds &&= bytes.at(-1) === 0;
+        return bytes.subarray(0, -1);
+      }
+      if (type.kind !== "integer" || field === null || !counts.has(field)) return null;
+      return counted(bytes, type.isLittleEndian, change);
+    },
+  };
+}

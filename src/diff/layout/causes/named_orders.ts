@@ -1,0 +1,114 @@
+import { byCodePoints } from "../../../base/text/code_points.ts";
+import { isWhole } from "../../../formats/kaitai/expressions/arithmetic.ts";
+import {
+  EnumValue,
+  Fraction,
+  type LayoutValue,
+} from "../../../formats/kaitai/expressions/layout_value.ts";
+
+export type ElementKey = number | bigint | string;
+
+/** The value as a key; null if it can't be sorted. */
+export function keyOf(value: LayoutValue): ElementKey | null {
+  if (typeof value === "string" || isWhole(value)) return value;
+  if (value instanceof EnumValue) return value.value;
+  return value instanceof Fraction ? value.value : null;
+}
+
+/** An order in which programs sort elements by key. */
+export interface NamedOrder {
+  readonly name: OrderName;
+  readonly compare: (a: ElementKey, b: ElementKey) => number;
+}
+
+export type OrderName =
+  | "numbers"
+  | "text"
+  | "unsigned numbers"
+  | "little-endian bytes"
+  | "descending"
+  | "UTF-8"
+  | "UTF-16"
+  | "without case"
+  | "length";
+
+function plain(a: ElementKey, b: ElementKey): number {
+  return a < b ? -1 : a > b ? 1 : 0;
+}
+
+const BITS = 64;
+
+function isInteger(key: ElementKey): key is number | bigint {
+  return typeof key === "bigint" || Number.isSafeInteger(key);
+}
+
+/** Compares numbers byte by byte from the lowest, as memcmp does with little-endian numbers. */
+function byBytes(a: ElementKey, b: ElementKey): number {
+  // Not defined for fractions.
+  if (!(isInteger(a) && isInteger(b))) return Number.NaN;
+  let [x, y] = [a, b].map((one) => BigInt.asUintN(BITS, BigInt(one))) as [bigint, bigint];
+  for (; x !== y; x >>= 8n, y >>= 8n) {
+    const order = Number(x & 255n) - Number(y & 255n);
+    if (order !== 0) return order;
+  }
+  return 0;
+}
+
+function byUtf8(a: ElementKey, b: ElementKey): number {
+  return byCodePoints(String(a), String(b));
+}
+
+const NUMBERS: readonly NamedOrder[] = [
+  { name: "numbers", compare: plain },
+  { name: "text", compare: (a, b) => plain(String(a), String(b)) },
+  {
+    name: "unsigned numbers",
+    compare: (a, b) => (Number(a) < 0 === Number(b) < 0 ? plain(a, b) : plain(b, a)),
+  },
+  { name: "little-endian bytes", compare: byBytes },
+  { name: "descending", compare: (a, b) => plain(b, a) },
+];
+
+const TEXTS: readonly NamedOrder[] = [
+  { name: "UTF-8", compare: byUtf8 },
+  { name: "UTF-16", compare: plain },
+  { name: "numbers", compare: (a, b) => Number(a) - Number(b) },
+  {
+    name: "without case",
+    compare: (a, b) => plain(String(a).toLowerCase(), String(b).toLowerCase()),
+  },
+  {
+    name: "length",
+    compare: (a, b) => String(a).length - String(b).length || byUtf8(a, b),
+  },
+  { name: "descending", compare: (a, b) => byUtf8(b, a) },
+];
+
+/** Finds out how lists are sorted, key by key. */
+export class OrderTest {
+  /** The orders that all keys so far follow. */
+  private left: readonly NamedOrder[] | null = null;
+  private last: ElementKey | null = null;
+
+  /** Takes the next key. null begins another list. */
+  add(key: ElementKey | null): void {
+    const { last } = this;
+    this.last = key;
+    if (key === null) return;
+    this.left ??= typeof key === "string" ? TEXTS : NUMBERS;
+    if (last === null) return;
+    for (const order of this.left) {
+      // Not `>= 0`: NaN breaks the order, too.
+      if (!(order.compare(last, key) < 0)) this.left = this.left.filter((one) => one !== order);
+    }
+  }
+
+  /** Whether no order holds any more. */
+  get isUnsorted(): boolean {
+    return this.left?.length === 0;
+  }
+
+  get orders(): readonly OrderName[] {
+    return (this.left ?? []).map(({ name }) => name);
+  }
+}

@@ -1,0 +1,46 @@
+import type { Change } from "../../align/edit_script.ts";
+
+/**
+ * What accounts for every differing byte of two files without a format. There are only three on purpose: nothing says where the
+ * values are, so further rules fit by chance as often as they are right.
+ */
+export type RawObservation = ByteOrder | LengthPrefixes | Zeros;
+
+export interface ByteOrder {
+  readonly kind: "byte-order";
+  /** The bytes in each reversed group; null if no single width fits all. */
+  readonly width: number | null;
+}
+
+export interface Zeros {
+  readonly kind: "zeros";
+  readonly added: number;
+  readonly lost: number;
+  /** null if there are too many to keep. */
+  readonly changes: readonly Change[] | null;
+}
+
+/** One file has lengths before some of its parts, and the other has only the parts. */
+export interface LengthPrefixes {
+  readonly kind: "length-prefix";
+  readonly isAdded: boolean;
+  /** How they are written, such as `u32le`. */
+  readonly type: string;
+  readonly count: number;
+  readonly first: Prefix;
+  /** null if there are too many to keep. */
+  readonly changes: readonly Change[] | null;
+}
+
+/** The `size` bytes at `offset` hold the number `length`. */
+export interface Prefix {
+  readonly offset: number;
+  readonly size: number;
+  readonly length: number;
+}
+
+/** What differs looks like two digests, so the place of the difference means nothing. */
+export interface Digests {
+  readonly kind: "digests";
+  readonly bits: number;
+}

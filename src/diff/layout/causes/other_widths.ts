@@ -1,0 +1,102 @@
+import { enlarged } from "../../../base/memory.ts";
+import { Pieces, type Work } from "../../../base/work.ts";
+import { UNITS_OF_A_FIELD } from "../../../formats/dump/field_source.ts";
+import { DumpFault } from "../../../formats/kaitai/expressions/dump_expressions.ts";
+import type { ReadStruct } from "../../../formats/kaitai/expressions/layout_value.ts";
+import { readingDump } from "../../../formats/kaitai/read_dump.ts";
+import type { PlainType } from "../../../formats/kaitai/walk/found_field.ts";
+import type { ReadFields } from "../../../formats/kaitai/walk/read_fields.ts";
+import { DumpWalk } from "../../../formats/kaitai/walk/walk_dump.ts";
+import { countedTypes, placesOf } from "./counted_types.ts";
+import { labelOf, type NumberType, otherNumber, otherWidths } from "./guess_numbers.ts";
+
+/** A dump whose size and fields fit the layout if some numbers have another width. */
+export interface OtherWidths {
+  /** Paths without indexes: `units[].hp`. */
+  readonly fields: readonly string[];
+  /** Types as layouts name them: `u4le`. */
+  readonly expected: string;
+  readonly actual: string;
+  /** The first byte of the first of them in the expected dump. */
+  readonly offset: number;
+  /** The dump with the numbers as wide as the layout says. */
+  readonly corrected: ReadFields;
+}
+
+/** How many widths are tried. Each takes as long as reading the dump. */
+const MOST_TRIED = 8;
+
+/** Reads a dump with other widths of numbers: all that give its size, and let it be read to its end. */
+export function* readingByWidths(ours: ReadFields, theirs: ReadFields): Work<OtherWidths[]> {
+  const more = theirs.dump.length - ours.dump.length;
+  const found: OtherWidths[] = [];
+  if (more === 0 || ours.fault !== null) return found;
+  const guesses = otherWidths(countedTypes(ours), more).slice(0, MOST_TRIED);
+  for (const { group, type, width } of guesses) {
+    const actual = { ...type, bytes: width, label: labelOf(type, width) } as NumberType;
+    const types = new Map(group.map((one) => [one.type, actual]));
+    const written = yield* rewritten(theirs, types, type);
+    if (written === null) continue;
+    const corrected = yield* readingDump(ours.kinds, written);
+    if (corrected.fault !== null || corrected.unnamed_end !== ours.unnamed_end) continue;
+    const names = { expected: type.label, actual: actual.label };
+    const numbers = new Set<unknown>(group.map((one) => one.type));
+    let first = 0;
+    while (!numbers.has(ours.kind(first).type)) first++;
+    found.push({
+      fields: placesOf(group),
+      ...names,
+      offset: ours.start(first) >>> 3,
+      corrected: corrected.withoutLeftovers(),
+    });
+  }
+  return found;
+}
+
+function isInPart(holder: ReadStruct | null): boolean {
+  let at = holder;
+  while (at?.holder != null && at.io === at.holder.io) at = at.holder;
+  return at?.holder != null;
+}
+
+/** The dump with the widths of the layout; null if it can't be read so, or if a value doesn't fit. */
+function* rewritten(
+  { kinds, written: dump }: ReadFields,
+  types: ReadonlyMap<PlainType, NumberType>,
+  expected: NumberType,
+): Work<Uint8Array | null> {
+  let written = new Uint8Array(dump.length);
+  let size = 0;
+  const write = (bytes: Uint8Array): void => {
+    if (size + bytes.length > written.length)
+      written = enlarged(written, 2 * (size + bytes.length));
+    written.set(bytes, size);
+    size += bytes.length;
+  };
+  const pieces = new Pieces();
+  const walk = new DumpWalk(kinds.layout, dump, null, types);
+  const numbers = new Set<PlainType>(types.values());
+  let done = 0;
+  try {
+    while (walk.next()) {
+      if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+      const { type, holder, start, end } = walk.found;
+      if (!numbers.has(type)) continue;
+      // Another width would not fit into a part with a size of its own.
+      if (isInPart(holder)) return null;
+      const number = type as NumberType;
+      const bytes = dump.subarray(start, end);
+      const other = otherNumber(bytes, number, expected.bytes);
+      const back = otherNumber(other, expected, number.bytes);
+      if (!back.every((byte, i) => byte === bytes[i])) return null;
+      write(dump.subarray(done, start));
+      write(other);
+      done = end;
+    }
+  } catch (error) {
+    if (!(error instanceof DumpFault)) throw error;
+    return null;
+  }
+  write(dump.subarray(done));
+  return written.subarray(0, size);
+}

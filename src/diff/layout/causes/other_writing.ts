@@ -1,0 +1,90 @@
+import { areEqual } from "../../../base/bytes.ts";
+import { Pieces, type Work } from "../../../base/work.ts";
+import { UNITS_OF_A_FIELD } from "../../../formats/dump/field_source.ts";
+import { DumpFault } from "../../../formats/kaitai/expressions/dump_expressions.ts";
+import type { FieldKind } from "../../../formats/kaitai/layout/field_kinds.ts";
+import type { FoundField } from "../../../formats/kaitai/walk/found_field.ts";
+import type { ReadFields } from "../../../formats/kaitai/walk/read_fields.ts";
+import { DumpWalk } from "../../../formats/kaitai/walk/walk_dump.ts";
+import { countedTypes } from "./counted_types.ts";
+import type { FilesCause } from "./files_cause.ts";
+import { GuessedDump } from "./guess.ts";
+import { guessWidths } from "./guess_numbers.ts";
+import { guessPadding } from "./guess_padding.ts";
+import { guessTextEnds } from "./guess_text_ends.ts";
+
+/** Finds one mistake in how a longer or shorter dump is written. Returns null unless it explains every byte. */
+export function* findingWriting(fields: ReadFields, actual: Uint8Array): Work<FilesCause | null> {
+  const { dump: expected, kinds } = fields;
+  const pieces = new Pieces();
+  const more = actual.length - expected.length;
+  const types = countedTypes(fields);
+  const holders = [...new Set(types.map(({ within }) => within))];
+  const guesses = [
+    ...guessWidths(types, more),
+    ...guessTextEnds(types, more),
+    // Padding would have shifted the elements that were skipped as equal.
+    ...(more > 0 && fields.skipped.length === 0 ? guessPadding(holders, kinds.layout.names) : []),
+  ].map((guess) => new GuessedDump(guess, expected, actual));
+  const keep = (fits: (guess: GuessedDump) => boolean): void => {
+    let kept = 0;
+    for (const guess of guesses) if (fits(guess)) guesses[kept++] = guess;
+    guesses.length = kept;
+  };
+  const walk = new DumpWalk(kinds.layout, expected);
+  let [done, row] = [0, 0];
+  try {
+    while (guesses.length > 0 && walk.next()) {
+      if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+      const { found } = walk;
+      const { start, end } = found;
+      if (done < start) keep((guess) => guess.copies(done, start));
+      // A bit field may begin in a byte that the last one covered.
+      const from = Math.max(done, start);
+      while (row < fields.size - 1 && isBefore(fields, row, found)) row++;
+      const isFree = found.type.kind !== "bits" && fields.kind(row).ignored !== null;
+      keep((guess) => guess.follows(found, from, isFree));
+      done = Math.max(done, end);
+    }
+  } catch (error) {
+    if (!(error instanceof DumpFault)) throw error;
+  }
+  keep((guess) => guess.copies(done, expected.length));
+  return guesses.map((guess) => guess.cause()).find((cause) => cause !== null) ?? null;
+}
+
+/** Whether a row comes before the one that has this field. Empty fields share their offset with the next one. */
+function isBefore(fields: ReadFields, row: number, { field, start }: FoundField): boolean {
+  const kind = fields.kind(row);
+  if (kind.leaf === null) return true;
+  return (
+    fields.start(row + 1) <= 8 * start && (kind.field !== field || fields.start(row) < 8 * start)
+  );
+}
+
+/** The fields (`units[].hp`) that `actual` writes in the opposite byte order; null unless that explains every mismatch. */
+export function* findingByteOrder(ours: ReadFields, actual: Uint8Array): Work<string[] | null> {
+  if (ours.dump.length !== actual.length) return null;
+  const pieces = new Pieces();
+  const reversed = new Set<FieldKind>();
+  const theirs = ours.in(actual);
+  // The second time, all fields of the kinds that were found must be reversed.
+  for (const isFirst of [true, false]) {
+    for (let at = 0; at < ours.size; at++) {
+      if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+      const kind = ours.kind(at);
+      if (kind.leaf === null || kind.ignored !== null || kind.isSkipped) continue;
+      const [start, end] = [ours.start(at) >>> 3, (ours.start(at + 1) + 7) >>> 3];
+      let same = start;
+      while (same < end && ours.dump[same] === actual[same]) same++;
+      if (same === end && (isFirst || !reversed.has(kind))) continue;
+      // The bit field before them may be ignored.
+      if (kind.isUnused && ours.shown(at) === theirs.shown(at)) continue;
+      const [right, wrong] = [ours.dump.subarray(start, end), actual.subarray(start, end)];
+      const isNumber = /^[usf][248][lb]e$/.test(kind.leaf.label ?? "");
+      if (!isNumber || !areEqual(Uint8Array.from(right).reverse(), wrong)) return null;
+      reversed.add(kind);
+    }
+  }
+  return reversed.size === 0 ? null : [...reversed].map(({ path }) => path);
+}

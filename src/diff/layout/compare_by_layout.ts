@@ -1,0 +1,250 @@
+import { areEqual, countDifferences } from "../../base/bytes.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { Work } from "../../base/work.ts";
+import { isText } from "../../formats/contents.ts";
+import { FieldKinds } from "../../formats/kaitai/layout/field_kinds.ts";
+import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
+import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import { haveSameUnread } from "../../formats/kaitai/walk/same_fields.ts";
+import type { Alignment, NoAlignment } from "../align/align.ts";
+import type { AlignmentLimits } from "../align/edit_script.ts";
+import type { FilesFindings, Ignoring, LayoutReading, TwoFiles } from "../files/files_findings.ts";
+import { CutShort, selectionOf } from "../files/format_diff.ts";
+import type { Comparison } from "../stream/comparator.ts";
+import type { FilesCause } from "./causes/files_cause.ts";
+import { confirmChosen, uncomparedIn } from "./chosen_fields.ts";
+import { groupsOf } from "./differing_values.ts";
+import { BLOCK_BYTES } from "./equal_stretches.ts";
+import type { FirstDifference } from "./first_wrong_field.ts";
+import { aligningByLayout, aligningMisread } from "./layout_alignment.ts";
+import { byteChanges, rangeOf } from "./layout_changes.ts";
+import { comparingFields } from "./layout_diff.ts";
+import type { IgnoredField, LayoutDifferences } from "./layout_differences.ts";
+import { readingBoth } from "./read_both.ts";
+import { resizedField } from "./resized_field.ts";
+import { toldFields } from "./told_fields.ts";
+import { type DifferentWidths, explainingFiles } from "./written_otherwise.ts";
+import { wrongField } from "./wrong_field.ts";
+import { wrongInstance } from "./wrong_instance.ts";
+
+/** What the comparison finds, beside the files themselves. */
+type Found = Omit<FilesFindings, "expected" | "actual">;
+
+/**
+ * Compares two dumps field by field, as their layout reads them. `given` is the actual dump as the user gave it.
+ * Equal blocks of `blockBytes` aren't read, if that changes no finding.
+ */
+export function* comparingByLayout(
+  [expected, actual]: TwoFiles,
+  given: Uint8Array,
+  layout: LayoutFile,
+  ignoring: Ignoring,
+  limits: AlignmentLimits,
+  blockBytes = BLOCK_BYTES,
+): Work<Found> {
+  const selection = selectionOf(ignoring);
+  const kinds = new FieldKinds(layout, selection);
+  const read = yield* readingBoth(kinds, [expected, actual], blockBytes);
+  const { difference, differences, isFit } = read;
+  const { ours, theirs } = differences;
+  const mayDiffer =
+    kinds.hasIgnored || !selection.isEmpty || kinds.all.some(({ field }) => field?.tolerance);
+  if (mayDiffer) refuseCutShort(differences, difference);
+  if (difference === null && kinds.hasIgnored && !haveSameUnread(ours, theirs)) {
+    for (const one of [ours, theirs]) one.release();
+    const [whole, nothing] = [
+      { ...layout, hasIgnored: false },
+      { fields: [], spans: [] },
+    ];
+    const found = yield* comparingByLayout([expected, actual], given, whole, nothing, limits);
+    return { ...found, ignores_nothing: true };
+  }
+  const uncompared = yield* uncomparedIn([ours, theirs], selection);
+  if (difference === null) confirmChosen([ours, theirs], selection, uncompared);
+  const first = difference && withWholeEnd(difference, differences);
+  const left = differingLeftovers([ours, expected], [theirs, actual]);
+  const shown = { ours: ours.in(expected), theirs: theirs.in(given) };
+  const described = first && wrongField(shown, first);
+  // Bytes that no field of `seq` has may still belong to an instance.
+  const placed =
+    described?.first.leaf === kinds.leaves[0] && first?.verdict === "mismatch"
+      ? yield* wrongInstance(layout, [expected, given], described.first)
+      : null;
+  const { first: divergence = null, wrong = null } = placed ?? described ?? {};
+  const explained = yield* explainingFiles(differences, isFit);
+  const alignment: Alignment | NoAlignment =
+    explained.widths !== null
+      ? { skipped: "by-offset-is-as-good" }
+      : isFit
+        ? yield* aligningByLayout(differences)
+        : yield* aligningMisread(differences, limits);
+  const isGuessed = explained.cause !== null || (explained.widths ?? explained.counted) !== null;
+  const resized = !isFit && !isGuessed && "skipped" in alignment ? resizedField(differences) : null;
+  const isTold = isFit && !isGuessed && first !== null;
+  const counted =
+    (explained.widths ?? resized)?.differences ??
+    (isFit ? differences : yield* withoutMisread(differences, explained.cause));
+  const found: Found = {
+    read_as: "layout",
+    base: 0,
+    left_out: 0,
+    comparison: {
+      ...comparisonOf(counted, first, explained.widths, actual.length),
+      first: divergence,
+    },
+    alignment,
+    changes: !isFit || "changes" in alignment ? null : byteChanges(differences),
+    // The hint is for a wrong field, not for one that was moved or lost.
+    wrong: wrong && { ...wrong, culprit: isShifted(alignment) ? null : wrong.culprit },
+    ...explained,
+    extra: first?.verdict === "trailing-bytes" && isFit ? extraFields(differences) : null,
+    has_ignored: kinds.hasIgnored,
+    uncompared,
+    told: isTold ? toldFields(differences, ignoring.listed ?? LIMITS.listed_elements) : null,
+    resized,
+    // Floats that were misread have no distance.
+    ...(isFit && !isGuessed && { distances: differences.distances }),
+    by_index: [...differences.byIndex],
+    text: null,
+    readings: [readingOf(ours), readingOf(theirs)],
+    ignored: [...differences.ignored, ...left].slice(0, LIMITS.listed_ignored),
+    ignored_total: differences.ignoredTotal + left.length,
+  };
+  for (const one of [ours, theirs, explained.widths?.corrected, explained.counted?.corrected]) {
+    one?.release();
+  }
+  return found;
+}
+
+/** Throws if only bytes beyond a limit differ: nobody knows whether they belong to fields that may. */
+function refuseCutShort(
+  { ours: expected, theirs: actual }: LayoutDifferences,
+  first: FirstDifference | null,
+): void {
+  const isBeyondLimit = (fields: ReadFields, offset = Infinity) =>
+    fields.isCutShort && offset >= fields.start(fields.unread) >>> 3;
+  const offsets = [first?.expected_offset, first?.actual_offset];
+  const cut = [expected, actual].find((fields, i) => isBeyondLimit(fields, offsets[i]));
+  if (cut === undefined || (first === null && haveSameUnread(expected, actual))) return;
+  for (const fields of [expected, actual]) fields.release();
+  throw new CutShort(cut.fault as string);
+}
+
+/** An extra or missing end may begin with ignored fields. Their bytes count as extra or missing too. */
+function withWholeEnd(
+  first: FirstDifference,
+  { ours, theirs, kept: [end] }: LayoutDifferences,
+): FirstDifference {
+  const isLonger = first.verdict === "trailing-bytes" && end?.what === "added";
+  const isShorter = first.verdict === "truncated" && end?.what === "missing";
+  if (!(isLonger || isShorter) || !ours.kinds.hasIgnored || ours.fault !== null) return first;
+  const [fields, range] = isLonger ? [theirs, end.theirs] : [ours, end.ours];
+  if (fields.kind(range[0]).ignored !== null) return first;
+  const side = isLonger ? "actual_offset" : "expected_offset";
+  return { ...first, [side]: Math.min(rangeOf(fields, range, true)[0], first[side]) };
+}
+
+/** The fields or elements that only the actual dump has at its end. */
+function extraFields({
+  theirs,
+  kept: [end],
+}: LayoutDifferences): NonNullable<Found["extra"]> | null {
+  if (end?.what !== "added") return null;
+  const { field } = theirs.kind(end.theirs[0]);
+  const bytes = theirs.bytes(...end.theirs);
+  // A list without a count also reads a printed line as elements.
+  const isPrinted = field?.repeat?.kind === "to-end" && bytes.at(-1) === 0x0a && isText(bytes);
+  if (field === null || isPrinted) return null;
+  return { path: theirs.path(end.theirs[0]), count: theirs.neighbourCount(end.theirs) };
+}
+
+/**
+ * The differences of a dump that the layout doesn't fit. If the cause leaves every field in its place, a wrong count or length only makes
+ * the layout misread right fields, so the dump is read with the fields of the expected one.
+ */
+function* withoutMisread(
+  differences: LayoutDifferences,
+  cause: FilesCause | null,
+): Work<LayoutDifferences> {
+  const { ours, theirs } = differences;
+  const isInPlace = cause?.kind === "byte-order" || cause?.kind === "length";
+  if (!isInPlace || ours.dump.length !== theirs.dump.length) return differences;
+  return yield* comparingFields(ours, ours.in(theirs.written));
+}
+
+/** With other `widths`, the `differences` are those of a corrected dump. `first` is a place in the real one, of `actualSize` bytes. */
+function comparisonOf(
+  differences: LayoutDifferences,
+  first: FirstDifference | null,
+  widths: DifferentWidths | null,
+  actualSize: number,
+): Omit<Comparison, "first"> {
+  const { ours, theirs, kinds, fields, bytes } = differences;
+  const [size, otherSize] = [ours.dump.length, theirs.dump.length];
+  const verdict = first?.verdict ?? "match";
+  const isCut = verdict === "truncated" || verdict === "trailing-bytes";
+  return {
+    verdict,
+    actual_size_bytes: otherSize,
+    // Nothing differs before the end of the shorter dump.
+    differing_fields: isCut ? 0 : fields,
+    differing_bytes: isCut
+      ? 0
+      : Math.min(bytes, size === otherSize ? countDifferences(ours.dump, theirs.dump) : bytes),
+    missing_bytes:
+      verdict === "truncated"
+        ? size - (first?.expected_offset ?? 0)
+        : Math.max(0, size - otherSize),
+    extra_bytes:
+      verdict === "trailing-bytes"
+        ? actualSize - (first?.actual_offset ?? 0)
+        : Math.max(0, otherSize - size),
+    groups: isCut
+      ? []
+      : groupsOf(differences, widths?.actual.startsWith("f8") ? widths.fields : []),
+    groups_count: isCut ? 0 : kinds.size,
+  };
+}
+
+function readingOf(fields: ReadFields): LayoutReading {
+  const { shortness, fault, unread, breaches } = fields;
+  return {
+    shortness,
+    warnings: fields.kinds.layout.warnings,
+    fault,
+    unread: unread < 0 ? null : fields.path(unread),
+    breaches: breaches.map(({ path, offset, rule }) => `${path} at byte ${offset} ${rule}`),
+  };
+}
+
+/** Whether something was inserted before the first field that differs, or the field itself is missing. */
+function isShifted(alignment: Alignment | NoAlignment): boolean {
+  if ("skipped" in alignment || alignment.reordered.length > 0) return false;
+  const what = alignment.edits[0]?.detail.what ?? "";
+  return /^inserted-beside$|missing$/.test(what) && what !== "part-missing";
+}
+
+type Read = readonly [fields: ReadFields, dump: Uint8Array];
+
+/** The first texts after whose terminators two dumps have different bytes, where the layout allows that. */
+function differingLeftovers(one: Read, other: Read): IgnoredField[] {
+  const [ours, theirs] = [leftoversOf(one), leftoversOf(other)];
+  const reasons = new Map<string, string>();
+  for (const [all, others, fields] of [
+    [ours, theirs, one[0]],
+    [theirs, ours, other[0]],
+  ] as const) {
+    for (const [i, { at, bytes }] of all.entries()) {
+      if (reasons.size === LIMITS.listed_ignored) break;
+      const same = others[i]?.bytes;
+      if (same !== undefined && areEqual(bytes, same)) continue;
+      const reason = fields.kind(at).field?.ignoredLeftover;
+      reasons.set(fields.path(at), `only after its terminator: ${reason}`);
+    }
+  }
+  return [...reasons].map(([path, reason]) => ({ path, reason }));
+}
+
+function leftoversOf([fields, dump]: Read) {
+  return fields.leftovers.map(({ at, start, end }) => ({ at, bytes: dump.subarray(start, end) }));
+}

@@ -1,0 +1,205 @@
+import { areEqual, firstDifference } from "../../base/bytes.ts";
+import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
+import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { Verdict } from "../stream/comparator.ts";
+import { type LayoutDifferences, rowsOf } from "./layout_differences.ts";
+
+/** Numbers of fields in both dumps. */
+interface FieldPair {
+  readonly ours: number;
+  readonly theirs: number;
+}
+
+type BothDumps = Pick<LayoutDifferences, "ours" | "theirs">;
+
+/** The first place where two dumps differ, in the order of their layout. */
+export interface FirstDifference {
+  /** The field's number in each dump; null where the dump lacks it, or where the layout can't name it. */
+  readonly ours: number | null;
+  readonly theirs: number | null;
+  /** truncated, or trailing-bytes, if one dump ends here and all before is equal. */
+  readonly verdict: Exclude<Verdict, "match">;
+  /** The first byte that differs, in each dump. */
+  readonly expected_offset: number;
+  readonly actual_offset: number;
+}
+
+/**
+ * The first difference of two dumps whose elements were compared by index; null if there is none. One that can be read to its end
+ * differs from one that can't.
+ */
+export function firstWrong(found: LayoutDifferences): FirstDifference | null {
+  const { first, excused } = found;
+  const hidden = rowsOf(excused);
+  const [ours, theirs] = [found.ours.without(hidden[0]), found.theirs.without(hidden[1])];
+  const both = { ours, theirs };
+  if (first === null) {
+    const isAlike = (ours.fault === null) === (theirs.fault === null);
+    return isAlike ? null : named(both, { ours: ours.size, theirs: theirs.size });
+  }
+  const [[i], [j]] = [first.ours, first.theirs];
+  if (first.what === "different") return named(both, { ours: i, theirs: j });
+  // A dump that lacks a field has a later one there.
+  return named(both, { ours: nextCompared(ours, i), theirs: nextCompared(theirs, j) });
+}
+
+/** The first field from `from` on that is compared, or the outermost structure that begins on the way and has it. */
+function nextCompared(fields: ReadFields, from: number): number {
+  const leaf = fields.firstCompared(from);
+  let at = from;
+  while (at < leaf && fields.next(at) <= leaf) at = fields.next(at);
+  return at;
+}
+
+function named(values: BothDumps, found: FieldPair): FirstDifference {
+  const { ours, theirs } = values;
+  const isUnread = (fields: ReadFields, at: number) =>
+    fields.isUnread(at < fields.size ? firstLeaf(fields, at) : at);
+  const i = isUnread(ours, found.ours) ? ours.unread : found.ours;
+  const j = isUnread(theirs, found.theirs) ? theirs.unread : found.theirs;
+  const order = orderOf(ours, i, theirs, j);
+  const [isOursUnread, isTheirsUnread] = [isUnread(ours, i), isUnread(theirs, j)];
+  // A field before the place that can't be read is missing all the same, or too many.
+  const isBefore = order < 0 ? !isOursUnread && i < ours.size : order > 0 && !isTheirsUnread;
+  const isOnlyInOne = isBefore && hasPlace(ours, i) && hasPlace(theirs, j);
+  if ((isOursUnread || isTheirsUnread) && !isOnlyInOne) return unreadDifference(values, found);
+  const one = order <= 0 ? firstLeaf(ours, i) : null;
+  // If the dumps have different types here, the fields of one aren't in the other.
+  const isField =
+    order > 0 ||
+    (order === 0 &&
+      one === i &&
+      theirs.kind(j).leaf !== null &&
+      ours.kind(i).same === theirs.kind(j).same);
+  const other = isField ? firstLeaf(theirs, j) : null;
+  const equal = one === null || other === null ? 0 : equalBytes(ours, one, theirs, other);
+  const first = {
+    ours: one,
+    theirs: other,
+    expected_offset: (ours.start(one ?? placeOfLacking(ours, i, theirs, other ?? j)) >>> 3) + equal,
+    actual_offset: (theirs.start(other ?? placeOfLacking(theirs, j, ours, one ?? i)) >>> 3) + equal,
+  };
+  // An ignored length lets the last field be longer or shorter.
+  const isResized = ours.kinds.hasIgnored && one !== null && other !== null && hasSize(ours, one);
+  return { ...first, verdict: isResized ? "mismatch" : verdictOf(ours, theirs, first) };
+}
+
+function hasSize(fields: ReadFields, at: number): boolean {
+  const { type } = fields.kind(at);
+  return "extent" in type && type.extent.size !== null;
+}
+
+/**
+ * The field in front of which a dump would have the field `lacking` of the other dump. `next` is its next compared field; ignored ones
+ * before that may come later in the layout too.
+ */
+function placeOfLacking(
+  fields: ReadFields,
+  next: number,
+  others: ReadFields,
+  lacking: number,
+): number {
+  if (!hasPlace(others, lacking)) return next;
+  let at = 1;
+  for (const one of [...others.structuresAround(lacking), lacking].slice(1)) {
+    const order = () => orderInStructure(fields, at, others, one);
+    const end = Math.min(next, fields.next(at - 1));
+    while (at < end && order() < 0) at = fields.next(at);
+    if (at >= end || order() > 0 || one === lacking || fields.kind(at).leaf !== null) break;
+    at++;
+  }
+  // Never go back over a field that is compared and equal.
+  let place = next;
+  while (place > at && !isComparedLeaf(fields.kind(place - 1))) place--;
+  return place;
+}
+
+/** Whether the layout has a place for a field. Bytes without a name have none. */
+function hasPlace(fields: ReadFields, at: number): boolean {
+  return at < fields.size && fields.kind(at).field !== null;
+}
+
+function verdictOf(
+  ours: ReadFields,
+  theirs: ReadFields,
+  { expected_offset, actual_offset }: Omit<FirstDifference, "verdict">,
+): FirstDifference["verdict"] {
+  const [size, otherSize] = [ours.dump.length, theirs.dump.length];
+  const isEnd = expected_offset === size;
+  if (isEnd === (actual_offset === otherSize)) return "mismatch";
+  // Ignored fields of another size may hide that the other dump is the longer one.
+  if (isEnd ? otherSize <= size : size <= otherSize) return "mismatch";
+  return isEnd ? "trailing-bytes" : "truncated";
+}
+
+/** Where a dump can't be read, only bytes are compared. */
+function unreadDifference({ ours, theirs }: BothDumps, at: FieldPair): FirstDifference {
+  const isOurs = ours.isUnread(at.ours);
+  const i = isOurs ? ours.unread : ours.like(theirs, theirs.unread);
+  const j = isOurs ? theirs.like(ours, ours.unread) : theirs.unread;
+  // If the other dump lacks the field, its next one takes the place.
+  const start = ours.start(i < 0 ? at.ours : i) >>> 3;
+  const other = theirs.start(j < 0 ? at.theirs : j) >>> 3;
+  const equal =
+    i < 0 || j < 0 ? 0 : firstDifference(ours.dump.subarray(start), theirs.dump.subarray(other));
+  const found = {
+    ours: i < 0 ? null : leafAt(ours, i, start + equal),
+    theirs: j < 0 ? null : leafAt(theirs, j, other + equal),
+    expected_offset: start + equal,
+    actual_offset: other + equal,
+  };
+  const verdict = verdictOf(ours, theirs, found);
+  // What follows a field that can't be read isn't too much.
+  const isField = verdict === "trailing-bytes" && !isOurs && i >= 0;
+  return { ...found, verdict: isField ? "mismatch" : verdict };
+}
+
+/** The field inside another one that holds a byte, or its last one; null if no case of its switch matches. */
+function leafAt(fields: ReadFields, from: number, offset: number): number | null {
+  let at = from;
+  while (fields.kind(at).leaf === null) at++;
+  while (at + 1 < fields.next(from) && fields.start(at + 1) >>> 3 <= offset) at++;
+  return fields.kind(at).leaf?.label === "nothing" ? null : at;
+}
+
+/** Which field comes first in the layout: negative if ours does, 0 if both are at the same place. */
+function orderOf(ours: ReadFields, i: number, theirs: ReadFields, j: number): number {
+  if (i === ours.size) return 1;
+  if (j === theirs.size) return -1;
+  const [way, other] = [
+    [...ours.structuresAround(i), i],
+    [...theirs.structuresAround(j), j],
+  ];
+  for (let depth = 1; ; depth++) {
+    const [one, two] = [way[depth], other[depth]];
+    if (one === undefined || two === undefined) return 0;
+    const order = orderInStructure(ours, one, theirs, two);
+    if (order !== 0) return order;
+  }
+}
+
+/** The same for two parts of structures that are at the same place. */
+function orderInStructure(ours: ReadFields, i: number, theirs: ReadFields, j: number): number {
+  const places = ours.kind(i).place - theirs.kind(j).place;
+  return places === 0 ? ours.index(i) - theirs.index(j) : places;
+}
+
+/** The first field in a structure that is compared, or the field itself. */
+function firstLeaf(fields: ReadFields, from: number): number {
+  return fields.kind(from).leaf === null ? fields.firstCompared(from) : from;
+}
+
+/** How many bytes at the beginning of two fields are equal. */
+function equalBytes(ours: ReadFields, i: number, theirs: ReadFields, j: number): number {
+  const [start, other] = [ours.start(i), theirs.start(j)];
+  const [end, otherEnd] = [ours.start(i + 1), theirs.start(j + 1)];
+  if (((start | other | end | otherEnd) & 7) === 0) {
+    const [one, two] = [ours.bytes(i), theirs.bytes(j)];
+    // Equal bytes in opposite byte orders are wrong from the start.
+    return areEqual(one, two) ? 0 : firstDifference(one, two);
+  }
+  const size = Math.min(end - start, otherEnd - other);
+  let bit = 0;
+  while (bit < size && ours.bit(i, start + bit) === theirs.bit(j, other + bit)) bit++;
+  return ((start + bit) >>> 3) - (start >>> 3);
+}

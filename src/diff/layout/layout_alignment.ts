@@ -1,0 +1,201 @@
+import { concatenated, countDifferences } from "../../base/bytes.ts";
+import { Pieces, type Work } from "../../base/work.ts";
+import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
+import { LayoutFields } from "../../formats/kaitai/layout/layout_fields.ts";
+import type { SkippedRun } from "../../formats/kaitai/walk/quick_elements.ts";
+import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import { haveSameBytes } from "../../formats/kaitai/walk/same_fields.ts";
+import { type Alignment, aligningFields, type NoAlignment } from "../align/align.ts";
+import { type AlignmentLimits, type Change, endOf } from "../align/edit_script.ts";
+import { type Edit, patternsOf, recurring, type Site } from "../align/edits.ts";
+import { pathOf, type Step } from "./field_paths.ts";
+import { byteChanges, countedBytes, rangeOf } from "./layout_changes.ts";
+import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
+import { reorderingsIn } from "./layout_orders.ts";
+
+/**
+ * What was inserted, lost or reordered in a dump that was compared field by field. There is no alignment if only values differ, or
+ * if the dumps have too little in common.
+ */
+export function* aligningByLayout(differences: LayoutDifferences): Work<Alignment | NoAlignment> {
+  const { ours, theirs, kept, total, moved } = differences;
+  if (total + moved.length === 0) return { skipped: "equal" };
+  // Edits can't show that elements were both moved and changed.
+  if (total > kept.length || moved.some(({ isSame }) => !isSame)) {
+    return { skipped: "too-different" };
+  }
+  // Several bit fields may have a byte together. The first one stands for them.
+  const edits = kept
+    .map((difference) => editOf(differences, difference))
+    .filter(({ root }) => root.expected_size + root.actual_size > 0);
+  const isInPlace = edits.every(({ root }) => root.expected_size === root.actual_size);
+  if (isInPlace && moved.length === 0) return { skipped: "by-offset-is-as-good" };
+  // Only a list of edits that gives the actual dump is an explanation.
+  const changes = moved.length === 0 ? byteChanges(differences) : null;
+  if (changes === null && moved.length === 0) return { skipped: "too-different" };
+  const pieces = new Pieces();
+  // Each step may look at all fields.
+  if (pieces.isFull(ours.size >>> 2)) yield;
+  const { expected, actual } = countedBytes(edits);
+  const isSameSize = ours.dump.length === theirs.dump.length;
+  if (changes !== null && isSameSize && countDifferences(ours.dump, theirs.dump) <= expected) {
+    return { skipped: "by-offset-is-as-good" };
+  }
+  if (pieces.isFull(ours.size >>> 2)) yield;
+  return {
+    changes,
+    edits,
+    patterns: recurring(patternsOf(edits)),
+    reordered: reorderingsIn(differences),
+    swapped: [],
+    equal_bytes: ours.dump.length - expected,
+    unaligned_expected_bytes: expected,
+    unaligned_actual_bytes: actual,
+    ...countFields(differences, changes ?? []),
+  };
+}
+
+/** How many expected fields differ, and how many others are at another offset. */
+function countFields(
+  { ours }: LayoutDifferences,
+  changes: readonly Change[],
+): Pick<Alignment, "root_fields" | "knock_on_fields"> {
+  let [root_fields, knock_on_fields, next, shift] = [0, 0, 0, 0];
+  const leavesIn = ({ counts }: SkippedRun) =>
+    ours.kinds.all.reduce(
+      (sum, kind) => sum + (isComparedLeaf(kind) ? (counts[kind.id] ?? 0) : 0),
+      0,
+    );
+  const skipped = new Map(ours.skipped.map(({ row, run }) => [row, leavesIn(run)]));
+  for (let at = 0; at < ours.size && changes.length > 0; at++) {
+    if (!isComparedLeaf(ours.kind(at))) continue;
+    const [start, end] = [ours.start(at) >>> 3, (ours.start(at + 1) + 7) >>> 3];
+    for (let change = changes[next]; change && endOf(change) <= start; change = changes[++next]) {
+      shift += change.actual_size - change.expected_size;
+    }
+    if ((changes[next]?.expected_offset ?? end) < end) root_fields++;
+    else if (shift !== 0) knock_on_fields += skipped.get(at) ?? 1;
+  }
+  return { root_fields, knock_on_fields };
+}
+
+/**
+ * Looks for inserted and lost bytes in a dump that the layout doesn't fit. Before that place, ignored fields count as equal.
+ */
+export function* aligningMisread(
+  { ours, theirs, ignoredSpans }: LayoutDifferences,
+  limits: AlignmentLimits,
+): Work<Alignment | NoAlignment> {
+  const pieces: Uint8Array[] = [];
+  /** How much further each piece is in the actual dump. */
+  const shifts: { readonly until: number; readonly shift: number }[] = [];
+  let [at, size] = [0, 0];
+  for (const span of ignoredSpans) {
+    const [from, until] = rangeOf(theirs, span.theirs);
+    const right = ours.written.subarray(...rangeOf(ours, span.ours));
+    pieces.push(theirs.written.subarray(at, from), right);
+    size += from - at + right.length;
+    shifts.push({ until: size, shift: from - (size - right.length) });
+    at = until;
+  }
+  const end = theirs.written.subarray(at);
+  shifts.push({ until: size + end.length + 1, shift: at - size });
+  const actual = ignoredSpans.length === 0 ? theirs.written : concatenated([...pieces, end]);
+  const mine = ours.in(ours.written);
+  const found = yield* aligningFields(new LayoutFields(mine), mine.dump, actual, limits);
+  if ("skipped" in found || ignoredSpans.length === 0) return found;
+  const shiftAt = (offset: number) => shifts.find(({ until }) => offset < until)?.shift ?? 0;
+  return {
+    ...found,
+    // These don't have the ignored fields.
+    changes: null,
+    edits: found.edits.map((edit) => {
+      const { actual_offset } = edit.root;
+      const root = { ...edit.root, actual_offset: actual_offset + shiftAt(actual_offset) };
+      return { ...edit, root };
+    }),
+  };
+}
+
+const KINDS = { different: "replaced", missing: "removed", added: "inserted" } as const;
+
+/** A difference as an edit of the expected dump. */
+function editOf(differences: LayoutDifferences, difference: LayoutDifference): Edit {
+  const { ours, theirs } = differences;
+  const isLone = difference.what !== "different";
+  const [start, end] = rangeOf(ours, difference.ours, isLone);
+  const [otherStart, otherEnd] = rangeOf(theirs, difference.theirs, isLone);
+  return {
+    root: {
+      kind: KINDS[difference.what],
+      expected_offset: start,
+      actual_offset: otherStart,
+      expected_size: end - start,
+      actual_size: otherEnd - otherStart,
+      fields: null,
+    },
+    expected: ours.dump.subarray(start, end),
+    actual: theirs.dump.subarray(otherStart, otherEnd),
+    ...described(differences, difference),
+  };
+}
+
+function described(
+  { ours, theirs }: LayoutDifferences,
+  difference: LayoutDifference,
+): Pick<Edit, "site" | "detail"> {
+  const { what, way } = difference;
+  const [from] = difference.ours;
+  if (what === "added") return insertion(ours, theirs, difference);
+  const site = siteOf(ours, way, from);
+  if (what === "different")
+    return { site, detail: { what: "value-replaced", leaf: ours.leaf(from) } };
+  const last = ours.neighbours(difference.ours).at(-1) ?? from;
+  if (last === from) return { site, detail: { what: "missing" } };
+  return { site, detail: { what: "elements-missing", last: pathOf(ours, way, last) } };
+}
+
+/** Names what was inserted by the next element of the same list, or else by what is before it in its structure. */
+function insertion(
+  ours: ReadFields,
+  theirs: ReadFields,
+  { way, ours: [at], theirs: [from, until], before }: LayoutDifference,
+): Pick<Edit, "site" | "detail"> {
+  const end = ours.next(way.at(-1)?.ours ?? 0);
+  const isInList = at < end && ours.kind(at).field === theirs.kind(from).field;
+  const isBefore = isInList || before < 0;
+  const isOne = theirs.next(from) === until;
+  const copy = isOne
+    ? [before, isInList ? at : -1].find((one) => one >= 0 && isCopy(ours, one, theirs, from))
+    : undefined;
+  return {
+    site: siteOf(ours, way, isBefore ? at : before),
+    detail: {
+      what: "inserted-beside",
+      relation: isBefore ? "before" : "after",
+      isAtEnd: at === ours.size,
+      copied: copy === undefined ? null : pathOf(ours, way, copy),
+    },
+  };
+}
+
+function isCopy(ours: ReadFields, one: number, theirs: ReadFields, other: number): boolean {
+  const [kind, copied] = [ours.kind(one), theirs.kind(other)];
+  return (
+    kind.origin === copied.origin &&
+    kind.field?.repeat != null &&
+    haveSameBytes(ours, one, theirs, other)
+  );
+}
+
+function siteOf(ours: ReadFields, way: readonly Step[], at: number): Site {
+  const kind = ours.kind(at);
+  const path = pathOf(ours, way, at);
+  return {
+    path,
+    kind: kind.leaf?.kind ?? kind.path,
+    total: ours.count(kind.origin),
+    field: path,
+    node: null,
+  };
+}

@@ -1,0 +1,112 @@
+import { areEqual } from "../../base/bytes.ts";
+import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import { type Change, ChangeList } from "../align/edit_script.ts";
+import type { Edit } from "../align/edits.ts";
+import type { LayoutDifferences } from "./layout_differences.ts";
+
+/** Bytes by their offsets; the last one is excluded. */
+type Range = readonly [from: number, until: number];
+
+/**
+ * The bytes of some fields. A bit field's first and last byte may belong to its neighbours too: if only one dump has the field
+ * (`isLone`), the first byte belongs to the field before it.
+ */
+export function rangeOf(fields: ReadFields, [from, until]: FieldRange, isLone = false): Range {
+  const start = fields.start(from) + (from === until || isLone ? 7 : 0);
+  return [start >>> 3, (fields.start(until) + 7) >>> 3];
+}
+
+/**
+ * The bytes to change in the expected dump, so that it gives the actual one: null if they don't, or if there are too many. If many
+ * ignored fields differ, those of the same size are left out.
+ */
+export function byteChanges(differences: LayoutDifferences): Change[] | null {
+  const { ours, theirs, kept, total, moved, shifts, shiftsTotal, ignoredSpans } = differences;
+  if (total > kept.length || shiftsTotal > shifts.length || moved.length > 0) return null;
+  const areAllKept = differences.ignoredTotal === ignoredSpans.length;
+  const spans = [...kept, ...(areAllKept ? ignoredSpans : shifts)].sort(
+    (a, b) => a.ours[0] - b.ours[0] || a.theirs[0] - b.theirs[0],
+  );
+  const changes: Change[] = [];
+  const between = new EqualParts(ours, theirs, areAllKept ? changes : null);
+  for (const span of spans) {
+    const isLone = span.ours[0] === span.ours[1] || span.theirs[0] === span.theirs[1];
+    const [from, until] = rangeOf(ours, span.ours, isLone);
+    const [otherFrom, otherUntil] = rangeOf(theirs, span.theirs, isLone);
+    // Bit fields share bytes, so an earlier change may have covered some of these, in either dump.
+    const isShared = from < between.at || otherFrom < between.other;
+    const [start, other] = isShared ? [between.at, between.other] : [from, otherFrom];
+    if (!between.skipTo(start, other)) return null;
+    const [end, otherEnd] = [Math.max(until, start), Math.max(otherUntil, other)];
+    const parts = [ours.dump.subarray(start, end), theirs.dump.subarray(other, otherEnd)] as const;
+    for (const change of changesBetween(...parts, start, other)) changes.push(change);
+    [between.at, between.other] = [end, otherEnd];
+  }
+  return between.skipTo(ours.dump.length, theirs.dump.length) ? changes : null;
+}
+
+/** Goes through two dumps from change to change, and checks that they are equal in between. */
+class EqualParts {
+  at = 0;
+  other = 0;
+  private readonly ours: ReadFields;
+  private readonly theirs: ReadFields;
+  private readonly changes: Change[] | null;
+  private field = 0;
+
+  /** `changes` takes the bytes that differ in between: one dump may have a bit field where the other has unused bits. */
+  constructor(ours: ReadFields, theirs: ReadFields, changes: Change[] | null) {
+    this.changes = changes;
+    this.ours = ours;
+    this.theirs = theirs;
+  }
+
+  skipTo(start: number, otherStart: number): boolean {
+    const { at, other, ours, theirs } = this;
+    [this.at, this.other] = [start, otherStart];
+    const [one, two] = [ours.dump.subarray(at, start), theirs.dump.subarray(other, otherStart)];
+    if (areEqual(one, two)) return true;
+    if (one.length !== two.length || !this.isIgnored(at, start, other)) return false;
+    if (this.changes === null) return true;
+    for (const change of changesBetween(one, two, at, other)) this.changes.push(change);
+    return true;
+  }
+
+  /** Whether only ignored fields differ in a part of the expected dump. */
+  private isIgnored(from: number, until: number, other: number): boolean {
+    const { ours, theirs } = this;
+    while (this.field < ours.size && ours.start(this.field) >>> 3 < from) this.field++;
+    for (; this.field < ours.size; this.field++) {
+      const { ignored, leaf, type } = ours.kind(this.field);
+      const [start, end] = [ours.start(this.field) >>> 3, ours.start(this.field + 1) >>> 3];
+      if (start >= until) break;
+      // Bits were compared before. Their bytes may belong to ignored ones too.
+      const isCompared =
+        ignored === null && leaf !== null && "kind" in type && type.kind !== "bits";
+      for (let i = start; isCompared && i < end; i++) {
+        if (ours.dump[i] !== theirs.dump[other + i - from]) return false;
+      }
+    }
+    return true;
+  }
+}
+
+/** How many bytes differ in fields that may not. */
+export function countedBytes(edits: readonly Edit[]): { expected: number; actual: number } {
+  let [expected, actual] = [0, 0];
+  for (const edit of edits) {
+    for (const change of changesBetween(edit.expected, edit.actual)) {
+      expected += change.expected_size;
+      actual += change.actual_size;
+    }
+  }
+  return { expected, actual };
+}
+
+/** The bytes that differ between two parts, which begin at `from` and `otherFrom`. */
+function changesBetween(one: Uint8Array, other: Uint8Array, from = 0, otherFrom = 0): Change[] {
+  const changes = new ChangeList(from, otherFrom);
+  if (one.length === other.length) changes.compareByOffset(one, other);
+  else changes.replace(one, other);
+  return changes.list;
+}

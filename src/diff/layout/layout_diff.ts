@@ -1,0 +1,317 @@
+import { hex } from "../../base/hex.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { Work } from "../../base/work.ts";
+import { IS_NOTHING } from "../../formats/kaitai/layout/field_kinds.ts";
+import { LayoutTree } from "../../formats/kaitai/layout_tree.ts";
+import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import { areComparable, haveSameBytes } from "../../formats/kaitai/walk/same_fields.ts";
+import { NONE } from "../../formats/tree.ts";
+import { diff } from "../differ.ts";
+import type { Found } from "../difference.ts";
+import type { Place } from "../walk/place.ts";
+import { partOf, type Step } from "./field_paths.ts";
+import {
+  type LayoutDifference,
+  LayoutDifferences,
+  type MovedList,
+  rowsOf,
+} from "./layout_differences.ts";
+
+/** Compares two dumps of one layout. */
+export function* comparingFields(ours: ReadFields, theirs: ReadFields): Work<LayoutDifferences> {
+  return yield* new LayoutDiff(ours, theirs, []).run(false);
+}
+
+/** The ignored elements without which the lists of two dumps agree, if any do. Here the differ gets the rules, and searches by them. */
+export function* findExcused(expected: ReadFields, actual: ReadFields): Work<LayoutDifference[]> {
+  return (yield* new LayoutDiff(expected, actual, []).run(false, true)).excused;
+}
+
+/**
+ * Compares with elements paired by their indexes, as if their lists lacked the `excused` ones. It ends soon after the first difference,
+ * so it only has all if there is none.
+ */
+export function* comparingInOrder(
+  ours: ReadFields,
+  theirs: ReadFields,
+  excused: readonly LayoutDifference[] = [],
+): Work<LayoutDifferences> {
+  return yield* new LayoutDiff(ours, theirs, excused).run(true);
+}
+
+/** Fields that only one dump has. */
+type Lone = LayoutDifference & { readonly list: Place | null };
+
+/** Runs the differ on two dumps, and translates its nodes into their fields. */
+class LayoutDiff {
+  private readonly ours: LayoutTree;
+  private readonly theirs: LayoutTree;
+  private readonly namesElements: boolean;
+  private readonly found: LayoutDifferences;
+  /** Missing or added elements, which the next one may continue. */
+  private lone: Lone | null = null;
+  /** The lists in another order, by their places. */
+  private readonly moved = new Map<Place, MovedList>();
+  /** The last structure that differs or is ignored as a whole. Nothing is told of its parts. */
+  private replaced: Place | null = null;
+
+  constructor(ours: ReadFields, theirs: ReadFields, excused: readonly LayoutDifference[]) {
+    const hidden = rowsOf(excused);
+    this.ours = new LayoutTree(ours, hidden[0]);
+    this.theirs = new LayoutTree(theirs, hidden[1]);
+    this.found = new LayoutDifferences(ours, theirs);
+    this.namesElements = ours.kinds.selection.root.namesElements;
+    for (const one of excused) this.excuse(one);
+  }
+
+  *run(isInOrder: boolean, hasRules = false): Work<LayoutDifferences> {
+    const { ours, theirs, found } = this;
+    // A server has no memory to search long lists for other explanations.
+    const isServed = ours.fields.kinds.layout.most_steps !== undefined;
+    // The kinds of the fields already say what the selection leaves out.
+    const { selection } = ours.fields.kinds;
+    const work = diff(ours, theirs, hasRules ? selection : selection.withRules([], []), {
+      listed: 0,
+      each: (one) => this.take(one),
+      isByIndex:
+        isInOrder || selection.only.some(({ path }) => path?.some((step) => "index" in step)),
+      // Each structure may be in a list.
+      mostDepth: 2 * LIMITS.layout_levels + 3,
+      ...(isServed && { mostPaired: LIMITS.waiting_elements }),
+    });
+    let step = work.next();
+    for (; !step.done && !(isInOrder && found.first !== null); step = work.next()) yield;
+    this.flush();
+    if (step.done) found.distances = { floats: step.value.floats, tolerated: step.value.tolerated };
+    for (const tree of [ours, theirs]) tree.release();
+    return found;
+  }
+
+  private take(found: Found): void {
+    const { what, place, expected, actual, ignoredBy } = found;
+    if (this.replaced !== null && isInside(place, this.replaced)) return;
+    const isLone = expected === NONE || actual === NONE;
+    if (!isLone || this.lone?.list !== place.above || this.lone.what !== what) this.flush();
+    this.noteByIndex(place);
+    const leftOut = this.namesElements ? this.leftOutAround(place) : null;
+    if (leftOut !== null) {
+      this.flush();
+      this.replaced = leftOut;
+      const [one, other] = [this.ours.rows(leftOut.one), this.theirs.rows(leftOut.other)];
+      this.found.ignore(this.wayTo(leftOut), one, other);
+    } else if (isLone) this.takeLone(found);
+    else if (what === "moved" && this.ours.shape(expected) === "list") this.takeOrder(found);
+    else if (what === "moved") {
+      // The cases of a switch have the same names in another order.
+      this.replaced = place;
+      this.replace(place);
+    } else this.takePair(place, ignoredBy);
+  }
+
+  /** The outermost place at or around this one that a rule for certain elements leaves out in both dumps; null if there is none. */
+  private leftOutAround(place: Place): Place | null {
+    const { ours, theirs } = this.found;
+    let found: Place | null = null;
+    for (let at = place; at.above !== null; at = at.above) {
+      if (at.one === NONE || at.other === NONE) continue;
+      const [one, other] = [this.ours.rows(at.one), this.theirs.rows(at.other)];
+      const [kind, otherKind] = [ours.kind(one[0]), theirs.kind(other[0])];
+      if (kind.origin === kind || otherKind.origin === otherKind) continue;
+      // Of a list, the first element may be left out alone.
+      if (at.one < 0 && (at !== place || hasCompared(ours, one) || hasCompared(theirs, other)))
+        continue;
+      found = at;
+    }
+    return found;
+  }
+
+  private takePair(place: Place, ignoredBy: string | null): void {
+    const { ours, theirs } = this.found;
+    const one = this.ours.rows(place.one);
+    const other = this.theirs.rows(place.other);
+    const i = one[0];
+    const j = other[0];
+    const kind = ours.kind(i);
+    const otherKind = theirs.kind(j);
+    const areLists = place.one < 0 || place.other < 0;
+    const isAlike = !areLists && areComparable(ours, i, theirs, j);
+    if (kind.isUnused && otherKind.isUnused && !isAlike) return;
+    const way = this.wayTo(place);
+    if (ignoredBy !== null && kind.same === otherKind.same) {
+      if (!haveSameBytes(ours, i, theirs, j)) this.found.ignore(way, one, other, ignoredBy);
+      return;
+    }
+    // One field may be ignored at only one of its indexes. Then it is compared.
+    const isNothing = kind.ignored === IS_NOTHING || otherKind.ignored === IS_NOTHING;
+    const areCompared =
+      (kind.field === otherKind.field && !isNothing) ||
+      (kind.ignored ?? otherKind.ignored) === null;
+    if (!isAlike || !areCompared || kind.leaf === null) this.replace(place);
+    else if (kind === otherKind || !haveSameBytes(ours, i, theirs, j)) {
+      const { key } = place;
+      this.add({ what: "different", way, ours: one, theirs: other, key, before: -1 }, place);
+    }
+  }
+
+  /** Nodes of different types are different fields: one is missing, and the other was added. */
+  private replace(place: Place): void {
+    const [ours, theirs] = [this.ours.rows(place.one), this.theirs.rows(place.other)];
+    const both = { way: this.wayTo(place), key: place.key, before: -1 };
+    this.add({ ...both, what: "missing", ours, theirs: [theirs[0], theirs[0]] }, place);
+    this.add({ ...both, what: "added", ours: [ours[0], ours[0]], theirs }, place);
+  }
+
+  private takeLone({ place, expected, actual, beside: [before, after] }: Found): void {
+    const isMissing = actual === NONE;
+    const above = place.above as Place;
+    const [tree, node] = isMissing ? [this.ours, expected] : [this.theirs, actual];
+    const [lacking, around] = isMissing ? [this.theirs, above.other] : [this.ours, above.one];
+    const at = after === NONE ? lacking.rows(around)[1] : lacking.rows(after)[0];
+    const side = isMissing ? "ours" : "theirs";
+    const key = node < 0 ? uniqueKey(tree, node) : place.key;
+    // A rule may leave out some elements of a list that one dump lacks.
+    const nodes = node < 0 && this.namesElements ? Array.from(tree.parts(node)) : [node];
+    for (const one of nodes) {
+      const rows = tree.rows(one);
+      const isExcused = one >= 0 && tree.fields.kind(one).isOptional;
+      const { lone } = this;
+      if (!isExcused && lone !== null && lone[side][1] === rows[0]) {
+        this.lone = { ...lone, [side]: [lone[side][0], rows[1]] };
+        continue;
+      }
+      this.flush();
+      const difference: LayoutDifference = {
+        what: isMissing ? "missing" : "added",
+        way: this.wayTo(place),
+        ours: isMissing ? rows : [at, at],
+        theirs: isMissing ? [at, at] : rows,
+        key,
+        before: isMissing ? -1 : this.lastField(before),
+      };
+      if (isExcused) {
+        this.excuse(difference);
+        this.markChanged(above);
+      } else this.lone = { ...difference, list: above };
+    }
+    if (!place.isElement) this.flush();
+  }
+
+  private excuse(lone: LayoutDifference): void {
+    this.found.excused.push(lone);
+    this.found.ignore(lone.way, lone.ours, lone.theirs);
+  }
+
+  private flush(): void {
+    if (this.lone === null) return;
+    const { list, ...difference } = this.lone;
+    this.lone = null;
+    this.add(difference, list);
+  }
+
+  private takeOrder({ place, expected, actual, partners, from, key }: Found): void {
+    const [ours, theirs] = [this.ours.rows(expected), this.theirs.rows(actual)];
+    const order = new Uint32Array(partners?.length ?? 0);
+    partners?.forEach((j, i) => {
+      order[j] = from + i;
+    });
+    this.markChanged(place);
+    const list = {
+      ...{ way: this.wayTo(place), ours, theirs, order, from, before: this.found.total },
+      ...{ key, isSame: true, isKeyed: key !== null && key === this.ours.about(expected).key },
+    };
+    this.moved.set(place, list);
+    this.found.moved.push(list);
+  }
+
+  /** Notes that more than the order differs in the lists around a place. */
+  private markChanged(place: Place | null): void {
+    for (let at = place; at !== null && this.moved.size > 0; at = at.above) {
+      const list = this.moved.get(at);
+      if (list === undefined) continue;
+      list.isSame = false;
+      list.isKeyed = list.key !== null;
+    }
+  }
+
+  private add(difference: LayoutDifference, place: Place | null): void {
+    const { found } = this;
+    const { what, way, ours, theirs } = difference;
+    const isLone = what !== "different";
+    if (isLone && (isNothing(found.ours, ours) || isNothing(found.theirs, theirs))) return;
+    const isCompared =
+      !isLone || hasCompared(found.ours, ours) || hasCompared(found.theirs, theirs);
+    if (isCompared) found.first ??= difference;
+    // What follows an unreadable place isn't missing.
+    if (what === "missing" && found.theirs.isUnread(theirs[0])) return;
+    if (what === "added" && found.ours.isUnread(ours[0])) return;
+    if (isCompared) {
+      found.add(difference);
+      this.markChanged(place);
+    } else found.ignore(way, ours, theirs);
+  }
+
+  private noteByIndex(place: Place): void {
+    for (let at = place; at.above !== null; at = at.above) {
+      if (!at.isTooLong) continue;
+      const { path } = this.found.ours.kind(this.ours.rows(at.above.one)[0]);
+      this.found.byIndex.add(path.replace(/\[\]$/, ""));
+    }
+  }
+
+  /** The structures around a place, the outermost first. */
+  private wayTo(place: Place): Step[] {
+    const way: Step[] = [];
+    for (let at = place.above; at !== null; at = at.above) {
+      if (at.one >= 0) way.push({ ours: at.one, theirs: at.other, key: this.keyOf(at) });
+    }
+    return way.reverse();
+  }
+
+  /** The key that names an element in both dumps. One that the differ has found may itself be what is wrong. */
+  private keyOf({ key, one, other }: Place): string | null {
+    const { ours, theirs } = this.found;
+    if (key === null || key === ours.kind(one).field?.key) return key;
+    const [i, j] = [partOf(ours, one, key), partOf(theirs, other, key)];
+    return i >= 0 && j >= 0 && haveSameBytes(ours, i, theirs, j) ? key : null;
+  }
+
+  /** The row of one of our fields, or of the last element of a list; -1 for no node. Unused bits stand for their bit field. */
+  private lastField(node: number): number {
+    if (node === NONE) return -1;
+    if (node >= 0) return this.found.ours.kind(node).isUnused ? node - 1 : node;
+    const elements = this.ours.parts(node);
+    return elements[elements.length - 1] as number;
+  }
+}
+
+function isInside(place: Place, outer: Place): boolean {
+  let at: Place | null = place;
+  while (at !== null && at.depth > outer.depth) at = at.above;
+  return at === outer;
+}
+
+/** Whether any of these fields must be equal. */
+function hasCompared(fields: ReadFields, [from, until]: FieldRange): boolean {
+  return fields.firstCompared(from, until) < until;
+}
+
+/** Whether there are only unused bits, or a field without bytes: no case of its switch matches. */
+function isNothing(fields: ReadFields, [from, until]: FieldRange): boolean {
+  if (from + 1 !== until) return false;
+  const { ignored, isUnused } = fields.kind(from);
+  return isUnused || ignored === IS_NOTHING;
+}
+
+/** The layout's key for a list that only one dump has; null if it doesn't tell the elements apart. */
+function uniqueKey(tree: LayoutTree, list: number): string | null {
+  const { key } = tree.about(list);
+  if (key === undefined) return null;
+  const elements = tree.parts(list);
+  const seen = new Set<string>();
+  // Only the first elements are named, so a sample is enough.
+  for (let i = 0; i < Math.min(elements.length, LIMITS.waiting_elements); i++) {
+    const part = partOf(tree.fields, elements[i] as number, key);
+    if (part < 0 || seen.add(hex(tree.fields.bytes(part))).size === i) return null;
+  }
+  return key;
+}

@@ -1,0 +1,234 @@
+import { hex } from "../../base/hex.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { Work } from "../../base/work.ts";
+import { Pieces } from "../../base/work.ts";
+import { UNITS_OF_A_FIELD } from "../../formats/dump/field_source.ts";
+import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
+import type { LayoutField } from "../../formats/kaitai/layout/field_type.ts";
+import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { ElementNames, Reordering } from "../align/order_findings.ts";
+import type { FilesCause } from "./causes/files_cause.ts";
+import { type ElementKey, keyOf, type OrderName, OrderTest } from "./causes/named_orders.ts";
+import { partOf, pathOf } from "./field_paths.ts";
+import type { LayoutDifferences, MovedList } from "./layout_differences.ts";
+
+/** The list at the first difference, if its elements are in another order. */
+export interface ReorderedList {
+  readonly of: "elements";
+  /** `docks[0].ships` */
+  readonly path: string;
+  /** The field that identifies its elements; null if their own values do. */
+  readonly key: string | null;
+  readonly count: number;
+  /** Whether only the order of the elements differs. */
+  readonly isSame: boolean;
+  /** Whether `key` sorts the elements of the expected dump. */
+  readonly isSorted: boolean;
+  /** A field with wrong values that sorts the elements of both dumps, so that the order follows from it; null if there is none. */
+  readonly sortedBy: string | null;
+}
+
+/** Fewer elements than this are sorted by nearly any field. That doesn't matter if the layout names the key. */
+const TELLING_ELEMENTS = 4;
+
+/** What the lists in another order explain: all differences as their `cause`, and the first one as the list that has `moved`. */
+export function* findingOrders(
+  differences: LayoutDifferences,
+): Work<{ readonly cause: FilesCause | null; readonly moved: ReorderedList | null }> {
+  const { ours, moved, total } = differences;
+  const [first] = moved;
+  if (first === undefined) return { cause: null, moved: null };
+  const field = fieldOf(ours, first);
+  const isAll = total === 0 && moved.every((list) => fieldOf(ours, list) === field);
+  const sorted = isAll ? yield* sortingKey(ours, field, [0, ours.size], first.key) : null;
+  const cause = sorted && (yield* findingOrder(differences, field, sorted));
+  const elements = ours.kinds.all.filter((kind) => kind.field === field);
+  const isAlone = elements.reduce((sum, kind) => sum + ours.count(kind), 0) === sorted?.longest;
+  return { cause, moved: yield* findingReordered(differences, isAlone ? sorted : null) };
+}
+
+/** null if the first difference is no order. `known` says how its list is sorted, if that was found before. */
+function* findingReordered(
+  differences: LayoutDifferences,
+  known: SortedBy | null,
+): Work<ReorderedList | null> {
+  const { ours, moved } = differences;
+  const [first] = moved.toSorted((a, b) => a.ours[0] - b.ours[0]);
+  if (first === undefined || first.before > 0) return null;
+  const field = fieldOf(ours, first);
+  const count = ours.neighbourCount(first.ours);
+  const { key, orders } = known ?? (yield* sortingKey(ours, field, first.ours, first.key));
+  const isTelling = field.key !== null || count >= TELLING_ELEMENTS;
+  const isSorted = isTelling && /^(numbers|UTF-8)$/.test(orders[0] ?? "");
+  const path = pathOfList(ours, first);
+  const sortedBy = count < TELLING_ELEMENTS ? null : yield* wrongSorter(differences, first);
+  return { of: "elements", path, key, count, isSame: first.isSame, isSorted, sortedBy };
+}
+
+function* wrongSorter(
+  { ours, theirs, kept }: LayoutDifferences,
+  list: MovedList,
+): Work<string | null> {
+  const [from, until] = list.ours;
+  const wrong = new Set<string>();
+  for (const { what, way, ours: one } of kept) {
+    const element = way.at(-1)?.ours ?? -1;
+    const isInList = element >= from && element < until && isElement(ours, element, list);
+    if (what === "different" && isInList) wrong.add(ours.kind(one[0]).field?.id ?? "");
+  }
+  for (const id of wrong) {
+    const order = yield* directionOf(ours, list.ours, id);
+    if (order !== 0 && order === (yield* directionOf(theirs, list.theirs, id))) return id;
+  }
+  return null;
+}
+
+function isElement(fields: ReadFields, at: number, list: MovedList): boolean {
+  return fields.kind(at).field === fieldOf(fields, list);
+}
+
+/** 1 if the elements of a list rise by a field, -1 if they fall, and otherwise 0. */
+function* directionOf(fields: ReadFields, [from, until]: FieldRange, id: string): Work<number> {
+  const pieces = new Pieces();
+  let [direction, last] = [0, null as ElementKey | null];
+  for (let at = from; at < until; at = fields.next(at)) {
+    if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+    const part = partOf(fields, at, id);
+    const value = part < 0 ? null : keyOf(fields.value(part));
+    if (value === null) return 0;
+    const step = last === null || value === last ? 0 : value > last ? 1 : -1;
+    if (step * direction < 0) return 0;
+    direction ||= step;
+    last = value;
+  }
+  return direction;
+}
+
+/** The order of one kind of list as the cause of all differences. */
+function* findingOrder(
+  { theirs }: LayoutDifferences,
+  field: LayoutField,
+  { key, orders, longest }: SortedBy,
+): Work<FilesCause> {
+  const isTelling = field.key !== null || longest >= TELLING_ELEMENTS;
+  const [order = null] = isTelling ? orders : [];
+  const found = order && (yield* ordersBy(theirs, field, [0, theirs.size], key)).orders;
+  const actual = found?.find((one) => !orders.includes(one)) ?? null;
+  return { kind: "element-order", fields: [field.id], key, expected: order, actual };
+}
+
+interface SortedBy {
+  readonly key: string | null;
+  readonly orders: readonly OrderName[];
+  readonly longest: number;
+}
+
+/** The key that sorts the elements of lists; else the first that tells them apart. */
+function* sortingKey(
+  fields: ReadFields,
+  list: LayoutField,
+  span: FieldRange,
+  given: string | null,
+): Work<SortedBy> {
+  const { type } = fields.kind(firstElement(fields, list, span));
+  const keys = given !== null ? [given] : list.key !== null ? [list.key] : keysOf(type);
+  if (keys.length === 0) return yield* ordersBy(fields, list, span, null);
+  let other: SortedBy | null = null;
+  for (const key of keys) {
+    const found = yield* ordersBy(fields, list, span, key);
+    if (found.orders.length > 0) return found;
+    if (found.isUnique) other ??= found;
+  }
+  return other ?? { key: null, orders: [], longest: 0 };
+}
+
+/** How many fields of an element are tried as its key. */
+const MOST_KEYS = 4;
+
+/** Fields that may identify an element. */
+function keysOf(type: FieldKind["type"]): string[] {
+  if (!("fields" in type)) return [];
+  return type.fields
+    .filter(({ type: one, repeat }) => repeat === null && /^(integer|float|text)$/.test(one.kind))
+    .map(({ id }) => id)
+    .slice(0, MOST_KEYS);
+}
+
+function firstElement(fields: ReadFields, list: LayoutField, [from]: FieldRange) {
+  let at = from;
+  while (fields.kind(at).field !== list) at++;
+  return at;
+}
+
+/** How `key` sorts the elements of all lists of a kind, or how they are sorted by their own values. */
+function* ordersBy(
+  fields: ReadFields,
+  list: LayoutField,
+  [from, until]: FieldRange,
+  key: string | null,
+): Work<SortedBy & { readonly isUnique: boolean }> {
+  const pieces = new Pieces();
+  const test = new OrderTest();
+  const seen = new Set<unknown>();
+  let [longest, index, next] = [0, 0, -1];
+  for (let at = from; at < until; at++) {
+    if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+    if (fields.kind(at).field !== list) continue;
+    const part = key === null ? at : partOf(fields, at, key);
+    const value = part < 0 ? null : keyOf(fields.value(part));
+    if (value === null) return { key, orders: [], longest, isUnique: false };
+    index = at === next ? index + 1 : fields.index(at);
+    next = fields.next(at);
+    if (index === 0) {
+      test.add(null);
+      seen.clear();
+    }
+    test.add(value);
+    // No key is repeated as long as an order holds.
+    if (test.isUnsorted && seen.has(value)) return { key, orders: [], longest, isUnique: false };
+    if (seen.size < LIMITS.waiting_elements) seen.add(value);
+    longest = Math.max(longest, index + 1);
+  }
+  return { key, orders: test.orders, longest, isUnique: true };
+}
+
+/** One reordering for each kind of list. */
+export function reorderingsIn({ ours, moved }: LayoutDifferences): Reordering[] {
+  const same = moved.filter(({ isSame }) => isSame);
+  const kinds = Map.groupBy(same, ({ ours: [from] }) => ours.kind(from).path);
+  return [...kinds.values()].map((all) => {
+    const first = all[0] as MovedList;
+    const count = ours.neighbourCount(first.ours);
+    const order = new Uint32Array(count);
+    for (let i = 0; i < count; i++) order[i] = i;
+    order.set(first.order, first.from);
+    return {
+      kind: ours.kind(first.ours[0]).path.replace(/\[\]$/, ""),
+      path: pathOfList(ours, first),
+      order,
+      names:
+        count > LIMITS.waiting_elements ? null : namesOf(ours, [...ours.neighbours(first.ours)]),
+      places: all.length,
+    };
+  });
+}
+
+/** The first field with a different value in each element. */
+function namesOf(fields: ReadFields, elements: readonly number[]): ElementNames | null {
+  for (const key of keysOf(fields.kind(elements[0] as number).type)) {
+    const parts = elements.map((element) => partOf(fields, element, key));
+    if (parts.includes(-1)) continue;
+    const values = parts.map((part) => fields.bytes(part));
+    if (new Set(values.map(hex)).size < values.length) continue;
+    return { leaf: fields.leaf(parts[0] as number), label: key, values };
+  }
+  return null;
+}
+
+function fieldOf(fields: ReadFields, { ours: [from] }: MovedList): LayoutField {
+  return fields.kind(from).field as LayoutField;
+}
+
+function pathOfList(fields: ReadFields, { way, ours: [from] }: MovedList): string {
+  return pathOf(fields, way, from).replace(/\[\d+\]$/, "");
+}

@@ -1,0 +1,103 @@
+import { areEqual } from "../../base/bytes.ts";
+import { finished, type Work } from "../../base/work.ts";
+import { FieldKinds } from "../../formats/kaitai/layout/field_kinds.ts";
+import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
+import { readingDump } from "../../formats/kaitai/read_dump.ts";
+import { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import { haveSameUnread } from "../../formats/kaitai/walk/same_fields.ts";
+import { isCertainElement } from "../../formats/path.ts";
+import type { Span } from "../../formats/tree.ts";
+import type { TwoFiles } from "../files/files_findings.ts";
+import { equalStretches } from "./equal_stretches.ts";
+import { type FirstDifference, firstWrong } from "./first_wrong_field.ts";
+import { comparingFields, comparingInOrder, findExcused } from "./layout_diff.ts";
+import type { LayoutDifferences } from "./layout_differences.ts";
+import { needingAllFields } from "./written_otherwise.ts";
+
+interface ReadBoth {
+  /** null if the dumps agree. */
+  readonly difference: FirstDifference | null;
+  readonly differences: LayoutDifferences;
+  /** Whether the layout names the fields of both dumps. */
+  readonly isFit: boolean;
+}
+
+/**
+ * Reads and compares two dumps. First it skips the elements in equal blocks of `blockBytes`. If the findings may depend on those, it
+ * reads everything.
+ */
+export function* readingBoth(
+  kinds: FieldKinds,
+  files: TwoFiles,
+  blockBytes: number,
+): Work<ReadBoth> {
+  // A server bounds its time by the steps of one reading.
+  const isServed = kinds.layout.most_steps !== undefined;
+  // The element that --only names must be found.
+  const isChosen = kinds.selection.only.some(({ path }) => path?.some(isCertainElement));
+  const none: [Span[], Span[]] = [[], []];
+  for (
+    let equal = isServed || isChosen ? none : equalStretches(files, blockBytes);
+    ;
+    equal = none
+  ) {
+    const ours = (yield* readingDump(kinds, files[0], { stretches: equal[0] })).withoutLeftovers();
+    const same = { stretches: equal[1], runs: ours.skipped.map(({ run }) => run) };
+    const theirs = (yield* readingDump(kinds, files[1], same)).withoutLeftovers();
+    const isWhole = ours.skipped.length === 0;
+    const isFit = fitsAlike(ours, theirs);
+    if (isWhole || (isFit && ours.skipped.length === theirs.skipped.length)) {
+      let inOrder = yield* comparingInOrder(ours, theirs);
+      let difference = firstWrong(inOrder);
+      const paired = difference && (yield* comparingFields(ours, theirs));
+      if (isFit && paired !== null && kinds.selection.root.namesElements) {
+        inOrder = yield* comparingInOrder(ours, theirs, yield* findExcused(ours, theirs));
+        // A mismatch is reported by the likeliest pairing, so its first difference must be too.
+        if (firstWrong(inOrder)) inOrder = yield* comparingInOrder(ours, theirs, paired.excused);
+        difference = firstWrong(inOrder);
+      }
+      const differences = (difference && paired) ?? inOrder;
+      const isEnough =
+        isWhole ||
+        (isInStep(inOrder, difference) &&
+          !differences.hasSkipped &&
+          !(yield* needingAllFields(differences)));
+      if (isEnough) return { difference, differences, isFit };
+    }
+    for (const fields of [ours, theirs]) fields.release();
+  }
+}
+
+/** Whether the elements that were skipped before the first difference have the same places in both dumps, and don't include it. */
+function isInStep(
+  { ours, theirs, first }: LayoutDifferences,
+  named: FirstDifference | null,
+): boolean {
+  return ours.skipped.every(({ row }, i) => {
+    const other = theirs.skipped[i]?.row as number;
+    if (row === named?.ours || other === named?.theirs) return false;
+    const isAfter = first !== null && row > first.ours[0] && other > first.theirs[0];
+    return isAfter || (row === other && ours.index(row) === theirs.index(other));
+  });
+}
+
+/** Whether the layout names the fields of both dumps. Otherwise, bytes may have been inserted or lost. */
+function fitsAlike(ours: ReadFields, theirs: ReadFields): boolean {
+  // Two unreadable parts of the same size hide no inserted or lost bytes.
+  const areCut = ours.fault !== null && theirs.fault !== null;
+  if (areCut) return ours.dump.length === theirs.dump.length && ours.unread === theirs.unread;
+  if (ours.fault !== null || theirs.fault !== null) return false;
+  if (theirs.breaches.length > ours.breaches.length) return false;
+  const [end, other] = [ours, theirs].map(({ dump, unnamed_end }) =>
+    dump.subarray(dump.length - unnamed_end),
+  ) as [Uint8Array, Uint8Array];
+  return areEqual(end, other);
+}
+
+/** Whether two dumps are equal, apart from what the layout lets differ. */
+export function haveSameValues(layout: LayoutFile, one: Uint8Array, other: Uint8Array): boolean {
+  const kinds = new FieldKinds(layout);
+  const read = (dump: Uint8Array) => finished(ReadFields.of(kinds, dump)).withoutLeftovers();
+  const [ours, theirs] = [read(one), read(other)];
+  return finished(comparingInOrder(ours, theirs)).first === null && haveSameUnread(ours, theirs);
+}

@@ -1,0 +1,39 @@
+import { areEqual } from "../../base/bytes.ts";
+import { LayoutDifferences } from "./layout_differences.ts";
+
+/** A field that has another size than the layout says. All fields after it are right, at other offsets. */
+export interface ResizedField {
+  readonly path: string;
+  readonly sizes: readonly [expected: number, actual: number];
+  /** The next field, its offset in the expected dump, and whether others follow it. */
+  readonly next: { readonly path: string; readonly offset: number; readonly isLast: boolean };
+  /** The differences without the fields that only moved. */
+  readonly differences: LayoutDifferences;
+}
+
+/** A shorter equal end, or one of zeros, may be chance. */
+const TELLING_BYTES = 4;
+
+/** Explains a dump that the layout doesn't fit, if it ends with all that follows its first wrong field; otherwise null. */
+export function resizedField({ ours, theirs, first }: LayoutDifferences): ResizedField | null {
+  const shift = theirs.dump.length - ours.dump.length;
+  if (first?.what !== "different" || shift === 0 || ours.fault !== null) return null;
+  const [at] = first.ours;
+  const next = ours.firstCompared(at + 1);
+  const [start, end] = [ours.start(at) / 8, ours.start(at + 1) / 8];
+  const isPlain = Number.isInteger(start) && Number.isInteger(end) && ours.kind(at).field !== null;
+  const isInPlace = theirs.start(first.theirs[0]) / 8 === start && end + shift >= start;
+  if (!isPlain || !isInPlace || next === ours.size) return null;
+  const rest = ours.dump.subarray(end);
+  if (rest.length < TELLING_BYTES || rest.every((byte) => byte === 0)) return null;
+  if (!areEqual(rest, theirs.written.subarray(end + shift))) return null;
+  const differences = new LayoutDifferences(ours, theirs);
+  differences.add(first);
+  const isLast = ours.firstCompared(next + 1) === ours.size;
+  return {
+    path: ours.path(at),
+    sizes: [end - start, end - start + shift],
+    next: { path: ours.path(next), offset: ours.start(next) >>> 3, isLast },
+    differences,
+  };
+}

@@ -1,0 +1,85 @@
+import { followingFields } from "../../formats/kaitai/layout/following_fields.ts";
+import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { Path } from "../../formats/path.ts";
+import type { Difference, Side } from "../difference.ts";
+import { listedValues } from "../stream/block_parts.ts";
+import { keyStep } from "./field_paths.ts";
+import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
+
+/** The differences of two dumps in the order in which a reader needs them. */
+export interface ToldFields {
+  readonly differences: readonly Difference[];
+  readonly total: number;
+  /** Whether the first field that differs only follows from another difference, which comes before it here. */
+  readonly isReordered: boolean;
+}
+
+/** Longer values are cut around their first difference. */
+const TOLD_CHARACTERS = 256;
+
+/** Lists the first `most` differences: sizes, counts, offsets and checksums after all others. */
+export function toldFields(found: LayoutDifferences, most: number): ToldFields {
+  const { ours, kept, total, moved } = found;
+  const isFollowing = followingFields(ours.kinds.layout);
+  const follows = (one: LayoutDifference) =>
+    one.what === "different" && isFollowing(ours.kind(one.ours[0]));
+  const [results, causes] = [kept.filter(follows), kept.filter((one) => !follows(one))];
+  // Without an alignment, nothing else says that a lost or added element has shifted the first wrong field.
+  const isShifted = total > kept.length && kept[0]?.what !== "different";
+  const isReordered =
+    causes.length > 0 && moved.length === 0 && (causes[0] !== kept[0] || isShifted);
+  // The first wrong field stays in the list.
+  const room = isReordered && results.length > 0 ? most - 1 : most;
+  const listed = [...causes.slice(0, room), ...results].slice(0, most);
+  const differences = listed.map((one) => differenceOf(found, one, follows(one)));
+  return { differences, total, isReordered };
+}
+
+function differenceOf(
+  { ours, theirs }: LayoutDifferences,
+  { what, way, key, ...ranges }: LayoutDifference,
+  follows: boolean,
+): Difference {
+  const side = what === "missing" ? "ours" : "theirs";
+  const fields = side === "ours" ? ours : theirs;
+  const [from] = ranges[side];
+  const [expected, actual] = [sideOf(ours, ranges.ours), sideOf(theirs, ranges.theirs)];
+  const texts = listedValues(expected?.text ?? null, actual?.text ?? null, TOLD_CHARACTERS);
+  return {
+    what: what === "different" ? "changed" : what,
+    path: [
+      ...way.slice(1).flatMap((step) => stepsTo(fields, step[side], step.key)),
+      ...stepsTo(fields, from, key),
+    ],
+    expected: expected && { ...expected, text: texts.expected_value ?? "" },
+    actual: actual && { ...actual, text: texts.actual_value ?? "" },
+    offsets: [ours.start(ranges.ours[0]) >>> 3, theirs.start(ranges.theirs[0]) >>> 3],
+    holder: null,
+    form: null,
+    follows,
+    count: fields.neighbourCount(ranges[side]),
+    isUniform: true,
+    others: [],
+    among: null,
+    order: null,
+    piece: null,
+  };
+}
+
+/** The first of some fields; null if there are none. */
+function sideOf(fields: ReadFields, [node, until]: FieldRange): Side | null {
+  if (node === until) return null;
+  const { type, leaf } = fields.kind(node);
+  const shown = fields.shownValues([node, fields.next(node)]);
+  const kind = leaf !== null && "kind" in type ? type.kind : null;
+  // Bytes and texts must not be taken for numbers.
+  const isBytes = (kind === "bytes" || kind === "contents") && shown !== "";
+  const text = kind === "text" ? `"${shown}"` : isBytes ? `0x${shown}` : shown || "empty";
+  return { node, start: fields.start(node) / 8, end: fields.start(fields.next(node)) / 8, text };
+}
+
+function stepsTo(fields: ReadFields, at: number, key: string | null): Path {
+  const { field } = fields.kind(at);
+  const [name, index] = [field?.id ?? fields.name(at), fields.index(at)];
+  return index < 0 ? [{ name }] : [{ name }, keyStep(fields, at, key) ?? { index }];
+}

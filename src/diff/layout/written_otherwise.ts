@@ -1,0 +1,131 @@
+import type { Work } from "../../base/work.ts";
+import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
+import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import {
+  type CountedLengths,
+  findingCharacters,
+  mayBeMiscounted,
+  readingByCharacters,
+} from "./causes/counted_characters.ts";
+import { countedTypes } from "./causes/counted_types.ts";
+import type { FilesCause } from "./causes/files_cause.ts";
+import { otherWidths } from "./causes/guess_numbers.ts";
+import { type OtherWidths, readingByWidths } from "./causes/other_widths.ts";
+import { findingByteOrder, findingWriting } from "./causes/other_writing.ts";
+import { type KeyedDifferences, keyedDifferences } from "./keyed_differences.ts";
+import { comparingFields } from "./layout_diff.ts";
+import type { LayoutDifferences } from "./layout_differences.ts";
+import { findingOrders, type ReorderedList } from "./layout_orders.ts";
+
+export interface WrittenOtherwise {
+  /** A single mistake that explains all compared bytes of the actual file. */
+  readonly cause: FilesCause | null;
+  /** The differing elements of keyed lists; null if there are none, or if a cause other than their order explains them. */
+  readonly keyed: KeyedDifferences | null;
+  /** The list at the first difference if its elements are in another order. */
+  readonly moved: ReorderedList | null;
+  /** Lengths in the actual file that don't count bytes, if other fields also differ; otherwise null. */
+  readonly counted: CountedLengths | null;
+  /** Numbers of another width in the actual file, with the fields that differ apart from that; null if there are none. */
+  readonly widths: DifferentWidths | null;
+}
+
+export interface DifferentWidths extends OtherWidths {
+  readonly differences: LayoutDifferences;
+}
+
+const NOTHING: WrittenOtherwise = {
+  cause: null,
+  keyed: null,
+  moved: null,
+  counted: null,
+  widths: null,
+};
+
+/** The width with which the fewest fields differ. Those that only one file has have other places, so nothing is said then. */
+function* findingWidths({ ours, theirs, fields }: LayoutDifferences): Work<DifferentWidths | null> {
+  let best: DifferentWidths | null = null;
+  for (const found of yield* readingByWidths(ours, theirs)) {
+    if (!isOfAll(found, theirs.dump.length)) continue;
+    const differences = yield* comparingFields(ours, found.corrected);
+    const { total, kept, moved } = differences;
+    const areValues = total === kept.length && kept.every(({ what }) => what === "different");
+    if (
+      areValues &&
+      moved.length === 0 &&
+      differences.fields < (best?.differences.fields ?? fields)
+    ) {
+      best = { ...found, differences };
+    }
+  }
+  return best;
+}
+
+/** Whether all numbers of that path and type have the other width. The cases of a switch may share a path, and only one may have it. */
+function isOfAll({ fields, expected, actual, corrected }: OtherWidths, size: number): boolean {
+  const count = corrected.kinds.all
+    .filter(({ path, leaf }) => leaf?.label === expected && fields.includes(path))
+    .reduce((sum, kind) => sum + corrected.count(kind), 0);
+  const bytesOf = (type: string) => Number(type.charAt(1));
+  return corrected.dump.length + count * (bytesOf(actual) - bytesOf(expected)) === size;
+}
+
+/** Whether a padded struct is in a part with a size of its own. The guess leaves that size as it is, but a program would change it. */
+function isPaddingInPart({ kind, fields }: FilesCause, { kinds }: ReadFields): boolean {
+  const isInPart = (at: FieldKind | null): boolean =>
+    at !== null &&
+    ((at.field?.type.kind === "own" && at.field.type.extent !== null) || isInPart(at.outer));
+  return (
+    kind === "padding" &&
+    kinds.all.some((one) => "fields" in one.type && fields.includes(one.type.name) && isInPart(one))
+  );
+}
+
+/** Whether the differences have the shape of a mistake that only all fields of both dumps can confirm. */
+export function* needingAllFields(differences: LayoutDifferences): Work<boolean> {
+  const { ours, theirs, moved } = differences;
+  const more = theirs.dump.length - ours.dump.length;
+  return (
+    moved.length > 0 ||
+    mayBeMiscounted(differences) ||
+    (more === 0
+      ? (yield* findingByteOrder(ours, theirs.dump)) !== null
+      : otherWidths(countedTypes(ours), more).length > 0)
+  );
+}
+
+/** Finds out how a program wrote a differing file. */
+export function* explainingFiles(
+  differences: LayoutDifferences,
+  isFit: boolean,
+): Work<WrittenOtherwise> {
+  const { ours, theirs, total, moved } = differences;
+  if (isFit && total + moved.length === 0) return NOTHING;
+  const actual = isFit ? theirs.dump : theirs.written;
+  const reversed = yield* findingByteOrder(ours, actual);
+  if (reversed !== null) return { ...NOTHING, cause: { kind: "byte-order", fields: reversed } };
+  const mayBeCounted = !isFit || mayBeMiscounted(differences);
+  const cause =
+    ours.dump.length === theirs.dump.length
+      ? mayBeCounted
+        ? yield* findingCharacters(ours, actual)
+        : null
+      : // Bytes that seem to be behind the end of a text may be anything if the fields are shifted.
+        yield* findingWriting(ours, theirs.written);
+  if (cause !== null && !isPaddingInPart(cause, ours)) return { ...NOTHING, cause };
+  const widths = yield* findingWidths(differences);
+  if (widths !== null) return { ...NOTHING, widths };
+  // A text that ends with a NUL may hide that the length before it is wrong: then the file can be read to its end all the same.
+  const counted =
+    mayBeCounted && ours.fault === null ? yield* readingByCharacters(ours, theirs) : null;
+  if (counted !== null) {
+    const corrected = yield* comparingFields(ours, counted.corrected);
+    return { ...NOTHING, counted, keyed: keyedDifferences(corrected) };
+  }
+  if (!isFit) return NOTHING;
+  return {
+    ...NOTHING,
+    ...(yield* findingOrders(differences)),
+    keyed: keyedDifferences(differences),
+  };
+}

@@ -1,0 +1,73 @@
+import type { Work } from "../../base/work.ts";
+import { DumpFault } from "../../formats/kaitai/expressions/dump_expressions.ts";
+import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
+import { shownFound } from "../../formats/kaitai/naming/shown_field.ts";
+import type { FoundField } from "../../formats/kaitai/walk/found_field.ts";
+import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
+import type { TwoFiles } from "../files/files_findings.ts";
+import type { Divergence } from "../stream/comparator.ts";
+import type { WrongField } from "./wrong_field.ts";
+
+interface WrongInstance {
+  readonly first: Divergence;
+  readonly wrong: WrongField;
+}
+
+/** Names a difference in bytes that only an instance describes; null if none does. */
+export function* wrongInstance(
+  layout: LayoutFile,
+  [expected, actual]: TwoFiles,
+  first: Divergence,
+): Work<WrongInstance | null> {
+  const { offset } = first;
+  const ours = yield* placedField(
+    layout,
+    expected,
+    ({ start, end }) => start <= offset && offset < end,
+  );
+  if (ours === null || ours.field === null) return null;
+  const path = ours.path();
+  const isSame = ({ field, index }: FoundField) => field === ours.field && index === ours.index;
+  const theirs = yield* placedField(
+    layout,
+    actual,
+    (found) => isSame(found) && found.path() === path,
+  );
+  const bytes = (dump: Uint8Array, found: FoundField | null) =>
+    dump.subarray(found?.start ?? 0, found?.end ?? 0);
+  const { doc, culprit } = ours.field;
+  return {
+    first: {
+      ...first,
+      path,
+      field_offset: ours.start,
+      expected: bytes(expected, ours),
+      actual: bytes(actual, theirs),
+    },
+    wrong: {
+      ...{ kind: path.replace(/\[\d+\]/g, "[]"), type: ours.type.label, doc, culprit },
+      expected: shownFound(ours),
+      actual: theirs === null ? null : shownFound(theirs),
+    },
+  };
+}
+
+/** The first field of an instance with a position that `isWanted`; null if there is none. */
+export function* placedField(
+  layout: LayoutFile,
+  dump: Uint8Array,
+  isWanted: (found: FoundField) => boolean,
+): Work<FoundField | null> {
+  if (!layout.hasPlaced) return null;
+  const walk = new DumpWalk(layout, dump).withInstances().withValues();
+  try {
+    for (let reached = walk.step(); reached !== "end"; reached = walk.step()) {
+      if (reached === "pause") yield;
+      else if (walk.isInInstance && isWanted(walk.found)) return walk.found;
+    }
+  } catch (error) {
+    // Then no instance is read any more.
+    if (!(error instanceof DumpFault)) throw error;
+  }
+  return null;
+}
