@@ -1,13 +1,10 @@
 import type { Hono } from "hono";
 import { Pieces } from "../base/work.ts";
-import { judge } from "../diagnose/judge/judge.ts";
-import { submissionOf } from "../diagnose/judge/submission.ts";
+import { verify } from "../front_door/verify.ts";
 import { scenarioOfSuite } from "../labs/define.ts";
 import { seal, simulate } from "../labs/expected.ts";
 import type { Lab } from "../labs/lab.ts";
 import type { Registry } from "../labs/lab_entry.ts";
-import { versionsOf } from "../labs/version.ts";
-import { reportOf } from "../report/build.ts";
 import { renderText } from "../report/text.ts";
 
 /** Enough for each stage of the diagnosis. The free plan has the same limit. */
@@ -51,9 +48,11 @@ async function judgeTwice(lab: Lab, registry: Registry): Promise<void> {
     pause: async () => undefined,
   };
   for (const dump of [expected.dump, wrong]) {
-    const submission = await submissionOf(expected, dump);
-    const findings = await judge(expected, submission, "diagnosis", registry, pace);
-    const report = reportOf(findings, await versionsOf(lab), "https://assay.invalid");
+    const report = await verify(expected, dump, {
+      registry,
+      pace,
+      origin: "https://assay.invalid",
+    });
     JSON.stringify(report);
     renderText(report);
   }

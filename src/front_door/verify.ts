@@ -1,14 +1,19 @@
 import type { Pace } from "../base/pace.ts";
 import { type Findings, judge, judgeFurther, type Stage } from "../diagnose/judge/judge.ts";
-import { type Submission, submissionOf } from "../diagnose/judge/submission.ts";
+import {
+  type DumpStream,
+  readSubmission,
+  type Submission,
+  submissionOf,
+} from "../diagnose/judge/submission.ts";
 import type { Expected } from "../labs/expected.ts";
 import type { Registry } from "../labs/lab_entry.ts";
 import { versionsOf } from "../labs/version.ts";
 import { reportOf } from "../report/build.ts";
 import type { Report } from "../report/schema.ts";
 
-/** A dump, its hash as 64 lower-case hex digits, or a dump that was compared while it arrived. */
-export type DumpOrHash = Uint8Array | string | Submission;
+/** A dump, its hash as 64 lower-case hex digits, or a dump that is still arriving. */
+export type DumpOrHash = Uint8Array | string | DumpStream;
 
 export interface VerifyContext {
   /** The labs from which a dump may come by mistake. */
@@ -34,14 +39,14 @@ export async function verify(
   return (await verifyWithFindings(expected, given, context)).report;
 }
 
-/** Like {@link verify}, for a front end that draws the dumps. */
+/** Like {@link verify}, for a front end that draws or caches the dumps. */
 export async function verifyWithFindings(
   expected: Expected,
   given: DumpOrHash,
   { registry, until = "diagnosis", pace, origin = null, assay, onPlace, earlier }: VerifyContext,
 ): Promise<{ readonly report: Report; readonly findings: Findings }> {
   const versions = await versionsOf(expected.scenario.lab);
-  const submission = await asSubmission(expected, given);
+  const submission = await asSubmission(expected, given, pace);
   const isKnown =
     earlier?.expected === expected &&
     earlier.submission.kind === submission.kind &&
@@ -54,7 +59,11 @@ export async function verifyWithFindings(
   return { report: reportOf(findings, versions, origin, assay), findings };
 }
 
-async function asSubmission(expected: Expected, given: DumpOrHash): Promise<Submission> {
+async function asSubmission(
+  expected: Expected,
+  given: DumpOrHash,
+  pace: Pace | undefined,
+): Promise<Submission> {
   if (typeof given === "string") return { kind: "hash", sha256: given };
-  return "kind" in given ? given : submissionOf(expected, given);
+  return "feed" in given ? readSubmission(expected, given, pace) : submissionOf(expected, given);
 }

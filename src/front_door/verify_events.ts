@@ -1,4 +1,5 @@
-import type { Feed } from "../diagnose/digests/feed.ts";
+import { comparisonBy, type Feed } from "../diagnose/digests/feed.ts";
+import { EventComparator } from "../diagnose/events/event_comparator.ts";
 import type { EventRange } from "../diagnose/events/events_of_run.ts";
 import { type EventsOptions, judgeEvents } from "../diagnose/judge/judge_events.ts";
 import type { Scenario } from "../labs/lab.ts";
@@ -21,4 +22,15 @@ export async function verifyEvents(
 ): Promise<EventsReport> {
   const findings = await judgeEvents(scenario, range, feed, { diagnoses: true, ...options });
   return eventsReport(findings, await versionsOf(scenario.lab), origin, program);
+}
+
+/** Whether an event log is correct. Quicker than {@link verifyEvents} for a wrong one, because it explains nothing. */
+export async function eventsMatch(
+  scenario: Scenario,
+  range: EventRange,
+  feed: Feed,
+  options: Pick<EventsOptions, "mostLines">,
+): Promise<boolean> {
+  const comparator = new EventComparator(scenario, range, options);
+  return (await comparisonBy(comparator, feed)).difference === null;
 }

@@ -1,22 +1,17 @@
 import type { Context } from "hono";
-import { areEqual } from "../../base/bytes.ts";
-import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { unitsOfDump } from "../../base/work.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
-import { type DumpSubmission, SubmissionReader } from "../../diagnose/judge/submission.ts";
 import { annotate } from "../../formats/dump/annotate.ts";
-import { verify } from "../../front_door/verify.ts";
+import { type DumpOrHash, verifyWithFindings } from "../../front_door/verify.ts";
 import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import { digestsOf, type StepRange } from "../../labs/digests/digests.ts";
-import type { Expected } from "../../labs/expected.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { type SuiteScenario, withOlderIds } from "../../labs/parts/suite.ts";
 import { versionsOf } from "../../labs/version.ts";
 import { isReproduced } from "../../report/diagnosis/findings.ts";
 import { renderListingReport } from "../../report/runs/listing_report.ts";
-import { type BodyPlan, planBody, readBody } from "../http/body.ts";
+import { planBody, readBody } from "../http/body.ts";
 import { conditional, DOCUMENT_CACHE } from "../http/conditional.ts";
 import { StreamedDigest } from "../http/digest.ts";
 import { expectedOf } from "../http/expected_store.ts";
@@ -97,18 +92,18 @@ function simulatedRun(
       const hash = isHash ? await readHash(c.req.raw, pace) : null;
       const { expected } = await expectedOf(c, scenario, pace);
       pace.release();
-      const given = hash ?? (await readDump(c.req.raw, plan, expected, pace));
+      const given: DumpOrHash = hash ?? {
+        feed: (push) => readBody(c.req.raw, plan, LIMITS.body_bytes, push),
+        sha256: new StreamedDigest("sha-256"),
+      };
       const context = { registry, until, pace, origin };
-      const report = await verify(expected, given ?? rightDump(expected), context);
-      if (given === null) return { report, command, lasting: expected.dump };
+      const { report, findings } = await verifyWithFindings(expected, given, context);
+      const { submission } = findings;
+      const bytes = submission.kind === "dump" ? submission.bytes : null;
       // A CI job posts the same wrong dump until its bug is fixed. Without mutations tried, the index may only have failed to load.
       const { diagnosis } = report;
       const isFinal = diagnosis !== null && isReproduced(diagnosis) && diagnosis.tried.changes > 0;
-      return {
-        report,
-        command,
-        lasting: isFinal && typeof given !== "string" ? given.bytes : null,
-      };
+      return { report, command, lasting: isFinal || bytes === expected.dump ? bytes : null };
     },
     async judgeListing(range, diagnoses) {
       const part = rangeOf(scenario, range);
@@ -134,49 +129,4 @@ function limitedRange(scenario: Scenario, query: RangeQuery): StepRange {
     );
   }
   return range;
-}
-
-/** Reads a dump and compares it while it arrives. Returns null if it came in one piece and is right: then it needs no hash. */
-async function readDump(
-  request: Request,
-  plan: BodyPlan,
-  expected: Expected,
-  pace: RequestPace,
-): Promise<DumpSubmission | null> {
-  let isRight = false;
-  let size = 0;
-  const begin = () => ({
-    reader: new SubmissionReader(expected),
-    digest: new StreamedDigest("sha-256"),
-  });
-  let parts: ReturnType<typeof begin> | null = null;
-  const take = async (piece: Uint8Array): Promise<void> => {
-    parts ??= begin();
-    parts.reader.push(piece);
-    await parts.digest.write(piece);
-    // Until then the reader keeps the bytes, and many requests that wait with them would fill the memory.
-    size += piece.length;
-    if (size <= LIMITS.kept_submission_bytes) return;
-    if (pace.pieces.isFull(unitsOfDump(piece.length))) await pace.giveWay();
-  };
-  await readBody(request, plan, LIMITS.body_bytes, async (piece) => {
-    if (isRight) {
-      isRight = false;
-      await take(expected.dump);
-    } else if (parts === null && areEqual(piece, expected.dump)) {
-      isRight = true;
-      return;
-    }
-    await take(piece);
-  });
-  if (isRight) return null;
-  const { reader, digest } = parts ?? begin();
-  return reader.finish(hex(await digest.finish()));
-}
-
-/** The expected dump as a submission. */
-function rightDump(expected: Expected): DumpSubmission {
-  const reader = new SubmissionReader(expected);
-  reader.push(expected.dump);
-  return reader.finish(expected.sha256);
 }

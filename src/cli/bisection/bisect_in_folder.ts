@@ -1,6 +1,7 @@
 import { shellWord } from "../../base/text/shell_word.ts";
 import { areComparable, compareDigests } from "../../diagnose/recorded/digest_list.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import { stateDifference } from "../../front_door/compare_states.ts";
 import type { DigestList, RightDump } from "../../labs/any_lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import { isListingFailure } from "../../report/exam/summary.ts";
@@ -25,7 +26,7 @@ import {
   type ToldCase,
   wrongState,
 } from "./bisection.ts";
-import { linesBefore, stateDifference } from "./state_difference.ts";
+import { linesBefore } from "./lines_before.ts";
 
 /** Bisects a case of a lab in a folder: against the reference, or without one by the recorded digests. */
 export function bisectInFolder(

@@ -1,9 +1,10 @@
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { needsRecording } from "../../diagnose/recorded/recorded_lab.ts";
+import { changedBetween } from "../../front_door/compare_runs.ts";
 import { recordedVersions } from "../../front_door/judge_recorded.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { Interruption } from "../interruption.ts";
-import { changedBetween, randomIn } from "../lab_folder/changing_dumps.ts";
+import { randomIn } from "../lab_folder/changing_dumps.ts";
 import {
   type FolderCase,
   type FolderLine,

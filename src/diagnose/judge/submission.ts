@@ -1,8 +1,13 @@
+import { areEqual } from "../../base/bytes.ts";
+import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { enlarged, releaseLarge } from "../../base/memory.ts";
+import type { Pace } from "../../base/pace.ts";
 import { sha256Hex } from "../../base/sha256.ts";
+import { unitsOfDump } from "../../base/work.ts";
 import { Comparator, type Comparison } from "../../diff/stream/comparator.ts";
 import type { Expected } from "../../labs/expected.ts";
+import type { Feed } from "../digests/feed.ts";
 
 /** A submitted dump, which was compared while it arrived, or only a hash. */
 export type Submission = DumpSubmission | HashSubmission;
@@ -22,11 +27,11 @@ export interface HashSubmission {
 }
 
 /** Compares a dump while it arrives in pieces. Keeps up to LIMITS.kept_submission_bytes for stages that need the whole dump. */
-export class SubmissionReader {
+class SubmissionReader {
   private readonly comparator: Comparator;
   /** Null once the dump is too large. */
   private kept: Uint8Array | null;
-  private size = 0;
+  size = 0;
 
   constructor({ scenario, dump }: Expected) {
     this.comparator = new Comparator(scenario.lab.field_map, dump);
@@ -67,4 +72,39 @@ export async function submissionOf(expected: Expected, dump: Uint8Array): Promis
   const reader = new SubmissionReader(expected);
   reader.push(dump);
   return reader.finish(await sha256Hex(dump));
+}
+
+/** A dump that is still arriving. The front end supplies the hasher, because WebCrypto can't hash a stream. */
+export interface DumpStream {
+  readonly feed: Feed;
+  readonly sha256: { write(chunk: Uint8Array): Promise<void>; finish(): Promise<Uint8Array> };
+}
+
+/**
+ * Compares a dump while it arrives. The usual case, a correct dump in one chunk, isn't hashed, and its `bytes` are `expected.dump`
+ * itself.
+ */
+export async function readSubmission(
+  expected: Expected,
+  { feed, sha256 }: DumpStream,
+  pace: Pace | undefined,
+): Promise<DumpSubmission> {
+  // Created at the first chunk, so that a client that sends nothing holds no buffer.
+  let reader: SubmissionReader | undefined;
+  let isCorrect = false;
+  await feed(async (chunk) => {
+    reader ??= new SubmissionReader(expected);
+    // More bytes follow a correct dump, so it needs a hash after all.
+    if (isCorrect) await sha256.write(expected.dump);
+    isCorrect = reader.size === 0 && areEqual(chunk, expected.dump);
+    reader.push(chunk);
+    if (isCorrect) return;
+    await sha256.write(chunk);
+    // Don't pause while the reader buffers the dump: many waiting requests would fill the memory.
+    if (reader.size <= LIMITS.kept_submission_bytes) return;
+    if (pace?.pieces.isFull(unitsOfDump(chunk.length))) await pace.giveWay?.();
+  });
+  reader ??= new SubmissionReader(expected);
+  if (isCorrect) return { ...reader.finish(expected.sha256), bytes: expected.dump };
+  return reader.finish(hex(await sha256.finish()));
 }

@@ -189,31 +189,6 @@ export function isRising(partners: Int32Array): boolean {
   return true;
 }
 
-/**
- * The pairs that aren't the same, and the items without a partner: -1 stands for the missing one. `next` is the first item of
- * theirs that comes afterwards. `count` is the number of theirs.
- */
-export function* differingPairs(
-  { partners, isMoved }: Omit<Pairing, "isGivenUp">,
-  count: number,
-  isSame: (ours: number, theirs: number) => boolean,
-): Generator<readonly [ours: number, theirs: number, next: number]> {
-  const taken = isMoved ? new Uint8Array(count) : null;
-  let next = 0;
-  for (const [i, partner] of partners.entries()) {
-    if (partner < 0) yield [i, -1, isMoved ? count : next];
-    else {
-      if (taken === null) for (; next < partner; next++) yield [-1, next, next];
-      else taken[partner] = 1;
-      next = partner + 1;
-      if (!isSame(i, partner)) yield [i, partner, next];
-    }
-  }
-  for (let j = taken === null ? next : 0; j < count; j++) {
-    if (taken?.[j] !== 1) yield [-1, j, j];
-  }
-}
-
 /** Pairs what lies between gaps, and within a gap as many items as both have. It keeps no gap: there may be millions. */
 class AroundGaps {
   /** How many items the gaps have, on the side that has more. */

@@ -1,6 +1,5 @@
 import { countDifferences } from "../../base/bytes.ts";
-import { type Findings, judge, type Stage } from "../../diagnose/judge/judge.ts";
-import { submissionOf } from "../../diagnose/judge/submission.ts";
+import type { Findings, Stage } from "../../diagnose/judge/judge.ts";
 import { expected as expectedDump } from "../../front_door/expected.ts";
 import { type Expected, runOf } from "../../labs/expected.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
@@ -177,8 +176,9 @@ export const HANDLERS = {
   async dumps({ subject, bug }: Suspected) {
     const expected = await expectedOf(subject);
     const other = runOf(await scenarioOfRun({ subject, bug }, "scenario")).dump();
-    const submission = await submissionOf(expected, other);
-    const { alignment } = await judge(expected, submission, "alignment", REGISTRY);
+    const { verifyWithFindings } = await import("../../front_door/verify.ts");
+    const context = { registry: REGISTRY, until: "alignment" } as const;
+    const { alignment } = (await verifyWithFindings(expected, other, context)).findings;
     const { sidesOf } = await import("./sides.ts");
     return { sides: sidesOf(expected.scenario.lab.field_map, expected.dump, other, alignment) };
   },

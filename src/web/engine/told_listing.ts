@@ -1,22 +1,17 @@
-import { comparisonBy } from "../../diagnose/digests/feed.ts";
 import { wholeRun } from "../../diagnose/digests/listing_comparator.ts";
-import { EventComparator } from "../../diagnose/events/event_comparator.ts";
-import { judgeEvents } from "../../diagnose/judge/judge_events.ts";
-import { judgeListing } from "../../diagnose/judge/judge_listing.ts";
-import { versionsOf } from "../../labs/version.ts";
+import { verifyDigests } from "../../front_door/verify_digests.ts";
+import { eventsMatch, verifyEvents } from "../../front_door/verify_events.ts";
 import { NO_ANSWER } from "../../report/answer.ts";
 import { eventFault } from "../../report/exam/fault_words.ts";
 import { answerOfListing } from "../../report/next_step.ts";
 import { runInWords } from "../../report/runs/asked_run.ts";
 import {
   eventsBlocks,
-  eventsReport,
   eventsVerdict,
   renderEventsReport,
 } from "../../report/runs/events_report.ts";
 import {
   listingBlocks,
-  listingReport,
   listingVerdict,
   renderListingReport,
 } from "../../report/runs/listing_report.ts";
@@ -40,13 +35,7 @@ export async function toldEventListing({
 }: Listed): Promise<ToldListing> {
   const scenario = await scenarioOfSubject(subject);
   const options = { mostLines: UNBOUNDED, diagnoses };
-  const findings = await judgeEvents(
-    scenario,
-    wholeRun(scenario),
-    (push) => push(listing),
-    options,
-  );
-  const report = eventsReport(findings, await versionsOf(scenario.lab), null);
+  const report = await verifyEvents(scenario, wholeRun(scenario), (push) => push(listing), options);
   const { verdict, first_difference: first } = report;
   const tick = first?.tick ?? null;
   // A listing that only ends early or goes on has no wrong event.
@@ -70,13 +59,12 @@ export async function toldEventListing({
 export async function toldDigests({ subject, listing, diagnoses }: Listed): Promise<ToldListing> {
   const scenario = await scenarioOfSubject(subject);
   const options = { limits: { lines: UNBOUNDED, hashed_bytes: UNBOUNDED }, diagnoses };
-  const findings = await judgeListing(
+  const report = await verifyDigests(
     scenario,
     wholeRun(scenario),
     (push) => push(listing),
     options,
   );
-  const report = listingReport(findings, await versionsOf(scenario.lab), null);
   const { verdict, first_divergence: first } = report;
   // If only the numbers of the lines differ, no step is wrong.
   const tick = first === null || first.shift?.cause === "numbering" ? null : first.step;
@@ -97,6 +85,5 @@ export async function areEventsRight({
   listing,
 }: About & { readonly listing: Uint8Array }) {
   const run = await scenarioOfSubject(subject);
-  const comparator = new EventComparator(run, wholeRun(run), { mostLines: UNBOUNDED });
-  return (await comparisonBy(comparator, (push) => push(listing))).difference === null;
+  return eventsMatch(run, wholeRun(run), (push) => push(listing), { mostLines: UNBOUNDED });
 }

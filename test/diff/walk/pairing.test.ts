@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { finished } from "../../../src/base/work.ts";
 import { searchEdits } from "../../../src/diff/walk/edit_search.ts";
-import { differingPairs, pairItems } from "../../../src/diff/walk/pairing.ts";
+import { pairItems } from "../../../src/diff/walk/pairing.ts";
 
 const ITEMS = fc.array(fc.nat(3), { maxLength: 10 });
 
@@ -31,18 +31,19 @@ test("the fewest edits turn one sequence into the other", () => {
   );
 });
 
-test("every item is told once: in a pair, as missing, or as added", () => {
+test("no item has two partners, and only moved items change their order", () => {
   fc.assert(
     fc.property(ITEMS, ITEMS, fc.boolean(), (a, b, mayDiffer) => {
       const pairing = finished(pairItems(Int32Array.from(a), Int32Array.from(b), 4, mayDiffer));
-      const told = [...differingPairs(pairing, b.length, () => false)];
-      const indexes = (side: 0 | 1) => told.map((pair) => pair[side]).filter((i) => i >= 0);
-      expect(indexes(0)).toEqual(a.map((_, i) => i));
-      expect(indexes(1).toSorted((i, j) => i - j)).toEqual(b.map((_, j) => j));
-      if (!pairing.isMoved) expect(indexes(1)).toEqual(b.map((_, j) => j));
+      const partners = [...pairing.partners];
+      const paired = partners.filter((j) => j >= 0);
+      expect(partners).toHaveLength(a.length);
+      // Sorted, without repeats, and within b.
+      const sorted = [...b.keys()].filter((j) => paired.includes(j));
+      expect(pairing.isMoved ? paired.toSorted((i, j) => i - j) : paired).toEqual(sorted);
       // With nothing but moved items, each has its equal.
       const isSame = a.toSorted().join() === b.toSorted().join();
-      if (pairing.isMoved && isSame) expect(told.every(([i, j]) => a[i] === b[j])).toBe(true);
+      if (pairing.isMoved && isSame) expect(partners.map((j) => b[j])).toEqual(a);
     }),
   );
 });

@@ -1,11 +1,12 @@
-import { areEqual } from "../../base/bytes.ts";
-import { countLines } from "../../base/text/given_text.ts";
-import type { FormatDiff } from "../../diff/files/format_diff.ts";
-import { LINE_ENDS } from "../../formats/lines/text_value.ts";
-import { pathText } from "../../formats/path.ts";
-import { absentMembers } from "../../front_door/chosen_names.ts";
-import { judgeLabDumps } from "../../front_door/judge_recorded.ts";
-import type { FolderLine } from "../lab_folder/folder_line.ts";
+import { areEqual } from "../base/bytes.ts";
+import { countLines } from "../base/text/given_text.ts";
+import type { RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
+import type { Ignoring } from "../diff/files/files_findings.ts";
+import type { FormatDiff } from "../diff/files/format_diff.ts";
+import { LINE_ENDS } from "../formats/lines/text_value.ts";
+import { pathText } from "../formats/path.ts";
+import { absentMembers } from "./chosen_names.ts";
+import { judgeLabDumps } from "./judge_recorded.ts";
 
 /** How two states differ. */
 export interface StateDifference {
@@ -19,7 +20,7 @@ export interface StateDifference {
 
 /** Compares two states; null if they are equal, apart from what may differ. */
 export async function stateDifference(
-  { lab, ignoring }: FolderLine,
+  { lab, ignoring }: { readonly lab: RecordedLab; readonly ignoring: Ignoring },
   expected: Uint8Array,
   actual: Uint8Array,
 ): Promise<StateDifference | null> {
@@ -46,35 +47,4 @@ function ofTexts({ diff, places, contents }: FormatDiff): StateDifference {
   const start = places.moved === null ? places.first?.offsets[1] : undefined;
   const line = start === undefined ? null : countLines(contents[1].bytes, 0, start) + 1;
   return { kind: isForm ? "form" : "values", only: [], line };
-}
-
-const SHOWN_LINES = 3;
-
-/** The lines before a line of a text, and the heading above them, each with its number. */
-export function linesBefore(text: Uint8Array, line: number): string[] {
-  const lines = new TextDecoder().decode(text).split(/\r?\n/);
-  const at = line - 1;
-  const from = Math.max(0, at - SHOWN_LINES);
-  const heading = headingAbove(lines, at);
-  const shown = lines.map(
-    (content, i) => `${String(i + 1).padStart(`${line}`.length)}  ${content}`,
-  );
-  return [
-    ...(heading !== null && heading < from ? [shown[heading] ?? ""] : []),
-    ...shown.slice(from, at),
-  ];
-}
-
-/** What headings look like: `[units]`, `# units`, `== units ==`, `units:`. */
-const HEADING = /^\s*([[#=*<]|.*:\s*$)/;
-
-/** The last line before `at` that looks like a heading, else the last that is less indented; null if there is neither. */
-function headingAbove(lines: readonly string[], at: number): number | null {
-  const depthOf = (text: string): number => text.search(/\S/);
-  const depth = depthOf(lines[at] ?? "");
-  const above = lines.slice(0, at);
-  const heading = above.findLastIndex((text) => HEADING.test(text) && depthOf(text) <= depth);
-  const outer = above.findLastIndex((text) => depthOf(text) >= 0 && depthOf(text) < depth);
-  const found = heading < 0 ? outer : heading;
-  return found < 0 ? null : found;
 }

@@ -1,0 +1,55 @@
+import { areEqual } from "../base/bytes.ts";
+import type { Ignoring } from "../diff/files/files_findings.ts";
+import { haveSameValues } from "../diff/layout/read_both.ts";
+import { LEFTOVER_MARK } from "../formats/kaitai/layout/field_type.ts";
+import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
+import { placeInWords } from "../report/files/difference_words.ts";
+import { orderDocument } from "../report/files/order_words.ts";
+import { judgeLabDumps } from "./judge_recorded.ts";
+
+/** How many names a sentence lists. */
+const LISTED_NAMES = 8;
+
+/** Whether two dumps are equal, apart from fields that may differ. */
+function agree(layout: LayoutFile | null, expected: Uint8Array, actual: Uint8Array): boolean {
+  if (areEqual(expected, actual)) return true;
+  return layout !== null && haveSameValues(layout, expected, actual);
+}
+
+/** What changes from run to run, as text. */
+export interface ChangeOfRuns {
+  readonly what: string;
+  /** The advice depends on it: a layout can't ignore values of JSON. */
+  readonly kind: "fields" | "json" | "order" | "leftover";
+}
+
+/** What changed between two runs of one command; null if nothing did but ignored fields. */
+export async function changedBetween(
+  layout: LayoutFile | null,
+  dump: Uint8Array,
+  again: Uint8Array,
+  ignoring: Ignoring = { fields: [], spans: [] },
+): Promise<ChangeOfRuns | null> {
+  if (agree(layout, dump, again)) return null;
+  const findings = await judgeLabDumps([dump, again], layout, ignoring);
+  if (findings.comparison.verdict === "match") return null;
+  if (layout === null && !findings.binary && dump.length !== again.length) {
+    const what = `the size of the dump, ${dump.length} and ${again.length} bytes,`;
+    return { what, kind: "fields" };
+  }
+  const order = orderDocument(findings);
+  if (order !== null) return { what: `the order of ${order.of}`, kind: "order" };
+  const { text, binary } = findings;
+  const read = binary ?? (text?.format === "json" ? text : null);
+  const values = read?.diff.differences.map(({ path }) => placeInWords(path)) ?? [];
+  const fieldsOrKinds = findings.comparison.groups.flatMap(({ kind, count, fields }) =>
+    layout === null || count === 1 ? fields.map(({ path }) => path) : [kind],
+  );
+  const names = values.length > 0 ? values : fieldsOrKinds;
+  const hidden = names.length - LISTED_NAMES;
+  const more = hidden > 0 ? ` and ${hidden} more` : "";
+  const what = `${names.slice(0, LISTED_NAMES).join(", ")}${more}`;
+  const isLeftover = findings.wrong?.culprit?.includes(LEFTOVER_MARK) === true;
+  if (isLeftover && names.length === 1) return { what, kind: "leftover" };
+  return { what, kind: values.length > 0 && !binary ? "json" : "fields" };
+}

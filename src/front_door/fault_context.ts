@@ -1,0 +1,84 @@
+import { finished } from "../base/work.ts";
+import { type Interval, intervalBefore } from "../diagnose/events/node_actions.ts";
+import { stateCauses } from "../diagnose/events/state_cause.ts";
+import { timerBehind } from "../diagnose/events/state_timer.ts";
+import { actionsBefore } from "../diagnose/events/timer_cause.ts";
+import { wrongEvent } from "../diagnose/events/wrong_event.ts";
+import { stateBefore } from "../diagnose/judge/judge_events.ts";
+import { contentRuleOf } from "../diagnose/rules/event_rule.ts";
+import type { Scenario } from "../labs/lab.ts";
+import { tracedColumns } from "../labs/trace/lines.ts";
+import type { BehindState } from "../report/exam/fault_words.ts";
+import type { EventDifferenceDocument } from "../report/runs/events_report.ts";
+import type { Report } from "../report/schema.ts";
+
+/** What led to a program's first wrong event or field, read from the report and the expected run. */
+
+export type FieldTest = (field: string) => boolean;
+
+/** The fields of the sender's dump that a wrong message may follow from: its role, or the others if it copies a part of the state. */
+export function fieldBehind({ lab }: Scenario, first: EventDifferenceDocument): FieldTest | null {
+  const [wrong, [member]] = [wrongEvent(first), first.members];
+  if (wrong["kind"] !== "sent" || first.timer !== null) return null;
+  const [node, name] = [`nodes[${wrong["from"]}].`, member?.member.split(".")[1]];
+  const isRole: FieldTest = (field) => field === node + lab.scope.state;
+  if (name === undefined || typeof member?.expected === "boolean") return isRole;
+  // A message calls `current_term` just `term`.
+  const isCopy = lab.scope.columns.some((one) => `_${one.name}`.endsWith(`_${name}`));
+  if (!isCopy && !contentRuleOf(lab, first)?.isDumped) return null;
+  return (field) => field.startsWith(node) && !isRole(field);
+}
+
+/** Makes a wrong field that passes `isBehind` the report's first difference. Null if the first wrong node has no such field. */
+export function reportOnField(report: Report, isBehind: FieldTest): Report | null {
+  const { first_divergence: first, differences } = report;
+  if (first === null) return null;
+  if (isBehind(first.field) || first.shift !== undefined) return report;
+  const found = differences?.groups
+    .flatMap(({ node, fields }) => (node === first.node ? fields : []))
+    // The list also has fields that were only shifted.
+    .filter(({ actual_value: value, expected_value }) => value !== null && value !== expected_value)
+    .find((one) => isBehind(one.field));
+  if (found === undefined) return null;
+  const shown = { ...first, ...found, expected_bytes: "", actual_bytes: "" };
+  return { ...report, first_divergence: shown, alignment: null };
+}
+
+/** What the node did before an event that shows a hidden value; null for other events. */
+export function intervalBehind(
+  scenario: Scenario,
+  first: EventDifferenceDocument,
+): Interval | null {
+  const wrong = wrongEvent(first);
+  const column = contentRuleOf(scenario.lab, first)?.column;
+  if (column !== undefined) return finished(intervalBefore(scenario, wrong, column));
+  const isOfRole = scenario.lab.timers?.some(({ name, role }) => role && name === wrong["timer"]);
+  if (!isOfRole) return null;
+  const actions = finished(actionsBefore(scenario, wrong));
+  return actions.length === 0 ? null : { since: null, actions };
+}
+
+/** What the node with the first wrong field did in the first wrong step, and the timer that may be behind it. */
+export function behindState(
+  scenario: Scenario,
+  { first_divergence: first, after }: Report,
+  mayBeTimer: boolean,
+): BehindState {
+  const [, node, column = ""] = /^nodes\[(\d+)\]\.([a-z_]+)/.exec(first?.field ?? "") ?? [];
+  if (after === null) return { causes: [], timer: null, untold: null, before: null };
+  // If the field names no node, node 0 will do: a leader's operation changes every replica.
+  const of = { step: after, node: Number(node ?? 0), column };
+  const { before: known, causes } = finished(stateCauses(scenario, of));
+  const isUnchanged = String(first?.actual_value) === known;
+  const timer = mayBeTimer ? finished(timerBehind(scenario, { ...of, isUnchanged }, causes)) : null;
+  const untold = scenario.lab.event_rules.untold?.(scenario.values, after) ?? null;
+  const columns = tracedColumns(scenario.lab.scope, "all");
+  const own = scenario.parameters[scenario.lab.scope.row_name];
+  const row_number = typeof own === "number" ? own : of.node;
+  const [state = {}, next = {}] = [after, after + 1].map((step) => {
+    const row = finished(stateBefore(scenario, step))[row_number] ?? [];
+    return Object.fromEntries(columns.map(({ name }, i) => [name, row[i] as string]));
+  });
+  const role = next[scenario.lab.scope.state ?? ""];
+  return { causes, timer, untold, before: { step: after, node: row_number, state }, role };
+}
