@@ -49,7 +49,7 @@ export async function changedBetween(
   const hidden = names.length - LISTED_NAMES;
   const more = hidden > 0 ? ` and ${hidden} more` : "";
   const what = `${names.slice(0, LISTED_NAMES).join(", ")}${more}`;
-  const isLeftover = findings.wrong?.culprit?.includes(LEFTOVER_MARK) === true;
+  const isLeftover = findings.layout?.wrong?.culprit?.includes(LEFTOVER_MARK) === true;
   if (isLeftover && names.length === 1) return { what, kind: "leftover" };
   return { what, kind: values.length > 0 && !binary ? "json" : "fields" };
 }

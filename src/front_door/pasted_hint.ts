@@ -1,5 +1,5 @@
 import { LIMITS } from "../base/limits.ts";
-import { DIGEST_BYTES } from "../diff/layout/causes/digests.ts";
+import { DIGEST_BYTES } from "../diff/raw/digests.ts";
 import { ENCODINGS } from "../formats/pasted/encodings.ts";
 import type { Form } from "../formats/pasted/form.ts";
 import { formOf, readPasted, textIn } from "../formats/pasted/read_pasted.ts";

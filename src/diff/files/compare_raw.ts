@@ -11,17 +11,17 @@ import {
 } from "../align/align.ts";
 import { type Change, endOf, equalEnds } from "../align/edit_script.ts";
 import type { Alignable } from "../align/reading.ts";
-import { findDigestLines, findDigests } from "../layout/causes/digests.ts";
-import type { Digests, RawObservation } from "../layout/causes/observation.ts";
-import { observeRaw } from "../layout/causes/observe_raw.ts";
+import { findDigestLines, findDigests } from "../raw/digests.ts";
+import { movedBytes } from "../raw/moved_bytes.ts";
+import type { Digests, RawObservation } from "../raw/observation.ts";
+import { observeRaw } from "../raw/observe_raw.ts";
+import { recurringBytes } from "../raw/recurring_bytes.ts";
 import { Comparator, type Comparison } from "../stream/comparator.ts";
 import { lineAt, RawFields } from "../stream/raw_fields.ts";
 import { compareFormats } from "./compare_formats.ts";
 import type { Compared, Ignoring, TwoFiles } from "./files_findings.ts";
 import { type FormatDiff, isAboutLines } from "./format_diff.ts";
-import { movedBytes } from "./moved_bytes.ts";
 import { recogniseFiles } from "./recognise_files.ts";
-import { recurringBytes } from "./recurring_bytes.ts";
 
 /** The number of bytes around the difference that a report shows. */
 const SHOWN_BYTES = 64;
@@ -100,11 +100,6 @@ export async function compareRaw(
         : comparison,
     alignment: skipped === null ? await paced(aligning, pace) : { skipped },
     changes: changes ?? null,
-    wrong: null,
-    cause: null,
-    keyed: null,
-    counted: null,
-    widths: null,
     moved: mayBeMoved ? movedBytes(expected, actual, { prefix, suffix }) : null,
     // A part of a file says nothing about all of its differences.
     recurring:
@@ -114,7 +109,7 @@ export async function compareRaw(
     text,
     binary,
     doubts,
-    readings: null,
+    layout: null,
   };
 }
 

@@ -74,7 +74,10 @@ async function judgeOnce(
     ...found,
     ignored: [...spans.differing, ...found.ignored],
     ignored_total: spans.differing.length + found.ignored_total,
-    has_ignored: spans.differing.length > 0 || found.has_ignored === true,
+    layout: {
+      ...found.layout,
+      has_ignored: spans.differing.length > 0 || found.layout.has_ignored,
+    },
   };
 }
 

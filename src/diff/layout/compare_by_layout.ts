@@ -8,7 +8,7 @@ import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { haveSameUnread } from "../../formats/kaitai/walk/same_fields.ts";
 import type { Alignment, NoAlignment } from "../align/align.ts";
 import type { AlignmentLimits } from "../align/edit_script.ts";
-import type { FilesFindings, Ignoring, LayoutReading, TwoFiles } from "../files/files_findings.ts";
+import type { FilesFindings, Ignoring, TwoFiles } from "../files/files_findings.ts";
 import { CutShort, selectionOf } from "../files/format_diff.ts";
 import type { Comparison } from "../stream/comparator.ts";
 import type { FilesCause } from "./causes/files_cause.ts";
@@ -20,6 +20,7 @@ import { aligningByLayout, aligningMisread } from "./layout_alignment.ts";
 import { byteChanges, rangeOf } from "./layout_changes.ts";
 import { comparingFields } from "./layout_diff.ts";
 import type { IgnoredField, LayoutDifferences } from "./layout_differences.ts";
+import type { LayoutFindings, LayoutReading } from "./layout_findings.ts";
 import { readingBoth } from "./read_both.ts";
 import { resizedField } from "./resized_field.ts";
 import { toldFields } from "./told_fields.ts";
@@ -28,7 +29,7 @@ import { wrongField } from "./wrong_field.ts";
 import { wrongInstance } from "./wrong_instance.ts";
 
 /** What the comparison finds, beside the files themselves. */
-type Found = Omit<FilesFindings, "expected" | "actual">;
+type Found = Omit<FilesFindings, "expected" | "actual"> & { readonly layout: LayoutFindings };
 
 /**
  * Compares two dumps field by field, as their layout reads them. `given` is the actual dump as the user gave it.
@@ -57,7 +58,7 @@ export function* comparingByLayout(
       { fields: [], spans: [] },
     ];
     const found = yield* comparingByLayout([expected, actual], given, whole, nothing, limits);
-    return { ...found, ignores_nothing: true };
+    return { ...found, layout: { ...found.layout, ignores_nothing: true } };
   }
   const uncompared = yield* uncomparedIn([ours, theirs], selection);
   if (difference === null) confirmChosen([ours, theirs], selection, uncompared);
@@ -71,7 +72,7 @@ export function* comparingByLayout(
       ? yield* wrongInstance(layout, [expected, given], described.first)
       : null;
   const { first: divergence = null, wrong = null } = placed ?? described ?? {};
-  const explained = yield* explainingFiles(differences, isFit);
+  const { moved, ...explained } = yield* explainingFiles(differences, isFit);
   const alignment: Alignment | NoAlignment =
     explained.widths !== null
       ? { skipped: "by-offset-is-as-good" }
@@ -94,19 +95,22 @@ export function* comparingByLayout(
     },
     alignment,
     changes: !isFit || "changes" in alignment ? null : byteChanges(differences),
-    // The hint is for a wrong field, not for one that was moved or lost.
-    wrong: wrong && { ...wrong, culprit: isShifted(alignment) ? null : wrong.culprit },
-    ...explained,
-    extra: first?.verdict === "trailing-bytes" && isFit ? extraFields(differences) : null,
-    has_ignored: kinds.hasIgnored,
-    uncompared,
-    told: isTold ? toldFields(differences, ignoring.listed ?? LIMITS.listed_elements) : null,
-    resized,
-    // Floats that were misread have no distance.
-    ...(isFit && !isGuessed && { distances: differences.distances }),
-    by_index: [...differences.byIndex],
+    moved,
     text: null,
-    readings: [readingOf(ours), readingOf(theirs)],
+    layout: {
+      // The hint is for a wrong field, not for one that was moved or lost.
+      wrong: wrong && { ...wrong, culprit: isShifted(alignment) ? null : wrong.culprit },
+      ...explained,
+      extra: first?.verdict === "trailing-bytes" && isFit ? extraFields(differences) : null,
+      has_ignored: kinds.hasIgnored,
+      uncompared,
+      told: isTold ? toldFields(differences, ignoring.listed ?? LIMITS.listed_elements) : null,
+      resized,
+      // Floats that were misread have no distance.
+      ...(isFit && !isGuessed && { distances: differences.distances }),
+      by_index: [...differences.byIndex],
+      readings: [readingOf(ours), readingOf(theirs)],
+    },
     ignored: [...differences.ignored, ...left].slice(0, LIMITS.listed_ignored),
     ignored_total: differences.ignoredTotal + left.length,
   };
@@ -145,10 +149,7 @@ function withWholeEnd(
 }
 
 /** The fields or elements that only the actual dump has at its end. */
-function extraFields({
-  theirs,
-  kept: [end],
-}: LayoutDifferences): NonNullable<Found["extra"]> | null {
+function extraFields({ theirs, kept: [end] }: LayoutDifferences): LayoutFindings["extra"] {
   if (end?.what !== "added") return null;
   const { field } = theirs.kind(end.theirs[0]);
   const bytes = theirs.bytes(...end.theirs);

@@ -73,11 +73,11 @@ export function countedInWords({ unit, counts }: CountedLengths): string[] {
 
 /** Describes numbers written with another width, and all other differences, in the order of the expected dump. */
 export function widthsDocument({
-  widths,
+  layout,
   comparison,
 }: FilesFindings): Pick<NonNullable<Report["files"]>, "finding" | "besides" | "besides_total"> {
-  if (widths === null || comparison.verdict !== "mismatch") return {};
-  const { fields, expected, actual, offset } = widths;
+  if (!layout?.widths || comparison.verdict !== "mismatch") return {};
+  const { fields, expected, actual, offset } = layout.widths;
   const verb = fields.length === 1 ? "is" : "are";
   const written = `${fields.join(", ")} ${verb} written as ${actual}, not as ${expected}`;
   const values = comparison.groups.flatMap((group) => group.fields);

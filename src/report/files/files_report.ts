@@ -1,22 +1,16 @@
 import { hexOffset } from "../../base/hex.ts";
-import { LIMITS } from "../../base/limits.ts";
 import type { FilesFindings } from "../../diff/files/files_findings.ts";
 import type { KeyedDifferences } from "../../diff/layout/keyed_differences.ts";
+import type { LayoutFindings } from "../../diff/layout/layout_findings.ts";
 import { ENGINE_VERSION, SCHEMA_VERSION } from "../../labs/version.ts";
 import { differences, divergence } from "../comparison_document.ts";
 import type { Report } from "../schema.ts";
 import { alignmentDocument, skippedDocument } from "./alignment_words.ts";
 import { binaryDocument, binaryNotes } from "./binary_words.ts";
-import { floatNotes } from "./difference_words.ts";
-import {
-  causeInWords,
-  countedInWords,
-  differenceInWords,
-  widthsDocument,
-} from "./files_cause_words.ts";
+import { causeInWords, differenceInWords, widthsDocument } from "./files_cause_words.ts";
 import { encodingPlace, formatPlace } from "./format_place.ts";
 import { formatDocument, formatNotes, noteInWords } from "./format_words.ts";
-import { layoutDocument } from "./layout_document.ts";
+import { layoutDocument, layoutNotes } from "./layout_document.ts";
 import { offByOneInWords } from "./numbers_apart.ts";
 import { observationDocument } from "./observation_words.ts";
 import { orderDocument } from "./order_words.ts";
@@ -37,9 +31,8 @@ export function reportOfFiles(
   { expected, actual, layout }: FileNames,
   command: string,
 ): Report {
-  const { comparison, alignment, base, left_out, ignored, readings, cause, counted, text } =
-    findings;
-  const { distances, binary, doubts = [] } = findings;
+  const { comparison, alignment, base, left_out, ignored, text, binary, doubts = [] } = findings;
+  const { cause = null, wrong, has_ignored, readings } = findings.layout ?? {};
   const { name, sha256 } = layout ?? NO_LAYOUT;
   const aligned = alignmentDocument(alignment);
   const first = firstOf(findings);
@@ -74,20 +67,19 @@ export function reportOfFiles(
       expected,
       actual,
       read_as: findings.read_as,
-      doc: findings.wrong?.doc ?? null,
+      doc: wrong?.doc ?? null,
       other_order: cause?.kind === "byte-order" ? [...cause.fields] : null,
       cause: cause && {
         kind: cause.kind,
         fields: [...cause.fields],
-        description:
-          causeInWords(cause) + (findings.has_ignored ? ", apart from ignored ones" : ""),
+        description: causeInWords(cause) + (has_ignored ? ", apart from ignored ones" : ""),
       },
-      elements: elementsOf(findings, first),
+      elements: findings.layout && elementsOf(findings.layout, first),
       order: orderDocument(findings),
       ...(binary ? binaryDocument(binary) : formatDocument(text, comparison.verdict)),
       ...widthsDocument(findings),
       ...extraDocument(findings),
-      ...layoutDocument(findings),
+      ...(findings.layout && layoutDocument(findings.layout)),
       ...observationDocument(findings),
       ...(findings.differing_runs ? { differing_runs: findings.differing_runs } : {}),
       ignored: ignored.map(({ path, reason }) => ({ field: path, reason })),
@@ -96,30 +88,7 @@ export function reportOfFiles(
       notes: [
         ...(binary ? binaryNotes(binary) : [...formatNotes(text), ...recurringNotes(findings)]),
         ...doubts.map(noteInWords),
-        ...(distances ? floatNotes(distances) : []),
-        ...(findings.ignores_nothing
-          ? [
-              "ignored fields were compared too: the layout doesn't fit, so they may cover bytes of other fields",
-            ]
-          : []),
-        ...(findings.uncompared ?? []).map(
-          (name) => `--only ${name} compares nothing: neither file has it, or it is ignored`,
-        ),
-        ...(findings.by_index ?? []).map(
-          (list) =>
-            `${list} is compared by index only, because more than ${LIMITS.waiting_elements} elements may differ; assay diff also finds missing and moved ones`,
-        ),
-        ...(readings?.[0]?.warnings ?? []),
-        ...(readings ?? []).flatMap(({ fault, breaches, shortness }, i) => {
-          const file = i === 0 ? expected : actual;
-          // The cause explains why the layout doesn't fit.
-          if (i === 1 && cause !== null) return [];
-          if (i === 1 && counted !== null) return countedInWords(counted);
-          const all =
-            fault === null ? breaches : [`can't be read to its end: ${fault}`, ...breaches];
-          const notes = all.map((note) => `${file}: ${note}`);
-          return i === 0 && shortness !== null ? [shortness, ...notes] : notes;
-        }),
+        ...(findings.layout ? layoutNotes(findings.layout, expected, actual) : []),
       ],
     },
   } satisfies Report;
@@ -142,10 +111,10 @@ function isMisread(unread: string | null, first: Report["first_divergence"]): bo
 }
 
 /** Names the records that follow the expected end, unless their keys do. */
-function extraDocument({ comparison, extra, keyed }: FilesFindings): { finding?: string } {
+function extraDocument({ comparison, layout }: FilesFindings): { finding?: string } {
   if (comparison.verdict !== "trailing-bytes") return {};
-  if (extra == null || keyed?.total) return {};
-  const { path, count } = extra;
+  if (!layout?.extra || layout.keyed?.total) return {};
+  const { path, count } = layout.extra;
   return {
     finding:
       count === 1
@@ -170,7 +139,7 @@ function recurringNotes({ recurring, moved, ignored }: FilesFindings): string[] 
 }
 
 function elementsOf(
-  { keyed, cause }: FilesFindings,
+  { keyed, cause }: LayoutFindings,
   first: Report["first_divergence"],
 ): NonNullable<Report["files"]>["elements"] {
   if (keyed === null || keyed.total + keyed.reordered.length === 0) {
@@ -205,7 +174,8 @@ function firstOfKeyed(
     : ((whole[0] ?? differences.find(({ place }) => place === block))?.path ?? null);
 }
 
-function firstOf({ comparison, base, wrong, text }: FilesFindings): Report["first_divergence"] {
+function firstOf({ comparison, base, layout, text }: FilesFindings): Report["first_divergence"] {
+  const wrong = layout?.wrong ?? null;
   const { kind = "", culprit = null } = wrong ?? {};
   const row =
     culprit === null ? null : { id: kind, where: kind, culprit, source: "published" as const };

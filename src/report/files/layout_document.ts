@@ -1,16 +1,18 @@
+import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { Difference } from "../../diff/difference.ts";
-import type { FilesFindings } from "../../diff/files/files_findings.ts";
+import type { LayoutFindings } from "../../diff/layout/layout_findings.ts";
 import type { ResizedField } from "../../diff/layout/resized_field.ts";
 import type { Report } from "../schema.ts";
 import { differenceDocument, floatsDocument } from "./diff_document.ts";
-import { differenceInWords } from "./difference_words.ts";
+import { differenceInWords, floatNotes } from "./difference_words.ts";
+import { countedInWords } from "./files_cause_words.ts";
 
 type Files = NonNullable<Report["files"]>;
 type Told = Pick<Files, "finding" | "besides" | "besides_total" | "differences" | "floats">;
 
 /** The differences of a layout's fields as data. They are put in words here only if the first wrong field would mislead. */
-export function layoutDocument({ told, resized, distances }: FilesFindings): Told {
+export function layoutDocument({ told, resized, distances }: LayoutFindings): Told {
   if (resized) return resizedDocument(resized);
   if (!told) return {};
   const [finding = "", ...besides] = told.differences.map(fieldInWords);
@@ -39,4 +41,34 @@ function resizedDocument({ path, sizes: [expected, actual], next }: ResizedField
     ],
     besides_total: 1,
   };
+}
+
+/** The report's notes on how the layout fits, and on what wasn't compared. `expected` and `actual` are the files' names. */
+export function layoutNotes(findings: LayoutFindings, expected: string, actual: string): string[] {
+  const { distances, readings, cause, counted } = findings;
+  return [
+    ...(distances ? floatNotes(distances) : []),
+    ...(findings.ignores_nothing
+      ? [
+          "ignored fields were compared too: the layout doesn't fit, so they may cover bytes of other fields",
+        ]
+      : []),
+    ...findings.uncompared.map(
+      (name) => `--only ${name} compares nothing: neither file has it, or it is ignored`,
+    ),
+    ...findings.by_index.map(
+      (list) =>
+        `${list} is compared by index only, because more than ${LIMITS.waiting_elements} elements may differ; assay diff also finds missing and moved ones`,
+    ),
+    ...readings[0].warnings,
+    ...readings.flatMap(({ fault, breaches, shortness }, i) => {
+      const file = i === 0 ? expected : actual;
+      // The cause explains why the layout doesn't fit.
+      if (i === 1 && cause !== null) return [];
+      if (i === 1 && counted !== null) return countedInWords(counted);
+      const all = fault === null ? breaches : [`can't be read to its end: ${fault}`, ...breaches];
+      const notes = all.map((note) => `${file}: ${note}`);
+      return i === 0 && shortness !== null ? [shortness, ...notes] : notes;
+    }),
+  ];
 }

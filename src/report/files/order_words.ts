@@ -1,5 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
 import type { FilesFindings } from "../../diff/files/files_findings.ts";
+import type { FilesCause } from "../../diff/layout/causes/files_cause.ts";
 import type { Report } from "../schema.ts";
 import { BOTH_SORTED, FROM_A_MAP } from "./difference_words.ts";
 import { differenceInWords } from "./files_cause_words.ts";
@@ -11,8 +12,9 @@ type OrderDocument = NonNullable<NonNullable<Report["files"]>["order"]>;
 const FEW = 3;
 
 /** What stands in another order at the first difference; null if something else differs there. */
-export function orderDocument({ moved, cause, text, keyed }: FilesFindings): OrderDocument | null {
+export function orderDocument({ moved, text, layout }: FilesFindings): OrderDocument | null {
   if (text !== null) return formatOrder(text);
+  const { cause = null, keyed } = layout ?? {};
   switch (moved?.of) {
     case undefined: {
       // Very long lists are only compared as a whole.
@@ -48,7 +50,7 @@ export function orderDocument({ moved, cause, text, keyed }: FilesFindings): Ord
   }
 }
 
-function adviceOf(key: string | null, isSorted: boolean, cause: FilesFindings["cause"]): string {
+function adviceOf(key: string | null, isSorted: boolean, cause: FilesCause | null): string {
   const by = key === null ? "" : ` by ${key}`;
   if (isSorted) return `; sort them${by} before you write them`;
   return cause?.kind === "element-order" && cause.expected && cause.actual

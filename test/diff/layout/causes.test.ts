@@ -102,7 +102,8 @@ const ships = fc.uniqueArray(
 );
 
 async function causeOf(expected: Uint8Array, actual: Uint8Array): Promise<string | null> {
-  const { cause } = await judgeFiles([expected, actual], layout, { fields: [], spans: [] });
+  const { cause } =
+    (await judgeFiles([expected, actual], layout, { fields: [], spans: [] })).layout ?? {};
   return cause && causeInWords(cause);
 }
 

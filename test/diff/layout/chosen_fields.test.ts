@@ -28,7 +28,7 @@ test("elements are still paired by their keys", async () => {
   const text = `
 seq: [{id: u, type: e, repeat: eos, -assay-key: id}]
 types: {e: {seq: [{id: id, type: u1}, {id: hp, type: u1}]}}`;
-  const { keyed } = await judged(text, "01050206", "02050106", ["u[].hp"]);
+  const { keyed } = (await judged(text, "01050206", "02050106", ["u[].hp"])).layout ?? {};
   expect(keyed?.differences[0]).toMatchObject({ path: "u[id=1].hp", expected: "5", actual: "6" });
 });
 
@@ -39,7 +39,8 @@ types:
   body:
     meta: {endian: {switch-on: _root.order, cases: {0: le, 1: be}}}
     seq: [{id: hp, type: u2}]`;
-  const { comparison, wrong } = await judged(text, "000100", "010100", ["body.hp"]);
+  const { comparison, layout: found } = await judged(text, "000100", "010100", ["body.hp"]);
+  const { wrong } = found ?? {};
   expect(comparison).toMatchObject({ verdict: "mismatch", first: { path: "body.hp", offset: 1 } });
   expect(wrong).toMatchObject({ expected: "1", actual: "256" });
 });
@@ -84,7 +85,7 @@ test("a key with a bracket and a quote can be given back", async () => {
 seq: [{id: u, type: e, repeat: eos, -assay-key: id}]
 types: {e: {seq: [{id: id, type: strz, encoding: ASCII}, {id: hp, type: u1}]}}`;
   const files = ["5d220001" + "610001", "5d220002" + "610001"] as const;
-  const { keyed } = await judged(text, ...files, []);
+  const { keyed } = (await judged(text, ...files, [])).layout ?? {};
   const { comparison } = await judged(text, ...files, [], [keyed?.differences[0]?.path]);
   expect(comparison.verdict).toBe("match");
 });

@@ -186,7 +186,7 @@ types:
 
 describe("a finding is only told if it gives the actual dump", () => {
   const widthsOf = async (...given: Parameters<typeof judged>) =>
-    (await judged(...given)).widths?.actual ?? null;
+    (await judged(...given)).layout?.widths?.actual ?? null;
 
   test("a width must hold for all cases of a switch that share the path and the type", async () => {
     const same = tagged("{id: value, type: u1}", "{id: value, type: u1}");
@@ -209,7 +209,7 @@ describe("a finding is only told if it gives the actual dump", () => {
     const fields = `seq: [{id: n, type: u1}, {id: hp, type: u2}, {id: name, type: strz, size: 4}, {id: rest, size-eos: true, -assay-ignore: x}]`;
     // One more byte moves a zero of hp into the name as the layout reads it.
     const causeOf = async (actual: string) =>
-      (await judged(fields, "01070000000000", actual)).cause;
+      (await judged(fields, "01070000000000", actual)).layout?.cause;
     expect(await causeOf("0100070000000000")).not.toBeNull();
     expect(await causeOf("0100070061620000")).toBeNull();
   });
@@ -264,7 +264,8 @@ test.each([
   const layout = `seq: [{id: n, type: u2}, {id: items, type: item, repeat: expr, repeat-expr: n}]
 types: {item: {seq: [{id: len, type: u1}, {id: name, type: str, size: len}, {id: hp, type: u2}]}}`;
   const dumps = [expected, actual].map((one) => one.replaceAll(" ", "")) as [string, string];
-  const { cause, comparison } = await judged(layout, ...dumps);
+  const { comparison, layout: found } = await judged(layout, ...dumps);
+  const { cause } = found ?? {};
   expect(cause).not.toBeNull();
   expect(comparison.differing_fields).toBe(wrong);
 });
@@ -368,10 +369,10 @@ test("a cause doesn't claim ignored bytes", async () => {
 });
 
 test("a report says how to allow other bytes after a terminator, and then lists them", async () => {
-  expect((await judged(FIXED, "616e000007", "616e00cc07")).wrong?.culprit).toBe(
+  expect((await judged(FIXED, "616e000007", "616e00cc07")).layout?.wrong?.culprit).toBe(
     'name is "an" in both files, but the bytes after its terminator differ. They may be uninitialised. To allow that, add -assay-ignore-after-terminator: REASON to name in the layout.',
   );
-  expect((await judged(FIXED, "616e000007", "616f00cc07")).wrong?.culprit).toBeNull();
+  expect((await judged(FIXED, "616e000007", "616f00cc07")).layout?.wrong?.culprit).toBeNull();
   expect((await judged(MARKED, "616e000007", "616e00cc07")).ignored).toEqual([
     { path: "name", reason: "only after its terminator: old" },
   ]);

@@ -78,7 +78,7 @@ types: {e: {seq: [{id: id, type: u2le}]}}`;
   const ids = Uint16Array.from({ length: 8400 }, (_, i) => i);
   const files = [ids, ids.filter((id) => id % 2 === 1)].map(({ buffer }) => new Uint8Array(buffer));
   const layout = readLayout("t.ksy", text, () => null);
-  const { told } = await judgeFiles(files, layout, { fields: [], spans: [] });
+  const { told } = (await judgeFiles(files, layout, { fields: [], spans: [] })).layout ?? {};
   expect(told).toMatchObject({ isReordered: true, total: 4200 });
   expect(told.differences[0]).toMatchObject({ what: "missing", offsets: [0, 0] });
 });

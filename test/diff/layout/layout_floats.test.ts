@@ -14,7 +14,8 @@ const judged = (mark, tolerance) =>
   judgeFiles(FILES, layoutWith(mark), { fields: [], spans: [], tolerance });
 
 test("without a tolerance, the largest distance is measured", async () => {
-  const { comparison, distances } = await judged("");
+  const { comparison, layout: found } = await judged("");
+  const { distances } = found ?? {};
   expect(comparison.first.path).toBe("y[1]");
   expect(distances.floats).toMatchObject({ count: 2, most: { ulp: 3 } });
 });

@@ -23,7 +23,13 @@ async function wrong(actual: string, ignored: readonly string[] = []) {
   const dumps = [bytes("02 ac02 07 05 09"), bytes(actual)] as const;
   const layout = readLayout("t.ksy", LAYOUT, () => null);
   const found = await judgeFiles(dumps, layout, { fields: ignored, spans: [], only: [] });
-  return found.wrong && [found.comparison.first?.path, found.wrong.expected, found.wrong.actual];
+  return (
+    found.layout?.wrong && [
+      found.comparison.first?.path,
+      found.layout?.wrong.expected,
+      found.layout?.wrong.actual,
+    ]
+  );
 }
 
 test("a structure that stands for one value is compared as that value", async () => {
@@ -47,5 +53,5 @@ types: {row: {seq: [{id: hp, type: u2}]}}`;
   const dumps = [bytes("03 aaaa 0500 0600"), bytes("03 aaaa 0500 0700")] as const;
   const found = await judgeFiles(dumps, layout, { fields: [], spans: [], only: [] });
   expect(found.comparison.first).toMatchObject({ path: "rows[1].hp", field_offset: 5 });
-  expect(found.wrong).toMatchObject({ kind: "rows[].hp", expected: "6", actual: "7" });
+  expect(found.layout?.wrong).toMatchObject({ kind: "rows[].hp", expected: "6", actual: "7" });
 });

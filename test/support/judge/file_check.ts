@@ -58,7 +58,8 @@ export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
   // If a name has an index, one file may let an element differ, and the other not.
   const areNamed = !ignored.some((name) => /\[\d/.test(name));
   // The layout misreads fields that a wider or narrower one has moved.
-  const areInPlace = findings.widths === null && !findings.resized;
+  const { widths, resized } = findings.layout ?? {};
+  const areInPlace = !widths && !resized;
   if (areNamed && areInPlace) checkDifferences(report, right, files, doubts);
   const told = report.first_divergence;
   if (first === null || told === null) return doubts.wrong;
@@ -73,8 +74,8 @@ export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
     doubts.check("byte in the first line", line.includes(`, byte ${lead.actual_offset}: `));
     return doubts.wrong;
   }
-  if (findings.resized) {
-    const { path, sizes } = findings.resized;
+  if (resized) {
+    const { path, sizes } = resized;
     const { start = 0, end = 0 } = leafNamed(right.expected, path) ?? {};
     const rests = files.map((file, i) => String(file.subarray(start + (sizes[i] as number))));
     // The ignored bytes after a terminator are a leaf of their own.
@@ -150,11 +151,12 @@ function checkField(
 
 /** Applies what was found to the expected file: that must give the other one. */
 function checkFindings(
-  { alignment, cause, keyed, counted, widths, comparison }: FilesFindings,
+  { alignment, layout, comparison }: FilesFindings,
   { expected, actual }: RightAnswer,
   pair: Pair,
   doubts: Doubts,
 ): void {
+  const { cause = null, keyed, counted = null, widths = null } = layout ?? {};
   // Names in --ignore may hide padding, and single elements that were moved.
   const areHidden = pair.ignored.length > 0 && /^(padding|element-order)$/.test(cause?.kind ?? "");
   if (cause !== null && !areHidden) {

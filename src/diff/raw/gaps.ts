@@ -1,4 +1,4 @@
-import type { Change } from "../../align/edit_script.ts";
+import type { Change } from "../align/edit_script.ts";
 
 /** A file may have millions of gaps, and a report shows a few. */
 const MAX_KEPT = 10_000;

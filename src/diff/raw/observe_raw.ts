@@ -1,6 +1,6 @@
-import type { Pieces, Work } from "../../../base/work.ts";
-import { equalEnds } from "../../align/edit_script.ts";
-import type { TwoFiles } from "../../files/files_findings.ts";
+import type { Pieces, Work } from "../../base/work.ts";
+import { equalEnds } from "../align/edit_script.ts";
+import type { TwoFiles } from "../files/files_findings.ts";
 import { Gaps } from "./gaps.ts";
 import { findLengthPrefixes } from "./length_prefixes.ts";
 import type { ByteOrder, RawObservation, Zeros } from "./observation.ts";

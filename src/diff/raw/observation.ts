@@ -1,4 +1,4 @@
-import type { Change } from "../../align/edit_script.ts";
+import type { Change } from "../align/edit_script.ts";
 
 /**
  * What accounts for every differing byte of two files without a format. There are only three on purpose: nothing says where the

@@ -1,6 +1,6 @@
-import { equalAfter, viewOf } from "../../../base/bytes.ts";
-import type { Pieces, Work } from "../../../base/work.ts";
-import type { TwoFiles } from "../../files/files_findings.ts";
+import { equalAfter, viewOf } from "../../base/bytes.ts";
+import type { Pieces, Work } from "../../base/work.ts";
+import type { TwoFiles } from "../files/files_findings.ts";
 import { Gaps } from "./gaps.ts";
 import type { LengthPrefixes, Prefix } from "./observation.ts";
 

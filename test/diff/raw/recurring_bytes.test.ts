@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { equalEnds } from "../../../src/diff/align/edit_script.ts";
-import { recurringBytes } from "../../../src/diff/files/recurring_bytes.ts";
+import { recurringBytes } from "../../../src/diff/raw/recurring_bytes.ts";
 import { diff } from "../../../src/library.ts";
 
 const differingAt = (offsets: readonly number[]) =>

@@ -1,5 +1,5 @@
-import type { TwoFiles } from "../../files/files_findings.ts";
-import { lineAt } from "../../stream/raw_fields.ts";
+import type { TwoFiles } from "../files/files_findings.ts";
+import { lineAt } from "../stream/raw_fields.ts";
 import type { Digests } from "./observation.ts";
 
 /** MD5, SHA-1, and the sizes of SHA-2. */

@@ -1,0 +1,41 @@
+import type { Diff } from "../difference.ts";
+import type { ResizedField } from "./resized_field.ts";
+import type { ToldFields } from "./told_fields.ts";
+import type { WrittenOtherwise } from "./written_otherwise.ts";
+import type { WrongField } from "./wrong_field.ts";
+
+/** The result of reading a dump with a layout. */
+export interface LayoutReading {
+  /** A message if the layout ends before the dump; otherwise null. */
+  readonly shortness: string | null;
+  /** What was passed over in the layout itself. */
+  readonly warnings: readonly string[];
+  readonly fault: string | null;
+  /** The path of the field at which the reading stopped; null if it didn't. */
+  readonly unread: string | null;
+  readonly breaches: readonly string[];
+}
+
+/** The findings that need a layout. With `widths`, the comparison lists only what differs apart from them. */
+export interface LayoutFindings extends Omit<WrittenOtherwise, "moved"> {
+  /** The first wrong field as the layout reads it; null where no field has a name. */
+  readonly wrong: WrongField | null;
+  /** The fields or elements that the layout reads after the expected end; null if those bytes may be other output. */
+  readonly extra: { readonly path: string; readonly count: number } | null;
+  /** Whether fields were compared although they may differ, because the layout doesn't fit where they end. */
+  readonly ignores_nothing?: boolean;
+  /** Whether anything may differ. Then a cause says nothing about those bytes. */
+  readonly has_ignored: boolean;
+  /** The differing fields; null if the layout doesn't fit, or if a guess explains them. */
+  readonly told: ToldFields | null;
+  /** A field of another size that shifts all later ones; then the comparison lists only that field. */
+  readonly resized: ResizedField | null;
+  /** How far the floats differ. */
+  readonly distances?: Pick<Diff, "floats" | "tolerated">;
+  /** Chosen fields that neither file has, or that are ignored. */
+  readonly uncompared: readonly string[];
+  /** Lists whose elements were only compared by index, because they are too long for a server. */
+  readonly by_index: readonly string[];
+  /** How the layout fits each file. */
+  readonly readings: readonly [LayoutReading, LayoutReading];
+}
