@@ -11,6 +11,7 @@ import type { Bug } from "../../labs/parts/bug.ts";
 import { isOfNoDump } from "../../labs/parts/runbook.ts";
 import { departureInWords, harmInWords } from "../runs/departure_words.ts";
 import type { ChangeDocument, DiagnosisDocument, FindingDocument } from "../schema.ts";
+import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
 import { alikeInWords, brokenBy, brokenId } from "./change_words.ts";
 
 /** The diagnosis of a submission to `lab`, as the report has it. `program` is the command line that wrote it, if that is known. */
@@ -185,8 +186,8 @@ function shapeInWords(shape: DifferenceShape): Omit<FindingWords, "kind"> & Part
             ? `The order of ${list} is wrong`
             : `The dump doesn't sort ${list} by ${key.name}`,
         explanation: isAll
-          ? `Your dump has the same ${count} elements of ${list}, in another order.`
-          : `Your dump has ${list} in another order, and something else differs too.`,
+          ? `Your dump has the same ${count} elements of ${list}, ${IN_ANOTHER_ORDER}.`
+          : `Your dump has ${list} ${IN_ANOTHER_ORDER}, and something else differs too.`,
         fix:
           key === null
             ? `Check the order in which your program appends to ${list} and writes it.`

@@ -1,5 +1,6 @@
 import type { Diff, Difference } from "../../diff/difference.ts";
 import { isSameStep, kindOf, pathText } from "../../formats/path.ts";
+import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
 import {
   apartInWords,
@@ -68,7 +69,7 @@ function rowOf(difference: Difference, all: readonly Difference[]): DifferenceRo
   const [, among] = whereInWords(difference);
   const first = order === null ? "" : " comes first";
   const remarks = [
-    order === null ? "" : `${order.of} in another order`,
+    order === null ? "" : `${order.of} ${IN_ANOTHER_ORDER}`,
     what === "respelled" ? formInWords(difference) : "",
     ...(othersInWords(difference) ?? [
       count === 1 ? "" : what === "changed" && !isUniform ? `differs in ${among}` : `in ${among}`,

@@ -5,6 +5,7 @@ import { LINE_ENDS } from "../../formats/lines/text_value.ts";
 import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
 import { ALL_LINES, kindOf, type Path, pathText, type Step } from "../../formats/path.ts";
 import { MEMBER_ORDER, VALUE_SPELLING } from "../../formats/selection.ts";
+import { IN_ANOTHER_ORDER, NOT_EXPECTED } from "../words/phrases.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
 import { shorten } from "../words/visible.ts";
 import { linesApartInWords, numbersApartInWords } from "./numbers_apart.ts";
@@ -220,7 +221,7 @@ function partInWords(difference: Difference, subject: string): string {
 function presenceInWords(difference: Difference): string {
   const { what, path, count } = difference;
   const isMissing = what === "missing";
-  const presence = isMissing ? "missing" : "there, but not expected";
+  const presence = isMissing ? "missing" : NOT_EXPECTED;
   const last = path.at(-1);
   if (difference.form !== null) return defaultInWords(difference);
   if (last === undefined || "name" in last) {
@@ -265,16 +266,20 @@ function orderInWords(difference: Difference, isWhole: boolean): string {
   const { of = "elements", count = 0 } = order ?? {};
   const keys = describeFirstKeys(difference);
   if (difference.count > 1) {
-    return `${of} are in another order in ${whereInWords(difference)[1]}${keys}`;
+    return `${of} are ${IN_ANOTHER_ORDER} in ${whereInWords(difference)[1]}${keys}`;
   }
   if (isAllLines(path)) {
     const lines = isWhole ? `the file has the same ${plural(count, "line")}` : "the lines are";
     const from = order?.firstLine === undefined ? "" : `, from line ${order.firstLine} on`;
-    return `${lines} in another order${from}`;
+    return `${lines} ${IN_ANOTHER_ORDER}${from}`;
   }
-  const place = placeInWords(path);
-  const same = `${place} has the same ${plural(count, of.slice(0, -1), of)}`;
-  return `${isWhole ? same : `the ${of} of ${place} are`} in another order${keys}`;
+  return describeOrder(placeInWords(path), of, isWhole ? count : null) + keys;
+}
+
+/** Says that the `parts` of a list, such as "elements", are reordered. `count` is their number if nothing else differs. */
+export function describeOrder(list: string, parts: string, count: number | null): string {
+  if (count === null) return `the ${parts} of ${list} are ${IN_ANOTHER_ORDER}`;
+  return `${list} has the same ${plural(count, parts.slice(0, -1), parts)} ${IN_ANOTHER_ORDER}`;
 }
 
 /** The first two members that are out of order, as the actual file has them. They often show how each program sorts. */

@@ -5,6 +5,7 @@ import type { FilesCause } from "../../diff/layout/causes/files_cause.ts";
 import type { OrderName } from "../../diff/layout/causes/named_orders.ts";
 import type { KeyedDifference } from "../../diff/layout/keyed_differences.ts";
 import type { Report } from "../schema.ts";
+import { IN_ANOTHER_ORDER, NOT_EXPECTED } from "../words/phrases.ts";
 
 const ORDERS: Readonly<Record<OrderName, string>> = {
   numbers: "as numbers",
@@ -104,7 +105,7 @@ export function differenceInWords({
   actual,
 }: Pick<KeyedDifference, "what" | "path" | "expected" | "actual">): string {
   if (what === "missing") return `${path} is missing`;
-  if (what === "added") return `${path} is there, but not expected`;
+  if (what === "added") return `${path} is ${NOT_EXPECTED}`;
   return `${path} is ${actual}, expected ${expected}`;
 }
 
@@ -125,7 +126,7 @@ export function elementsInWords({
   const differences = elements.differences.filter(({ path }) => path !== told);
   const reordered = elements.reordered.filter((list) => !`.${order?.of}`.endsWith(`.${list}`));
   const all = [
-    ...reordered.map((list) => `${list} are in another order`),
+    ...reordered.map((list) => `${list} are ${IN_ANOTHER_ORDER}`),
     ...differences.map(({ description }) => description),
   ];
   const more =

@@ -5,6 +5,7 @@ import type { LayoutFindings } from "../../diff/layout/layout_findings.ts";
 import { ENGINE_VERSION, SCHEMA_VERSION } from "../../labs/version.ts";
 import { differences, divergence } from "../comparison_document.ts";
 import type { Report } from "../schema.ts";
+import { NOT_EXPECTED } from "../words/phrases.ts";
 import { alignmentDocument, skippedDocument } from "./alignment_words.ts";
 import { binaryDocument, binaryNotes } from "./binary_words.ts";
 import { causeInWords, differenceInWords, widthsDocument } from "./files_cause_words.ts";
@@ -118,8 +119,8 @@ function extraDocument({ comparison, layout }: FilesFindings): { finding?: strin
   return {
     finding:
       count === 1
-        ? `${path} is there, but not expected`
-        : `${count} elements are there, but not expected; the first is ${path}`,
+        ? `${path} is ${NOT_EXPECTED}`
+        : `${count} elements are ${NOT_EXPECTED}; the first is ${path}`,
   };
 }
 

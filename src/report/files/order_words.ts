@@ -1,8 +1,8 @@
-import { plural } from "../../base/text/plural.ts";
 import type { FilesFindings } from "../../diff/files/files_findings.ts";
 import type { FilesCause } from "../../diff/layout/causes/files_cause.ts";
 import type { Report } from "../schema.ts";
-import { BOTH_SORTED, FROM_A_MAP } from "./difference_words.ts";
+import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
+import { BOTH_SORTED, describeOrder, FROM_A_MAP } from "./difference_words.ts";
 import { differenceInWords } from "./files_cause_words.ts";
 import { formatOrder } from "./format_words.ts";
 
@@ -22,12 +22,12 @@ export function orderDocument({ moved, text, layout }: FilesFindings): OrderDocu
       const { key, expected } = cause;
       const [list = ""] = cause.fields;
       const isSorted = expected === "numbers" || expected === "UTF-8";
-      const description = `${list} has the same elements in another order${adviceOf(key, isSorted, cause)}`;
+      const description = `${list} has the same elements ${IN_ANOTHER_ORDER}${adviceOf(key, isSorted, cause)}`;
       return { of: list, count: null, description };
     }
     case "bytes": {
       const { from, until } = moved;
-      const description = `bytes ${from} to ${until} are all there, in another order${FROM_A_MAP}`;
+      const description = `bytes ${from} to ${until} are all there, ${IN_ANOTHER_ORDER}${FROM_A_MAP}`;
       return { of: "bytes", count: until - from + 1, description };
     }
     case "elements": {
@@ -38,9 +38,7 @@ export function orderDocument({ moved, text, layout }: FilesFindings): OrderDocu
         return { of: path, count, wrong: wrong.path, description };
       }
       const isAnything = key === null && count <= FEW;
-      const what = isSame
-        ? `${path} has the same ${plural(count, "element")} in another order`
-        : `the elements of ${path} are in another order`;
+      const what = describeOrder(path, "elements", isSame ? count : null);
       return {
         of: path,
         count,
