@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { selectCases } from "../../src/cli/exam/cases.ts";
@@ -7,11 +7,11 @@ import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { buildBroken, type Edit } from "./broken_ports.ts";
-import { filesOf } from "./examples.ts";
 import { type Port, programOf } from "./ports.ts";
 import { mark, row } from "./table.ts";
 import type { Tally } from "./tally.ts";
 
+const JOB = join(ROOT, "conformance/examples/post_dumps.sh");
 const SUITE = "thorough";
 const TIMEOUT_MILLISECONDS = 180_000;
 
@@ -28,7 +28,7 @@ interface Job {
   readonly log: string;
 }
 
-/** Runs the job as docs/ci.md prints it. `program` is relative to `cwd`, because the job splits it at spaces. */
+/** Runs the curl job. `program` is relative to `cwd`, because the job splits it at spaces. */
 export function runJob(
   origin: string,
   lab: Pick<Lab, "id">,
@@ -36,12 +36,10 @@ export function runJob(
   program: string,
   suite = SUITE,
 ): Promise<Job> {
-  const job = filesOf(readFileSync(join(ROOT, "docs/ci.md"), "utf8")).get("post_dumps.sh");
-  if (job === undefined) throw new Error("docs/ci.md doesn't print post_dumps.sh");
   const env = { ...process.env, ORACLE: origin, LAB: lab.id, SUITE: suite, PROGRAM: program };
   const options = { cwd, env, timeout: TIMEOUT_MILLISECONDS };
   return new Promise((resolve) => {
-    const child = execFile("bash", ["-c", job], options, (_, stdout, stderr) => {
+    const child = execFile("bash", [JOB], options, (_, stdout, stderr) => {
       resolve({ code: child.exitCode, log: stdout + stderr });
     });
   });

@@ -27,7 +27,7 @@ export function documentPaths(): string[] {
 }
 
 /** The files that a document prints, by name. */
-export function filesOf(document: string): Map<string, string> {
+function filesOf(document: string): Map<string, string> {
   return new Map([...document.matchAll(FILES)].map(([, text = "", name = ""]) => [name, text]));
 }
 

@@ -29,8 +29,11 @@ const documentOf = (lab: Lab): LabDocument =>
   labDocument(lab, { engine: "", specification: lab.specification, suite_sha256: "" });
 
 function runbookTable(runbook: Runbook): string {
-  const rows = runbook.map(({ where, culprit, source }) => [where, culprit, source]);
-  return table(["where", "likely culprit", "source"], rows);
+  const rows = runbook.map(({ where, culprit, source }) => [
+    source === "published" ? `${where} (published)` : where,
+    culprit,
+  ]);
+  return table(["where", "likely culprit"], rows);
 }
 
 /** The rows that the runbooks of all labs have. */
@@ -62,7 +65,11 @@ const GLOSSARY = [
   ["event log", "Every message, timer and proposal of a run: the output of `--events`."],
   ["suite", "A list of scenarios with their expected hashes."],
   ["case", "One scenario in an exam, such as `zab/A`."],
-  ["published", "Taken from the original lab's own page, not added by Assay."],
+  [
+    "original lab",
+    "The published exercise that a built-in lab comes from, such as db-19 for ZAB. It gives a few scenarios and their hashes.",
+  ],
+  ["published", "Taken from the original lab, not added by Assay."],
   ["runbook", "A lab's offset table: what a first difference in each field usually means."],
   ["known bug", "A catalogued mistake, with its cause and fix. `assay bugs` lists them."],
   ["mutation", "A small edit of Assay's simulation, tried to see whether it gives your bytes."],
@@ -81,7 +88,7 @@ export function reference(): string {
     "On the command line, an error means [no verdict](cli.md#exit-codes).",
     problemTable(),
     "## Runbooks",
-    "A report names the row that its first wrong byte falls into. A row's source is `published` if the original lab lists that culprit, else `assay`.",
+    "A report names the row that its first wrong byte falls into. Rows that aren't marked as published have the source `assay`.",
     ...LABS.map((lab) => labRunbook(lab, places)),
     "### All labs",
     runbookTable(shared),

@@ -4,7 +4,6 @@ import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { load } from "js-yaml";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { filesOf } from "../../scripts/exam/examples.ts";
 import { servedFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { orchardDump, orchardFiles, writeOrchard } from "../support/orchard.ts";
@@ -95,9 +94,9 @@ const page =
       .end("<html>\n</html>\n");
 const hangUp: Fault = (response) => response.destroy();
 
-test("docs/ci.md prints the file, as its first recipe", () => {
-  const [first] = filesOf(readFileSync(join(ROOT, "docs/ci.md"), "utf8"));
-  expect(first).toEqual(["post_dumps.sh", readFileSync(JOB, "utf8")]);
+test("docs/ci.md runs the file, as its first recipe", () => {
+  const [, first] = readFileSync(join(ROOT, "docs/ci.md"), "utf8").split("```");
+  expect(first).toContain("bash conformance/examples/post_dumps.sh");
 });
 
 test("a correct program passes, with a line for each scenario", async () => {
