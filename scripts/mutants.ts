@@ -1,6 +1,6 @@
 /**
  * `node scripts/mutants.ts` writes the instrumented simulations, if their sources are newer.
- *   -- measure: prints how many single changes there are, how long they take, and their size.
+ *   -- measure: prints how many mutations there are, how long they take, and their size.
  *   -- classify [LAB] [RANDOM [LISTED]]: runs them in the listed scenarios and in RANDOM random ones (5000 by default), writes
  *      their outcomes to data/<lab>/changes.json, and prints how many can be seen. --seconds N (3600 by default) ends the random
  *      scenarios of a lab.
@@ -182,5 +182,5 @@ async function writeAllScores(): Promise<void> {
 
 function seenInWords(count: number, { classes, unseen, broken }: MutantTable): string {
   const seen = classes.reduce((sum, { members }) => sum + members.length, 0);
-  return `${count} single changes: ${seen} seen in ${classes.length} classes, ${unseen.length} seen nowhere, ${broken.length} never run to the end`;
+  return `${count} mutations: ${seen} seen in ${classes.length} classes, ${unseen.length} seen nowhere, ${broken.length} never run to the end`;
 }

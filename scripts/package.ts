@@ -97,7 +97,7 @@ async function buildWorker(): Promise<void> {
   writeFileSync(join(DIST, SETTINGS), `${JSON.stringify(compatibility())}\n`);
 }
 
-/** Makes the command line use the Worker's tables of single changes, which are large and identical. */
+/** Makes the command line use the Worker's tables of mutations, which are large and identical. */
 function shareTables(): void {
   const modules = globSync(join(dirname(WORKER), "modules/*.js"), { cwd: DIST });
   const texts = new Map(modules.map((path) => [readFileSync(join(DIST, path), "utf8"), path]));

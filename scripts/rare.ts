@@ -1,5 +1,5 @@
 /**
- * `node scripts/rare.ts LAB [SECONDS [SEED]]` looks for scenarios that show what no suite shows: single changes, and known bugs that
+ * `node scripts/rare.ts LAB [SECONDS [SEED]]` looks for scenarios that show what no suite shows: mutations, and known bugs that
  * are called unobservable. It stops after SECONDS of CPU, and prints lines for fixtures/<lab>/rare.tsv. `npm run suites -- keep` then
  * adds them to the suite `thorough`, and `node scripts/mutants.ts update` to the tables. The same seed gives the same scenarios.
  */

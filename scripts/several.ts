@@ -1,6 +1,6 @@
 /**
  * `node scripts/several.ts [COUNT [LAB…]]` tests how well several changes at once are explained. For each lab it makes COUNT random
- * programs (10 by default) with two known bugs, two single changes, and three known bugs. It prints a line for each program and
+ * programs (10 by default) with two known bugs, two mutations, and three known bugs. It prints a line for each program and
  * a table, and fails if a wrong explanation was called proven.
  */
 
@@ -30,7 +30,7 @@ interface Kind {
 const KINDS: readonly Kind[] = [
   { name: "two known bugs", size: 2, isOf: ({ bugs }) => bugs.length > 0 },
   {
-    name: "two single changes",
+    name: "two mutations",
     size: 2,
     isOf: ({ bugs, part }) => bugs.length === 0 && part.of === "simulation",
   },

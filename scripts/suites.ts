@@ -57,7 +57,7 @@ const task = words.find((word) => TASKS.includes(word)) ?? "both";
 const given = words.filter((word) => !TASKS.includes(word)).map((word) => resolve(word));
 const unknown = given.find((folder) => !existsSync(join(folder, "index.ts")));
 if (unknown !== undefined) {
-  console.error(`${unknown} is no folder of a lab; ${USAGE}`);
+  console.error(`${unknown} is not a lab's folder; ${USAGE}`);
   process.exit(2);
 }
 if (![options.candidates, options.seconds].every((text) => /^[0-9]{1,6}$/.test(text))) {
@@ -118,7 +118,7 @@ async function thorough(lab: Lab, base: readonly Scenario[]): Promise<readonly S
   });
   const words = ({ dump, all }: Counts): string => `${all} (${dump} in a final dump)`;
   console.log(
-    `${lab.id}: ${found.scenarios.length} scenarios of ${found.candidates}, beside ${base.length} of the other suites, show ${words(found.shown)} of ${words(found.seen)} single changes that any of these shows`,
+    `${lab.id}: ${found.scenarios.length} scenarios of ${found.candidates}, beside ${base.length} of the other suites, show ${words(found.shown)} of ${words(found.seen)} mutations that any of these shows`,
   );
   return found.scenarios;
 }

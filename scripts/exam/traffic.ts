@@ -93,7 +93,7 @@ function faultOfVerdict(dump: Uint8Array, body: Uint8Array, report: Report): str
   return `${report.verdict} at ${found}, not ${verdict} at ${offset}`;
 }
 
-/** Mostly turns the diagnosis off: it takes a hundred times as long as a comparison, and single changes ten times more. */
+/** Mostly turns the diagnosis off: it takes a hundred times as long as a comparison, and mutations ten times more. */
 function nextDiagnosis(draws: Draws): string {
   if (draws.below(40) > 0) return "0";
   return draws.below(10) > 0 ? "bugs" : "1";

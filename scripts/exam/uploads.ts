@@ -27,7 +27,7 @@ export async function examineUploads({ tally, origin }: DeepRun): Promise<void> 
   const uploads = {
     "a body shorter than its Content-Length": `${head}Content-Length: 100\r\n\r\nabc`,
     "a Content-Length of 2^63": `${head}Content-Length: 9223372036854775808\r\n\r\nabc`,
-    "a chunk size that is no number": `${head}Transfer-Encoding: chunked\r\n\r\nzz\r\n`,
+    "a chunk size that is not a number": `${head}Transfer-Encoding: chunked\r\n\r\nzz\r\n`,
     "a chunk that breaks off": `${head}Transfer-Encoding: chunked\r\n\r\n10\r\nabc`,
   };
   for (const [name, request] of Object.entries(uploads)) {

@@ -24,7 +24,7 @@ export interface ClassifyOptions {
   readonly progress: (text: string) => void;
 }
 
-/** How many visible single changes each suite reveals. */
+/** How many visible mutations each suite reveals. */
 export function scoresOf(
   { suites }: Pick<Lab, "suites">,
   tried: number,

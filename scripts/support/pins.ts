@@ -32,7 +32,7 @@ export function markedIn(page: string): string[] {
 export function withPins(page: string): string {
   return page.replace(MARK, (_, prefix = "", file = "", anchor: string) => {
     const pin = PINS.get(anchor);
-    if (pin === undefined) throw new Error(`a page has a link to ${anchor}, which is no bug`);
+    if (pin === undefined) throw new Error(`a page has a link to ${anchor}, which is not a bug`);
     return `[${prefix}${pin}](${file}#${anchor})`;
   });
 }

@@ -18,7 +18,7 @@ export interface Claim {
   readonly certainty: string;
   /** The ids of the known bugs that it names. There are several only if they act together. */
   readonly bugs: readonly string[];
-  /** The functions, fields and sections that its single changes affect. */
+  /** The functions, fields and sections that its mutations affect. */
   readonly places: readonly string[];
 }
 
@@ -61,7 +61,7 @@ export class Engine {
   }
 }
 
-/** Expected dumps by command. The effects of single changes are kept with them, and are the same for every planted bug. */
+/** Expected dumps by command. The effects of mutations are kept with them, and are the same for every planted bug. */
 const expectedDumps = new Map<string, Promise<Expected>>();
 
 function expectedOf(scenario: Scenario): Promise<Expected> {
@@ -161,7 +161,7 @@ export function sectionOf(section: string | null): string[] {
   return name === undefined ? [] : [name];
 }
 
-/** Whether an explanation names the planted bug: either the same known bug, or a single change of the same rule. */
+/** Whether an explanation names the planted bug: either the same known bug, or a mutation of the same rule. */
 export function isRight(plant: Plant, { bugs, places }: Claim): boolean {
   if (bugs.length > 0) return bugs.length === 1 && plant.is.includes(bugs[0] as string);
   // The specification's `NewEpoch` is the function `onNewEpoch` in our sources.

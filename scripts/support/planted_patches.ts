@@ -19,7 +19,7 @@ export interface Plant {
   readonly title: string;
   /**
    * Names of what it gets wrong: a procedure, message or section of the specification, a field of the dump, a parameter, or the function
-   * or constant of our simulation where a single change has the same effect.
+   * or constant of our simulation where a mutation has the same effect.
    */
   readonly rules: readonly string[];
   /** The ids of known bugs with the same meaning; mostly none. */

@@ -5,7 +5,7 @@ import { Examined } from "./mutant_runs.ts";
 import { Records } from "./records.ts";
 
 /**
- * Searches for a lab's suite `thorough`. Together with the other suites, it reveals every single change of the simulation that any
+ * Searches for a lab's suite `thorough`. Together with the other suites, it reveals every mutation of the simulation that any
  * candidate reveals, if possible by a final dump, otherwise by a listing. This is a greedy cover, from which superfluous scenarios
  * are then removed.
  */
@@ -26,7 +26,7 @@ export interface FoundThorough {
   readonly scenarios: readonly Scenario[];
   /** How many candidates were tried. */
   readonly candidates: number;
-  /** How many single changes the base and all candidates reveal, and how many the suite reveals. */
+  /** How many mutations the base and all candidates reveal, and how many the suite reveals. */
   readonly seen: Counts;
   readonly shown: Counts;
 }
@@ -102,7 +102,7 @@ export function searchThorough(
     if (i % 20 === 0) {
       const left = open.filter((number) => !byDump.has(number)).length;
       options.progress(
-        `${lab.id}: candidate ${i} of ${options.candidates}; ${left} single changes in no dump, ${byDump.size + onlyIn(byListing, byDump)} seen`,
+        `${lab.id}: candidate ${i} of ${options.candidates}; ${left} mutations in no dump, ${byDump.size + onlyIn(byListing, byDump)} seen`,
       );
     }
   }

@@ -8,7 +8,7 @@ export interface Pace {
   readonly isServed?: true;
   /** Reads a file of the cause index, which saves a diagnosis most of its work; null if it is missing. */
   readonly readIndex?: ((path: string) => Promise<string | null>) | undefined;
-  /** Multiplies the limits for searching single changes; 1 by default. */
+  /** Multiplies the limits for searching mutations; 1 by default. */
   readonly patience?: number;
   /**
    * Counts the work since the last pause, over all runs: an answer may take thousands of short runs, none of which would pause

@@ -377,7 +377,7 @@ function alike(name: string, types: ReadonlyMap<string, string>): string[] {
     .map(([other]) => other);
 }
 
-/** Kinds of single changes, the likeliest mistake first. It is an opinion: off-by-one errors and forgotten lines are common. */
+/** Kinds of mutations, the likeliest mistake first. It is an opinion: off-by-one errors and forgotten lines are common. */
 const ORDER: readonly string[] = [
   "constant-plus-one",
   "constant-minus-one",

@@ -23,7 +23,7 @@ import { asPublished } from "./published_names.ts";
 import { commentsBefore, type Specification } from "./specification.ts";
 import { clean, isShort, isSpoken, type Phrase, phrase, shortHash } from "./wording.ts";
 
-/** A single change of a lab's simulation, and its place in the sources. */
+/** A mutation of a lab's simulation, and its place in the sources. */
 export interface MutantSite extends Mutant {
   /** The region that a run must execute for the change to matter. Every run executes region 0. */
   readonly region: number;

@@ -1,7 +1,7 @@
 import { children, isFunction, type Node, nameOf, parse } from "./ast.ts";
 
 /**
- * The ids and sentences of single changes quote code, and users store them. So they have no comments, and keep the names that a
+ * The ids and sentences of mutations quote code, and users store them. So they have no comments, and keep the names that a
  * simulation had when they were published: data/published_names.json lists the names of each module and function, in order. A name that
  * stands in the place of a listed one is a renaming. While a source is instrumented it is written `new$was$old`: code gets one half,
  * words the other.

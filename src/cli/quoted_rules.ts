@@ -24,7 +24,7 @@ export function brokenRuleOf(
   const cause = answer.explanations[0]?.changes[0];
   const [broken, shown] = [cause ? quoteOfCause(lab.id, cause) : null, fault?.rule ?? null];
   if (broken === null || shown === null) return broken ?? shown;
-  // A single change only names its rule. If the fault is in that rule too, its quote has the steps that matter.
+  // A mutation only names its rule. If the fault is in that rule too, its quote has the steps that matter.
   const isSame = shown.path.includes(broken.path.at(-1) as string);
   return cause?.bug === null && isSame ? shown : broken;
 }

@@ -51,10 +51,10 @@ export const BASE64 = recognised({
 
 export const HEX_LISTING = recognised({
   id: "hex-listing",
-  title: "The dump is a hex listing",
+  title: "The dump was sent as hex text",
   description: "The dump was written as hex digits for a person, as xxd and hexdump -C do.",
   effect: "Two to five times as many bytes, all of them text.",
-  cause: "The output of xxd or hexdump in place of the file.",
+  cause: "The output of xxd or hexdump instead of the file.",
   runbook: "sent-hex-listing",
   fix: "Send the file itself, or turn the text back: xxd -r -p FILE > dump.bin, without -p if it has offsets.",
 });

@@ -18,7 +18,7 @@ interface Made {
   readonly bytes: number;
 }
 
-/** Finds single changes that give a wrong dump. The results of all runs are kept with the expected dump, for later submissions. */
+/** Finds mutations that give a wrong dump. The results of all runs are kept with the expected dump, for later submissions. */
 export class ChangedDumps {
   private readonly expected: Expected;
   private readonly made = new Map<Hypothesis, Made>();

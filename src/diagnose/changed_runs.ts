@@ -123,7 +123,7 @@ export class ChangedRuns {
   }
 
   /**
-   * The lab's single changes of the simulation whose place a run with all of these reaches before step `until`. The others
+   * The lab's mutations of the simulation whose place a run with all of these reaches before step `until`. The others
    * can't have an effect so far. Null if the lab has none.
    */
   passed(
@@ -191,7 +191,7 @@ export class ChangedRuns {
   private makeEncoding(parts: readonly ChangedPart[]): Encoding | null {
     this.named ??= this.namedChanges();
     const { named, lab } = this;
-    // A part with its own layout comes first. The single changes are then applied to it.
+    // A part with its own layout comes first. The mutations are then applied to it.
     const rankOf = (part: ChangedPart): number => {
       if (part.of === "encoding") return named.has(part.reading.bug) ? 1 : 0;
       return part.of === "layout" && lab.layout_changes?.includes(part.change) ? 0 : 2;
@@ -227,7 +227,7 @@ export class ChangedRuns {
   }
 }
 
-/** The single changes of a lab's layout: those that any layout has, and its own. */
+/** The mutations of a lab's layout: those that any layout has, and its own. */
 export function layoutChangesOf({ layout, layout_changes = [] }: Lab): readonly ByteChange[] {
   return [...byteChangesOf(layout), ...layout_changes];
 }

@@ -30,8 +30,8 @@ interface NamedChange extends Pick<ChangedScenario, "name" | "title" | "explanat
 /**
  * Simulates a wrong program, given by its name. Returns one scenario for each variant. A name is one of:
  * - a known bug, `ID` or `ID:VARIANT`, or two of them, `ID+ID`
- * - the id of a single change of the simulation
- * - another single change, `layout:ID`, `parameters:ID` or `misreading:ID`
+ * - the id of a mutation of the simulation
+ * - another mutation, `layout:ID`, `parameters:ID` or `misreading:ID`
  * - another scenario (other_scenario.ts)
  *
  * Throws a Problem if the lab doesn't have the name.
@@ -49,7 +49,7 @@ export async function changedScenarios(
   if (first !== undefined) {
     return [changed(runs, scenario, first), ...rest.map((one) => changed(runs, scenario, one))];
   }
-  const detail = `bug is ${JSON.stringify(name)}; expected a known bug of ${scenario.lab.id} or a single change of its simulation`;
+  const detail = `bug is ${JSON.stringify(name)}; expected a known bug of ${scenario.lab.id} or a mutation of its simulation`;
   throw new Problem("invalid-parameters", [{ parameter: "bug", detail }]);
 }
 
@@ -122,7 +122,7 @@ function withReadings(readings: readonly Reading[]): NamedChange[] {
   ];
 }
 
-/** A single change of the layout, of the parameters or of the simulation, or a misreading. */
+/** A mutation of the layout, of the parameters or of the simulation, or a misreading. */
 async function withChange(
   { lab, mutants }: ChangedRuns,
   name: string,
@@ -148,7 +148,7 @@ async function withChange(
   const number = mutants?.numberOf(name) ?? null;
   if (mutants === null || number === null) return null;
   const text = (await mutants.inWords())[number - 1];
-  const title = `A single change, of ${text?.where}`;
+  const title = `A mutation of ${text?.where}`;
   return { name, title, explanation: text?.sentence ?? "", parts: [{ of: "simulation", number }] };
 }
 
@@ -159,7 +159,7 @@ function withOther(scenario: Scenario, name: string): ChangedScenario | null {
   return {
     name,
     title: other.listed === null ? "Another scenario" : `Scenario ${other.listed.id}`,
-    explanation: `${other.command} is run in place of ${scenario.command}.`,
+    explanation: `${other.command} is run instead of ${scenario.command}.`,
     kind: "scenario",
     scenario: changed,
     simulated: changed,

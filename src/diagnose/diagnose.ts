@@ -51,15 +51,15 @@ export interface Mismatch {
 
 export interface DiagnosisOptions {
   readonly pace?: Pace | undefined;
-  /** Whether to try single changes too, which takes the most work. */
+  /** Whether to try mutations too, which takes the most work. */
   readonly changes?: boolean;
   /** Whether to simulate what the first cause does to the run. */
   readonly effects?: boolean;
 }
 
 /**
- * Finds known bugs and single changes that give exactly the submission, within the budget of limits.ts. Known bugs of all kinds come
- * first, including related scenarios and neighbouring steps, then single changes. If nothing fits, all other steps and pairs of bugs are
+ * Finds known bugs and mutations that give exactly the submission, within the budget of limits.ts. Known bugs of all kinds come
+ * first, including related scenarios and neighbouring steps, then mutations. If nothing fits, all other steps and pairs of bugs are
  * tried too. If the cause index has the submission, it stands in for the simulations.
  */
 export async function diagnose(
@@ -183,7 +183,7 @@ class Diagnosing {
     };
   }
 
-  /** The scenario that tells the classes apart. Without single changes, the known bugs' table mostly says that. */
+  /** The scenario that tells the classes apart. Without mutations, the known bugs' table mostly says that. */
   private async deciding(classes: readonly ChangeClass[]): Promise<string | null> {
     const [known = null] = this.tellingApart();
     if (classes.length < 2 || (this.tried.changes === 0 && known !== null)) return known;

@@ -12,7 +12,7 @@ import { type Hypothesis, hypothesesOf, timerHypotheses } from "./hypotheses.ts"
 import { UNITS_OF_A_RUN, workOfRight } from "./reproduction.ts";
 
 /**
- * Finds known bugs and single changes that give every line of a wrong listing of events. If none does, finds those that give the most
+ * Finds known bugs and mutations that give every line of a wrong listing of events. If none does, finds those that give the most
  * steps of it, the first wrong one included. `timers` have been simulated already, and compete with them.
  */
 export async function diagnoseEvents(

@@ -19,7 +19,7 @@ export interface EvidenceDiagnosis extends Diagnosis {
 }
 
 /**
- * Finds known bugs and single changes that explain all evidence about a program. At least one observation must be wrong. A hypothesis
+ * Finds known bugs and mutations that explain all evidence about a program. At least one observation must be wrong. A hypothesis
  * that only explains a part isn't a finding, unless there was no work left to test the rest.
  */
 export async function diagnoseEvidence(

@@ -64,7 +64,7 @@ export interface Finding {
   /** The known bug, or a pair that explains the evidence together. Empty for an unnamed change and for a runbook row. */
   readonly bugs: readonly Bug[];
   /**
-   * Single changes that are equivalent to the finding in all suites, the likeliest first. Lists up to LIMITS.listed_members of
+   * Mutations that are equivalent to the finding in all suites, the likeliest first. Lists up to LIMITS.listed_members of
    * `changes_total`.
    */
   readonly changes: readonly SingleChange[];
@@ -117,7 +117,7 @@ export interface Diagnosis {
   /** The number of tested hypotheses of each kind. */
   readonly tried: {
     readonly bugs: number;
-    /** Single changes of the simulation, the layout and the parameters. */
+    /** Mutations of the simulation, the layout and the parameters. */
     readonly changes: number;
     readonly pairs: number;
     readonly scenarios: number;

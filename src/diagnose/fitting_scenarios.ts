@@ -11,7 +11,7 @@ import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { dumpOfHypothesis } from "./hypothesis_dump.ts";
 
 /**
- * The scenarios in which a known bug or a single change gives exactly a wrong dump. The budget may run out, so put the likeliest
+ * The scenarios in which a known bug or a mutation gives exactly a wrong dump. The budget may run out, so put the likeliest
  * scenarios first. Known bugs aren't tried again in those of `tried`.
  */
 export async function fittingScenarios(

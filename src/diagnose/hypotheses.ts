@@ -15,7 +15,7 @@ import {
 } from "./changed_runs.ts";
 import { CARRIERS } from "./transports.ts";
 
-/** Describes a single change of a right program. */
+/** Describes a mutation of a right program. */
 export interface SingleChange {
   /** Stable: the place, then the kind of change. */
   readonly id: string;
@@ -40,7 +40,7 @@ export interface Hypothesis {
   readonly id: string;
   /** The known bugs that it is a reading of, or that no scenario of the suites distinguishes from it. */
   readonly bugs: readonly Bug[];
-  /** The number of single changes that it stands for; 0 for a known bug. */
+  /** The number of mutations that it stands for; 0 for a known bug. */
   readonly changes: number;
   readonly part: ChangedPart;
   /**
@@ -71,7 +71,7 @@ export interface Members {
   only(left: readonly Hypothesis[]): Hypothesis;
 }
 
-/** Every hypothesis of a lab: readings of known bugs, and single changes, the likeliest first. */
+/** Every hypothesis of a lab: readings of known bugs, and mutations, the likeliest first. */
 export interface Hypotheses {
   readonly bugs: readonly Hypothesis[];
   readonly changes: readonly Hypothesis[];
@@ -130,7 +130,7 @@ function make(runs: ChangedRuns, classes: readonly MutantClass[]): Hypotheses {
   };
 }
 
-/** A known bug, or one single change. */
+/** A known bug, or one mutation. */
 function hypothesis(
   runs: ChangedRuns,
   id: string,
@@ -217,7 +217,7 @@ function misread(runs: ChangedRuns, { id, sentence, where, section }: Misreading
   return hypothesis(runs, `misreading:${id}`, { of: "misreading", id }, { change });
 }
 
-/** A class of single changes of the simulation. The first is run for all. */
+/** A class of mutations of the simulation. The first is run for all. */
 class SimulationChange implements Hypothesis {
   readonly id: string;
   readonly bugs: readonly Bug[];

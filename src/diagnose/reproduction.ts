@@ -17,7 +17,7 @@ export interface Reproduction {
   readonly found: readonly Hypothesis[];
   /** What they reproduce: all evidence, or the part for which there was enough work. */
   readonly on: Evidence;
-  /** The numbers of known bugs and single changes that were tried. */
+  /** The numbers of known bugs and mutations that were tried. */
   readonly tried: { readonly bugs: number; readonly changes: number };
   readonly left_out: readonly LeftOut[];
   /** `other` if some give every state, but none of them the program's events. They are then still in `found`. */

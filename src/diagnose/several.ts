@@ -40,7 +40,7 @@ export interface Several {
   /** Null if a set was found, or if the best one reproduces no failing scenario. */
   readonly closest: Closest | null;
   readonly tried: {
-    /** Sets that were run, including single changes. */
+    /** Sets that were run, including mutations. */
     readonly sets: number;
     /** Sets that agreed longer than without their last change. */
     readonly accepted: number;
@@ -56,13 +56,13 @@ export interface SeveralOptions {
   readonly most?: number;
   /** Called now and then. If it returns true, the search ends with what it has found. */
   readonly isOver?: (() => boolean) | undefined;
-  /** Single changes that weren't tried alone. One of them might explain everything. */
+  /** Mutations that weren't tried alone. One of them might explain everything. */
   readonly untried?: readonly LeftOut[];
 }
 
 /** The number of failing scenarios in which every set is run and scored. */
 const SAMPLE = 5;
-/** The number of these in which every single change is added to a set. */
+/** The number of these in which every mutation is added to a set. */
 const TRIED_IN = 2;
 /** Runs with fewer steps come last. They once led to a set of three changes when the cause was two known bugs. */
 const TELLING_STEPS = 8;
@@ -74,7 +74,7 @@ export function isTelling({ steps }: Scenario): boolean {
 
 /**
  * Searches for changes that together reproduce everything that was seen of a wrong program. It starts with no change, adds
- * every single change in turn, and accepts the sets with which more states agree. The sets that agree longest are extended
+ * every mutation in turn, and accepts the sets with which more states agree. The sets that agree longest are extended
  * first.
  *
  * It misses two changes that only help together, unless one of them is in the encoding; three changes that all show in the first
@@ -255,7 +255,7 @@ class SetSearch {
     return true;
   }
 
-  /** Adds every single change to a set in turn, and accepts the new sets that agree longer. */
+  /** Adds every mutation to a set in turn, and accepts the new sets that agree longer. */
   private async expand(node: Node): Promise<void> {
     this.expanded.add(keyOf(node.members));
     const kept = new Set<Hypothesis>();
@@ -276,7 +276,7 @@ class SetSearch {
   }
 
   /**
-   * If no single change improves a set, adds every change together with every change of the encoding. A wrong encoding shows
+   * If no mutation improves a set, adds every change together with every change of the encoding. A wrong encoding shows
    * from the first state on, and so hides other changes.
    */
   private async expandByTwo(node: Node): Promise<void> {
@@ -323,7 +323,7 @@ class SetSearch {
     return members.length === 0 || this.runs.isPossible([...parts, part]);
   }
 
-  /** The cases in which single changes are added to a set: some that it doesn't reproduce. */
+  /** The cases in which mutations are added to a set: some that it doesn't reproduce. */
   private async open(node: Node): Promise<readonly Guide[]> {
     const open: Guide[] = [];
     for (const guide of this.sample) {

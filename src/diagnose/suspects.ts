@@ -69,7 +69,7 @@ export class Suspects {
   private readonly expected: Expected;
   private readonly budget: Budget;
   private readonly lineups = new Map<string, Lineup<unknown>>();
-  /** The dumps that the lab's single changes give. */
+  /** The dumps that the lab's mutations give. */
   readonly changed: ChangedDumps;
   /** The known bugs of which at least one reading was run. */
   readonly ran = new Set<Bug>();

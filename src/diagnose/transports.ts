@@ -56,7 +56,7 @@ const CARRIED: readonly BugWith<Carry>[] = [
     title: "A newline after the dump",
     description: "One \\n follows the dump.",
     effect: "One byte too many at the end.",
-    cause: "println, echo, console.log or print in place of a write of bytes.",
+    cause: "println, echo, console.log or print instead of writing raw bytes.",
     runbook: "end",
     fix: "Write the bytes alone: no line is being printed.",
     readings: [(dump) => followedBy(dump, "\n")],
@@ -176,7 +176,7 @@ export const WRONG_SCENARIO = recognised({
   description: "The submission is the right dump of another scenario of this lab.",
   effect: "Everything is right, but for another question.",
   cause:
-    "Files mixed up, a flag that the program ignores, or a default in place of what was given.",
+    "Files mixed up, a flag that the program ignores, or a default instead of the given value.",
   runbook: null,
   fix: "Run the program with the flags of this scenario, and see that it reads every one of them.",
 });

@@ -33,7 +33,7 @@ export function checkedOptions(given: unknown): CompareOptions {
   for (const parameter of Object.keys(given)) {
     if (known.includes(parameter)) continue;
     const remedy = didYouMean(parameter, known, `expected one of ${known.join(", ")}`);
-    const detail = `${parameter} is no option; ${remedy}`;
+    const detail = `${parameter} is not an option; ${remedy}`;
     throw new Problem("invalid-parameters", [{ parameter, detail }]);
   }
   return optionsFrom((option) => checkedValue(option, given[option.name]));

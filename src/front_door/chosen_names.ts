@@ -57,7 +57,7 @@ export function formatIn(as: string | undefined): string | undefined {
   const { format } = splitAs(as);
   if (format === undefined || FORMAT_NAMES.includes(format)) return format;
   const expected = `one of ${FORMAT_NAMES.join(", ")}, or an encoding: ${ENCODINGS.join(", ")}`;
-  throw new OptionError("as", as ?? null, `is no format; expected ${expected}`);
+  throw new OptionError("as", as ?? null, `is not a format; expected ${expected}`);
 }
 
 /** Whether the options need files whose parts have names and types. */
@@ -90,7 +90,7 @@ function toleranceOf(
     throw new OptionError(
       "tolerance",
       text,
-      `is no tolerance; expected ${TOLERANCE_FORMS}, each at most once`,
+      `is not a tolerance; expected ${TOLERANCE_FORMS}, each at most once`,
     );
   }
   if (namedBy === null ? hasFormat : !("field_map" in namedBy)) return tolerance;
@@ -109,7 +109,7 @@ function nameFault(
     return `needs a layout: the fields of ${namedBy.id} can't be chosen by name; expected a layout${bytes}`;
   }
   if (namedBy !== null) return unknownField(namedBy, text);
-  if (readPath(text) === null) return "is no name of a member; expected one such as line[].gas";
+  if (readPath(text) === null) return "is not a member name; expected one such as line[].gas";
   if (hasFormat) return null;
   return `needs a layout: a file is binary and its format is unknown, so its parts have no names; expected a layout, a format for --as${bytes}`;
 }
@@ -122,7 +122,7 @@ function rangeFault(option: Choice, text: string): string | null {
     ? "has no last byte"
     : text.startsWith("..")
       ? "has no first byte"
-      : "is no range of bytes";
+      : "is not a range of bytes";
   return `${fault}; expected FROM..TO, such as 16..23. TO may lie beyond the end of the file`;
 }
 

@@ -98,6 +98,6 @@ function chosen(all: readonly Type[], main: ProtoFile, name: string | undefined)
   const more = listed.length > LISTED ? ` and ${listed.length - LISTED} more` : "";
   const expected = `expected one of ${listed.slice(0, LISTED).map(fullNameOf).join(", ")}${more}`;
   if (name === undefined) throw new OptionError("message", null, `is missing; ${expected}`);
-  const fault = fitting.length > 0 ? "fits several messages" : `is no message of ${main.name}`;
+  const fault = fitting.length > 0 ? "fits several messages" : `is not a message of ${main.name}`;
   throw new OptionError("message", name, `${fault}; ${expected}`);
 }

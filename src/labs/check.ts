@@ -83,7 +83,7 @@ function faultsOfSuites(suites: readonly Suite[], bugs: readonly Bug[]): string[
       }
       // A new lab has none until `npm run suites` computes it.
       if (!HASH.test(digests_sha256) && digests_sha256 !== "") {
-        found.push(`scenario ${scenario} of suite ${id} has no hash of its listing`);
+        found.push(`scenario ${scenario} of suite ${id} has no hash of its digests`);
       }
     }
     found.push(...repeatedIds("scenario", scenarios));
@@ -112,7 +112,7 @@ function faultsOfScope({ columns, hidden = [], state, row_name, message_types }:
   const column = columns.find(({ name }) => name === state);
   const faults =
     column === undefined
-      ? [`the state of its scope is ${state}, which is no column`]
+      ? [`the state of its scope is ${state}, which is not a column`]
       : (column.values ?? []).length === 0
         ? [`the column ${state}, by which a node is coloured, has no values; expected all of them`]
         : [];

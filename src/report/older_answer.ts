@@ -104,7 +104,7 @@ const LATER_IN_FINDINGS = [
 function diagnosisOf02(diagnosis: Members): Members {
   const later = ["shared", "next", "foretold", "decided_by", "unreadable"];
   const { tried, ...rest } = without(diagnosis, ...later);
-  // Single changes without a name were not known.
+  // Mutations without a name were not known.
   const known = findingsOf(diagnosis).filter(
     ({ bug, certainty }) => bug !== null || certainty === "likely",
   );

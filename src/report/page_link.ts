@@ -7,7 +7,7 @@ import {
   type Subject,
 } from "./page_url.ts";
 import type { Report } from "./schema.ts";
-import { shownValue } from "./words/shown_value.ts";
+import { shownExpected, shownValue } from "./words/shown_value.ts";
 
 /** The most of a value that a link holds, in UTF-16 units. */
 const LINKED_VALUE = 80;
@@ -62,7 +62,7 @@ export function linkedFinding(first: Report["first_divergence"]): LinkedFinding 
   return {
     offset,
     field,
-    expected: shownValue(type, expected_value, expected_bytes),
+    expected: shownExpected(type, expected_value, expected_bytes),
     actual: first.shift ? "not at its offset" : shownValue(type, actual_value, actual_bytes),
   };
 }

@@ -97,7 +97,7 @@ export interface PageState {
   readonly until: number | null;
   /** The chosen event's place among those told of the tick; null for the first. */
   readonly event: number | null;
-  /** The run of a program that has this bug stands beside the right one: `ID`, `ID:READING`, or the id of a single change. */
+  /** The run of a program that has this bug stands beside the right one: `ID`, `ID:READING`, or the id of a mutation. */
   readonly bug: string | null;
   /** The unplugged nodes, where the scenario's parameters can't tell which they are: `TICK,NODE,…`. */
   readonly unplugged: string | null;

@@ -2,7 +2,7 @@ import { hexOffset } from "../base/hex.ts";
 import { plural } from "../base/text/plural.ts";
 import { describeShift, wrongWidthIn } from "./diagnosis/shift_words.ts";
 import type { Report } from "./schema.ts";
-import { shownValue } from "./words/shown_value.ts";
+import { shownExpected, shownValue } from "./words/shown_value.ts";
 import { visible } from "./words/visible.ts";
 
 /** Names for the dump in the sentence. */
@@ -60,7 +60,7 @@ export function wrongFieldIn(report: Report): WrongField | null {
   if (verdict !== "mismatch" || first === null) return null;
   const width = wrongWidthIn(report);
   const { field, node } = width ?? first;
-  const expected = shownValue(first.type, first.expected_value, first.expected_bytes);
+  const expected = shownExpected(first.type, first.expected_value, first.expected_bytes);
   const actual = shownValue(first.type, first.actual_value, first.actual_bytes);
   const is = `${width?.actual ?? actual}, expected ${width?.expected ?? expected}`;
   const text = describeShift(report) ?? `${fieldInWords({ field, node })} is ${is}`;

@@ -71,9 +71,12 @@ describe("assay", () => {
 
   test.each([
     ["", /^assay [\d.]+, a conformance oracle/],
-    ["exams", /^assay: "exams" is no command; did you mean exam\?\n$/],
-    ["constructor", /^assay: "constructor" is no command/],
-    ["score --lab ./orchard", /^assay: "score" is no command; assay exam runs your program on all/],
+    ["exams", /^assay: "exams" is not a command; did you mean exam\?\n$/],
+    ["constructor", /^assay: "constructor" is not a command/],
+    [
+      "score --lab ./orchard",
+      /^assay: "score" is not a command; assay exam runs your program on all/,
+    ],
     ["exam --lab . --program x -- -h 3", /^assay exam: flags after -- need --reference/],
     ["labs zab", /^assay labs: unexpected word "zab"; expected only options\n$/],
   ])("refuses %j", async (line, stderr) => {
@@ -786,7 +789,7 @@ describe("assay random", () => {
     expect(await random(command, "--count 4 --seed 5")).toEqual({
       code: 0,
       stdout: expect.stringMatching(
-        /^note {6}zab\/x-\w+: the listing was not compared: .* \(and 3 more cases\)\n\n4 passed, 0 failed, 0 in trouble\n$/,
+        /^note {6}zab\/x-\w+: the digests were not compared: .* \(and 3 more cases\)\n\n4 passed, 0 failed, 0 in trouble\n$/,
       ),
       stderr: "",
     });

@@ -335,8 +335,8 @@ describe("an oracle over HTTP", () => {
     });
 
     test.each([
-      [SECRET, "ASSAY_HEADERS: line 1 is no header"],
-      [`A: b\nX-Key: ${SECRET}\u00e9`, "ASSAY_HEADERS: line 2 is no header"],
+      [SECRET, "ASSAY_HEADERS: line 1 is not a header"],
+      [`A: b\nX-Key: ${SECRET}\u00e9`, "ASSAY_HEADERS: line 2 is not a header"],
       ["X-Key: ", "ASSAY_HEADERS: line 1 has no value for X-Key"],
     ])("refuses ASSAY_HEADERS %j without printing the secret", async (headers, message) => {
       const { url } = await guarded();

@@ -108,8 +108,8 @@ describe("a program with the right hash", () => {
 
   test.each([
     ["refuses --digests", "echo no >&2; exit 2", null, true],
-    ["crashes with --digests", "exit 3", "the listing was not compared: with --digests", false],
-    ["prints no listing", "echo x", "the listing was not compared: --digests", false],
+    ["crashes with --digests", "exit 3", "the digests were not compared: with --digests", false],
+    ["prints no listing", "echo x", "the digests were not compared: --digests", false],
   ])("passes by its hash if it %s", async (name, answer, note, isRefused) => {
     const exam = programOf(`${name}.sh`.replaceAll(" ", "-"), answer);
     const one = await examine(exam, { name: "x", scenario: A });

@@ -116,7 +116,7 @@ describe("an exam names as the cause", () => {
     const command = program(folder, "wrong", [A, published("B")], flip(0x1d));
     const line = ["exam", "--lab", "zab", "--program", command, "--scenario", "A"];
     expect((await within(line)).stdout).toContain(
-      "\ncause     not found: nothing that was tried explains the failure and the passes\n",
+      "\ncause     not found: nothing Assay tried explains the failure and the passes\n",
     );
   });
 });

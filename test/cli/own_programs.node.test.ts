@@ -147,7 +147,7 @@ describe("assay diff with a layout", () => {
   ])("refuses --ignore %s", async (name, remedy) => {
     const { code, stderr } = await diff(GAME, GAME, "--layout", layout, "--ignore", name);
     expect(code).toBe(2);
-    expect(stderr).toContain(`--ignore ${name} is no field of the layout; ${remedy}`);
+    expect(stderr).toContain(`--ignore ${name} is not a field of the layout; ${remedy}`);
   });
 });
 
@@ -185,7 +185,7 @@ test.each([
   ],
   ["[1]", ["--ignore", "0x2.."], "has no last byte; expected FROM..TO"],
   [GAME, ["--ignore", "..2", "--layout", layout], "has no first byte; expected FROM..TO"],
-  [GAME, ["--ignore", "2-5"], "is no range of bytes; expected FROM..TO"],
+  [GAME, ["--ignore", "2-5"], "is not a range of bytes; expected FROM..TO"],
   [GAME, ["--only", "2..5"], "means bytes, and bytes can only be ignored; expected a name"],
   [
     GAME,
@@ -195,9 +195,9 @@ test.each([
   [
     GAME,
     ["--ignore", "units[hq=1]", "--layout", layout],
-    "has a key that is no field of the layout; did you mean units[].hp",
+    "has a key that is not a field of the layout; did you mean units[].hp",
   ],
-  ["[1]", ["--tolerance", "1e-9"], "is no tolerance; expected rel=1e-9, abs=0.001 or ulp=4"],
+  ["[1]", ["--tolerance", "1e-9"], "is not a tolerance; expected rel=1e-9, abs=0.001 or ulp=4"],
   [GAME, ["--tolerance", "ulp=1"], "needs a layout: nothing says which bytes are floats"],
 ])("a refused name is told with its cause and what to write: %#", async (file, options, fault) => {
   const { code, stderr } = await diff(file, file.slice(0, -1), ...options);
@@ -369,12 +369,12 @@ test.each([
   [["--ignore", "x"], "--ignore x needs a layout"],
   [["--ignore", "9..3"], "--ignore 9..3 ends before it begins"],
   [["--layout", layout, "--lab", "kv"], "--lab is given beside a layout"],
-  [["--layout", layout, "--only", "x"], "--only x is no field of the layout"],
+  [["--layout", layout, "--only", "x"], "--only x is not a field of the layout"],
   [
     ["--layout", layout, "--only", "units[].hp", "--ignore", "units"],
     "--only units[].hp is also ignored, so nothing would be compared",
   ],
-  [["--only", "a..b"], "a..b is no name of a member"],
+  [["--only", "a..b"], "a..b is not a member name"],
 ])("assay diff refuses %j", async (options, message) => {
   const { code, stderr } = await diff(GAME, GAME.subarray(1), ...options);
   expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining(message) });

@@ -201,7 +201,7 @@ test("a wrong heartbeat timer doesn't lead to the rule of the election timer", (
   );
 });
 
-test("a single change leaves the quote to the fault if both are in one rule", () => {
+test("a mutation leaves the quote to the fault if both are in one rule", () => {
   const zab = LABS.find(({ id }) => id === "zab") as Lab;
   const rule = ruleWith(leading('zab.md, "on_tick"', "zab#on_tick.Leading.2.a"));
   const quoteFor = (section: string, word: string) => {

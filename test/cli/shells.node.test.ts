@@ -67,7 +67,7 @@ async function expectOneReport(scenario: Scenario, dump: Uint8Array): Promise<Co
   );
   expect(comparable(await onThePage(scenario, dump))).toEqual(first);
   const exam = comparable(await inAnExam(scenario, dump));
-  // An exam doesn't try single changes on one case, because it does so later on all of them.
+  // An exam doesn't try mutations on one case, because it does so later on all of them.
   const withoutChanges = comparable(await new LocalJudge().onDump(scenario, dump, "bugs"));
   if (first.verdict !== "match") expect(exam).toEqual(withoutChanges);
   return first;

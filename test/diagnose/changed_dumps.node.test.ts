@@ -7,7 +7,7 @@ import { LABS } from "../../src/labs/index.ts";
 import { expectedOf } from "../support/diagnoses.ts";
 import { published } from "../support/scenarios.ts";
 
-test.each(LABS)("single changes of $id are found by their dumps", async (lab) => {
+test.each(LABS)("mutations of $id are found by their dumps", async (lab) => {
   const scenario = published(lab, "A");
   const right = runOf(scenario);
   const expected = await expectedOf(scenario);

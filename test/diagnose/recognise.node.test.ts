@@ -91,7 +91,7 @@ test.each([
   ["raft", "K02", "simulation", /HEARTBEAT_TICKS/],
   ["raft", "K04", "simulation", /commit_index/],
   ["paxos", "K05", "misreading", /timer/],
-] as const)("%s %s is found by a single change: %s", async (id, listed, of, sentence) => {
+] as const)("%s %s is found by a mutation: %s", async (id, listed, of, sentence) => {
   const scenario = scenarioById(id === "raft" ? raft : paxos, listed);
   const found = await recognise(await changedDump(scenario, of, sentence), REGISTRY);
   expect(found).toMatchObject({ is_fitting: true, is_guess: true });

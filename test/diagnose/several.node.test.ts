@@ -10,7 +10,7 @@ import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { mutantsOf } from "../../src/labs/mutations/index.ts";
 import { seenOf } from "../support/evidence.ts";
 
-/** A program with several known bugs or single changes, given by their ids. */
+/** A program with several known bugs or mutations, given by their ids. */
 async function programOf(lab: Lab, ids: readonly string[]) {
   const singles = await singleChangesOf(lab);
   const members = ids.map((id) => {

@@ -10,7 +10,7 @@ test("bounds are read by their measure", () => {
 });
 
 test.each([["1e-9"], ["rel="], ["rel=-1"], ["abs=1e999"], ["x=1"], ["ulp=1", "ulp=2"]])(
-  "%s is no tolerance",
+  "%s is not a tolerance",
   (...bounds) => {
     expect(readTolerance(bounds)).toBeNull();
   },

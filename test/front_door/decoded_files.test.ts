@@ -55,7 +55,7 @@ describe("--as with an encoding", () => {
     expect(items[1].detail).toBe(
       'actual can\'t be read as numbers: line 1, column 1: found "C"; expected a whole number. It reads with --as base64',
     );
-    await expect(diff("00", "00", { as: "hex,hex" })).rejects.toThrow("is no format");
+    await expect(diff("00", "00", { as: "hex,hex" })).rejects.toThrow("is not a format");
   });
 });
 

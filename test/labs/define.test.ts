@@ -108,7 +108,7 @@ describe("a lab is rejected", () => {
     [
       "with an unknown column as its state",
       { scope: { ...lab.scope, state: "mood" } },
-      "the state of its scope is mood, which is no column",
+      "the state of its scope is mood, which is not a column",
     ],
     [
       "with a state column that doesn't list its values",

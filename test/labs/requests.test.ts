@@ -61,7 +61,7 @@ describe.each([zab, raft, paxos])("a request in $id", (lab) => {
     expect(dumpAfter(scenario.start(), 450)).toEqual(dumpAfter(of(BASE).start(), 450));
   });
 
-  test("is proposed by programs with misreadings, known bugs and single changes too", async () => {
+  test("is proposed by programs with misreadings, known bugs and mutations too", async () => {
     const flags = `${BASE} --request 450,450`;
     expect(ticksIn(flags, { misreading: "one-command-a-tick" })).toEqual([300, 450, 451, 600]);
     expect(ticksIn(flags, { misreading: "schedule-in-32-bits" })).toEqual([300, 450, 450, 600]);

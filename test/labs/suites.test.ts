@@ -127,7 +127,7 @@ describe.each(LABS.filter(({ suites }) => suites.some(({ id }) => id === "thorou
       expect(observable.filter((bug) => !isRuledOut(suite, bug, all))).toEqual([]);
     });
 
-    test("reveals most visible single changes, and more than the other suites", () => {
+    test("reveals most visible mutations, and more than the other suites", () => {
       const [first, ...others] = lab.suites.map(({ mutation }) => mutation?.by_listing ?? 0);
       expect(others.toSorted((a, b) => a - b)).toEqual(others);
       expect(others[0]).toBeGreaterThan(first ?? 0);

@@ -90,7 +90,7 @@ test("the score says which bugs no scenario can rule out", () => {
   const hidden = raft.bugs.filter(({ is_observable }) => !is_observable).map(({ id }) => id);
   expect(all.bugs.flatMap(({ unobservable = [] }) => unobservable)).toEqual(hidden);
   expect(scoreLine(all)).toEqual([
-    `Passing all ${suite.scenarios.length} scenarios of the suite thorough rules out 61 of 65 known bugs; no scenario that was tried shows 4 of the 65.`,
+    `Passing all ${suite.scenarios.length} scenarios of the suite thorough rules out 61 of 65 known bugs; 4 of the 65 pass every known scenario.`,
   ]);
 });
 

@@ -3,7 +3,7 @@ import { hypothesesOf, type SingleChange } from "../../src/diagnose/hypotheses.t
 import type { Scenario } from "../../src/labs/lab.ts";
 import { dumpWith } from "./bugs.ts";
 
-/** The wrong dump of the first single change of a kind whose sentence matches. The change is no known bug. */
+/** The wrong dump of the first mutation of a kind whose sentence matches. The change is no known bug. */
 export async function changedDump(
   scenario: Scenario,
   of: SingleChange["of"],

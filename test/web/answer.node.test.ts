@@ -206,7 +206,7 @@ test("a right dump of other parameters never looks like a mismatch", { tags: "de
   expect([all, ...(await lines())].join("\n")).not.toContain("scenario");
 });
 
-test("the page asks before its verdict if a single change gives a dump that may be right", {
+test("the page asks before its verdict if a mutation gives a dump that may be right", {
   tags: "deep",
 }, async () => {
   const own = { seed: "777", nodes: "3", rounds: "1000", proposals: "5" };

@@ -47,7 +47,7 @@ test("one cause is open and quotes its rule, and a listing has its own cause", {
     listing += `${step} ${sha256}\n`;
   }
   await dropFile(page, "digests.txt", new TextEncoder().encode(listing));
-  await page.getByRole("heading", { name: /Your listing/ }).waitFor();
+  await page.getByRole("heading", { name: /Your (event log|digests)/ }).waitFor();
   await page.locator(".finding", { hasText: "The quorum is one too small" }).waitFor();
   await page.getByRole("heading", { name: /^What .* cause does to the run/ }).waitFor();
   await page.close();
@@ -156,7 +156,7 @@ describe("from the verdict to the run", () => {
     await side(page, "With the bug").locator("mark", { hasText: "granted true" }).waitFor();
   });
 
-  test("a single change has its id and our code only in the fold", { tags: "deep" }, async () => {
+  test("a mutation has its id and our code only in the fold", { tags: "deep" }, async () => {
     const bug = "node.Node.onRequestVote:operand-left-out:0dvkyye";
     const page = await open(`#explore?lab=raft&scenario=A&bug=${bug}`);
     await page.getByText("Votes are granted or denied wrongly.").waitFor();
@@ -264,7 +264,7 @@ describe("from the verdict to the run", () => {
     const page = await open("#suites?lab=zab&scenario=E");
     await page.locator(".scenarios").first().waitFor();
     await dropFile(page, "digests.txt", new TextEncoder().encode(lines.join("")));
-    const said = `Your listing: the first wrong line is line ${Number(tick) + 1}, of tick ${tick}.`;
+    const said = `Your digests: the first wrong line is line ${Number(tick) + 1}, of tick ${tick}.`;
     await page.getByRole("heading", { name: said }).waitFor();
     const cause = "The leader does not accept its own epoch";
     await page.getByRole("heading", { name: cause }).waitFor();

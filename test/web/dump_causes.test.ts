@@ -38,7 +38,7 @@ const finding = (more: Partial<FindingDocument>): FindingDocument => ({
 test.each([
   ["a-bug", true, "found", ""],
   ["a-bug", false, "likely", " Other causes may do so too."],
-  [null, true, "likely", " It is no known bug, so a similar mistake may do so too."],
+  [null, true, "likely", " It is not a known bug, so a similar mistake may do so too."],
 ])("a cause says why it is found or likely: %s, %s", (bug, isOnly, label, reason) => {
   const cause = causeOf(finding({ bug }), isOnly);
   expect(surenessOf(cause)).toBe(label);

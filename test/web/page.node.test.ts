@@ -47,7 +47,7 @@ describe("a dropped listing of events", () => {
     await sentence(page).waitFor();
     await expect
       .poll(() => textOf(sentence(page)))
-      .toBe(`MISMATCH Your listing, line ${at + 1}, tick 4: wrong event.`);
+      .toBe(`MISMATCH Your event log, line ${at + 1}, tick 4: wrong event.`);
     await page
       .getByText("node 2 sends NewEpoch to node 0, but with epoch 2 instead of 1")
       .waitFor();
@@ -87,7 +87,7 @@ describe("a dropped listing of events", () => {
     await page.locator(".verdict.match").waitFor();
     await expect
       .poll(() => textOf(sentence(page)))
-      .toBe("MATCH Your listing: all 2000 lines are right.");
+      .toBe("MATCH Your digests: all 2000 lines are right.");
     await dropFile(page, "dump.bin", await dumpOf("scenario=B", "kv"));
     await page.getByRole("heading", { name: "Your dump is right" }).waitFor();
     await expect.poll(() => page.locator(".events dd").count()).toBe(0);
@@ -106,9 +106,7 @@ describe("a dropped dump", () => {
       .toBe("MISMATCH node 0, last_zxid.counter is 4, expected 5 byte 29 (0x1d)");
     await expect.poll(() => textOf(current(page))).toBe("nodes[0].last_zxid.counter");
     await expect.poll(() => textOf(page.locator(".current"))).toContain("u32le, node 0, from 0x1d");
-    await page
-      .getByRole("heading", { name: "Nothing that was tried explains this dump." })
-      .waitFor();
+    await page.getByRole("heading", { name: "Nothing Assay tried explains this dump." }).waitFor();
     const marked = page.locator(".panes .actual .differs");
     await expect.poll(() => textOf(marked)).toBe("04");
     await expect.poll(() => marked.isVisible()).toBe(true);

@@ -93,7 +93,7 @@ test("the smallest wrong dump comes first; without a cause, its events are offer
     "raft-E.events": eventsOf("E"),
     ".DS_Store": Uint8Array.of(0),
   });
-  const listing = page.getByRole("heading", { name: /Your listing, line/ });
+  const listing = page.getByRole("heading", { name: /Your event log, line/ });
   await page.getByRole("button", { name: "Check this run's events" }).click();
   await listing.waitFor();
   await show(page, "A");
@@ -101,7 +101,7 @@ test("the smallest wrong dump comes first; without a cause, its events are offer
   await show(page, "E");
   await page.getByText("Checked as Raft, scenario E").waitFor();
   await page.getByRole("button", { name: "Check this run's events" }).click();
-  await page.getByRole("heading", { name: /Your listing: all/ }).waitFor();
+  await page.getByRole("heading", { name: /Your (event log|digests): all/ }).waitFor();
   expect(await page.locator(".next-step").textContent()).toContain("--digests > digests.txt");
 });
 
@@ -116,7 +116,7 @@ test("right dumps get no match if the events that came with them are wrong", {
     "raft-C.bin": dumpOf("C"),
   };
   await dropFiles(page, { ...files, "raft-C.events": eventsOf("C", true) });
-  await page.getByRole("heading", { name: /Your listing, line/ }).waitFor();
+  await page.getByRole("heading", { name: /Your event log, line/ }).waitFor();
   expect(await page.locator(".dump-set").textContent()).toMatch(
     /All 2 dumps are right.*unreadable:C$/,
   );

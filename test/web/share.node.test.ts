@@ -50,7 +50,7 @@ testRows<[string, string, () => Promise<Files>, string]>(1, [
   ],
   [
     "a listing",
-    "The link holds your listing",
+    "The link holds your file",
     async () => {
       const text = (await answer("zab/events?scenario=A")).toString();
       return { "events.txt": Buffer.from(text.replace('"epoch":1', '"epoch":2')) };
@@ -130,6 +130,6 @@ test("the page says if a link is truncated, or if a listing is too large for a l
   );
   const page = await open("#verify?lab=zab&scenario=A");
   await dropFiles(page, { "digests.txt": Buffer.from(noise.join("\n")) });
-  await page.getByText("Your listing is too large for a link").waitFor();
+  await page.getByText("Your file is too large for a link").waitFor();
   expect(await page.getByRole("button", { name: "Copy link" }).count()).toBe(0);
 });

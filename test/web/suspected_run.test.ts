@@ -145,7 +145,7 @@ describe("the harm of a bug", () => {
   });
 });
 
-describe("a single change that gives values which no program has", () => {
+describe("a mutation that gives values which no program has", () => {
   test.each([
     ["paxos", "B", "accepts.Accepts.at:comparison:0dwe534"],
     ["paxos", "B", "learned.Learned.set:statement-left-out:0tv4pn0"],

@@ -62,12 +62,12 @@ describe("a listing of events", () => {
     const { causes } = (await told(linesOf(await withBug("noop-always")))).answer;
     expect(causes[0]?.findings[0]).toMatchObject({
       bug: "noop-always",
-      evidence: "gives every line of your listing",
+      evidence: "gives every line of your output",
     });
     expect(causes[0]?.certainty).toBe("reproduces");
   });
 
-  test("names a single change, and each cause really gives the listing", async () => {
+  test("names a mutation, and each cause really gives the listing", async () => {
     const changes = (await (await mutantsOf(findLab("raft")))?.inWords()) ?? [];
     const { id } = changes.find(({ sentence }) => sentence.includes("`id` is left out of `seed"));
     const text = linesOf(await withBug(id));

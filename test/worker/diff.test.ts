@@ -191,7 +191,7 @@ test.each<[string, readonly Part[], string]>([
   [
     "an ignored field isn't there",
     [...BOTH, layout(LAYOUT), ["ignore", "height"]],
-    '400 ignore is "height", which is no field of the layout; did you mean heights[]?',
+    '400 ignore is "height", which is not a field of the layout; did you mean heights[]?',
   ],
 ])("the error names the part if %s", async (_, parts, expected) => {
   expect(await problemOf(await send(parts))).toBe(expected);

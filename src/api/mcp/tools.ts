@@ -80,7 +80,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
     },
     {
       name: "verify",
-      title: "Verify a dump, a hash or a listing",
+      title: "Verify a dump, a hash or digests",
       description:
         "Compares a program's output with the right one. For a dump: the verdict, the first divergence (offset, node, field, both values) and its likely cause. For --digests or --events: the first wrong tick or event, and its cause. Give exactly one of sha256, dump_hex, dump_base64, digests, events.",
       input: objectOf(

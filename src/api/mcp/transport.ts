@@ -125,7 +125,7 @@ function requestOf(headers: Headers, message: Arguments, isInBatch: boolean): Rp
   const isResponse = method === undefined && ("result" in message || "error" in message);
   const isCall = typeof method === "string" && (id === undefined || isId(id));
   if (jsonrpc !== "2.0" || !isObject(params) || !(isCall || isResponse)) {
-    throw new RpcError("message", "the body is no message of JSON-RPC 2.0");
+    throw new RpcError("message", "the body is not a JSON-RPC 2.0 message");
   }
   const header = headers.get("MCP-Protocol-Version");
   const meta = isObject(params["_meta"]) ? params["_meta"] : {};

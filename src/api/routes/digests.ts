@@ -79,7 +79,7 @@ export const verifyDigests = defineEndpoint({
   summary: "Find the first wrong line of your --digests",
   description:
     "Names the first tick (operation) after which your program's state is wrong, and what a right run does in it. " +
-    "from, until and stride select a part of the run. Without them, the verdict on a right but incomplete listing is `partial`. " +
+    "from, until and stride select a part of the run. Without them, the verdict on correct but incomplete digests is `partial`. " +
     "The report says so if your lines are numbered from 1 or belong to a neighbouring tick.",
   query: {
     from: FROM,

@@ -142,9 +142,7 @@ export const suiteSummarySchema = z
       .describe("Further cases, if any: the program must reject the file at the path `input`"),
     mutation: mutationScoreSchema
       .nullable()
-      .describe(
-        "How many single changes of the simulation the suite detects; null if none were tried",
-      ),
+      .describe("How many mutations of the simulation the suite detects; null if none were tried"),
     href: z.string(),
   })
   .meta({ id: "SuiteSummary" });

@@ -79,7 +79,7 @@ export const getAnnotated = defineEndpoint({
   headers: REVALIDATION,
   responses: {
     200: {
-      description: "The listing",
+      description: "The annotated dump",
       content: { "text/plain": { example: "0x08  03 00 00 00              node_count = 3\n" } },
       headers: HEADERS,
     },

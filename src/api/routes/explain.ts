@@ -62,7 +62,7 @@ export const explainProgram = defineEndpoint({
   summary: "Find out which rule a program breaks",
   description:
     "Send all hashes that one program printed; start with none. The answer names the scenarios to run next, or what it found: " +
-    "where the program goes wrong first, the rules involved, and the known bugs or single changes that explain all hashes. " +
+    "where the program goes wrong first, the rules involved, and the known bugs or mutations that explain all hashes. " +
     "Nothing is remembered between requests. `assay explain --endpoint` does all of this for you.",
   query: { details: DETAILS, format: formatOf(FORMATS) },
   takes: "lab",

@@ -59,7 +59,7 @@ const answerSchema = z
         verdict: z.enum(["passed", "failed", "missing"]),
         expected: sha256Schema,
         actual: sha256Schema.nullable().describe("null if no hash was sent"),
-        expected_digests: sha256Schema.describe("SHA-256 of the right listing"),
+        expected_digests: sha256Schema.describe("SHA-256 of the expected digests"),
         actual_digests: sha256Schema
           .nullable()
           .describe("null if none was sent; then only the dump's hash counts"),

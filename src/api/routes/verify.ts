@@ -54,7 +54,7 @@ export const verify = defineEndpoint({
       type: choice("0", "bugs", "1"),
       description:
         "How far to look for the cause. 0: only say where the dump differs. bugs: try the known bugs. 1 (default): also try " +
-        "single changes, which takes the longest",
+        "mutations, which takes the longest",
     },
   },
   takes: "state",

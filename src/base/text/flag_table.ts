@@ -45,7 +45,7 @@ export function readFlagTable(
     if (FORMULA_FAULT.test(flags)) {
       const name = others.find((cell) => cell !== "");
       const whose = name === undefined ? "the flags" : `the flags of ${name}`;
-      refuse(line, `a spreadsheet has put ${flags} in place of ${whose}; type them again, as text`);
+      refuse(line, `a spreadsheet has replaced ${whose} with ${flags}; type them again, as text`);
     }
     if (flags.includes("\0"))
       refuse(line, "the flags have a NUL, which no program can get; remove it");

@@ -154,7 +154,7 @@ export class SimulatedSteps implements SteppedCase {
       }
       // Only the engine in this process throws a Problem. If an oracle over HTTP refuses a listing, that is an OracleError.
       if (!(error instanceof Problem) || error.code !== "invalid-body") throw error;
-      refuse(`--digests didn't print a listing: ${error.message}`);
+      refuse(`--digests printed invalid output: ${error.message}`);
     }
     const { listing, first_divergence: first, diagnosis } = report;
     const all = `the ${step_name}s 0 .. ${steps - 1}`;
@@ -162,7 +162,7 @@ export class SimulatedSteps implements SteppedCase {
       refuse(`--digests numbered its lines from 1; expected ${all}`);
     }
     if (listing.first_step !== 0 || listing.stride !== 1) {
-      const begin = listing.first_step === null ? "no line of the run" : "another listing";
+      const begin = listing.first_step === null ? "no line of the run" : "only some of the lines";
       refuse(`--digests printed ${begin}; expected a line for each of ${all}`);
     }
     if (first === null || report.account === null) {

@@ -115,7 +115,7 @@ function readingIn(lab: Lab, text: string): { readonly bug: Bug; readonly readin
   if (bug === undefined) {
     const known = lab.bugs.map((candidate) => candidate.id).join(", ");
     throw new UsageError(
-      `${JSON.stringify(id)} is no bug of ${lab.id}; expected none or one of ${known}`,
+      `${JSON.stringify(id)} is not a bug of ${lab.id}; expected none or one of ${known}`,
     );
   }
   const variant = readValue("the reading", reading, u32(0, bug.variants - 1));

@@ -40,7 +40,7 @@ dump to standard output. Each case runs twice, to find fields that change from r
 If lab.yaml names input files instead, the program gets each on standard input, or its path for {input}, and no flags.
 
 A dump that layout.ksy doesn't fit isn't recorded. A recorded dump stays until --update names it, or its case changes.
-A change in ignored fields alone is no change. If another assay record works in the folder, this one waits.
+A change in ignored fields alone doesn't count. If another assay record works in the folder, this one waits.
 
   --program CMD         the command that starts the reference program, as a shell takes it
   --update GLOB         replace the recorded dumps of these cases, even if the layout doesn't fit; '*' is all.

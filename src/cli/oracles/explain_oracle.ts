@@ -42,7 +42,7 @@ class LocalExplainOracle implements ExplainOracle {
     observations: readonly Observation[],
     asking: Asking,
   ): Promise<ExplainAnswer | null> {
-    // The results of single changes are known from here on, and must not be lost.
+    // The results of mutations are known from here on, and must not be lost.
     let isOpen = true;
     const onSeveral = (): void => {
       isOpen = false;

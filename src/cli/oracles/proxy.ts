@@ -27,7 +27,7 @@ function configureProxy(protocol: string): boolean {
   const proxy = proxyFor(protocol, process.env);
   if (proxy === null || NODE_USE_ENV_PROXY === "1") return false;
   if (!/^https?:/.test(proxy) || !URL.canParse(proxy)) {
-    notice("assay: connecting without the proxy, because its address is no http(s) URL");
+    notice("assay: connecting without the proxy, because its address is not an http(s) URL");
     return false;
   }
   if (http.setGlobalProxyFromEnv === undefined) {

@@ -18,7 +18,7 @@ export function withSentHeaders(own: RequestInit["headers"]): Headers {
     const [, name = "", value = ""] =
       /^\s*([\w!#$%&'*+.^`|~-]+):\s*([\t\x20-\x7e]*?)\s*$/.exec(line) ?? [];
     if (value === "") {
-      const fault = name === "" ? "is no header" : `has no value for ${name}`;
+      const fault = name === "" ? "is not a header" : `has no value for ${name}`;
       throw new UsageError(
         `${VARIABLE}: line ${i + 1} ${fault}; expected NAME: VALUE on each line`,
       );

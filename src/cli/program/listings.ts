@@ -82,7 +82,7 @@ export class Listings {
     }
     if (fault === null) return notCompared(`the oracle gave no report on it: ${error.message}`);
     if (isListing) return { ...NOTHING, fault: `--digests can't be read: ${fault}` };
-    return notCompared(`--digests doesn't print a listing: ${fault}`);
+    return notCompared(`--digests prints invalid output: ${fault}`);
   }
 }
 
@@ -153,5 +153,5 @@ class PrintedListing {
 }
 
 function notCompared(why: string): ComparedListing {
-  return { ...NOTHING, note: `the listing was not compared: ${why}` };
+  return { ...NOTHING, note: `the digests were not compared: ${why}` };
 }

@@ -121,7 +121,7 @@ export class ProgramObserver {
     }
     const fault = faultOfListing(listing.stdout, steps);
     if (fault !== null) {
-      const message = `--digests doesn't print a listing: ${fault}`;
+      const message = `--digests prints invalid output: ${fault}`;
       return this.troubled(final, asked, badOutput(message, listing.stderr));
     }
     const lines = listing.stdout.toString("latin1").trimEnd().split("\n");

@@ -115,7 +115,7 @@ function readPieces(text: string): PatternWord {
   );
   if (isCut || parts.some((part, i) => i % 2 === 0 && NO_RANGE.test(part))) {
     throw new UsageError(
-      `${text} is no range; expected whole numbers, such as 1..9, or the lengths of a text, such as text:0..20`,
+      `${text} is not a range; expected whole numbers, such as 1..9, or the lengths of a text, such as text:0..20`,
     );
   }
   return parts.flatMap((part, i): PatternWord => {

@@ -215,7 +215,7 @@ export class ListingComparator {
       throw new Problem("invalid-body", [
         {
           offset,
-          detail: `the body has more than ${lines} lines; expected a part of the listing, or every n-th line`,
+          detail: `the body has more than ${lines} lines; expected a part of the digests, or every n-th line`,
         },
       ]);
     }
@@ -322,7 +322,7 @@ class DigestWindow {
       bytesOf: (state) => state.digestInput(),
       limit: {
         bytes: byteLimit,
-        remedyAt: () => ({ expected: "a part of the listing, or every n-th line" }),
+        remedyAt: () => ({ expected: "a part of the digests, or every n-th line" }),
       },
     });
   }

@@ -90,7 +90,7 @@ export async function tellingAlikeApart(
       );
 }
 
-/** Whether the hypothesis is the single change with this id. */
+/** Whether the hypothesis is the mutation with this id. */
 function isOfChange({ id, part }: Hypothesis, change: string): boolean {
   return id === change || id === `${part.of}:${change}`;
 }

@@ -24,7 +24,7 @@ import { type Violation, violationsOf } from "./violations.ts";
 
 /**
  * How far to examine a submission: find the first difference; then inserted, lost and reordered bytes; then known bugs that give it; then
- * single changes that do. Each stage costs more than all earlier ones together.
+ * mutations that do. Each stage costs more than all earlier ones together.
  */
 export type Stage = "place" | "alignment" | "bugs" | "diagnosis";
 

@@ -87,7 +87,7 @@ export function* findShift(
   };
 }
 
-/** The first edit as a shift, for what no single change of the layout explains: bytes in one node only, or several new fields. */
+/** The first edit as a shift, for what no mutation of the layout explains: bytes in one node only, or several new fields. */
 export function shiftOfAlignment(
   dumps: ComparedDumps,
   alignment: Alignment | NoAlignment,

@@ -68,7 +68,7 @@ function readLongTag(input: Cursor, start: number): number {
   for (let byte = 0x80; byte & 0x80; ) {
     byte = input.byte();
     number = 128 * number + (byte & 0x7f);
-    if (number === 0 || number > 2 ** 32) throw new Broken(start, "the tag is no valid number");
+    if (number === 0 || number > 2 ** 32) throw new Broken(start, "the tag is not a valid number");
   }
   if (number < LONG_TAG) throw new Broken(start, "a small tag has several bytes");
   return number;

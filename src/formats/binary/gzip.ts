@@ -88,7 +88,7 @@ export const ZLIB: BinaryFormat = {
   read(input, out) {
     const [method, flags] = [input.byte(), input.byte()];
     if ((method & 0x8f) !== DEFLATE || (256 * method + flags) % 31 !== 0) {
-      throw new Broken(0, "the first two bytes are no header of zlib");
+      throw new Broken(0, "the first two bytes are not a zlib header");
     }
     if (flags & HAS_DICTIONARY) throw new Broken(1, "it needs a dictionary");
     out.open(RECORD, 0);

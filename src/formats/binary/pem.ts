@@ -82,7 +82,7 @@ function readBlock(text: string, begin: RegExpExecArray, out: NodeTable): number
 
 function decoded(body: string, start: number): Uint8Array {
   const wrong = body.search(/[^A-Za-z\d+/= \t\r\n]/);
-  if (wrong >= 0) throw new Broken(start + wrong, "this character is no base64");
+  if (wrong >= 0) throw new Broken(start + wrong, "this character is not base64");
   let characters: string;
   try {
     characters = atob(body);

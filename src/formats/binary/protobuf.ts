@@ -113,7 +113,7 @@ class Reader {
     for (let from = first; from < limit; count++) {
       const { wireType } = field.kind;
       const until = this.wire.scalarEnd(wireType, from, limit);
-      if (until < 0) throw new Broken(from, `an element of ${field.name} is no whole number`);
+      if (until < 0) throw new Broken(from, `an element of ${field.name} is not a whole number`);
       const record = { tag: wireType, start: from, tagEnd: from, from, until, end: until };
       this.readRecord(field, record, "element");
       from = until;

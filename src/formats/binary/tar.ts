@@ -74,7 +74,7 @@ function readEntry(
   const { start, header, records } = extended;
   const size = extended.takeText("size");
   if (size !== undefined && !/^0*\d{1,15}$/.test(size))
-    throw new Broken(start, "the size is no number");
+    throw new Broken(start, "the size is not a number");
   const hasData = !/[1-6]/.test(header.type);
   const { start: from, data, padding } = readData(input, hasData ? Number(size ?? header.size) : 0);
   const style = phrases([

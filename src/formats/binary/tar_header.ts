@@ -34,7 +34,7 @@ export function readHeader(input: Cursor) {
   };
   const number = (name: string, at: number, size: number, usual = "00") => {
     const found = readNumber(block.subarray(at, at + size));
-    if (found === null) throw new Broken(start + at, `the header's ${name} is no number`);
+    if (found === null) throw new Broken(start + at, `the header's ${name} is not a number`);
     if (found.ending !== usual)
       habits.push(`${name} ${found.ending.replace(/^\d/, "ending in $&")}`);
     return found.value;

@@ -13,7 +13,7 @@ import {
 } from "./layout.ts";
 import type { IntegerType } from "./numbers.ts";
 
-/** Changes of layouts that known bugs of several labs and single changes share. */
+/** Changes of layouts that known bugs of several labs and mutations share. */
 
 /** Helpers to declare the known bugs of one layout. Each returns a list with one changed layout. */
 export function changesOf<T>(layout: Layout<T>) {
@@ -120,7 +120,7 @@ export function numberOf({ value }: IntegerField<unknown>, from: unknown): numbe
   return typeof whole === "number" ? whole : whole.hi * 0x1_0000_0000 + whole.lo;
 }
 
-/** Collects the single changes of a layout. */
+/** Collects the mutations of a layout. */
 export class SingleChanges {
   readonly found: ByteChange[] = [];
   readonly layout: readonly AnyField[];

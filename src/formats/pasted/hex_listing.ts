@@ -69,7 +69,7 @@ function readListing(text: string, mostBytes: number): Uint8Array {
   if (star !== null) {
     throw new Misprint(
       star,
-      "the listing ends after a *; expected the offset at which the repeats end",
+      "the hex dump ends after a *; expected the offset at which the repeats end",
     );
   }
   return bytes.slice(0, size);

@@ -90,7 +90,7 @@ function readList(text: string, radix: 10 | 16): Uint8Array {
     }
     const value = Number.parseInt(sign + digits, isDecimal ? 10 : 16);
     if (value < -128 || value > 255) {
-      throw new Misprint(at, `${shown} is no byte; expected 0 to 255, or -128 to 127`);
+      throw new Misprint(at, `${shown} is not a byte; expected 0 to 255, or -128 to 127`);
     }
     if (isDecimal) [least, most] = [Math.min(least, value), Math.max(most, value)];
     if (least < 0 && most > 127) {

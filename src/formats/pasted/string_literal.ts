@@ -57,7 +57,7 @@ function byteAt(text: string, at: number, opening: string): [byte: number, lengt
   if (whole === undefined) {
     throw new Misprint(
       at,
-      `${text.slice(at, at + 4)} is no byte; expected an escape such as \\x0a`,
+      `${text.slice(at, at + 4)} is not a byte; expected an escape such as \\x0a`,
     );
   }
   if (opening === 'b"' && /^0./.test(octal ?? "")) {

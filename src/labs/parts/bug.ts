@@ -116,7 +116,7 @@ export function rulesWith<R extends object>(
   return changes.length === 0 ? right : { ...right, ...Object.fromEntries(changes.flat()) };
 }
 
-/** A wrong way to write a state: a known bug or a single change of the layout. */
+/** A wrong way to write a state: a known bug or a mutation of the layout. */
 export type Encoding = BugVariant | ByteChange;
 
 /** The layout of an encoding; without one, the right layout. */
@@ -131,7 +131,7 @@ export function layoutOf<T>(
 }
 
 /**
- * A likely misreading of the specification that no single change of our sources can simulate, for example another order of the steps
+ * A likely misreading of the specification that no mutation of our sources can simulate, for example another order of the steps
  * of a tick. A lab declares the misreadings that it can run.
  */
 export interface Misreading {

@@ -1,7 +1,7 @@
 import type { BugVariant } from "./bug.ts";
 
 /**
- * The contents of data/<lab>/changes.json: the results of `node scripts/mutants.ts classify` for all single changes of a lab's
+ * The contents of data/<lab>/changes.json: the results of `node scripts/mutants.ts classify` for all mutations of a lab's
  * simulation (src/labs/mutations). Each change has a short key, see {@link keyOf}; keys are joined without a separator. A missing change is
  * newer than the file. Changes with the same dumps and listings in all listed scenarios form a class.
  */

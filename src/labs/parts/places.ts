@@ -23,7 +23,7 @@ export type BrokenRules = Readonly<Record<string, string>>;
 /** Groups of keys of {@link Places} and {@link BrokenRules} that are one cause in a report. The first key is its id. */
 export type SameRules = readonly (readonly string[])[];
 
-/** What the generator of single changes knows about the rule that a change breaks. */
+/** What the generator of mutations knows about the rule that a change breaks. */
 export interface BrokenRule {
   /** What goes wrong: a key of {@link Places} or {@link BrokenRules}. */
   readonly breaks: string;

@@ -83,13 +83,13 @@ export const sharedRows: readonly RunbookRow[] = [
   ),
   notADump(
     "digests",
-    "the submission is a listing of digests",
+    "the submission is a list of digests",
     "It begins like the output of --digests. Send it to POST /v1/labs/LAB/digests/verify, or use assay explain, which runs the program itself.",
     /^[0-9]+ [0-9a-fA-F]{64}/,
   ),
   notADump(
     "events",
-    "the submission is a listing of events",
+    "the submission is an event log",
     "It begins like the output of --events. Send it to POST /v1/labs/LAB/events/verify, or use assay explain, which runs the program itself.",
     /^\{"kind":/,
   ),
@@ -113,7 +113,7 @@ export const sharedRows: readonly RunbookRow[] = [
   ),
   notADump(
     "hex-listing",
-    "the submission is a hex listing",
+    "the submission is a hex dump",
     "It begins like the output of xxd or hexdump. Send the raw bytes.",
     /^0{7,8}:? /,
   ),

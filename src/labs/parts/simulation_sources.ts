@@ -1,5 +1,5 @@
 /**
- * Selects the source code of a lab's simulation. Each single change of it is a hypothesis about a wrong program (src/labs/mutations). Only the
+ * Selects the source code of a lab's simulation. Each mutation of it is a hypothesis about a wrong program (src/labs/mutations). Only the
  * generator of these changes reads this. Paths are relative to src/.
  */
 export interface SimulationSources {

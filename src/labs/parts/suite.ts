@@ -27,7 +27,7 @@ export type Kills = Readonly<Record<string, readonly string[]>>;
 
 export const SURVIVES = ".";
 
-/** How many single changes of the lab's simulation a suite detects. */
+/** How many mutations of the lab's simulation a suite detects. */
 export interface MutationScore {
   readonly tried: number;
   /** Changes that affect a dump or a listing in any suite or in a random scenario. The score is relative to these. */
@@ -61,7 +61,7 @@ export interface Suite {
   readonly kills: Kills;
   /** The ids of its scenarios whose expected dump is also the wrong dump that a known bug gives in a published scenario. */
   readonly ambiguous?: readonly string[];
-  /** Null if the single changes haven't been tried on the suite. */
+  /** Null if the mutations haven't been tried on the suite. */
   readonly mutation: MutationScore | null;
 }
 

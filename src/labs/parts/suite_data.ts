@@ -11,7 +11,7 @@ export interface SuiteData {
   readonly kills: Readonly<Record<string, string>>;
   /** {@link Suite.ambiguous} for all suites, with spaces between the ids. */
   readonly ambiguous: string;
-  /** Null until `node scripts/mutants.ts classify` has tried the single changes. */
+  /** Null until `node scripts/mutants.ts classify` has tried the mutations. */
   readonly mutation: MutationData | null;
 }
 
@@ -83,7 +83,7 @@ export function suitesOf(
         return { version, size: known.length + small.length + size };
       }),
       title:
-        "The scenarios of the other suites and more, chosen to detect single changes of the simulation",
+        "The scenarios of the other suites and more, chosen to detect mutations of the simulation",
       scenarios: all,
     },
     0,

@@ -28,7 +28,7 @@ export const bugDocumentSchema = z.strictObject({
   runbook: z.string().nullable().describe("The runbook row that points at it"),
   fix: z.string(),
   readings: z.int().describe("In how many ways the description can be read; each is run"),
-  is_observable: z.boolean().describe("Whether any scenario that was tried shows it"),
+  is_observable: z.boolean().describe("Whether any known scenario detects it"),
   fails: z
     .array(
       z.strictObject({

@@ -28,11 +28,11 @@ export function changeInWords(lab: Lab, change: SingleChange): ChangeInWords {
   }
   const about = aboutOf(lab, change);
   const [own, right] = rule.values ?? [];
-  const detail = own === undefined ? null : `${about}: ${own} in place of ${right}`;
+  const wrongValue = own === undefined ? null : `a value that should be ${right} is ${own}`;
   return {
     title,
-    sentence: `Your program differs in ${detail ?? about}.`,
-    detail,
+    sentence: `The mistake is in ${about}${wrongValue === null ? "" : `: ${wrongValue}`}.`,
+    detail: wrongValue && `in ${about}, ${wrongValue}`,
     fix: fixOf(change, change.word),
   };
 }
@@ -50,14 +50,14 @@ export function alikeInWords(lab: Lab, own: SingleChange, all: readonly SingleCh
   if (others.length === 0) return words;
   const named = others.slice(0, OTHER_PLACES).map((about) => `in ${about}`);
   const places = [...named, ...(others.length > OTHER_PLACES ? ["elsewhere"] : [])].join(", or ");
-  const sentence = `${words.sentence} Or your program differs ${places}: no scenario of the suites tells these apart.`;
+  const sentence = `${words.sentence} The mistake may also be ${places}: the suites can't tell these apart.`;
   return { ...words, sentence };
 }
 
 /** The part of a program that a change is in. */
 function aboutOf({ places, scope }: Lab, { rule, where }: SingleChange): string {
   const isMessage = scope.message_types.includes(where);
-  return places?.[rule?.place ?? ""]?.about ?? (isMessage ? `what it does with ${where}` : where);
+  return places?.[rule?.place ?? ""]?.about ?? (isMessage ? `the handling of ${where}` : where);
 }
 
 /** What goes wrong if a rule is broken; null if the lab doesn't say it. */

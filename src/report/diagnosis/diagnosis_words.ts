@@ -93,7 +93,7 @@ export function effectsDocument(
   };
 }
 
-/** A single change, without the member that only its wording needs. */
+/** A mutation, without the member that only its wording needs. */
 export function changeDocument({ rule: _, ...change }: SingleChange): ChangeDocument {
   return change;
 }
@@ -283,19 +283,19 @@ function supportInWords(lab: Lab, support: Support): string {
       return extentInWords(support, lab.step_name);
     case "listing":
       return support.until === null
-        ? "gives every line of your listing"
-        : `gives your listing before ${lab.step_name} ${support.until}, including its first wrong line${support.isCutShort ? `; later ${lab.step_name}s were not compared` : ", but not the rest"}`;
+        ? "gives every line of your output"
+        : `gives your output before ${lab.step_name} ${support.until}, including its first wrong line${support.isCutShort ? `; later ${lab.step_name}s were not compared` : ", but not the rest"}`;
     case "partial":
       return explanationInWords(support.explanation);
     case "shape":
       if (support.shape.kind === "other-order" && support.shape.isAll) {
         return "with the order restored, it is the expected dump";
       }
-      return "the differences look like it, but nothing that was tried fits";
+      return "the differences look like it, but nothing Assay tried fits";
     case "undone":
       return "without that, your dump begins right";
     case "runbook":
-      return "the first difference lies there; nothing that was tried fits";
+      return "the first difference lies there; nothing Assay tried fits";
   }
 }
 
@@ -349,10 +349,10 @@ const PARTS: Readonly<Record<Extract<Part, string>, string>> = {
   "more-pairs": "some pairs of bugs",
   "more-carriers": "some kinds of damage on the way",
   "more-hashes": "some hashes",
-  "every-change": "single changes",
-  "more-changes": "some single changes",
-  "every-hypothesis": "known bugs and single changes",
-  "more-hypotheses": "some known bugs and single changes",
+  "every-change": "mutations",
+  "more-changes": "some mutations",
+  "every-hypothesis": "known bugs and mutations",
+  "more-hypotheses": "some known bugs and mutations",
   "more-observations": "some of the scenarios",
   "more-events": "the events of some scenarios",
   "more-sets": "some sets of changes",

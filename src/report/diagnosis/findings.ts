@@ -7,19 +7,19 @@ import type { DiagnosisDocument, FindingDocument, Report } from "../schema.ts";
 export const WRONG_STEP = "wrong-step";
 const NEIGHBOURS = 3;
 
-/** Whether a known bug or a single change explains everything that was seen. */
+/** Whether a known bug or a mutation explains everything that was seen. */
 export function isReproduced({ findings }: DiagnosisDocument): boolean {
   return findings[0] !== undefined && isReproducing(findings[0]);
 }
 
-/** The known bugs and single changes that explain the whole submission. */
+/** The known bugs and mutations that explain the whole submission. */
 export function reproducingFindings(report: Pick<Report, "diagnosis"> | null): FindingDocument[] {
   return (report?.diagnosis?.findings ?? []).filter(isReproducing);
 }
 
 /**
  * Whether only one cause explains everything that was seen. Otherwise the program may break another rule. For transport and
- * encoding bugs this needs no test of single changes, because the bytes themselves show them.
+ * encoding bugs this needs no test of mutations, because the bytes themselves show them.
  */
 export function isOnlyCause({ findings, shared, tried }: DiagnosisDocument): boolean {
   // A state of a distant step may match by chance. Only an off-by-one error is likely.
@@ -59,8 +59,8 @@ export function isDamagedOnly({ kind, with: other, gives }: FindingDocument): bo
 }
 
 /**
- * The name under which the simulation can be run with a finding: known protocol bugs, alone or with one in the encoding, a single
- * change, or a misread parameter. null for anything else.
+ * The name under which the simulation can be run with a finding: known protocol bugs, alone or with one in the encoding, a
+ * mutation, or a misread parameter. null for anything else.
  */
 export function runnableIn(finding: FindingDocument): string | null {
   return finding.kind === "protocol" ? nameIn(finding) : null;

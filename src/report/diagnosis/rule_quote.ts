@@ -25,7 +25,7 @@ const INPUT_LINES = 5;
 const SECTION_LINES = 16;
 const WIDTH = 84;
 
-/** A known bug, or else the single changes that it consists of. */
+/** A known bug, or else the mutations that it consists of. */
 export interface RuledCause {
   readonly bug: string | null;
   readonly changes: readonly { readonly section: string | null; readonly word: string }[];

@@ -4,13 +4,13 @@ import { listed } from "../../labs/parts/narration.ts";
 import type { DiagnosisDocument, ForetoldDocument } from "../schema.ts";
 import { isReproduced } from "./findings.ts";
 
-/** `58 known bugs: 2 fit; 1755 single changes: 0 fit`. `isCounted` is whether to say how many fit. */
+/** `58 known bugs: 2 fit; 1755 mutations: 0 fit`. `isCounted` is whether to say how many fit. */
 export function triedInWords(diagnosis: DiagnosisDocument, isCounted = true): string {
   const { findings, tried, shared, foretold, left_out } = diagnosis;
   const pairs = findings.filter((one) => isReproducing(one) && one.with !== null).length;
   const all = [
     { fit: shared.bugs, of: tried.bugs, words: ["known bug"] },
-    { fit: shared.changes, of: tried.changes, words: ["single change"] },
+    { fit: shared.changes, of: tried.changes, words: ["mutation"] },
     { fit: pairs, of: tried.pairs, words: ["pair of bugs", "pairs of bugs"] },
     { fit: 0, of: tried.scenarios, words: ["other scenario"] },
     { fit: 0, of: tried.steps, words: ["other state"] },

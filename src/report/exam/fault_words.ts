@@ -23,7 +23,7 @@ import { eventCauseInWords, foundationInWords, timerInWords } from "../runs/even
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
 import { labelled } from "../words/labelled.ts";
-import { shownValue } from "../words/shown_value.ts";
+import { shownExpected, shownValue } from "../words/shown_value.ts";
 import { inShort, type RuleInputs, wordsIn } from "./rule_values.ts";
 
 /** Something that a program does wrong by its own output, in words. */
@@ -182,7 +182,7 @@ function timerFault(lab: Lab, { event, isMissing, cause }: StateTimer): string {
   // A timer that only one role looks at may also stand still because the node has another role.
   const role = lab.timers?.find(({ name }) => name === event["timer"])?.role;
   const isOpen = isMissing && cause.kind === "reckoned" && !cause.fits && role !== undefined;
-  const or = isOpen ? `, or the ${lab.scope.row_name} is no ${role} any more` : "";
+  const or = isOpen ? `, or the ${lab.scope.row_name} is no longer ${role}` : "";
   return `${timerOf(lab, event)} ${fault}: ${timerInWords(lab, cause)}${or}`;
 }
 
@@ -214,7 +214,7 @@ export function stateFault(
   const { first_divergence: first, after, alignment } = report;
   if (first === null) return null;
   const { field, type } = first;
-  const expected = shownValue(type, first.expected_value, first.expected_bytes);
+  const expected = shownExpected(type, first.expected_value, first.expected_bytes);
   const actual = shownValue(type, first.actual_value, first.actual_bytes);
   const when = after === null ? "At the end of the run" : `After ${lab.step_name} ${after}`;
   const ofLayout = layoutFault(lab, report, when, place);

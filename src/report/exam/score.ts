@@ -60,7 +60,10 @@ export function scoreLine({ suite, scenarios, bugs }: Score): string[] {
   const which = passed === total ? "all" : `${passed} of`;
   const hidden = bugs.reduce((sum, one) => sum + (one.unobservable?.length ?? 0), 0);
   const all = known + hidden;
-  const rest = hidden === 0 ? "" : `; no scenario that was tried shows ${hidden} of the ${all}`;
+  const rest =
+    hidden === 0
+      ? ""
+      : `; ${hidden} of the ${all} ${hidden === 1 ? "passes" : "pass"} every known scenario`;
   return [
     `Passing ${which} ${total} scenarios of the suite ${suite.id} rules out ${ruledOut} of ${all} known bugs${rest}.`,
   ];

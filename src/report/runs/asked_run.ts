@@ -50,7 +50,7 @@ export function shownFlags({ lab, shown }: Pick<Recognised, "lab" | "shown">): s
 }
 
 /**
- * Whether a known cause explains the submission in the guessed scenario. If the dump breaks no rule, a single change isn't enough,
+ * Whether a known cause explains the submission in the guessed scenario. If the dump breaks no rule, a mutation isn't enough,
  * because some changes give the same dump as another seed.
  */
 export function isExplained(report: Report): boolean {

@@ -78,7 +78,7 @@ export const bisectAnswerSchema = z
     diagnosis: diagnosisSchema
       .nullable()
       .describe(
-        "Which known bugs and single changes give every hash that was sent; null until the search ends",
+        "Which known bugs and mutations give every hash that was sent; null until the search ends",
       ),
     versions: versionsSchema,
     reproduce: z.strictObject({

@@ -38,7 +38,7 @@ export function timerInWords(
       if (constants) return describeConstants(constants);
       return `${who} sets it to another ${step_name} than a right run`;
     case "compared":
-      return `it is one ${step_name} off, as with > in place of >= or the other way round${constants ? `; or ${describeConstants(constants)}` : ""}`;
+      return `it is one ${step_name} off, as with > instead of >= or the other way round${constants ? `; or ${describeConstants(constants)}` : ""}`;
   }
 }
 

@@ -32,7 +32,7 @@ export const listingReportSchema = z
     verdict: z
       .enum(["match", "mismatch", "truncated", "partial", "trailing-lines"])
       .describe(
-        "truncated: every line is right, but the listing ends too early; partial: every line is right, but lines are missing before or between them; trailing-lines: every line of the run is right, but more follow",
+        "truncated: every line is right, but the digests end too early; partial: every line is right, but lines are missing before or between them; trailing-lines: every line of the run is right, but more follow",
       ),
     ...subjectFields,
     steps: z.int().describe("Ticks (operations) of the run"),
@@ -43,7 +43,7 @@ export const listingReportSchema = z
         stride: z.int().min(1),
         step: z.int().min(1).optional().describe("An older name of stride"),
       })
-      .describe("The ticks that the listing must have, by the query; the whole run by default"),
+      .describe("The ticks that the query asks for; the whole run by default"),
     listing: z.strictObject({
       lines: z.int().describe("Lines of ticks of the run"),
       first_step: step.nullable(),
@@ -94,7 +94,7 @@ export const listingReportSchema = z
     diagnosis: diagnosisSchema
       .nullable()
       .describe(
-        "Which known bugs and single changes give every line, or else the known bug that gives the most; null if no line is wrong, if the lines are only numbered " +
+        "Which known bugs and mutations give every line, or else the known bug that gives the most; null if no line is wrong, if the lines are only numbered " +
           "differently, and if none was asked for",
       ),
     versions: versionsSchema,

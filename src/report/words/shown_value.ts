@@ -7,13 +7,17 @@ export function shownValue(
   value: string | number | null,
   hexBytes: string,
 ): string {
-  if (hexBytes === "" && value === null) return "no bytes: the dump has ended";
+  if (hexBytes === "" && value === null) return "missing (the dump has ended)";
   if (value === null) return "incomplete";
   const isText = type === null || isTextType(type);
   return isText ? `"${visible(String(value))}"` : String(value);
 }
 
-/** Characters of a value that stand in a sentence, and those before the first difference. */
+/** Like {@link shownValue}, but reads well after "expected" if there is no such field. */
+export const shownExpected: typeof shownValue = (type, value, hexBytes) =>
+  hexBytes === "" && value === null ? "nothing" : shownValue(type, value, hexBytes);
+
+/** How many characters of a long value are shown, and how many of them precede the first difference. */
 const SHOWN = 60;
 const BEFORE = 8;
 

@@ -22,7 +22,7 @@ export async function elsewhereOf(
 ): Promise<Elsewhere[]> {
   const { scenario } = expected;
   const findings = diagnosis?.findings ?? [];
-  // A single change that comes first is likelier than another run.
+  // A mutation that comes first is likelier than another run.
   const isChange = findings[0]?.changes.length && findings[0].bugs.length === 0;
   const found = isChange ? [] : findings.flatMap((finding) => questionsOf(scenario, finding));
   const isOther = findings.some(

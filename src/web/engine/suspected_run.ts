@@ -54,7 +54,7 @@ function shownHarm(lab: Lab, own: Subject, harm: Harm): Departure["harm"] {
   return { subject, isHere, tick: step, sentence: harmInWords(lab, harm) };
 }
 
-/** A single change of the simulation is explained in plain words. Its title has our own code. */
+/** A mutation of the simulation is explained in plain words. Its title has our own code. */
 async function wordsOf({ name, title, explanation, scenario: { lab } }: ChangedScenario) {
   const { mutants } = await ChangedRuns.of(lab);
   const number = mutants?.numberOf(name);

@@ -46,7 +46,7 @@ export async function toldEventListing({
     tick,
     answer,
     run: runInWords(scenario),
-    sentence: `Your listing${first?.actual ? "," : ":"} ${eventsVerdict(scenario.lab, report)}.`,
+    sentence: `Your event log${first?.actual ? "," : ":"} ${eventsVerdict(scenario.lab, report)}.`,
     blocks: eventsBlocks(scenario.lab, report, NO_ANSWER).flat(),
     report: renderEventsReport(scenario, report, true, answer),
     fault: fault && {
@@ -74,7 +74,7 @@ export async function toldDigests({ subject, listing, diagnoses }: Listed): Prom
     tick,
     answer,
     run: runInWords(scenario),
-    sentence: `Your listing: ${listingVerdict(scenario.lab, report)}.`,
+    sentence: `Your digests: ${listingVerdict(scenario.lab, report)}.`,
     blocks: listingBlocks(scenario, report, NO_ANSWER).flat(),
     report: renderListingReport(scenario, report, true, answer),
   };

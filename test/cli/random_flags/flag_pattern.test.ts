@@ -49,9 +49,9 @@ describe("a pattern", () => {
     [["--days", "7"], "these flags never change"],
     [["[--snow", "1..2"], "[--snow has no end"],
     [["text:0..99999"], "is too long"],
-    [["--title", "text:5", "--days", "1..9"], "text:5 is no range"],
-    [["--days", "1...9"], "1...9 is no range"],
-    [["--rate", "0.1..9.5"], "0.1..9.5 is no range"],
+    [["--title", "text:5", "--days", "1..9"], "text:5 is not a range"],
+    [["--days", "1...9"], "1...9 is not a range"],
+    [["--rate", "0.1..9.5"], "0.1..9.5 is not a range"],
     [["--to", "up|"], "an empty alternative"],
     [["[]", "1..9"], "[] is empty"],
   ])("names what is wrong in %j", (words, message) => {

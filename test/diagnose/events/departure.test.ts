@@ -53,11 +53,11 @@ testRows(1, LABS)(
   },
 );
 
-test("a single change can be run by its id, and an unknown bug is rejected", async () => {
+test("a mutation can be run by its id, and an unknown bug is rejected", async () => {
   const lab = findLab("zab");
   const scenario = scenarioById(lab, "A");
   const mutants = await mutantsOf(lab);
-  if (mutants === null) throw new Error("the lab has no single changes");
+  if (mutants === null) throw new Error("the lab has no mutations");
   const number = [...mutants.reach(scenario).mutants][0] as number;
   const [changed] = await changedScenarios(scenario, mutants.idOf(number));
   expect(changed.explanation).toBe((await mutants.inWords())[number - 1]?.sentence);

@@ -166,7 +166,7 @@ test.each([
   ["-a 1\tone\n-a 2, two", "c:2: a comma stands before two; expected a tab"],
   ["Arguments\tFall\n-a 1\tone", 'c:1: "Arguments" may be a heading, because all other lines'],
   ["My orchard\n-a 1\tone", 'c:1: "My orchard" may be a heading'],
-  ["#NAME?\tone\n-a 1\ttwo", "c:1: a spreadsheet has put #NAME? in place of the flags of one"],
+  ["#NAME?\tone\n-a 1\ttwo", "c:1: a spreadsheet has replaced the flags of one with #NAME?"],
   [
     "flags,name\n-a 1,2,one",
     "c:2: more cells than expected; put quotes around a cell that has a c",

@@ -76,7 +76,7 @@ test("every byte counts", async () => {
 
 test.each([
   [key("01").slice(0, 60), 26, "the block has no line -----END PUBLIC KEY-----"],
-  [key("01").replace("/", "_"), 33, "this character is no base64"],
+  [key("01").replace("/", "_"), 33, "this character is not base64"],
 ])("a broken block is named: %#", async (other, offset, message) => {
   const { faults } = (await reportOn(...files(key("01"), other))).files;
   expect(faults).toMatchObject([{ file: "actual", offset, message }]);

@@ -208,7 +208,7 @@ test("a declared message or list that is broken is a fault", async () => {
   });
   expect((await read(ORDER.proto, "2a02 0180")).fault).toMatchObject({
     offset: 3,
-    message: "an element of sizes is no whole number",
+    message: "an element of sizes is not a whole number",
   });
 });
 
@@ -244,7 +244,7 @@ test.each([
   [{ proto: TWO }, "message is missing; expected one of p.A, p.B"],
   [
     { proto: TWO, message: "C" },
-    'message is "C", which is no message of a.proto; expected one of p.A, p.A.X, p.B, p.B.X',
+    'message is "C", which is not a message of a.proto; expected one of p.A, p.A.X, p.B, p.B.X',
   ],
   [
     { proto: TWO, message: "X" },

@@ -216,7 +216,7 @@ function memberOfNumber(of: LayoutValue, name: string): LayoutValue | undefined 
   if (name !== "to_i") return undefined;
   if (of instanceof EnumValue) return of.value;
   if (of instanceof Fraction) {
-    if (!Number.isFinite(of.value)) throw new Error(`${of.value} is no whole number`);
+    if (!Number.isFinite(of.value)) throw new Error(`${of.value} is not a whole number`);
     return exact(BigInt(of.value < 0 ? Math.ceil(of.value) : Math.floor(of.value)));
   }
   if (typeof of === "boolean") return of ? 1 : 0;

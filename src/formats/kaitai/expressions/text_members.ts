@@ -57,9 +57,9 @@ function wholeIn(text: string, base: number): LayoutValue {
   const digits = text.toLowerCase().replace(/^[-+]/, "");
   for (const digit of digits) {
     const place = DIGITS.indexOf(digit);
-    if (place < 0 || place >= base) throw new Error(`${JSON.stringify(text)} is no number`);
+    if (place < 0 || place >= base) throw new Error(`${JSON.stringify(text)} is not a number`);
     value = value * BigInt(base) + BigInt(place);
   }
-  if (digits === "") throw new Error("an empty text is no number");
+  if (digits === "") throw new Error("an empty text is not a number");
   return exact(text.startsWith("-") ? -value : value);
 }

@@ -262,7 +262,7 @@ function enumsOf(node: YamlNode | undefined, warn: Warn): ReadonlyMap<string, La
     const names = new Map<number | bigint, string>();
     for (const [key, value] of membersOf(values, name)) {
       if (key.startsWith("-") && wholeNumberOf(key) === null) continue;
-      const number = exact(wholeNumberOf(key) ?? refuse(value, `${key} is no whole number`));
+      const number = exact(wholeNumberOf(key) ?? refuse(value, `${key} is not a whole number`));
       if (value.kind === "map") checkKeys(key, value.entries, KEYS.member, warn);
       const id = value.kind === "map" ? value.entries.get("id") : value;
       const member = nameOf(textOf(id ?? refuse(value, "id is missing"), "a member"), value);

@@ -25,7 +25,7 @@ export function unknownField(layout: LayoutFile, name: string): string | null {
   if (unknown === undefined) return null;
   const text = unknown === path ? name : pathText(kindOf(unknown));
   const remedy = didYouMean(text, namesIn(layout), "expected a name that the report shows");
-  return `${unknown === path ? "is" : "has a key that is"} no field of the layout; ${remedy}`;
+  return `${unknown === path ? "is" : "has a key that is"} not a field of the layout; ${remedy}`;
 }
 
 /** The path of the member `key` in the element that step `i` leads to. */

@@ -174,7 +174,7 @@ function LogRow(props: { log: DrawnLog; lab: LabSummary; colours: ReadonlyMap<st
       </span>
       {isBlank ? (
         <span class="empty">
-          its log {last === null ? "is empty" : `ends at ${lab.tracked_by ?? "index"} ${last.id}`}
+          {last === null ? "(empty log)" : `(log ends at ${lab.tracked_by ?? "index"} ${last.id})`}
         </span>
       ) : (
         places.map(boxAt)

@@ -54,7 +54,7 @@ function Suite({ lab, suite, isFirst }: { lab: string; suite: SuiteSummary; isFi
         <span class="hint">
           version {version}. {plural(scenarios.length, "scenario")}. {title}
           {mutation !== null &&
-            `. Catches ${mutation.by_listing} of ${mutation.seen} small mistakes that were tried`}
+            `. Catches ${mutation.by_listing} of ${mutation.seen} mutations (small mistakes)`}
         </span>
       </summary>
       {isOpen && (

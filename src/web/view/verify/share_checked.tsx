@@ -149,8 +149,8 @@ export function ShareListing({
   return (
     <Share
       link={link}
-      holds={isTooLarge ? "Your listing is too large for a link." : "your listing"}
-      name={`${subject?.lab}-listing-report`}
+      holds={isTooLarge ? "Your file is too large for a link." : "your file"}
+      name={`${subject?.lab}-${listing.of}-report`}
       report={html}
       text={async () => text}
     />

@@ -135,7 +135,7 @@ export function useSubmission(
   const takeHash = useCallback(
     (text: string) => {
       const hash = hashInText(text);
-      if (hash === null) setFault(`That is no SHA-256; expected ${HASH_EXPECTED}.`);
+      if (hash === null) setFault(`That is not a SHA-256; expected ${HASH_EXPECTED}.`);
       else put(null, null, { subject: own, sha256: hash });
     },
     [own, put],
