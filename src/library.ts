@@ -36,7 +36,7 @@ export interface ScenarioRequest {
   readonly after?: number;
 }
 
-/** The right dump of a scenario. */
+/** The dump that a correct program writes for a scenario. */
 export interface ExpectedDump {
   /** 64 lower-case hex digits, as a program under test must print them. */
   readonly sha256: string;

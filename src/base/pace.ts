@@ -24,7 +24,7 @@ export interface Pace {
   queue?(): Promise<void>;
   /** Is awaited between two pieces of work. An error that it throws ends the work. */
   pause(): Promise<void>;
-  /** The same for work that takes little memory however long it lasts. */
+  /** Replaces `pause` for work that needs little memory: see {@link lightPace}. */
   giveWay?(): Promise<void>;
 }
 

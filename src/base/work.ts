@@ -1,5 +1,5 @@
 /**
- * Work that pauses every few milliseconds and finally returns its result. A caller with nothing else to do runs it to the
+ * A generator that yields every few milliseconds and finally returns its result. A caller with nothing else to do runs it to the
  * end ({@link finished}); others take turns. It is measured in units (one message, one step), not in time, because the
  * core has no clock.
  */

@@ -77,7 +77,7 @@ export async function diagnose(
   }
   const indexed = await lookUpCauses(scenario, sha256, pace);
   if (indexed !== null && (changes || indexed.hasKnownBug)) {
-    // No suspect will be made, and the runs of known bugs in listed scenarios are small. Those of mutations may not be.
+    // The index replaces the search. Simulating a known bug then needs little memory; a mutation may need a lot.
     const unused = new Suspects(expected, pace?.diagnosis_work);
     return run(unused, indexed, indexed.hasKnownBug ? lightPace(pace) : pace);
   }
@@ -183,7 +183,7 @@ class Diagnosing {
     };
   }
 
-  /** The scenario that tells the classes apart. Without mutations, the known bugs' table mostly says that. */
+  /** A scenario that distinguishes the candidate causes. For known bugs alone, it can usually be looked up. */
   private async deciding(classes: readonly ChangeClass[]): Promise<string | null> {
     const [known = null] = this.tellingApart();
     if (classes.length < 2 || (this.tried.changes === 0 && known !== null)) return known;
@@ -276,7 +276,7 @@ class Diagnosing {
     return null;
   }
 
-  /** Tries damage to the expected dump in transport. */
+  /** Checks whether the submission is the expected dump, corrupted in transport. */
   private async damage(trial: Trial): Promise<void> {
     this.recognise();
     const { dump } = this.expected;
@@ -346,7 +346,7 @@ class Diagnosing {
     }
   }
 
-  /** For a dump that is too large for anything else. */
+  /** Checks only for transport corruption, when a dump is too large for a full diagnosis. */
   private recogniseWays(): void {
     if (this.arrived === null) return;
     const support = { kind: "same-bytes", size_bytes: this.arrived.length } as const;
@@ -402,7 +402,7 @@ class Diagnosing {
         this.reproduce([...bugs, carrier], trial.support);
       }
     }
-    // A right dump may be damaged twice on its way.
+    // A correct dump may be corrupted twice in transport.
     for (const { bug, bytes } of carriedDumps(this.expected.dump)) {
       this.tried.pairs++;
       for (const second of await this.carriers(trial, bytes.slice())) {
@@ -489,7 +489,7 @@ class Diagnosing {
     if (!isKnown) this.reproducing.push({ bugs, support });
   }
 
-  /** The next step: usually the listing, which has every state and not only the last. */
+  /** The next step: usually the digests, which cover every state and not only the last. */
   private next(best: string | null): NextObservation | null {
     if (this.isUnexplained || this.isOnItsWay) return null;
     // If the program belongs to another lab, more states don't help.

@@ -6,7 +6,7 @@ import type { Run, RunOptions, Scenario } from "./lab.ts";
 /** Whether the lab has published this hash, or it only follows from the specification. */
 export type Provenance = "published" | "computed";
 
-/** The right dump of a scenario. */
+/** The dump that a correct program writes for a scenario. */
 export interface Expected {
   readonly scenario: Scenario;
   readonly dump: Uint8Array;
@@ -21,7 +21,7 @@ export function workOf({ messages, step_index }: Pick<Run, "messages" | "step_in
   return messages + step_index;
 }
 
-/** Makes a run's steps before `until`. Throws a WorkLimitError if the run exceeds a limit. */
+/** Simulates up to step `until`, exclusive. Throws a WorkLimitError if the run exceeds a limit. */
 export function* advance(run: Run, until: number): Work<void> {
   let next = workOf(run) + PIECE;
   while (run.step_index < until) {
@@ -49,7 +49,7 @@ export function* running(scenario: Scenario, options?: RunOptions): Work<Run> {
   }
 }
 
-/** How many steps to make: all, or up to the step that the scenario asks for. */
+/** How many steps to simulate: all, or through step `after`. */
 function lastStepOf({ after }: Scenario, { steps }: Run): number {
   return after === null ? steps : after + 1;
 }
@@ -59,7 +59,7 @@ export function runOf(scenario: Scenario, options?: RunOptions): Run {
   return finished(running(scenario, options));
 }
 
-/** Simulates a scenario's right dump. Throws a WorkLimitError if the run exceeds a limit. */
+/** Computes a scenario's expected dump. Throws a WorkLimitError if the run exceeds a limit. */
 export function* simulating(scenario: Scenario): Work<Uint8Array> {
   const run = scenario.start();
   try {

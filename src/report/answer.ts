@@ -22,14 +22,14 @@ export interface Answer {
   readonly causes: readonly Cause[];
   /** What a cause has to explain, such as `this dump`; null if no cause was looked for. */
   readonly seen: string | null;
-  /** What a limit kept the search from trying, if that may hide the real cause. */
+  /** The candidates that the search skipped because of a limit, if the real cause may be among them. */
   readonly untried?: string | undefined;
   readonly next: Next | null;
 }
 
 /** A known bug, a broken rule, or what the differences look like. */
 export interface Cause {
-  /** The identity. A title never is. */
+  /** Compare causes by this id, never by title. */
   readonly id: string;
   readonly certainty: Certainty;
   /** Whether nothing else that was tried fits. */
@@ -42,7 +42,7 @@ export interface Cause {
   readonly title: string;
   /** What the program does differently; null if the title says it all. */
   readonly explanation: string | null;
-  /** What speaks for it, as a sentence without a full stop. */
+  /** A sentence without a full stop. */
   readonly evidence: string | null;
   readonly fix: string | null;
   /** Where Assay's run with this cause leaves the right one, and the invariant that it breaks; absent if they aren't known. */
@@ -52,7 +52,7 @@ export interface Cause {
   readonly findings: readonly FindingDocument[];
 }
 
-/** One step. */
+/** What the user should do next. */
 export interface Next {
   readonly text: string;
   readonly command: string | null;
@@ -68,7 +68,6 @@ export function plainCause(id: string, title: string, certainty: Certainty = "li
   return { id, certainty, isOnly: true, title: withoutStop(title), findings: [], ...rest };
 }
 
-/** A single finding as a cause. */
 export function causeOf(finding: FindingDocument, isOnly = false): Cause {
   const { certainty, kind, title, explanation, evidence, gives, fix, departure, harm } = finding;
   return {
@@ -92,12 +91,12 @@ function idOf(finding: FindingDocument): string {
   return bugOf(finding) ?? brokenIn(finding) ?? finding.changes[0]?.id ?? "unnamed";
 }
 
-/** The id of what a finding breaks. Older reports have only its words. */
+/** The id of the broken rule, field or parameter. Older reports have only its description. */
 function brokenIn({ breaks_id, breaks }: FindingDocument): string | null {
   return breaks_id ?? breaks ?? null;
 }
 
-/** The causes that each give all that was seen. Mutations that break one rule are one cause, with the known bug that breaks it. */
+/** The causes that each reproduce the program's whole output. Mutations that break one rule are one cause, with the known bug that breaks it. */
 export function causesOf(diagnosis: DiagnosisDocument | null): Cause[] {
   if (diagnosis === null) return [];
   const findings = diagnosis.findings.filter(isReproducing);
@@ -112,7 +111,7 @@ export function causesOf(diagnosis: DiagnosisDocument | null): Cause[] {
   }));
 }
 
-/** The same, or else the known bugs that give a part. */
+/** Like {@link causesOf}, but falls back to known bugs that explain part of the output. */
 export function closestCauses(diagnosis: DiagnosisDocument | null): Cause[] {
   const causes = causesOf(diagnosis);
   if (diagnosis === null || causes.length > 0) return causes;
@@ -120,12 +119,12 @@ export function closestCauses(diagnosis: DiagnosisDocument | null): Cause[] {
   return partial.map((one) => causeOf(one));
 }
 
-/** Whether the causes give all that was seen. */
+/** Whether the likeliest cause reproduces the program's whole output. */
 export function isExplained({ causes: [first] }: Pick<Answer, "causes">): boolean {
   return first !== undefined && isReproducing(first);
 }
 
-/** Whether every cause lies in how the state is written or sent. Then no tick and no rule of the protocol leads to the bug. */
+/** Whether all causes are encoding or transport bugs, for which ticks and protocol rules are irrelevant. */
 export function isOfWriting({ causes }: Pick<Answer, "causes">): boolean {
   const isWriting = ({ kind, certainty, findings }: Cause): boolean =>
     (kind === "encoding" || kind === "transport") &&
@@ -142,7 +141,7 @@ export function answerOf(report: Report): Answer {
   return { ...NO_ANSWER, seen, causes: causesOfDump(report), untried: untriedOf(report.diagnosis) };
 }
 
-/** Unless one cause gives everything, a cause that wasn't tried may be better than what was found. */
+/** Describes what the search skipped, unless a single cause already reproduces the output. */
 export function untriedOf(diagnosis: DiagnosisDocument | null): string | undefined {
   if (diagnosis === null || diagnosis.left_out.length === 0) return undefined;
   const isFound = diagnosis.findings.some((one) => isReproducing(one) && one.with === null);
@@ -160,11 +159,11 @@ function causesOfDump(report: Report): Cause[] {
   if (first.shift !== undefined) {
     const words = describeShiftCause(first.shift);
     const shift = { ...plainCause("shift", words.title), ...words, kind: "encoding" as const };
-    // A known bug that gives a part says more only if the shift leaves something open.
+    // Partial explanations only help if some values are wrong apart from the shift.
     const partial = first.shift.has_wrong_values ? closest : [];
     return [...shapes.map((one) => causeOf(one)), ...partial, shift];
   }
-  // A lab's row only says what a field usually means. The rows that all labs share look at the bytes.
+  // A lab's own runbook rows are only hints. The shared rows inspect the bytes, so they count as causes.
   const isSeen = culprit !== null && !isOnlyHint(culprit);
   const causes = [
     ...shapes.map((one) => causeOf(one)),

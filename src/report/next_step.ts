@@ -15,7 +15,7 @@ import { stepNameOf } from "./exam/verdict_text.ts";
 import type { DiagnosisDocument, Report } from "./schema.ts";
 import { givenParameters, parameterOptions } from "./words/local_commands.ts";
 
-/** The next step. The causes decide what it is, and the caller how it is done. */
+/** Suggests the user's next step. The causes decide the step, and the front end decides its command. */
 
 /** What would help most after a wrong dump or hash. */
 export type Need =
@@ -43,7 +43,7 @@ export function needOf(report: Report, answer: Answer): Need | null {
   const isStray = !isExplained(answer) && !files?.elements && !files?.finding;
   if (verdict === "trailing-bytes" && isOfLab && isStray) return "dump-alone";
   if (!/^(published|computed)$/.test(provenance)) return null;
-  // A mistake in writing spoils every state, so it comes first even if there are other bugs.
+  // An encoding bug corrupts every dump, so it must be fixed first even if there are other bugs.
   const isMiswritten = !isExplained(answer) && causes[0]?.kind === "encoding";
   if (isSingle || isOfWriting(answer) || isMiswritten) return "fix";
   if (isExplained(answer) && decidingScenario(diagnosis) !== null) return "scenario";
@@ -105,7 +105,7 @@ function tellApart(diagnosis: DiagnosisDocument | null): Next | null {
   return scenario === null ? null : { ...said(runToTellApart(scenario)), scenario };
 }
 
-/** Looks into the run. The state after one tick often comes from a bisection, so that would be no step forward. */
+/** Suggests how to examine the run. A dump of one tick often comes from a bisection, so don't suggest another. */
 function nextOfRun(report: Report, isWeb: boolean): Next | null {
   const { lab, scenario, after, reproduce } = report;
   const { command, curl, assay } = reproduce;
@@ -198,7 +198,7 @@ interface Listed {
   readonly reproduce: { readonly program: string; readonly curl: string | null };
 }
 
-/** The same on digests or an event log. They have a next step without a cause too. */
+/** The answer for digests or an event log. It has a next step even if no cause was found. */
 export function answerOfListing(
   { lab, diagnosis, reproduce }: Listed,
   of: "digests" | "events",

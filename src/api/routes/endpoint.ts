@@ -14,7 +14,7 @@ import type { Content } from "./declarations.ts";
 import { offerSimulated } from "./offer_simulated.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
 
-/** A representation in a request. `is` describes it in the error for a wrong media type. */
+/** A kind of request body. `is` describes it in the error for a wrong media type. */
 export type RequestContent = Content & { readonly is?: InWords };
 
 export interface ResponseDoc {
@@ -108,7 +108,7 @@ export function defineEndpoint<
         const subject = isForAnyLab
           ? { lab, scenario: run }
           : { lab: lab?.simulation ?? null, scenario: run?.simulation ?? null };
-        // The lines above set to null what T says. The compiler can't see that.
+        // `lab` and `scenario` are null exactly where T requires it, but the compiler can't prove that.
         return await handle({ c, registry, pace, ...subject, ...given } as Call<T, Q, Any>);
       } finally {
         // The body of an answer to HEAD is never read, so don't wait until it has been sent.
@@ -143,7 +143,7 @@ function needsSimulation({ id }: OfferedLab, { operationId }: EndpointDoc): Prob
   return new Problem("needs-simulation", [item]);
 }
 
-/** Throws `invalid-parameters`, `unsupported-media-type` or `not-acceptable`. */
+/** Parses the scenario, query and media types. Throws `invalid-parameters`, `unsupported-media-type` or `not-acceptable`. */
 async function read(
   c: Context,
   lab: OfferedLab | null,

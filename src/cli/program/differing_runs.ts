@@ -50,7 +50,7 @@ export async function differingRunsAmong(
   return null;
 }
 
-/** Checks only the program's listings. Long ones aren't compared. */
+/** Detects nondeterminism by running --digests repeatedly. Skips long runs. */
 export async function differingListings(
   timed: TimedProgram,
   { flags, steps, lab }: Scenario,

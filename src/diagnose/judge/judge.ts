@@ -28,7 +28,7 @@ import { type Violation, violationsOf } from "./violations.ts";
  */
 export type Stage = "place" | "alignment" | "bugs" | "diagnosis";
 
-/** The id of the bug for a dump of another lab. The catalogue is only loaded for a diagnosis. */
+/** A copy of this bug's id, so that the bug catalogue needn't be loaded before a diagnosis. */
 const WRONG_LAB = "wrong-lab";
 
 const STAGES: readonly Stage[] = ["place", "alignment", "bugs", "diagnosis"];
@@ -38,7 +38,6 @@ export interface NotKept {
   readonly skipped: "not-kept";
 }
 
-/** The findings about a submission. */
 export interface Findings extends RunbookRows {
   readonly expected: Expected;
   readonly submission: Submission;
@@ -60,8 +59,8 @@ export interface Findings extends RunbookRows {
 }
 
 /**
- * Judges a submission. HTTP, exams, the command line and the page all use this function. `registry` has the labs from which the
- * submission may come by mistake.
+ * Judges a submission. HTTP, exams, the command line and the page all use this function. `registry` is needed to recognise
+ * a dump that was sent to the wrong lab.
  */
 export async function judge(
   expected: Expected,
@@ -121,14 +120,14 @@ function located(expected: Expected, submission: Submission, registry: Registry)
   };
 }
 
-/** Null unless a wrong dump was kept. */
+/** Both dumps, for aligning; null for a match, a hash, or a dump too large to buffer. */
 function comparedDumps({ expected, submission, verdict }: Findings): ComparedDumps | null {
   if (verdict === "match" || submission.kind === "hash" || submission.bytes === null) return null;
   const { bytes: actual, comparison } = submission;
   return { map: expected.scenario.lab.field_map, expected: expected.dump, actual, comparison };
 }
 
-/** Shapes and invariants rest on values, which mean nothing after a shift. */
+/** Inserted or lost bytes garble all later values, so this drops the findings that rely on values. */
 function withShift(findings: Findings, shift: Shift | null): Findings {
   return shift === null ? findings : { ...findings, shift, shape: null, violations: [] };
 }
@@ -149,7 +148,7 @@ async function aligned(findings: Findings, pace: Pace | undefined): Promise<Find
   if (shift !== null) return { ...withShift(findings, shift), stage, alignment };
   if (findings.shape?.kind === "other-parameter") return { ...findings, stage, alignment };
   const map = expected.scenario.lab.field_map;
-  // Keys in another order break an invariant, and only readable dumps are checked for that.
+  // Unsorted keys always violate an invariant, and a violation also proves that the dump parses.
   const shape =
     ("skipped" in alignment ? null : otherOrder(alignment)) ??
     (findings.violations.length > 0 ? otherKeyOrder(map, expected.dump, bytes) : null) ??

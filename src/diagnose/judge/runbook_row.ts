@@ -8,7 +8,7 @@ import type { KindDifferences, Lab, RunbookRow } from "../../labs/lab.ts";
 import type { LabEntry } from "../../labs/lab_entry.ts";
 
 /**
- * The kinds of fields that differ at the same offsets, in the order of their first fields; null if the dumps have different sizes or
+ * Counts the differing fields per kind (such as `nodes[].role`), comparing at equal offsets; null if the dumps have different sizes or
  * are too large.
  */
 export function kindsOf(
@@ -33,7 +33,7 @@ export function kindsOf(
   });
 }
 
-/** The rows of a lab's runbook that the first wrong byte falls into. Both are null for a match. */
+/** The runbook's advice for the first wrong byte. Both are null for a match. */
 export interface RunbookRows {
   /** The most specific row; null if none matches. */
   readonly row: RunbookRow | null;
@@ -74,7 +74,7 @@ export function rowsOf(
   };
 }
 
-/** The row for a dump of another lab. */
+/** The advice for a dump that was sent to the wrong lab. */
 export function rowOfForeign({ id, name }: LabEntry): RunbookRow {
   return {
     id: "other-lab",

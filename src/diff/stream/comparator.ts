@@ -7,7 +7,7 @@ import { decodeValue, type FieldValue } from "../../formats/dump/value.ts";
 /** How a submitted dump relates to the expected one. */
 export type Verdict = "match" | "mismatch" | "truncated" | "trailing-bytes";
 
-/** The path and the kind of bytes after the last field. */
+/** Stands in for a field's path and kind when the mismatch lies after the last field. */
 export const END_OF_DUMP = "end_of_dump";
 
 /** A report shows rows of 16 bytes: two before the first mismatch and two after it. */
@@ -15,7 +15,7 @@ const ROW_BYTES = 16;
 const CONTEXT_ROWS = 2;
 /** How many bytes after the expected end are shown. */
 const TRAILING_SHOWN = 16;
-/** If the first byte differs, the submission's first bytes are kept. They suffice for a hash in UTF-16. */
+/** Bytes kept to recognise a submission that isn't a dump at all. Enough for a hex hash in UTF-16. */
 const HEAD_BYTES = 192;
 
 /** One row of both dumps in hex. At the end of a dump its row is shorter. */
@@ -208,7 +208,7 @@ export class Comparator {
     return until;
   }
 
-  /** Adds the current field to the report. The submission has its bytes before `end`. */
+  /** Adds the current field to the report. `end` is short of the field's end if the submission is truncated. */
   private closeField({ listing }: OpenField, end: number): void {
     this.open = null;
     if (listing === null) return;
@@ -288,7 +288,7 @@ export class Comparator {
   }
 }
 
-/** The rows around a byte. `actual` gives a part of the submission. */
+/** The hex rows around `offset`. `actual` reads a byte range of the submission. */
 export function contextRows(
   expected: Uint8Array,
   actual: (from: number, until: number) => Uint8Array,

@@ -45,7 +45,7 @@ function history(view: NodeView) {
   return historyOf(view, view.histories.transactions(view.node.last_zxid));
 }
 
-/** The transactions to write. */
+/** Iterates over a history, reusing one object for all its transactions. */
 export function historyOf({ histories }: NodeView, ids: Int32Array) {
   return viewedInTurn<Transaction>(ids, { histories, id: 0 });
 }

@@ -106,7 +106,7 @@ function* miscountedLengths(
   return wrong.size === 0 && changed.size > 0 ? [...changed] : null;
 }
 
-/** Whether another dump has `count` in the place of an integer. */
+/** Whether integer field `at`, read from `actual`, equals `count`. */
 function isNumber(fields: ReadFields, at: number, actual: Uint8Array, count: number): boolean {
   const start = fields.start(at) >>> 3;
   const bytes = actual.subarray(start, fields.start(at + 1) >>> 3);
