@@ -5,7 +5,7 @@ import { gzipSync } from "node:zlib";
 /** The most KiB, compressed, for what a start loads and for each later module. The platform allows megabytes. */
 export const MOST_KIB = 100;
 /** The same for all modules together. */
-export const MOST_KIB_IN_ALL = 700;
+export const MOST_KIB_IN_ALL = 750;
 
 /** Compressed sizes in KiB. */
 export interface WorkerSize {

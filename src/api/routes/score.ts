@@ -13,7 +13,6 @@ import { suiteSha256, versionsOf } from "../../labs/version.ts";
 import { causesOf } from "../../report/answer.ts";
 import { causeSuffix } from "../../report/blocks.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
-import { concludingLines, conclusionOf, diagnosisUnder } from "../../report/exam/conclusion.ts";
 import { conclusionSchema, scoreSchema } from "../../report/exam/exam.ts";
 import { scoreDocument } from "../../report/exam/score.ts";
 import { diagnosisSchema, sha256Schema, versionsSchema } from "../../report/schema.ts";
@@ -115,10 +114,16 @@ export const scoreSuite = defineEndpoint({
     const answer = await scoredDocument(lab, suite, hashes, registry, pace);
     const isPassed = answer.score.scenarios.passed === answer.score.scenarios.total;
     const status = query.fail === true && !isPassed ? 422 : 200;
-    const text = () => renderScored(answer, isPassed, latest);
+    const { concludingLines } = await loadConclusion();
+    const { score, conclusion } = answer;
+    const text = () =>
+      renderScored(answer, concludingLines({ score, conclusion }), isPassed, latest);
     return jsonOrText(query.format, answer, text, { status });
   },
 });
+
+/** Few requests need the sentences of an exam, so the Worker starts without them. */
+const loadConclusion = () => import("../../report/exam/conclusion.ts");
 
 /** Scores the hashes and diagnoses the wrong ones. */
 async function scoredDocument(
@@ -142,6 +147,7 @@ async function scoredDocument(
     outcome: verdict === "missing" ? ("trouble" as const) : verdict,
     report: { scenario, diagnosis },
   }));
+  const { conclusionOf, diagnosisUnder } = await loadConclusion();
   const conclusion = conclusionOf(lab, cases, judged.diagnosis);
   return {
     lab: lab.id,
@@ -157,7 +163,8 @@ async function scoredDocument(
 }
 
 function renderScored(
-  { lab, scenarios, score, conclusion }: z.infer<typeof answerSchema>,
+  { lab, scenarios, score }: z.infer<typeof answerSchema>,
+  conclusion: readonly string[],
   isPassed: boolean,
   latest: Suite,
 ): string {
@@ -170,7 +177,7 @@ function renderScored(
       const what = isListing ? ": the final dump is right, but an earlier state is wrong" : "";
       return `${id}  ${verdict}${what}${causeSuffix(causesOf(diagnosis))}`;
     }),
-    ...concludingLines({ score, conclusion }),
+    ...conclusion,
     ...(newer.length === 0
       ? []
       : labelled(
