@@ -14,6 +14,7 @@ export const SHORT_RUNS: readonly ShortRun[] = [
   { command: "npm run bench -- --short", prints: /CPU of a request|CPU per endpoint/ },
   { command: "node scripts/worst.ts 'bisect of a gzip bomb'", prints: /gzip bomb/ },
   { command: "npm run fuzz -- 30", prints: /30 bodies/ },
+  { command: "node scripts/laws.ts 2000", prints: /laws: 2000 passed/ },
   { command: "node scripts/wrong_guesses.ts 100", prints: /random bytes \| 0/ },
   { command: "node scripts/pack_try.ts", prints: /to the first verdict/ },
   { command: "npm run planted -- kv/go/commit-index-big-endian", prints: /1 of 1: kv/ },
