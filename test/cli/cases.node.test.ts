@@ -130,7 +130,7 @@ describe("a suite in a file", () => {
       "zab/one",
       "zab/two",
     ]);
-    expect(() => names(`#NAME?\tone\n${FLAGS}`)).toThrow("x, line 1: a spreadsheet has put #NAME?");
+    expect(() => names(`#NAME?\tone\n${FLAGS}`)).toThrow("x, line 1: a spreadsheet has replaced");
   });
 
   test("may give the expected hash in a column after the flags", () => {
