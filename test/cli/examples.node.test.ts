@@ -53,6 +53,7 @@ test("every example is tested", () => {
       "post_dumps.sh",
       "rust.yml",
       "rust_curl.yml",
+      "settings",
       "sketch.ksy",
     ].toSorted(),
   );

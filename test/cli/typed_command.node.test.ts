@@ -64,7 +64,7 @@ test("each call prints its own word, and leaves nothing behind for the next", as
     [["verify", ...zab, write(folder, "c", flip(20)(simulate(scenario), scenario))], "verify"],
     [["bugs", "--lab", "zab", scenario.lab.bugs[0]?.id ?? ""], "mutant"],
     [["exam", ...zab, "--program", right, "--program", "false"], "exam"],
-    [["exam", ...own(b)], "bisect"],
+    [["exam", ...own(b)], "verify"],
     [["record", ...own(b)], "verify"],
   ] as const) {
     expect((await within(args, {}, "./mine")).stdout).toContain(`./mine ${printed} `);
