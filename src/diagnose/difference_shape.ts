@@ -174,9 +174,11 @@ function isFarOff(
   if (!isIntegerType(type)) {
     return !isPrintable(actual) || (alike > 1 && !isOtherNumber(expected, actual));
   }
-  const [ours, theirs] = [expected, actual].map((bytes) => readInteger(type, viewOf(bytes), 0));
-  if (names !== null) return names[theirs as number] === undefined;
-  const more = (ours as number) - (theirs as number);
+  const [inExpected, inActual] = [expected, actual].map((bytes) =>
+    readInteger(type, viewOf(bytes), 0),
+  );
+  if (names !== null) return names[inActual as number] === undefined;
+  const more = (inExpected as number) - (inActual as number);
   return more >= FAR || more <= -FAR;
 }
 

@@ -60,20 +60,20 @@ interface Pair {
 
 /** The parts of two records or lists that may differ, and how they are paired. Indexes count from `from`. */
 interface Paired {
-  readonly ours: Pick<Elements, "parts" | "from" | "size">;
-  readonly theirs: Pick<Elements, "parts" | "from" | "size">;
+  readonly expected: Pick<Elements, "parts" | "from" | "size">;
+  readonly actual: Pick<Elements, "parts" | "from" | "size">;
   readonly partners: Int32Array;
   readonly isMoved: boolean;
   /** Where parts that a file lacks at its end would stand. Each is looked up once: a tree may have to scan its last part for that. */
-  ourEnd?: number | null;
-  theirEnd?: number | null;
+  expectedEnd?: number | null;
+  actualEnd?: number | null;
   /** The place and scope of our part `i` and their part `j`. One index may be -1. */
   locate(i: number, j: number): Pick<Pair, "place" | "scope">;
 }
 
 class Differ {
-  private readonly ours: Tree;
-  private readonly theirs: Tree;
+  private readonly expected: Tree;
+  private readonly actual: Tree;
   private readonly selection: Selection;
   private readonly mostPaired: number;
   private readonly mostDepth: number;
@@ -85,64 +85,66 @@ class Differ {
   private findings: Findings;
   private trialBytesLeft: number;
 
-  constructor(ours: Tree, theirs: Tree, selection: Selection, options: DiffOptions) {
-    this.ours = ours;
-    this.theirs = theirs;
+  constructor(expected: Tree, actual: Tree, selection: Selection, options: DiffOptions) {
+    this.expected = expected;
+    this.actual = actual;
     this.selection = selection;
     this.mostPaired = options.mostPaired ?? Infinity;
     this.mostDepth = options.mostDepth ?? MOST_DEPTH;
     this.options = options;
     this.pieces = options.pieces ?? new Pieces();
-    this.bytes = new EqualBytes(ours.bytes, theirs.bytes);
-    this.values = new Values(ours, theirs);
+    this.bytes = new EqualBytes(expected.bytes, actual.bytes);
+    this.values = new Values(expected, actual);
     const hashesOf = (tree: Tree) =>
       new NodeHashes(tree, selection.tolerance !== null, this.pieces);
-    this.hashes = [hashesOf(ours), hashesOf(theirs)];
-    this.findings = new Findings(ours, theirs, this.bytes, options);
+    this.hashes = [hashesOf(expected), hashesOf(actual)];
+    this.findings = new Findings(expected, actual, this.bytes, options);
     this.trialBytesLeft =
-      TRIAL_PASSES * Math.max(MIN_TRIAL_BYTES, ours.bytes.length + theirs.bytes.length);
+      TRIAL_PASSES * Math.max(MIN_TRIAL_BYTES, expected.bytes.length + actual.bytes.length);
   }
 
   *run(): Work<Diff> {
-    const { ours, theirs } = this;
+    const { expected, actual } = this;
     const place = {
       kind: new Kind(),
       above: null,
       depth: 0,
       isElement: false,
-      one: ours.root,
-      other: theirs.root,
+      one: expected.root,
+      other: actual.root,
       key: null,
       isTooLong: false,
       step: () => ANY,
     };
-    const root = { one: ours.root, other: theirs.root, place, scope: this.selection.root };
+    const root = { one: expected.root, other: actual.root, place, scope: this.selection.root };
     if (!this.haveSameBytes(root.one, root.other)) yield* this.compare(root) ?? [];
     const unread = ({ bytes, fault }: Tree) => bytes.subarray(fault?.offset ?? bytes.length);
-    const isRestSame = !ours.fault === !theirs.fault && areEqual(unread(ours), unread(theirs));
+    const isRestSame =
+      !expected.fault === !actual.fault && areEqual(unread(expected), unread(actual));
     return this.findings.result(isRestSame, this.selection.ignored);
   }
 
   /** Compares two nodes whose bytes differ. Returns the work that is left, if any: a generator for each value would be slow. */
   private compare(given: Pair): Work<void> | null {
-    const { ours, theirs } = this;
+    const { expected, actual } = this;
     const { one, other, place, scope } = given;
-    const reason = reasonToDiffer(theirs, other, scope);
-    if (reason !== null && reasonToDiffer(ours, one, scope) !== null) {
+    const reason = reasonToDiffer(actual, other, scope);
+    if (reason !== null && reasonToDiffer(expected, one, scope) !== null) {
       // Bit fields share their bytes with others.
       const isSame = this.areWholeBytes(given)
         ? this.haveSameScatteredBytes(one, other)
-        : ours.show(one) === theirs.show(other);
+        : expected.show(one) === actual.show(other);
       if (!isSame) this.ignore({ what: "changed", one, other, place }, reason, scope);
       return null;
     }
     const pair = scope.leftOutBy === null ? given : { ...given, scope: WHOLE };
-    const shape = ours.shape(one);
+    const shape = expected.shape(one);
     const isAlike =
-      shape === theirs.shape(other) && ours.about?.(one).variant === theirs.about?.(other).variant;
+      shape === actual.shape(other) &&
+      expected.about?.(one).variant === actual.about?.(other).variant;
     if (isAlike && shape !== "value" && !this.isCutShort(pair)) this.compareStyles(pair);
     const { packed } = this.options;
-    if (packed !== undefined && ours.isPacked?.(one) && theirs.isPacked?.(other)) {
+    if (packed !== undefined && expected.isPacked?.(one) && actual.isPacked?.(other)) {
       return this.comparePacked(pair, packed);
     }
     if (isAlike && shape === "value") this.compareValues(pair);
@@ -154,7 +156,7 @@ class Differ {
 
   /** Whether the options might excuse a difference in two values, if those weren't nested too deep to look inside. */
   private isTooDeep({ one, other, scope }: Pair): boolean {
-    if (!this.ours.isDeep?.(one) || !this.theirs.isDeep?.(other)) return false;
+    if (!this.expected.isDeep?.(one) || !this.actual.isDeep?.(other)) return false;
     const { selection } = this;
     const ignoresForm = [VALUE_SPELLING, MEMBER_ORDER].some((form) => selection.ignoresForm(form));
     return scope !== WHOLE || ignoresForm || selection.tolerance !== null;
@@ -162,14 +164,14 @@ class Differ {
 
   /** Compares two nodes on trial, without reporting or unpacking anything. Returns null if the budget is spent. */
   private *agree(pair: Pair): Work<boolean | null> {
-    const { ours, theirs, findings, options } = this;
+    const { expected, actual, findings, options } = this;
     const { one, other } = pair;
     this.trialBytesLeft -=
-      1 + ours.end(one) - ours.start(one) + theirs.end(other) - theirs.start(other);
+      1 + expected.end(one) - expected.start(one) + actual.end(other) - actual.start(other);
     if (this.trialBytesLeft < 0) return null;
     if (this.haveSameBytes(one, other)) return true;
     this.options = { listed: 0 };
-    this.findings = new Findings(ours, theirs, this.bytes, this.options);
+    this.findings = new Findings(expected, actual, this.bytes, this.options);
     yield* this.compare(pair) ?? [];
     const { isSame } = this.findings;
     [this.findings, this.options] = [findings, options];
@@ -178,33 +180,38 @@ class Differ {
 
   /** `isRespelled` says that the bytes differ for no other reason, whatever the styles are. */
   private compareStyles(pair: Pair, isRespelled = false): void {
-    const { ours, theirs } = this;
+    const { expected, actual } = this;
     const { one, other, place, scope } = pair;
-    if (ours.about?.(one).interleaving !== theirs.about?.(other).interleaving) {
+    if (expected.about?.(one).interleaving !== actual.about?.(other).interleaving) {
       const finding = { what: "respelled", one, other, place, form: MEMBER_ORDER } as const;
       if (scope.isOnly) this.findings.ignore(finding, "--only", THE_REST);
       else this.addForm(finding);
     }
-    if (!isRespelled && ours.about?.(one).style === theirs.about?.(other).style) return;
+    if (!isRespelled && expected.about?.(one).style === actual.about?.(other).style) return;
     if (scope.isOnly) this.findings.ignore({ ...pair, what: "respelled" }, "--only", THE_REST);
-    else this.compareSpelling("value", pair, spanOf(ours, one), spanOf(theirs, other));
+    else this.compareSpelling("value", pair, spanOf(expected, one), spanOf(actual, other));
   }
 
   private *comparePacked(pair: Pair, packed: NonNullable<DiffOptions["packed"]>): Work<void> {
     const { one, other, place, scope } = pair;
     // null if both unpack to the same bytes.
     const inner = yield* packed({ nodes: [one, other], path: pathOf(place), scope });
-    const [mine, their] = [spanOf(this.ours, pair.one), spanOf(this.theirs, pair.other)];
-    if (inner !== null) this.findings.include(inner, pair.place, [mine.start, their.start]);
+    const [expectedSpan, actualSpan] = [
+      spanOf(this.expected, pair.one),
+      spanOf(this.actual, pair.other),
+    ];
+    if (inner !== null)
+      this.findings.include(inner, pair.place, [expectedSpan.start, actualSpan.start]);
     const isRepacked =
-      inner === null && !this.bytes.areEqual(mine.start, mine.end, their.start, their.end);
+      inner === null &&
+      !this.bytes.areEqual(expectedSpan.start, expectedSpan.end, actualSpan.start, actualSpan.end);
     this.compareStyles(pair, isRepacked);
   }
 
   private compareValues(pair: Pair): void {
-    const { ours, theirs, values, findings } = this;
+    const { expected, actual, values, findings } = this;
     const { one, other, place } = pair;
-    const marked = ours.about?.(one).tolerance;
+    const marked = expected.about?.(one).tolerance;
     const tolerance = marked ?? this.selection.tolerance;
     // With a tolerance the distances are needed anyway, and one of them already shows that the values differ.
     let distances = tolerance === null ? null : values.distances(one, other);
@@ -225,17 +232,17 @@ class Differ {
     if (!(isSame || isTolerated) || !this.areWholeBytes(pair)) return;
     // If 1.0000001 may stand for 1, so may 1.0.
     const excused = isTolerated ? VALUE_SPELLING : null;
-    this.compareSpelling("value", pair, spanOf(ours, one), spanOf(theirs, other), excused);
+    this.compareSpelling("value", pair, spanOf(expected, one), spanOf(actual, other), excused);
   }
 
   private compareRecords(pair: Pair): Work<void> | null {
-    const changed = this.ours.changedParts?.(pair.one, this.theirs, pair.other) ?? null;
+    const changed = this.expected.changedParts?.(pair.one, this.actual, pair.other) ?? null;
     if (changed !== null) return this.compareChanged(pair, changed, 0);
-    const ours = new Members(this.ours, pair.one);
-    const theirs = new Members(this.theirs, pair.other);
-    const partners = ours.partnersInPlace(theirs);
-    if (partners === null) return this.compareOtherMembers(pair, ours, theirs);
-    return this.compareParts(pair, pairedMembers(pair, ours, theirs, partners, false), null);
+    const expected = new Members(this.expected, pair.one);
+    const actual = new Members(this.actual, pair.other);
+    const partners = expected.partnersInPlace(actual);
+    if (partners === null) return this.compareOtherMembers(pair, expected, actual);
+    return this.compareParts(pair, pairedMembers(pair, expected, actual, partners, false), null);
   }
 
   /** Compares the pairs of parts in `changed` from index `from` on. */
@@ -246,7 +253,7 @@ class Differ {
       }
       const one = changed[i] as number;
       const other = changed[i + 1] as number;
-      const name = this.ours.name(one);
+      const name = this.expected.name(one);
       const place = memberPlace(whole.place, name, noRepeat, one, other);
       const rest = this.compare({ one, other, place, scope: whole.scope.member(name) });
       if (rest !== null) return inTurn(rest, () => this.compareChanged(whole, changed, i + 2));
@@ -254,11 +261,11 @@ class Differ {
     return null;
   }
 
-  private *compareOtherMembers(pair: Pair, ours: Members, theirs: Members): Work<void> {
+  private *compareOtherMembers(pair: Pair, expected: Members, actual: Members): Work<void> {
     const { scope } = pair;
-    const partners = yield* ours.partnersIn(theirs, this.pieces);
-    const paired = pairedMembers(pair, ours, theirs, partners, !isRising(partners));
-    const counted = paired.isMoved && (yield* ours.compared(partners, scope, this.pieces));
+    const partners = yield* expected.partnersIn(actual, this.pieces);
+    const paired = pairedMembers(pair, expected, actual, partners, !isRising(partners));
+    const counted = paired.isMoved && (yield* expected.compared(partners, scope, this.pieces));
     const isTold = counted && !scope.isOnly && !isRising(counted);
     const order = isTold
       ? this.addOrder(pair, { ...paired, partners: counted }, "members", null)
@@ -275,20 +282,20 @@ class Differ {
       return { tree, hashes, list, parts, from: 0, size: parts.length, spare: 0 };
     };
     const isByIndex = this.options.isByIndex || scope.choosesIndexes;
-    const expected = whole(this.ours, pair.one, this.hashes[0]);
+    const expected = whole(this.expected, pair.one, this.hashes[0]);
     // Equal last elements need not belong together if one of them may be left out.
     const mayLeaveOut =
       scope.namesElements &&
       expected.size > 0 &&
-      !this.ours.about?.(elementAt(expected, 0)).mustBeThere;
+      !this.expected.about?.(elementAt(expected, 0)).mustBeThere;
     const lists = withoutEqualEnds(
-      [expected, whole(this.theirs, pair.other, this.hashes[1])],
+      [expected, whole(this.actual, pair.other, this.hashes[1])],
       this.bytes,
       isByIndex || mayLeaveOut || this.isCutShort(pair),
     );
-    const [ours, theirs] = lists;
+    const [inExpected, inActual] = lists;
     // Listing the elements may have visited each of them.
-    if (this.pieces.isFull((ours.parts.length + theirs.parts.length) >>> 3)) yield;
+    if (this.pieces.isFull((inExpected.parts.length + inActual.parts.length) >>> 3)) yield;
     const isTooLong = !isByIndex && lists.some(({ size }) => size > this.mostPaired);
     const pairing =
       isByIndex || isTooLong ? pairedByIndex(lists) : yield* this.pairLists(lists, pair);
@@ -297,25 +304,25 @@ class Differ {
       pairing.key !== null && (yield* areKeysAbsent(lists, partners, pairing.key, this.pieces));
     const key = isKeyed ? pairing.key : null;
     this.findings.isGivenUp ||= isGivenUp || isTooLong;
-    const elements = partners.reduce((sum, j) => sum - (j < 0 ? 1 : 0), ours.parts.length);
-    const kind = above.kind.element({ elements, hasAdded: elements < theirs.parts.length });
+    const elements = partners.reduce((sum, j) => sum - (j < 0 ? 1 : 0), inExpected.parts.length);
+    const kind = above.kind.element({ elements, hasAdded: elements < inActual.parts.length });
     const locate = (i: number, j: number) => {
-      const step = () => (j < 0 ? stepTo(ours, i, key) : stepTo(theirs, j, key));
+      const step = () => (j < 0 ? stepTo(inExpected, i, key) : stepTo(inActual, j, key));
       const place = {
         kind,
         above,
         depth: above.depth + 1,
         isElement: true,
-        one: i < 0 ? NONE : elementAt(ours, i),
-        other: j < 0 ? NONE : elementAt(theirs, j),
+        one: i < 0 ? NONE : elementAt(inExpected, i),
+        other: j < 0 ? NONE : elementAt(inActual, j),
         key,
         isTooLong,
         step,
       };
       return { place, scope: scopeOfPair(lists, i, j, scope) };
     };
-    const paired = { ours, theirs, partners, isMoved, locate };
-    const of = this.ours.about?.(pair.one).hasEntries ? "entries" : "elements";
+    const paired = { expected: inExpected, actual: inActual, partners, isMoved, locate };
+    const of = this.expected.about?.(pair.one).hasEntries ? "entries" : "elements";
     const order =
       isMoved && !isRising(ordered)
         ? this.addOrder(pair, { ...paired, partners: ordered }, of, key)
@@ -342,7 +349,8 @@ class Differ {
   private *pairElements(lists: TwoLists, whole: Pair): Work<ListPairing> {
     const { scope } = whole;
     // The search would take the places where a limit cut the lists for their ends.
-    if (this.isCutShort(whole) && !this.ours.about?.(whole.one).key) return pairedByIndex(lists);
+    if (this.isCutShort(whole) && !this.expected.about?.(whole.one).key)
+      return pairedByIndex(lists);
     const { partnersOf, isInOrder } = this.options;
     if (partnersOf !== undefined) {
       const nodesOf = (list: Elements) =>
@@ -362,16 +370,16 @@ class Differ {
     order: { isWhole: boolean } | null,
   ): Work<void> {
     const { findings, pieces } = this;
-    const { ours, theirs, partners, isMoved } = paired;
+    const { expected, actual, partners, isMoved } = paired;
     const { wrong } = findings;
-    const isTaken = isMoved ? new Uint8Array(theirs.size) : null;
+    const isTaken = isMoved ? new Uint8Array(actual.size) : null;
     let next = 0;
-    let isAllPaired = !isMoved && ours.size === theirs.size;
-    for (let i = 0; i < ours.size; i++) {
+    let isAllPaired = !isMoved && expected.size === actual.size;
+    for (let i = 0; i < expected.size; i++) {
       const j = partners[i] as number;
       if (pieces.isFull(j < 0 ? UNITS_OF_A_DIFFERENCE : 1)) yield;
       if (j < 0) {
-        this.addLone(whole, paired, i, -1, isMoved ? theirs.size : next);
+        this.addLone(whole, paired, i, -1, isMoved ? actual.size : next);
         isAllPaired = false;
         continue;
       }
@@ -382,10 +390,10 @@ class Differ {
       }
       next = j + 1;
       if (i > 0 && partners[i - 1] === j - 1 && j > 0) {
-        this.compareGap(whole, paired, ours.from + i, theirs.from + j);
+        this.compareGap(whole, paired, expected.from + i, actual.from + j);
       }
-      const one = ours.parts[ours.from + i] as number;
-      const other = theirs.parts[theirs.from + j] as number;
+      const one = expected.parts[expected.from + i] as number;
+      const other = actual.parts[actual.from + j] as number;
       const isSame = this.haveSameBytes(one, other);
       const isLeadSame = this.haveSameLead(one, other);
       if (isSame && isLeadSame) continue;
@@ -398,30 +406,32 @@ class Differ {
       // A lead may hold a length, which only follows from a wrong value.
       if (!isLeadSame && findings.wrong === before) this.compareLead(pair);
     }
-    for (let j = isMoved ? 0 : next; j < theirs.size; j++) {
+    for (let j = isMoved ? 0 : next; j < actual.size; j++) {
       if (isTaken?.[j] === 1) continue;
       if (pieces.isFull(UNITS_OF_A_DIFFERENCE)) yield;
-      this.addLone(whole, paired, -1, j, ours.size);
+      this.addLone(whole, paired, -1, j, expected.size);
     }
     const isRight = findings.wrong === wrong;
     if (order !== null) order.isWhole = isRight;
     // So may the bytes before the first part.
     if (isAllPaired && isRight) this.compareGap(whole, paired, 0, 0);
-    if (ours.size > 0 && theirs.size > 0 && partners[ours.size - 1] === theirs.size - 1) {
-      this.compareGap(whole, paired, ours.parts.length, theirs.parts.length);
+    if (expected.size > 0 && actual.size > 0 && partners[expected.size - 1] === actual.size - 1) {
+      this.compareGap(whole, paired, expected.parts.length, actual.parts.length);
     }
   }
 
   /** Adds our part `i` or their part `j`, which the other file lacks before its part `next`. */
   private addLone(whole: Pair, paired: Paired, i: number, j: number, next: number): void {
     const isMissing = j < 0;
-    const [tree, lacking] = isMissing ? [this.ours, this.theirs] : [this.theirs, this.ours];
-    const [has, lacks] = isMissing ? [paired.ours, paired.theirs] : [paired.theirs, paired.ours];
+    const [tree, lacking] = isMissing ? [this.expected, this.actual] : [this.actual, this.expected];
+    const [has, lacks] = isMissing
+      ? [paired.expected, paired.actual]
+      : [paired.actual, paired.expected];
     const around = isMissing ? whole.other : whole.one;
     // The part may stand after the limit.
     if (isCutShort(lacking, around)) return;
     const after = lacks.parts[lacks.from + next];
-    const side = isMissing ? "theirEnd" : "ourEnd";
+    const side = isMissing ? "actualEnd" : "expectedEnd";
     if (after === undefined && paired[side] === undefined) {
       paired[side] = endOfParts(lacking, around, lacks.parts);
     }
@@ -468,7 +478,7 @@ class Differ {
   /** Returns the order if it is listed, so that it can learn later whether anything else differs. */
   private addOrder(
     { one, other, place }: Pair,
-    { ours, theirs, partners }: Paired,
+    { expected, actual, partners }: Paired,
     of: Order["of"],
     key: string | null,
   ): { isWhole: boolean } | null {
@@ -480,13 +490,13 @@ class Differ {
       };
       const [i, j] = firstMoved(partners);
       const parting = [
-        sideOf(this.ours, ours.parts[ours.from + i] as number),
-        sideOf(this.theirs, theirs.parts[theirs.from + j] as number),
+        sideOf(this.expected, expected.parts[expected.from + i] as number),
+        sideOf(this.actual, actual.parts[actual.from + j] as number),
       ] as const;
       const areSorted =
-        looksSorted(this.ours, one, ours.parts, ours.from + i, key) &&
-        looksSorted(this.theirs, other, theirs.parts, theirs.from + j, key);
-      listed = { of, count: theirs.parts.length, isWhole: false, key, areSorted, parting };
+        looksSorted(this.expected, one, expected.parts, expected.from + i, key) &&
+        looksSorted(this.actual, other, actual.parts, actual.from + j, key);
+      listed = { of, count: actual.parts.length, isWhole: false, key, areSorted, parting };
       return listed;
     };
     const finding = {
@@ -496,54 +506,62 @@ class Differ {
       place,
       order,
       partners,
-      from: ours.from,
+      from: expected.from,
       key,
     } as const;
-    const isForm = of === "members" || this.ours.about?.(one).isUnordered;
+    const isForm = of === "members" || this.expected.about?.(one).isUnordered;
     if (isForm) this.addForm({ ...finding, form: MEMBER_ORDER });
     else this.findings.add(finding);
     return listed;
   }
 
   /** Compares the bytes before our part `i` and their part `j`. After the last part, they reach to the end of the whole. */
-  private compareGap(whole: Pair, { ours, theirs }: Paired, i: number, j: number): void {
-    if (whole.scope.isOnly || this.ours.hasFreeGaps) return;
-    const mine = gapBefore(this.ours, whole.one, ours.parts, i);
-    const their = gapBefore(this.theirs, whole.other, theirs.parts, j);
+  private compareGap(whole: Pair, { expected, actual }: Paired, i: number, j: number): void {
+    if (whole.scope.isOnly || this.expected.hasFreeGaps) return;
+    const expectedSpan = gapBefore(this.expected, whole.one, expected.parts, i);
+    const actualSpan = gapBefore(this.actual, whole.other, actual.parts, j);
     const isGap = ({ start, end }: Span) =>
       Number.isInteger(start) && Number.isInteger(end) && start <= end;
-    if (!isGap(mine) || !isGap(their)) return;
-    if (this.bytes.areEqual(mine.start, mine.end, their.start, their.end)) return;
-    this.compareSpelling("gap", whole, mine, their);
+    if (!isGap(expectedSpan) || !isGap(actualSpan)) return;
+    if (this.bytes.areEqual(expectedSpan.start, expectedSpan.end, actualSpan.start, actualSpan.end))
+      return;
+    this.compareSpelling("gap", whole, expectedSpan, actualSpan);
   }
 
   private compareLead(pair: Pair): void {
-    const { ours, theirs } = this;
-    if (reasonToDiffer(theirs, pair.other, pair.scope) !== null) return;
+    const { expected, actual } = this;
+    if (reasonToDiffer(actual, pair.other, pair.scope) !== null) return;
     const spanBefore = (tree: Tree, node: number) => ({
       start: leadOf(tree, node),
       end: tree.start(node),
     });
-    this.compareSpelling("lead", pair, spanBefore(ours, pair.one), spanBefore(theirs, pair.other));
+    this.compareSpelling(
+      "lead",
+      pair,
+      spanBefore(expected, pair.one),
+      spanBefore(actual, pair.other),
+    );
   }
 
   private compareSpelling(
     piece: Piece,
     { one, other, place }: Pair,
-    mine: Span,
-    their: Span,
+    expectedSpan: Span,
+    actualSpan: Span,
     excused: string | null = null,
   ): void {
-    const { ours, theirs } = this;
-    const forms = ours.spelling?.(
+    const { expected, actual } = this;
+    const forms = expected.spelling?.(
       piece,
-      { tree: ours, node: one, start: mine.start, end: mine.end },
-      { tree: theirs, node: other, start: their.start, end: their.end },
+      { tree: expected, node: one, start: expectedSpan.start, end: expectedSpan.end },
+      { tree: actual, node: other, start: actualSpan.start, end: actualSpan.end },
     ) ?? [VALUE_SPELLING];
     for (const form of forms) {
       if (form === excused) continue;
       const finding = { what: "respelled", one, other, place, form } as const;
-      this.addForm(piece === "value" ? finding : { ...finding, piece, spans: [mine, their] });
+      this.addForm(
+        piece === "value" ? finding : { ...finding, piece, spans: [expectedSpan, actualSpan] },
+      );
     }
   }
 
@@ -557,22 +575,27 @@ class Differ {
   }
 
   private haveSameBytes(one: number, other: number): boolean {
-    const { ours, theirs } = this;
+    const { expected, actual } = this;
     return (
-      this.bytes.areEqual(ours.start(one), ours.end(one), theirs.start(other), theirs.end(other)) &&
-      (ours.isReadAlike?.(one, theirs, other) ?? true)
+      this.bytes.areEqual(
+        expected.start(one),
+        expected.end(one),
+        actual.start(other),
+        actual.end(other),
+      ) &&
+      (expected.isReadAlike?.(one, actual, other) ?? true)
     );
   }
 
   /** The span of an archive's entry doesn't hold all its bytes, so its parts decide. */
   private haveSameScatteredBytes(one: number, other: number): boolean {
-    const { ours, theirs } = this;
-    const about = ours.about?.(one);
-    if (!about?.isScattered || ours.shape(one) !== "record") return false;
-    if (about.style !== theirs.about?.(other).style) return false;
-    const [parts, otherParts] = [Array.from(ours.parts(one)), theirs.parts(other)];
+    const { expected, actual } = this;
+    const about = expected.about?.(one);
+    if (!about?.isScattered || expected.shape(one) !== "record") return false;
+    if (about.style !== actual.about?.(other).style) return false;
+    const [parts, otherParts] = [Array.from(expected.parts(one)), actual.parts(other)];
     const isSame = (part: number, otherPart: number) =>
-      ours.name(part) === theirs.name(otherPart) && this.haveSameBytes(part, otherPart);
+      expected.name(part) === actual.name(otherPart) && this.haveSameBytes(part, otherPart);
     return (
       parts.length === otherParts.length &&
       parts.every((part, i) => isSame(part, otherParts[i] as number))
@@ -580,25 +603,25 @@ class Differ {
   }
 
   private isCutShort({ one, other }: Pair): boolean {
-    return isCutShort(this.ours, one) || isCutShort(this.theirs, other);
+    return isCutShort(this.expected, one) || isCutShort(this.actual, other);
   }
 
   private haveSameLead(one: number, other: number): boolean {
-    const { ours, theirs } = this;
+    const { expected, actual } = this;
     return (
-      ours.lead === undefined ||
+      expected.lead === undefined ||
       this.bytes.areEqual(
-        ours.lead(one),
-        ours.start(one),
-        leadOf(theirs, other),
-        theirs.start(other),
+        expected.lead(one),
+        expected.start(one),
+        leadOf(actual, other),
+        actual.start(other),
       )
     );
   }
 
   private areWholeBytes({ one, other }: Pair): boolean {
-    const { ours, theirs } = this;
-    return isOfBytes(ours, one) && isOfBytes(theirs, other);
+    const { expected, actual } = this;
+    return isOfBytes(expected, one) && isOfBytes(actual, other);
   }
 }
 
@@ -615,21 +638,21 @@ const noRepeat = () => 0;
 
 function pairedMembers(
   { place: above, scope }: Pair,
-  ours: Members,
-  theirs: Members,
+  expected: Members,
+  actual: Members,
   partners: Int32Array,
   isMoved: boolean,
 ): Paired {
   const locate = (i: number, j: number) => {
-    const members = j < 0 ? ours : theirs;
+    const members = j < 0 ? expected : actual;
     const at = j < 0 ? i : j;
-    const one = i < 0 ? NONE : (ours.parts[i] as number);
-    const other = j < 0 ? NONE : (theirs.parts[j] as number);
+    const one = i < 0 ? NONE : (expected.parts[i] as number);
+    const other = j < 0 ? NONE : (actual.parts[j] as number);
     const place = memberPlace(above, members.name(at), () => members.repeat(at), one, other);
     return { place, scope: members.scope(at, scope) };
   };
   const all = ({ parts }: Members) => ({ parts, from: 0, size: parts.length });
-  return { ours: all(ours), theirs: all(theirs), partners, isMoved, locate };
+  return { expected: all(expected), actual: all(actual), partners, isMoved, locate };
 }
 
 /** One index may be -1. */

@@ -186,8 +186,8 @@ export interface DiffOptions {
   readonly isByIndex?: boolean;
   /** Pairs elements by their indexes where the best pairing would move some. */
   readonly isInOrder?: boolean;
-  /** Pairs the elements instead of the search: for each of ours, the index of its partner among theirs, or -1. Partners must rise. */
-  readonly partnersOf?: (ours: readonly number[], theirs: readonly number[]) => Int32Array;
+  /** Pairs the elements instead of the search: for each expected item, the index of its partner among the actual ones, or -1. Partners must rise. */
+  readonly partnersOf?: (expected: readonly number[], actual: readonly number[]) => Int32Array;
   /** Compares what two packed files hold; null if that is equal. Without it, their packed bytes are compared. */
   readonly packed?: (pair: PackedPair) => Work<Diff | null>;
   /** For trees whose depth has its own bound. The default is MOST_DEPTH. */

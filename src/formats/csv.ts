@@ -38,32 +38,32 @@ const CELL: About = {};
 export const CSV: Format = {
   *open([one, other], reading) {
     const { selection, isNamed, linesBefore, fileNames } = reading;
-    const [ours, theirs] = withCommonHeader(
+    const [expected, actual] = withCommonHeader(
       dialectOf(one, fileNames?.[0]),
       dialectOf(other, fileNames?.[1]),
     );
-    const hasColumns = [ours, theirs].every(({ columns }) => columns.length > 1);
-    if (!hasColumns && !isNamed && isTooWide(one, ours)) {
+    const hasColumns = [expected, actual].every(({ columns }) => columns.length > 1);
+    if (!hasColumns && !isNamed && isTooWide(one, expected)) {
       return { trees: null, selection, limit: `a table may have ${MOST_COLUMNS} columns` };
     }
     // A part of a file lacks the header.
     if (linesBefore !== undefined || !(hasColumns || isNamed)) return { trees: null, selection };
-    const ambiguous = [ours, theirs].find((one) => one.fittingSeparators.length > 1);
+    const ambiguous = [expected, actual].find((one) => one.fittingSeparators.length > 1);
     if (ambiguous) return { trees: null, selection, separators: ambiguous.fittingSeparators };
     // A header that may differ doesn't rename the columns.
-    const isLikeOurs =
-      ours.columns.length === theirs.columns.length &&
+    const isLikeExpected =
+      expected.columns.length === actual.columns.length &&
       selection.ignored.some(({ text }) => text === "line[1]");
-    const { columns } = isLikeOurs ? ours : theirs;
+    const { columns } = isLikeExpected ? expected : actual;
     const trees = [
-      yield* treeOf(one, ours, reading),
-      yield* treeOf(other, { ...theirs, columns }, reading),
+      yield* treeOf(one, expected, reading),
+      yield* treeOf(other, { ...actual, columns }, reading),
     ] as const;
     const inTable = (rule: Rule) => ({
       ...rule,
       path:
-        pathOf(rule, [...ours.columns, ...columns])?.map((step) =>
-          resolveColumnNumber(step, ours.columns, columns),
+        pathOf(rule, [...expected.columns, ...columns])?.map((step) =>
+          resolveColumnNumber(step, expected.columns, columns),
         ) ?? null,
     });
     return { trees, selection: selection.mapRules(inTable), shownPath };
@@ -257,17 +257,17 @@ class CsvTree implements Tree {
     return /^-?\d[\d.]*(e[-+]?\d+)?$/i.test(plain) ? plain : this.values.show(text, from);
   }
 
-  spelling(piece: Piece, ours: Spelled, theirs: Spelled): string[] {
-    if (ours.node === LIST) return [];
+  spelling(piece: Piece, expected: Spelled, actual: Spelled): string[] {
+    if (expected.node === LIST) return [];
     const { values } = this;
-    const their = theirs.tree as CsvTree;
-    if (this.isPlainCell(ours.node) && their.isPlainCell(theirs.node)) {
+    const actualTree = actual.tree as CsvTree;
+    if (this.isPlainCell(expected.node) && actualTree.isPlainCell(actual.node)) {
       return values.forms(
-        values.read(this.bytes, ours.start, ours.end),
-        values.read(their.bytes, theirs.start, theirs.end),
+        values.read(this.bytes, expected.start, expected.end),
+        values.read(actualTree.bytes, actual.start, actual.end),
       );
     }
-    const [one, other] = [ours, theirs].map(({ tree, start, end }) =>
+    const [one, other] = [expected, actual].map(({ tree, start, end }) =>
       tree.bytes.subarray(start, end),
     ) as [Uint8Array, Uint8Array];
     if (piece === "gap") {
@@ -275,14 +275,14 @@ class CsvTree implements Tree {
         gap.every((byte) => byte === RETURN || byte === LINE_FEED),
       );
       // The first separator of a row stands for all.
-      this.read(-3 - ours.node);
-      return isEnd ? [LINE_ENDS] : ours.start === this.edges[1] ? [VALUE_SPELLING] : [];
+      this.read(-3 - expected.node);
+      return isEnd ? [LINE_ENDS] : expected.start === this.edges[1] ? [VALUE_SPELLING] : [];
     }
-    const [texts, otherTexts] = [this.textsOf(ours.node), their.textsOf(theirs.node)];
+    const [texts, otherTexts] = [this.textsOf(expected.node), actualTree.textsOf(actual.node)];
     const forms = texts.flatMap((text, i) =>
       values.forms(values.read(text), values.read(otherTexts[i] ?? text)),
     );
-    if (this.marksOf(ours.node) !== their.marksOf(theirs.node)) forms.push(VALUE_SPELLING);
+    if (this.marksOf(expected.node) !== actualTree.marksOf(actual.node)) forms.push(VALUE_SPELLING);
     if (endsOf(one) !== endsOf(other)) forms.push(LINE_ENDS);
     return [...new Set(forms)];
   }

@@ -54,7 +54,7 @@ export interface Tree {
   isReadAlike?(node: number, other: this, otherNode: number): boolean;
   /**
    * Saves the differ from pairing the parts of two records. If both have the same few names in the same order, none twice, and no gaps
-   * or leads, it may give the parts that aren't equal and read alike: ours, theirs, ours and so on. Otherwise null.
+   * or leads, it may give the parts that aren't equal and read alike: expected, actual, expected and so on. Otherwise null.
    */
   changedParts?(record: number, other: this, otherRecord: number): readonly number[] | null;
   /** Where the name or tag that introduces a part begins, if it stands before {@link start}. */
@@ -63,9 +63,14 @@ export interface Tree {
    * Names the forms in which two pieces of bytes differ though they mean the same, such as "line ends". `--ignore` takes these names.
    * No name means that the difference doesn't count. The default is ["value spelling"].
    */
-  spelling?(piece: Piece, ours: Spelled, theirs: Spelled): readonly string[];
+  spelling?(piece: Piece, expected: Spelled, actual: Spelled): readonly string[];
   /** Says how two pieces that mean the same are written, such as "float64" and "uint32". The default is their text. */
-  styles?(piece: Piece, ours: Spelled, theirs: Spelled, form?: string): readonly [string, string];
+  styles?(
+    piece: Piece,
+    expected: Spelled,
+    actual: Spelled,
+    form?: string,
+  ): readonly [string, string];
   /** Whether a value is a file in the file. The differ leaves it to its caller, and paths lead into it. */
   isPacked?(node: number): boolean;
   /** Whether a value has parts, but is nested too deep to give them. */

@@ -50,12 +50,12 @@ export async function compareLong(
 ): Promise<Report> {
   const files = [a.open(), b.open()] as const;
   try {
-    const [ours, theirs] = [entriesOf(files[0]), entriesOf(files[1])];
+    const [expected, actual] = [entriesOf(files[0]), entriesOf(files[1])];
     const comparer = new BlockComparer(files, ignoring, command);
     // Each block begins with the last entry of the one before, so that a wrong line has one before it.
     for (let shared: Block = [[], []]; ; ) {
-      const one = taken(ours, BLOCK_ENTRIES, BLOCK_BYTES);
-      const other = taken(theirs, one.length || 1);
+      const one = taken(expected, BLOCK_ENTRIES, BLOCK_BYTES);
+      const other = taken(actual, one.length || 1);
       if (one.length + other.length === 0) break;
       const block = [
         [...shared[0], ...one],
@@ -63,8 +63,8 @@ export async function compareLong(
       ] as const;
       if (!(await comparer.agrees(block))) {
         return await comparer.reportOnFirst(block, [
-          [...block[0], ...taken(ours, ENTRIES_AFTER)],
-          [...block[1], ...taken(theirs, ENTRIES_AFTER)],
+          [...block[0], ...taken(expected, ENTRIES_AFTER)],
+          [...block[1], ...taken(actual, ENTRIES_AFTER)],
         ]);
       }
       shared = [one.slice(-1), other.slice(-1)];
@@ -157,13 +157,13 @@ class BlockComparer {
 
   /** The report on a block, with the sizes of the whole files and all that was ignored before. */
   async reportOn(block: Block, notes: readonly string[]): Promise<Report> {
-    const [ours, theirs] = this.files;
-    const names = { expected: ours.name, actual: theirs.name, layout: null };
+    const [expectedFile, actualFile] = this.files;
+    const names = { expected: expectedFile.name, actual: actualFile.name, layout: null };
     const findings = await this.judge(block);
     for (const { path, reason } of findings.ignored) this.ignored.set(path, reason);
     const report = reportOfFiles(findings, names, this.command);
     const { verdict, differences } = report;
-    const [expected, actual] = [ours.summary, theirs.summary];
+    const [expected, actual] = [expectedFile.summary, actualFile.summary];
     const [left, otherLeft] = [
       expected.size_bytes - endOf(block[0]).offset,
       actual.size_bytes - endOf(block[1]).offset,

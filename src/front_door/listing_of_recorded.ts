@@ -17,13 +17,14 @@ export function recordedListingReport(
   const until = from + expected.words.length;
   const last = actual.first + actual.words.length - 1;
   const [start, end] = [Math.max(from, actual.first), Math.min(until - 1, last)];
-  const [ours, theirs] = [expected, actual].map(({ first, words }) =>
+  const [expectedWords, actualWords] = [expected, actual].map(({ first, words }) =>
     words.slice(start - first, end - first + 1),
   ) as [string[], string[]];
-  const differing = ours.flatMap((word, i) => (word === theirs[i] ? [] : [i]));
+  const differing = expectedWords.flatMap((word, i) => (word === actualWords[i] ? [] : [i]));
   const [at] = differing;
-  const again = at === undefined ? -1 : ours.findIndex((word, i) => i > at && word === theirs[i]);
-  const lines = ours.length;
+  const again =
+    at === undefined ? -1 : expectedWords.findIndex((word, i) => i > at && word === actualWords[i]);
+  const lines = expectedWords.length;
   const isCut = last < until - 1;
   const extra_lines = actual.words.length - lines;
   return {
@@ -50,8 +51,8 @@ export function recordedListingReport(
             step: start + at,
             line: start + at - actual.first + 1,
             is_exact: at > 0 || start === from,
-            expected_sha256: ours[at] as string,
-            actual_sha256: theirs[at] as string,
+            expected_sha256: expectedWords[at] as string,
+            actual_sha256: actualWords[at] as string,
             last_agreeing_step: at > 0 ? start + at - 1 : null,
             differing_lines: differing.length,
             agrees_again: again < 0 ? null : start + again,

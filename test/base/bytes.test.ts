@@ -6,12 +6,12 @@ const SIZE = 200_000;
 test.each([0, 3, 4, 65_535, 65_536, 131_073, SIZE - 1])(
   "equal runs end at a wrong byte %i",
   (at) => {
-    const ours = new Uint8Array(SIZE + 2).map((_, i) => i % 251).subarray(2);
-    const theirs = new Uint8Array(SIZE + 1);
-    theirs.set(ours, 1);
-    const [one, other] = [viewOf(ours), viewOf(theirs)];
+    const expected = new Uint8Array(SIZE + 2).map((_, i) => i % 251).subarray(2);
+    const actual = new Uint8Array(SIZE + 1);
+    actual.set(expected, 1);
+    const [one, other] = [viewOf(expected), viewOf(actual)];
     expect(equalAfter(one, 0, other, 1, SIZE)).toBe(SIZE);
-    theirs[1 + at] = 255;
+    actual[1 + at] = 255;
     expect(equalAfter(one, 0, other, 1, SIZE)).toBe(at);
     expect(equalAfter(one, 0, other, 1, at >> 1)).toBe(at >> 1);
     expect(equalBefore(one, SIZE, other, SIZE + 1, SIZE)).toBe(SIZE - 1 - at);

@@ -291,9 +291,9 @@ describe("a report made without a server", () => {
     write(cwd, "dump.bin", readFileSync(WRONG_DUMP));
     const { stdout } = await within(words(`verify --lab zab --scenario A ${WRONG_DUMP} --details`));
     const [verify = "", expected = ""] = stdout.match(/(?<= )assay (verify|expected) .*/g) ?? [];
-    const ours = (line: string) => within(words(line.slice("assay ".length)), { cwd });
-    expect(await ours(`${verify} --details`)).toMatchObject({ code: 1, stdout });
-    expect(await ours(expected)).toMatchObject({ code: 0 });
+    const byAssay = (line: string) => within(words(line.slice("assay ".length)), { cwd });
+    expect(await byAssay(`${verify} --details`)).toMatchObject({ code: 1, stdout });
+    expect(await byAssay(expected)).toMatchObject({ code: 0 });
     expect(readFileSync(join(cwd, "expected.bin"))).toEqual(readFileSync(DUMP));
   });
 

@@ -68,10 +68,10 @@ test.each([
   ["a heading", "# run 1\n", "# run 1\n"],
   ["an empty line with another end", "\n", "\r\n"],
   ["an empty line in one file", "", "\n"],
-])("%s doesn't end the comparison", async (_, ours, theirs) => {
+])("%s doesn't end the comparison", async (_, expected, actual) => {
   const steps = STEPS.slice(0, 100);
-  const wrong = steps.with(80, '{"pc":80,"gas":7,"refund":0}\n').toSpliced(3, 0, theirs);
-  const { lines } = await compared(wrong, ["line[].refund"], steps.toSpliced(3, 0, ours));
+  const wrong = steps.with(80, '{"pc":80,"gas":7,"refund":0}\n').toSpliced(3, 0, actual);
+  const { lines } = await compared(wrong, ["line[].refund"], steps.toSpliced(3, 0, expected));
   expect(lines[0]).toMatch(/^MISMATCH .* line\[82\]\.gas is 7, expected 240$/);
 });
 

@@ -47,9 +47,11 @@ test.each([
 
 test("the end of a long last element isn't sought again for each added one", () => {
   const long = "x".repeat(1000);
-  const [ours, theirs] = jsonTrees(json([long]), json([long, ...Array(500).fill(1)])).trees;
-  const end = vi.spyOn(ours, "end");
-  expect(finished(diff(ours, theirs)).differences).toMatchObject([{ what: "added", count: 500 }]);
+  const [expected, actual] = jsonTrees(json([long]), json([long, ...Array(500).fill(1)])).trees;
+  const end = vi.spyOn(expected, "end");
+  expect(finished(diff(expected, actual)).differences).toMatchObject([
+    { what: "added", count: 500 },
+  ]);
   expect(end.mock.calls.length).toBeLessThan(50);
 });
 
@@ -175,9 +177,9 @@ describe("floats", () => {
   });
 
   test("with a tolerance don't hide which element is missing", () => {
-    const [ours, theirs] = [1.5, 1.5001].map((hp) => units(9).map((one) => ({ ...one, hp })));
+    const [expected, actual] = [1.5, 1.5001].map((hp) => units(9).map((one) => ({ ...one, hp })));
     const tolerance = { absolute: 0.01 };
-    expect(found(json(ours), json(theirs?.toSpliced(3, 1)), { tolerance })).toEqual([
+    expect(found(json(expected), json(actual?.toSpliced(3, 1)), { tolerance })).toEqual([
       "missing [id=103]",
     ]);
   });

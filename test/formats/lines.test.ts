@@ -101,18 +101,18 @@ test("the changes turn the expected text into the actual one", async () => {
   await fc.assert(
     fc.asyncProperty(text, text, async (...given) => {
       const texts = given.map(([lines, isEnded]) => lines.join("\n") + (isEnded ? "\n" : ""));
-      const [ours, theirs] = texts.map((one) => Buffer.from(one)) as [Buffer, Buffer];
-      const { text: found } = await judgeFiles([ours, theirs], null, { fields: [], spans: [] });
-      expect(found === null).toBe(ours.equals(theirs));
+      const [expected, actual] = texts.map((one) => Buffer.from(one)) as [Buffer, Buffer];
+      const { text: found } = await judgeFiles([expected, actual], null, { fields: [], spans: [] });
+      expect(found === null).toBe(expected.equals(actual));
       if (found?.changes == null) return;
       const pieces: Buffer[] = [];
       let done = 0;
       for (const { expected_offset, expected_size, actual_offset, actual_size } of found.changes) {
-        pieces.push(ours.subarray(done, expected_offset));
-        pieces.push(theirs.subarray(actual_offset, actual_offset + actual_size));
+        pieces.push(expected.subarray(done, expected_offset));
+        pieces.push(actual.subarray(actual_offset, actual_offset + actual_size));
         done = expected_offset + expected_size;
       }
-      expect(Buffer.concat([...pieces, ours.subarray(done)]).toString()).toBe(texts[1]);
+      expect(Buffer.concat([...pieces, expected.subarray(done)]).toString()).toBe(texts[1]);
     }),
   );
 });

@@ -33,8 +33,8 @@ describe("a report as one HTML file", () => {
     async (_, make) => {
       const html = HTML.render(await make());
       const { names, attributes, links } = read(html);
-      const ours = /^https?:\/\/[\w.:-]+\/(#verify\?lab=|specification\/\w+#)/;
-      expect(links.filter((link) => !ours.test(link))).toEqual([]);
+      const ownLink = /^https?:\/\/[\w.:-]+\/(#verify\?lab=|specification\/\w+#)/;
+      expect(links.filter((link) => !ownLink.test(link))).toEqual([]);
       expect([...names].filter((name) => ACTING.test(name))).toEqual([]);
       expect([...attributes].filter((name) => /^(on|src|href|style)/.test(name))).toEqual([]);
       expect(html).toContain(`content="default-src 'none'; style-src 'unsafe-inline'"`);

@@ -12,8 +12,12 @@ export async function told(
   const texts = [expected, actual].map((text) =>
     typeof text === "string" ? new TextEncoder().encode(text) : text,
   );
-  const [ours, theirs] = texts as [Uint8Array, Uint8Array];
-  const findings = await judgeFiles([ours, theirs], null, { fields: [], spans: [], ...names });
+  const [expectedBytes, actualBytes] = texts as [Uint8Array, Uint8Array];
+  const findings = await judgeFiles([expectedBytes, actualBytes], null, {
+    fields: [],
+    spans: [],
+    ...names,
+  });
   const report = reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
   const [first = ""] = renderText(report).split("\n\n");
   return first

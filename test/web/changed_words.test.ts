@@ -24,8 +24,8 @@ test("the parts of a text give the text, and the unmarked ones are the same in b
     fc.property(text, text, (a, b) => {
       const both = changedWords(a, b);
       expect(both.map((parts) => parts.join(""))).toEqual([a, b]);
-      const [ours, theirs] = both.map((parts) => parts.filter((_, i) => i % 2 === 0));
-      expect(ours).toEqual(theirs);
+      const [oneWords, otherWords] = both.map((parts) => parts.filter((_, i) => i % 2 === 0));
+      expect(oneWords).toEqual(otherWords);
     }),
   );
 });

@@ -58,10 +58,13 @@ export interface DifferingMember {
 export function differingMembers(expected: EventRecord, actual: EventRecord): DifferingMember[] {
   if (Object.keys(expected).join() !== Object.keys(actual).join()) return [];
   const isOfOneType = expected["type"] === actual["type"];
-  const [ours, theirs] = [leaves(expected, isOfOneType), leaves(actual, isOfOneType)];
-  const names = new Set([...ours.keys(), ...theirs.keys()]);
+  const [expectedLeaves, actualLeaves] = [
+    leaves(expected, isOfOneType),
+    leaves(actual, isOfOneType),
+  ];
+  const names = new Set([...expectedLeaves.keys(), ...actualLeaves.keys()]);
   return [...names].flatMap((member) => {
-    const [own, other] = [ours.get(member) ?? null, theirs.get(member) ?? null];
+    const [own, other] = [expectedLeaves.get(member) ?? null, actualLeaves.get(member) ?? null];
     return own === other ? [] : [{ member, expected: own, actual: other }];
   });
 }

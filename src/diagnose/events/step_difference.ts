@@ -80,22 +80,22 @@ function* madeStep(scenario: Scenario, step: number) {
 
 function differingReaction(
   lab: Lab,
-  ours: readonly Reaction[],
-  theirs: readonly Reaction[],
+  expected: readonly Reaction[],
+  actual: readonly Reaction[],
   textOfRecord: (record: EventRecord) => string,
 ): StepDifference | null {
   const recordOf = (event?: ListedEvent | null) => (event ? eventRecord(lab, event) : null);
   const textOf = (event?: ListedEvent | null) => textOfRecord(recordOf(event) ?? {});
   const startOf = (one?: Reaction) => one && `${one.node} ${textOf(one.trigger)}`;
-  const old = differingValues(ours[0]?.before ?? [], theirs[0]?.before ?? []);
+  const old = differingValues(expected[0]?.before ?? [], actual[0]?.before ?? []);
   const fieldsAfter = (own?: Reaction, other?: Reaction): DifferingField[] =>
     fieldsOf(
       differingValues(own?.after ?? [], other?.after ?? []).filter(
         ({ node, name }) => !old.some((one) => one.node === node && one.name === name),
       ),
     );
-  for (let at = 0; at < Math.max(ours.length, theirs.length); at++) {
-    const [own, other] = [ours[at], theirs[at]];
+  for (let at = 0; at < Math.max(expected.length, actual.length); at++) {
+    const [own, other] = [expected[at], actual[at]];
     if (own && other && startOf(own) === startOf(other)) {
       const longer = own.events.length < other.events.length ? other : own;
       const i = longer.events.findIndex(
@@ -111,7 +111,7 @@ function differingReaction(
     // A run whose reaction comes later in the other run only lacks one. It stops before its own.
     const isLater = (one: Reaction | undefined, all: readonly Reaction[]) =>
       one === undefined || all.slice(at).some((later) => startOf(later) === startOf(one));
-    const [isOwnLater, isOtherLater] = [isLater(own, theirs), isLater(other, ours)];
+    const [isOwnLater, isOtherLater] = [isLater(own, actual), isLater(other, expected)];
     const right = isOwnLater && !isOtherLater ? undefined : own;
     const wrong = isOtherLater && !isOwnLater ? undefined : other;
     const made = (right ?? wrong) as Reaction;
@@ -121,7 +121,7 @@ function differingReaction(
       cause: { ...causeOfReaction(lab, made), event: null },
       right: recordOf(right?.trigger ?? right?.events[0]),
       wrong: recordOf(wrong?.trigger ?? wrong?.events[0]),
-      fields: fieldsAfter(ours[reactions.right - 1], theirs[reactions.wrong - 1]),
+      fields: fieldsAfter(expected[reactions.right - 1], actual[reactions.wrong - 1]),
       reactions,
     };
   }
@@ -137,12 +137,12 @@ function fieldsOf(values: readonly DifferingValue[]): DifferingField[] {
 /** Finds differences that no column shows, such as the contents of a log. */
 function fieldsOfDumps(
   { field_map }: Lab,
-  ours: readonly DigestPart[],
-  theirs: readonly DigestPart[],
+  expected: readonly DigestPart[],
+  actual: readonly DigestPart[],
 ): DifferingField[] {
   try {
-    const shared = theirs.slice(0, ours.length);
-    return changesBetween(field_map, ours, shared, LIMITS.shown_members).listed.map(
+    const shared = actual.slice(0, expected.length);
+    return changesBetween(field_map, expected, shared, LIMITS.shown_members).listed.map(
       ({ field, before, after }) => ({ node: null, name: field, expected: before, actual: after }),
     );
   } catch (error) {

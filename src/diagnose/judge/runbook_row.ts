@@ -17,19 +17,22 @@ export function kindsOf(
   actual: Uint8Array | null,
 ): readonly KindDifferences[] | null {
   if (actual?.length !== expected.length || actual.length > LIMITS.weighed_dump_bytes) return null;
-  const byKind = new Map<string, { ours: string[]; theirs: string[]; differing: number }>();
+  const byKind = new Map<string, { expected: string[]; actual: string[]; differing: number }>();
   for (const { leaf, offset, bytes } of fieldsOf(field_map, expected) ?? []) {
-    const of = byKind.get(leaf.kind) ?? { ours: [], theirs: [], differing: 0 };
+    const of = byKind.get(leaf.kind) ?? { expected: [], actual: [], differing: 0 };
     byKind.set(leaf.kind, of);
-    const [our, their] = [hex(bytes), hex(actual.subarray(offset, offset + bytes.length))];
-    of.ours.push(our);
-    of.theirs.push(their);
-    if (our !== their) of.differing++;
+    const [expectedHex, actualHex] = [
+      hex(bytes),
+      hex(actual.subarray(offset, offset + bytes.length)),
+    ];
+    of.expected.push(expectedHex);
+    of.actual.push(actualHex);
+    if (expectedHex !== actualHex) of.differing++;
   }
-  return [...byKind].flatMap(([kind, { ours, theirs, differing }]) => {
+  return [...byKind].flatMap(([kind, { expected, actual, differing }]) => {
     if (differing === 0) return [];
-    const is_permuted = ours.toSorted().join() === theirs.toSorted().join();
-    return [{ kind, total: ours.length, differing, is_permuted }];
+    const is_permuted = expected.toSorted().join() === actual.toSorted().join();
+    return [{ kind, total: expected.length, differing, is_permuted }];
   });
 }
 

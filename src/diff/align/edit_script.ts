@@ -24,8 +24,14 @@ export interface EqualEnds {
 export function equalEnds(expected: Uint8Array, actual: Uint8Array): EqualEnds {
   const shorter = Math.min(expected.length, actual.length);
   const prefix = firstDifference(expected, actual);
-  const [ours, theirs] = [viewOf(expected), viewOf(actual)];
-  const suffix = equalBefore(ours, expected.length, theirs, actual.length, shorter - prefix);
+  const [expectedView, actualView] = [viewOf(expected), viewOf(actual)];
+  const suffix = equalBefore(
+    expectedView,
+    expected.length,
+    actualView,
+    actual.length,
+    shorter - prefix,
+  );
   return { prefix, suffix };
 }
 
@@ -159,21 +165,21 @@ export class ChangeList {
   }
 
   /** Replaces a value by another, except the bytes that are equal at both ends. */
-  replace(ours: Uint8Array, theirs: Uint8Array): void {
-    const { prefix, suffix } = equalEnds(ours, theirs);
+  replace(expected: Uint8Array, actual: Uint8Array): void {
+    const { prefix, suffix } = equalEnds(expected, actual);
     this.skip(prefix);
-    this.exchange(ours.length - prefix - suffix, theirs.length - prefix - suffix);
+    this.exchange(expected.length - prefix - suffix, actual.length - prefix - suffix);
     this.skip(suffix);
   }
 
   /** Replaces the bytes that differ at equal offsets. */
-  compareByOffset(ours: Uint8Array, theirs: Uint8Array): void {
-    const shorter = Math.min(ours.length, theirs.length);
+  compareByOffset(expected: Uint8Array, actual: Uint8Array): void {
+    const shorter = Math.min(expected.length, actual.length);
     for (let i = 0; i < shorter; i++) {
-      if (ours[i] === theirs[i]) this.skip(1);
+      if (expected[i] === actual[i]) this.skip(1);
       else this.add("replaced", 1, 1);
     }
-    this.exchange(ours.length - shorter, theirs.length - shorter);
+    this.exchange(expected.length - shorter, actual.length - shorter);
   }
 
   /** Adds the changes that {@link searchingWay} has found between `from` and `to`, the bytes of both dumps from the start on. */

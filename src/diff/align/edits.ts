@@ -154,8 +154,8 @@ function described(
     return { site, detail: { what: "value-replaced", leaf: table.leaf(fields.first) } };
   }
   const narrower = Math.min(bytes.expected.length, bytes.actual.length);
-  const ours = bytes.expected.subarray(0, narrower);
-  const isSameValue = ours.every((byte, i) => byte === bytes.actual[i]);
+  const expected = bytes.expected.subarray(0, narrower);
+  const isSameValue = expected.every((byte, i) => byte === bytes.actual[i]);
   return { site, detail: { what: "width-changed", isSameValue } };
 }
 

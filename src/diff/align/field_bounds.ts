@@ -11,36 +11,37 @@ export function haveSameFields(
 ): boolean {
   if (expected.length !== actual.length) return false;
   const { prefix, suffix } = equalEnds(expected, actual);
-  const [ours, theirs] = [map.cursor(expected), map.cursor(actual)];
-  ours.seek(prefix);
-  theirs.seek(prefix);
+  const [expectedCursor, actualCursor] = [map.cursor(expected), map.cursor(actual)];
+  expectedCursor.seek(prefix);
+  actualCursor.seek(prefix);
   do {
-    const isSame = ours.offset === theirs.offset && ours.size === theirs.size;
-    if (!isSame || ours.leaf?.kind !== theirs.leaf?.kind) return false;
-    if (ours.offset + ours.size >= expected.length - suffix) return true;
-  } while (ours.next() && theirs.next());
+    const isSame =
+      expectedCursor.offset === actualCursor.offset && expectedCursor.size === actualCursor.size;
+    if (!isSame || expectedCursor.leaf?.kind !== actualCursor.leaf?.kind) return false;
+    if (expectedCursor.offset + expectedCursor.size >= expected.length - suffix) return true;
+  } while (expectedCursor.next() && actualCursor.next());
   return true;
 }
 
-/** Whether the edits insert, remove and replace whole fields of the submission. `theirs` walks through these. */
+/** Whether the edits insert, remove and replace whole fields of the submission. `actualCursor` walks through these. */
 export function isOfFields(
   { table, edits }: { readonly table: FieldTable; readonly edits: readonly { root: Root }[] },
   actual: Uint8Array,
-  theirs: FieldSteps,
+  actualCursor: FieldSteps,
 ): boolean {
   const isBoundary = (offset: number): boolean => {
     if (offset === actual.length) return true;
-    theirs.seek(offset);
-    return theirs.offset === offset;
+    actualCursor.seek(offset);
+    return actualCursor.offset === offset;
   };
   /** Whether the current field covers exactly these bytes. */
   const isField = (from: number, until: number): boolean =>
-    theirs.offset === from && theirs.offset + theirs.size === until;
+    actualCursor.offset === from && actualCursor.offset + actualCursor.size === until;
   return edits.every(({ root: { fields, ...root } }) => {
     const { expected_offset: offset, expected_size, actual_offset, actual_size } = root;
     if (fields === null) {
       const [start, end] = [actual_offset, actual_offset + actual_size];
-      theirs.seek(start);
+      actualCursor.seek(start);
       // A text may have grown at either end.
       const sizeAt = (at: number) =>
         table.dump[at] === undefined ? 0 : table.bytes(table.fieldAt(at)).length;

@@ -49,24 +49,27 @@ export function* pairingFields(
 /** Takes the fields that only one dump has. All others have their partners in the same order. */
 class FieldPartners {
   private readonly changes = new ChangeList(0, 0);
-  private readonly ours: DumpTree;
-  private readonly theirs: DumpTree;
+  private readonly expected: DumpTree;
+  private readonly actual: DumpTree;
   /** For each named field, how many paired elements are around it if it is alone; else PAIRED. */
-  private readonly alone: readonly [ours: Int32Array, theirs: Int32Array];
+  private readonly alone: readonly [expected: Int32Array, actual: Int32Array];
   /** The fields after the last pair. */
-  private next = { ours: 0, theirs: 0 };
+  private next = { expected: 0, actual: 0 };
 
-  constructor(ours: DumpTree, theirs: DumpTree) {
-    this.ours = ours;
-    this.theirs = theirs;
-    this.alone = [new Int32Array(ours.size).fill(PAIRED), new Int32Array(theirs.size).fill(PAIRED)];
+  constructor(expected: DumpTree, actual: DumpTree) {
+    this.expected = expected;
+    this.actual = actual;
+    this.alone = [
+      new Int32Array(expected.size).fill(PAIRED),
+      new Int32Array(actual.size).fill(PAIRED),
+    ];
   }
 
   take({ what, expected, actual }: Found): void {
-    const { ours, theirs, alone } = this;
+    const { expected: inExpected, actual: inActual, alone } = this;
     const isPair = expected !== NONE && actual !== NONE;
     const areValues =
-      isPair && ours.shape(expected) === "value" && theirs.shape(actual) === "value";
+      isPair && inExpected.shape(expected) === "value" && inActual.shape(actual) === "value";
     if (what === "respelled" || areValues) return;
     const mark = (tree: DumpTree, node: number, depths: Int32Array) =>
       depths.fill(
@@ -74,69 +77,75 @@ class FieldPartners {
         tree.firstField(node),
         tree.fieldAfter(node),
       );
-    if (expected !== NONE) mark(ours, expected, alone[0]);
-    if (actual !== NONE) mark(theirs, actual, alone[1]);
+    if (expected !== NONE) mark(inExpected, expected, alone[0]);
+    if (actual !== NONE) mark(inActual, actual, alone[1]);
   }
 
   *finish(): Work<PairedFields> {
-    const { ours, theirs, alone } = this;
+    const { expected, actual, alone } = this;
     const pieces = new Pieces();
-    const partners = new Int32Array(ours.numbers.at(-1) as number).fill(-1);
-    const depths = new Int32Array(theirs.numbers.at(-1) as number).fill(UNNAMED);
+    const partners = new Int32Array(expected.numbers.at(-1) as number).fill(-1);
+    const depths = new Int32Array(actual.numbers.at(-1) as number).fill(UNNAMED);
     const resized = new Set<number>();
-    for (const [j, depth] of alone[1].entries()) depths[theirs.numbers[j] as number] = depth;
-    for (let i = 0, j = -1; i < ours.size; i++) {
+    for (const [j, depth] of alone[1].entries()) depths[actual.numbers[j] as number] = depth;
+    for (let i = 0, j = -1; i < expected.size; i++) {
       if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
       if (alone[0][i] !== PAIRED) continue;
       j = alone[1].indexOf(PAIRED, j + 1);
       this.changeUpTo(i, j);
-      const one = ours.bytes.subarray(ours.startOfField(i), ours.endOfField(i));
-      const other = theirs.bytes.subarray(theirs.startOfField(j), theirs.endOfField(j));
+      const one = expected.bytes.subarray(expected.startOfField(i), expected.endOfField(i));
+      const other = actual.bytes.subarray(actual.startOfField(j), actual.endOfField(j));
       this.replace(one, other);
-      if (one.length !== other.length) resized.add(ours.numbers[i] as number);
-      partners[ours.numbers[i] as number] = theirs.numbers[j] as number;
-      this.next = { ours: i + 1, theirs: j + 1 };
+      if (one.length !== other.length) resized.add(expected.numbers[i] as number);
+      partners[expected.numbers[i] as number] = actual.numbers[j] as number;
+      this.next = { expected: i + 1, actual: j + 1 };
     }
-    this.changeUpTo(ours.size, theirs.size);
+    this.changeUpTo(expected.size, actual.size);
     return { changes: this.changes.list, partners, depths, resized };
   }
 
   /** Adds the changes between the last pair and these fields: fields without a partner, and unnamed bytes around them. */
   private changeUpTo(i: number, j: number): void {
-    const { ours, theirs, next } = this;
-    const [from, otherFrom] = [ours.endOfField(next.ours - 1), theirs.endOfField(next.theirs - 1)];
-    const [until, otherUntil] = [ours.startOfField(i), theirs.startOfField(j)];
+    const { expected, actual, next } = this;
+    const [from, otherFrom] = [
+      expected.endOfField(next.expected - 1),
+      actual.endOfField(next.actual - 1),
+    ];
+    const [until, otherUntil] = [expected.startOfField(i), actual.startOfField(j)];
     if (from === until && otherFrom === otherUntil) return;
     // Unnamed bytes are compared if they follow the last pair in both dumps, or else precede the next one.
     const isLeading =
-      ours.startOfField(next.ours) > from && theirs.startOfField(next.theirs) > otherFrom;
-    const start = isLeading ? ours.startOfField(next.ours) : from;
-    const otherStart = isLeading ? theirs.startOfField(next.theirs) : otherFrom;
-    const end = Math.max(start, ours.endOfField(i - 1));
-    const otherEnd = Math.max(otherStart, theirs.endOfField(j - 1));
-    this.replace(ours.bytes.subarray(from, start), theirs.bytes.subarray(otherFrom, otherStart));
+      expected.startOfField(next.expected) > from && actual.startOfField(next.actual) > otherFrom;
+    const start = isLeading ? expected.startOfField(next.expected) : from;
+    const otherStart = isLeading ? actual.startOfField(next.actual) : otherFrom;
+    const end = Math.max(start, expected.endOfField(i - 1));
+    const otherEnd = Math.max(otherStart, actual.endOfField(j - 1));
+    this.replace(
+      expected.bytes.subarray(from, start),
+      actual.bytes.subarray(otherFrom, otherStart),
+    );
     this.changes.add("removed", end - start, 0);
     this.changes.add("inserted", 0, otherEnd - otherStart);
-    this.replace(ours.bytes.subarray(end, until), theirs.bytes.subarray(otherEnd, otherUntil));
+    this.replace(expected.bytes.subarray(end, until), actual.bytes.subarray(otherEnd, otherUntil));
   }
 
-  private replace(ours: Uint8Array, theirs: Uint8Array): void {
-    if (areEqual(ours, theirs)) this.changes.skip(ours.length);
-    else this.changes.replace(ours, theirs);
+  private replace(expected: Uint8Array, actual: Uint8Array): void {
+    if (areEqual(expected, actual)) this.changes.skip(expected.length);
+    else this.changes.replace(expected, actual);
   }
 }
 
 /** Finds each element's first byte that wasn't removed, and pairs the element with the one that has this byte in the other dump. */
 function partnersBy(
   changes: readonly Change[],
-  [ours, theirs]: readonly [DumpTree, DumpTree],
+  [expected, actual]: readonly [DumpTree, DumpTree],
   [elements, others]: readonly [readonly number[], readonly number[]],
 ): Int32Array {
-  const first = others[0] === undefined ? Infinity : theirs.start(others[0]);
-  const ends = others.map((other) => theirs.end(other));
+  const first = others[0] === undefined ? Infinity : actual.start(others[0]);
+  const ends = others.map((other) => actual.end(other));
   let last = -1;
   return Int32Array.from(elements, (element) => {
-    const offset = offsetBeside(changes, ours.start(element), ours.end(element));
+    const offset = offsetBeside(changes, expected.start(element), expected.end(element));
     const other = offset < first ? -1 : firstOf(ends.length, (at) => (ends[at] as number) > offset);
     if (other === ends.length || other <= last) return -1;
     last = other;

@@ -187,15 +187,15 @@ function findSwap(
   for (const field of fields) {
     const middle = field + first.to - first.from;
     const [start, end] = [table.start(field), table.start(middle + second.to - second.from)];
-    const ours = table.dump.subarray(start, end);
-    const theirs = undone.subarray(Math.max(0, start + shift), Math.max(0, end + shift));
+    const expected = table.dump.subarray(start, end);
+    const actual = undone.subarray(Math.max(0, start + shift), Math.max(0, end + shift));
     const sizeOfFirst = table.start(middle) - start;
     const sizeOfSecond = end - table.start(middle);
     const isSwapped =
-      compareBytes(ours.subarray(sizeOfFirst), theirs.subarray(0, sizeOfSecond)) === 0 &&
-      compareBytes(ours.subarray(0, sizeOfFirst), theirs.subarray(sizeOfSecond)) === 0;
+      compareBytes(expected.subarray(sizeOfFirst), actual.subarray(0, sizeOfSecond)) === 0 &&
+      compareBytes(expected.subarray(0, sizeOfFirst), actual.subarray(sizeOfSecond)) === 0;
     if (!isSwapped) return null;
-    if (compareBytes(ours, theirs) !== 0) {
+    if (compareBytes(expected, actual) !== 0) {
       const after = middle + second.to - second.from;
       const isFixed = [field - 1, after].some((other) => agrees(table, other, undone, shift));
       if (!isFixed) return null;

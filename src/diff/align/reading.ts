@@ -148,9 +148,9 @@ function lengthOf({ table, patterns }: Reading, actual: Uint8Array): number {
   for (const { edit } of patterns) {
     const { expected_offset: start, expected_size, actual_offset, actual_size } = edit.root;
     for (let i = 0; i < actual_size; i++) {
-      const theirs = actual[actual_offset + i];
-      const ours = i < expected_size ? table.dump[start + i] : undefined;
-      if (theirs !== 0 && theirs !== ours) length++;
+      const inActual = actual[actual_offset + i];
+      const inExpected = i < expected_size ? table.dump[start + i] : undefined;
+      if (inActual !== 0 && inActual !== inExpected) length++;
     }
     if (edit.root.kind !== "removed") continue;
     length += [start, start + expected_size].filter((end) => !table.isBoundary(end)).length;
@@ -160,8 +160,8 @@ function lengthOf({ table, patterns }: Reading, actual: Uint8Array): number {
 
 /** Whether a reading is shorter than another, or as short with fewer unaligned bytes. */
 function isBetter(reading: Reading, than: Reading, actual: Uint8Array): boolean {
-  const [ours, theirs] = [lengthOf(reading, actual), lengthOf(than, actual)];
-  return ours !== theirs ? ours < theirs : unaligned(reading) < unaligned(than);
+  const [inExpected, inActual] = [lengthOf(reading, actual), lengthOf(than, actual)];
+  return inExpected !== inActual ? inExpected < inActual : unaligned(reading) < unaligned(than);
 }
 
 function unaligned({ changes }: Reading): number {

@@ -108,9 +108,11 @@ function rootOf(table: FieldTable, actual: Uint8Array, { pieces, fields }: Clust
 
 /** Whether both have the same bytes, as far as the shorter one reaches. */
 function isSameValue(table: FieldTable, actual: Uint8Array, whole: Omit<Root, "kind">): boolean {
-  const theirs = bytesOf(actual, whole);
+  const actualBytes = bytesOf(actual, whole);
   const end = whole.expected_offset + Math.min(whole.expected_size, whole.actual_size);
-  return table.dump.subarray(whole.expected_offset, end).every((byte, i) => byte === theirs[i]);
+  return table.dump
+    .subarray(whole.expected_offset, end)
+    .every((byte, i) => byte === actualBytes[i]);
 }
 
 /** The whole fields, and the bytes that the submission has in their place. */
@@ -140,9 +142,11 @@ function kindOf(
 ): Root["kind"] {
   const { expected_size, actual_size } = whole;
   if (fields.first !== fields.last) return "replaced";
-  const theirs = bytesOf(actual, whole);
+  const actualBytes = bytesOf(actual, whole);
   if (actual_size > expected_size) {
-    return isWidening(table, fields.first, theirs.subarray(expected_size)) ? "widened" : "replaced";
+    return isWidening(table, fields.first, actualBytes.subarray(expected_size))
+      ? "widened"
+      : "replaced";
   }
   const fewer = expected_size - actual_size;
   return fewer > 0 && isNarrowing(table, fields.first, fewer) ? "narrowed" : "replaced";

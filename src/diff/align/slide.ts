@@ -104,8 +104,8 @@ interface Spot {
 
 function isBetter(spot: Spot, than: Spot, votes: ReadonlyMap<string, number>): boolean {
   if (spot.rank !== than.rank) return spot.rank < than.rank;
-  const [ours, theirs] = [votes.get(spot.label) ?? 0, votes.get(than.label) ?? 0];
-  if (ours !== theirs) return ours > theirs;
+  const [expected, actual] = [votes.get(spot.label) ?? 0, votes.get(than.label) ?? 0];
+  if (expected !== actual) return expected > actual;
   if (spot.preference !== than.preference) return spot.preference < than.preference;
   return spot.offset < than.offset;
 }

@@ -264,13 +264,13 @@ function asShown(
 ): Diff {
   const shown = (difference: Difference): Difference => {
     const { offsets, holder, form, expected, actual, order } = difference;
-    const [ours, theirs] = contents;
+    const [inExpected, inActual] = contents;
     const texts =
       row.hasLines && form !== null && expected && actual
         ? shownForm(
             difference,
-            ours.bytes.subarray(expected.start, expected.end),
-            theirs.bytes.subarray(actual.start, actual.end),
+            inExpected.bytes.subarray(expected.start, expected.end),
+            inActual.bytes.subarray(actual.start, actual.end),
           )
         : null;
     return {
@@ -279,8 +279,8 @@ function asShown(
         order?.of === "elements" && places?.moved
           ? { ...order, firstLine: places.moved.line }
           : order,
-      offsets: [ours.inFile(offsets[0]), theirs.inFile(offsets[1])],
-      holder: holder === null ? null : theirs.inFile(holder),
+      offsets: [inExpected.inFile(offsets[0]), inActual.inFile(offsets[1])],
+      holder: holder === null ? null : inActual.inFile(holder),
       expected: expected && { ...expected, text: texts?.[0] ?? expected.text },
       actual: actual && { ...actual, text: texts?.[1] ?? actual.text },
     };

@@ -68,11 +68,11 @@ export async function compareRaw(
   const base = Math.max(0, 16 * Math.floor(from / 16));
   const cut = Math.max(0, after - SHOWN_BYTES);
   const parts = [expected, actual].map((bytes) => bytes.subarray(base, bytes.length - cut));
-  const [ours, theirs] = parts as [Uint8Array, Uint8Array];
+  const [expectedBytes, actualBytes] = parts as [Uint8Array, Uint8Array];
   const { start = { line: 0, offset: 0 } } = ignoring;
   const linesBefore = areTexts ? start.line + countLines(expected.subarray(0, base)) : null;
-  const fields = new RawFields(ours, theirs, start.offset + base, linesBefore);
-  const comparison = await compared(fields, ours, theirs, pace);
+  const fields = new RawFields(expectedBytes, actualBytes, start.offset + base, linesBefore);
+  const comparison = await compared(fields, expectedBytes, actualBytes, pace);
   const { first } = comparison;
   const changes = known?.map((change) => ({
     ...change,
@@ -82,7 +82,7 @@ export async function compareRaw(
   const aligning = aligningRaw(
     text,
     changes,
-    { map: fields, expected: ours, actual: theirs },
+    { map: fields, expected: expectedBytes, actual: actualBytes },
     pace,
   );
   // The zeros of reversed numbers would look like a shift.
@@ -96,7 +96,7 @@ export async function compareRaw(
     // The other line may be longer or shorter.
     comparison:
       areTexts && first !== null
-        ? { ...comparison, first: { ...first, actual: lineAt(theirs, first.field_offset) } }
+        ? { ...comparison, first: { ...first, actual: lineAt(actualBytes, first.field_offset) } }
         : comparison,
     alignment: skipped === null ? await paced(aligning, pace) : { skipped },
     changes: changes ?? null,
@@ -105,7 +105,7 @@ export async function compareRaw(
     recurring:
       text === null && ignoring.start === undefined ? recurringBytes(expected, actual, ends) : null,
     observation,
-    ...(!areTexts && { differing_runs: countDifferingRuns(ours, theirs) }),
+    ...(!areTexts && { differing_runs: countDifferingRuns(expectedBytes, actualBytes) }),
     text,
     binary,
     doubts,

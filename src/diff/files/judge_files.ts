@@ -109,9 +109,9 @@ export function withoutSpans(
   const changed = new Uint8Array(actual);
   for (const { from, until } of spans) {
     const [start, end] = [Math.max(0, from - before), Math.max(0, until + 1 - before)];
-    const ours = expected.subarray(start, Math.min(end, actual.length));
-    if (ours.every((byte, i) => byte === actual[start + i])) continue;
-    changed.set(ours, start);
+    const expectedBytes = expected.subarray(start, Math.min(end, actual.length));
+    if (expectedBytes.every((byte, i) => byte === actual[start + i])) continue;
+    changed.set(expectedBytes, start);
     differing.push({ path: `bytes ${from} to ${until}`, reason: "--ignore" });
   }
   return { actual: changed, differing };

@@ -69,11 +69,11 @@ export class LinePlaces {
 
   private takeOrder({ expected, actual, partners, from }: Found): void {
     if (partners === null) return;
-    const [ours, theirs] = [this.trees[0].parts(expected), this.trees[1].parts(actual)];
-    const more = theirs.length - ours.length;
+    const [inExpected, inActual] = [this.trees[0].parts(expected), this.trees[1].parts(actual)];
+    const more = inActual.length - inExpected.length;
     const first = partners.findIndex((j, i) => j !== i);
     const count = partners.findLastIndex((j, i) => j !== i + more) + 1 - first;
-    const start = this.trees[1].start(theirs[from + first] as number);
+    const start = this.trees[1].start(inActual[from + first] as number);
     const line = this.trees[1].index?.(actual, from + first) ?? 0;
     this.moved = { line, start, count: count + more };
     this.list = null;
@@ -82,10 +82,13 @@ export class LinePlaces {
   private change(list: ChangeList, { expected, actual, offsets: [, start] }: Found): void {
     // A line may differ in several forms.
     if (start < this.done) return;
-    const [ours, theirs] = [bytesOf(this.trees[0], expected), bytesOf(this.trees[1], actual)];
+    const [inExpected, inActual] = [
+      bytesOf(this.trees[0], expected),
+      bytesOf(this.trees[1], actual),
+    ];
     list.skip(start - this.done);
-    list.replace(ours, theirs);
-    this.done = start + theirs.length;
+    list.replace(inExpected, inActual);
+    this.done = start + inActual.length;
     if (list.list.length > MOST_CHANGES) this.list = null;
   }
 }

@@ -45,12 +45,12 @@ function sameInPlain(name: string): string {
 }
 
 /** Pairs names that are the same but for one word, such as the name of a project, which only one side may have. */
-function commonNames(ours: readonly string[], theirs: readonly string[]) {
-  const [mine, their] = [namesByRest(ours), namesByRest(theirs)];
+function commonNames(expected: readonly string[], actual: readonly string[]) {
+  const [expectedNames, actualNames] = [namesByRest(expected), namesByRest(actual)];
   /** By the words that stand for each other: the files that they pair. */
   const found = new Map<string, Map<string, string>>();
-  for (const [rest, one] of mine) {
-    const other = their.get(rest);
+  for (const [rest, one] of expectedNames) {
+    const other = actualNames.get(rest);
     if (one === null || other == null || isOtherNumber(one.word, other.word)) continue;
     const [word, otherWord] = [one.word, other.word];
     const isWord = word !== "" && otherWord !== "";

@@ -33,13 +33,13 @@ export class WrongValues {
   }
 
   /** Takes the wrong values from the differ. If its values `areLines`, the words in them. */
-  collector(ours: Tree, theirs: Tree, areLines = false): (found: Found) => void {
+  collector(inExpected: Tree, inActual: Tree, areLines = false): (found: Found) => void {
     const textOf = (tree: Tree, node: number) =>
       node !== NONE && tree.shape(node) === "value" ? tree.show(node) : "";
     return ({ what, expected, actual, ignoredBy, path }) => {
       if (ignoredBy !== null || what === "moved" || what === "respelled") return;
       this.add(() => {
-        const [one, other] = [textOf(ours, expected), textOf(theirs, actual)];
+        const [one, other] = [textOf(inExpected, expected), textOf(inActual, actual)];
         if (!areLines) return [{ name: pathText(kindOf(path())), expected: one, actual: other }];
         const isShort = Math.max(one.length, other.length) <= MOST_SEARCHED;
         const words = isShort ? wrongWords(one, other) : [];
@@ -55,12 +55,12 @@ const WORD =
 
 /** The words that differ in two lines. If more differs than words and the spaces around them, that is {@link NO_VALUE}. */
 export function wrongWords(expected: string, actual: string): WrongValue[] {
-  const [ours, theirs] = [expected.split(WORD), actual.split(WORD)];
-  const isAlike = (part: string, i: number) => i % 2 === 1 || part.trim() === theirs[i]?.trim();
-  if (ours.length !== theirs.length || !ours.every(isAlike)) return [NO_VALUE];
-  return ours.flatMap((word, i) => {
-    if (i % 2 === 0 || word === theirs[i]) return [];
-    const name = i > 1 && ours[i - 1] === "=" ? `${ours[i - 2]}=` : "";
-    return { name, expected: word, actual: theirs[i] as string };
+  const [inExpected, inActual] = [expected.split(WORD), actual.split(WORD)];
+  const isAlike = (part: string, i: number) => i % 2 === 1 || part.trim() === inActual[i]?.trim();
+  if (inExpected.length !== inActual.length || !inExpected.every(isAlike)) return [NO_VALUE];
+  return inExpected.flatMap((word, i) => {
+    if (i % 2 === 0 || word === inActual[i]) return [];
+    const name = i > 1 && inExpected[i - 1] === "=" ? `${inExpected[i - 2]}=` : "";
+    return { name, expected: word, actual: inActual[i] as string };
   });
 }

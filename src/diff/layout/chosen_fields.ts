@@ -6,7 +6,7 @@ import { kindOf, readPath } from "../../formats/path.ts";
 import { covers, type Rule, type Selection } from "../../formats/selection.ts";
 import { NothingCompared } from "../files/format_diff.ts";
 
-type Both = readonly [ours: ReadFields, theirs: ReadFields];
+type Both = readonly [expected: ReadFields, actual: ReadFields];
 
 /** The names given to `--only` that compare nothing in two dumps. */
 export function* uncomparedIn(both: Both, selection: Selection): Work<string[]> {

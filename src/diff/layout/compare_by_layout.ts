@@ -47,12 +47,12 @@ export function* comparingByLayout(
   const kinds = new FieldKinds(layout, selection);
   const read = yield* readingBoth(kinds, [expected, actual], blockBytes);
   const { difference, differences, isFit } = read;
-  const { ours, theirs } = differences;
+  const { expected: expectedFields, actual: actualFields } = differences;
   const mayDiffer =
     kinds.hasIgnored || !selection.isEmpty || kinds.all.some(({ field }) => field?.tolerance);
   if (mayDiffer) refuseCutShort(differences, difference);
-  if (difference === null && kinds.hasIgnored && !haveSameUnread(ours, theirs)) {
-    for (const one of [ours, theirs]) one.release();
+  if (difference === null && kinds.hasIgnored && !haveSameUnread(expectedFields, actualFields)) {
+    for (const one of [expectedFields, actualFields]) one.release();
     const [whole, nothing] = [
       { ...layout, hasIgnored: false },
       { fields: [], spans: [] },
@@ -60,11 +60,11 @@ export function* comparingByLayout(
     const found = yield* comparingByLayout([expected, actual], given, whole, nothing, limits);
     return { ...found, layout: { ...found.layout, ignores_nothing: true } };
   }
-  const uncompared = yield* uncomparedIn([ours, theirs], selection);
-  if (difference === null) confirmChosen([ours, theirs], selection, uncompared);
+  const uncompared = yield* uncomparedIn([expectedFields, actualFields], selection);
+  if (difference === null) confirmChosen([expectedFields, actualFields], selection, uncompared);
   const first = difference && withWholeEnd(difference, differences);
-  const left = differingLeftovers([ours, expected], [theirs, actual]);
-  const shown = { ours: ours.in(expected), theirs: theirs.in(given) };
+  const left = differingLeftovers([expectedFields, expected], [actualFields, actual]);
+  const shown = { expected: expectedFields.in(expected), actual: actualFields.in(given) };
   const described = first && wrongField(shown, first);
   // Bytes that no field of `seq` has may still belong to an instance.
   const placed =
@@ -109,12 +109,17 @@ export function* comparingByLayout(
       // Floats that were misread have no distance.
       ...(isFit && !isGuessed && { distances: differences.distances }),
       by_index: [...differences.byIndex],
-      readings: [readingOf(ours), readingOf(theirs)],
+      readings: [readingOf(expectedFields), readingOf(actualFields)],
     },
     ignored: [...differences.ignored, ...left].slice(0, LIMITS.listed_ignored),
     ignored_total: differences.ignoredTotal + left.length,
   };
-  for (const one of [ours, theirs, explained.widths?.corrected, explained.counted?.corrected]) {
+  for (const one of [
+    expectedFields,
+    actualFields,
+    explained.widths?.corrected,
+    explained.counted?.corrected,
+  ]) {
     one?.release();
   }
   return found;
@@ -122,7 +127,7 @@ export function* comparingByLayout(
 
 /** Throws if only bytes beyond a limit differ: nobody knows whether they belong to fields that may. */
 function refuseCutShort(
-  { ours: expected, theirs: actual }: LayoutDifferences,
+  { expected, actual }: LayoutDifferences,
   first: FirstDifference | null,
 ): void {
   const isBeyondLimit = (fields: ReadFields, offset = Infinity) =>
@@ -137,26 +142,27 @@ function refuseCutShort(
 /** An extra or missing end may begin with ignored fields. Their bytes count as extra or missing too. */
 function withWholeEnd(
   first: FirstDifference,
-  { ours, theirs, kept: [end] }: LayoutDifferences,
+  { expected, actual, kept: [end] }: LayoutDifferences,
 ): FirstDifference {
   const isLonger = first.verdict === "trailing-bytes" && end?.what === "added";
   const isShorter = first.verdict === "truncated" && end?.what === "missing";
-  if (!(isLonger || isShorter) || !ours.kinds.hasIgnored || ours.fault !== null) return first;
-  const [fields, range] = isLonger ? [theirs, end.theirs] : [ours, end.ours];
+  if (!(isLonger || isShorter) || !expected.kinds.hasIgnored || expected.fault !== null)
+    return first;
+  const [fields, range] = isLonger ? [actual, end.actual] : [expected, end.expected];
   if (fields.kind(range[0]).ignored !== null) return first;
   const side = isLonger ? "actual_offset" : "expected_offset";
   return { ...first, [side]: Math.min(rangeOf(fields, range, true)[0], first[side]) };
 }
 
 /** The fields or elements that only the actual dump has at its end. */
-function extraFields({ theirs, kept: [end] }: LayoutDifferences): LayoutFindings["extra"] {
+function extraFields({ actual, kept: [end] }: LayoutDifferences): LayoutFindings["extra"] {
   if (end?.what !== "added") return null;
-  const { field } = theirs.kind(end.theirs[0]);
-  const bytes = theirs.bytes(...end.theirs);
+  const { field } = actual.kind(end.actual[0]);
+  const bytes = actual.bytes(...end.actual);
   // A list without a count also reads a printed line as elements.
   const isPrinted = field?.repeat?.kind === "to-end" && bytes.at(-1) === 0x0a && isText(bytes);
   if (field === null || isPrinted) return null;
-  return { path: theirs.path(end.theirs[0]), count: theirs.neighbourCount(end.theirs) };
+  return { path: actual.path(end.actual[0]), count: actual.neighbourCount(end.actual) };
 }
 
 /**
@@ -167,10 +173,10 @@ function* withoutMisread(
   differences: LayoutDifferences,
   cause: FilesCause | null,
 ): Work<LayoutDifferences> {
-  const { ours, theirs } = differences;
+  const { expected, actual } = differences;
   const isInPlace = cause?.kind === "byte-order" || cause?.kind === "length";
-  if (!isInPlace || ours.dump.length !== theirs.dump.length) return differences;
-  return yield* comparingFields(ours, ours.in(theirs.written));
+  if (!isInPlace || expected.dump.length !== actual.dump.length) return differences;
+  return yield* comparingFields(expected, expected.in(actual.written));
 }
 
 /** With other `widths`, the `differences` are those of a corrected dump. `first` is a place in the real one, of `actualSize` bytes. */
@@ -180,8 +186,8 @@ function comparisonOf(
   widths: DifferentWidths | null,
   actualSize: number,
 ): Omit<Comparison, "first"> {
-  const { ours, theirs, kinds, fields, bytes } = differences;
-  const [size, otherSize] = [ours.dump.length, theirs.dump.length];
+  const { expected, actual, kinds, fields, bytes } = differences;
+  const [size, otherSize] = [expected.dump.length, actual.dump.length];
   const verdict = first?.verdict ?? "match";
   const isCut = verdict === "truncated" || verdict === "trailing-bytes";
   return {
@@ -191,7 +197,7 @@ function comparisonOf(
     differing_fields: isCut ? 0 : fields,
     differing_bytes: isCut
       ? 0
-      : Math.min(bytes, size === otherSize ? countDifferences(ours.dump, theirs.dump) : bytes),
+      : Math.min(bytes, size === otherSize ? countDifferences(expected.dump, actual.dump) : bytes),
     missing_bytes:
       verdict === "truncated"
         ? size - (first?.expected_offset ?? 0)
@@ -229,11 +235,11 @@ type Read = readonly [fields: ReadFields, dump: Uint8Array];
 
 /** The first texts after whose terminators two dumps have different bytes, where the layout allows that. */
 function differingLeftovers(one: Read, other: Read): IgnoredField[] {
-  const [ours, theirs] = [leftoversOf(one), leftoversOf(other)];
+  const [expected, actual] = [leftoversOf(one), leftoversOf(other)];
   const reasons = new Map<string, string>();
   for (const [all, others, fields] of [
-    [ours, theirs, one[0]],
-    [theirs, ours, other[0]],
+    [expected, actual, one[0]],
+    [actual, expected, other[0]],
   ] as const) {
     for (const [i, { at, bytes }] of all.entries()) {
       if (reasons.size === LIMITS.listed_ignored) break;

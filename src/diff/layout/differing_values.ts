@@ -30,7 +30,7 @@ export function groupsOf(
   for (const difference of differences.kept) {
     for (const { kind, ...value } of valuesIn(differences, difference)) {
       if (listed === LIMITS.listed_differences) return [...groups.values()];
-      const group = groups.get(differences.ours.kinds.first(kind));
+      const group = groups.get(differences.expected.kinds.first(kind));
       if (group === undefined) continue;
       const isDouble = doubles.includes(kind.path) && /^f4/.test(kind.leaf?.label ?? "");
       group.fields.push(
@@ -51,31 +51,31 @@ type ValueOfKind = ListedValue & { readonly kind: FieldKind };
 
 /** The fields of one difference with their values; null for the dump that lacks a field. */
 function* valuesIn(
-  { ours, theirs }: LayoutDifferences,
-  { what, way, ours: one, theirs: other }: LayoutDifference,
+  { expected: inExpected, actual: inActual }: LayoutDifferences,
+  { what, way, expected: one, actual: other }: LayoutDifference,
 ): Generator<ValueOfKind> {
   if (what === "missing") {
-    const around = way.map((step) => step.ours);
-    for (const field of fieldsIn(ours, one, around)) {
-      yield { ...field, ...listedValues(ours.shown(field.at), null) };
+    const around = way.map((step) => step.expected);
+    for (const field of fieldsIn(inExpected, one, around)) {
+      yield { ...field, ...listedValues(inExpected.shown(field.at), null) };
     }
     return;
   }
   if (what === "added") {
-    const around = way.map((step) => step.theirs);
-    for (const field of fieldsIn(theirs, other, around)) {
-      yield { ...field, ...listedValues(null, theirs.shown(field.at)) };
+    const around = way.map((step) => step.actual);
+    for (const field of fieldsIn(inActual, other, around)) {
+      yield { ...field, ...listedValues(null, inActual.shown(field.at)) };
     }
     return;
   }
   const [i, j] = [one[0], other[0]];
-  const kind = ours.kind(i);
-  const path = pathOf(ours, way, i);
-  const [expected, actual] = [ours.bytes(i), theirs.bytes(j)];
-  const offset = ours.start(i) >>> 3;
-  const leaf = ours.leaf(i);
+  const kind = inExpected.kind(i);
+  const path = pathOf(inExpected, way, i);
+  const [expected, actual] = [inExpected.bytes(i), inActual.bytes(j)];
+  const offset = inExpected.start(i) >>> 3;
+  const leaf = inExpected.leaf(i);
   if (!areBlocks(leaf, expected, actual)) {
-    yield { kind, offset, path, ...listedValues(ours.shown(i), theirs.shown(j)) };
+    yield { kind, offset, path, ...listedValues(inExpected.shown(i), inActual.shown(j)) };
     return;
   }
   for (const run of differingRuns(expected, actual)) {

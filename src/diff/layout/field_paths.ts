@@ -3,22 +3,22 @@ import { type Path, pathText } from "../../formats/path.ts";
 
 /** A structure on the way to a field, by its number in each dump. `key` is the field that names it in a keyed list. */
 export interface Step {
-  readonly ours: number;
-  readonly theirs: number;
+  readonly expected: number;
+  readonly actual: number;
   readonly key: string | null;
 }
 
 /** The path of one of our fields, inside the structures of `way`. */
-export function pathOf(ours: ReadFields, way: readonly Step[], at: number): string {
-  const around = way.map((step) => step.ours);
-  return ours.path(at, around);
+export function pathOf(expected: ReadFields, way: readonly Step[], at: number): string {
+  const around = way.map((step) => step.expected);
+  return expected.path(at, around);
 }
 
 /** The path with keys instead of indexes: `docks[0].ships[name=b]`. `key` is the field that names the last part. */
 export function pathByKeys(
   fields: ReadFields,
   way: readonly Step[],
-  side: "ours" | "theirs",
+  side: "expected" | "actual",
   at: number,
   key: string | null,
 ): string {

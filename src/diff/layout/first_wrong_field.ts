@@ -6,17 +6,17 @@ import { type LayoutDifferences, rowsOf } from "./layout_differences.ts";
 
 /** Numbers of fields in both dumps. */
 interface FieldPair {
-  readonly ours: number;
-  readonly theirs: number;
+  readonly expected: number;
+  readonly actual: number;
 }
 
-type BothDumps = Pick<LayoutDifferences, "ours" | "theirs">;
+type BothDumps = Pick<LayoutDifferences, "expected" | "actual">;
 
 /** The first place where two dumps differ, in the order of their layout. */
 export interface FirstDifference {
   /** The field's number in each dump; null where the dump lacks it, or where the layout can't name it. */
-  readonly ours: number | null;
-  readonly theirs: number | null;
+  readonly expected: number | null;
+  readonly actual: number | null;
   /** truncated, or trailing-bytes, if one dump ends here and all before is equal. */
   readonly verdict: Exclude<Verdict, "match">;
   /** The first byte that differs, in each dump. */
@@ -31,16 +31,16 @@ export interface FirstDifference {
 export function firstWrong(found: LayoutDifferences): FirstDifference | null {
   const { first, excused } = found;
   const hidden = rowsOf(excused);
-  const [ours, theirs] = [found.ours.without(hidden[0]), found.theirs.without(hidden[1])];
-  const both = { ours, theirs };
+  const [expected, actual] = [found.expected.without(hidden[0]), found.actual.without(hidden[1])];
+  const both = { expected, actual };
   if (first === null) {
-    const isAlike = (ours.fault === null) === (theirs.fault === null);
-    return isAlike ? null : named(both, { ours: ours.size, theirs: theirs.size });
+    const isAlike = (expected.fault === null) === (actual.fault === null);
+    return isAlike ? null : named(both, { expected: expected.size, actual: actual.size });
   }
-  const [[i], [j]] = [first.ours, first.theirs];
-  if (first.what === "different") return named(both, { ours: i, theirs: j });
+  const [[i], [j]] = [first.expected, first.actual];
+  if (first.what === "different") return named(both, { expected: i, actual: j });
   // A dump that lacks a field has a later one there.
-  return named(both, { ours: nextCompared(ours, i), theirs: nextCompared(theirs, j) });
+  return named(both, { expected: nextCompared(expected, i), actual: nextCompared(actual, j) });
 }
 
 /** The first field from `from` on that is compared, or the outermost structure that begins on the way and has it. */
@@ -52,36 +52,40 @@ function nextCompared(fields: ReadFields, from: number): number {
 }
 
 function named(values: BothDumps, found: FieldPair): FirstDifference {
-  const { ours, theirs } = values;
+  const { expected, actual } = values;
   const isUnread = (fields: ReadFields, at: number) =>
     fields.isUnread(at < fields.size ? firstLeaf(fields, at) : at);
-  const i = isUnread(ours, found.ours) ? ours.unread : found.ours;
-  const j = isUnread(theirs, found.theirs) ? theirs.unread : found.theirs;
-  const order = orderOf(ours, i, theirs, j);
-  const [isOursUnread, isTheirsUnread] = [isUnread(ours, i), isUnread(theirs, j)];
+  const i = isUnread(expected, found.expected) ? expected.unread : found.expected;
+  const j = isUnread(actual, found.actual) ? actual.unread : found.actual;
+  const order = orderOf(expected, i, actual, j);
+  const [isExpectedUnread, isActualUnread] = [isUnread(expected, i), isUnread(actual, j)];
   // A field before the place that can't be read is missing all the same, or too many.
-  const isBefore = order < 0 ? !isOursUnread && i < ours.size : order > 0 && !isTheirsUnread;
-  const isOnlyInOne = isBefore && hasPlace(ours, i) && hasPlace(theirs, j);
-  if ((isOursUnread || isTheirsUnread) && !isOnlyInOne) return unreadDifference(values, found);
-  const one = order <= 0 ? firstLeaf(ours, i) : null;
+  const isBefore =
+    order < 0 ? !isExpectedUnread && i < expected.size : order > 0 && !isActualUnread;
+  const isOnlyInOne = isBefore && hasPlace(expected, i) && hasPlace(actual, j);
+  if ((isExpectedUnread || isActualUnread) && !isOnlyInOne) return unreadDifference(values, found);
+  const one = order <= 0 ? firstLeaf(expected, i) : null;
   // If the dumps have different types here, the fields of one aren't in the other.
   const isField =
     order > 0 ||
     (order === 0 &&
       one === i &&
-      theirs.kind(j).leaf !== null &&
-      ours.kind(i).same === theirs.kind(j).same);
-  const other = isField ? firstLeaf(theirs, j) : null;
-  const equal = one === null || other === null ? 0 : equalBytes(ours, one, theirs, other);
+      actual.kind(j).leaf !== null &&
+      expected.kind(i).same === actual.kind(j).same);
+  const other = isField ? firstLeaf(actual, j) : null;
+  const equal = one === null || other === null ? 0 : equalBytes(expected, one, actual, other);
   const first = {
-    ours: one,
-    theirs: other,
-    expected_offset: (ours.start(one ?? placeOfLacking(ours, i, theirs, other ?? j)) >>> 3) + equal,
-    actual_offset: (theirs.start(other ?? placeOfLacking(theirs, j, ours, one ?? i)) >>> 3) + equal,
+    expected: one,
+    actual: other,
+    expected_offset:
+      (expected.start(one ?? placeOfLacking(expected, i, actual, other ?? j)) >>> 3) + equal,
+    actual_offset:
+      (actual.start(other ?? placeOfLacking(actual, j, expected, one ?? i)) >>> 3) + equal,
   };
   // An ignored length lets the last field be longer or shorter.
-  const isResized = ours.kinds.hasIgnored && one !== null && other !== null && hasSize(ours, one);
-  return { ...first, verdict: isResized ? "mismatch" : verdictOf(ours, theirs, first) };
+  const isResized =
+    expected.kinds.hasIgnored && one !== null && other !== null && hasSize(expected, one);
+  return { ...first, verdict: isResized ? "mismatch" : verdictOf(expected, actual, first) };
 }
 
 function hasSize(fields: ReadFields, at: number): boolean {
@@ -120,11 +124,11 @@ function hasPlace(fields: ReadFields, at: number): boolean {
 }
 
 function verdictOf(
-  ours: ReadFields,
-  theirs: ReadFields,
+  expected: ReadFields,
+  actual: ReadFields,
   { expected_offset, actual_offset }: Omit<FirstDifference, "verdict">,
 ): FirstDifference["verdict"] {
-  const [size, otherSize] = [ours.dump.length, theirs.dump.length];
+  const [size, otherSize] = [expected.dump.length, actual.dump.length];
   const isEnd = expected_offset === size;
   if (isEnd === (actual_offset === otherSize)) return "mismatch";
   // Ignored fields of another size may hide that the other dump is the longer one.
@@ -133,22 +137,24 @@ function verdictOf(
 }
 
 /** Where a dump can't be read, only bytes are compared. */
-function unreadDifference({ ours, theirs }: BothDumps, at: FieldPair): FirstDifference {
-  const isOurs = ours.isUnread(at.ours);
-  const i = isOurs ? ours.unread : ours.like(theirs, theirs.unread);
-  const j = isOurs ? theirs.like(ours, ours.unread) : theirs.unread;
+function unreadDifference({ expected, actual }: BothDumps, at: FieldPair): FirstDifference {
+  const isOurs = expected.isUnread(at.expected);
+  const i = isOurs ? expected.unread : expected.like(actual, actual.unread);
+  const j = isOurs ? actual.like(expected, expected.unread) : actual.unread;
   // If the other dump lacks the field, its next one takes the place.
-  const start = ours.start(i < 0 ? at.ours : i) >>> 3;
-  const other = theirs.start(j < 0 ? at.theirs : j) >>> 3;
+  const start = expected.start(i < 0 ? at.expected : i) >>> 3;
+  const other = actual.start(j < 0 ? at.actual : j) >>> 3;
   const equal =
-    i < 0 || j < 0 ? 0 : firstDifference(ours.dump.subarray(start), theirs.dump.subarray(other));
+    i < 0 || j < 0
+      ? 0
+      : firstDifference(expected.dump.subarray(start), actual.dump.subarray(other));
   const found = {
-    ours: i < 0 ? null : leafAt(ours, i, start + equal),
-    theirs: j < 0 ? null : leafAt(theirs, j, other + equal),
+    expected: i < 0 ? null : leafAt(expected, i, start + equal),
+    actual: j < 0 ? null : leafAt(actual, j, other + equal),
     expected_offset: start + equal,
     actual_offset: other + equal,
   };
-  const verdict = verdictOf(ours, theirs, found);
+  const verdict = verdictOf(expected, actual, found);
   // What follows a field that can't be read isn't too much.
   const isField = verdict === "trailing-bytes" && !isOurs && i >= 0;
   return { ...found, verdict: isField ? "mismatch" : verdict };
@@ -162,26 +168,26 @@ function leafAt(fields: ReadFields, from: number, offset: number): number | null
   return fields.kind(at).leaf?.label === "nothing" ? null : at;
 }
 
-/** Which field comes first in the layout: negative if ours does, 0 if both are at the same place. */
-function orderOf(ours: ReadFields, i: number, theirs: ReadFields, j: number): number {
-  if (i === ours.size) return 1;
-  if (j === theirs.size) return -1;
+/** Which field comes first in the layout: negative if the expected one does, 0 if both are at the same place. */
+function orderOf(expected: ReadFields, i: number, actual: ReadFields, j: number): number {
+  if (i === expected.size) return 1;
+  if (j === actual.size) return -1;
   const [way, other] = [
-    [...ours.structuresAround(i), i],
-    [...theirs.structuresAround(j), j],
+    [...expected.structuresAround(i), i],
+    [...actual.structuresAround(j), j],
   ];
   for (let depth = 1; ; depth++) {
     const [one, two] = [way[depth], other[depth]];
     if (one === undefined || two === undefined) return 0;
-    const order = orderInStructure(ours, one, theirs, two);
+    const order = orderInStructure(expected, one, actual, two);
     if (order !== 0) return order;
   }
 }
 
 /** The same for two parts of structures that are at the same place. */
-function orderInStructure(ours: ReadFields, i: number, theirs: ReadFields, j: number): number {
-  const places = ours.kind(i).place - theirs.kind(j).place;
-  return places === 0 ? ours.index(i) - theirs.index(j) : places;
+function orderInStructure(expected: ReadFields, i: number, actual: ReadFields, j: number): number {
+  const places = expected.kind(i).place - actual.kind(j).place;
+  return places === 0 ? expected.index(i) - actual.index(j) : places;
 }
 
 /** The first field in a structure that is compared, or the field itself. */
@@ -190,16 +196,16 @@ function firstLeaf(fields: ReadFields, from: number): number {
 }
 
 /** How many bytes at the beginning of two fields are equal. */
-function equalBytes(ours: ReadFields, i: number, theirs: ReadFields, j: number): number {
-  const [start, other] = [ours.start(i), theirs.start(j)];
-  const [end, otherEnd] = [ours.start(i + 1), theirs.start(j + 1)];
+function equalBytes(expected: ReadFields, i: number, actual: ReadFields, j: number): number {
+  const [start, other] = [expected.start(i), actual.start(j)];
+  const [end, otherEnd] = [expected.start(i + 1), actual.start(j + 1)];
   if (((start | other | end | otherEnd) & 7) === 0) {
-    const [one, two] = [ours.bytes(i), theirs.bytes(j)];
+    const [one, two] = [expected.bytes(i), actual.bytes(j)];
     // Equal bytes in opposite byte orders are wrong from the start.
     return areEqual(one, two) ? 0 : firstDifference(one, two);
   }
   const size = Math.min(end - start, otherEnd - other);
   let bit = 0;
-  while (bit < size && ours.bit(i, start + bit) === theirs.bit(j, other + bit)) bit++;
+  while (bit < size && expected.bit(i, start + bit) === actual.bit(j, other + bit)) bit++;
   return ((start + bit) >>> 3) - (start >>> 3);
 }

@@ -29,9 +29,11 @@ export interface KeyedDifferences {
 
 /** The differences in lists with keys, wherever their elements are; null if there are none. */
 export function keyedDifferences(differences: LayoutDifferences): KeyedDifferences | null {
-  const { ours, kept, keyedTotal, moved } = differences;
+  const { expected, kept, keyedTotal, moved } = differences;
   const reordered = new Set(
-    moved.flatMap((list) => (list.isKeyed ? [ours.kind(list.ours[0]).field?.id ?? ""] : [])),
+    moved.flatMap((list) =>
+      list.isKeyed ? [expected.kind(list.expected[0]).field?.id ?? ""] : [],
+    ),
   );
   if (!differences.areKeysTelling && reordered.size === 0) return null;
   const found: KeyedDifference[] = [];
@@ -71,7 +73,7 @@ function* neighboursIn(
       const value = listedValues(whole, null).expected_value;
       const [expected, actual] =
         what === "different"
-          ? shownValues(differences, at, spans.theirs[0])
+          ? shownValues(differences, at, spans.actual[0])
           : [what === "missing" ? value : null, what === "added" ? value : null];
       yield { what, path, place, bytes: null, expected, actual };
     }
@@ -88,14 +90,14 @@ function* elementsInside(
   const outer = way.map((step) => step[side]);
   for (const { at, around, key } of keyedElementsIn(fields, spans[side])) {
     const all = [...outer, ...around];
-    const steps = all.map((one) => ({ ours: one, theirs: one, key: null }));
+    const steps = all.map((one) => ({ expected: one, actual: one, key: null }));
     const path = pathByKeys(fields, steps, side, at, key);
     yield { ...element(what, fields, at), path, place: fields.path(at, all) };
   }
 }
 
-function sideOf(what: LayoutDifference["what"]): "ours" | "theirs" {
-  return what === "added" ? "theirs" : "ours";
+function sideOf(what: LayoutDifference["what"]): "expected" | "actual" {
+  return what === "added" ? "actual" : "expected";
 }
 
 function element(what: LayoutDifference["what"], fields: ReadFields, at: number) {
@@ -107,9 +109,14 @@ function element(what: LayoutDifference["what"], fields: ReadFields, at: number)
 const WHOLE_BYTES = 64;
 const PART_BYTES = 8;
 
-function shownValues({ ours, theirs }: LayoutDifferences, i: number, j: number): [string, string] {
-  const [one, other] = [ours.bytes(i), theirs.bytes(j)];
-  if (Math.max(one.length, other.length) <= WHOLE_BYTES) return [ours.shown(i), theirs.shown(j)];
+function shownValues(
+  { expected, actual }: LayoutDifferences,
+  i: number,
+  j: number,
+): [string, string] {
+  const [one, other] = [expected.bytes(i), actual.bytes(j)];
+  if (Math.max(one.length, other.length) <= WHOLE_BYTES)
+    return [expected.shown(i), actual.shown(j)];
   const from = firstDifference(one, other);
   return [partOf(one, from), partOf(other, from)];
 }

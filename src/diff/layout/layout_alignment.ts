@@ -18,7 +18,7 @@ import { reorderingsIn } from "./layout_orders.ts";
  * if the dumps have too little in common.
  */
 export function* aligningByLayout(differences: LayoutDifferences): Work<Alignment | NoAlignment> {
-  const { ours, theirs, kept, total, moved } = differences;
+  const { expected: expectedFields, actual: actualFields, kept, total, moved } = differences;
   if (total + moved.length === 0) return { skipped: "equal" };
   // Edits can't show that elements were both moved and changed.
   if (total > kept.length || moved.some(({ isSame }) => !isSame)) {
@@ -35,20 +35,24 @@ export function* aligningByLayout(differences: LayoutDifferences): Work<Alignmen
   if (changes === null && moved.length === 0) return { skipped: "too-different" };
   const pieces = new Pieces();
   // Each step may look at all fields.
-  if (pieces.isFull(ours.size >>> 2)) yield;
+  if (pieces.isFull(expectedFields.size >>> 2)) yield;
   const { expected, actual } = countedBytes(edits);
-  const isSameSize = ours.dump.length === theirs.dump.length;
-  if (changes !== null && isSameSize && countDifferences(ours.dump, theirs.dump) <= expected) {
+  const isSameSize = expectedFields.dump.length === actualFields.dump.length;
+  if (
+    changes !== null &&
+    isSameSize &&
+    countDifferences(expectedFields.dump, actualFields.dump) <= expected
+  ) {
     return { skipped: "by-offset-is-as-good" };
   }
-  if (pieces.isFull(ours.size >>> 2)) yield;
+  if (pieces.isFull(expectedFields.size >>> 2)) yield;
   return {
     changes,
     edits,
     patterns: recurring(patternsOf(edits)),
     reordered: reorderingsIn(differences),
     swapped: [],
-    equal_bytes: ours.dump.length - expected,
+    equal_bytes: expectedFields.dump.length - expected,
     unaligned_expected_bytes: expected,
     unaligned_actual_bytes: actual,
     ...countFields(differences, changes ?? []),
@@ -57,19 +61,19 @@ export function* aligningByLayout(differences: LayoutDifferences): Work<Alignmen
 
 /** How many expected fields differ, and how many others are at another offset. */
 function countFields(
-  { ours }: LayoutDifferences,
+  { expected }: LayoutDifferences,
   changes: readonly Change[],
 ): Pick<Alignment, "root_fields" | "knock_on_fields"> {
   let [root_fields, knock_on_fields, next, shift] = [0, 0, 0, 0];
   const leavesIn = ({ counts }: SkippedRun) =>
-    ours.kinds.all.reduce(
+    expected.kinds.all.reduce(
       (sum, kind) => sum + (isComparedLeaf(kind) ? (counts[kind.id] ?? 0) : 0),
       0,
     );
-  const skipped = new Map(ours.skipped.map(({ row, run }) => [row, leavesIn(run)]));
-  for (let at = 0; at < ours.size && changes.length > 0; at++) {
-    if (!isComparedLeaf(ours.kind(at))) continue;
-    const [start, end] = [ours.start(at) >>> 3, (ours.start(at + 1) + 7) >>> 3];
+  const skipped = new Map(expected.skipped.map(({ row, run }) => [row, leavesIn(run)]));
+  for (let at = 0; at < expected.size && changes.length > 0; at++) {
+    if (!isComparedLeaf(expected.kind(at))) continue;
+    const [start, end] = [expected.start(at) >>> 3, (expected.start(at + 1) + 7) >>> 3];
     for (let change = changes[next]; change && endOf(change) <= start; change = changes[++next]) {
       shift += change.actual_size - change.expected_size;
     }
@@ -83,7 +87,7 @@ function countFields(
  * Looks for inserted and lost bytes in a dump that the layout doesn't fit. Before that place, ignored fields count as equal.
  */
 export function* aligningMisread(
-  { ours, theirs, ignoredSpans }: LayoutDifferences,
+  { expected: expectedFields, actual: actualFields, ignoredSpans }: LayoutDifferences,
   limits: AlignmentLimits,
 ): Work<Alignment | NoAlignment> {
   const pieces: Uint8Array[] = [];
@@ -91,17 +95,17 @@ export function* aligningMisread(
   const shifts: { readonly until: number; readonly shift: number }[] = [];
   let [at, size] = [0, 0];
   for (const span of ignoredSpans) {
-    const [from, until] = rangeOf(theirs, span.theirs);
-    const right = ours.written.subarray(...rangeOf(ours, span.ours));
-    pieces.push(theirs.written.subarray(at, from), right);
+    const [from, until] = rangeOf(actualFields, span.actual);
+    const right = expectedFields.written.subarray(...rangeOf(expectedFields, span.expected));
+    pieces.push(actualFields.written.subarray(at, from), right);
     size += from - at + right.length;
     shifts.push({ until: size, shift: from - (size - right.length) });
     at = until;
   }
-  const end = theirs.written.subarray(at);
+  const end = actualFields.written.subarray(at);
   shifts.push({ until: size + end.length + 1, shift: at - size });
-  const actual = ignoredSpans.length === 0 ? theirs.written : concatenated([...pieces, end]);
-  const mine = ours.in(ours.written);
+  const actual = ignoredSpans.length === 0 ? actualFields.written : concatenated([...pieces, end]);
+  const mine = expectedFields.in(expectedFields.written);
   const found = yield* aligningFields(new LayoutFields(mine), mine.dump, actual, limits);
   if ("skipped" in found || ignoredSpans.length === 0) return found;
   const shiftAt = (offset: number) => shifts.find(({ until }) => offset < until)?.shift ?? 0;
@@ -121,10 +125,10 @@ const KINDS = { different: "replaced", missing: "removed", added: "inserted" } a
 
 /** A difference as an edit of the expected dump. */
 function editOf(differences: LayoutDifferences, difference: LayoutDifference): Edit {
-  const { ours, theirs } = differences;
+  const { expected, actual } = differences;
   const isLone = difference.what !== "different";
-  const [start, end] = rangeOf(ours, difference.ours, isLone);
-  const [otherStart, otherEnd] = rangeOf(theirs, difference.theirs, isLone);
+  const [start, end] = rangeOf(expected, difference.expected, isLone);
+  const [otherStart, otherEnd] = rangeOf(actual, difference.actual, isLone);
   return {
     root: {
       kind: KINDS[difference.what],
@@ -134,67 +138,67 @@ function editOf(differences: LayoutDifferences, difference: LayoutDifference): E
       actual_size: otherEnd - otherStart,
       fields: null,
     },
-    expected: ours.dump.subarray(start, end),
-    actual: theirs.dump.subarray(otherStart, otherEnd),
+    expected: expected.dump.subarray(start, end),
+    actual: actual.dump.subarray(otherStart, otherEnd),
     ...described(differences, difference),
   };
 }
 
 function described(
-  { ours, theirs }: LayoutDifferences,
+  { expected, actual }: LayoutDifferences,
   difference: LayoutDifference,
 ): Pick<Edit, "site" | "detail"> {
   const { what, way } = difference;
-  const [from] = difference.ours;
-  if (what === "added") return insertion(ours, theirs, difference);
-  const site = siteOf(ours, way, from);
+  const [from] = difference.expected;
+  if (what === "added") return insertion(expected, actual, difference);
+  const site = siteOf(expected, way, from);
   if (what === "different")
-    return { site, detail: { what: "value-replaced", leaf: ours.leaf(from) } };
-  const last = ours.neighbours(difference.ours).at(-1) ?? from;
+    return { site, detail: { what: "value-replaced", leaf: expected.leaf(from) } };
+  const last = expected.neighbours(difference.expected).at(-1) ?? from;
   if (last === from) return { site, detail: { what: "missing" } };
-  return { site, detail: { what: "elements-missing", last: pathOf(ours, way, last) } };
+  return { site, detail: { what: "elements-missing", last: pathOf(expected, way, last) } };
 }
 
 /** Names what was inserted by the next element of the same list, or else by what is before it in its structure. */
 function insertion(
-  ours: ReadFields,
-  theirs: ReadFields,
-  { way, ours: [at], theirs: [from, until], before }: LayoutDifference,
+  expected: ReadFields,
+  actual: ReadFields,
+  { way, expected: [at], actual: [from, until], before }: LayoutDifference,
 ): Pick<Edit, "site" | "detail"> {
-  const end = ours.next(way.at(-1)?.ours ?? 0);
-  const isInList = at < end && ours.kind(at).field === theirs.kind(from).field;
+  const end = expected.next(way.at(-1)?.expected ?? 0);
+  const isInList = at < end && expected.kind(at).field === actual.kind(from).field;
   const isBefore = isInList || before < 0;
-  const isOne = theirs.next(from) === until;
+  const isOne = actual.next(from) === until;
   const copy = isOne
-    ? [before, isInList ? at : -1].find((one) => one >= 0 && isCopy(ours, one, theirs, from))
+    ? [before, isInList ? at : -1].find((one) => one >= 0 && isCopy(expected, one, actual, from))
     : undefined;
   return {
-    site: siteOf(ours, way, isBefore ? at : before),
+    site: siteOf(expected, way, isBefore ? at : before),
     detail: {
       what: "inserted-beside",
       relation: isBefore ? "before" : "after",
-      isAtEnd: at === ours.size,
-      copied: copy === undefined ? null : pathOf(ours, way, copy),
+      isAtEnd: at === expected.size,
+      copied: copy === undefined ? null : pathOf(expected, way, copy),
     },
   };
 }
 
-function isCopy(ours: ReadFields, one: number, theirs: ReadFields, other: number): boolean {
-  const [kind, copied] = [ours.kind(one), theirs.kind(other)];
+function isCopy(expected: ReadFields, one: number, actual: ReadFields, other: number): boolean {
+  const [kind, copied] = [expected.kind(one), actual.kind(other)];
   return (
     kind.origin === copied.origin &&
     kind.field?.repeat != null &&
-    haveSameBytes(ours, one, theirs, other)
+    haveSameBytes(expected, one, actual, other)
   );
 }
 
-function siteOf(ours: ReadFields, way: readonly Step[], at: number): Site {
-  const kind = ours.kind(at);
-  const path = pathOf(ours, way, at);
+function siteOf(expected: ReadFields, way: readonly Step[], at: number): Site {
+  const kind = expected.kind(at);
+  const path = pathOf(expected, way, at);
   return {
     path,
     kind: kind.leaf?.kind ?? kind.path,
-    total: ours.count(kind.origin),
+    total: expected.count(kind.origin),
     field: path,
     node: null,
   };

@@ -21,50 +21,53 @@ export function rangeOf(fields: ReadFields, [from, until]: FieldRange, isLone = 
  * ignored fields differ, those of the same size are left out.
  */
 export function byteChanges(differences: LayoutDifferences): Change[] | null {
-  const { ours, theirs, kept, total, moved, shifts, shiftsTotal, ignoredSpans } = differences;
+  const { expected, actual, kept, total, moved, shifts, shiftsTotal, ignoredSpans } = differences;
   if (total > kept.length || shiftsTotal > shifts.length || moved.length > 0) return null;
   const areAllKept = differences.ignoredTotal === ignoredSpans.length;
   const spans = [...kept, ...(areAllKept ? ignoredSpans : shifts)].sort(
-    (a, b) => a.ours[0] - b.ours[0] || a.theirs[0] - b.theirs[0],
+    (a, b) => a.expected[0] - b.expected[0] || a.actual[0] - b.actual[0],
   );
   const changes: Change[] = [];
-  const between = new EqualParts(ours, theirs, areAllKept ? changes : null);
+  const between = new EqualParts(expected, actual, areAllKept ? changes : null);
   for (const span of spans) {
-    const isLone = span.ours[0] === span.ours[1] || span.theirs[0] === span.theirs[1];
-    const [from, until] = rangeOf(ours, span.ours, isLone);
-    const [otherFrom, otherUntil] = rangeOf(theirs, span.theirs, isLone);
+    const isLone = span.expected[0] === span.expected[1] || span.actual[0] === span.actual[1];
+    const [from, until] = rangeOf(expected, span.expected, isLone);
+    const [otherFrom, otherUntil] = rangeOf(actual, span.actual, isLone);
     // Bit fields share bytes, so an earlier change may have covered some of these, in either dump.
     const isShared = from < between.at || otherFrom < between.other;
     const [start, other] = isShared ? [between.at, between.other] : [from, otherFrom];
     if (!between.skipTo(start, other)) return null;
     const [end, otherEnd] = [Math.max(until, start), Math.max(otherUntil, other)];
-    const parts = [ours.dump.subarray(start, end), theirs.dump.subarray(other, otherEnd)] as const;
+    const parts = [
+      expected.dump.subarray(start, end),
+      actual.dump.subarray(other, otherEnd),
+    ] as const;
     for (const change of changesBetween(...parts, start, other)) changes.push(change);
     [between.at, between.other] = [end, otherEnd];
   }
-  return between.skipTo(ours.dump.length, theirs.dump.length) ? changes : null;
+  return between.skipTo(expected.dump.length, actual.dump.length) ? changes : null;
 }
 
 /** Goes through two dumps from change to change, and checks that they are equal in between. */
 class EqualParts {
   at = 0;
   other = 0;
-  private readonly ours: ReadFields;
-  private readonly theirs: ReadFields;
+  private readonly expected: ReadFields;
+  private readonly actual: ReadFields;
   private readonly changes: Change[] | null;
   private field = 0;
 
   /** `changes` takes the bytes that differ in between: one dump may have a bit field where the other has unused bits. */
-  constructor(ours: ReadFields, theirs: ReadFields, changes: Change[] | null) {
+  constructor(expected: ReadFields, actual: ReadFields, changes: Change[] | null) {
     this.changes = changes;
-    this.ours = ours;
-    this.theirs = theirs;
+    this.expected = expected;
+    this.actual = actual;
   }
 
   skipTo(start: number, otherStart: number): boolean {
-    const { at, other, ours, theirs } = this;
+    const { at, other, expected, actual } = this;
     [this.at, this.other] = [start, otherStart];
-    const [one, two] = [ours.dump.subarray(at, start), theirs.dump.subarray(other, otherStart)];
+    const [one, two] = [expected.dump.subarray(at, start), actual.dump.subarray(other, otherStart)];
     if (areEqual(one, two)) return true;
     if (one.length !== two.length || !this.isIgnored(at, start, other)) return false;
     if (this.changes === null) return true;
@@ -74,17 +77,17 @@ class EqualParts {
 
   /** Whether only ignored fields differ in a part of the expected dump. */
   private isIgnored(from: number, until: number, other: number): boolean {
-    const { ours, theirs } = this;
-    while (this.field < ours.size && ours.start(this.field) >>> 3 < from) this.field++;
-    for (; this.field < ours.size; this.field++) {
-      const { ignored, leaf, type } = ours.kind(this.field);
-      const [start, end] = [ours.start(this.field) >>> 3, ours.start(this.field + 1) >>> 3];
+    const { expected, actual } = this;
+    while (this.field < expected.size && expected.start(this.field) >>> 3 < from) this.field++;
+    for (; this.field < expected.size; this.field++) {
+      const { ignored, leaf, type } = expected.kind(this.field);
+      const [start, end] = [expected.start(this.field) >>> 3, expected.start(this.field + 1) >>> 3];
       if (start >= until) break;
       // Bits were compared before. Their bytes may belong to ignored ones too.
       const isCompared =
         ignored === null && leaf !== null && "kind" in type && type.kind !== "bits";
       for (let i = start; isCompared && i < end; i++) {
-        if (ours.dump[i] !== theirs.dump[other + i - from]) return false;
+        if (expected.dump[i] !== actual.dump[other + i - from]) return false;
       }
     }
     return true;

@@ -18,8 +18,11 @@ import {
 } from "./layout_differences.ts";
 
 /** Compares two dumps of one layout. */
-export function* comparingFields(ours: ReadFields, theirs: ReadFields): Work<LayoutDifferences> {
-  return yield* new LayoutDiff(ours, theirs, []).run(false);
+export function* comparingFields(
+  expected: ReadFields,
+  actual: ReadFields,
+): Work<LayoutDifferences> {
+  return yield* new LayoutDiff(expected, actual, []).run(false);
 }
 
 /** The ignored elements without which the lists of two dumps agree, if any do. Here the differ gets the rules, and searches by them. */
@@ -32,11 +35,11 @@ export function* findExcused(expected: ReadFields, actual: ReadFields): Work<Lay
  * so it only has all if there is none.
  */
 export function* comparingInOrder(
-  ours: ReadFields,
-  theirs: ReadFields,
+  expected: ReadFields,
+  actual: ReadFields,
   excused: readonly LayoutDifference[] = [],
 ): Work<LayoutDifferences> {
-  return yield* new LayoutDiff(ours, theirs, excused).run(true);
+  return yield* new LayoutDiff(expected, actual, excused).run(true);
 }
 
 /** Fields that only one dump has. */
@@ -44,8 +47,8 @@ type Lone = LayoutDifference & { readonly list: Place | null };
 
 /** Runs the differ on two dumps, and translates its nodes into their fields. */
 class LayoutDiff {
-  private readonly ours: LayoutTree;
-  private readonly theirs: LayoutTree;
+  private readonly expected: LayoutTree;
+  private readonly actual: LayoutTree;
   private readonly namesElements: boolean;
   private readonly found: LayoutDifferences;
   /** Missing or added elements, which the next one may continue. */
@@ -55,22 +58,22 @@ class LayoutDiff {
   /** The last structure that differs or is ignored as a whole. Nothing is told of its parts. */
   private replaced: Place | null = null;
 
-  constructor(ours: ReadFields, theirs: ReadFields, excused: readonly LayoutDifference[]) {
+  constructor(expected: ReadFields, actual: ReadFields, excused: readonly LayoutDifference[]) {
     const hidden = rowsOf(excused);
-    this.ours = new LayoutTree(ours, hidden[0]);
-    this.theirs = new LayoutTree(theirs, hidden[1]);
-    this.found = new LayoutDifferences(ours, theirs);
-    this.namesElements = ours.kinds.selection.root.namesElements;
+    this.expected = new LayoutTree(expected, hidden[0]);
+    this.actual = new LayoutTree(actual, hidden[1]);
+    this.found = new LayoutDifferences(expected, actual);
+    this.namesElements = expected.kinds.selection.root.namesElements;
     for (const one of excused) this.excuse(one);
   }
 
   *run(isInOrder: boolean, hasRules = false): Work<LayoutDifferences> {
-    const { ours, theirs, found } = this;
+    const { expected, actual, found } = this;
     // A server has no memory to search long lists for other explanations.
-    const isServed = ours.fields.kinds.layout.most_steps !== undefined;
+    const isServed = expected.fields.kinds.layout.most_steps !== undefined;
     // The kinds of the fields already say what the selection leaves out.
-    const { selection } = ours.fields.kinds;
-    const work = diff(ours, theirs, hasRules ? selection : selection.withRules([], []), {
+    const { selection } = expected.fields.kinds;
+    const work = diff(expected, actual, hasRules ? selection : selection.withRules([], []), {
       listed: 0,
       each: (one) => this.take(one),
       isByIndex:
@@ -83,7 +86,7 @@ class LayoutDiff {
     for (; !step.done && !(isInOrder && found.first !== null); step = work.next()) yield;
     this.flush();
     if (step.done) found.distances = { floats: step.value.floats, tolerated: step.value.tolerated };
-    for (const tree of [ours, theirs]) tree.release();
+    for (const tree of [expected, actual]) tree.release();
     return found;
   }
 
@@ -97,10 +100,10 @@ class LayoutDiff {
     if (leftOut !== null) {
       this.flush();
       this.replaced = leftOut;
-      const [one, other] = [this.ours.rows(leftOut.one), this.theirs.rows(leftOut.other)];
+      const [one, other] = [this.expected.rows(leftOut.one), this.actual.rows(leftOut.other)];
       this.found.ignore(this.wayTo(leftOut), one, other);
     } else if (isLone) this.takeLone(found);
-    else if (what === "moved" && this.ours.shape(expected) === "list") this.takeOrder(found);
+    else if (what === "moved" && this.expected.shape(expected) === "list") this.takeOrder(found);
     else if (what === "moved") {
       // The cases of a switch have the same names in another order.
       this.replaced = place;
@@ -110,15 +113,15 @@ class LayoutDiff {
 
   /** The outermost place at or around this one that a rule for certain elements leaves out in both dumps; null if there is none. */
   private leftOutAround(place: Place): Place | null {
-    const { ours, theirs } = this.found;
+    const { expected, actual } = this.found;
     let found: Place | null = null;
     for (let at = place; at.above !== null; at = at.above) {
       if (at.one === NONE || at.other === NONE) continue;
-      const [one, other] = [this.ours.rows(at.one), this.theirs.rows(at.other)];
-      const [kind, otherKind] = [ours.kind(one[0]), theirs.kind(other[0])];
+      const [one, other] = [this.expected.rows(at.one), this.actual.rows(at.other)];
+      const [kind, otherKind] = [expected.kind(one[0]), actual.kind(other[0])];
       if (kind.origin === kind || otherKind.origin === otherKind) continue;
       // Of a list, the first element may be left out alone.
-      if (at.one < 0 && (at !== place || hasCompared(ours, one) || hasCompared(theirs, other)))
+      if (at.one < 0 && (at !== place || hasCompared(expected, one) || hasCompared(actual, other)))
         continue;
       found = at;
     }
@@ -126,19 +129,19 @@ class LayoutDiff {
   }
 
   private takePair(place: Place, ignoredBy: string | null): void {
-    const { ours, theirs } = this.found;
-    const one = this.ours.rows(place.one);
-    const other = this.theirs.rows(place.other);
+    const { expected, actual } = this.found;
+    const one = this.expected.rows(place.one);
+    const other = this.actual.rows(place.other);
     const i = one[0];
     const j = other[0];
-    const kind = ours.kind(i);
-    const otherKind = theirs.kind(j);
+    const kind = expected.kind(i);
+    const otherKind = actual.kind(j);
     const areLists = place.one < 0 || place.other < 0;
-    const isAlike = !areLists && areComparable(ours, i, theirs, j);
+    const isAlike = !areLists && areComparable(expected, i, actual, j);
     if (kind.isUnused && otherKind.isUnused && !isAlike) return;
     const way = this.wayTo(place);
     if (ignoredBy !== null && kind.same === otherKind.same) {
-      if (!haveSameBytes(ours, i, theirs, j)) this.found.ignore(way, one, other, ignoredBy);
+      if (!haveSameBytes(expected, i, actual, j)) this.found.ignore(way, one, other, ignoredBy);
       return;
     }
     // One field may be ignored at only one of its indexes. Then it is compared.
@@ -147,27 +150,27 @@ class LayoutDiff {
       (kind.field === otherKind.field && !isNothing) ||
       (kind.ignored ?? otherKind.ignored) === null;
     if (!isAlike || !areCompared || kind.leaf === null) this.replace(place);
-    else if (kind === otherKind || !haveSameBytes(ours, i, theirs, j)) {
+    else if (kind === otherKind || !haveSameBytes(expected, i, actual, j)) {
       const { key } = place;
-      this.add({ what: "different", way, ours: one, theirs: other, key, before: -1 }, place);
+      this.add({ what: "different", way, expected: one, actual: other, key, before: -1 }, place);
     }
   }
 
   /** Nodes of different types are different fields: one is missing, and the other was added. */
   private replace(place: Place): void {
-    const [ours, theirs] = [this.ours.rows(place.one), this.theirs.rows(place.other)];
+    const [expected, actual] = [this.expected.rows(place.one), this.actual.rows(place.other)];
     const both = { way: this.wayTo(place), key: place.key, before: -1 };
-    this.add({ ...both, what: "missing", ours, theirs: [theirs[0], theirs[0]] }, place);
-    this.add({ ...both, what: "added", ours: [ours[0], ours[0]], theirs }, place);
+    this.add({ ...both, what: "missing", expected, actual: [actual[0], actual[0]] }, place);
+    this.add({ ...both, what: "added", expected: [expected[0], expected[0]], actual }, place);
   }
 
   private takeLone({ place, expected, actual, beside: [before, after] }: Found): void {
     const isMissing = actual === NONE;
     const above = place.above as Place;
-    const [tree, node] = isMissing ? [this.ours, expected] : [this.theirs, actual];
-    const [lacking, around] = isMissing ? [this.theirs, above.other] : [this.ours, above.one];
+    const [tree, node] = isMissing ? [this.expected, expected] : [this.actual, actual];
+    const [lacking, around] = isMissing ? [this.actual, above.other] : [this.expected, above.one];
     const at = after === NONE ? lacking.rows(around)[1] : lacking.rows(after)[0];
-    const side = isMissing ? "ours" : "theirs";
+    const side = isMissing ? "expected" : "actual";
     const key = node < 0 ? uniqueKey(tree, node) : place.key;
     // A rule may leave out some elements of a list that one dump lacks.
     const nodes = node < 0 && this.namesElements ? Array.from(tree.parts(node)) : [node];
@@ -183,8 +186,8 @@ class LayoutDiff {
       const difference: LayoutDifference = {
         what: isMissing ? "missing" : "added",
         way: this.wayTo(place),
-        ours: isMissing ? rows : [at, at],
-        theirs: isMissing ? [at, at] : rows,
+        expected: isMissing ? rows : [at, at],
+        actual: isMissing ? [at, at] : rows,
         key,
         before: isMissing ? -1 : this.lastField(before),
       };
@@ -198,7 +201,7 @@ class LayoutDiff {
 
   private excuse(lone: LayoutDifference): void {
     this.found.excused.push(lone);
-    this.found.ignore(lone.way, lone.ours, lone.theirs);
+    this.found.ignore(lone.way, lone.expected, lone.actual);
   }
 
   private flush(): void {
@@ -209,15 +212,22 @@ class LayoutDiff {
   }
 
   private takeOrder({ place, expected, actual, partners, from, key }: Found): void {
-    const [ours, theirs] = [this.ours.rows(expected), this.theirs.rows(actual)];
+    const [expectedRows, actualRows] = [this.expected.rows(expected), this.actual.rows(actual)];
     const order = new Uint32Array(partners?.length ?? 0);
     partners?.forEach((j, i) => {
       order[j] = from + i;
     });
     this.markChanged(place);
     const list = {
-      ...{ way: this.wayTo(place), ours, theirs, order, from, before: this.found.total },
-      ...{ key, isSame: true, isKeyed: key !== null && key === this.ours.about(expected).key },
+      ...{
+        way: this.wayTo(place),
+        expected: expectedRows,
+        actual: actualRows,
+        order,
+        from,
+        before: this.found.total,
+      },
+      ...{ key, isSame: true, isKeyed: key !== null && key === this.expected.about(expected).key },
     };
     this.moved.set(place, list);
     this.found.moved.push(list);
@@ -235,25 +245,25 @@ class LayoutDiff {
 
   private add(difference: LayoutDifference, place: Place | null): void {
     const { found } = this;
-    const { what, way, ours, theirs } = difference;
+    const { what, way, expected, actual } = difference;
     const isLone = what !== "different";
-    if (isLone && (isNothing(found.ours, ours) || isNothing(found.theirs, theirs))) return;
+    if (isLone && (isNothing(found.expected, expected) || isNothing(found.actual, actual))) return;
     const isCompared =
-      !isLone || hasCompared(found.ours, ours) || hasCompared(found.theirs, theirs);
+      !isLone || hasCompared(found.expected, expected) || hasCompared(found.actual, actual);
     if (isCompared) found.first ??= difference;
     // What follows an unreadable place isn't missing.
-    if (what === "missing" && found.theirs.isUnread(theirs[0])) return;
-    if (what === "added" && found.ours.isUnread(ours[0])) return;
+    if (what === "missing" && found.actual.isUnread(actual[0])) return;
+    if (what === "added" && found.expected.isUnread(expected[0])) return;
     if (isCompared) {
       found.add(difference);
       this.markChanged(place);
-    } else found.ignore(way, ours, theirs);
+    } else found.ignore(way, expected, actual);
   }
 
   private noteByIndex(place: Place): void {
     for (let at = place; at.above !== null; at = at.above) {
       if (!at.isTooLong) continue;
-      const { path } = this.found.ours.kind(this.ours.rows(at.above.one)[0]);
+      const { path } = this.found.expected.kind(this.expected.rows(at.above.one)[0]);
       this.found.byIndex.add(path.replace(/\[\]$/, ""));
     }
   }
@@ -262,24 +272,24 @@ class LayoutDiff {
   private wayTo(place: Place): Step[] {
     const way: Step[] = [];
     for (let at = place.above; at !== null; at = at.above) {
-      if (at.one >= 0) way.push({ ours: at.one, theirs: at.other, key: this.keyOf(at) });
+      if (at.one >= 0) way.push({ expected: at.one, actual: at.other, key: this.keyOf(at) });
     }
     return way.reverse();
   }
 
   /** The key that names an element in both dumps. One that the differ has found may itself be what is wrong. */
   private keyOf({ key, one, other }: Place): string | null {
-    const { ours, theirs } = this.found;
-    if (key === null || key === ours.kind(one).field?.key) return key;
-    const [i, j] = [partOf(ours, one, key), partOf(theirs, other, key)];
-    return i >= 0 && j >= 0 && haveSameBytes(ours, i, theirs, j) ? key : null;
+    const { expected, actual } = this.found;
+    if (key === null || key === expected.kind(one).field?.key) return key;
+    const [i, j] = [partOf(expected, one, key), partOf(actual, other, key)];
+    return i >= 0 && j >= 0 && haveSameBytes(expected, i, actual, j) ? key : null;
   }
 
   /** The row of one of our fields, or of the last element of a list; -1 for no node. Unused bits stand for their bit field. */
   private lastField(node: number): number {
     if (node === NONE) return -1;
-    if (node >= 0) return this.found.ours.kind(node).isUnused ? node - 1 : node;
-    const elements = this.ours.parts(node);
+    if (node >= 0) return this.found.expected.kind(node).isUnused ? node - 1 : node;
+    const elements = this.expected.parts(node);
     return elements[elements.length - 1] as number;
   }
 }

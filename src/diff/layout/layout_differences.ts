@@ -13,8 +13,8 @@ export interface LayoutDifference {
   readonly what: "different" | "missing" | "added";
   /** The structures around it, beginning with the whole dump. */
   readonly way: readonly Step[];
-  readonly ours: FieldRange;
-  readonly theirs: FieldRange;
+  readonly expected: FieldRange;
+  readonly actual: FieldRange;
   /** The field that names these elements if they are in a keyed list. */
   readonly key: string | null;
   /** Our field or element before it in the same structure; -1 if there is none. */
@@ -24,8 +24,8 @@ export interface LayoutDifference {
 /** A list whose elements are in another order. */
 export interface MovedList {
   readonly way: readonly Step[];
-  readonly ours: FieldRange;
-  readonly theirs: FieldRange;
+  readonly expected: FieldRange;
+  readonly actual: FieldRange;
   /** The field by which the elements were paired; null if by their whole values. */
   readonly key: string | null;
   /** The indexes of our elements in the order of the actual dump, from index `from` on. It only holds if they are the same. */
@@ -58,8 +58,8 @@ const MOST_SHIFTS = 100_000;
 
 /** The differences of two dumps, in the order of the layout. */
 export class LayoutDifferences {
-  readonly ours: ReadFields;
-  readonly theirs: ReadFields;
+  readonly expected: ReadFields;
+  readonly actual: ReadFields;
   readonly kept: LayoutDifference[] = [];
   total = 0;
   /** The first difference, even if it follows a place that can't be read. */
@@ -74,9 +74,9 @@ export class LayoutDifferences {
   readonly ignored: IgnoredField[] = [];
   ignoredTotal = 0;
   /** Where the first of them are. */
-  readonly ignoredSpans: Pick<LayoutDifference, "ours" | "theirs">[] = [];
+  readonly ignoredSpans: Pick<LayoutDifference, "expected" | "actual">[] = [];
   /** Those with another size, which shift what follows. */
-  readonly shifts: Pick<LayoutDifference, "ours" | "theirs">[] = [];
+  readonly shifts: Pick<LayoutDifference, "expected" | "actual">[] = [];
   shiftsTotal = 0;
   /** The elements that only one dump has, and that a rule leaves out by their index or key. */
   readonly excused: LayoutDifference[] = [];
@@ -90,23 +90,23 @@ export class LayoutDifferences {
   hasSkipped = false;
   private lastKeyed = -1;
 
-  constructor(ours: ReadFields, theirs: ReadFields) {
-    this.ours = ours;
-    this.theirs = theirs;
+  constructor(expected: ReadFields, actual: ReadFields) {
+    this.expected = expected;
+    this.actual = actual;
   }
 
   add(difference: LayoutDifference): void {
-    const { what, way, ours, theirs, key } = difference;
+    const { what, way, expected, actual, key } = difference;
     if (++this.total <= MOST_KEPT) this.kept.push(difference);
-    if (what === "different") this.countChanged(ours[0], theirs[0]);
-    else if (what === "missing") this.countAll(this.ours, ours);
-    else this.countAll(this.theirs, theirs);
-    const element = way.find((step) => step.key !== null)?.ours ?? -1;
+    if (what === "different") this.countChanged(expected[0], actual[0]);
+    else if (what === "missing") this.countAll(this.expected, expected);
+    else this.countAll(this.actual, actual);
+    const element = way.find((step) => step.key !== null)?.expected ?? -1;
     if (element >= 0 && element !== this.lastKeyed) this.keyedTotal++;
     this.lastKeyed = element;
     this.areKeysTelling ||= element >= 0;
     if (element >= 0 || what === "different") return;
-    const [fields, span] = what === "added" ? [this.theirs, theirs] : [this.ours, ours];
+    const [fields, span] = what === "added" ? [this.actual, actual] : [this.expected, expected];
     const before = this.keyedTotal;
     if (key === null) for (const _ of keyedElementsIn(fields, span)) this.keyedTotal++;
     else for (let at = span[0]; at < span[1]; at = fields.next(at)) this.keyedTotal++;
@@ -114,18 +114,18 @@ export class LayoutDifferences {
     this.areKeysTelling ||= this.keyedTotal > before && !isGuessed;
   }
 
-  ignore(way: readonly Step[], ours: FieldRange, theirs: FieldRange, reason?: string): void {
+  ignore(way: readonly Step[], expected: FieldRange, actual: FieldRange, reason?: string): void {
     // Nobody knows what differs in a part that can't be read.
-    if (this.ours.isUnread(ours[1] - 1) || this.theirs.isUnread(theirs[1] - 1)) return;
-    const size = sizeOf(this.ours, ours);
-    const other = sizeOf(this.theirs, theirs);
+    if (this.expected.isUnread(expected[1] - 1) || this.actual.isUnread(actual[1] - 1)) return;
+    const size = sizeOf(this.expected, expected);
+    const other = sizeOf(this.actual, actual);
     if (size + other === 0) return;
     this.ignoredTotal++;
-    if (this.ignoredSpans.length < MOST_IGNORED) this.ignoredSpans.push({ ours, theirs });
-    if (size !== other && ++this.shiftsTotal <= MOST_SHIFTS) this.shifts.push({ ours, theirs });
+    if (this.ignoredSpans.length < MOST_IGNORED) this.ignoredSpans.push({ expected, actual });
+    if (size !== other && ++this.shiftsTotal <= MOST_SHIFTS) this.shifts.push({ expected, actual });
     if (this.ignored.length === LIMITS.listed_ignored) return;
-    const side = ours[0] < ours[1] ? "ours" : "theirs";
-    const [fields, [at, until]] = [this[side], side === "ours" ? ours : theirs];
+    const side = expected[0] < expected[1] ? "expected" : "actual";
+    const [fields, [at, until]] = [this[side], side === "expected" ? expected : actual];
     let inside = at;
     while (inside < until - 1 && fields.kind(inside).ignored === null) inside++;
     const around = way.map((step) => step[side]);
@@ -136,14 +136,14 @@ export class LayoutDifferences {
   }
 
   private countChanged(i: number, j: number): void {
-    const { ours, theirs } = this;
-    const leaf = ours.kind(i).leaf as Leaf;
+    const { expected, actual } = this;
+    const leaf = expected.kind(i).leaf as Leaf;
     let fields = 1;
-    if (leaf.type === "hex" && areBlocks(leaf, ours.bytes(i), theirs.bytes(j))) {
+    if (leaf.type === "hex" && areBlocks(leaf, expected.bytes(i), actual.bytes(j))) {
       fields = 0;
-      for (const _ of differingRuns(ours.bytes(i), theirs.bytes(j))) fields++;
+      for (const _ of differingRuns(expected.bytes(i), actual.bytes(j))) fields++;
     }
-    this.count(ours, i, differingBytes(ours, i, theirs, j), fields);
+    this.count(expected, i, differingBytes(expected, i, actual, j), fields);
   }
 
   private countAll(fields: ReadFields, [from, until]: FieldRange): void {
@@ -164,11 +164,11 @@ export class LayoutDifferences {
   }
 }
 
-/** The rows of some elements that only one dump has: ours, and theirs. */
+/** The rows of some elements that only one dump has: expected, and actual. */
 export function rowsOf(lone: readonly LayoutDifference[]): [Set<number>, Set<number>] {
-  const rows = (side: "ours" | "theirs") =>
+  const rows = (side: "expected" | "actual") =>
     new Set(lone.flatMap(({ [side]: [from, until] }) => (from < until ? from : [])));
-  return [rows("ours"), rows("theirs")];
+  return [rows("expected"), rows("actual")];
 }
 
 function sizeOf(fields: ReadFields, range: FieldRange): number {

@@ -35,15 +35,15 @@ const TELLING_ELEMENTS = 4;
 export function* findingOrders(
   differences: LayoutDifferences,
 ): Work<{ readonly cause: FilesCause | null; readonly moved: ReorderedList | null }> {
-  const { ours, moved, total } = differences;
+  const { expected, moved, total } = differences;
   const [first] = moved;
   if (first === undefined) return { cause: null, moved: null };
-  const field = fieldOf(ours, first);
-  const isAll = total === 0 && moved.every((list) => fieldOf(ours, list) === field);
-  const sorted = isAll ? yield* sortingKey(ours, field, [0, ours.size], first.key) : null;
+  const field = fieldOf(expected, first);
+  const isAll = total === 0 && moved.every((list) => fieldOf(expected, list) === field);
+  const sorted = isAll ? yield* sortingKey(expected, field, [0, expected.size], first.key) : null;
   const cause = sorted && (yield* findingOrder(differences, field, sorted));
-  const elements = ours.kinds.all.filter((kind) => kind.field === field);
-  const isAlone = elements.reduce((sum, kind) => sum + ours.count(kind), 0) === sorted?.longest;
+  const elements = expected.kinds.all.filter((kind) => kind.field === field);
+  const isAlone = elements.reduce((sum, kind) => sum + expected.count(kind), 0) === sorted?.longest;
   return { cause, moved: yield* findingReordered(differences, isAlone ? sorted : null) };
 }
 
@@ -52,33 +52,33 @@ function* findingReordered(
   differences: LayoutDifferences,
   known: SortedBy | null,
 ): Work<ReorderedList | null> {
-  const { ours, moved } = differences;
-  const [first] = moved.toSorted((a, b) => a.ours[0] - b.ours[0]);
+  const { expected, moved } = differences;
+  const [first] = moved.toSorted((a, b) => a.expected[0] - b.expected[0]);
   if (first === undefined || first.before > 0) return null;
-  const field = fieldOf(ours, first);
-  const count = ours.neighbourCount(first.ours);
-  const { key, orders } = known ?? (yield* sortingKey(ours, field, first.ours, first.key));
+  const field = fieldOf(expected, first);
+  const count = expected.neighbourCount(first.expected);
+  const { key, orders } = known ?? (yield* sortingKey(expected, field, first.expected, first.key));
   const isTelling = field.key !== null || count >= TELLING_ELEMENTS;
   const isSorted = isTelling && /^(numbers|UTF-8)$/.test(orders[0] ?? "");
-  const path = pathOfList(ours, first);
+  const path = pathOfList(expected, first);
   const sortedBy = count < TELLING_ELEMENTS ? null : yield* wrongSorter(differences, first);
   return { of: "elements", path, key, count, isSame: first.isSame, isSorted, sortedBy };
 }
 
 function* wrongSorter(
-  { ours, theirs, kept }: LayoutDifferences,
+  { expected, actual, kept }: LayoutDifferences,
   list: MovedList,
 ): Work<string | null> {
-  const [from, until] = list.ours;
+  const [from, until] = list.expected;
   const wrong = new Set<string>();
-  for (const { what, way, ours: one } of kept) {
-    const element = way.at(-1)?.ours ?? -1;
-    const isInList = element >= from && element < until && isElement(ours, element, list);
-    if (what === "different" && isInList) wrong.add(ours.kind(one[0]).field?.id ?? "");
+  for (const { what, way, expected: one } of kept) {
+    const element = way.at(-1)?.expected ?? -1;
+    const isInList = element >= from && element < until && isElement(expected, element, list);
+    if (what === "different" && isInList) wrong.add(expected.kind(one[0]).field?.id ?? "");
   }
   for (const id of wrong) {
-    const order = yield* directionOf(ours, list.ours, id);
-    if (order !== 0 && order === (yield* directionOf(theirs, list.theirs, id))) return id;
+    const order = yield* directionOf(expected, list.expected, id);
+    if (order !== 0 && order === (yield* directionOf(actual, list.actual, id))) return id;
   }
   return null;
 }
@@ -106,13 +106,13 @@ function* directionOf(fields: ReadFields, [from, until]: FieldRange, id: string)
 
 /** The order of one kind of list as the cause of all differences. */
 function* findingOrder(
-  { theirs }: LayoutDifferences,
+  { actual: actualFields }: LayoutDifferences,
   field: LayoutField,
   { key, orders, longest }: SortedBy,
 ): Work<FilesCause> {
   const isTelling = field.key !== null || longest >= TELLING_ELEMENTS;
   const [order = null] = isTelling ? orders : [];
-  const found = order && (yield* ordersBy(theirs, field, [0, theirs.size], key)).orders;
+  const found = order && (yield* ordersBy(actualFields, field, [0, actualFields.size], key)).orders;
   const actual = found?.find((one) => !orders.includes(one)) ?? null;
   return { kind: "element-order", fields: [field.id], key, expected: order, actual };
 }
@@ -193,21 +193,23 @@ function* ordersBy(
 }
 
 /** One reordering for each kind of list. */
-export function reorderingsIn({ ours, moved }: LayoutDifferences): Reordering[] {
+export function reorderingsIn({ expected, moved }: LayoutDifferences): Reordering[] {
   const same = moved.filter(({ isSame }) => isSame);
-  const kinds = Map.groupBy(same, ({ ours: [from] }) => ours.kind(from).path);
+  const kinds = Map.groupBy(same, ({ expected: [from] }) => expected.kind(from).path);
   return [...kinds.values()].map((all) => {
     const first = all[0] as MovedList;
-    const count = ours.neighbourCount(first.ours);
+    const count = expected.neighbourCount(first.expected);
     const order = new Uint32Array(count);
     for (let i = 0; i < count; i++) order[i] = i;
     order.set(first.order, first.from);
     return {
-      kind: ours.kind(first.ours[0]).path.replace(/\[\]$/, ""),
-      path: pathOfList(ours, first),
+      kind: expected.kind(first.expected[0]).path.replace(/\[\]$/, ""),
+      path: pathOfList(expected, first),
       order,
       names:
-        count > LIMITS.waiting_elements ? null : namesOf(ours, [...ours.neighbours(first.ours)]),
+        count > LIMITS.waiting_elements
+          ? null
+          : namesOf(expected, [...expected.neighbours(first.expected)]),
       places: all.length,
     };
   });
@@ -225,10 +227,10 @@ function namesOf(fields: ReadFields, elements: readonly number[]): ElementNames 
   return null;
 }
 
-function fieldOf(fields: ReadFields, { ours: [from] }: MovedList): LayoutField {
+function fieldOf(fields: ReadFields, { expected: [from] }: MovedList): LayoutField {
   return fields.kind(from).field as LayoutField;
 }
 
-function pathOfList(fields: ReadFields, { way, ours: [from] }: MovedList): string {
+function pathOfList(fields: ReadFields, { way, expected: [from] }: MovedList): string {
   return pathOf(fields, way, from).replace(/\[\d+\]$/, "");
 }

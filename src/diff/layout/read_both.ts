@@ -41,19 +41,22 @@ export function* readingBoth(
     ;
     equal = none
   ) {
-    const ours = (yield* readingDump(kinds, files[0], { stretches: equal[0] })).withoutLeftovers();
-    const same = { stretches: equal[1], runs: ours.skipped.map(({ run }) => run) };
-    const theirs = (yield* readingDump(kinds, files[1], same)).withoutLeftovers();
-    const isWhole = ours.skipped.length === 0;
-    const isFit = fitsAlike(ours, theirs);
-    if (isWhole || (isFit && ours.skipped.length === theirs.skipped.length)) {
-      let inOrder = yield* comparingInOrder(ours, theirs);
+    const expected = (yield* readingDump(kinds, files[0], {
+      stretches: equal[0],
+    })).withoutLeftovers();
+    const same = { stretches: equal[1], runs: expected.skipped.map(({ run }) => run) };
+    const actual = (yield* readingDump(kinds, files[1], same)).withoutLeftovers();
+    const isWhole = expected.skipped.length === 0;
+    const isFit = fitsAlike(expected, actual);
+    if (isWhole || (isFit && expected.skipped.length === actual.skipped.length)) {
+      let inOrder = yield* comparingInOrder(expected, actual);
       let difference = firstWrong(inOrder);
-      const paired = difference && (yield* comparingFields(ours, theirs));
+      const paired = difference && (yield* comparingFields(expected, actual));
       if (isFit && paired !== null && kinds.selection.root.namesElements) {
-        inOrder = yield* comparingInOrder(ours, theirs, yield* findExcused(ours, theirs));
+        inOrder = yield* comparingInOrder(expected, actual, yield* findExcused(expected, actual));
         // A mismatch is reported by the likeliest pairing, so its first difference must be too.
-        if (firstWrong(inOrder)) inOrder = yield* comparingInOrder(ours, theirs, paired.excused);
+        if (firstWrong(inOrder))
+          inOrder = yield* comparingInOrder(expected, actual, paired.excused);
         difference = firstWrong(inOrder);
       }
       const differences = (difference && paired) ?? inOrder;
@@ -64,31 +67,32 @@ export function* readingBoth(
           !(yield* needingAllFields(differences)));
       if (isEnough) return { difference, differences, isFit };
     }
-    for (const fields of [ours, theirs]) fields.release();
+    for (const fields of [expected, actual]) fields.release();
   }
 }
 
 /** Whether the elements that were skipped before the first difference have the same places in both dumps, and don't include it. */
 function isInStep(
-  { ours, theirs, first }: LayoutDifferences,
+  { expected, actual, first }: LayoutDifferences,
   named: FirstDifference | null,
 ): boolean {
-  return ours.skipped.every(({ row }, i) => {
-    const other = theirs.skipped[i]?.row as number;
-    if (row === named?.ours || other === named?.theirs) return false;
-    const isAfter = first !== null && row > first.ours[0] && other > first.theirs[0];
-    return isAfter || (row === other && ours.index(row) === theirs.index(other));
+  return expected.skipped.every(({ row }, i) => {
+    const other = actual.skipped[i]?.row as number;
+    if (row === named?.expected || other === named?.actual) return false;
+    const isAfter = first !== null && row > first.expected[0] && other > first.actual[0];
+    return isAfter || (row === other && expected.index(row) === actual.index(other));
   });
 }
 
 /** Whether the layout names the fields of both dumps. Otherwise, bytes may have been inserted or lost. */
-function fitsAlike(ours: ReadFields, theirs: ReadFields): boolean {
+function fitsAlike(expected: ReadFields, actual: ReadFields): boolean {
   // Two unreadable parts of the same size hide no inserted or lost bytes.
-  const areCut = ours.fault !== null && theirs.fault !== null;
-  if (areCut) return ours.dump.length === theirs.dump.length && ours.unread === theirs.unread;
-  if (ours.fault !== null || theirs.fault !== null) return false;
-  if (theirs.breaches.length > ours.breaches.length) return false;
-  const [end, other] = [ours, theirs].map(({ dump, unnamed_end }) =>
+  const areCut = expected.fault !== null && actual.fault !== null;
+  if (areCut)
+    return expected.dump.length === actual.dump.length && expected.unread === actual.unread;
+  if (expected.fault !== null || actual.fault !== null) return false;
+  if (actual.breaches.length > expected.breaches.length) return false;
+  const [end, other] = [expected, actual].map(({ dump, unnamed_end }) =>
     dump.subarray(dump.length - unnamed_end),
   ) as [Uint8Array, Uint8Array];
   return areEqual(end, other);
@@ -98,6 +102,8 @@ function fitsAlike(ours: ReadFields, theirs: ReadFields): boolean {
 export function haveSameValues(layout: LayoutFile, one: Uint8Array, other: Uint8Array): boolean {
   const kinds = new FieldKinds(layout);
   const read = (dump: Uint8Array) => finished(ReadFields.of(kinds, dump)).withoutLeftovers();
-  const [ours, theirs] = [read(one), read(other)];
-  return finished(comparingInOrder(ours, theirs)).first === null && haveSameUnread(ours, theirs);
+  const [expected, actual] = [read(one), read(other)];
+  return (
+    finished(comparingInOrder(expected, actual)).first === null && haveSameUnread(expected, actual)
+  );
 }

@@ -15,25 +15,26 @@ export interface ResizedField {
 const TELLING_BYTES = 4;
 
 /** Explains a dump that the layout doesn't fit, if it ends with all that follows its first wrong field; otherwise null. */
-export function resizedField({ ours, theirs, first }: LayoutDifferences): ResizedField | null {
-  const shift = theirs.dump.length - ours.dump.length;
-  if (first?.what !== "different" || shift === 0 || ours.fault !== null) return null;
-  const [at] = first.ours;
-  const next = ours.firstCompared(at + 1);
-  const [start, end] = [ours.start(at) / 8, ours.start(at + 1) / 8];
-  const isPlain = Number.isInteger(start) && Number.isInteger(end) && ours.kind(at).field !== null;
-  const isInPlace = theirs.start(first.theirs[0]) / 8 === start && end + shift >= start;
-  if (!isPlain || !isInPlace || next === ours.size) return null;
-  const rest = ours.dump.subarray(end);
+export function resizedField({ expected, actual, first }: LayoutDifferences): ResizedField | null {
+  const shift = actual.dump.length - expected.dump.length;
+  if (first?.what !== "different" || shift === 0 || expected.fault !== null) return null;
+  const [at] = first.expected;
+  const next = expected.firstCompared(at + 1);
+  const [start, end] = [expected.start(at) / 8, expected.start(at + 1) / 8];
+  const isPlain =
+    Number.isInteger(start) && Number.isInteger(end) && expected.kind(at).field !== null;
+  const isInPlace = actual.start(first.actual[0]) / 8 === start && end + shift >= start;
+  if (!isPlain || !isInPlace || next === expected.size) return null;
+  const rest = expected.dump.subarray(end);
   if (rest.length < TELLING_BYTES || rest.every((byte) => byte === 0)) return null;
-  if (!areEqual(rest, theirs.written.subarray(end + shift))) return null;
-  const differences = new LayoutDifferences(ours, theirs);
+  if (!areEqual(rest, actual.written.subarray(end + shift))) return null;
+  const differences = new LayoutDifferences(expected, actual);
   differences.add(first);
-  const isLast = ours.firstCompared(next + 1) === ours.size;
+  const isLast = expected.firstCompared(next + 1) === expected.size;
   return {
-    path: ours.path(at),
+    path: expected.path(at),
     sizes: [end - start, end - start + shift],
-    next: { path: ours.path(next), offset: ours.start(next) >>> 3, isLast },
+    next: { path: expected.path(next), offset: expected.start(next) >>> 3, isLast },
     differences,
   };
 }

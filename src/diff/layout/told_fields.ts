@@ -19,10 +19,10 @@ const TOLD_CHARACTERS = 256;
 
 /** Lists the first `most` differences: sizes, counts, offsets and checksums after all others. */
 export function toldFields(found: LayoutDifferences, most: number): ToldFields {
-  const { ours, kept, total, moved } = found;
-  const isFollowing = followingFields(ours.kinds.layout);
+  const { expected, kept, total, moved } = found;
+  const isFollowing = followingFields(expected.kinds.layout);
   const follows = (one: LayoutDifference) =>
-    one.what === "different" && isFollowing(ours.kind(one.ours[0]));
+    one.what === "different" && isFollowing(expected.kind(one.expected[0]));
   const [results, causes] = [kept.filter(follows), kept.filter((one) => !follows(one))];
   // Without an alignment, nothing else says that a lost or added element has shifted the first wrong field.
   const isShifted = total > kept.length && kept[0]?.what !== "different";
@@ -36,14 +36,17 @@ export function toldFields(found: LayoutDifferences, most: number): ToldFields {
 }
 
 function differenceOf(
-  { ours, theirs }: LayoutDifferences,
+  { expected: expectedFields, actual: actualFields }: LayoutDifferences,
   { what, way, key, ...ranges }: LayoutDifference,
   follows: boolean,
 ): Difference {
-  const side = what === "missing" ? "ours" : "theirs";
-  const fields = side === "ours" ? ours : theirs;
+  const side = what === "missing" ? "expected" : "actual";
+  const fields = side === "expected" ? expectedFields : actualFields;
   const [from] = ranges[side];
-  const [expected, actual] = [sideOf(ours, ranges.ours), sideOf(theirs, ranges.theirs)];
+  const [expected, actual] = [
+    sideOf(expectedFields, ranges.expected),
+    sideOf(actualFields, ranges.actual),
+  ];
   const texts = listedValues(expected?.text ?? null, actual?.text ?? null, TOLD_CHARACTERS);
   return {
     what: what === "different" ? "changed" : what,
@@ -53,7 +56,10 @@ function differenceOf(
     ],
     expected: expected && { ...expected, text: texts.expected_value ?? "" },
     actual: actual && { ...actual, text: texts.actual_value ?? "" },
-    offsets: [ours.start(ranges.ours[0]) >>> 3, theirs.start(ranges.theirs[0]) >>> 3],
+    offsets: [
+      expectedFields.start(ranges.expected[0]) >>> 3,
+      actualFields.start(ranges.actual[0]) >>> 3,
+    ],
     holder: null,
     form: null,
     follows,

@@ -43,11 +43,15 @@ const NOTHING: WrittenOtherwise = {
 };
 
 /** The width with which the fewest fields differ. Those that only one file has have other places, so nothing is said then. */
-function* findingWidths({ ours, theirs, fields }: LayoutDifferences): Work<DifferentWidths | null> {
+function* findingWidths({
+  expected,
+  actual,
+  fields,
+}: LayoutDifferences): Work<DifferentWidths | null> {
   let best: DifferentWidths | null = null;
-  for (const found of yield* readingByWidths(ours, theirs)) {
-    if (!isOfAll(found, theirs.dump.length)) continue;
-    const differences = yield* comparingFields(ours, found.corrected);
+  for (const found of yield* readingByWidths(expected, actual)) {
+    if (!isOfAll(found, actual.dump.length)) continue;
+    const differences = yield* comparingFields(expected, found.corrected);
     const { total, kept, moved } = differences;
     const areValues = total === kept.length && kept.every(({ what }) => what === "different");
     if (
@@ -83,14 +87,14 @@ function isPaddingInPart({ kind, fields }: FilesCause, { kinds }: ReadFields): b
 
 /** Whether the differences have the shape of a mistake that only all fields of both dumps can confirm. */
 export function* needingAllFields(differences: LayoutDifferences): Work<boolean> {
-  const { ours, theirs, moved } = differences;
-  const more = theirs.dump.length - ours.dump.length;
+  const { expected, actual, moved } = differences;
+  const more = actual.dump.length - expected.dump.length;
   return (
     moved.length > 0 ||
     mayBeMiscounted(differences) ||
     (more === 0
-      ? (yield* findingByteOrder(ours, theirs.dump)) !== null
-      : otherWidths(countedTypes(ours), more).length > 0)
+      ? (yield* findingByteOrder(expected, actual.dump)) !== null
+      : otherWidths(countedTypes(expected), more).length > 0)
   );
 }
 
@@ -99,27 +103,29 @@ export function* explainingFiles(
   differences: LayoutDifferences,
   isFit: boolean,
 ): Work<WrittenOtherwise> {
-  const { ours, theirs, total, moved } = differences;
+  const { expected: expectedFields, actual: actualFields, total, moved } = differences;
   if (isFit && total + moved.length === 0) return NOTHING;
-  const actual = isFit ? theirs.dump : theirs.written;
-  const reversed = yield* findingByteOrder(ours, actual);
+  const actual = isFit ? actualFields.dump : actualFields.written;
+  const reversed = yield* findingByteOrder(expectedFields, actual);
   if (reversed !== null) return { ...NOTHING, cause: { kind: "byte-order", fields: reversed } };
   const mayBeCounted = !isFit || mayBeMiscounted(differences);
   const cause =
-    ours.dump.length === theirs.dump.length
+    expectedFields.dump.length === actualFields.dump.length
       ? mayBeCounted
-        ? yield* findingCharacters(ours, actual)
+        ? yield* findingCharacters(expectedFields, actual)
         : null
       : // Bytes that seem to be behind the end of a text may be anything if the fields are shifted.
-        yield* findingWriting(ours, theirs.written);
-  if (cause !== null && !isPaddingInPart(cause, ours)) return { ...NOTHING, cause };
+        yield* findingWriting(expectedFields, actualFields.written);
+  if (cause !== null && !isPaddingInPart(cause, expectedFields)) return { ...NOTHING, cause };
   const widths = yield* findingWidths(differences);
   if (widths !== null) return { ...NOTHING, widths };
   // A text that ends with a NUL may hide that the length before it is wrong: then the file can be read to its end all the same.
   const counted =
-    mayBeCounted && ours.fault === null ? yield* readingByCharacters(ours, theirs) : null;
+    mayBeCounted && expectedFields.fault === null
+      ? yield* readingByCharacters(expectedFields, actualFields)
+      : null;
   if (counted !== null) {
-    const corrected = yield* comparingFields(ours, counted.corrected);
+    const corrected = yield* comparingFields(expectedFields, counted.corrected);
     return { ...NOTHING, counted, keyed: keyedDifferences(corrected) };
   }
   if (!isFit) return NOTHING;

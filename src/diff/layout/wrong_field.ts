@@ -36,7 +36,10 @@ type Described = { readonly first: Divergence; readonly wrong: WrongField | null
 
 /** Describes the first difference of two dumps. The field is null where none has a name. */
 export function wrongField(
-  { ours, theirs }: Pick<LayoutDifferences, "ours" | "theirs">,
+  {
+    expected: expectedFields,
+    actual: actualFields,
+  }: Pick<LayoutDifferences, "expected" | "actual">,
   found: FirstDifference,
 ): Described {
   const { expected_offset, actual_offset } = found;
@@ -45,11 +48,15 @@ export function wrongField(
     offset: actual_offset,
     node: null,
     context: isInPlace
-      ? contextRows(ours.dump, (from, until) => theirs.dump.subarray(from, until), actual_offset)
+      ? contextRows(
+          expectedFields.dump,
+          (from, until) => actualFields.dump.subarray(from, until),
+          actual_offset,
+        )
       : [],
     head: new Uint8Array(0),
   };
-  const [one, other] = [sideOf(ours, found.ours), sideOf(theirs, found.theirs)];
+  const [one, other] = [sideOf(expectedFields, found.expected), sideOf(actualFields, found.actual)];
   const isAtEnd = found.verdict === "trailing-bytes";
   const side = one.leaf === null ? other : one;
   const { leaf, fields, at } = side;
@@ -57,12 +64,15 @@ export function wrongField(
     const rest = (dump: Uint8Array, from: number) => dump.subarray(from, from + SHOWN_BYTES);
     const first = {
       ...around,
-      leaf: isAtEnd ? null : ours.kinds.leaves[0],
+      leaf: isAtEnd ? null : expectedFields.kinds.leaves[0],
       path: isAtEnd ? END_OF_DUMP : unnamedPath(actual_offset),
       field_offset: actual_offset,
-      expected: rest(ours.dump, expected_offset),
-      actual: rest(theirs.dump, actual_offset),
-      last_agreeing_field: pathBefore(ours, isAtEnd ? ours.size : (found.ours ?? ours.size)),
+      expected: rest(expectedFields.dump, expected_offset),
+      actual: rest(actualFields.dump, actual_offset),
+      last_agreeing_field: pathBefore(
+        expectedFields,
+        isAtEnd ? expectedFields.size : (found.expected ?? expectedFields.size),
+      ),
     };
     return { first, wrong: null };
   }

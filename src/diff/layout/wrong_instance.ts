@@ -20,34 +20,35 @@ export function* wrongInstance(
   first: Divergence,
 ): Work<WrongInstance | null> {
   const { offset } = first;
-  const ours = yield* placedField(
+  const inExpected = yield* placedField(
     layout,
     expected,
     ({ start, end }) => start <= offset && offset < end,
   );
-  if (ours === null || ours.field === null) return null;
-  const path = ours.path();
-  const isSame = ({ field, index }: FoundField) => field === ours.field && index === ours.index;
-  const theirs = yield* placedField(
+  if (inExpected === null || inExpected.field === null) return null;
+  const path = inExpected.path();
+  const isSame = ({ field, index }: FoundField) =>
+    field === inExpected.field && index === inExpected.index;
+  const inActual = yield* placedField(
     layout,
     actual,
     (found) => isSame(found) && found.path() === path,
   );
   const bytes = (dump: Uint8Array, found: FoundField | null) =>
     dump.subarray(found?.start ?? 0, found?.end ?? 0);
-  const { doc, culprit } = ours.field;
+  const { doc, culprit } = inExpected.field;
   return {
     first: {
       ...first,
       path,
-      field_offset: ours.start,
-      expected: bytes(expected, ours),
-      actual: bytes(actual, theirs),
+      field_offset: inExpected.start,
+      expected: bytes(expected, inExpected),
+      actual: bytes(actual, inActual),
     },
     wrong: {
-      ...{ kind: path.replace(/\[\d+\]/g, "[]"), type: ours.type.label, doc, culprit },
-      expected: shownFound(ours),
-      actual: theirs === null ? null : shownFound(theirs),
+      ...{ kind: path.replace(/\[\d+\]/g, "[]"), type: inExpected.type.label, doc, culprit },
+      expected: shownFound(inExpected),
+      actual: inActual === null ? null : shownFound(inActual),
     },
   };
 }

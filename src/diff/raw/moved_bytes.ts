@@ -23,28 +23,27 @@ export function movedBytes(
 ): MovedBytes | null {
   const end = expected.length - suffix;
   if (expected.length !== actual.length || end - prefix > LIMITS.ordered_bytes) return null;
-  const [ours, theirs] = [expected, actual].map((file) => file.subarray(prefix, end)) as [
-    Uint8Array,
-    Uint8Array,
-  ];
-  if (!haveSameBytes(ours, theirs)) return null;
-  const { bytes, isMoved } = piecesOf(ours, theirs);
-  const isExplained = 100 * bytes >= MOST_IN_PIECES * ours.length;
+  const [expectedBytes, actualBytes] = [expected, actual].map((file) =>
+    file.subarray(prefix, end),
+  ) as [Uint8Array, Uint8Array];
+  if (!haveSameBytes(expectedBytes, actualBytes)) return null;
+  const { bytes, isMoved } = piecesOf(expectedBytes, actualBytes);
+  const isExplained = 100 * bytes >= MOST_IN_PIECES * expectedBytes.length;
   return isMoved && isExplained ? { of: "bytes", from: prefix, until: end - 1 } : null;
 }
 
 /** Whether every byte value is equally frequent in both. */
-function haveSameBytes(ours: Uint8Array, theirs: Uint8Array): boolean {
+function haveSameBytes(expected: Uint8Array, actual: Uint8Array): boolean {
   const counts = new Int32Array(256);
-  for (let i = 0; i < ours.length; i++) {
-    (counts[ours[i] as number] as number)++;
-    (counts[theirs[i] as number] as number)--;
+  for (let i = 0; i < expected.length; i++) {
+    (counts[expected[i] as number] as number)++;
+    (counts[actual[i] as number] as number)--;
   }
   return counts.every((count) => count === 0);
 }
 
-/** How many of their bytes are in pieces of ours, and whether the pieces are in another order. */
-function piecesOf(ours: Uint8Array, theirs: Uint8Array): { bytes: number; isMoved: boolean } {
+/** How many of the actual bytes are in pieces of the expected file, and whether the pieces are in another order. */
+function piecesOf(expected: Uint8Array, actual: Uint8Array): { bytes: number; isMoved: boolean } {
   const hashAt = (bytes: Uint8Array, at: number): number => {
     let hash = 0;
     for (let i = at; i < at + PIECE; i++) hash = Math.imul(hash ^ (bytes[i] ?? 0), 0x9e3779b1);
@@ -52,19 +51,19 @@ function piecesOf(ours: Uint8Array, theirs: Uint8Array): { bytes: number; isMove
   };
   /** For each hash its last place, and for each place the previous one with the same hash. */
   const last = new Int32Array(HASHES).fill(-1);
-  const before = new Int32Array(ours.length);
-  for (let at = 0; at + PIECE <= ours.length; at++) {
-    const hash = hashAt(ours, at);
+  const before = new Int32Array(expected.length);
+  for (let at = 0; at + PIECE <= expected.length; at++) {
+    const hash = hashAt(expected, at);
     before[at] = last[hash] as number;
     last[hash] = at;
   }
   let [bytes, reached, isMoved] = [0, 0, false];
-  for (let at = 0; at < theirs.length; ) {
+  for (let at = 0; at < actual.length; ) {
     let [size, place] = [0, 0];
-    let candidate = last[hashAt(theirs, at)] as number;
+    let candidate = last[hashAt(actual, at)] as number;
     for (let tried = 0; candidate >= 0 && tried < MOST_TRIED; tried++) {
       let length = 0;
-      while (at + length < theirs.length && ours[candidate + length] === theirs[at + length]) {
+      while (at + length < actual.length && expected[candidate + length] === actual[at + length]) {
         length++;
       }
       if (length > size) [size, place] = [length, candidate];

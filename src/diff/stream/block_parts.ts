@@ -13,18 +13,18 @@ export interface DifferingRun {
 }
 
 /** Whether two values are blocks of bytes that are compared in parts. */
-export function areBlocks({ type, kind }: Leaf, ours: Uint8Array, theirs: Uint8Array): boolean {
-  if (type !== "hex" || ours.length !== theirs.length) return false;
-  return isUnnamed(kind) || ours.length > WHOLE_BYTES;
+export function areBlocks({ type, kind }: Leaf, expected: Uint8Array, actual: Uint8Array): boolean {
+  if (type !== "hex" || expected.length !== actual.length) return false;
+  return isUnnamed(kind) || expected.length > WHOLE_BYTES;
 }
 
 /** The parts of two blocks that differ, each within a row. */
-export function* differingRuns(ours: Uint8Array, theirs: Uint8Array): Generator<DifferingRun> {
-  for (let from = 0; from < ours.length; from++) {
-    if (ours[from] === theirs[from]) continue;
-    const end = rowEnd(from, ours.length);
+export function* differingRuns(expected: Uint8Array, actual: Uint8Array): Generator<DifferingRun> {
+  for (let from = 0; from < expected.length; from++) {
+    if (expected[from] === actual[from]) continue;
+    const end = rowEnd(from, expected.length);
     let until = from + 1;
-    while (until < end && ours[until] !== theirs[until]) until++;
+    while (until < end && expected[until] !== actual[until]) until++;
     yield { from, until };
     from = until - 1;
   }

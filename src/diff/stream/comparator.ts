@@ -298,8 +298,12 @@ export function contextRows(
   const rows: ContextRow[] = [];
   for (let i = Math.max(0, row - CONTEXT_ROWS); i <= row + CONTEXT_ROWS; i++) {
     const [from, until] = [i * ROW_BYTES, (i + 1) * ROW_BYTES];
-    const [ours, theirs] = [hex(expected.subarray(from, until)), hex(actual(from, until))];
-    if (ours !== "" || theirs !== "") rows.push({ offset: from, expected: ours, actual: theirs });
+    const [expectedHex, actualHex] = [
+      hex(expected.subarray(from, until)),
+      hex(actual(from, until)),
+    ];
+    if (expectedHex !== "" || actualHex !== "")
+      rows.push({ offset: from, expected: expectedHex, actual: actualHex });
   }
   return rows;
 }

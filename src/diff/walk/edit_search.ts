@@ -1,4 +1,4 @@
-/** A part of two sequences: ours from `from` to `until`, theirs from `start` to `end`. The ends aren't included. */
+/** A part of two sequences: `expected` from `from` to `until`, `actual` from `start` to `end`. The ends aren't included. */
 export interface Gap {
   readonly from: number;
   readonly until: number;
@@ -10,13 +10,13 @@ export interface Gap {
 const MOST_STEPS = 8;
 
 /** The gap without the items that are equal at its beginning and at its end. */
-export function trimmed(ours: Int32Array, theirs: Int32Array, gap: Gap): Gap {
+export function trimmed(expected: Int32Array, actual: Int32Array, gap: Gap): Gap {
   let { from, until, start, end } = gap;
-  while (from < until && start < end && ours[from] === theirs[start]) {
+  while (from < until && start < end && expected[from] === actual[start]) {
     from++;
     start++;
   }
-  while (from < until && start < end && ours[until - 1] === theirs[end - 1]) {
+  while (from < until && start < end && expected[until - 1] === actual[end - 1]) {
     until--;
     end--;
   }
@@ -28,15 +28,15 @@ export function trimmed(ours: Int32Array, theirs: Int32Array, gap: Gap): Gap {
  * `limit`, or if the search takes too long.
  */
 export function searchEdits(
-  ours: Int32Array,
-  theirs: Int32Array,
+  expected: Int32Array,
+  actual: Int32Array,
   { from, until, start, end }: Gap,
   limit: number,
 ): Gap[] | null {
   const [size, otherSize] = [until - from, end - start];
   const most = Math.min(limit, size + otherSize);
   if (Math.max(size - otherSize, otherSize - size) > most) return null;
-  /** For each number of edits: how far ours is paired on each diagonal. */
+  /** For each number of edits: how far `expected` is paired on each diagonal. */
   const trail: Int32Array[] = [];
   const reach = new Int32Array(2 * most + 3);
   const middle = most + 1;
@@ -49,7 +49,7 @@ export function searchEdits(
       while (
         i < size &&
         i - diagonal < otherSize &&
-        ours[from + i] === theirs[start + i - diagonal]
+        expected[from + i] === actual[start + i - diagonal]
       ) {
         i++;
       }

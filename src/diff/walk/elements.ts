@@ -19,7 +19,7 @@ export interface Elements {
   readonly spare: number;
 }
 
-export type TwoLists = readonly [ours: Elements, theirs: Elements];
+export type TwoLists = readonly [expected: Elements, actual: Elements];
 
 export function elementAt({ parts, from }: Elements, i: number): number {
   return parts[from + i] as number;
@@ -35,37 +35,38 @@ const MARGIN = 32;
 
 /** Cuts off the first and last elements that have equal bytes, without reading them. `isByIndex` keeps elements at their index. */
 export function withoutEqualEnds(lists: TwoLists, bytes: EqualBytes, isByIndex: boolean): TwoLists {
-  const [ours, theirs] = lists;
-  const shorter = Math.min(ours.size, theirs.size);
+  const [expected, actual] = lists;
+  const shorter = Math.min(expected.size, actual.size);
   if (shorter === 0) return lists;
   const startOf = (list: Elements, i: number) => list.tree.start(elementAt(list, i));
   const endOf = (list: Elements, i: number) => list.tree.end(elementAt(list, i));
-  const [start, otherStart] = [startOf(ours, 0), startOf(theirs, 0)];
-  const [end, otherEnd] = [endOf(ours, ours.size - 1), endOf(theirs, theirs.size - 1)];
+  const [start, otherStart] = [startOf(expected, 0), startOf(actual, 0)];
+  const [end, otherEnd] = [endOf(expected, expected.size - 1), endOf(actual, actual.size - 1)];
   if (![start, otherStart, end, otherEnd].every(Number.isInteger)) return lists;
   const most = Math.min(end - start, otherEnd - otherStart);
   const prefix = bytes.after(start, otherStart, most);
   let first = firstOf(shorter, (i) => {
-    const size = endOf(ours, i) - start;
-    return size > prefix || size !== endOf(theirs, i) - otherStart;
+    const size = endOf(expected, i) - start;
+    return size > prefix || size !== endOf(actual, i) - otherStart;
   });
   const suffix = bytes.before(end, otherEnd, most);
-  let last = firstOf(isByIndex && ours.size !== theirs.size ? 0 : shorter - first, (i) => {
-    const size = end - startOf(ours, ours.size - 1 - i);
-    return size > suffix || size !== otherEnd - startOf(theirs, theirs.size - 1 - i);
+  let last = firstOf(isByIndex && expected.size !== actual.size ? 0 : shorter - first, (i) => {
+    const size = end - startOf(expected, expected.size - 1 - i);
+    return size > suffix || size !== otherEnd - startOf(actual, actual.size - 1 - i);
   });
-  if (ours.tree.isReadAlike !== undefined) {
+  if (expected.tree.isReadAlike !== undefined) {
     const isAlike = (i: number, j: number) =>
-      ours.tree.isReadAlike?.(elementAt(ours, i), theirs.tree, elementAt(theirs, j));
+      expected.tree.isReadAlike?.(elementAt(expected, i), actual.tree, elementAt(actual, j));
     for (let i = 0; i < first; i++) if (!isAlike(i, i)) first = i;
-    for (let i = 0; i < last; i++) if (!isAlike(ours.size - 1 - i, theirs.size - 1 - i)) last = i;
+    for (let i = 0; i < last; i++)
+      if (!isAlike(expected.size - 1 - i, actual.size - 1 - i)) last = i;
   }
   // The bytes between two elements are compared with them, so at least one equal element stays.
-  const least = ours.tree.hasFreeGaps ? 0 : 1;
-  const margin = ours.tree.shape(elementAt(ours, 0)) === "record" ? MARGIN : least;
+  const least = expected.tree.hasFreeGaps ? 0 : 1;
+  const margin = expected.tree.shape(elementAt(expected, 0)) === "record" ? MARGIN : least;
   const spare = Math.min(first, margin) + Math.min(last, margin);
   first = Math.max(0, first - margin);
   last = Math.max(0, last - margin);
   const cut = (list: Elements) => ({ ...list, from: first, size: list.size - first - last, spare });
-  return [cut(ours), cut(theirs)];
+  return [cut(expected), cut(actual)];
 }

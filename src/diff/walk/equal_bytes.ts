@@ -3,7 +3,7 @@ import { equalAfter, equalBefore, viewOf } from "../../base/bytes.ts";
 /** A shorter run is compared again rather than remembered. */
 const LONG_RUN = 4096;
 
-/** Equal bytes: ours from `from` to `until`, and theirs `shift` bytes later. */
+/** Equal bytes: `expected` from `from` to `until`, and `actual` `shift` bytes later. */
 interface Run {
   readonly from: number;
   readonly until: number;
@@ -12,32 +12,32 @@ interface Run {
 
 /** Measures runs of equal bytes in two files. Nested nodes begin in the same long run, so the last one is remembered. */
 export class EqualBytes {
-  private readonly ours: DataView;
-  private readonly theirs: DataView;
+  private readonly expected: DataView;
+  private readonly actual: DataView;
   private ahead: Run = { from: 0, until: 0, shift: 0 };
   private behind: Run = { from: 0, until: 0, shift: 0 };
 
-  constructor(ours: Uint8Array, theirs: Uint8Array) {
-    this.ours = viewOf(ours);
-    this.theirs = viewOf(theirs);
+  constructor(expected: Uint8Array, actual: Uint8Array) {
+    this.expected = viewOf(expected);
+    this.actual = viewOf(actual);
   }
 
   /** How many bytes are equal from our byte `i` and their byte `j` on; at most `most`. */
   after(i: number, j: number, most: number): number {
-    const { ours, theirs, ahead } = this;
+    const { expected, actual, ahead } = this;
     const isKnown = j - i === ahead.shift && ahead.from <= i && i < ahead.until;
     const known = isKnown ? Math.min(most, ahead.until - i) : 0;
-    const size = known + equalAfter(ours, i + known, theirs, j + known, most - known);
+    const size = known + equalAfter(expected, i + known, actual, j + known, most - known);
     if (size - known > LONG_RUN) this.ahead = { from: i, until: i + size, shift: j - i };
     return size;
   }
 
   /** The same for the bytes before `i` and `j`. */
   before(i: number, j: number, most: number): number {
-    const { ours, theirs, behind } = this;
+    const { expected, actual, behind } = this;
     const isKnown = j - i === behind.shift && behind.from < i && i <= behind.until;
     const known = isKnown ? Math.min(most, i - behind.from) : 0;
-    const size = known + equalBefore(ours, i - known, theirs, j - known, most - known);
+    const size = known + equalBefore(expected, i - known, actual, j - known, most - known);
     if (size - known > LONG_RUN) this.behind = { from: i - size, until: i, shift: j - i };
     return size;
   }

@@ -64,15 +64,15 @@ export class Findings {
   /** If places aren't grouped by kinds: the group of each form, and the last place. */
   private readonly forms = new Map<string, unknown>();
   private last: Finding | null = null;
-  private readonly ours: Tree;
-  private readonly theirs: Tree;
+  private readonly expected: Tree;
+  private readonly actual: Tree;
   private readonly bytes: EqualBytes;
   private readonly options: DiffOptions;
   private readonly listed: number;
 
-  constructor(ours: Tree, theirs: Tree, bytes: EqualBytes, options: DiffOptions) {
-    this.ours = ours;
-    this.theirs = theirs;
+  constructor(expected: Tree, actual: Tree, bytes: EqualBytes, options: DiffOptions) {
+    this.expected = expected;
+    this.actual = actual;
     this.bytes = bytes;
     this.options = options;
     this.listed = options.listed ?? LIMITS.listed_elements;
@@ -207,9 +207,9 @@ export class Findings {
 
   private begin(finding: Finding): Group {
     const { what, place, one, other, form = null } = finding;
-    const isStyled = what === "respelled" && this.ours.styles !== undefined;
+    const isStyled = what === "respelled" && this.expected.styles !== undefined;
     const piece = finding.piece ?? (isStyled ? ("style" as const) : null);
-    const about = one === NONE ? this.theirs.about?.(other) : this.ours.about?.(one);
+    const about = one === NONE ? this.actual.about?.(other) : this.expected.about?.(one);
     const follows = (what === "changed" && about?.follows === true) || about?.isMetadata === true;
     const ranked = this.ranked[rankOf({ what, form }, place.isElement, follows)] as Difference[];
     this.total++;
@@ -218,7 +218,7 @@ export class Findings {
     const [expected, actual] = isStyled ? this.stylesOf(finding) : this.sidesOf(finding);
     const otherReading = what === "changed" ? about?.otherReading : undefined;
     const mayBeSame =
-      otherReading !== undefined && otherReading === this.theirs.about?.(other).otherReading;
+      otherReading !== undefined && otherReading === this.actual.about?.(other).otherReading;
     const group = {
       what,
       path: pathOf(place),
@@ -246,50 +246,57 @@ export class Findings {
       node,
       ...(span ?? { start: tree.start(node), end: tree.end(node) }),
     });
-    const { ours, theirs } = this;
-    const [mine, their] = [spelled(ours, one, spans?.[0]), spelled(theirs, other, spans?.[1])];
+    const { expected, actual } = this;
+    const [expectedSpan, actualSpan] = [
+      spelled(expected, one, spans?.[0]),
+      spelled(actual, other, spans?.[1]),
+    ];
     const [text = "", otherText = ""] =
-      ours.styles?.(piece ?? "value", { ...mine, tree: ours }, { ...their, tree: theirs }, form) ??
-      [];
+      expected.styles?.(
+        piece ?? "value",
+        { ...expectedSpan, tree: expected },
+        { ...actualSpan, tree: actual },
+        form,
+      ) ?? [];
     return [
-      { ...mine, text },
-      { ...their, text: otherText },
+      { ...expectedSpan, text },
+      { ...actualSpan, text: otherText },
     ];
   }
 
   private sidesOf(finding: Finding): readonly [Side | null, Side | null] {
     const { one, other, spans } = finding;
-    const { ours, theirs } = this;
-    if (one === NONE) return [null, this.sideOf(theirs, other)];
-    if (other === NONE) return [this.sideOf(ours, one), null];
+    const { expected, actual } = this;
+    if (one === NONE) return [null, this.sideOf(actual, other)];
+    if (other === NONE) return [this.sideOf(expected, one), null];
     if (spans !== undefined) {
-      const [mine, their] = spans;
+      const [expectedSpan, actualSpan] = spans;
       const { texts } = excerpts(
-        ours.bytes.subarray(mine.start, mine.end),
-        theirs.bytes.subarray(their.start, their.end),
+        expected.bytes.subarray(expectedSpan.start, expectedSpan.end),
+        actual.bytes.subarray(actualSpan.start, actualSpan.end),
       );
       return [
-        { node: one, start: mine.start, end: mine.end, text: texts[0] },
-        { node: other, start: their.start, end: their.end, text: texts[1] },
+        { node: one, start: expectedSpan.start, end: expectedSpan.end, text: texts[0] },
+        { node: other, start: actualSpan.start, end: actualSpan.end, text: texts[1] },
       ];
     }
-    const whole = [this.sideOf(ours, one), this.sideOf(theirs, other)] as const;
+    const whole = [this.sideOf(expected, one), this.sideOf(actual, other)] as const;
     if (!whole.some(({ text }) => text.endsWith("…"))) {
-      const isStyled = ours.about?.(one).isVerbatim && whole[0].text === whole[1].text;
+      const isStyled = expected.about?.(one).isVerbatim && whole[0].text === whole[1].text;
       return isStyled ? this.stylesOf(finding) : whole;
     }
     // Long values are shown from where they differ.
-    const [start, otherStart] = [Math.floor(ours.start(one)), Math.floor(theirs.start(other))];
-    const most = Math.floor(Math.min(ours.end(one) - start, theirs.end(other) - otherStart));
+    const [start, otherStart] = [Math.floor(expected.start(one)), Math.floor(actual.start(other))];
+    const most = Math.floor(Math.min(expected.end(one) - start, actual.end(other) - otherStart));
     const from = Math.max(0, this.bytes.after(start, otherStart, most) - EQUAL_BYTES_SHOWN);
-    return [this.sideOf(ours, one, from), this.sideOf(theirs, other, from)];
+    return [this.sideOf(expected, one, from), this.sideOf(actual, other, from)];
   }
 
   private offsetsOf({ one, other, at = 0, spans }: Finding): Difference["offsets"] {
     if (spans !== undefined) return [spans[0].start, spans[1].start];
     return [
-      Math.floor(one === NONE ? at : this.ours.start(one)),
-      Math.floor(other === NONE ? at : this.theirs.start(other)),
+      Math.floor(one === NONE ? at : this.expected.start(one)),
+      Math.floor(other === NONE ? at : this.actual.start(other)),
     ];
   }
 
@@ -305,7 +312,8 @@ export class Findings {
       return true;
     };
     return (
-      isSame(this.ours, expected, one, spans?.[0]) && isSame(this.theirs, actual, other, spans?.[1])
+      isSame(this.expected, expected, one, spans?.[0]) &&
+      isSame(this.actual, actual, other, spans?.[1])
     );
   }
 

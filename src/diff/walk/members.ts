@@ -84,17 +84,17 @@ export class Members {
       return partners;
     }
     const numbering = new Numbering();
-    const ours = yield* this.numbered(from, numbering, pieces);
-    const theirs = yield* others.numbered(from, numbering, pieces);
+    const expected = yield* this.numbered(from, numbering, pieces);
+    const actual = yield* others.numbered(from, numbering, pieces);
     numbering.release();
     const gap = { from, until: size, start: from, end: otherSize };
-    const same = occurrences(ours, theirs, gap, numbering.size);
+    const same = occurrences(expected, actual, gap, numbering.size);
     for (let i = from; i < size; i++) {
       const j = same[i - from] as number;
       if (j >= 0 && this.name(i) === others.name(j)) partners[i] = j;
       if (pieces.isFull(UNITS_OF_A_NAME)) yield;
     }
-    releaseLarge(ours, theirs, same);
+    releaseLarge(expected, actual, same);
     return partners;
   }
 

@@ -17,7 +17,7 @@ export interface ListPairing extends Pairing {
 
 /** The elements of two lists by numbers below `distinct`: those that are alike have the same. */
 interface Numbered {
-  readonly numbers: readonly [ours: Int32Array, theirs: Int32Array];
+  readonly numbers: readonly [expected: Int32Array, actual: Int32Array];
   readonly distinct: number;
 }
 
@@ -26,9 +26,12 @@ const MOST_KEYS = 4;
 /** This many elements are sampled to see which members ever agree, and which tell elements apart. */
 const SAMPLE = 1000;
 
-export function pairedByIndex([ours, theirs]: TwoLists, key: string | null = null): ListPairing {
-  const partners = new Int32Array(ours.size);
-  for (let i = 0; i < ours.size; i++) partners[i] = i < theirs.size ? i : -1;
+export function pairedByIndex(
+  [expected, actual]: TwoLists,
+  key: string | null = null,
+): ListPairing {
+  const partners = new Int32Array(expected.size);
+  for (let i = 0; i < expected.size; i++) partners[i] = i < actual.size ? i : -1;
   return { partners, isMoved: false, isGivenUp: false, key };
 }
 
@@ -96,8 +99,8 @@ export class ListPairer {
 
   private *search(): Work<ListPairing> {
     const { lists, pieces } = this;
-    const [ours, theirs] = lists;
-    const declared = ours.tree.about?.(ours.list).key;
+    const [expected, actual] = lists;
+    const declared = expected.tree.about?.(expected.list).key;
     const given = declared === undefined ? null : yield* this.keysOf(declared, true);
     if (declared !== undefined && given !== null) {
       // With another key, it is another element.
@@ -105,13 +108,13 @@ export class ListPairer {
       releaseLarge(...given.numbers);
       return { partners, isMoved: !isRising(partners), isGivenUp: false, key: declared };
     }
-    const isOneChange = ours.size === theirs.size && ours.size - ours.spare <= 1;
-    if (isOneChange || ours.size === 0 || theirs.size === 0) return pairedByIndex(lists);
+    const isOneChange = expected.size === actual.size && expected.size - expected.spare <= 1;
+    if (isOneChange || expected.size === 0 || actual.size === 0) return pairedByIndex(lists);
     const areRecords = lists.every((list) => list.tree.shape(elementAt(list, 0)) === "record");
     for (const name of areRecords && declared === undefined ? this.candidates() : []) {
-      const part = memberOf(ours.tree, elementAt(ours, 0), name);
+      const part = memberOf(expected.tree, elementAt(expected, 0), name);
       const isCompared =
-        reasonToDiffer(ours.tree, part, scopeAt(ours, 0, this.scope).member(name)) === null;
+        reasonToDiffer(expected.tree, part, scopeAt(expected, 0, this.scope).member(name)) === null;
       if (isCompared && (yield* this.isKeyInPlace(name))) return pairedByIndex(lists);
       const keys = yield* this.keysOf(name);
       if (keys === null) continue;
@@ -119,7 +122,7 @@ export class ListPairer {
       releaseLarge(...keys.numbers);
     }
     const { numbers, distinct } = yield* this.numberedAlike(areRecords);
-    const mayDiffer = areRecords || ours.tree.about?.(ours.list).areDistinctive === true;
+    const mayDiffer = areRecords || expected.tree.about?.(expected.list).areDistinctive === true;
     return { ...(yield* pairItems(...numbers, distinct, mayDiffer, pieces)), key: null };
   }
 
@@ -130,14 +133,14 @@ export class ListPairer {
     for (let i = 0; i < parts.length && names.length < MOST_KEYS; i++) {
       if (tree.shape(parts[i] as number) === "value") names.push(tree.name(parts[i] as number));
     }
-    const [, theirs] = this.lists;
-    return names.filter((name) => memberOf(theirs.tree, elementAt(theirs, 0), name) !== NONE);
+    const [, actual] = this.lists;
+    return names.filter((name) => memberOf(actual.tree, elementAt(actual, 0), name) !== NONE);
   }
 
   /** Whether a member tells the first elements apart, and is the same in both lists at every index. This needs no large table. */
   private *isKeyInPlace(name: string): Work<boolean> {
-    const [ours, theirs] = this.lists;
-    if (ours.size !== theirs.size) return false;
+    const [expected, actual] = this.lists;
+    if (expected.size !== actual.size) return false;
     const [one, other, seen] = [new Hash(true), new Hash(true), new Set<number>()];
     const read = (list: Elements, i: number, hash: Hash): boolean => {
       const { tree } = list;
@@ -146,9 +149,10 @@ export class ListPairer {
       hash.ofValue(tree, part, this.hasTolerance || tree.about?.(part).tolerance !== undefined);
       return !hash.hasFloat;
     };
-    for (let i = 0; i < ours.size; i++) {
+    for (let i = 0; i < expected.size; i++) {
       if (this.pieces.isFull(8)) yield;
-      if (!read(ours, i, one) || !read(theirs, i, other) || one.high !== other.high) return false;
+      if (!read(expected, i, one) || !read(actual, i, other) || one.high !== other.high)
+        return false;
       if (i < SAMPLE && seen.add(one.high).size <= i) return false;
     }
     return true;
@@ -188,13 +192,14 @@ export class ListPairer {
     // Elements with different keys never agree, so one shifted element that agrees is enough.
     if (isCompared && !this.hasTolerance && (yield* this.areAlike(i, partners[i] as number, null)))
       return true;
-    const [ours, theirs] = (yield* this.numberedAlike(true)).numbers;
+    const [expected, actual] = (yield* this.numberedAlike(true)).numbers;
     const gain = partners.reduce(
-      (sum, j, at) => sum + Number(ours[at] === theirs[j]) - Number(ours[at] === theirs[at]),
+      (sum, j, at) =>
+        sum + Number(expected[at] === actual[j]) - Number(expected[at] === actual[at]),
       0,
     );
     // Hashes can't tell if the shifted elements have changed too, or if they only have numbers with a tolerance.
-    const isLikely = isCompared && (ours.length !== theirs.length || this.hasTolerance);
+    const isLikely = isCompared && (expected.length !== actual.length || this.hasTolerance);
     return gain > 0 || (gain === 0 && isLikely);
   }
 
@@ -273,10 +278,10 @@ export class ListPairer {
   }
 
   private *areAlike(i: number, j: number, isCounted: IsCounted | null): Work<boolean> {
-    const [ours, theirs] = this.lists;
-    if (this.hash(ours, i, isCounted)) yield* ours.hashes.rest();
-    if (this.hash(theirs, j, isCounted)) yield* theirs.hashes.rest();
-    return ours.hashes.high === theirs.hashes.high;
+    const [expected, actual] = this.lists;
+    if (this.hash(expected, i, isCounted)) yield* expected.hashes.rest();
+    if (this.hash(actual, j, isCounted)) yield* actual.hashes.rest();
+    return expected.hashes.high === actual.hashes.high;
   }
 
   private hash(list: Elements, i: number, isCounted: IsCounted | null): boolean {
@@ -288,19 +293,19 @@ export class ListPairer {
   }
 }
 
-/** For each of ours, the index of theirs with the same number; -1 if there is none. */
-function partnersOf({ numbers: [ours, theirs], distinct }: Numbered): Int32Array {
+/** For each expected item, the index of the actual item with the same number; -1 if there is none. */
+function partnersOf({ numbers: [expected, actual], distinct }: Numbered): Int32Array {
   const places = new Int32Array(distinct).fill(-1);
-  for (let j = 0; j < theirs.length; j++) places[theirs[j] as number] = j;
-  const partners = ours.map((number) => places[number] as number);
+  for (let j = 0; j < actual.length; j++) places[actual[j] as number] = j;
+  const partners = expected.map((number) => places[number] as number);
   releaseLarge(places);
   return partners;
 }
 
 /** Whether half of the shorter list is in the other. */
-function haveMuchInCommon({ numbers: [ours, theirs], distinct }: Numbered): boolean {
+function haveMuchInCommon({ numbers: [expected, actual], distinct }: Numbered): boolean {
   const seen = new Uint8Array(distinct);
-  for (const number of ours) seen[number] = 1;
-  const common = theirs.reduce((sum, number) => sum + (seen[number] as number), 0);
-  return 2 * common >= Math.min(ours.length, theirs.length);
+  for (const number of expected) seen[number] = 1;
+  const common = actual.reduce((sum, number) => sum + (seen[number] as number), 0);
+  return 2 * common >= Math.min(expected.length, actual.length);
 }

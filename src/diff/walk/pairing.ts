@@ -5,7 +5,7 @@ import { type Gap, searchEdits, trimmed } from "./edit_search.ts";
 
 /** Which items of two sequences belong together. */
 export interface Pairing {
-  /** For each of ours the index of its partner, or -1. Partners may differ: then an item was changed. */
+  /** For each expected item the index of its partner, or -1. Partners may differ: then an item was changed. */
   readonly partners: Int32Array;
   /** Whether items stand in another order. */
   readonly isMoved: boolean;
@@ -24,66 +24,66 @@ const MOST_BETWEEN = 60;
  * if `mayDiffer`. The time is proportional to the sequences.
  */
 export function* pairItems(
-  ours: Int32Array,
-  theirs: Int32Array,
+  expected: Int32Array,
+  actual: Int32Array,
   distinct: number,
   mayDiffer: boolean,
   pieces = new Pieces(),
 ): Work<Pairing> {
-  const whole = trimmed(ours, theirs, {
+  const whole = trimmed(expected, actual, {
     from: 0,
-    until: ours.length,
+    until: expected.length,
     start: 0,
-    end: theirs.length,
+    end: actual.length,
   });
   const [size, otherSize] = [whole.until - whole.from, whole.end - whole.start];
-  if (size === 0 || otherSize === 0) return byPlace(ours, theirs, whole);
+  if (size === 0 || otherSize === 0) return byPlace(expected, actual, whole);
   // Each step looks at every item once or twice.
   const units = (size + otherSize) >>> 4;
   if (pieces.isFull(units)) yield;
-  const same = occurrences(ours, theirs, whole, distinct);
+  const same = occurrences(expected, actual, whole, distinct);
   const common = same.reduce((sum, partner) => sum + (partner < 0 ? 0 : 1), 0);
   const changes = Math.max(size, otherSize) - common;
   if (pieces.isFull(units)) yield;
   if (changes === 0 || mayDiffer) {
     const moved = isRising(same) ? 0 : common - longestRise(same).length;
-    if (moved > changes) return movedItems(ours, theirs, whole, same);
+    if (moved > changes) return movedItems(expected, actual, whole, same);
   }
   releaseLarge(same);
   if (pieces.isFull(units)) yield;
-  const edits = searchEdits(ours, theirs, whole, MOST_EDITS);
+  const edits = searchEdits(expected, actual, whole, MOST_EDITS);
   if (pieces.isFull(units)) yield;
-  const found = new AroundGaps(ours, theirs);
-  if (edits === null) yield* betweenAnchors(ours, theirs, whole, distinct, found, pieces);
+  const found = new AroundGaps(expected, actual);
+  if (edits === null) yield* betweenAnchors(expected, actual, whole, distinct, found, pieces);
   else for (const gap of edits) found.add(gap);
   const partners = found.finish();
-  if (SAVING * found.cost <= costByPlace(ours, theirs, whole)) {
+  if (SAVING * found.cost <= costByPlace(expected, actual, whole)) {
     return { partners, isMoved: false, isGivenUp: edits === null };
   }
   releaseLarge(partners);
-  return byPlace(ours, theirs, whole);
+  return byPlace(expected, actual, whole);
 }
 
 /** Searches for edits between the items that both sequences have exactly once. */
 function* betweenAnchors(
-  ours: Int32Array,
-  theirs: Int32Array,
+  expected: Int32Array,
+  actual: Int32Array,
   whole: Gap,
   distinct: number,
   found: AroundGaps,
   pieces: Pieces,
 ): Work<void> {
   let { from, start } = whole;
-  const anchors = anchorsIn(ours, theirs, whole, distinct);
+  const anchors = anchorsIn(expected, actual, whole, distinct);
   for (let at = 0; at <= anchors.length; at += 2) {
     const [until, end] =
       at < anchors.length
         ? [anchors[at] as number, anchors[at + 1] as number]
         : [whole.until, whole.end];
-    const gap = trimmed(ours, theirs, { from, until, start, end });
+    const gap = trimmed(expected, actual, { from, until, start, end });
     // Most gaps are empty, or one changed item.
     const isSmall = gap.until - gap.from <= 1 && gap.end - gap.start <= 1;
-    const edits = isSmall ? null : searchEdits(ours, theirs, gap, MOST_BETWEEN);
+    const edits = isSmall ? null : searchEdits(expected, actual, gap, MOST_BETWEEN);
     if (edits === null) found.add(gap);
     else for (const edit of edits) found.add(edit);
     [from, start] = [until + 1, end + 1];
@@ -92,22 +92,27 @@ function* betweenAnchors(
   releaseLarge(anchors);
 }
 
-/** Items that both have exactly once, in the same order: their indexes in ours and theirs, in turn. */
-function anchorsIn(ours: Int32Array, theirs: Int32Array, gap: Gap, distinct: number): Int32Array {
+/** Items that both have exactly once, in the same order: their indexes in `expected` and `actual`, in turn. */
+function anchorsIn(
+  expected: Int32Array,
+  actual: Int32Array,
+  gap: Gap,
+  distinct: number,
+): Int32Array {
   const [count, otherCount] = [new Uint8Array(distinct), new Uint8Array(distinct)];
   const place = new Int32Array(distinct);
   for (let i = gap.from; i < gap.until; i++) {
-    const item = ours[i] as number;
+    const item = expected[i] as number;
     count[item] = Math.min(2, (count[item] as number) + 1);
   }
   for (let j = gap.start; j < gap.end; j++) {
-    const item = theirs[j] as number;
+    const item = actual[j] as number;
     otherCount[item] = Math.min(2, (otherCount[item] as number) + 1);
     place[item] = j;
   }
   const partners = new Int32Array(gap.until - gap.from).fill(-1);
   for (let i = gap.from; i < gap.until; i++) {
-    const item = ours[i] as number;
+    const item = expected[i] as number;
     if (count[item] === 1 && otherCount[item] === 1) partners[i - gap.from] = place[item] as number;
   }
   const rise = longestRise(partners);
@@ -120,21 +125,21 @@ function anchorsIn(ours: Int32Array, theirs: Int32Array, gap: Gap, distinct: num
   return anchors;
 }
 
-/** For each item of ours between the equal ends the same one in theirs: the first with the first, and so on. */
+/** For each expected item between the equal ends the same one in `actual`: the first with the first, and so on. */
 export function occurrences(
-  ours: Int32Array,
-  theirs: Int32Array,
+  expected: Int32Array,
+  actual: Int32Array,
   gap: Gap,
   distinct: number,
 ): Int32Array {
   const first = new Int32Array(distinct).fill(-1);
   const next = new Int32Array(gap.end - gap.start);
   for (let j = gap.end - 1; j >= gap.start; j--) {
-    const item = theirs[j] as number;
+    const item = actual[j] as number;
     next[j - gap.start] = first[item] as number;
     first[item] = j;
   }
-  const same = ours.subarray(gap.from, gap.until).map((item) => {
+  const same = expected.subarray(gap.from, gap.until).map((item) => {
     const partner = first[item] as number;
     if (partner >= 0) first[item] = next[partner - gap.start] as number;
     return partner;
@@ -164,10 +169,15 @@ function longestRise(numbers: Int32Array): Int32Array {
 }
 
 /** Pairs the same items wherever they stand, and what is left in order. */
-function movedItems(ours: Int32Array, theirs: Int32Array, whole: Gap, same: Int32Array): Pairing {
-  const { partners } = byPlace(ours, theirs, whole);
+function movedItems(
+  expected: Int32Array,
+  actual: Int32Array,
+  whole: Gap,
+  same: Int32Array,
+): Pairing {
+  const { partners } = byPlace(expected, actual, whole);
   partners.set(same, whole.from);
-  const taken = new Uint8Array(theirs.length);
+  const taken = new Uint8Array(actual.length);
   for (const partner of partners) if (partner >= 0) taken[partner] = 1;
   let free = whole.start;
   for (let i = whole.from; i < whole.until; i++) {
@@ -199,9 +209,9 @@ class AroundGaps {
   private until = 0;
   private end = 0;
 
-  constructor(ours: Int32Array, theirs: Int32Array) {
-    this.partners = new Int32Array(ours.length).fill(-1);
-    this.otherSize = theirs.length;
+  constructor(expected: Int32Array, actual: Int32Array) {
+    this.partners = new Int32Array(expected.length).fill(-1);
+    this.otherSize = actual.length;
   }
 
   /** Gaps must come in their order. */
@@ -224,17 +234,17 @@ class AroundGaps {
   }
 }
 
-function byPlace(ours: Int32Array, theirs: Int32Array, gap: Gap): Pairing {
-  const around = new AroundGaps(ours, theirs);
+function byPlace(expected: Int32Array, actual: Int32Array, gap: Gap): Pairing {
+  const around = new AroundGaps(expected, actual);
   around.add(gap);
   return { partners: around.finish(), isMoved: false, isGivenUp: false };
 }
 
-function costByPlace(ours: Int32Array, theirs: Int32Array, gap: Gap): number {
+function costByPlace(expected: Int32Array, actual: Int32Array, gap: Gap): number {
   const [size, otherSize] = [gap.until - gap.from, gap.end - gap.start];
   let cost = Math.max(size, otherSize) - Math.min(size, otherSize);
   for (let i = 0; i < Math.min(size, otherSize); i++) {
-    if (ours[gap.from + i] !== theirs[gap.start + i]) cost++;
+    if (expected[gap.from + i] !== actual[gap.start + i]) cost++;
   }
   return cost;
 }

@@ -67,20 +67,20 @@ class Meaning implements ValueSink {
 
 /** Compares values by what they mean. */
 export class Values {
-  private readonly ours: Tree;
-  private readonly theirs: Tree;
+  private readonly expected: Tree;
+  private readonly actual: Tree;
   private readonly one = new Meaning();
   private readonly other = new Meaning();
 
-  constructor(ours: Tree, theirs: Tree) {
-    this.ours = ours;
-    this.theirs = theirs;
+  constructor(expected: Tree, actual: Tree) {
+    this.expected = expected;
+    this.actual = actual;
   }
 
   areSame(node: number, otherNode: number): boolean {
     const { one, other } = this;
-    one.read(this.ours, node, false);
-    other.read(this.theirs, otherNode, false);
+    one.read(this.expected, node, false);
+    other.read(this.actual, otherNode, false);
     if (!one.hasSameUnits(other)) return false;
     for (let i = 0; i < one.count; i++) {
       if (!Object.is(one.numbers[i], other.numbers[i])) return false;
@@ -98,9 +98,9 @@ export class Values {
   /** How far apart the floats are that differ in two values; null if anything else differs, or if they have no floats. */
   distances(node: number, otherNode: number): Distance[] | null {
     const { one, other } = this;
-    one.read(this.ours, node, true);
+    one.read(this.expected, node, true);
     if (one.count === 0) return null;
-    other.read(this.theirs, otherNode, true);
+    other.read(this.actual, otherNode, true);
     if (!one.hasSameUnits(other)) return null;
     const distances: Distance[] = [];
     let hasFloat = false;

@@ -174,19 +174,22 @@ export class BinaryTree implements Tree {
     return Object.is(value, otherValue);
   }
 
-  spelling(piece: Piece, ours: Spelled, theirs: Spelled): readonly string[] {
+  spelling(piece: Piece, expected: Spelled, actual: Spelled): readonly string[] {
     // A part of the style may stand after a fault.
-    const isPartlyRead = this.isPacked(ours.node) || this.about(ours.node).isScattered;
-    if (isPartlyRead && (this.fault ?? theirs.tree.fault) !== null) return [];
-    if (piece !== "lead") return [this.table.type(ours.node).form ?? VALUE_SPELLING];
-    const [one, other] = [ours, theirs].map(({ tree, node }) =>
+    const isPartlyRead = this.isPacked(expected.node) || this.about(expected.node).isScattered;
+    if (isPartlyRead && (this.fault ?? actual.tree.fault) !== null) return [];
+    if (piece !== "lead") return [this.table.type(expected.node).form ?? VALUE_SPELLING];
+    const [one, other] = [expected, actual].map(({ tree, node }) =>
       (tree as BinaryTree).wholeText(keyOf(tree, node)),
     );
     return [one === other ? VALUE_SPELLING : KEY_TYPES];
   }
 
-  styles(piece: Piece, ours: Spelled, theirs: Spelled, form?: string): [string, string] {
-    const both = (tell: (side: Spelled) => string): [string, string] => [tell(ours), tell(theirs)];
+  styles(piece: Piece, expected: Spelled, actual: Spelled, form?: string): [string, string] {
+    const both = (tell: (side: Spelled) => string): [string, string] => [
+      tell(expected),
+      tell(actual),
+    ];
     if (form === MEMBER_ORDER) {
       return both(({ tree, node }) => tree.about?.(node).interleaving ?? "a list in one piece");
     }
@@ -195,7 +198,7 @@ export class BinaryTree implements Tree {
         ({ tree, node }) => tree.about?.(piece === "lead" ? keyOf(tree, node) : node).style ?? "",
       ),
     );
-    if (piece === "value" && this.isPacked(ours.node)) {
+    if (piece === "value" && this.isPacked(expected.node)) {
       const [one = "", other = ""] = both(({ tree, node }) => tree.show(node)).map((size, i) =>
         (styles[i] as string).replace(/(?=, |$)/, ` in ${size}`),
       );

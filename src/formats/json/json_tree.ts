@@ -189,11 +189,13 @@ export class JsonTree implements Tree {
   }
 
   /** White space means nothing, after a name or in what is nested too deep. */
-  spelling(piece: Piece, ours: Spelled, theirs: Spelled): readonly string[] {
-    if (isOpening(this.bytes[ours.start])) return NO_FORMS;
+  spelling(piece: Piece, expected: Spelled, actual: Spelled): readonly string[] {
+    if (isOpening(this.bytes[expected.start])) return NO_FORMS;
     const nameOf = ({ tree: { bytes }, start }: Spelled) =>
       bytes.subarray(start, afterString(bytes, start));
-    return piece === "lead" && areEqual(nameOf(ours), nameOf(theirs)) ? NO_FORMS : [VALUE_SPELLING];
+    return piece === "lead" && areEqual(nameOf(expected), nameOf(actual))
+      ? NO_FORMS
+      : [VALUE_SPELLING];
   }
 
   /** Where the next element or name begins, or the bracket that closes. */

@@ -16,9 +16,10 @@ export const JSON_FORMAT: Format = {
     const isEvident =
       fileNames.some((name) => /\.(json|jsonl|ndjson)$/i.test(name)) || one[0] === QUOTE;
     const takesScalar = isNamed === true || (isEvident && selection.ignoresForm(VALUE_SPELLING));
-    const ours = yield* JsonScan.of(one, takesScalar, pieces);
-    const theirs = one === other ? ours : yield* JsonScan.of(other, takesScalar, pieces, ours);
-    const scans = [ours, theirs];
+    const expected = yield* JsonScan.of(one, takesScalar, pieces);
+    const actual =
+      one === other ? expected : yield* JsonScan.of(other, takesScalar, pieces, expected);
+    const scans = [expected, actual];
     const isTooDeep = scans.some((scan) => scan.isTooDeep);
     const rules = [...selection.ignored, ...selection.only];
     // If rules take lines out by a key, a file without any lines may match.
@@ -29,7 +30,7 @@ export const JSON_FORMAT: Format = {
     const broken: BrokenJson | null =
       unfit === undefined || second !== undefined || isTooDeep
         ? null
-        : { file: unfit === ours ? "expected" : "actual", ...jsonFault(unfit) };
+        : { file: unfit === expected ? "expected" : "actual", ...jsonFault(unfit) };
     const hasText = unfit !== undefined;
     // Timestamps are parts of text, so a log with some lines of JSON stays a log.
     const isLog = hasText && masks.length > 0 && !isNamed;
@@ -38,7 +39,7 @@ export const JSON_FORMAT: Format = {
     }
     const isLines = scans.some(({ texts }) => texts.length !== 1);
     const treeOf = (scan: JsonScan) => new JsonTree(scan, isLines, linesBefore);
-    const trees = [treeOf(ours), treeOf(theirs)] as const;
+    const trees = [treeOf(expected), treeOf(actual)] as const;
     if (isLines) return { trees, selection, broken, hasText, shownPath: inLines };
     const isAsked = rules.some((rule) => lineOf(rule));
     const isOneStep = isAsked && !trees.some(hasLines);

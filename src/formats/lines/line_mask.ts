@@ -106,9 +106,9 @@ export class LineMask {
   /** Compares the masked parts of two lines by their order. Has the first that differ of each name. */
   differing(expected: Uint8Array, actual: Uint8Array): Map<string, readonly [string, string]> {
     const found = new Map<string, readonly [string, string]>();
-    const theirs = this.partsIn(actual);
+    const actualParts = this.partsIn(actual);
     for (const [one, word = ""] of this.partsIn(expected)) {
-      const other = theirs.next().value?.[0] ?? one;
+      const other = actualParts.next().value?.[0] ?? one;
       const name = word || TIMESTAMPS;
       if (other !== one && !found.has(name)) found.set(name, [one, other]);
     }

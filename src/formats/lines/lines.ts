@@ -118,11 +118,13 @@ class LineTree implements Tree {
     return this.values.show(this.bytes.subarray(start, end), from);
   }
 
-  spelling(_piece: Piece, ours: Spelled, theirs: Spelled): string[] {
-    const expected = this.textOf(ours.node);
-    const actual = (theirs.tree as LineTree).textOf(theirs.node);
+  spelling(_piece: Piece, inExpected: Spelled, inActual: Spelled): string[] {
+    const expected = this.textOf(inExpected.node);
+    const actual = (inActual.tree as LineTree).textOf(inActual.node);
     const forms = this.values.forms(expected, actual);
-    return ours.end - expected.end === theirs.end - actual.end ? forms : [...forms, LINE_ENDS];
+    return inExpected.end - expected.end === inActual.end - actual.end
+      ? forms
+      : [...forms, LINE_ENDS];
   }
 
   private indexOf(line: number): number {

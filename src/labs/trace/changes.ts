@@ -171,11 +171,11 @@ function merge(
     const order = orderOf(before, after);
     const isBefore = order <= 0;
     const isAfter = order >= 0;
-    const ours = isBefore ? before.leaves : [];
-    const theirs = isAfter ? after.leaves : [];
+    const oldLeaves = isBefore ? before.leaves : [];
+    const newLeaves = isAfter ? after.leaves : [];
     // In the same element, either side may have an optional part that the other lacks.
-    for (let i = 0, j = 0; i < ours.length || j < theirs.length; ) {
-      const [own, other] = [ours[i], theirs[j]];
+    for (let i = 0, j = 0; i < oldLeaves.length || j < newLeaves.length; ) {
+      const [own, other] = [oldLeaves[i], newLeaves[j]];
       const isOwn = own !== undefined && (other === undefined || own.index <= other.index);
       const isOther = other !== undefined && (own === undefined || other.index <= own.index);
       if (!isOwn || !isOther || before.compareBytes(i, after, j) !== 0) {

@@ -204,21 +204,21 @@ function printedText(bytes: Uint8Array): string {
 }
 
 /** `4 instead of 5`. Texts of different lengths come with their lengths. */
-function replacement(leaf: Leaf, ours: Uint8Array, theirs: Uint8Array): string {
-  const isSameSize = ours.length === theirs.length;
+function replacement(leaf: Leaf, expected: Uint8Array, actual: Uint8Array): string {
+  const isSameSize = expected.length === actual.length;
   if (!isSameSize && !isTextType(leaf.type)) {
-    return `replaced: ${amount(theirs)} instead of ${amount(ours)}`;
+    return `replaced: ${amount(actual)} instead of ${amount(expected)}`;
   }
   // Of a long block, the bytes from the first difference on.
-  const isBlock = isSameSize && leaf.type === "hex" && ours.length > SHOWN_BYTES;
-  const from = isBlock ? firstDifference(ours, theirs) : 0;
+  const isBlock = isSameSize && leaf.type === "hex" && expected.length > SHOWN_BYTES;
+  const from = isBlock ? firstDifference(expected, actual) : 0;
   if (from > 0) {
     const rest = (bytes: Uint8Array) => `…${valueText({ leaf, bytes: bytes.subarray(from) })}`;
-    return `${rest(theirs)} instead of ${rest(ours)}`;
+    return `${rest(actual)} instead of ${rest(expected)}`;
   }
   const side = (bytes: Uint8Array) =>
     `${valueText({ leaf, bytes })}${isSameSize ? "" : ` (${plural(bytes.length, "byte")})`}`;
-  return `${side(theirs)} instead of ${side(ours)}`;
+  return `${side(actual)} instead of ${side(expected)}`;
 }
 
 function reorderingDocument(found: Reordering): AlignmentDocument["reordered"][number] {
@@ -258,8 +258,8 @@ function swapDocument(swap: Swap): AlignmentDocument["swapped"][number] {
   const name = (kind: string) => (group === "" ? kind : kind.slice(group.length + 1));
   const shows = count === total ? "" : ` (it shows in ${count}: in the others the two are equal)`;
   const everywhere = total === 1 ? "" : ` in each of the ${total} ${group}${shows}`;
-  const [ours, theirs] = [valuesText(swap.first_values), valuesText(swap.second_values)];
-  const example = `${owner || "the dump"} has ${theirs}, ${ours} instead of ${ours}, ${theirs}`;
+  const [expected, actual] = [valuesText(swap.first_values), valuesText(swap.second_values)];
+  const example = `${owner || "the dump"} has ${actual}, ${expected} instead of ${expected}, ${actual}`;
   return {
     fields: [first, second],
     count,

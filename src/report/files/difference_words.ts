@@ -152,8 +152,8 @@ export function textsOf({
 /** `is 0, expected 1`. Of long values the part that differs is shown. */
 function pairInWords(difference: Difference, most = SHOWN_CHARACTERS, verb = "is"): string {
   const [expected, actual] = textsOf(difference);
-  const [theirs, ours] = toldApart(partsThatDiffer(actual, expected, most));
-  return `${verb} ${theirs}, expected ${ours}`;
+  const [actualText, expectedText] = toldApart(partsThatDiffer(actual, expected, most));
+  return `${verb} ${actualText}, expected ${expectedText}`;
 }
 
 function changeInWords(difference: Difference): string {
@@ -178,11 +178,11 @@ function metadataInWords(difference: Difference): string {
   // Options take a plain name in place of its path.
   const name = /^\[name="([\w./@+-]+)"\]$/.exec(entry)?.[1] ?? entry;
   const [expected, actual] = firstPhrases(textsOf(difference));
-  const [theirs, ours] = toldApart(partsThatDiffer(actual, expected, STYLE_CHARACTERS));
+  const [actualText, expectedText] = toldApart(partsThatDiffer(actual, expected, STYLE_CHARACTERS));
   const what = pathText(path.slice(-1));
-  const has = actual === "" ? `no ${what}` : `${what} ${theirs}`;
+  const has = actual === "" ? `no ${what}` : `${what} ${actualText}`;
   const more = count === 1 ? "" : `; ${member} differs in ${among}`;
-  return `${name} has ${has}, expected ${expected === "" ? "none" : ours}${more}`;
+  return `${name} has ${has}, expected ${expected === "" ? "none" : expectedText}${more}`;
 }
 
 /** A value may list several things, such as three times. Its first one and the first that differs say enough. */

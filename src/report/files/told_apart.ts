@@ -51,10 +51,13 @@ function withCodePoints(one: string, other: string): [string, string] {
 }
 
 /** How many words two lists share at their start, and how many others at their end. */
-export function equalWords(ours: readonly string[], theirs: readonly string[]): [number, number] {
-  const most = Math.min(ours.length, theirs.length);
+export function equalWords(
+  oneWords: readonly string[],
+  otherWords: readonly string[],
+): [number, number] {
+  const most = Math.min(oneWords.length, otherWords.length);
   let [before, after] = [0, 0];
-  while (before < most && ours[before] === theirs[before]) before++;
-  while (before + after < most && ours.at(-1 - after) === theirs.at(-1 - after)) after++;
+  while (before < most && oneWords[before] === otherWords[before]) before++;
+  while (before + after < most && oneWords.at(-1 - after) === otherWords.at(-1 - after)) after++;
   return [before, after];
 }

@@ -23,8 +23,8 @@ const BEFORE = 8;
 
 /** `is 0, expected 1`. Of long values the part that differs is shown. */
 export function pairInWords(actual: string, expected: string, verb = "is"): string {
-  const [theirs, ours] = partsThatDiffer(actual, expected, SHOWN);
-  return `${verb} ${theirs}, expected ${ours}`;
+  const [actualText, expectedText] = partsThatDiffer(actual, expected, SHOWN);
+  return `${verb} ${actualText}, expected ${expectedText}`;
 }
 
 /** Two values, cut around their first difference if one has more than `most` characters. */

@@ -24,11 +24,11 @@ export function bitFieldsOf(
     const side = differing.has(field) ? "differing" : "same";
     if (left[side]-- <= 0 && !found.has(field)) continue;
     const expected = read.shown(at);
-    const theirs =
+    const actualBytes =
       actual === null || side === "same"
         ? null
         : besides(columns, actual, bit >>> 3, endOf(fields, field));
-    const other = theirs && leafFrom(leaf, bit & 7).shown?.(theirs);
+    const other = actualBytes && leafFrom(leaf, bit & 7).shown?.(actualBytes);
     if (isUnused && (other ?? expected) === expected) continue;
     const all = found.get(field) ?? [];
     all.push({ name: read.name(at), expected, actual: other ?? expected });

@@ -6,17 +6,17 @@ const WORD =
 
 /** Two texts in parts, of which every second one differs. If one has more words, all from the first difference to the last are one part. */
 export function changedWords(one: string, other: string): [string[], string[]] {
-  const [ours, theirs] = [one.match(WORD) ?? [], other.match(WORD) ?? []];
-  const [before, after] = equalWords(ours, theirs);
-  const differs = (i: number) => ours[i] !== theirs[i];
+  const [oneWords, otherWords] = [one.match(WORD) ?? [], other.match(WORD) ?? []];
+  const [before, after] = equalWords(oneWords, otherWords);
+  const differs = (i: number) => oneWords[i] !== otherWords[i];
   const isMarked = (i: number) =>
-    differs(i) || (ours[i] === " " && differs(i - 1) && differs(i + 1));
+    differs(i) || (oneWords[i] === " " && differs(i - 1) && differs(i + 1));
   const partsOf = (words: readonly string[]) => {
     const edges =
-      ours.length === theirs.length
+      oneWords.length === otherWords.length
         ? [...words.keys(), words.length].filter((i) => isMarked(i) !== isMarked(i - 1))
         : [before, words.length - after];
     return [0, ...edges].map((from, i) => words.slice(from, edges[i]).join(""));
   };
-  return [partsOf(ours), partsOf(theirs)];
+  return [partsOf(oneWords), partsOf(otherWords)];
 }

@@ -84,8 +84,8 @@ export function comparedLogs(
       const byPlace = new Map(twins[node]?.map((one) => [one.place, one]));
       return log.map((one) => compared(one, twins[node] ? byPlace.get(one.place) : one));
     });
-  const ours = marked(own, others);
-  const both = [...ours, ...marked(others, own)];
+  const ownLogs = marked(own, others);
+  const both = [...ownLogs, ...marked(others, own)];
   const ends = both.map(endOf);
   const differing = both.flatMap((log) => log.find(({ change }) => change)?.place ?? []);
   const first = differing.sort((a, b) => a - b).slice(0, 1);
@@ -98,7 +98,7 @@ export function comparedLogs(
     end,
     most,
   );
-  return ours.map((log, node) => {
+  return ownLogs.map((log, node) => {
     const [entries, last] = [within(log, places), log.at(-1) ?? null];
     return { node, places, focus, entries, dropped: [], known: 1, last };
   });

@@ -13,7 +13,7 @@ import { ENGINE_VERSION } from "../../../src/labs/version.ts";
 
 const LABS = ["zab", "kv"];
 const TOOLS = toolsOf(LABS);
-const ours = (request: Request, message: Arguments | Arguments[]) =>
+const byAssay = (request: Request, message: Arguments | Arguments[]) =>
   answerMcp(request, message, LABS, async ({ path }) => new Response(path));
 
 const sdk = createMcpHandler(
@@ -59,7 +59,7 @@ async function compare(given: object, more: HeaderList): Promise<void> {
   const headers = all.filter((one): one is [string, string] => one[1] !== null);
   const request = () => new Request("http://oracle.test/mcp", { method: "POST", headers });
   const expected = await gistOf(await sdk.fetch(request(), { parsedBody: message }));
-  expect(await gistOf(await ours(request(), message)), JSON.stringify([given, more])).toEqual(
+  expect(await gistOf(await byAssay(request(), message)), JSON.stringify([given, more])).toEqual(
     expected,
   );
 }
@@ -162,7 +162,7 @@ test.each<[string, Arguments[], string]>([
   };
   const expected = await gistsOf(await sdk.fetch(request(), { parsedBody: batch }));
   // The SDK answers in any order.
-  const answers = await gistsOf(await ours(request(), batch));
+  const answers = await gistsOf(await byAssay(request(), batch));
   expect(answers).toHaveLength(expected.length);
   expect(answers).toEqual(expect.arrayContaining(expected));
 });
@@ -175,7 +175,7 @@ test.each([
   const transport = new StreamableHTTPClientTransport(new URL("http://oracle.test/mcp"), {
     fetch: async (url, init) =>
       init?.method === "POST"
-        ? ours(new Request(url, init), JSON.parse(init.body as string))
+        ? byAssay(new Request(url, init), JSON.parse(init.body as string))
         : new Response(null, { status: 405 }),
   });
   await client.connect(transport);

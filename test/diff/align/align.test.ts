@@ -37,9 +37,11 @@ const FIRSTS = LABS.flatMap((lab) => SUBJECTS.find((one) => one.lab === lab) ?? 
 
 test("between readable dumps, only whole elements are missing or too many", () => {
   for (const { id, field_map } of LABS) {
-    const [ours, ...others] = SUBJECTS.filter(({ lab }) => lab.id === id).map(({ dump }) => dump);
-    for (const theirs of others.slice(0, 4)) {
-      const found = finished(align.aligningDumps(field_map, ours as Uint8Array, theirs));
+    const [expected, ...others] = SUBJECTS.filter(({ lab }) => lab.id === id).map(
+      ({ dump }) => dump,
+    );
+    for (const actual of others.slice(0, 4)) {
+      const found = finished(align.aligningDumps(field_map, expected as Uint8Array, actual));
       if ("skipped" in found) continue;
       const moved = found.edits.filter(({ root }) => /inserted|removed/.test(root.kind));
       const fields = moved.filter(({ site, detail }) => {
@@ -660,15 +662,15 @@ describe("recognises damage:", () => {
           if (changes === null) return;
           expect(apply(alignment, dump, actual)).toEqual(actual);
           const pieces = tile(changes, dump.length).flatMap((piece) => {
-            const ours = dump.subarray(
+            const inExpected = dump.subarray(
               piece.expected_offset,
               piece.expected_offset + piece.expected_size,
             );
-            const theirs = actual.subarray(
+            const inActual = actual.subarray(
               piece.actual_offset,
               piece.actual_offset + piece.actual_size,
             );
-            return [...(piece.kind === "equal" ? ours : theirs)];
+            return [...(piece.kind === "equal" ? inExpected : inActual)];
           });
           expect(Uint8Array.from(pieces)).toEqual(actual);
         },
@@ -685,8 +687,8 @@ test("knock-on fields are complete but shifted", () => {
   let offset = 0;
   let shifted = 0;
   for (const { bytes } of fields) {
-    const theirs = actual.subarray(offset, offset + bytes.length);
-    if (bytes.some((byte, i) => byte !== theirs[i])) shifted++;
+    const inActual = actual.subarray(offset, offset + bytes.length);
+    if (bytes.some((byte, i) => byte !== inActual[i])) shifted++;
     offset += bytes.length;
   }
   expect(alignFields(lab.field_map, dump, actual)).toMatchObject({

@@ -52,15 +52,15 @@ function apply(
 ): Uint8Array {
   return Uint8Array.from(
     stretches.flatMap((stretch) => {
-      const ours = expected.subarray(
+      const expectedView = expected.subarray(
         stretch.expected_offset,
         stretch.expected_offset + stretch.expected_size,
       );
-      const theirs = actual.subarray(
+      const actualView = actual.subarray(
         stretch.actual_offset,
         stretch.actual_offset + stretch.actual_size,
       );
-      return [...(stretch.kind === "equal" ? ours : theirs)];
+      return [...(stretch.kind === "equal" ? expectedView : actualView)];
     }),
   );
 }
@@ -163,13 +163,13 @@ describe("an edit script", () => {
   test("isn't searched for if too many bytes remain between the equal ends", () => {
     const of = { substitution: 1, gap: 1 };
     const dump = (middle: number[]) => Uint8Array.from([...new Uint8Array(99), ...middle, 9, 9, 9]);
-    for (const [ours, theirs] of [
+    for (const [expected, actual] of [
       [dump([]), dump([1, 2, 3, 4])],
       [dump([5, 6, 7, 8]), dump([1, 2, 3, 4])],
       [dump([1, 2, 3, 4]), dump([5])],
     ] as const) {
-      expect(alignBytes(ours, theirs, of, { ...ROOMY, bytes: 3 })).toBeNull();
-      expect(alignBytes(ours, theirs, of, { ...ROOMY, bytes: 4 })).not.toBeNull();
+      expect(alignBytes(expected, actual, of, { ...ROOMY, bytes: 3 })).toBeNull();
+      expect(alignBytes(expected, actual, of, { ...ROOMY, bytes: 4 })).not.toBeNull();
     }
   });
 });

@@ -105,13 +105,13 @@ test("within its extents, a partial table agrees with one of the whole dump", ()
           );
           expect(shown(part, from, at)).toEqual(shown(whole, from, at));
           if (at === dump.length) continue;
-          const [ours, theirs] = [part.fieldAt(at), whole.fieldAt(at)];
-          expect([part.path(ours), part.start(ours), part.end(ours), part.number(ours)]).toEqual([
-            whole.path(theirs),
-            whole.start(theirs),
-            whole.end(theirs),
-            theirs,
-          ]);
+          const [expected, actual] = [part.fieldAt(at), whole.fieldAt(at)];
+          expect([
+            part.path(expected),
+            part.start(expected),
+            part.end(expected),
+            part.number(expected),
+          ]).toEqual([whole.path(actual), whole.start(actual), whole.end(actual), actual]);
         }
       }
     }),

@@ -272,9 +272,9 @@ describe("another spelling of the same value", () => {
     fc.assert(
       fc.property(fc.array(code), (codes) => {
         const one = String.fromCodePoint(...codes);
-        const [ours, theirs] = [JSON.stringify(one), `"${one.replace(/./gs, escaped)}"`];
-        const whats = jsonDiff(`[${ours}]`, `[${theirs}]`).differences.map(({ what }) => what);
-        expect(whats).toEqual(ours === theirs ? [] : ["respelled"]);
+        const [expected, actual] = [JSON.stringify(one), `"${one.replace(/./gs, escaped)}"`];
+        const whats = jsonDiff(`[${expected}]`, `[${actual}]`).differences.map(({ what }) => what);
+        expect(whats).toEqual(expected === actual ? [] : ["respelled"]);
       }),
     );
   });

@@ -318,10 +318,10 @@ test("comparing structures with many fields that differ pauses in between", () =
   const text = `meta: {id: t}\nseq: [{id: a, type: one, repeat: eos}]\ntypes: {one: {seq: [${fields}]}}`;
   const layout = readLayout("t.ksy", text, () => null);
   const kinds = new FieldKinds(layout, new Selection());
-  const [ours, theirs] = [0, 1].map((byte) =>
+  const [expected, actual] = [0, 1].map((byte) =>
     finished(ReadFields.of(kinds, new Uint8Array(20_000).fill(byte))),
   );
-  expect([...comparingFields(ours, theirs)].length).toBeGreaterThan(10);
+  expect([...comparingFields(expected, actual)].length).toBeGreaterThan(10);
 });
 
 describe("an ignored field hides nothing where the layout doesn't fit", () => {

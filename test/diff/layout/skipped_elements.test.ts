@@ -54,7 +54,7 @@ test.each([
 ])("for %s, most elements aren't read", (_, ships) => {
   const files = [EXPECTED, dumpOf(ships)] as const;
   const { differences } = finished(readingBoth(new FieldKinds(layout), files, 64));
-  expect(differences.ours.size).toBeLessThan(300);
+  expect(differences.expected.size).toBeLessThan(300);
 });
 
 test("skipping equal elements changes no finding", () => {
@@ -102,6 +102,6 @@ test.each([
   ] as const;
   const kinds = new FieldKinds(readLayout("t.ksy", VERSIONED, () => null));
   const { difference, differences } = finished(readingBoth(kinds, files, 16));
-  expect(differences.ours.size < 300).toBe(isSkipped);
-  expect(differences.ours.path(difference.ours)).toBe(path);
+  expect(differences.expected.size < 300).toBe(isSkipped);
+  expect(differences.expected.path(difference.expected)).toBe(path);
 });

@@ -48,7 +48,7 @@ function naive(lab: Lab, expected: Uint8Array, actual: Uint8Array) {
   while (cursor.next()) {
     const { offset, size, leaf } = cursor;
     if (leaf === null) throw new Error("no leaf");
-    const theirs = actual.subarray(offset, offset + size);
+    const actualHex = actual.subarray(offset, offset + size);
     fields.push({
       offset,
       size,
@@ -56,7 +56,7 @@ function naive(lab: Lab, expected: Uint8Array, actual: Uint8Array) {
       kind: leaf.kind,
       node: cursor.node(),
       expected_value: decodeValue(leaf, expected.subarray(offset, offset + size), size),
-      actual_value: decodeValue(leaf, theirs, size),
+      actual_value: decodeValue(leaf, actualHex, size),
     });
   }
   const common = Math.min(expected.length, actual.length);

@@ -260,8 +260,8 @@ describe("a field's type", () => {
     ["utf8", "6162", "6261", false],
     ["hex", "0001", "0100", false],
     ["u8", "01", "02", false],
-  ])("%s %s written as %s has the wrong byte order: %s", (type, ours, theirs, expected) => {
-    const [a, b] = [ours, theirs].map((digits) =>
+  ])("%s %s written as %s has the wrong byte order: %s", (type, inExpected, inActual, expected) => {
+    const [a, b] = [inExpected, inActual].map((digits) =>
       Uint8Array.from(digits.match(/../g) ?? [], (byte) => Number.parseInt(byte, 16)),
     ) as [Uint8Array, Uint8Array];
     const place = {

@@ -20,7 +20,7 @@ function result(): bigint {
   return (BigInt((out[HI] as number) >>> 0) << 32n) | BigInt((out[LO] as number) >>> 0);
 }
 
-function ours(input: bigint): bigint {
+function byAssay(input: bigint): bigint {
   splitmix64(Number(input >> 32n), Number(input & 0xffff_ffffn), out);
   return result();
 }
@@ -33,13 +33,13 @@ describe("splitmix64", () => {
     [1n, 0x7fb97677c699f0c6n],
     [MASK, 0x0f0d3494b255436en],
   ])("maps %s to the published value", (input, expected) => {
-    expect(ours(input)).toBe(expected);
+    expect(byAssay(input)).toBe(expected);
     expect(twin(input)).toBe(expected);
   });
 
   test("agrees with the BigInt formula for any u64", () => {
     fc.assert(
-      fc.property(anyU64, (input) => ours(input) === twin(input)),
+      fc.property(anyU64, (input) => byAssay(input) === twin(input)),
       { numRuns: 20_000 },
     );
   });

@@ -12,7 +12,7 @@ export function isOfOtherOrder(
   { fields: [list = ""], key, expected, actual }: OrderCause,
   readings: readonly [Reading, Reading],
 ): boolean {
-  const [ours, theirs] = readings.map(({ leaves }) => withoutIndexes(leaves, list));
+  const [inExpected, inActual] = readings.map(({ leaves }) => withoutIndexes(leaves, list));
   const lists = readings.map(({ leaves }) => keysIn(leaves, list, key)) as [Lists, Lists];
   // Other lists may have the same name. Those inside moved elements were only carried along.
   const differing = [...lists[0]].filter(
@@ -23,7 +23,7 @@ export function isOfOtherOrder(
     .map(([path, keys]) => [keys, lists[1].get(path) ?? []] as const);
   const areSorted = (side: 0 | 1, order: OrderName | null) =>
     order === null || moved.every((keys) => isSorted(keys[side], order));
-  return ours === theirs && areSorted(0, expected) && areSorted(1, actual);
+  return inExpected === inActual && areSorted(0, expected) && areSorted(1, actual);
 }
 
 /** All fields in the order of their names, whichever element of the list has them. */

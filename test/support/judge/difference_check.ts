@@ -33,11 +33,11 @@ export function checkDifferences(
     doubts.check("differing fields of a misread file", String(paths) === String(right), paths);
     return;
   }
-  const [ours, theirs] = [expected, actual].map(fieldsByKind) as [Kinds, Kinds];
+  const [inExpected, inActual] = [expected, actual].map(fieldsByKind) as [Kinds, Kinds];
   const listed = new Map(groups.map((group) => [group.kind, group.fields]));
   const hasLone = [...listed.values()].flat().some((one) => one.actual_value === null);
-  for (const kind of new Set([...ours.keys(), ...theirs.keys(), ...listed.keys()])) {
-    const [one, other] = [ours.get(kind) ?? [], theirs.get(kind) ?? []];
+  for (const kind of new Set([...inExpected.keys(), ...inActual.keys(), ...listed.keys()])) {
+    const [one, other] = [inExpected.get(kind) ?? [], inActual.get(kind) ?? []];
     const found = listed.get(kind) ?? [];
     const lost = found.filter(({ actual_value }) => actual_value === null).length;
     const added = found.filter(({ expected_value }) => expected_value === null).length;
@@ -87,9 +87,9 @@ function hasValue(leaves: readonly Leaf[], value: unknown): boolean {
 }
 
 /** How many of our values the other file doesn't have, whatever their order. */
-function countOther(ours: readonly Leaf[], theirs: readonly Leaf[]): number {
-  const left = theirs.map(({ raw }) => raw);
-  return ours.filter(({ raw }) => {
+function countOther(expected: readonly Leaf[], actual: readonly Leaf[]): number {
+  const left = actual.map(({ raw }) => raw);
+  return expected.filter(({ raw }) => {
     const at = left.indexOf(raw);
     if (at >= 0) left.splice(at, 1);
     return at < 0;

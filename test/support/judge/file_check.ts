@@ -102,11 +102,14 @@ function checkLead(
 ): void {
   const at = ({ leaves }: Reading, offset: number) =>
     leaves.filter(({ start }) => start === offset);
-  const [ours, theirs] = [at(expected, lead.expected_offset), at(actual, lead.actual_offset)];
+  const [inExpected, inActual] = [
+    at(expected, lead.expected_offset),
+    at(actual, lead.actual_offset),
+  ];
   const isTrue =
     lead.what === "changed"
-      ? ours.some((one) => theirs.some((other) => one.raw !== other.raw))
-      : (lead.what === "missing" ? ours : theirs).length > 0;
+      ? inExpected.some((one) => inActual.some((other) => one.raw !== other.raw))
+      : (lead.what === "missing" ? inExpected : inActual).length > 0;
   doubts.check(`leading difference: ${lead.what}`, isTrue, lead);
   const isTold = files?.differences?.some((one) => one.actual_offset === first?.actual?.start);
   doubts.check("size after its cause", isTold === true, first_divergence?.field);

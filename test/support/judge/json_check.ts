@@ -36,8 +36,9 @@ export async function checkJson({ areLines, values, files }: JsonPair): Promise<
   // Other values are told first, then members that only the actual file has, then spellings, then the order of members.
   const [right, own] = [respelled(values[0]), respelled(values[1])];
   const stages: Two[] = [[right, withoutExtra(own, right)], [right, own], values];
-  const [ours, theirs] = stages.find(([one, other]) => firstIn(one, other, "") !== null) ?? values;
-  const firsts = [firstIn(ours, theirs, ""), firstIn(theirs, ours, "")];
+  const [expected, actual] =
+    stages.find(([one, other]) => firstIn(one, other, "") !== null) ?? values;
+  const firsts = [firstIn(expected, actual, ""), firstIn(actual, expected, "")];
   const doubts = new Doubts(line, `the first value that differs: ${firsts.join(" or ")}`);
   doubts.check("verdict", (files[0].text === files[1].text) === (report.verdict === "match"));
   const json = findings.text?.format === "json" ? findings.text.diff : null;
@@ -126,8 +127,8 @@ function firstIn(one: Json, other: Json, path: string): string | null {
   }
   const [parts, others] = [partsOf(one, path), partsOf(other, path)];
   for (const [at, value] of [...parts, ...others]) {
-    const [ours, theirs] = [parts.get(at), others.get(at)];
-    const found = ours && theirs ? firstIn(ours, theirs, at) : value && at;
+    const [expected, actual] = [parts.get(at), others.get(at)];
+    const found = expected && actual ? firstIn(expected, actual, at) : value && at;
     if (found !== null) return found;
   }
   return null;
@@ -182,45 +183,48 @@ function isSpelled(value: Json | null, text: string): boolean {
  * Whether the files have the values of a difference. The path is one of the actual file; only an element that is missing has one of
  * the expected file.
  */
-function isTrue({ what, path, expected, actual }: JsonDifference, [ours, theirs]: Two): boolean {
-  const value = valueAt(theirs, path);
+function isTrue(
+  { what, path, expected, actual }: JsonDifference,
+  [inExpected, inActual]: Two,
+): boolean {
+  const value = valueAt(inActual, path);
   if (what === "spelling") {
     return [expected, actual].sort().join() === "1,1.0" && isSpelled(value, actual ?? "");
   }
   if (what !== "value") return value !== null && value.is !== "plain";
   if (actual !== null) return isSpelled(value, actual) && actual !== expected;
   // In an element that was moved, a path may be one of either file.
-  const isLost = isLostMember(theirs, path) || valueAt(theirs, path) === null;
-  return isLost || isSpelled(valueAt(ours, path), expected ?? "");
+  const isLost = isLostMember(inActual, path) || valueAt(inActual, path) === null;
+  return isLost || isSpelled(valueAt(inExpected, path), expected ?? "");
 }
 
 /** Whether a state lacks only the member of this name. */
-function isLostMember(theirs: Json, path: string): boolean {
+function isLostMember(actual: Json, path: string): boolean {
   const [, holder] = /^(.*?)\.?(?:\w+|\["[^"]*"\])$/.exec(path) ?? [];
   if (holder === undefined) return false;
-  return valueAt(theirs, path) === null && valueAt(theirs, holder)?.is === "object";
+  return valueAt(actual, path) === null && valueAt(actual, holder)?.is === "object";
 }
 
 /**
  * Takes the other way back: gives the actual state the expected values, without what it has too much and with what it lacks. That
  * must be the expected state.
  */
-function isRestSame({ differences }: JsonDifferences, [ours, theirs]: Two): boolean {
+function isRestSame({ differences }: JsonDifferences, [inExpected, inActual]: Two): boolean {
   const values = differences.filter(({ what }) => what === "value" || what === "spelling");
   const changes = new Map<Json, string | null>();
   const lost = new Set<Json>();
   let members = "";
   for (const { path, expected, actual } of values) {
-    const value = valueAt(actual === null ? ours : theirs, path);
+    const value = valueAt(actual === null ? inExpected : inActual, path);
     if (actual !== null) changes.set(value as Json, expected);
-    else if (isLostMember(theirs, path)) {
+    else if (isLostMember(inActual, path)) {
       const [, name] = /([^.["]+)(?:"\])?$/.exec(path) ?? [];
       members += `"${name}":${expected}`;
     } else if (value !== null) lost.add(value);
     else return true;
   }
   const isOrdered = members === "" && values.length === differences.length;
-  const [one, other] = [without(ours, lost), changed(theirs, changes) + members];
+  const [one, other] = [without(inExpected, lost), changed(inActual, changes) + members];
   return isOrdered ? one === other : sorted(one) === sorted(other);
 }
 

@@ -111,13 +111,13 @@ function agree(
     );
   }
   if (one?.is !== "object" || other?.is !== "object") return false;
-  const [ours = [], theirs = []] = [one, other].map(({ members }) =>
+  const [expected = [], actual = []] = [one, other].map(({ members }) =>
     members.map(({ name }) => name).filter((name) => !isLeftOut([...at, name])),
   );
   const isWhole = only.length === 0 || only.some((path) => leadsTo(path, at));
-  if (isWhole && !forms.includes("member order") && `${ours}` !== `${theirs}`) return false;
+  if (isWhole && !forms.includes("member order") && `${expected}` !== `${actual}`) return false;
   // A model may have a name twice. The first belongs to the first.
-  return [...ours, ...theirs].every((name) => {
+  return [...expected, ...actual].every((name) => {
     const [mine = [], their = []] = [one, other].map(({ members }) =>
       members.filter((member) => member.name === name),
     );

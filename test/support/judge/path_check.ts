@@ -50,18 +50,19 @@ export async function checkPaths(pair: KeyedPair): Promise<Falsehood[]> {
     doubts.check("ignored path is told", !printedIn(again.report).includes(keyed), keyed);
   }
   if (path === null) return doubts.wrong;
-  const [ours = [], theirs = []] = readings.map((reading) => placesIn(reading, path));
+  const [expected = [], actual = []] = readings.map((reading) => placesIn(reading, path));
   const isNamed = (leaf: Leaf, places: readonly string[]) =>
     places.some((place) => isIn(leaf.path ?? leaf.around ?? "", place));
   const agree = (isChosen: boolean) => {
-    const [one, other] = [ours, theirs].map((places, i) =>
+    const [one, other] = [expected, actual].map((places, i) =>
       valuesOf(readings[i] as Reading, (leaf) => isNamed(leaf, places) === isChosen),
     );
     return one === other;
   };
   const isMatch = (await examined(files, layout, [path])).report.verdict === "match";
-  const right = rightAnswer(pair.layout, files, ours);
-  if (`${ours}` === `${theirs}` && right.first === null) doubts.check("no match", isMatch, path);
+  const right = rightAnswer(pair.layout, files, expected);
+  if (`${expected}` === `${actual}` && right.first === null)
+    doubts.check("no match", isMatch, path);
   else if (isMatch && !right.isSameElsewhere) doubts.check("match", agree(false), path);
   const only = await judgeFiles(files, layout, { fields: [], only: [path], spans: [] }).catch(
     (error) => (error instanceof NothingCompared ? null : Promise.reject(error)),

@@ -40,12 +40,12 @@ export function rightAnswer(
   // Unused bits are only compared with equally many at the same place.
   const isLone = ({ isUnused, path, raw }: Leaf) =>
     isUnused && readings.some((one) => leafAt(one, path ?? "")?.raw.length !== raw.length);
-  const [ours, theirs] = readings.map(({ leaves }) =>
+  const [inExpected, inActual] = readings.map(({ leaves }) =>
     leaves.filter((leaf) => !mayDiffer(leaf) && !isLone(leaf)),
   ) as [Leaf[], Leaf[]];
   let at = 0;
-  while (at < ours.length && isSame(ours[at], theirs[at])) at++;
-  const [one = null, other = null] = [ours[at], theirs[at]];
+  while (at < inExpected.length && isSame(inExpected[at], inActual[at])) at++;
+  const [one = null, other = null] = [inExpected[at], inActual[at]];
   const first =
     one === null && other === null ? null : wrongField(readings, [expected, actual], [one, other]);
   // Elements of a list may be paired in another way than by index.
@@ -66,7 +66,7 @@ export function rightAnswer(
     ignored: { before: differing(before, true), all: differing(all, false) },
     isSameElsewhere:
       expected.length === actual.length &&
-      ours.every(({ start, end }) => areEqual(expected, actual, start, end)),
+      inExpected.every(({ start, end }) => areEqual(expected, actual, start, end)),
   };
 }
 
@@ -88,12 +88,12 @@ function wrongField(
     (leaf) => leaf.path !== path && isIn(leaf.path ?? "", path ?? "?"),
   );
   const whole = inside && actual?.kind === null ? { ...inside, end: files[0].length } : null;
-  const [ours, theirs] = [expected ?? whole, actual ?? other];
+  const [inExpected, inActual] = [expected ?? whole, actual ?? other];
   // Of a field that only one file has, the place where it stands or would stand.
-  const isInBoth = ours != null && actual !== null;
+  const isInBoth = inExpected != null && actual !== null;
   const offset = isInBoth
-    ? offsetOf([files[0], withSize(ours)], [files[1], withSize(actual)])
-    : theirs?.start;
+    ? offsetOf([files[0], withSize(inExpected)], [files[1], withSize(actual)])
+    : inActual?.start;
   const isUnnamed = one?.path === null || other?.path === null;
   const right = offset ?? files[1].length;
   // Ignored fields may follow the place where a missing field would stand.
@@ -156,11 +156,11 @@ export function haveSameBytes(one: Leaf | null, other: Leaf | null): boolean {
 }
 
 /** The paths of fields with other bytes, and if `areInBoth` is false, of fields that only one file has. */
-function differing([ours = [], theirs = []]: readonly Leaf[][], areInBoth: boolean): string[] {
-  const [known, found] = [ours, theirs].map(
+function differing([expected = [], actual = []]: readonly Leaf[][], areInBoth: boolean): string[] {
+  const [known, found] = [expected, actual].map(
     (all) => new Map(all.map((leaf) => [nameOf(leaf), leaf.raw])),
   );
-  const paths = new Set([...ours, ...theirs].map(nameOf));
+  const paths = new Set([...expected, ...actual].map(nameOf));
   return [...paths].flatMap((path) => {
     const isInBoth = known?.has(path) === true && found?.has(path) === true;
     return known?.get(path) === found?.get(path) || (areInBoth && !isInBoth) ? [] : path;
@@ -204,8 +204,11 @@ function offsetOf(
   [expected, one]: readonly [Uint8Array, Leaf],
   [actual, other]: readonly [Uint8Array, Leaf],
 ): number {
-  const [ours, theirs] = [expected.subarray(one.start), actual.subarray(other.start, other.end)];
-  const same = theirs.findIndex((byte, i) => byte !== ours[i]);
-  const size = same < 0 ? theirs.length : same;
+  const [inExpected, inActual] = [
+    expected.subarray(one.start),
+    actual.subarray(other.start, other.end),
+  ];
+  const same = inActual.findIndex((byte, i) => byte !== inExpected[i]);
+  const size = same < 0 ? inActual.length : same;
   return other.start + (one.kind === null ? size : Math.min(size, one.end - one.start));
 }

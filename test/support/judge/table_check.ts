@@ -66,11 +66,12 @@ export async function checkTables(pair: TablePair): Promise<Falsehood[]> {
   const [one, other] = tables.map((all) =>
     JSON.stringify(all.map((row) => row.filter(isCompared))),
   );
-  const [ours, theirs] = styles;
-  const isSpelledAlike = ours.separator === theirs.separator && ours.quotesAll === theirs.quotesAll;
+  const [expected, actual] = styles;
+  const isSpelledAlike =
+    expected.separator === actual.separator && expected.quotesAll === actual.quotesAll;
   const isSame =
     one === other &&
-    (ours.end === theirs.end || ignored.includes("line ends")) &&
+    (expected.end === actual.end || ignored.includes("line ends")) &&
     (isSpelledAlike || ignored.includes("value spelling"));
   doubts.check("verdict", isSame === (report.verdict === "match"));
   if (report.verdict === "match") return doubts.wrong;
@@ -95,11 +96,11 @@ function rowAt({ tables, styles }: TablePair, side: 0 | 1, offset: number): read
 function isTrue({ what, path, expected, actual, form }: Difference, pair: TablePair): boolean {
   const { tables, styles, ignored } = pair;
   if (what === "respelled") {
-    const [ours, theirs] = styles;
+    const [expected, actual] = styles;
     const isOther =
       form === "line ends"
-        ? ours.end !== theirs.end
-        : ours.separator !== theirs.separator || ours.quotesAll !== theirs.quotesAll;
+        ? expected.end !== actual.end
+        : expected.separator !== actual.separator || expected.quotesAll !== actual.quotesAll;
     return isOther && !ignored.includes(form ?? "");
   }
   if (what === "moved") return tables[0].some(([id], i) => id !== tables[1][i]?.[0]);

@@ -66,9 +66,11 @@ function isReordered({ expected, actual }: RightAnswer, list: string, isSame: bo
     (leaf: Leaf) => isCompared(leaf) || leaf.ignored === GIVEN,
   ];
   return views.some((isShown) => {
-    const [ours, theirs] = [expected, actual].map((all) => elementsOf(all, list, isShown));
-    const areSame = String(ours?.toSorted()) === String(theirs?.toSorted());
-    return isSame ? areSame && String(ours) !== String(theirs) : (ours?.length ?? 0) > 1;
+    const [inExpected, inActual] = [expected, actual].map((all) => elementsOf(all, list, isShown));
+    const areSame = String(inExpected?.toSorted()) === String(inActual?.toSorted());
+    return isSame
+      ? areSame && String(inExpected) !== String(inActual)
+      : (inExpected?.length ?? 0) > 1;
   });
 }
 

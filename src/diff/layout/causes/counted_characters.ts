@@ -34,22 +34,22 @@ export function* findingCharacters(
 }
 
 /** Whether a text differs that has fewer characters than bytes. A length that counts characters cuts such a text short. */
-export function mayBeMiscounted({ ours, kept, total, kinds }: LayoutDifferences): boolean {
+export function mayBeMiscounted({ expected, kept, total, kinds }: LayoutDifferences): boolean {
   const isLonger = (at: number) => {
-    const { type } = ours.kind(at);
+    const { type } = expected.kind(at);
     if (!("encoding" in type && "extent" in type) || type.extent.size?.kind !== "name")
       return false;
-    if (isAscii(ours, at, type.encoding)) return false;
-    const [text, { length }] = [String(ours.value(at)), ours.bytes(at)];
+    if (isAscii(expected, at, type.encoding)) return false;
+    const [text, { length }] = [String(expected.value(at)), expected.bytes(at)];
     return COUNTED_UNITS.some((unit) => unitsIn(text, unit) !== length);
   };
   for (const difference of kept) {
-    for (let [at, until] = difference.ours; at < until; at++) if (isLonger(at)) return true;
+    for (let [at, until] = difference.expected; at < until; at++) if (isLonger(at)) return true;
   }
   // Of the other differences, only the kinds are known. A switch may choose a text.
   const mayBeText = ({ field }: FieldKind) => /^(text|switch)$/.test(field?.type.kind ?? "");
   if (total === kept.length || ![...kinds.keys()].some(mayBeText)) return false;
-  for (let at = 0; at < ours.size; at++) if (isLonger(at)) return true;
+  for (let at = 0; at < expected.size; at++) if (isLonger(at)) return true;
   return false;
 }
 

@@ -27,26 +27,29 @@ export interface OtherWidths {
 const MOST_TRIED = 8;
 
 /** Reads a dump with other widths of numbers: all that give its size, and let it be read to its end. */
-export function* readingByWidths(ours: ReadFields, theirs: ReadFields): Work<OtherWidths[]> {
-  const more = theirs.dump.length - ours.dump.length;
+export function* readingByWidths(
+  expectedFields: ReadFields,
+  actualFields: ReadFields,
+): Work<OtherWidths[]> {
+  const more = actualFields.dump.length - expectedFields.dump.length;
   const found: OtherWidths[] = [];
-  if (more === 0 || ours.fault !== null) return found;
-  const guesses = otherWidths(countedTypes(ours), more).slice(0, MOST_TRIED);
+  if (more === 0 || expectedFields.fault !== null) return found;
+  const guesses = otherWidths(countedTypes(expectedFields), more).slice(0, MOST_TRIED);
   for (const { group, type, width } of guesses) {
     const actual = { ...type, bytes: width, label: labelOf(type, width) } as NumberType;
     const types = new Map(group.map((one) => [one.type, actual]));
-    const written = yield* rewritten(theirs, types, type);
+    const written = yield* rewritten(actualFields, types, type);
     if (written === null) continue;
-    const corrected = yield* readingDump(ours.kinds, written);
-    if (corrected.fault !== null || corrected.unnamed_end !== ours.unnamed_end) continue;
+    const corrected = yield* readingDump(expectedFields.kinds, written);
+    if (corrected.fault !== null || corrected.unnamed_end !== expectedFields.unnamed_end) continue;
     const names = { expected: type.label, actual: actual.label };
     const numbers = new Set<unknown>(group.map((one) => one.type));
     let first = 0;
-    while (!numbers.has(ours.kind(first).type)) first++;
+    while (!numbers.has(expectedFields.kind(first).type)) first++;
     found.push({
       fields: placesOf(group),
       ...names,
-      offset: ours.start(first) >>> 3,
+      offset: expectedFields.start(first) >>> 3,
       corrected: corrected.withoutLeftovers(),
     });
   }

@@ -63,24 +63,33 @@ function isBefore(fields: ReadFields, row: number, { field, start }: FoundField)
 }
 
 /** The fields (`units[].hp`) that `actual` writes in the opposite byte order; null unless that explains every mismatch. */
-export function* findingByteOrder(ours: ReadFields, actual: Uint8Array): Work<string[] | null> {
-  if (ours.dump.length !== actual.length) return null;
+export function* findingByteOrder(
+  expectedFields: ReadFields,
+  actual: Uint8Array,
+): Work<string[] | null> {
+  if (expectedFields.dump.length !== actual.length) return null;
   const pieces = new Pieces();
   const reversed = new Set<FieldKind>();
-  const theirs = ours.in(actual);
+  const actualFields = expectedFields.in(actual);
   // The second time, all fields of the kinds that were found must be reversed.
   for (const isFirst of [true, false]) {
-    for (let at = 0; at < ours.size; at++) {
+    for (let at = 0; at < expectedFields.size; at++) {
       if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
-      const kind = ours.kind(at);
+      const kind = expectedFields.kind(at);
       if (kind.leaf === null || kind.ignored !== null || kind.isSkipped) continue;
-      const [start, end] = [ours.start(at) >>> 3, (ours.start(at + 1) + 7) >>> 3];
+      const [start, end] = [
+        expectedFields.start(at) >>> 3,
+        (expectedFields.start(at + 1) + 7) >>> 3,
+      ];
       let same = start;
-      while (same < end && ours.dump[same] === actual[same]) same++;
+      while (same < end && expectedFields.dump[same] === actual[same]) same++;
       if (same === end && (isFirst || !reversed.has(kind))) continue;
       // The bit field before them may be ignored.
-      if (kind.isUnused && ours.shown(at) === theirs.shown(at)) continue;
-      const [right, wrong] = [ours.dump.subarray(start, end), actual.subarray(start, end)];
+      if (kind.isUnused && expectedFields.shown(at) === actualFields.shown(at)) continue;
+      const [right, wrong] = [
+        expectedFields.dump.subarray(start, end),
+        actual.subarray(start, end),
+      ];
       const isNumber = /^[usf][248][lb]e$/.test(kind.leaf.label ?? "");
       if (!isNumber || !areEqual(Uint8Array.from(right).reverse(), wrong)) return null;
       reversed.add(kind);

@@ -102,8 +102,8 @@ export function compareValues(left: LayoutValue, right: LayoutValue): number {
   ) {
     return x < y ? -1 : x > y ? 1 : x === y ? 0 : Number.NaN;
   }
-  const [ours, theirs] = [bytesIn(x), bytesIn(y)];
-  if (ours !== null && theirs !== null) return compareBytes(ours, theirs);
+  const [xBytes, yBytes] = [bytesIn(x), bytesIn(y)];
+  if (xBytes !== null && yBytes !== null) return compareBytes(xBytes, yBytes);
   return x === y ? 0 : Number.NaN;
 }
 
