@@ -5,7 +5,7 @@
 import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { MOST_KIB, MOST_KIB_IN_ALL, workerSize } from "./support/worker_size.ts";
+import { MAX_KIB, MAX_KIB_IN_ALL, workerSize } from "./support/worker_size.ts";
 import { cpuOfStart, IS_COUNTED } from "./support/workerd_cpu.ts";
 
 /** The most CPU time for a start, including warming up. The platform rejects a Worker that needs 1000 ms. */
@@ -18,9 +18,9 @@ const ENVIRONMENTS = [
 
 let isOver = false;
 
-function row(what: string, value: number, unit: string, most: number): void {
-  const verdict = value <= most ? `at most ${most}` : `MORE THAN ${most}`;
-  if (value > most) isOver = true;
+function row(what: string, value: number, unit: string, max: number): void {
+  const verdict = value <= max ? `at most ${max}` : `MORE THAN ${max}`;
+  if (value > max) isOver = true;
   console.log(`  ${what.padEnd(44)}${value.toFixed(1).padStart(7)} ${unit}  ${verdict}`);
 }
 
@@ -46,9 +46,9 @@ for (const [name, environment] of ENVIRONMENTS) {
   const [upload] = /Total Upload: .*/.exec(said) ?? ["no upload"];
   console.log(`${name}: ${upload}`);
   const { main, largest, all } = workerSize(folder);
-  row("the main module and its imports, gzip", main, "KiB", MOST_KIB);
-  row("the largest of the other modules, gzip", largest, "KiB", MOST_KIB);
-  row("all modules, gzip", all, "KiB", MOST_KIB_IN_ALL);
+  row("the main module and its imports, gzip", main, "KiB", MAX_KIB);
+  row("the largest of the other modules, gzip", largest, "KiB", MAX_KIB);
+  row("all modules, gzip", all, "KiB", MAX_KIB_IN_ALL);
 }
 if (IS_COUNTED) row("CPU of the start, in workerd", await cpuOfStart(), "ms ", START_MS);
 else console.log("  CPU of the start: left out, there is no /proc here");

@@ -37,11 +37,11 @@ import { type Counts, searchThorough } from "./support/thorough_search.ts";
 
 const SEED = 1;
 /** The search for small scenarios doesn't begin with longer vectors than these. */
-const MOST_STEPS = 3000;
+const MAX_STEPS = 3000;
 const LONGEST_FLAGS = 3000;
 
 /** The most scenarios for `thorough`: larger suites aren't run often. */
-const MOST_THOROUGH = 30;
+const MAX_THOROUGH = 30;
 
 const USAGE =
   "usage: npm run suites [-- [keep | catalogue | thorough] [--candidates N] [--seconds N] [folder]…]";
@@ -84,7 +84,7 @@ function scenariosIn(lab: Lab, table: string, column: number): Scenario[] {
 /** The scenarios of the lab's fixtures, which are known to be hard for programs. */
 function givenTo(lab: Lab): Scenario[] {
   return [...scenariosIn(lab, "bugs.tsv", 2), ...scenariosIn(lab, "vectors.tsv", 0)].filter(
-    ({ steps, flags }) => steps <= MOST_STEPS && flags.length <= LONGEST_FLAGS,
+    ({ steps, flags }) => steps <= MAX_STEPS && flags.length <= LONGEST_FLAGS,
   );
 }
 
@@ -112,7 +112,7 @@ async function thorough(lab: Lab, base: readonly Scenario[]): Promise<readonly S
     candidates: Number(options.candidates),
     seconds: Number(options.seconds),
     seed: SEED,
-    most: MOST_THOROUGH,
+    max: MAX_THOROUGH,
     progress: (text) =>
       console.error(`${((performance.now() - start) / 1000).toFixed(0).padStart(5)} s  ${text}`),
   });

@@ -10,7 +10,7 @@ const BUILD = join(ROOT, "build/depot");
 /** The fields in which the mistakes of depot.cpp show. */
 const WRONG = ["len_label", "balance", "average", "owners", "lightest_first"];
 /** No mistake needs more flags. */
-const MOST_FLAGS = 3;
+const MAX_FLAGS = 3;
 
 /**
  * Checks that random flags find what recorded cases miss: depot.cpp passes all cases of its lab, and has five mistakes. Each must be
@@ -39,7 +39,7 @@ export function findByRandomFlags(tally: Tally): void {
     for (const field of WRONG) {
       const at = cases.findIndex(({ report }) => report?.first_divergence?.field.startsWith(field));
       const flags = random?.found[at]?.flags.match(/--\w+/g) ?? [];
-      tally.check(at >= 0 && flags.length <= MOST_FLAGS, `${field} by random flags: ${flags}`);
+      tally.check(at >= 0 && flags.length <= MAX_FLAGS, `${field} by random flags: ${flags}`);
     }
   } catch (error) {
     tally.check(false, `${LAB}: ${(error as Error).message}`);

@@ -73,7 +73,7 @@ export const LETTERS: Readonly<Record<Outcome, string>> = {
 };
 
 /** Random scenarios are short, because a change that can't be seen runs to the end of each, and every state is compared. */
-const MOST_STEPS = 600;
+const MAX_STEPS = 600;
 
 /** In this many random scenarios mutants run one by one. Later, those that were never seen run in groups. */
 export const ONE_BY_ONE = 200;
@@ -229,7 +229,7 @@ export function* randomScenarios(lab: Lab, seed: number): Generator<Scenario, ne
     const isDirected = i >= ONE_BY_ONE && i % 2 === 0;
     const given = (isDirected ? lab.directed?.(draws) : null) ?? lab.random(draws);
     const scenario = lab.scenario(given);
-    if (scenario.steps > MOST_STEPS) continue;
+    if (scenario.steps > MAX_STEPS) continue;
     yield scenario;
     i++;
   }

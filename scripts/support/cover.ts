@@ -6,15 +6,15 @@ export interface CoverBounds {
 
 /**
  * The covers of `everything` with the fewest sets, as lists of indices. A set is a number whose bits are its members. Returns as many
- * as the limits allow, perhaps with duplicates, and none if more than `most` sets are needed.
+ * as the limits allow, perhaps with duplicates, and none if more than `max` sets are needed.
  */
 export function smallestCovers(
   sets: readonly bigint[],
   everything: bigint,
-  most: number,
+  max: number,
   bounds: CoverBounds,
 ): number[][] {
-  for (let size = 0; size <= most; size++) {
+  for (let size = 0; size <= max; size++) {
     const covers = coversOf(sets, everything, size, bounds);
     if (covers.length > 0) return covers;
   }

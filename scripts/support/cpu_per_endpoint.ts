@@ -202,8 +202,8 @@ async function firstRow(
         await stop();
       }
     }
-    const [least] = times.toSorted((a, b) => a.own - b.own);
-    if (least !== undefined) all.push({ name: one.name, ...least });
+    const [fastest] = times.toSorted((a, b) => a.own - b.own);
+    if (fastest !== undefined) all.push({ name: one.name, ...fastest });
   }
   print(`  the first of an isolate: ${name}`, all);
 }

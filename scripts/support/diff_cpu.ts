@@ -215,12 +215,12 @@ export function diffRows(word = ""): void {
       ...tools,
     ]);
   }
-  const least = (use: () => Used) =>
+  const fastest = (use: () => Used) =>
     Math.min(...Array.from({ length: sized(5, 1) }, () => use().seconds));
   const tiny = withFiles(JSON_RECORDS, 10 * JSON_RECORDS.bytes, (paths) =>
-    least(() => usedByAssay(paths, [])),
+    fastest(() => usedByAssay(paths, [])),
   );
-  const start = least(() => usedBy(process.execPath, ["-e", "0"], 0));
+  const start = fastest(() => usedBy(process.execPath, ["-e", "0"], 0));
   console.log(
     `two tiny files: ${tiny.toFixed(2)} s, ${(tiny / start).toFixed(1)} times \`node -e 0\` (goal: ${START_GOAL})`,
   );

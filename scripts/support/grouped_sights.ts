@@ -13,7 +13,7 @@ export class GroupedSights {
   private groups: readonly Group[];
   private readonly mutants: Pick<Mutants, "areApart">;
   /** How many groups there were after they were last merged. */
-  private least = 1;
+  private min = 1;
 
   constructor(numbers: Group, mutants: Pick<Mutants, "areApart">) {
     this.mutants = mutants;
@@ -32,9 +32,9 @@ export class GroupedSights {
     const before = this.groups.flat();
     this.groups = this.groups.flatMap((group) => unseen(group, scene));
     const left = new Set(this.groups.flat());
-    if (this.groups.length >= 2 * this.least) {
+    if (this.groups.length >= 2 * this.min) {
       this.groups = this.together(this.groups, (numbers) => scene.isSeen(numbers));
-      this.least = this.groups.length;
+      this.min = this.groups.length;
     }
     return before.filter((number) => !left.has(number));
   }

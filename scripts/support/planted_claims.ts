@@ -98,7 +98,7 @@ async function claimsOfAnswer({ scenario, dump, listing }: WrongAnswer): Promise
  * The most rounds of extra scenarios for a program. An exam has a time limit instead. Without a limit, a bug that hardly ever shows gets a few
  * new scenarios out of each thousand that are simulated, until none are left.
  */
-const MOST_ROUNDS = 8;
+const MAX_ROUNDS = 8;
 
 /** Explains everything that a program printed for the suites. An explanation must also be right in new scenarios. */
 async function claimsOfProgram(
@@ -123,7 +123,7 @@ async function claimsOfProgram(
         })),
       },
       {
-        isOver: () => rounds >= MOST_ROUNDS,
+        isOver: () => rounds >= MAX_ROUNDS,
         observe(scenarios) {
           rounds++;
           return observed(built, scenarios);

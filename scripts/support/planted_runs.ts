@@ -23,7 +23,7 @@ const MODES = { hash: null, listing: "--digests", events: "--events" } as const;
 export const TROUBLE = "trouble";
 
 const TIMEOUT_MILLISECONDS = 20_000;
-const MOST_BYTES = 1 << 28;
+const MAX_BYTES = 1 << 28;
 
 const run = promisify(execFile);
 
@@ -82,7 +82,7 @@ export async function printedBy(
  * program that doesn't stop. Unlike a timeout they need no further process, and don't depend on the load.
  */
 const RUN_ALL = `
-ulimit -c 0 -t ${TIMEOUT_MILLISECONDS / 1000} -f ${MOST_BYTES / 1024}
+ulimit -c 0 -t ${TIMEOUT_MILLISECONDS / 1000} -f ${MAX_BYTES / 1024}
 i=0
 while read -r flags; do
   "$1" $flags $2 >"$3/$i"
@@ -133,7 +133,7 @@ export function output(
   const args = [...flags.split(" "), mode];
   const options = {
     timeout: TIMEOUT_MILLISECONDS,
-    maxBuffer: MOST_BYTES,
+    maxBuffer: MAX_BYTES,
     killSignal: "SIGKILL",
     encoding: "buffer",
   } as const;

@@ -5,7 +5,7 @@ import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
 /** Ticks after which a cluster without faults has a leader, and in which others elect a new one. */
 const FIRST_LEADER = 300;
 const ELECTION = 320;
-const MOST_STEPS = 1700;
+const MAX_STEPS = 1700;
 const LONGEST_FLAGS = 1500;
 /** Draws until a leader returns. */
 const ATTEMPTS = 200;
@@ -46,7 +46,7 @@ export function* rareScenarios(lab: Lab, draws: Draws): Generator<Scenario, neve
   for (let i = 0; ; i++) {
     const scenario = kinds[i % kinds.length]?.() ?? null;
     if (scenario === null || scenario.steps === 0) continue;
-    if (scenario.steps <= MOST_STEPS && scenario.flags.length <= LONGEST_FLAGS) yield scenario;
+    if (scenario.steps <= MAX_STEPS && scenario.flags.length <= LONGEST_FLAGS) yield scenario;
   }
 }
 
@@ -77,7 +77,7 @@ function restlessCluster(lab: Lab, draws: Draws): Scenario | null {
   const given = new Map([
     ["seed", draws.u64()],
     ["nodes", String(nodes)],
-    ["rounds", String(draws.between(700, MOST_STEPS))],
+    ["rounds", String(draws.between(700, MAX_STEPS))],
     ["proposals", String(draws.pick([draws.below(8), draws.below(30), draws.below(120)]))],
   ]);
   const cuts: Cut[] = [];
@@ -130,7 +130,7 @@ function returningLeader(lab: Lab, draws: Draws): Scenario | null {
     const given = new Map([
       ["seed", draws.u64()],
       ["nodes", String(nodes)],
-      ["rounds", String(draws.between(1200, MOST_STEPS))],
+      ["rounds", String(draws.between(1200, MAX_STEPS))],
       ["proposals", String(draws.pick([draws.below(20), draws.between(20, 150)]))],
     ]);
     const cuts: Cut[] = [];
@@ -140,8 +140,8 @@ function returningLeader(lab: Lab, draws: Draws): Scenario | null {
     const first = leaderIn(legalScenario(lab, given), at);
     if (first === null) continue;
     // Too few to commit anything, so what they append is lost.
-    const most = Math.ceil(nodes / 2) - 1;
-    const side = new Set([first, ...someOf(draws, nodes, draws.below(most))]);
+    const max = Math.ceil(nodes / 2) - 1;
+    const side = new Set([first, ...someOf(draws, nodes, draws.below(max))]);
     cuts.push({ from: at, until: at + ELECTION + draws.below(120), side });
     at = (cuts[0] as Cut).until + draws.pick([draws.below(12), draws.below(160)]);
     const second = leaderIn(withCuts(), at);

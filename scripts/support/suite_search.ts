@@ -26,7 +26,7 @@ const BOUNDS = { branches: 1_000_000, covers: 20_000 };
 const MESSAGE_LIMIT = 300_000;
 /** Weighs the length of a command line for readers against messages and bytes for machines. */
 const COST_OF_A_CHARACTER = 20;
-const MOST_SCENARIOS = 12;
+const MAX_SCENARIOS = 12;
 
 interface Candidate {
   readonly scenario: Scenario;
@@ -152,10 +152,10 @@ class Search {
     const current = [...cover];
     for (const [index, one] of cover.entries()) {
       const others = current.filter((_, i) => i !== index);
-      const most = this.confused(current);
+      const max = this.confused(current);
       current[index] = this.simplify(one, (simpler) => {
         const changed = [...others, simpler];
-        return this.covers(changed) && this.confused(changed) <= most;
+        return this.covers(changed) && this.confused(changed) <= max;
       });
     }
     return current;
@@ -187,7 +187,7 @@ class Search {
   smallestCover(): Candidate[] {
     const pool = undominated(this.candidates.filter(({ cost }) => cost <= LARGEST_COST));
     const masks = pool.map(({ mask }) => mask);
-    const [best] = smallestCovers(masks, this.everything, MOST_SCENARIOS, BOUNDS)
+    const [best] = smallestCovers(masks, this.everything, MAX_SCENARIOS, BOUNDS)
       .map((indices) => indices.map((index) => pool[index] as Candidate))
       .map((cover) => ({
         cover,
@@ -196,7 +196,7 @@ class Search {
       }))
       .toSorted((a, b) => a.confused - b.confused || a.cost - b.cost);
     if (best !== undefined) return best.cover;
-    throw new Error(`no suite of ${MOST_SCENARIOS} scenarios was found`);
+    throw new Error(`no suite of ${MAX_SCENARIOS} scenarios was found`);
   }
 }
 

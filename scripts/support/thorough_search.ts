@@ -18,7 +18,7 @@ export interface ThoroughOptions {
   readonly seed: number;
   /** The search stops after this many seconds with what it has. The next call continues from there. */
   readonly seconds: number;
-  readonly most: number;
+  readonly max: number;
   readonly progress: (text: string) => void;
 }
 
@@ -37,7 +37,7 @@ export interface Counts {
 }
 
 /** Candidates can't be longer than this, because a suite is run often. */
-const MOST_STEPS = 1700;
+const MAX_STEPS = 1700;
 const LONGEST_FLAGS = 1500;
 /** A mutant that this many candidates reveal by dumps isn't run in others: there are enough scenarios for it. */
 const SHOWN_ENOUGH = 6;
@@ -118,7 +118,7 @@ export function searchThorough(
       ]),
     }),
   );
-  const chosen = withoutSuperfluous(greedy(candidates, options.most));
+  const chosen = withoutSuperfluous(greedy(candidates, options.max));
   const shownBy = new Set(chosen.flatMap(({ targets }) => [...targets]));
   const dump = isBaseDump.size + [...shownBy].filter((target) => target.startsWith("d")).length;
   const shownListing = [...byListing].filter(
@@ -141,7 +141,7 @@ function candidateOf(lab: Lab, draws: Draws, index: number, base: readonly Scena
     const isDirected = lab.directed !== undefined && index % 3 > 0;
     const given = isDirected ? lab.directed?.(draws) : lab.random(draws);
     const scenario = lab.scenario(given ?? new Map());
-    const isSmall = scenario.steps <= MOST_STEPS && scenario.flags.length <= LONGEST_FLAGS;
+    const isSmall = scenario.steps <= MAX_STEPS && scenario.flags.length <= LONGEST_FLAGS;
     const isNew = base.every(({ flags }) => flags !== scenario.flags);
     if (isSmall && isNew && scenario.steps > 0) return scenario;
   }
@@ -152,7 +152,7 @@ function costOf({ steps, flags }: Scenario): number {
 }
 
 /** Repeatedly picks the candidate that reveals most of the rest; among equal ones the cheapest. */
-function greedy(candidates: readonly Candidate[], most: number): Candidate[] {
+function greedy(candidates: readonly Candidate[], max: number): Candidate[] {
   const left = new Set(candidates.flatMap(({ targets }) => [...targets]));
   const chosen: Candidate[] = [];
   const gain = ({ targets }: Candidate): number => {
@@ -160,7 +160,7 @@ function greedy(candidates: readonly Candidate[], most: number): Candidate[] {
     for (const target of targets) if (left.has(target)) count++;
     return count;
   };
-  while (left.size > 0 && chosen.length < most) {
+  while (left.size > 0 && chosen.length < max) {
     const [best] = candidates
       .map((candidate) => ({ candidate, shows: gain(candidate) }))
       .toSorted(

@@ -3,9 +3,9 @@ import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 
 /** The most KiB, compressed, for what a start loads and for each later module. The platform allows megabytes. */
-export const MOST_KIB = 100;
+export const MAX_KIB = 100;
 /** The same for all modules together. */
-export const MOST_KIB_IN_ALL = 750;
+export const MAX_KIB_IN_ALL = 750;
 
 /** Compressed sizes in KiB. */
 export interface WorkerSize {

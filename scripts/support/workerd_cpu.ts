@@ -100,7 +100,7 @@ const STARTS = 5;
  * this time.
  */
 export async function cpuOfStart(): Promise<number> {
-  const least = async (start: () => Promise<Counted>): Promise<number> => {
+  const fastest = async (start: () => Promise<Counted>): Promise<number> => {
     const times: number[] = [];
     for (let i = 0; i < STARTS; i++) {
       const { cpu, stop } = await start();
@@ -111,5 +111,5 @@ export async function cpuOfStart(): Promise<number> {
   };
   // The free plan warms up the most. The static assets are no part of the start.
   const start = () => counted(() => startOracle({ bindings: freePlanBindings(), hasPage: false }));
-  return (await least(start)) - (await least(startEmpty));
+  return (await fastest(start)) - (await fastest(startEmpty));
 }

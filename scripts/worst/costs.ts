@@ -57,9 +57,9 @@ export async function costOf(rows: readonly Row[]): Promise<Cost> {
     const further = await prepared(origin, [{ name: "", path: "/v1/labs" }]);
     const others = await smallSender({ pid, requests: small.length === 0 ? further : small });
     const idle = megabytesOf(pid);
-    let most = idle;
+    let max = idle;
     const endWatching = watching(() => {
-      most = Math.max(most, megabytesOf(pid));
+      max = Math.max(max, megabytesOf(pid));
     }, 2);
     const [cpu, start] = [cpuOf(pid), performance.now()];
     others.begin();
@@ -73,7 +73,7 @@ export async function costOf(rows: readonly Row[]): Promise<Cost> {
       status: [...new Set(statuses)].join("/"),
       seconds,
       cpu: (cpuOf(pid) - cpu) / rows.length,
-      rss: most - idle,
+      rss: max - idle,
       latency,
     };
   });
@@ -86,13 +86,13 @@ export async function heldBy(rows: readonly Row[]): Promise<number> {
     const inspector = await Inspector.open(address as URL);
     await inspector.collectGarbage(async () => (await fetch(`${origin}/healthz`)).text());
     const idle = await inspector.held();
-    let most = idle;
+    let max = idle;
     const endWatching = watching(async () => {
-      most = Math.max(most, await inspector.held());
+      max = Math.max(max, await inspector.held());
     }, 5);
     await Promise.all(requests.map((one, i) => send(one, rows[i]?.leaves_ms)));
     await endWatching();
     inspector.close();
-    return most - idle;
+    return max - idle;
   });
 }

@@ -13,17 +13,17 @@ export function viewOf({ buffer, byteOffset, length }: Uint8Array): DataView {
   return new DataView(buffer, byteOffset, length);
 }
 
-/** How many bytes are equal from `i` in one view and `j` in the other; at most `most`. */
+/** How many bytes are equal from `i` in one view and `j` in the other; at most `max`. */
 export function equalAfter(
   one: DataView,
   i: number,
   other: DataView,
   j: number,
-  most: number,
+  max: number,
 ): number {
-  let size = most < BLOCK ? 0 : inEqualBlocks(one, i, other, j, most);
-  size += 4 * equalWords(one, i + size, other, j + size, 4, (most - size) >> 2);
-  while (size < most && one.getUint8(i + size) === other.getUint8(j + size)) size++;
+  let size = max < BLOCK ? 0 : inEqualBlocks(one, i, other, j, max);
+  size += 4 * equalWords(one, i + size, other, j + size, 4, (max - size) >> 2);
+  while (size < max && one.getUint8(i + size) === other.getUint8(j + size)) size++;
   return size;
 }
 
@@ -33,20 +33,20 @@ export function equalBefore(
   i: number,
   other: DataView,
   j: number,
-  most: number,
+  max: number,
 ): number {
-  let size = 4 * equalWords(one, i - 4, other, j - 4, -4, most >> 2);
-  while (size < most && one.getUint8(i - size - 1) === other.getUint8(j - size - 1)) size++;
+  let size = 4 * equalWords(one, i - 4, other, j - 4, -4, max >> 2);
+  while (size < max && one.getUint8(i - size - 1) === other.getUint8(j - size - 1)) size++;
   return size;
 }
 
 /** The bytes in the whole blocks that are equal from `i` and `j` on; 0 outside of Node. */
-function inEqualBlocks(one: DataView, i: number, other: DataView, j: number, most: number): number {
+function inEqualBlocks(one: DataView, i: number, other: DataView, j: number, max: number): number {
   if (compareAtOnce === null) return 0;
   const block = ({ buffer, byteOffset }: DataView, at: number) =>
     new Uint8Array(buffer, byteOffset + at, BLOCK);
   let size = 0;
-  while (size + BLOCK <= most && compareAtOnce(block(one, i + size), block(other, j + size)) === 0)
+  while (size + BLOCK <= max && compareAtOnce(block(one, i + size), block(other, j + size)) === 0)
     size += BLOCK;
   return size;
 }
@@ -58,12 +58,12 @@ function equalWords(
   other: DataView,
   j: number,
   step: number,
-  most: number,
+  max: number,
 ): number {
   let count = 0;
   for (
     let at = 0;
-    count < most && one.getInt32(i + at, true) === other.getInt32(j + at, true);
+    count < max && one.getInt32(i + at, true) === other.getInt32(j + at, true);
     at += step
   )
     count++;

@@ -12,7 +12,7 @@ const PLAIN = /^(?:\\|sha256:)?([0-9a-f]{64})(?: [ *][^\n]+)?$/i;
 /** `SHA256 (dump.bin) = HASH`: BSD, sha256sum --tag; `SHA2-256(dump.bin)= HASH`: openssl dgst. */
 const TAGGED = /^\\?SHA(?:2-)?256 ?\([^\n]+\) ?= ([0-9a-f]{64})$/i;
 /** No program prints more than this for the hash of one file. */
-const MOST_CHARACTERS = 4_096;
+const MAX_CHARACTERS = 4_096;
 /** Hashes among the lines that Windows prints. Certutil speaks the user's language, and may put spaces between the bytes. */
 const AMONG_LINES = [
   // A row of Get-FileHash.
@@ -31,7 +31,7 @@ export function hashInText(text: string): string | null {
   const words = text.trim();
   const alone = (PLAIN.exec(words) ?? TAGGED.exec(words))?.[1];
   if (alone !== undefined) return alone.toLowerCase();
-  if (words.length > MOST_CHARACTERS) return null;
+  if (words.length > MAX_CHARACTERS) return null;
   const lines = words.replace(/[ \t\r]+$/gm, "");
   const [found, other] = AMONG_LINES.flatMap((pattern) => [...lines.matchAll(pattern)]);
   if (found === undefined || other !== undefined) return null;

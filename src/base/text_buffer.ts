@@ -1,7 +1,7 @@
 const ENCODER = new TextEncoder();
 const DECODER = new TextDecoder("utf-8", { fatal: false, ignoreBOM: true });
 /** UTF-8 needs at most this many bytes for a UTF-16 unit. */
-const MOST_BYTES = 3;
+const MAX_BYTES = 3;
 const SPACE = 0x20;
 const DIGITS = ENCODER.encode("0123456789abcdef");
 
@@ -13,7 +13,7 @@ export class TextBuffer {
 
   add(text: string): void {
     const { length: size } = text;
-    this.reserve(MOST_BYTES * size);
+    this.reserve(MAX_BYTES * size);
     const { bytes } = this;
     let { length } = this;
     for (let i = 0; i < size; i++) {

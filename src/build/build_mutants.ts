@@ -143,7 +143,7 @@ function readSource(path: string): string {
 }
 
 /** A lab's declaration and its modules, with the published names beside the current ones. */
-async function publishedSources(lab: string, read = readSource) {
+export async function publishedSources(lab: string, read = readSource) {
   const listed: Record<string, ModuleNames> = readJson(PUBLISHED_NAMES);
   const listedIn = (path: string): ModuleNames => listed[`src/${path}`] ?? {};
   const declaration = await declarationOf(lab);

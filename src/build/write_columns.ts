@@ -6,7 +6,7 @@ import type { MutantSite } from "./instrument.ts";
 /** Writes the modules with what is known of each mutant, as src/labs/mutations/mutant_columns.ts describes it. */
 
 /** Shorter texts aren't worth an import. */
-const LEAST_SHARED = 100;
+const MIN_SHARED = 100;
 
 export function idRow({ id }: MutantSite): Record<IdColumn, string> {
   const [name = "", mutator = "", hash = ""] = id.split(":");
@@ -46,7 +46,7 @@ export function columnModules(
   });
   const all = tables.flatMap(({ columns }) => columns.flatMap(({ parts }) => parts));
   const shared = [...new Set(all)].filter(
-    (part) => part.length >= LEAST_SHARED && all.indexOf(part) < all.lastIndexOf(part),
+    (part) => part.length >= MIN_SHARED && all.indexOf(part) < all.lastIndexOf(part),
   );
   const used = (part: string) => (shared.includes(part) ? `shared.$${shared.indexOf(part)}` : part);
   return [

@@ -23,20 +23,20 @@ interface EffectOptions {
   readonly sha256?: string | null;
   readonly pace?: Pace | undefined;
   /** The most units of work for comparing two runs; LIMITS.changed_work by default. */
-  readonly most?: number;
+  readonly max?: number;
 }
 
 /** Runs a scenario with a bug, given by a name for {@link changedScenarios}, beside the right run. */
 export async function effectsOfBug(
   scenario: Scenario,
   name: string,
-  { sha256 = null, pace, most }: EffectOptions = {},
+  { sha256 = null, pace, max }: EffectOptions = {},
 ): Promise<BugEffects> {
   const variants = await changedScenarios(scenario, name);
   const giving = variants.length > 1 && sha256 ? await givingDump(variants, sha256, pace) : null;
   for (const changed of giving === null ? variants : [giving]) {
     if (changed.kind === "written") continue;
-    const departure = await paced(departing(scenario, changed.simulated, most), pace);
+    const departure = await paced(departing(scenario, changed.simulated, max), pace);
     if (departure === null) continue;
     const harm = changed.kind === "run" ? await harmOfBug(scenario, changed.name, pace) : null;
     return { changed, departure, harm };

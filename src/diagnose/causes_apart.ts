@@ -35,13 +35,13 @@ export async function bestScenario(
     .filter(({ id }) => !seen.has(id))
     .map((listed) => {
       const letters = lettersOf(rivals, (one) => recorded(lab, one, listed) ?? one.id);
-      return { listed, most: pairsApart(letters, known.length) };
+      return { listed, max: pairsApart(letters, known.length) };
     })
-    .toSorted((a, b) => b.most - a.most);
+    .toSorted((a, b) => b.max - a.max);
   let steps = SHARE * (pace?.diagnosis_work ?? LIMITS.diagnosis_work);
   let best = { id: null as string | null, pairs: 0 };
-  for (const { listed, most } of hopeful) {
-    if (most <= best.pairs) break;
+  for (const { listed, max } of hopeful) {
+    if (max <= best.pairs) break;
     const scenario = scenarioOfSuite(lab, listed);
     const ran = new Map<Hypothesis, string>();
     for (const one of rivals.flat()) {

@@ -6,7 +6,7 @@ import { unitsOfDump } from "../base/work.ts";
 import { type Expected, workOf } from "../labs/expected.ts";
 import type { Run } from "../labs/lab.ts";
 import type { LeftOut, Matches } from "./budget.ts";
-import { LEAST_RUNS } from "./changed_runs.ts";
+import { MIN_RUNS } from "./changed_runs.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { dumpOfHypothesis } from "./hypothesis_dump.ts";
 
@@ -39,7 +39,7 @@ export class ChangedDumps {
     const patience = pace?.patience ?? 1;
     let work = patience * LIMITS.changed_work;
     let bytes = patience * LIMITS.changed_bytes;
-    if (right === null || workOf(right) * LEAST_RUNS > work) {
+    if (right === null || workOf(right) * MIN_RUNS > work) {
       return ended("every-change", "large-run");
     }
     const { changes } = await hypothesesOf(this.expected.scenario.lab);

@@ -39,7 +39,7 @@ const FUEL = { times: 8, besides: 20_000 };
 export const PATIENT = 10;
 
 /** If the work isn't enough for so many runs, no hypothesis is tried. */
-export const LEAST_RUNS = 20;
+export const MIN_RUNS = 20;
 
 export interface ChangedRunOptions extends RunOptions {
   /** {@link PATIENT} by default; infinite if only the usual limits of a run apply. */

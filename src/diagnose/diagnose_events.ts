@@ -61,9 +61,9 @@ export async function diagnoseEvents(
     const { each, only } = hypothesis.members ?? { each: [hypothesis], only: () => hypothesis };
     for (const one of each) await one.prepare?.(scenario, pace);
     const reaches = await paced(reachesOf(each), pace);
-    const most = Math.max(...reaches);
-    if (most > best) [found, best] = [[], most];
-    if (most === best) found.push(only(each.filter((_, i) => reaches[i] === most)));
+    const max = Math.max(...reaches);
+    if (max > best) [found, best] = [[], max];
+    if (max === best) found.push(only(each.filter((_, i) => reaches[i] === max)));
     tried.changes += hypothesis.changes;
     if (hypothesis.changes === 0) tried.bugs.add(hypothesis.bugs[0]);
   }

@@ -14,7 +14,7 @@ import { type Candidate, keyOf, outcomeOf } from "./outcome.ts";
 const DRAWN = 12_000;
 /** Run this many of them to see how useful they are, and more if too few go wrong. */
 const WEIGHED = 250;
-const MOST_WEIGHED = 1_000;
+const MAX_WEIGHED = 1_000;
 /** Drawing this many takes up to twenty milliseconds, because some labs run a cluster to find its leader. */
 const DRAWS_OF_A_PIECE = 25;
 /** The most similar changes from which the scenarios should tell the candidate apart. */
@@ -22,7 +22,7 @@ const RIVALS = 3;
 /** How many of these may be equivalent to the candidate in all suites. */
 const ALIKE = 2;
 /** Compares runs only by some of their states. The states of chosen scenarios are written and hashed several times. */
-const LOOKING = { every: 32, most_bytes: LIMITS.fresh_bytes };
+const LOOKING = { every: 32, max_bytes: LIMITS.fresh_bytes };
 /** The most steps and messages of a chosen scenario. A fast program needs some milliseconds for it. */
 const STEPS = 4_000;
 const MESSAGES = 30_000;
@@ -147,7 +147,7 @@ export async function freshScenarios(
   let left = work;
   let wrongs = 0;
   for (const scenario of drawnFor(evidence, first)) {
-    const enough = wrongs >= missing("wrong") ? WEIGHED : MOST_WEIGHED;
+    const enough = wrongs >= missing("wrong") ? WEIGHED : MAX_WEIGHED;
     if (drawn.length >= enough || left <= 0) break;
     if (scenario === null) {
       await pace?.pause();

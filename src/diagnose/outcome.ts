@@ -20,7 +20,7 @@ interface Looking {
   /** Hash only the state after every so many steps. */
   readonly every: number;
   /** Limit for the bytes of all states together, estimated from the hashed ones. */
-  readonly most_bytes?: number;
+  readonly max_bytes?: number;
 }
 
 /**
@@ -28,7 +28,7 @@ interface Looking {
  */
 export function* outcomeOf(
   start: () => Run,
-  { every, most_bytes = Number.POSITIVE_INFINITY }: Looking,
+  { every, max_bytes = Number.POSITIVE_INFINITY }: Looking,
 ): Work<number | null> {
   const pieces = new Pieces();
   let run: Run | null = null;
@@ -42,7 +42,7 @@ export function* outcomeOf(
       if (pieces.isFull(DEARER * (run.messages - sent + 1))) yield;
       if (run.step_index % every !== 0) continue;
       const state = run.digestInput();
-      if (state.length * run.steps > most_bytes) return null;
+      if (state.length * run.steps > max_bytes) return null;
       if (state !== before && pieces.isFull(unitsOfDump(state.length))) yield;
       if (state !== before) hash = mixed(hash ^ run.step_index, state);
       before = state;

@@ -17,7 +17,7 @@ import { scenarioBeforeText } from "./stray_text.ts";
 
 const PIECE_BYTES = 4;
 /** Only this many bytes of a longer dump are compared. */
-const MOST_BYTES = 16_384;
+const MAX_BYTES = 16_384;
 
 interface DumpPieces {
   /** How often each piece is there. */
@@ -38,7 +38,7 @@ function piecesOf(dump: Uint8Array): DumpPieces {
 
 /** The pieces of a dump of so many bytes. */
 function piecesIn(bytes: number): number {
-  return Math.max(0, Math.min(bytes, MOST_BYTES) - PIECE_BYTES + 1);
+  return Math.max(0, Math.min(bytes, MAX_BYTES) - PIECE_BYTES + 1);
 }
 
 /** How many pieces two dumps have in common, in any place: from 0 (none) to 1000 (all). */
@@ -49,7 +49,7 @@ function likeness(a: DumpPieces, b: DumpPieces): number {
 }
 
 /** The highest likeness that dumps with so many pieces can have. */
-function mostLikeness(a: number, b: number): number {
+function maxLikeness(a: number, b: number): number {
   return inThousandths(Math.min(a, b), a, b);
 }
 
@@ -305,17 +305,17 @@ async function mostSimilar(
 ): Promise<SuiteScenario[]> {
   const given = piecesOf(dump);
   const startOf = (one: SuiteScenario): number => (lab.scenarios.includes(one) ? HEAD_START : 0);
-  const kept = shown === null ? dump.length : MOST_BYTES;
+  const kept = shown === null ? dump.length : MAX_BYTES;
   const candidates = scenarios
     .map((scenario) => {
       const total = piecesIn(Math.min(scenario.size_bytes, kept));
-      return { scenario, most: mostLikeness(given.total, total) + startOf(scenario) };
+      return { scenario, max: maxLikeness(given.total, total) + startOf(scenario) };
     })
-    .toSorted((a, b) => b.most - a.most);
+    .toSorted((a, b) => b.max - a.max);
   if (pace?.diagnosis_work !== undefined) return candidates.slice(0, 1).map((one) => one.scenario);
   const best: { readonly scenario: SuiteScenario; readonly score: number }[] = [];
-  for (const { scenario, most } of candidates) {
-    if (most <= (best[SIMILAR - 1]?.score ?? -1)) break;
+  for (const { scenario, max } of candidates) {
+    if (max <= (best[SIMILAR - 1]?.score ?? -1)) break;
     const right = await paced(simulating(scenarioOfSuite(lab, scenario)), pace);
     if (shown !== null && lacksMost(shown, shownIn(lab, right))) continue;
     best.push({

@@ -7,7 +7,7 @@ import { running, workOf } from "../labs/expected.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
 import { isEnded } from "../labs/mutations/run.ts";
 import type { LeftOut } from "./budget.ts";
-import { type ChangedRunOptions, LEAST_RUNS, limitedBy, PATIENT } from "./changed_runs.ts";
+import { type ChangedRunOptions, limitedBy, MIN_RUNS, PATIENT } from "./changed_runs.ts";
 import { type CaseEvidence, type Evidence, isSuiteSeen, isWrong } from "./evidence.ts";
 import { type Hypothesis, hypothesesOf, timerHypotheses } from "./hypotheses.ts";
 import { givesEvents, type Messages, type StartChanged } from "./surety.ts";
@@ -117,7 +117,7 @@ class Reproducer {
     let on = this.evidence;
     const suites = cases.filter(({ seen }) => seen.scenario.listed !== null).length;
     // Most hypotheses are run only on the first case, the cheapest wrong one.
-    const isTooLarge = (cases[0]?.work ?? 0) * LEAST_RUNS > this.work;
+    const isTooLarge = (cases[0]?.work ?? 0) * MIN_RUNS > this.work;
     if (isTooLarge) this.leftOut.push({ what: "every-hypothesis", why: "large-run" });
     for (const hypothesis of isTooLarge ? [] : [...bugs, ...timers, ...changes]) {
       const giving = await this.givingAll(hypothesis, cases);
@@ -222,7 +222,7 @@ class Reproducer {
     const cost = ({ seen, work }: Weighed): number =>
       (firstWrong(seen) === null ? HASHED : 1) * work;
     // Too dear to run for every hypothesis, so these cases come last.
-    const isDear = (one: Weighed): boolean => one.work * LEAST_RUNS > this.work;
+    const isDear = (one: Weighed): boolean => one.work * MIN_RUNS > this.work;
     const rank = (one: Weighed): number => {
       if (isDear(one)) return 4;
       return (one.seen.scenario.listed === null ? 2 : 0) + (isWrong(one.seen) ? 0 : 1);

@@ -53,7 +53,7 @@ export interface SeveralOptions {
   /** Messages, steps and states that may be simulated; LIMITS.several_work by default. */
   readonly work?: number | undefined;
   /** The most changes in a set. */
-  readonly most?: number;
+  readonly max?: number;
   /** Called now and then. If it returns true, the search ends with what it has found. */
   readonly isOver?: (() => boolean) | undefined;
   /** Mutations that weren't tried alone. One of them might explain everything. */
@@ -110,7 +110,7 @@ class SetSearch {
   private readonly evidence: Evidence;
   private readonly singles: readonly Hypothesis[];
   private readonly runs: ChangedRuns;
-  private readonly most: number;
+  private readonly max: number;
   private readonly pace: Pace | undefined;
   private readonly isOver: () => boolean;
   private readonly untried: readonly LeftOut[];
@@ -135,7 +135,7 @@ class SetSearch {
     {
       pace,
       work = LIMITS.several_work,
-      most = 3,
+      max = 3,
       isOver = () => false,
       untried = [],
     }: SeveralOptions,
@@ -143,8 +143,8 @@ class SetSearch {
     this.evidence = evidence;
     this.singles = singles;
     this.runs = runs;
-    this.most = most;
-    this.size = most;
+    this.max = max;
+    this.size = max;
     this.pace = pace;
     this.isOver = isOver;
     this.untried = untried;
@@ -358,7 +358,7 @@ class SetSearch {
     }
     if (this.best === null || this.isBefore(node, this.best)) this.best = node;
     if (!isGiven || node.fails !== null) {
-      if (members.length < this.most) this.queue.push(node);
+      if (members.length < this.max) this.queue.push(node);
       return;
     }
     this.size = Math.min(this.size, members.length);

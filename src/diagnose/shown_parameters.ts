@@ -39,12 +39,12 @@ function countIn(view: DataView, prefix: string): number | null {
     const digit = view.getUint8(at);
     return digit >= 0x30 && digit <= 0x39;
   };
-  const most = prefix.length + 10;
+  const max = prefix.length + 10;
   let count: number | null = null;
   for (let at = 4; at + prefix.length < view.byteLength; at++) {
     if (view.getUint8(at) !== prefix.charCodeAt(0)) continue;
     const length = view.getUint32(at - 4, true);
-    if (length <= prefix.length || length > most || at + length > view.byteLength) continue;
+    if (length <= prefix.length || length > max || at + length > view.byteLength) continue;
     let number = 0;
     let i = 1;
     while (i < prefix.length && view.getUint8(at + i) === prefix.charCodeAt(i)) i++;

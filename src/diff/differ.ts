@@ -34,7 +34,7 @@ import { endOfParts, gapBefore, isCutShort, isOfBytes, leadOf, spanOf } from "./
 import { Values } from "./walk/values.ts";
 
 /** What differs deeper is told as one value: the stack has no room for more. */
-export const MOST_DEPTH = 256;
+export const MAX_DEPTH = 256;
 /** Locating and telling a part that differs takes as long as passing this many equal ones. */
 const UNITS_OF_A_DIFFERENCE = 16;
 /** Trial comparisons may read the files this many times. Small files count as having MIN_TRIAL_BYTES. */
@@ -75,8 +75,8 @@ class Differ {
   private readonly expected: Tree;
   private readonly actual: Tree;
   private readonly selection: Selection;
-  private readonly mostPaired: number;
-  private readonly mostDepth: number;
+  private readonly maxPaired: number;
+  private readonly maxDepth: number;
   private options: DiffOptions;
   private readonly pieces: Pieces;
   private readonly bytes: EqualBytes;
@@ -89,8 +89,8 @@ class Differ {
     this.expected = expected;
     this.actual = actual;
     this.selection = selection;
-    this.mostPaired = options.mostPaired ?? Infinity;
-    this.mostDepth = options.mostDepth ?? MOST_DEPTH;
+    this.maxPaired = options.maxPaired ?? Infinity;
+    this.maxDepth = options.maxDepth ?? MAX_DEPTH;
     this.options = options;
     this.pieces = options.pieces ?? new Pieces();
     this.bytes = new EqualBytes(expected.bytes, actual.bytes);
@@ -148,7 +148,7 @@ class Differ {
       return this.comparePacked(pair, packed);
     }
     if (isAlike && shape === "value") this.compareValues(pair);
-    else if (!isAlike || place.depth === this.mostDepth) {
+    else if (!isAlike || place.depth === this.maxDepth) {
       this.findings.add({ what: "changed", one, other, place });
     } else return shape === "record" ? this.compareRecords(pair) : this.compareLists(pair);
     return null;
@@ -296,7 +296,7 @@ class Differ {
     const [inExpected, inActual] = lists;
     // Listing the elements may have visited each of them.
     if (this.pieces.isFull((inExpected.parts.length + inActual.parts.length) >>> 3)) yield;
-    const isTooLong = !isByIndex && lists.some(({ size }) => size > this.mostPaired);
+    const isTooLong = !isByIndex && lists.some(({ size }) => size > this.maxPaired);
     const pairing =
       isByIndex || isTooLong ? pairedByIndex(lists) : yield* this.pairLists(lists, pair);
     const { partners, isMoved, isGivenUp, ordered = partners } = pairing;
@@ -673,11 +673,11 @@ function stepTo({ tree, list, parts, from }: Elements, i: number, key: string | 
 
 /** The first two parts that stand in the same place and aren't partners. Only parts that both files have count. */
 function firstMoved(partners: Int32Array): [expected: number, actual: number] {
-  let [i, j, least] = [0, 0, Infinity];
+  let [i, j, min] = [0, 0, Infinity];
   for (let at = partners.length - 1; at >= 0; at--) {
     const partner = partners[at] as number;
-    if (partner > least) [i, j] = [at, least];
-    else if (partner >= 0) least = partner;
+    if (partner > min) [i, j] = [at, min];
+    else if (partner >= 0) min = partner;
   }
   return [i, j];
 }

@@ -84,7 +84,7 @@ export interface Ignored {
 export interface FloatSummary {
   readonly count: number;
   /** The largest distance in each measure. */
-  readonly most: Distance;
+  readonly max: Distance;
   /** Where the distance in ulp is largest. */
   readonly path: Path;
 }
@@ -181,7 +181,7 @@ export interface DiffOptions {
   /** Sees every place, listed or not, ignored ones too: for guesses and for edits of bytes. */
   readonly each?: (found: Found) => void;
   /** Lists with more elements between their equal ends are paired by index, to save memory. Then the diff `isGivenUp`. */
-  readonly mostPaired?: number;
+  readonly maxPaired?: number;
   /** Pairs all elements by their indexes, so that the first difference is the first in the files. */
   readonly isByIndex?: boolean;
   /** Pairs elements by their indexes where the best pairing would move some. */
@@ -190,7 +190,7 @@ export interface DiffOptions {
   readonly partnersOf?: (expected: readonly number[], actual: readonly number[]) => Int32Array;
   /** Compares what two packed files hold; null if that is equal. Without it, their packed bytes are compared. */
   readonly packed?: (pair: PackedPair) => Work<Diff | null>;
-  /** For trees whose depth has its own bound. The default is MOST_DEPTH. */
-  readonly mostDepth?: number;
+  /** For trees whose depth has its own bound. The default is MAX_DEPTH. */
+  readonly maxDepth?: number;
   readonly pieces?: Pieces | undefined;
 }

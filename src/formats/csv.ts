@@ -6,7 +6,7 @@ import type { Work } from "../base/work.ts";
 import { writeDecimal } from "./decimal.ts";
 import type { Format, Reading } from "./format.ts";
 import { type Dialect, dialectOf, numberedColumn } from "./lines/dialect.ts";
-import { closingQuote, MOST_COLUMNS, readRow } from "./lines/rows.ts";
+import { closingQuote, MAX_COLUMNS, readRow } from "./lines/rows.ts";
 import { LINE_ENDS, LINE_FEED, RETURN, TextValues, textEnd } from "./lines/text_value.ts";
 import { ALL_LINES, ANY, type Path, type Step } from "./path.ts";
 import { type Rule, VALUE_SPELLING } from "./selection.ts";
@@ -44,7 +44,7 @@ export const CSV: Format = {
     );
     const hasColumns = [expected, actual].every(({ columns }) => columns.length > 1);
     if (!hasColumns && !isNamed && isTooWide(one, expected)) {
-      return { trees: null, selection, limit: `a table may have ${MOST_COLUMNS} columns` };
+      return { trees: null, selection, limit: `a table may have ${MAX_COLUMNS} columns` };
     }
     // A part of a file lacks the header.
     if (linesBefore !== undefined || !(hasColumns || isNamed)) return { trees: null, selection };
@@ -73,7 +73,7 @@ export const CSV: Format = {
 function isTooWide(bytes: Uint8Array, dialect: Dialect): boolean {
   const edges: number[] = [];
   readRow(bytes, 0, dialect, edges);
-  return edges.length > 2 * MOST_COLUMNS;
+  return edges.length > 2 * MAX_COLUMNS;
 }
 
 /** First rows with numbers may be data, so their cells that differ name no columns. */

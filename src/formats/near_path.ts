@@ -3,8 +3,8 @@ import type { Rule } from "./selection.ts";
 import type { Tree } from "./tree.ts";
 
 /** So many nodes of a tree are searched, and so many elements of each list. */
-const MOST_NODES = 5000;
-const MOST_ELEMENTS = 8;
+const MAX_NODES = 5000;
+const MAX_ELEMENTS = 8;
 
 /** For a rule that names nothing, the shortest path that ends in its names: `line[].t` for `t`, `["a.b"]` for `a.b`. null if there is none. */
 export function nearPath(trees: readonly Tree[], { text, path }: Rule): string | null {
@@ -18,8 +18,8 @@ export function nearPath(trees: readonly Tree[], { text, path }: Rule): string |
         return pathText(at);
       const shape = tree.shape(node);
       const parts = shape === "value" ? [] : tree.parts(node);
-      const count = Math.min(parts.length, shape === "list" ? MOST_ELEMENTS : MOST_NODES);
-      for (let i = 0; i < count && queue.length < MOST_NODES; i++) {
+      const count = Math.min(parts.length, shape === "list" ? MAX_ELEMENTS : MAX_NODES);
+      for (let i = 0; i < count && queue.length < MAX_NODES; i++) {
         const part = parts[i] as number;
         queue.push([part, [...at, shape === "list" ? ANY : { name: tree.name(part) }]]);
       }

@@ -79,7 +79,7 @@ export class Comparer {
     const { options: implied, reader } = await withProto(options, pace);
     const lab = options.lab === undefined ? null : await findLabIn(registry, options.lab).load();
     const read = await layoutIn(options.layout ?? [], pace);
-    const layout = read && layoutSteps !== undefined ? { ...read, most_steps: layoutSteps } : read;
+    const layout = read && layoutSteps !== undefined ? { ...read, max_steps: layoutSteps } : read;
     // A command only names the main layout, and finds the imports itself.
     const main = options.layout?.filter(({ name }) => name === layout?.main.file);
     return new Comparer({ ...implied, layout: main }, context, layout, lab, reader);

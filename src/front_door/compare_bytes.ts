@@ -48,11 +48,11 @@ export async function compareBytes(
 }
 
 /** Each kind of damage takes a copy of the dump. */
-const MOST_DAMAGED_BYTES = 256 * 1024;
+const MAX_DAMAGED_BYTES = 256 * 1024;
 
 /** The damage on the way that turns a binary dump into exactly the other; null if none does. Texts have their own findings. */
 async function damageOf([expected, actual]: TwoFiles): Promise<Bug | null> {
-  if (Math.max(expected.length, actual.length / 4) > MOST_DAMAGED_BYTES || isText(expected)) {
+  if (Math.max(expected.length, actual.length / 4) > MAX_DAMAGED_BYTES || isText(expected)) {
     return null;
   }
   if (areEqual(expected, actual)) return null;

@@ -13,7 +13,7 @@ const ENTRIES_AFTER = 20;
 /** A block ends after so many entries, or bytes. */
 const [BLOCK_ENTRIES, BLOCK_BYTES] = [4096, 1 << 20];
 /** The most empty lines in an entry. */
-const MOST_LINES = 1000;
+const MAX_LINES = 1000;
 const SHOWN_CHARACTERS = 200;
 
 /** A text that is too long to be held in memory. */
@@ -216,7 +216,7 @@ export function* partsOfLong(text: LongText): Generator<FilePart> {
 function* entriesOf(file: TextLines): Generator<Entry, undefined> {
   let entry = { lines: [] as Uint8Array[], line: 0, offset: 0 };
   for (let line = file.next(); line !== null; line = file.next()) {
-    if (entry.lines.push(line) < MOST_LINES && line.every((byte) => byte <= 0x20)) continue;
+    if (entry.lines.push(line) < MAX_LINES && line.every((byte) => byte <= 0x20)) continue;
     yield entry;
     entry = { lines: [], ...endOf([entry]) };
   }

@@ -52,7 +52,7 @@ function undecoded({ name, bytes }: NamedFile): DecodedFile {
 async function decode(files: readonly NamedFile[], as: string | undefined, pace: Pace | undefined) {
   const reader = await import("../formats/pasted/read_pasted.ts");
   const { encoding } = splitAs(as);
-  const mostBytes = pace?.isServed ? LIMITS.served_unpacked_bytes : LIMITS.body_bytes;
+  const maxBytes = pace?.isServed ? LIMITS.served_unpacked_bytes : LIMITS.body_bytes;
   const textOf = ({ bytes, isPasted }: NamedFile): string | null => {
     if (isPasted) return new TextDecoder().decode(bytes);
     const text = isDecoding(as) ? reader.textIn(bytes) : null;
@@ -81,7 +81,7 @@ async function decode(files: readonly NamedFile[], as: string | undefined, pace:
       continue;
     }
     if (pace?.pieces.isFull(text.length)) await pace.pause();
-    const bytes = reader.readPasted(text, form, mostBytes);
+    const bytes = reader.readPasted(text, form, maxBytes);
     printed.push({ ...file, decoded: bytes instanceof Uint8Array ? bytes : null });
     if (bytes instanceof Uint8Array) {
       const argument = isPasted && { argument: reader.inOneLine(text, form, bytes) };
@@ -90,7 +90,7 @@ async function decode(files: readonly NamedFile[], as: string | undefined, pace:
     }
     const { line, column, message } = bytes;
     const own = reader.formOf(text);
-    const other = own !== null && own !== form && reader.readPasted(text, own, mostBytes);
+    const other = own !== null && own !== form && reader.readPasted(text, own, maxBytes);
     const advice = other instanceof Uint8Array ? `. It reads with --as ${own?.encodings[0]}` : "";
     refuse(`can't be read as ${form.name}: line ${line}, column ${column}: ${message}${advice}`);
   }

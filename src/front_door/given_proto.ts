@@ -32,16 +32,16 @@ const LISTED = 20;
 export function* givenProto(
   files: readonly OptionFile[],
   name: string | undefined,
-  mostFields: number = LIMITS.proto_fields,
+  maxFields: number = LIMITS.proto_fields,
 ): Work<GivenProto> {
   try {
-    for (const file of files) checkSize(file, mostFields);
+    for (const file of files) checkSize(file, maxFields);
     const main = yield* mainOf(files);
     const definitions = yield* parseWithImports(main, (path, from) => {
       if (main.open === undefined) return fileAt(path, from, files);
       // Imports begin at a root, which is the main file's folder or one above it.
       const found = main.open(`/${path}`, from.name) ?? main.open(path, from.name);
-      if (found !== null) checkSize(found, mostFields);
+      if (found !== null) checkSize(found, maxFields);
       return found;
     });
     const message = chosen(messagesIn(definitions), main, name);

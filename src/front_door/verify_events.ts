@@ -29,7 +29,7 @@ export async function eventsMatch(
   scenario: Scenario,
   range: EventRange,
   feed: Feed,
-  options: Pick<EventsOptions, "mostLines">,
+  options: Pick<EventsOptions, "maxLines">,
 ): Promise<boolean> {
   const comparator = new EventComparator(scenario, range, options);
   return (await comparisonBy(comparator, feed)).difference === null;

@@ -23,8 +23,8 @@ export async function withProto(
     throw new OptionError("proto", null, `is given beside ${other}; expected one or the other`);
   }
   const { givenProto } = await import("./given_proto.ts");
-  const mostFields = pace?.isServed ? LIMITS.served_proto_fields : LIMITS.proto_fields;
-  const { main, reader } = await paced(givenProto(proto, message, mostFields), pace);
+  const maxFields = pace?.isServed ? LIMITS.served_proto_fields : LIMITS.proto_fields;
+  const { main, reader } = await paced(givenProto(proto, message, maxFields), pace);
   const { encoding } = splitAs(options.as);
   const as = encoding === undefined ? PROTOBUF : `${encoding},${PROTOBUF}`;
   return { options: { ...options, as, proto: [main] }, reader };

@@ -66,10 +66,10 @@ describe("long work gives the same result with pauses, and stops if a pause thro
     ["the dump of many keys", 6, (pace) => paced(manyKeys(), pace)],
     ["an alignment", 4, (pace) => paced(aligned(), pace)],
     ["a window", 20, (pace) => paced(windowing(long, 399_000, 399_100), pace)],
-  ])("%s", async (_, least, work) => {
+  ])("%s", async (_, min, work) => {
     const pace = new Counting();
     expect(JSON.stringify(await work(pace))).toBe(JSON.stringify(await work()));
-    expect(pace.pauses).toBeGreaterThan(least);
+    expect(pace.pauses).toBeGreaterThan(min);
     await expect(work(new Stopping())).rejects.toThrow("stopped");
   });
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { unstable_readConfig } from "wrangler";
-import { MOST_KIB, MOST_KIB_IN_ALL, workerSize } from "../../scripts/support/worker_size.ts";
+import { MAX_KIB, MAX_KIB_IN_ALL, workerSize } from "../../scripts/support/worker_size.ts";
 import { LIMITS, RATE_PERIOD_SECONDS } from "../../src/base/limits.ts";
 
 /** Checks that wrangler.toml agrees with the code and the documents. */
@@ -48,7 +48,7 @@ test("all environments have the same name, but their own rate limits", () => {
 
 test("the Worker's main file, its largest other file and all files together are small", () => {
   const { main, largest, all } = workerSize("build/worker");
-  expect(main).toBeLessThan(MOST_KIB);
-  expect(largest).toBeLessThan(MOST_KIB);
-  expect(all).toBeLessThan(MOST_KIB_IN_ALL);
+  expect(main).toBeLessThan(MAX_KIB);
+  expect(largest).toBeLessThan(MAX_KIB);
+  expect(all).toBeLessThan(MAX_KIB_IN_ALL);
 });

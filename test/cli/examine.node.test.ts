@@ -201,19 +201,19 @@ describe("inParallel", () => {
     [3, 100],
   ])("works on %i items, at most %i at a time, and keeps their order", async (items, jobs) => {
     let running = 0;
-    let most = 0;
+    let max = 0;
     const results = await inParallel(
       Array.from({ length: items }, (_, i) => i),
       jobs,
       async (item) => {
-        most = Math.max(most, ++running);
+        max = Math.max(max, ++running);
         for (let turns = (item * 7) % 5; turns >= 0; turns--) await null;
         running--;
         return item * 10;
       },
     );
     expect(results).toEqual(Array.from({ length: items }, (_, i) => i * 10));
-    expect(most).toBe(Math.min(items, jobs));
+    expect(max).toBe(Math.min(items, jobs));
   });
 
   test("rejects if one item throws", async () => {

@@ -68,7 +68,7 @@ test.each([
   ["--dump-after", { digests: false }, 12],
 ] as const)(
   "finds the first wrong tick by %s, and says what a right run does in it",
-  async (_, powers, mostRuns) => {
+  async (_, powers, maxRuns) => {
     for (const [wrong, done] of [
       [0, "no message arrives and no timer runs out; the nodes act by themselves"],
       [33, "node 0 proposes zab-0"],
@@ -79,7 +79,7 @@ test.each([
         `^the first state that is wrong is the one after tick ${wrong} \\((\\d+) runs`,
       );
       expect(stdout).toMatch(runs);
-      expect(Number(runs.exec(stdout)?.[1])).toBeLessThanOrEqual(mostRuns);
+      expect(Number(runs.exec(stdout)?.[1])).toBeLessThanOrEqual(maxRuns);
       expect(stdout).toContain("first divergence at 0x10 (byte 16), nodes[0].role");
       expect(stdout).toContain(`--dump-after ${wrong} > dump.bin`);
       expect(stdout).toContain(`In tick ${wrong} a right run does this:\n  ${done}\n`);

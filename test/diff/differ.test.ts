@@ -150,7 +150,7 @@ describe("floats", () => {
   test("are counted and measured without a tolerance", () => {
     expect(jsonDiff(...texts).floats).toEqual({
       count: 2,
-      most: { absolute: 0.5, relative: 0.5 / 101, ulp: 2 ** 45 },
+      max: { absolute: 0.5, relative: 0.5 / 101, ulp: 2 ** 45 },
       path: [{ name: "y" }, { index: 1 }],
     });
   });

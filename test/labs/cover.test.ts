@@ -16,8 +16,8 @@ function everyCover(sets: readonly bigint[], everything: bigint): number[][] {
     const covered = indices.reduce((mask, index) => mask | (sets[index] as bigint), 0n);
     if ((covered & everything) === everything) covers.push(indices);
   }
-  const least = Math.min(...covers.map(({ length }) => length));
-  return covers.filter(({ length }) => length === least);
+  const min = Math.min(...covers.map(({ length }) => length));
+  return covers.filter(({ length }) => length === min);
 }
 
 test("finds the same smallest covers as a search through every subset", () => {

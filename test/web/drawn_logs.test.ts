@@ -91,8 +91,8 @@ testRows(1, IDS)("the drawn logs of %s equal the logs of the nodes", (id: string
       while (run.step_index <= step) run.step();
       for (const log of drawnLogs(story, step, at, hasMessages)) {
         const own = [...(run.log?.(log.node, null) ?? [])].reverse();
-        const most = entriesFor(story.logs.map((one) => one.log));
-        expect(log.places.length).toBe(most);
+        const max = entriesFor(story.logs.map((one) => one.log));
+        expect(log.places.length).toBe(max);
         const drawn = own.filter(({ place }) => place >= log.known && log.places.includes(place));
         expect(log.entries.map(({ change: _, ...entry }) => entry)).toEqual(drawn);
         expect(log.last?.id).toBe(own.at(-1)?.id);

@@ -16,17 +16,17 @@ import { readWhole } from "./whole_body.ts";
 
 /** How many parts of a name are allowed, and their maximum size. */
 interface PartLimits {
-  readonly most: number;
+  readonly max: number;
   readonly bytes: number;
 }
 
-const DUMP: PartLimits = { most: 1, bytes: LIMITS.diffed_dump_bytes };
+const DUMP: PartLimits = { max: 1, bytes: LIMITS.diffed_dump_bytes };
 
 const BY_KIND: Readonly<Record<CompareOption["kind"], PartLimits>> = {
-  flag: { most: 1, bytes: 80 },
-  text: { most: 1, bytes: 1024 },
-  list: { most: LIMITS.diff_parts, bytes: 1024 },
-  file: { most: LIMITS.layout_files, bytes: LIMITS.layout_characters },
+  flag: { max: 1, bytes: 80 },
+  text: { max: 1, bytes: 1024 },
+  list: { max: LIMITS.diff_parts, bytes: 1024 },
+  file: { max: LIMITS.layout_files, bytes: LIMITS.layout_characters },
 };
 
 const PARTS = new Map<string, PartLimits & { readonly option?: CompareOption }>([
@@ -105,9 +105,9 @@ function faultsOf(name: string, parts: readonly FormPart[]): ProblemItem[] {
   if (limits === undefined) {
     return [fault(name, `is not known; expected one of ${[...PARTS.keys()].join(", ")}`)];
   }
-  const { most, bytes, option } = limits;
-  if (parts.length > most) {
-    const times = most === 1 ? "once" : `at most ${most} times`;
+  const { max, bytes, option } = limits;
+  if (parts.length > max) {
+    const times = max === 1 ? "once" : `at most ${max} times`;
     return [fault(name, `is given ${parts.length} times; expected it ${times}`)];
   }
   const total = parts.reduce((sum, part) => sum + part.bytes.length, 0);

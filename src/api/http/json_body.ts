@@ -101,7 +101,7 @@ function whatIsWrong(json: unknown, { path, what }: Flaw): string {
     return `${name} has ${keys.slice(0, 5).join(", ")}, which is not known`;
   }
   if (what !== null)
-    return `${name} has ${what.entries} entries, more than the limit of ${what.most}`;
+    return `${name} has ${what.entries} entries, more than the limit of ${what.max}`;
   const value = path.reduce<unknown>(
     (at, part) => (at as Record<PropertyKey, unknown>)[part],
     json,

@@ -12,7 +12,7 @@ export interface Flaw {
   readonly path: Path;
   readonly what:
     | { readonly unknown: readonly string[] }
-    | { readonly entries: number; readonly most: number }
+    | { readonly entries: number; readonly max: number }
     | null;
 }
 
@@ -34,8 +34,8 @@ export function text(pattern = /^/): BodyShape<string> {
 }
 
 /** An integer that is exact as a number. */
-export function integer(least = Number.MIN_SAFE_INTEGER): BodyShape<number> {
-  return holds((value) => Number.isSafeInteger(value) && (value as number) >= least);
+export function integer(min = Number.MIN_SAFE_INTEGER): BodyShape<number> {
+  return holds((value) => Number.isSafeInteger(value) && (value as number) >= min);
 }
 
 export function choiceOf<const T extends string | null>(...values: readonly T[]): BodyShape<T> {
@@ -50,10 +50,10 @@ export function either<A, B>(one: BodyShape<A>, other: BodyShape<B>): BodyShape<
   };
 }
 
-export function listOf<T>(entry: BodyShape<T>, most: number): BodyShape<T[]> {
+export function listOf<T>(entry: BodyShape<T>, max: number): BodyShape<T[]> {
   return (value, path, flaws) => {
     if (!Array.isArray(value)) flaws.push({ path, what: null });
-    else if (value.length > most) flaws.push({ path, what: { entries: value.length, most } });
+    else if (value.length > max) flaws.push({ path, what: { entries: value.length, max } });
     else return value.map((one, index) => entry(one, [...path, index], flaws));
     return [];
   };

@@ -18,7 +18,7 @@ const HEADER_BYTES = 4096;
 export function readParts(
   contentType: string | undefined,
   body: Uint8Array,
-  most: number,
+  max: number,
 ): FormPart[] {
   const boundary = /;\s*boundary=(?:"([^"]{1,200})"|([^\s;,"]{1,200}))/i.exec(contentType ?? "");
   if (boundary === null) {
@@ -33,7 +33,7 @@ export function readParts(
   for (;;) {
     const start = at + delimiter.length;
     if (body[start] === DASH && body[start + 1] === DASH) return parts;
-    if (parts.length === most) throw malformed(`more than ${most} parts; expected fewer`, at);
+    if (parts.length === max) throw malformed(`more than ${max} parts; expected fewer`, at);
     const next = delimiterAfter(body, start, delimiter);
     if (next < 0) throw malformed("the form breaks off: its last boundary is missing", start);
     // The line break before a boundary isn't part of the content.

@@ -2,11 +2,11 @@
 export class RecentlyUsed<Value> {
   /** The latest is last. */
   private readonly entries = new Map<string, { readonly value: Value; readonly bytes: number }>();
-  private readonly mostBytes: number;
+  private readonly maxBytes: number;
   private bytes = 0;
 
-  constructor(mostBytes: number) {
-    this.mostBytes = mostBytes;
+  constructor(maxBytes: number) {
+    this.maxBytes = maxBytes;
   }
 
   /** Doesn't count as a use. */
@@ -20,7 +20,7 @@ export class RecentlyUsed<Value> {
     this.entries.set(key, { value, bytes });
     this.bytes += bytes;
     for (const oldest of this.entries.keys()) {
-      if (this.bytes <= this.mostBytes) return;
+      if (this.bytes <= this.maxBytes) return;
       this.drop(oldest);
     }
   }

@@ -80,7 +80,7 @@ interface Wait {
 /** Most cheap requests need no more turns than this. In a rush they would otherwise wait for the whole line twice. */
 const TURNS_IN_PLACE = 2;
 /** A request gives way for at most this many turns, so a flood of cheap requests can't starve it. */
-const MOST_TURNS_GIVEN = 20;
+const MAX_TURNS_GIVEN = 20;
 
 export class Scheduler {
   private readonly waiting = new Map<Task, Wait>();
@@ -174,9 +174,9 @@ export class Scheduler {
 
   private rankOf({ turns, isCostly, rank }: Task): number {
     this.asked++;
-    if (isCostly) return this.asked + MOST_TURNS_GIVEN;
+    if (isCostly) return this.asked + MAX_TURNS_GIVEN;
     if (turns > 0 && turns < TURNS_IN_PLACE) return rank;
-    return this.asked + Math.min(turns, MOST_TURNS_GIVEN);
+    return this.asked + Math.min(turns, MAX_TURNS_GIVEN);
   }
 
   private endTurn(turn: Wait): void {

@@ -17,31 +17,31 @@ const FIRST_BYTES = 16 * 1024;
  */
 export async function readWhole(
   request: Request,
-  most: number,
+  max: number,
   pace: RequestPace,
   remedy: string | null = null,
 ): Promise<Uint8Array> {
   const plan = planBody(request.headers);
   const announced = Number(request.headers.get("Content-Length") ?? Number.NaN);
-  const isKnown = !plan.isGzip && announced <= most;
-  return pace.reading(isKnown ? announced : most, async () => {
+  const isKnown = !plan.isGzip && announced <= max;
+  return pace.reading(isKnown ? announced : max, async () => {
     let whole = new Uint8Array(isKnown ? announced : FIRST_BYTES);
     pace.whenAnswered(() => releaseLarge(whole));
     let length = 0;
     const take = (piece: Uint8Array): void => {
       const needed = length + piece.length;
       if (needed > whole.length) {
-        const room = Math.min(most, Math.max(needed, 2 * whole.length));
+        const room = Math.min(max, Math.max(needed, 2 * whole.length));
         whole = new Uint8Array(whole.buffer.transfer(room));
       }
       whole.set(piece, length);
       length = needed;
     };
-    await readBody(request, plan, most, take).catch((error) => {
+    await readBody(request, plan, max, take).catch((error) => {
       if (remedy === null || !(error instanceof Problem) || error.code !== "body-too-large") {
         throw error;
       }
-      const detail = `the body has more than ${most} bytes; ${remedy}`;
+      const detail = `the body has more than ${max} bytes; ${remedy}`;
       throw new Problem("body-too-large", [{ detail }]);
     });
     return whole.subarray(0, length);
@@ -51,10 +51,10 @@ export async function readWhole(
 /** Reads a body of text. Throws like {@link readWhole}, and `invalid-body` if the text is neither UTF-8 nor UTF-16. */
 export async function readText(
   request: Request,
-  most: number,
+  max: number,
   pace: RequestPace,
 ): Promise<GivenText> {
-  const given = new GivenText(await readWhole(request, most, pace));
+  const given = new GivenText(await readWhole(request, max, pace));
   if (given.isUnicode) return given;
   throw new Problem("invalid-body", [{ detail: "the body is not UTF-8; expected text" }]);
 }

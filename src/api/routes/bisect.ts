@@ -77,10 +77,10 @@ function knownLines(given: GivenText): KnownLine[] {
       detail: `line ${number} is ${shown}; expected "T <64 hex digits>", or JSON {"digests": []}`,
     });
   }
-  const most = LIMITS.bisect_digests;
-  if (problems.length === 0 && known.length > most) {
-    const detail = `the body has ${known.length} states; expected at most ${most}`;
-    problems.push({ offset: (known[most] as KnownLine).offset, detail });
+  const max = LIMITS.bisect_digests;
+  if (problems.length === 0 && known.length > max) {
+    const detail = `the body has ${known.length} states; expected at most ${max}`;
+    problems.push({ offset: (known[max] as KnownLine).offset, detail });
   }
   if (problems.length > 0) throw new Problem("invalid-body", problems);
   return known;

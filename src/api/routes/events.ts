@@ -39,8 +39,8 @@ export const getEvents = defineEndpoint({
     return conditional(c, lab, ["events", scenario.query, range], async () => {
       await pace.begin();
       // Make all lines before sending the first, so that an exceeded limit can still be an error.
-      const most = { most: LIMITS.event_lines, mostInStep: LIMITS.step_events };
-      const lines = listedEvents(scenario, range, most);
+      const limits = { max: LIMITS.event_lines, maxInStep: LIMITS.step_events };
+      const lines = listedEvents(scenario, range, limits);
       const type = { "Content-Type": "application/x-ndjson" };
       return textResponse(await textInPieces(lines, pace), 200, type);
     });

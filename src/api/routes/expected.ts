@@ -92,9 +92,9 @@ export const getAnnotated = defineEndpoint({
       throw new Problem("not-found", [{ parameter: "lab", detail }]);
     }
     return answer(call, "annotated", ({ dump }) => {
-      const most = LIMITS.annotated_dump_bytes;
-      if (dump.length > most) {
-        throw new WorkLimitError("bytes of annotated dump", most, `a dump of ${dump.length} bytes`);
+      const max = LIMITS.annotated_dump_bytes;
+      if (dump.length > max) {
+        throw new WorkLimitError("bytes of annotated dump", max, `a dump of ${dump.length} bytes`);
       }
       return textResponse([...annotate(dump)].join(""));
     });

@@ -104,7 +104,7 @@ export async function offerRecorded(
 ): Promise<OfferedLab> {
   const { id } = served;
   const opened = await usable(id, openServedLab(c, served));
-  const layout = opened.layout && { ...opened.layout, most_steps: LIMITS.served_layout_steps };
+  const layout = opened.layout && { ...opened.layout, max_steps: LIMITS.served_layout_steps };
   const lab = { ...opened, layout };
   return {
     id,

@@ -20,10 +20,10 @@ export const hashBodySchema = z
   .strictObject({ sha256: z.string().regex(SHA256_DIGITS) })
   .meta({ id: "HashSubmission" });
 
-/** Documents a request with a dump of at most `most` bytes or with a hash. */
-const dumpOrHash = (most: number) => ({
+/** Documents a request with a dump of at most `max` bytes or with a hash. */
+const dumpOrHash = (max: number) => ({
   requestBody: {
-    description: `The dump as raw bytes, at most ${most}, or its hash as JSON. Content-Encoding may be gzip.`,
+    description: `The dump as raw bytes, at most ${max}, or its hash as JSON. Content-Encoding may be gzip.`,
     content: {
       "application/octet-stream": {
         example: null,

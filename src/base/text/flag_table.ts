@@ -50,8 +50,8 @@ export function readFlagTable(
     if (flags.includes("\0"))
       refuse(line, "the flags have a NUL, which no program can get; remove it");
     const isSuite = others.some((cell) => HASH.test(cell));
-    const most = heading?.length ?? (isSuite ? cells.length : 2);
-    if (separator !== null && separator !== "\t" && cells.findLastIndex(Boolean) >= most) {
+    const max = heading?.length ?? (isSuite ? cells.length : 2);
+    if (separator !== null && separator !== "\t" && cells.findLastIndex(Boolean) >= max) {
       const what = separator === "," ? "comma" : "semicolon";
       refuse(line, `more cells than expected; put quotes around a cell that has a ${what}`);
     }

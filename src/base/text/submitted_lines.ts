@@ -32,12 +32,12 @@ export class SubmittedLines {
 
   /** `isExact` is for text written by programs only: lines are passed on unchanged and must end with LF alone. */
   constructor(
-    mostBytes: number,
+    maxBytes: number,
     expected: string,
     take: (line: Uint8Array) => Promise<void>,
     isExact = false,
   ) {
-    this.pending = new Uint8Array(mostBytes);
+    this.pending = new Uint8Array(maxBytes);
     this.isExact = isExact;
     this.expected = expected;
     this.take = take;

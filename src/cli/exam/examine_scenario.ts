@@ -66,8 +66,8 @@ export function examinerOf(exam: Examination): Examiner<SuiteCase> {
 
 /** Shortens the time for the large run, which a slow program may skip. */
 function hurried(exam: Examination): Examination {
-  const most = 1000 * LIMITS.large_run_seconds;
-  return { ...exam, timeoutMilliseconds: Math.min(exam.timeoutMilliseconds, most) };
+  const max = 1000 * LIMITS.large_run_seconds;
+  return { ...exam, timeoutMilliseconds: Math.min(exam.timeoutMilliseconds, max) };
 }
 
 /** Examines a program on one scenario. */

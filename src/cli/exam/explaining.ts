@@ -23,7 +23,7 @@ import { findRefusedFlags } from "./refused_flags.ts";
 import { shrunkScenario } from "./shrink.ts";
 
 /** How many questions are asked for one explanation. The first few bring the most. */
-const MOST_QUESTIONS = 12;
+const MAX_QUESTIONS = 12;
 /** How many wrong scenarios run again, to see whether the program is random. */
 const REPEATED = 3;
 
@@ -248,7 +248,7 @@ export class Explaining {
     const { lab, oracle, jobs } = this.input;
     const isOver = (): boolean => this.isOver;
     let answer = (await this.ask(observer, [])) as ExplainAnswer;
-    for (let i = 0; i < MOST_QUESTIONS; i++) {
+    for (let i = 0; i < MAX_QUESTIONS; i++) {
       const { next } = answer;
       // Once there is a cause, it is tested on new scenarios, as in an exam.
       if (answer.explanations.length > 0) this.giveTimeForProof();
@@ -280,10 +280,10 @@ export class Explaining {
         await this.shrink(observer, wrong);
         // Send several listings: one bug may hide another in the first.
         const cheapest = wrong.toSorted((a, b) => a.weight - b.weight);
-        observer.showListings(cheapest.slice(0, oracle.mostListings));
+        observer.showListings(cheapest.slice(0, oracle.maxListings));
       }
-      const most = i === 0 ? `, for up to ${this.input.seconds} s` : "";
-      say(`looks for the cause in ${plural(observer.observations.length, "scenario")}${most}`);
+      const limitText = i === 0 ? `, for up to ${this.input.seconds} s` : "";
+      say(`looks for the cause in ${plural(observer.observations.length, "scenario")}${limitText}`);
       const later = await this.ask(observer, observer.observations);
       if (later === null && answer.explanations.length === 0) {
         return { ...answer, seen: extentSeen(observer.observations) };
@@ -342,9 +342,9 @@ export class Explaining {
       isEnded: () => this.input.interruption.isOver,
       onSeveral: () => {
         const seconds = Math.ceil((this.deadline - performance.now()) / 1000);
-        const most = Number.isFinite(seconds) ? ` for up to ${seconds} s` : "";
+        const limitText = Number.isFinite(seconds) ? ` for up to ${seconds} s` : "";
         say(
-          `no single mistake fits: tries two and three at once${most}. Press Ctrl-C to see what is known`,
+          `no single mistake fits: tries two and three at once${limitText}. Press Ctrl-C to see what is known`,
         );
       },
     };

@@ -20,7 +20,7 @@ export async function judgeProgramEvents(
 ): Promise<EventsReport | { readonly trouble: Trouble }> {
   const flags = `${scenario.flags} ${eventFlags(scenario, range)}`;
   const feed = fedBy(timed, flags);
-  const limits = { mostLines: Number.POSITIVE_INFINITY, mostInStep: Number.POSITIVE_INFINITY };
+  const limits = { maxLines: Number.POSITIVE_INFINITY, maxInStep: Number.POSITIVE_INFINITY };
   try {
     return await verifyEvents(scenario, range, feed, {
       ...limits,

@@ -13,7 +13,7 @@ import { askOnLab } from "./remote_judge.ts";
 /** Explains what was seen of a program: the engine in this process, or an oracle over HTTP. */
 export interface ExplainOracle {
   /** How many listings of wrong scenarios are sent before the oracle asks for them. They are sent again with every question. */
-  readonly mostListings: number;
+  readonly maxListings: number;
   /** Returns null if it was ended before a cause was known. */
   ask(
     lab: Lab,
@@ -33,7 +33,7 @@ export const LOCAL_BUDGET = { work: LIMITS.exam_work, bytes: 20 * LIMITS.changed
 const SEVERAL_WORK = 50 * LIMITS.several_work;
 
 class LocalExplainOracle implements ExplainOracle {
-  readonly mostListings = 16;
+  readonly maxListings = 16;
   /** An oracle is made for one program. */
   private readonly memory: ExplainMemory = { observed: new Map(), given: new WeakMap() };
 
@@ -67,7 +67,7 @@ class LocalExplainOracle implements ExplainOracle {
 }
 
 class RemoteExplainOracle implements ExplainOracle {
-  readonly mostListings = 0;
+  readonly maxListings = 0;
   private readonly endpoint: string;
   /** Whether the oracle takes hashes of events. Older ones refuse the whole body. */
   private takesEvents = true;

@@ -35,14 +35,14 @@ export async function differingHashes(
   return { message, command: `${timed.program} ${scenario.flags}` };
 }
 
-/** Checks the `most` shortest scenarios for differing runs, and returns the first that are found; null if there are none. */
+/** Checks the `max` shortest scenarios for differing runs, and returns the first that are found; null if there are none. */
 export async function differingRunsAmong(
   timed: TimedProgram,
   scenarios: readonly Scenario[],
-  most: number,
+  max: number,
   interruption: Interruption,
 ): Promise<DifferingRuns | null> {
-  for (const scenario of scenarios.toSorted((a, b) => a.steps - b.steps).slice(0, most)) {
+  for (const scenario of scenarios.toSorted((a, b) => a.steps - b.steps).slice(0, max)) {
     if (interruption.isOver) return null;
     const found = await differingRuns(timed, scenario);
     if (found !== null) return found;

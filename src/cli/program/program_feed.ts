@@ -32,7 +32,7 @@ export function fedBy(timed: TimedProgram, args: string): Feed {
 }
 
 /** Lines in the contract's formats are shorter. Of longer lines, only the beginning is kept. */
-const MOST_CHARACTERS = 8_192;
+const MAX_CHARACTERS = 8_192;
 
 /** Splits a program's output, which comes in pieces of any size, into lines without their LF. Uses bounded memory. */
 export class PrintedLines {
@@ -48,7 +48,7 @@ export class PrintedLines {
   push(piece: Buffer): void {
     const lines = piece.toString("latin1").split("\n");
     lines[0] = this.rest + lines[0];
-    this.rest = (lines.pop() as string).slice(0, MOST_CHARACTERS);
+    this.rest = (lines.pop() as string).slice(0, MAX_CHARACTERS);
     for (const line of lines) this.take(line, this.count++);
   }
 

@@ -171,7 +171,7 @@ function simplestWord(word: PatternWord): DrawnWord {
 }
 
 /** Runs that shrinking one failure may take. */
-const MOST_RUNS = 1_000;
+const MAX_RUNS = 1_000;
 
 /**
  * Looks for the simplest flags that still fail in the same way, a step at a time. Tries `jobs` candidates side by side, and takes the
@@ -186,7 +186,7 @@ export async function shrinkFlags(
   for (;;) {
     let better: DrawnFlags | undefined;
     const candidates = simplerFlags(simplest);
-    while (better === undefined && runs < MOST_RUNS) {
+    while (better === undefined && runs < MAX_RUNS) {
       const batch = nextOf(candidates, jobs);
       if (batch.length === 0) return simplest;
       const failing = await Promise.all(batch.map(fails));

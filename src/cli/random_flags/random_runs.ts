@@ -56,7 +56,7 @@ export interface RandomPlan {
 /** Runs that begin together. Whether to go on is decided between batches, so the same seed gives the same runs. */
 export const BATCH = 64;
 /** Draws of known flags in a row after which there are probably no others. */
-const MOST_REPEATS = 1_000;
+const MAX_REPEATS = 1_000;
 
 /** Runs the reference and the programs with random flags, `jobs` runs at a time. */
 export async function randomRuns(plan: RandomPlan): Promise<RandomRuns> {
@@ -109,7 +109,7 @@ export function newFlags(
   count: number,
 ): DrawnFlags[] {
   const batch: DrawnFlags[] = [];
-  for (let repeats = 0; batch.length < count && repeats < MOST_REPEATS; repeats++) {
+  for (let repeats = 0; batch.length < count && repeats < MAX_REPEATS; repeats++) {
     const flags = drawFlags(pattern, draws);
     const text = flagText(flags);
     if (known.has(text)) continue;

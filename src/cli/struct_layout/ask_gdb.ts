@@ -6,7 +6,7 @@ import { MARK, plainName, VALUE } from "./type_text.ts";
 
 /** gdb may read much debug information first. */
 const TIMEOUT_MS = 120_000;
-const MOST_BYTES = 256 * 1024 * 1024;
+const MAX_BYTES = 256 * 1024 * 1024;
 
 /** gdb would run scripts that lie beside the program, and ask the network for debug information. */
 const SETTINGS = ["set auto-load off", "set debuginfod enabled off"].flatMap((one) => [
@@ -38,7 +38,7 @@ export function askGdb(given: readonly string[]): string | null {
   const { error, signal, stdout } = spawnSync("gdb", given, {
     encoding: "utf8",
     timeout: TIMEOUT_MS,
-    maxBuffer: MOST_BYTES,
+    maxBuffer: MAX_BYTES,
     stdio: ["ignore", "pipe", "pipe"],
   });
   if ((error as NodeJS.ErrnoException | undefined)?.code === "ENOENT") return null;

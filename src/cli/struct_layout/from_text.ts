@@ -33,7 +33,7 @@ export interface TextAnswer {
 
 const LIBRARY = /^(?:std|alloc|hashbrown)::/;
 /** A chain of typedefs that is longer is a loop. */
-const MOST_TYPEDEFS = 32;
+const MAX_TYPEDEFS = 32;
 const SMALLEST_POINTER_BITS = 32;
 
 /** Reads a struct from the output of `ptype /o`. That leaves out some facts, such as the offsets of base classes. */
@@ -162,7 +162,7 @@ class TextReader {
     if (/^[(&*]|::\*$/.test(plain)) return { kind: "opaque", size, what: `of type ${plain}` };
     const isUnnamed = plain === "{...}";
     const text =
-      use.typedefs < MOST_TYPEDEFS ? this.lookUp(isUnnamed ? use.way : name, use.isNeeded) : null;
+      use.typedefs < MAX_TYPEDEFS ? this.lookUp(isUnnamed ? use.way : name, use.isNeeded) : null;
     if (text === null)
       return { kind: "opaque", size, what: `of type ${plain}, which gdb's text doesn't describe` };
     if (text.kind === "enum") return this.enumOf(text, isUnnamed ? "" : plain, size, use);

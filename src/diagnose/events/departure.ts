@@ -23,13 +23,13 @@ const QUIET_STEPS = 4;
 /** Reading a node's hidden state takes as long as handling this many messages. */
 const UNITS_OF_A_NODE = 10;
 
-/** Null if the events and dumps are the same as far as both runs go, or as far as `most` units of work reach. */
+/** Null if the events and dumps are the same as far as both runs go, or as far as `max` units of work reach. */
 export function* departing(
   right: Scenario,
   changed: Scenario,
-  most: number = LIMITS.changed_work,
+  max: number = LIMITS.changed_work,
 ): Work<Departure | null> {
-  const { first, lasting } = yield* differingSteps(right, changed, most);
+  const { first, lasting } = yield* differingSteps(right, changed, max);
   if (first === null) return null;
   const step = lasting ?? first;
   const difference = (yield* differenceInStep(right, changed, step)) ?? {
@@ -44,7 +44,7 @@ export function* departing(
 }
 
 /** The first step that differs visibly, and the step since which the runs differ in anything. */
-function* differingSteps(right: Scenario, changed: Scenario, most: number) {
+function* differingSteps(right: Scenario, changed: Scenario, max: number) {
   const [own, other] = [new Side(right), new Side(changed)];
   try {
     const steps = Math.min(right.steps, changed.steps, (right.after ?? right.steps) + 1);
@@ -52,7 +52,7 @@ function* differingSteps(right: Scenario, changed: Scenario, most: number) {
     const pieces = new Pieces();
     let first: number | null = null;
     let since: number | null = null;
-    let [quiet, isShown, work, bytes] = [0, false, most, LIMITS.changed_bytes];
+    let [quiet, isShown, work, bytes] = [0, false, max, LIMITS.changed_bytes];
     for (let step = 0; step < steps; step++) {
       if (work < 0 || (bytes < 0 && first !== null)) return { first, lasting: null };
       let isVisible = own.step() !== other.step();

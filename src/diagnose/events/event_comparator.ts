@@ -44,9 +44,9 @@ export interface EventComparison {
 }
 
 export interface ComparatorOptions {
-  readonly mostLines?: number;
+  readonly maxLines?: number;
   /** The most events that one step of the right run may have. */
-  readonly mostInStep?: number;
+  readonly maxInStep?: number;
   readonly pace?: Pace | undefined;
   /** Whether the listing comes directly from the program. Then it must follow the contract exactly. */
   readonly isExact?: boolean;
@@ -78,7 +78,7 @@ const LAST_ASCII = 127;
  */
 export class EventComparator {
   private readonly lab: Lab;
-  private readonly mostLines: number;
+  private readonly maxLines: number;
   private readonly pace: Pace | undefined;
   private readonly right: RightEvents;
   private readonly causes: CauseFollower;
@@ -95,8 +95,8 @@ export class EventComparator {
     scenario: Scenario,
     range: EventRange,
     {
-      mostLines = LIMITS.verified_events,
-      mostInStep = LIMITS.step_events,
+      maxLines = LIMITS.verified_events,
+      maxInStep = LIMITS.step_events,
       pace,
       isExact,
       onEvent,
@@ -112,9 +112,9 @@ export class EventComparator {
     );
     this.lab = scenario.lab;
     this.onEvent = onEvent;
-    this.mostLines = mostLines;
+    this.maxLines = maxLines;
     this.pace = pace;
-    this.right = new RightEvents(scenario, range, mostInStep, pace);
+    this.right = new RightEvents(scenario, range, maxInStep, pace);
     this.causes = new CauseFollower(scenario.lab);
   }
 
@@ -148,12 +148,12 @@ export class EventComparator {
 
   private async take(bytes: Uint8Array): Promise<void> {
     const { submitted } = this;
-    if (submitted.count > this.mostLines) {
+    if (submitted.count > this.maxLines) {
       const expected = "a part of the run's events (from and until)";
       throw new Problem("invalid-body", [
         {
           offset: submitted.offset,
-          detail: `the body has more than ${this.mostLines} lines; expected ${expected}`,
+          detail: `the body has more than ${this.maxLines} lines; expected ${expected}`,
         },
       ]);
     }

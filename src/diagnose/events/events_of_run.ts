@@ -15,9 +15,9 @@ export interface EventRange {
 
 interface EventOptions {
   /** The most events to list; unlimited by default. */
-  readonly most?: number;
+  readonly max?: number;
   /** The most events to list for one step; unlimited by default. */
-  readonly mostInStep?: number;
+  readonly maxInStep?: number;
   readonly options?: RunOptions;
 }
 
@@ -26,15 +26,15 @@ export const UNITS_OF_AN_EVENT = 4;
 
 /**
  * Lists a run's events in the steps of `range`, in pieces of whole lines. An empty piece is a chance to pause. Throws a Problem
- * in the step that exceeds `most` events or a limit of the simulation. The run is always released, even if the caller stops
+ * in the step that exceeds `max` events or a limit of the simulation. The run is always released, even if the caller stops
  * early.
  */
 export function* listedEvents(
   scenario: Scenario,
   { from, until }: EventRange,
   {
-    most = Number.POSITIVE_INFINITY,
-    mostInStep = Number.POSITIVE_INFINITY,
+    max = Number.POSITIVE_INFINITY,
+    maxInStep = Number.POSITIVE_INFINITY,
     options = {},
   }: EventOptions = {},
 ): Generator<string> {
@@ -47,8 +47,8 @@ export function* listedEvents(
     let text = "";
     observeAll(run, (event) => {
       // Counted here rather than after the step, because a single step may have a million events.
-      if (++count > most) throw tooMany(most, run.step_index);
-      if (count - before > mostInStep) throw tooManyInStep(mostInStep, run.step_index);
+      if (++count > max) throw tooMany(max, run.step_index);
+      if (count - before > maxInStep) throw tooManyInStep(maxInStep, run.step_index);
       text += eventLine(lab, event);
     });
     const pieces = new Pieces();
@@ -73,15 +73,15 @@ export function observeAll(run: Run, observer: (event: ListedEvent) => void): vo
 }
 
 /** The error for a step with too many events. */
-export function tooManyInStep(most: number, step: number): Problem {
-  return new WorkLimitError("events in one step", most, `step ${step}`);
+export function tooManyInStep(max: number, step: number): Problem {
+  return new WorkLimitError("events in one step", max, `step ${step}`);
 }
 
-function tooMany(most: number, step: number): Problem {
+function tooMany(max: number, step: number): Problem {
   return new Problem("work-limit-exceeded", [
     {
       parameter: "until",
-      detail: `the range has more than ${most} events (the limit was reached at step ${step}); expected until at most ${step}; ask for the rest separately`,
+      detail: `the range has more than ${max} events (the limit was reached at step ${step}); expected until at most ${step}; ask for the rest separately`,
     },
   ]);
 }

@@ -22,12 +22,12 @@ export class RightEvents {
   private readonly lab: Lab;
   private readonly run: Run;
   private readonly range: EventRange;
-  private readonly most: number;
+  private readonly max: number;
   private readonly pace: Pace | undefined;
 
-  /** `most` limits the events of one step. */
-  constructor(scenario: Scenario, range: EventRange, most: number, pace: Pace | undefined) {
-    this.most = most;
+  /** `max` limits the events of one step. */
+  constructor(scenario: Scenario, range: EventRange, max: number, pace: Pace | undefined) {
+    this.max = max;
     this.range = range;
     this.pace = pace;
     this.lab = scenario.lab;
@@ -59,7 +59,7 @@ export class RightEvents {
 
   private take(event: ListedEvent): void {
     // Counted here rather than after the step, because a single step may have a million events.
-    if (this.events.length === this.most) throw tooManyInStep(this.most, this.run.step_index);
+    if (this.events.length === this.max) throw tooManyInStep(this.max, this.run.step_index);
     const record = eventRecord(this.lab, event);
     this.events.push({ record, line: JSON.stringify(record) });
   }

@@ -17,7 +17,7 @@ interface WrongValue {
 /** Smaller numbers are equal by chance too often. */
 const SMALLEST = 3;
 /** A value that stands in more places than this points to none of them. */
-const MOST_PLACES = 3;
+const MAX_PLACES = 3;
 
 /** The facts about the first wrong value of a sent message. `state` is its sender's in a right run, before it acts. */
 export function valueClues(
@@ -52,7 +52,7 @@ export function valueClues(
   const by = Number(own.get(path)) - Number(right.get(path));
   return [
     ...(by === 1 || by === -1 ? [{ kind: "off", by } as const] : []),
-    ...(places.length > MOST_PLACES ? [] : places),
+    ...(places.length > MAX_PLACES ? [] : places),
   ];
 }
 

@@ -58,7 +58,7 @@ export async function decidingScenario(
 }
 
 /** The most equivalent changes to compare with the cause. */
-const MOST = 2;
+const MAX = 2;
 /** Messages and steps of the scenario. It is low, because such a scenario is run before each proof. */
 const ALIKE_WORK = 4000;
 
@@ -84,7 +84,7 @@ export async function tellingAlikeApart(
     ? null
     : decidingScenario(
         runs,
-        [candidate, ...alike.slice(0, MOST)],
+        [candidate, ...alike.slice(0, MAX)],
         { ...what, work: ALIKE_WORK },
         pace,
       );

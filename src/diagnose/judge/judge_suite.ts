@@ -101,13 +101,13 @@ export async function judgeHashes(
   const scenarios: ScoredScenario[] = [];
   let diagnosed = 0;
   // Each diagnosis may use the whole budget. If the platform sets a smaller one, it is for the whole request, so only diagnose one.
-  const most = pace?.diagnosis_work === undefined ? LIMITS.diagnosed_cases : 1;
+  const max = pace?.diagnosis_work === undefined ? LIMITS.diagnosed_cases : 1;
   for (const scenario of suite.scenarios) {
     const given = hashes.get(scenario.id) ?? null;
     const actual = given?.sha256 ?? null;
     const verdict = verdictOf(scenario, given);
     const isWrong = actual !== null && actual !== scenario.sha256;
-    const isJudged = isWrong && diagnosed++ < most;
+    const isJudged = isWrong && diagnosed++ < max;
     const findings = isJudged ? await findingsOfHash(lab, scenario, actual, registry, pace) : null;
     const actual_digests = given?.digests_sha256 ?? null;
     scenarios.push({ scenario, verdict, actual, actual_digests, findings });

@@ -11,7 +11,7 @@ import { shownByListing } from "../shown_parameters.ts";
 
 /** A listing is recognised by its first lines. */
 const LINES = 200;
-const MOST_BYTES = 64 * 1024;
+const MAX_BYTES = 64 * 1024;
 const LONGEST_LINE = 256;
 
 /** A scenario, and how many of its first lines the listing contains. */
@@ -32,7 +32,7 @@ export async function recogniseListing(
   registry: Registry,
   likely: Scenario | null = null,
 ): Promise<Recognised | null> {
-  const lines = [...new GivenText(listing.subarray(0, MOST_BYTES)).lines()];
+  const lines = [...new GivenText(listing.subarray(0, MAX_BYTES)).lines()];
   const given = new Set(lines.map(({ text }) => (of === "digests" ? digestIn(text) : text)));
   const linesOf = of === "digests" ? digestLines : eventLines;
   const candidates = await candidatesFor(registry, given, linesOf);

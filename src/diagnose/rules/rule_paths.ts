@@ -15,7 +15,7 @@ export interface RulePath {
 }
 
 /** Procedures call each other: so many calls away from where it began, a rule explains nothing. */
-const MOST_CALLS = 4;
+const MAX_CALLS = 4;
 
 /** The path that consists of some steps, if there are any. It begins in the first one's rule, and follows a call to the second one's. */
 export function pathOf(steps: readonly RuleId[]): RulePath[] {
@@ -32,7 +32,7 @@ export function pathsFrom(lab: Lab, running: RuleId, role?: string): RulePath[] 
   const skipped = skippedBy(lab, role);
   const paths: RulePath[] = [{ rules: [running], steps: [], skipped }];
   const add = ({ rules, steps }: RulePath, next: RuleId, calling: readonly RuleId[]): void => {
-    if (rules.length > MOST_CALLS || paths.some((one) => lastOf(one) === next)) return;
+    if (rules.length > MAX_CALLS || paths.some((one) => lastOf(one) === next)) return;
     paths.push({ rules: [...rules, next], steps: [...steps, ...calling], skipped });
   };
   for (const path of paths) {

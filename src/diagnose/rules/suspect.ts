@@ -18,7 +18,7 @@ export interface Suspect {
 export type Effect = (step: Step) => boolean;
 
 /** How many steps of other procedures with the same effect are worth reading. */
-const MOST_OTHERS = 2;
+const MAX_OTHERS = 2;
 
 export function anyOf(steps: readonly RuleId[] = []): Effect {
   return ({ id }) => steps.includes(id);
@@ -42,7 +42,7 @@ export function pathsToEffect(
     const [nearest, ...others] = reached[rank] as [RulePath, ...RulePath[]];
     const isOfHandler = ruleOf(rule)?.kind === "handler";
     const same = others
-      .slice(0, isOfHandler ? MOST_OTHERS : 0)
+      .slice(0, isOfHandler ? MAX_OTHERS : 0)
       .flatMap(({ steps }) => steps.slice(-1));
     return { rank, path: withSteps(nearest, same) };
   });

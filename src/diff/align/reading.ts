@@ -210,19 +210,19 @@ function* usefulScript(given: Alignable, costs: Costs): Work<Change[] | Skipped>
   const { expected, actual, limits, meter } = given;
   const shorter = Math.min(expected.length, actual.length);
   const inAnyCase = Math.max(expected.length, actual.length) - shorter;
-  const most =
+  const max =
     inAnyCase === 0
       ? Math.floor(costByOffset(expected, actual, costs) / SAVING)
       : inAnyCase + Math.floor(shorter / AGREEMENT);
   const within = (cost: number) => ({ ...limits, cost: Math.min(limits.cost, cost) });
-  const script = yield* aligningBytes(expected, actual, costs, within(most), meter);
+  const script = yield* aligningBytes(expected, actual, costs, within(max), meter);
   if (script === null) {
-    const isSearched = most <= limits.cost && meter.steps <= limits.steps;
+    const isSearched = max <= limits.cost && meter.steps <= limits.steps;
     return inAnyCase === 0 && isSearched ? "by-offset-is-as-good" : "too-different";
   }
   const cost = costOf(script, costs);
   // The search is skipped for a single gap, so its limit doesn't apply there.
-  if (cost > most || !hasInCommon(expected, script)) return "too-different";
+  if (cost > max || !hasInCommon(expected, script)) return "too-different";
   if (cost > inAnyCase + costs.gap && expected.length <= limits.ordered_bytes) {
     const otherOrder = yield* aligningBytes(
       swapByteOrder(given),

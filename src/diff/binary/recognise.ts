@@ -32,7 +32,7 @@ export async function recognise(
   given?: BinaryFormat,
   pace?: Pace,
 ): Promise<Recognition> {
-  const mostNodes = pace?.isServed ? LIMITS.served_binary_values : LIMITS.binary_values;
+  const maxNodes = pace?.isServed ? LIMITS.served_binary_values : LIMITS.binary_values;
   const parsed: Recognised[] = [];
   let failed: Recognised | null = null;
   for (const { row, sign } of candidates) {
@@ -40,10 +40,10 @@ export async function recognise(
     await pace?.begin?.();
     // Most readers don't pause, so each long file is a piece of its own.
     if (pace?.pieces.isFull(files[0]?.length ?? 0)) await pace.pause();
-    const known = format.prepare?.(files, mostNodes);
+    const known = format.prepare?.(files, maxNodes);
     const read: ReadFile[] = [];
     for (const bytes of files) {
-      read.push(await paced(readingFile(format, bytes, known, mostNodes), pace));
+      read.push(await paced(readingFile(format, bytes, known, maxNodes), pace));
       if (pace?.pieces.isFull(bytes.length)) await pace.pause();
       if (sign === "parsing" && !read.every(isWhole)) break;
     }

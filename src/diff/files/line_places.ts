@@ -4,7 +4,7 @@ import { type Change, ChangeList } from "../align/edit_script.ts";
 import type { Found } from "../difference.ts";
 
 /** A report shows no more changes than this, and each takes some hundred bytes. */
-const MOST_CHANGES = 1000;
+const MAX_CHANGES = 1000;
 
 /** A place that differs. Offsets count the bytes of the trees. */
 export interface LinePlace extends Pick<Found, "what" | "offsets"> {
@@ -89,7 +89,7 @@ export class LinePlaces {
     list.skip(start - this.done);
     list.replace(inExpected, inActual);
     this.done = start + inActual.length;
-    if (list.list.length > MOST_CHANGES) this.list = null;
+    if (list.list.length > MAX_CHANGES) this.list = null;
   }
 }
 

@@ -9,7 +9,7 @@ import type { Pass } from "./format_diff.ts";
 /** A word varies if it differs in this share of the lines, and in at least so many. */
 const NEARLY_ALL = 0.8;
 const FEWEST_LINES = 5;
-const MOST_WORDS = 4;
+const MAX_WORDS = 4;
 
 /**
  * Compares `lineCount` lines as they are. If timestamps differ, or a word in nearly every line, it groups these parts, provided that this
@@ -30,9 +30,9 @@ export function* noticingVarying(
   for (let round = 0; round < 2 && names.length > 0; round++) {
     const grouped = yield* compare(names);
     const { varying = 0, counts } = grouped.places ?? {};
-    const least = Math.max(FEWEST_LINES, NEARLY_ALL * (lineCount() - grouped.diff.wrong));
+    const min = Math.max(FEWEST_LINES, NEARLY_ALL * (lineCount() - grouped.diff.wrong));
     const kept = names.filter(
-      (name) => (counts?.get(name) ?? 0) >= (name === TIMESTAMPS ? 1 : least),
+      (name) => (counts?.get(name) ?? 0) >= (name === TIMESTAMPS ? 1 : min),
     );
     if (kept.length === names.length) {
       // Among lines that are all alike, a lost one would look like other timestamps in all that follow.
@@ -66,5 +66,5 @@ function suspectsIn({ differences }: Diff): string[] {
     }
   }
   const words = [...news].flatMap(([name, count]) => (2 * count > pairs.length ? [name] : []));
-  return [...(hasTimes ? [TIMESTAMPS] : []), ...(words.length > MOST_WORDS ? [] : words)];
+  return [...(hasTimes ? [TIMESTAMPS] : []), ...(words.length > MAX_WORDS ? [] : words)];
 }

@@ -14,9 +14,9 @@ export interface WrongValue {
 const NO_VALUE: WrongValue = { name: "", expected: "", actual: "" };
 
 /** Hints rest on at most so many values. */
-const MOST_VALUES = 1000;
+const MAX_VALUES = 1000;
 /** Longer lines aren't searched for wrong numbers. */
-const MOST_SEARCHED = 1024;
+const MAX_SEARCHED = 1024;
 
 /** The first wrong values of two texts, for hints about numbers. */
 export class WrongValues {
@@ -26,7 +26,7 @@ export class WrongValues {
 
   /** `read` is only called while there is room. */
   add(read: () => readonly WrongValue[]): void {
-    const room = MOST_VALUES - this.list.length;
+    const room = MAX_VALUES - this.list.length;
     const values = room === 0 ? [NO_VALUE] : read();
     this.list.push(...values.slice(0, room));
     this.isAll &&= values.length <= room;
@@ -41,7 +41,7 @@ export class WrongValues {
       this.add(() => {
         const [one, other] = [textOf(inExpected, expected), textOf(inActual, actual)];
         if (!areLines) return [{ name: pathText(kindOf(path())), expected: one, actual: other }];
-        const isShort = Math.max(one.length, other.length) <= MOST_SEARCHED;
+        const isShort = Math.max(one.length, other.length) <= MAX_SEARCHED;
         const words = isShort ? wrongWords(one, other) : [];
         return words.length === 0 ? [NO_VALUE] : words;
       });

@@ -70,7 +70,7 @@ class LayoutDiff {
   *run(isInOrder: boolean, hasRules = false): Work<LayoutDifferences> {
     const { expected, actual, found } = this;
     // A server has no memory to search long lists for other explanations.
-    const isServed = expected.fields.kinds.layout.most_steps !== undefined;
+    const isServed = expected.fields.kinds.layout.max_steps !== undefined;
     // The kinds of the fields already say what the selection leaves out.
     const { selection } = expected.fields.kinds;
     const work = diff(expected, actual, hasRules ? selection : selection.withRules([], []), {
@@ -79,8 +79,8 @@ class LayoutDiff {
       isByIndex:
         isInOrder || selection.only.some(({ path }) => path?.some((step) => "index" in step)),
       // Each structure may be in a list.
-      mostDepth: 2 * LIMITS.layout_levels + 3,
-      ...(isServed && { mostPaired: LIMITS.waiting_elements }),
+      maxDepth: 2 * LIMITS.layout_levels + 3,
+      ...(isServed && { maxPaired: LIMITS.waiting_elements }),
     });
     let step = work.next();
     for (; !step.done && !(isInOrder && found.first !== null); step = work.next()) yield;

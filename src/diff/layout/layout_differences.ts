@@ -52,9 +52,9 @@ export interface KindCount {
 }
 
 /** More differences than this are only counted: the dumps have little in common. */
-const MOST_KEPT = LIMITS.align_cost;
-const MOST_IGNORED = 10_000;
-const MOST_SHIFTS = 100_000;
+const MAX_KEPT = LIMITS.align_cost;
+const MAX_IGNORED = 10_000;
+const MAX_SHIFTS = 100_000;
 
 /** The differences of two dumps, in the order of the layout. */
 export class LayoutDifferences {
@@ -97,7 +97,7 @@ export class LayoutDifferences {
 
   add(difference: LayoutDifference): void {
     const { what, way, expected, actual, key } = difference;
-    if (++this.total <= MOST_KEPT) this.kept.push(difference);
+    if (++this.total <= MAX_KEPT) this.kept.push(difference);
     if (what === "different") this.countChanged(expected[0], actual[0]);
     else if (what === "missing") this.countAll(this.expected, expected);
     else this.countAll(this.actual, actual);
@@ -121,8 +121,8 @@ export class LayoutDifferences {
     const other = sizeOf(this.actual, actual);
     if (size + other === 0) return;
     this.ignoredTotal++;
-    if (this.ignoredSpans.length < MOST_IGNORED) this.ignoredSpans.push({ expected, actual });
-    if (size !== other && ++this.shiftsTotal <= MOST_SHIFTS) this.shifts.push({ expected, actual });
+    if (this.ignoredSpans.length < MAX_IGNORED) this.ignoredSpans.push({ expected, actual });
+    if (size !== other && ++this.shiftsTotal <= MAX_SHIFTS) this.shifts.push({ expected, actual });
     if (this.ignored.length === LIMITS.listed_ignored) return;
     const side = expected[0] < expected[1] ? "expected" : "actual";
     const [fields, [at, until]] = [this[side], side === "expected" ? expected : actual];

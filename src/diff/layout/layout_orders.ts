@@ -143,7 +143,7 @@ function* sortingKey(
 }
 
 /** How many fields of an element are tried as its key. */
-const MOST_KEYS = 4;
+const MAX_KEYS = 4;
 
 /** Fields that may identify an element. */
 function keysOf(type: FieldKind["type"]): string[] {
@@ -151,7 +151,7 @@ function keysOf(type: FieldKind["type"]): string[] {
   return type.fields
     .filter(({ type: one, repeat }) => repeat === null && /^(integer|float|text)$/.test(one.kind))
     .map(({ id }) => id)
-    .slice(0, MOST_KEYS);
+    .slice(0, MAX_KEYS);
 }
 
 function firstElement(fields: ReadFields, list: LayoutField, [from]: FieldRange) {

@@ -32,7 +32,7 @@ export function* readingBoth(
   blockBytes: number,
 ): Work<ReadBoth> {
   // A server bounds its time by the steps of one reading.
-  const isServed = kinds.layout.most_steps !== undefined;
+  const isServed = kinds.layout.max_steps !== undefined;
   // The element that --only names must be found.
   const isChosen = kinds.selection.only.some(({ path }) => path?.some(isCertainElement));
   const none: [Span[], Span[]] = [[], []];

@@ -17,8 +17,8 @@ export interface ToldFields {
 /** Longer values are cut around their first difference. */
 const TOLD_CHARACTERS = 256;
 
-/** Lists the first `most` differences: sizes, counts, offsets and checksums after all others. */
-export function toldFields(found: LayoutDifferences, most: number): ToldFields {
+/** Lists the first `max` differences: sizes, counts, offsets and checksums after all others. */
+export function toldFields(found: LayoutDifferences, max: number): ToldFields {
   const { expected, kept, total, moved } = found;
   const isFollowing = followingFields(expected.kinds.layout);
   const follows = (one: LayoutDifference) =>
@@ -29,8 +29,8 @@ export function toldFields(found: LayoutDifferences, most: number): ToldFields {
   const isReordered =
     causes.length > 0 && moved.length === 0 && (causes[0] !== kept[0] || isShifted);
   // The first wrong field stays in the list.
-  const room = isReordered && results.length > 0 ? most - 1 : most;
-  const listed = [...causes.slice(0, room), ...results].slice(0, most);
+  const room = isReordered && results.length > 0 ? max - 1 : max;
+  const listed = [...causes.slice(0, room), ...results].slice(0, max);
   const differences = listed.map((one) => differenceOf(found, one, follows(one)));
   return { differences, total, isReordered };
 }

@@ -10,9 +10,9 @@ export interface MovedBytes {
 /** The shortest piece that is moved, in bytes. */
 const PIECE = 4;
 /** The most places to try for a piece. */
-const MOST_TRIED = 64;
+const MAX_TRIED = 64;
 /** This percentage of the bytes must be in pieces. Otherwise the numbers probably have another byte order. */
-const MOST_IN_PIECES = 75;
+const MAX_IN_PIECES = 75;
 const HASHES = 1 << 16;
 
 /** Checks whether the part between the equal ends of two files of the same size consists of the same pieces in another order. */
@@ -28,7 +28,7 @@ export function movedBytes(
   ) as [Uint8Array, Uint8Array];
   if (!haveSameBytes(expectedBytes, actualBytes)) return null;
   const { bytes, isMoved } = piecesOf(expectedBytes, actualBytes);
-  const isExplained = 100 * bytes >= MOST_IN_PIECES * expectedBytes.length;
+  const isExplained = 100 * bytes >= MAX_IN_PIECES * expectedBytes.length;
   return isMoved && isExplained ? { of: "bytes", from: prefix, until: end - 1 } : null;
 }
 
@@ -61,7 +61,7 @@ function piecesOf(expected: Uint8Array, actual: Uint8Array): { bytes: number; is
   for (let at = 0; at < actual.length; ) {
     let [size, place] = [0, 0];
     let candidate = last[hashAt(actual, at)] as number;
-    for (let tried = 0; candidate >= 0 && tried < MOST_TRIED; tried++) {
+    for (let tried = 0; candidate >= 0 && tried < MAX_TRIED; tried++) {
       let length = 0;
       while (at + length < actual.length && expected[candidate + length] === actual[at + length]) {
         length++;

@@ -48,15 +48,15 @@ const LISTED_BEFORE = 64;
 export function listedValues(
   expected: string | null,
   actual: string | null,
-  most: number = LIMITS.listed_value,
+  max: number = LIMITS.listed_value,
 ) {
   const [one, other] = [expected ?? "", actual ?? ""];
   let same = 0;
-  if (Math.max(one.length, other.length) > most) {
+  if (Math.max(one.length, other.length) > max) {
     while (same < one.length && one[same] === other[same]) same++;
   }
   const from = Math.max(0, same - LISTED_BEFORE);
-  const until = from + most;
+  const until = from + max;
   const part = (value: string | null) => {
     if (value === null || (from === 0 && value.length <= until)) return value;
     const kept = value.slice(wholeAt(value, from), wholeAt(value, until));

@@ -7,7 +7,7 @@ export interface Gap {
 }
 
 /** How many items may be compared for each item of the sequences. */
-const MOST_STEPS = 8;
+const MAX_STEPS = 8;
 
 /** The gap without the items that are equal at its beginning and at its end. */
 export function trimmed(expected: Int32Array, actual: Int32Array, gap: Gap): Gap {
@@ -34,14 +34,14 @@ export function searchEdits(
   limit: number,
 ): Gap[] | null {
   const [size, otherSize] = [until - from, end - start];
-  const most = Math.min(limit, size + otherSize);
-  if (Math.max(size - otherSize, otherSize - size) > most) return null;
+  const max = Math.min(limit, size + otherSize);
+  if (Math.max(size - otherSize, otherSize - size) > max) return null;
   /** For each number of edits: how far `expected` is paired on each diagonal. */
   const trail: Int32Array[] = [];
-  const reach = new Int32Array(2 * most + 3);
-  const middle = most + 1;
-  let steps = MOST_STEPS * (size + otherSize) + limit * limit;
-  for (let edits = 0; edits <= most; edits++) {
+  const reach = new Int32Array(2 * max + 3);
+  const middle = max + 1;
+  let steps = MAX_STEPS * (size + otherSize) + limit * limit;
+  for (let edits = 0; edits <= max; edits++) {
     trail.push(reach.slice(middle - edits - 1, middle + edits + 2));
     for (let diagonal = -edits; diagonal <= edits; diagonal += 2) {
       const first = nextOn(reach, middle, diagonal, edits);

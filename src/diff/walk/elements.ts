@@ -43,13 +43,13 @@ export function withoutEqualEnds(lists: TwoLists, bytes: EqualBytes, isByIndex: 
   const [start, otherStart] = [startOf(expected, 0), startOf(actual, 0)];
   const [end, otherEnd] = [endOf(expected, expected.size - 1), endOf(actual, actual.size - 1)];
   if (![start, otherStart, end, otherEnd].every(Number.isInteger)) return lists;
-  const most = Math.min(end - start, otherEnd - otherStart);
-  const prefix = bytes.after(start, otherStart, most);
+  const max = Math.min(end - start, otherEnd - otherStart);
+  const prefix = bytes.after(start, otherStart, max);
   let first = firstOf(shorter, (i) => {
     const size = endOf(expected, i) - start;
     return size > prefix || size !== endOf(actual, i) - otherStart;
   });
-  const suffix = bytes.before(end, otherEnd, most);
+  const suffix = bytes.before(end, otherEnd, max);
   let last = firstOf(isByIndex && expected.size !== actual.size ? 0 : shorter - first, (i) => {
     const size = end - startOf(expected, expected.size - 1 - i);
     return size > suffix || size !== otherEnd - startOf(actual, actual.size - 1 - i);
@@ -62,8 +62,8 @@ export function withoutEqualEnds(lists: TwoLists, bytes: EqualBytes, isByIndex: 
       if (!isAlike(expected.size - 1 - i, actual.size - 1 - i)) last = i;
   }
   // The bytes between two elements are compared with them, so at least one equal element stays.
-  const least = expected.tree.hasFreeGaps ? 0 : 1;
-  const margin = expected.tree.shape(elementAt(expected, 0)) === "record" ? MARGIN : least;
+  const min = expected.tree.hasFreeGaps ? 0 : 1;
+  const margin = expected.tree.shape(elementAt(expected, 0)) === "record" ? MARGIN : min;
   const spare = Math.min(first, margin) + Math.min(last, margin);
   first = Math.max(0, first - margin);
   last = Math.max(0, last - margin);

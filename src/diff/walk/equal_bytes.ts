@@ -22,22 +22,22 @@ export class EqualBytes {
     this.actual = viewOf(actual);
   }
 
-  /** How many bytes are equal from our byte `i` and their byte `j` on; at most `most`. */
-  after(i: number, j: number, most: number): number {
+  /** How many bytes are equal from our byte `i` and their byte `j` on; at most `max`. */
+  after(i: number, j: number, max: number): number {
     const { expected, actual, ahead } = this;
     const isKnown = j - i === ahead.shift && ahead.from <= i && i < ahead.until;
-    const known = isKnown ? Math.min(most, ahead.until - i) : 0;
-    const size = known + equalAfter(expected, i + known, actual, j + known, most - known);
+    const known = isKnown ? Math.min(max, ahead.until - i) : 0;
+    const size = known + equalAfter(expected, i + known, actual, j + known, max - known);
     if (size - known > LONG_RUN) this.ahead = { from: i, until: i + size, shift: j - i };
     return size;
   }
 
   /** The same for the bytes before `i` and `j`. */
-  before(i: number, j: number, most: number): number {
+  before(i: number, j: number, max: number): number {
     const { expected, actual, behind } = this;
     const isKnown = j - i === behind.shift && behind.from < i && i <= behind.until;
-    const known = isKnown ? Math.min(most, i - behind.from) : 0;
-    const size = known + equalBefore(expected, i - known, actual, j - known, most - known);
+    const known = isKnown ? Math.min(max, i - behind.from) : 0;
+    const size = known + equalBefore(expected, i - known, actual, j - known, max - known);
     if (size - known > LONG_RUN) this.behind = { from: i - size, until: i, shift: j - i };
     return size;
   }

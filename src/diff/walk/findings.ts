@@ -117,8 +117,8 @@ export class Findings {
       this.ignored.set(one.name, { ...one, count });
     }
     for (const which of ["floats", "tolerated"] as const) {
-      const { count = 0, most, path = [] } = inner[which] ?? {};
-      if (most !== undefined) this.addFloats(which, count, most, () => path);
+      const { count = 0, max, path = [] } = inner[which] ?? {};
+      if (max !== undefined) this.addFloats(which, count, max, () => path);
     }
   }
 
@@ -148,12 +148,12 @@ export class Findings {
     distance: Distance,
     path: () => Path,
   ): void {
-    const summary = this.floats[which] ?? { count: 0, most: distance, path: path() };
+    const summary = this.floats[which] ?? { count: 0, max: distance, path: path() };
     this.floats[which] = summary;
     summary.count += count;
-    const { relative, absolute, ulp } = summary.most;
+    const { relative, absolute, ulp } = summary.max;
     if (distance.ulp > ulp) summary.path = path();
-    summary.most = {
+    summary.max = {
       relative: Math.max(relative, distance.relative),
       absolute: Math.max(absolute, distance.absolute),
       ulp: Math.max(ulp, distance.ulp),
@@ -287,8 +287,8 @@ export class Findings {
     }
     // Long values are shown from where they differ.
     const [start, otherStart] = [Math.floor(expected.start(one)), Math.floor(actual.start(other))];
-    const most = Math.floor(Math.min(expected.end(one) - start, actual.end(other) - otherStart));
-    const from = Math.max(0, this.bytes.after(start, otherStart, most) - EQUAL_BYTES_SHOWN);
+    const max = Math.floor(Math.min(expected.end(one) - start, actual.end(other) - otherStart));
+    const from = Math.max(0, this.bytes.after(start, otherStart, max) - EQUAL_BYTES_SHOWN);
     return [this.sideOf(expected, one, from), this.sideOf(actual, other, from)];
   }
 

@@ -22,7 +22,7 @@ interface Numbered {
 }
 
 /** So many members of an element are tried as its key. */
-const MOST_KEYS = 4;
+const MAX_KEYS = 4;
 /** This many elements are sampled to see which members ever agree, and which tell elements apart. */
 const SAMPLE = 1000;
 
@@ -130,7 +130,7 @@ export class ListPairer {
     const [{ tree }] = this.lists;
     const parts = tree.parts(elementAt(this.lists[0], 0));
     const names: string[] = [];
-    for (let i = 0; i < parts.length && names.length < MOST_KEYS; i++) {
+    for (let i = 0; i < parts.length && names.length < MAX_KEYS; i++) {
       if (tree.shape(parts[i] as number) === "value") names.push(tree.name(parts[i] as number));
     }
     const [, actual] = this.lists;

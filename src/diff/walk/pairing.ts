@@ -16,8 +16,8 @@ export interface Pairing {
 /** An explanation by insertions must halve the number of differences: among equal numbers, a wrong one isn't two shifts. */
 const SAVING = 2;
 /** The most edits that are searched for in a whole sequence, and between two items that both have once. */
-const MOST_EDITS = 600;
-const MOST_BETWEEN = 60;
+const MAX_EDITS = 600;
+const MAX_BETWEEN = 60;
 
 /**
  * Pairs the items of two sequences. Equal items have equal numbers, below `distinct`. If items differ, others count as moved only
@@ -51,7 +51,7 @@ export function* pairItems(
   }
   releaseLarge(same);
   if (pieces.isFull(units)) yield;
-  const edits = searchEdits(expected, actual, whole, MOST_EDITS);
+  const edits = searchEdits(expected, actual, whole, MAX_EDITS);
   if (pieces.isFull(units)) yield;
   const found = new AroundGaps(expected, actual);
   if (edits === null) yield* betweenAnchors(expected, actual, whole, distinct, found, pieces);
@@ -83,7 +83,7 @@ function* betweenAnchors(
     const gap = trimmed(expected, actual, { from, until, start, end });
     // Most gaps are empty, or one changed item.
     const isSmall = gap.until - gap.from <= 1 && gap.end - gap.start <= 1;
-    const edits = isSmall ? null : searchEdits(expected, actual, gap, MOST_BETWEEN);
+    const edits = isSmall ? null : searchEdits(expected, actual, gap, MAX_BETWEEN);
     if (edits === null) found.add(gap);
     else for (const edit of edits) found.add(edit);
     [from, start] = [until + 1, end + 1];

@@ -52,7 +52,7 @@ export interface Place {
   readonly other: number;
   /** The member that names this element, if there is one. */
   readonly key: string | null;
-  /** Whether it is an element of a list that is longer than `mostPaired`. */
+  /** Whether it is an element of a list that is longer than `maxPaired`. */
   readonly isTooLong: boolean;
   step(): Step;
 }

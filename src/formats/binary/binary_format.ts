@@ -10,7 +10,7 @@ import type { NodeTable } from "./node_table.ts";
  */
 export interface BinaryFormat<Known = unknown> {
   /** What must be known of all compared files before one is read, such as which fields repeat. */
-  prepare?(files: readonly Uint8Array[], mostNodes: number): Known;
+  prepare?(files: readonly Uint8Array[], maxNodes: number): Known;
   /**
    * Adds the values at the top of a file, mostly one. Throws Broken where it can't go on; what it has added stays. Most readers
    * finish at once, because the limit on values keeps them short. Those of archives take longer, so they return work that pauses.

@@ -31,9 +31,9 @@ export function* readingFile(
   format: BinaryFormat,
   bytes: Uint8Array,
   known: unknown,
-  mostNodes: number,
+  maxNodes: number,
 ): Work<ReadFile> {
-  const table = new NodeTable(bytes, mostNodes);
+  const table = new NodeTable(bytes, maxNodes);
   let fault: BinaryFault | null = null;
   try {
     yield* format.read(new Cursor(bytes), table, known) ?? [];
@@ -282,8 +282,8 @@ function numberText(value: number | bigint | string): string {
 }
 
 /** Bytes from `from` on, as `0x12ab`; `…` stands for what is cut off. */
-export function hexText(bytes: Uint8Array, from = 0, most = SHOWN_BYTES / 2): string {
+export function hexText(bytes: Uint8Array, from = 0, max = SHOWN_BYTES / 2): string {
   if (bytes.length <= from) return from === 0 ? "no bytes" : "no more bytes";
-  const digits = hex(bytes.subarray(from, from + most));
-  return `${from > 0 ? "…" : "0x"}${digits}${from + most < bytes.length ? "…" : ""}`;
+  const digits = hex(bytes.subarray(from, from + max));
+  return `${from > 0 ? "…" : "0x"}${digits}${from + max < bytes.length ? "…" : ""}`;
 }

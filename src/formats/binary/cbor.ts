@@ -74,8 +74,8 @@ function readBareItem(input: Cursor, out: NodeTable): void {
   }
   const isIndefinite = info === INDEFINITE && major >= BYTES && major <= MAP;
   const argument = isIndefinite ? null : readArgument(input, info, start);
-  const least = info === ONE_BYTE ? ONE_BYTE : 2 ** (4 * 2 ** (info - ONE_BYTE));
-  const isShortest = argument === null || info < ONE_BYTE || argument >= least;
+  const min = info === ONE_BYTE ? ONE_BYTE : 2 ** (4 * 2 ** (info - ONE_BYTE));
+  const isShortest = argument === null || info < ONE_BYTE || argument >= min;
   const type = TYPES[isShortest ? 0 : 1]?.[first] as NodeType;
   if (major === LIST || major === MAP) {
     out.open(type, start);

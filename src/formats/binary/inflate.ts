@@ -11,7 +11,7 @@ const UNITS_OF_A_CHUNK = 1024;
 
 /** Unpacks for one comparison, in memory and within its limits. */
 export function inflaterFor(pace: Pace | undefined): Inflate {
-  const most = pace?.isServed ? LIMITS.served_unpacked_bytes : LIMITS.unpacked_bytes;
+  const max = pace?.isServed ? LIMITS.served_unpacked_bytes : LIMITS.unpacked_bytes;
   const inAll = pace?.isServed ? LIMITS.served_all_unpacked_bytes : LIMITS.all_unpacked_bytes;
   let left = inAll;
   const spend = async (bytes: number) => {
@@ -31,7 +31,7 @@ export function inflaterFor(pace: Pace | undefined): Inflate {
     let size = 0;
     for (const chunk of decompressor.push(bytes)) {
       size += chunk.length;
-      if (size > most) throw new TooLarge(0, `it unpacks to more than ${mib(most)}`);
+      if (size > max) throw new TooLarge(0, `it unpacks to more than ${mib(max)}`);
       chunks.push(chunk.slice());
       await spend(chunk.length);
     }

@@ -25,7 +25,7 @@ export class NodeTable {
    * all formats share. A reader adds what only it can tell, such as a length that fits exactly.
    */
   evidence = 0;
-  private readonly mostNodes: number;
+  private readonly maxNodes: number;
   private readonly types = new Pool<NodeType>();
   private readonly names = new Pool<string>();
   private readonly values: Value[] = [];
@@ -33,9 +33,9 @@ export class NodeTable {
   private readonly opened: number[] = [];
   private nextName = NO_NAME;
 
-  constructor(bytes: Uint8Array, mostNodes: number) {
+  constructor(bytes: Uint8Array, maxNodes: number) {
     this.bytes = bytes;
-    this.mostNodes = mostNodes;
+    this.maxNodes = maxNodes;
     this.open(TOP_TYPE, 0);
   }
 
@@ -163,10 +163,10 @@ export class NodeTable {
     }
   }
 
-  parts(row: number, most = Infinity): number[] {
+  parts(row: number, max = Infinity): number[] {
     const parts: number[] = [];
     const end = this.rowAfter(row);
-    for (let at = row + 1; at < end && parts.length < most; at = this.rowAfter(at)) {
+    for (let at = row + 1; at < end && parts.length < max; at = this.rowAfter(at)) {
       if (this.places.get(at, NAME) !== IS_KEY) parts.push(at);
     }
     return parts;
@@ -186,8 +186,7 @@ export class NodeTable {
 
   private add(type: NodeType, start: number, end: number, storage: number, content: number) {
     const row = this.size;
-    if (row > this.mostNodes)
-      throw new TooLarge(start, `it has more than ${this.mostNodes} values`);
+    if (row > this.maxNodes) throw new TooLarge(start, `it has more than ${this.maxNodes} values`);
     const { places } = this;
     places.add();
     places.set(row, START, start);

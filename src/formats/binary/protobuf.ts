@@ -8,17 +8,17 @@ import { fieldOf, hasKeyTwice, type Member, membersOf } from "./protobuf/members
 import { type Field, KINDS, type Message } from "./protobuf/schema.ts";
 import { LEN, VARINT, Wire, type WireFault, type WireRecord } from "./protobuf/wire.ts";
 
-type Known = Guess & { readonly mostNodes: number };
+type Known = Guess & { readonly maxNodes: number };
 
 /** The wire format of Protocol Buffers, read as `declared`. Without that, the schema is guessed and numbers name the fields. */
 export function protobufBy(declared?: Message): BinaryFormat<Known> {
   return {
-    prepare(files, mostNodes) {
-      const schema = declared ? { message: declared, evidence: 0 } : guessSchema(files, mostNodes);
-      return { ...schema, mostNodes };
+    prepare(files, maxNodes) {
+      const schema = declared ? { message: declared, evidence: 0 } : guessSchema(files, maxNodes);
+      return { ...schema, maxNodes };
     },
-    read({ bytes }, out, { message, evidence, mostNodes, isPartial = false }) {
-      const reader = new Reader(new Wire(bytes), out, mostNodes, isPartial);
+    read({ bytes }, out, { message, evidence, maxNodes, isPartial = false }) {
+      const reader = new Reader(new Wire(bytes), out, maxNodes, isPartial);
       out.evidence += evidence;
       out.open(KINDS.message.type, 0);
       const fault = reader.readFields(message, { from: 0, until: bytes.length }, false);
@@ -38,14 +38,14 @@ type Role = "member" | "element" | "explicit";
 class Reader {
   private readonly wire: Wire;
   private readonly out: NodeTable;
-  private readonly mostNodes: number;
+  private readonly maxNodes: number;
   private readonly isSchemaPartial: boolean;
 
-  constructor(wire: Wire, out: NodeTable, mostNodes: number, isSchemaPartial: boolean) {
+  constructor(wire: Wire, out: NodeTable, maxNodes: number, isSchemaPartial: boolean) {
     this.isSchemaPartial = isSchemaPartial;
     this.wire = wire;
     this.out = out;
-    this.mostNodes = mostNodes;
+    this.maxNodes = maxNodes;
   }
 
   /** Adds the members of a message, up to its fault. */
@@ -54,11 +54,11 @@ class Reader {
     payload: Pick<WireRecord, "from" | "until">,
     isMerged: boolean,
   ): WireFault | null {
-    const { members, fault } = membersOf(this.wire, message, payload, this.mostNodes);
+    const { members, fault } = membersOf(this.wire, message, payload, this.maxNodes);
     for (const member of members) {
       const { field, fate, starts } = member;
       if (this.isSchemaPartial && !field.isGuessed) {
-        throw new TooLarge(starts[0] as number, `it has more than ${this.mostNodes} values`);
+        throw new TooLarge(starts[0] as number, `it has more than ${this.maxNodes} values`);
       }
       this.out.member(fate === "overwritten" ? `overwritten-${field.name}` : field.name);
       if (field.isRepeated) this.readList(message, member);

@@ -58,7 +58,7 @@ function withBits(type: IntegerType, bits: number): IntegerType {
 }
 
 /** Enumerations with up to this many names get every permutation; longer ones only swap two neighbours. */
-const MOST_PERMUTED = 4;
+const MAX_PERMUTED = 4;
 
 class ByteChanges extends SingleChanges {
   addAll(): void {
@@ -289,7 +289,7 @@ function terminated(field: TextField<unknown>): AnyField {
 }
 
 function permutations(items: readonly number[]): number[][] {
-  if (items.length > MOST_PERMUTED) {
+  if (items.length > MAX_PERMUTED) {
     return items.slice(1).map((_, i) => items.with(i, i + 1).with(i + 1, i));
   }
   if (items.length === 0) return [[]];

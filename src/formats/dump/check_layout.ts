@@ -37,7 +37,7 @@ function checkFields(fields: readonly AnyField[], within: Within, earlier: Earli
   const { owner } = within;
   if (fields.length === 0) refuse(owner, "it has no fields; expected at least one");
   const names = new Set<string>();
-  let least = 0;
+  let min = 0;
   for (const [i, field] of fields.entries()) {
     const { name } = field;
     if (name === "") refuse(owner, `field ${i}, counted from 0, has an empty name`);
@@ -47,9 +47,9 @@ function checkFields(fields: readonly AnyField[], within: Within, earlier: Earli
     }
     if (names.has(name)) refuse(path, "a field before it has the same name");
     names.add(name);
-    least += checkField(field, path, within, earlier);
+    min += checkField(field, path, within, earlier);
   }
-  return least;
+  return min;
 }
 
 /** Checks a field, makes it known to later ones, and returns the fewest bytes that it can take. */
@@ -76,9 +76,9 @@ function checkField(field: AnyField, path: string, within: Within, earlier: Earl
       earlier.add(field.name, null);
       return 0;
     case "repeat": {
-      const least = checkRepeat(field, path, within, earlier);
+      const min = checkRepeat(field, path, within, earlier);
       earlier.add(field.name, null);
-      return least;
+      return min;
     }
   }
 }
@@ -134,12 +134,12 @@ function checkRepeat(
   }
   checkNumber("count", count, path, earlier);
   const inside = { owner: `${path}[]`, inRepeat: true, keyed: key === null ? null : path };
-  const least = checkFields(fields, inside, new Lookup(earlier));
+  const min = checkFields(fields, inside, new Lookup(earlier));
   if (key !== null && keyField(fields, key) === null) {
     refuse(path, `its key is "${key}"; expected a text, bytes or integer field of its elements`);
   }
-  if (typeof count === "number") return count * least;
-  if (least === 0) {
+  if (typeof count === "number") return count * min;
+  if (min === 0) {
     refuse(path, "its elements may be empty, so the size of a dump doesn't bound their count");
   }
   return 0;

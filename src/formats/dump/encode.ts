@@ -1,7 +1,7 @@
 import { release } from "../../base/memory.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import type { Work } from "../../base/work.ts";
-import { compileElements, type EncodeElements, MOST_AT_ONCE } from "./encode_elements.ts";
+import { compileElements, type EncodeElements, MAX_AT_ONCE } from "./encode_elements.ts";
 import type { Field, Layout, NumberField, Sequence } from "./layout.ts";
 import { writeCharacters } from "./numbered_text.ts";
 import { shapeOfNumber } from "./numbers.ts";
@@ -244,7 +244,7 @@ function encodeUntil<T>(
   if (many !== null && ids !== undefined && offsets !== null) {
     const elements = { items, ids, start, offsets };
     while (i < until) {
-      const end = Math.min(until, i + MOST_AT_ONCE);
+      const end = Math.min(until, i + MAX_AT_ONCE);
       if (!many(writer, elements, i, end)) break;
       offset = start + (offsets[end] as number);
       reserveFor(writer, offset, offset - start, i, end, length);

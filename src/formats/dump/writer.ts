@@ -15,7 +15,7 @@ export interface WrittenSequence {
 const GUESSED_BYTES = 64 * 1024;
 const GUESSED_TIMES = 8;
 /** A minimum growth, so that several guesses that are slightly too low don't copy all bytes each time. */
-const LEAST_GROWTH = 5 / 4;
+const MIN_GROWTH = 5 / 4;
 
 /** A buffer that grows as it is written. The caller keeps the offset; all bytes after it are zero. */
 export class Writer {
@@ -48,7 +48,7 @@ export class Writer {
   reserve(offset: number, size: number): void {
     const guess = Math.min(size, Math.max(GUESSED_BYTES, GUESSED_TIMES * offset));
     const room = this.bytes.length;
-    const likely = Math.max(offset + guess, Math.ceil(room * LEAST_GROWTH));
+    const likely = Math.max(offset + guess, Math.ceil(room * MIN_GROWTH));
     const bounded = Math.min(likely, LIMITS.dump_bytes);
     if (offset + guess > room && bounded > room) this.moveTo(offset, bounded);
   }

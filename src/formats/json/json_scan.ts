@@ -17,7 +17,7 @@ import {
 } from "./json_scalars.ts";
 
 /** Values are nested at most this deep. */
-const MOST_LEVELS = 10_000;
+const MAX_LEVELS = 10_000;
 /** What lies deeper is one value. */
 const TREE_LEVELS = LIMITS.nested_values;
 /** An object or array is kept if finding its parts again would take so many bytes. */
@@ -202,7 +202,7 @@ export class JsonScan {
   private enter(start: number): boolean {
     if (this.depth >= TREE_LEVELS) {
       if (this.depth === TREE_LEVELS) this.deep.add(start);
-      this.isTooDeep = this.depth === MOST_LEVELS;
+      this.isTooDeep = this.depth === MAX_LEVELS;
       if (this.isTooDeep) return false;
     }
     const row = 3 * this.depth++;

@@ -1,5 +1,5 @@
 import { losslessText } from "../../base/text/lossless_text.ts";
-import { MOST_COLUMNS, type RowSyntax, readRow, TAB } from "./rows.ts";
+import { MAX_COLUMNS, type RowSyntax, readRow, TAB } from "./rows.ts";
 
 const [LINE_FEED, RETURN, COMMA, SEMICOLON] = [0x0a, 0x0d, 0x2c, 0x3b];
 /** So many rows, within so many bytes, show how a table is written. */
@@ -80,7 +80,7 @@ function sampleOf(head: Uint8Array, separator: number, lineEnd: number): Sample 
   }
   const [commonest] = [...Map.groupBy(all, ({ length }) => length)]
     .map(([width, rows]) => ({ width, rows }))
-    .filter(({ width }) => width > 1 && width <= MOST_COLUMNS)
+    .filter(({ width }) => width > 1 && width <= MAX_COLUMNS)
     .sort((a, b) => b.rows.length - a.rows.length || b.width - a.width);
   const rows = commonest?.rows ?? [];
   return { separator, rows, isAll: rows.length === all.length };

@@ -2,7 +2,7 @@ const [LINE_FEED, RETURN, QUOTE] = [0x0a, 0x0d, 0x22];
 export const TAB = 0x09;
 
 /** A row is read without a pause, so a wider one is no row of a table. */
-export const MOST_COLUMNS = 4096;
+export const MAX_COLUMNS = 4096;
 
 export interface RowSyntax {
   readonly separator: number;
@@ -32,7 +32,7 @@ export function readRow(bytes: Uint8Array, start: number, syntax: RowSyntax, edg
         at < plainEnd && (after <= plainEnd || endOfPlainRow(bytes, after, syntax) >= 0);
       if (!isPlain) at = after;
     }
-    const stop = count > 2 * MOST_COLUMNS ? LINE_FEED : separator;
+    const stop = count > 2 * MAX_COLUMNS ? LINE_FEED : separator;
     for (; at < length; at++) {
       const byte = bytes[at];
       if (byte === stop || byte === LINE_FEED || byte === lineEnd) break;

@@ -8,8 +8,8 @@ export interface Form {
   readonly encodings: readonly [Encoding, ...Encoding[]];
   /** Whether a text is meant to have this form, even if it has a fault. `named` is the encoding that the user has given. */
   fits(text: string, named?: Encoding): boolean;
-  /** Throws a {@link Misprint}. Only a listing can stand for more bytes than it has characters, and at most for `mostBytes`. */
-  read(text: string, mostBytes: number): Uint8Array;
+  /** Throws a {@link Misprint}. Only a listing can stand for more bytes than it has characters, and at most for `maxBytes`. */
+  read(text: string, maxBytes: number): Uint8Array;
 }
 
 /** Why a text can't be decoded. `at` is an index into it. */
@@ -73,14 +73,14 @@ export function unquoted(text: string): string {
 }
 
 /** Narrower rows are a list of words or numbers. */
-const LEAST_WRAPPED_WIDTH = 16;
+const MIN_WRAPPED_WIDTH = 16;
 
 /** Whether a text is one word, which may be broken into rows of one width. */
 export function isOneWord(text: string): boolean {
   const [first = "", ...rest] = headOf(text).split(/\s+/);
   const isFull = (row: string) => row.length === first.length;
   return (
-    rest.length === 0 || (first.length >= LEAST_WRAPPED_WIDTH && rest.slice(0, -1).every(isFull))
+    rest.length === 0 || (first.length >= MIN_WRAPPED_WIDTH && rest.slice(0, -1).every(isFull))
   );
 }
 

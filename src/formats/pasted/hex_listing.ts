@@ -21,7 +21,7 @@ export const HEX_LISTING: Form = {
     const head = text.trimStart().slice(0, 128).replaceAll("\u00a0", " ");
     return FIRST_ROWS.some((pattern) => pattern.test(head));
   },
-  read: (text, mostBytes) => readListing(text.replaceAll("\u00a0", " "), mostBytes),
+  read: (text, maxBytes) => readListing(text.replaceAll("\u00a0", " "), maxBytes),
 };
 
 const OFFSET = /([0-9a-f]{4,16})(:?)(?=\s|$)/iy;
@@ -30,7 +30,7 @@ const REST_OF_ROW = /[^\r\n]*/y;
 /** In all listings but that of xxd, whose width is an option. */
 const ROW_BYTES = 16;
 
-function readListing(text: string, mostBytes: number): Uint8Array {
+function readListing(text: string, maxBytes: number): Uint8Array {
   let bytes = new Uint8Array(text.length >> 1);
   let [size, lastRow] = [0, 0];
   /** Where the `*` stands that waits for the next offset. */
@@ -51,10 +51,10 @@ function readListing(text: string, mostBytes: number): Uint8Array {
       const what = gap > 0 ? "bytes are missing before this row" : "this row overlaps the last";
       throw new Misprint(at, `${what}: its offset is ${digits}; expected ${hexOffset(size)}`);
     }
-    if (gap > 0 && offset > mostBytes) {
+    if (gap > 0 && offset > maxBytes) {
       throw new Misprint(
         at,
-        `the * repeats a row up to byte ${offset}; expected at most ${mostBytes}`,
+        `the * repeats a row up to byte ${offset}; expected at most ${maxBytes}`,
       );
     }
     if (offset + row.bytes.length > bytes.length) {

@@ -78,7 +78,7 @@ function readList(text: string, radix: 10 | 16): Uint8Array {
   const { bracket = "", call, count } = opening?.groups ?? {};
   const closing = (CLOSING[bracket] ?? "") + (call === undefined ? "" : ")");
   const bytes = new Uint8Array((text.length + 1) >> 1);
-  let [size, least, most] = [0, 0, 0];
+  let [size, min, max] = [0, 0, 0];
   let at = skip(SPACE, text, opening?.[0].length ?? 0);
   while (at < text.length && text[at] !== closing[0]) {
     const [whole, sign, prefix, digits = ""] = matchAt(NUMBER, text, at) ?? [];
@@ -92,11 +92,11 @@ function readList(text: string, radix: 10 | 16): Uint8Array {
     if (value < -128 || value > 255) {
       throw new Misprint(at, `${shown} is not a byte; expected 0 to 255, or -128 to 127`);
     }
-    if (isDecimal) [least, most] = [Math.min(least, value), Math.max(most, value)];
-    if (least < 0 && most > 127) {
+    if (isDecimal) [min, max] = [Math.min(min, value), Math.max(max, value)];
+    if (min < 0 && max > 127) {
       throw new Misprint(
         at,
-        `the list has both ${least} and ${most}; expected 0 to 255, or -128 to 127`,
+        `the list has both ${min} and ${max}; expected 0 to 255, or -128 to 127`,
       );
     }
     bytes[size++] = value;

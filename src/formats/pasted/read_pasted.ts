@@ -100,10 +100,10 @@ export interface PasteFault {
   readonly message: string;
 }
 
-/** Decodes a text. A listing may repeat its rows up to `mostBytes`. */
-export function readPasted(text: string, form: Form, mostBytes: number): Uint8Array | PasteFault {
+/** Decodes a text. A listing may repeat its rows up to `maxBytes`. */
+export function readPasted(text: string, form: Form, maxBytes: number): Uint8Array | PasteFault {
   try {
-    return form.read(text, mostBytes);
+    return form.read(text, maxBytes);
   } catch (error) {
     if (!(error instanceof Misprint)) throw error;
     const before = text.slice(0, error.at);

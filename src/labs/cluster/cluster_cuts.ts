@@ -178,9 +178,9 @@ function drawnAt(links: readonly Link[]): number[] {
     for (const id of rest.flatMap(({ src, dst }) => [src, dst])) {
       counts.set(id, (counts.get(id) ?? 0) + 1);
     }
-    const [most] = [...counts].reduce((best, one) => (one[1] > best[1] ? one : best));
-    nodes.push(most);
-    rest = rest.filter(({ src, dst }) => src !== most && dst !== most);
+    const [commonest] = [...counts].reduce((best, one) => (one[1] > best[1] ? one : best));
+    nodes.push(commonest);
+    rest = rest.filter(({ src, dst }) => src !== commonest && dst !== commonest);
   }
   return nodes.sort((a, b) => a - b);
 }

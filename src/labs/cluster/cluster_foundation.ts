@@ -5,7 +5,7 @@ import { bigOf, type Drawing, generatorFault, SURE } from "../parts/generator.ts
 import { EXPECTED_TIMING } from "./timing.ts";
 
 /** More random numbers say nothing new. */
-const MOST_DRAWINGS = 400;
+const MAX_DRAWINGS = 400;
 const DELAYS = 3;
 /**
  * How often a wrong delay is right by chance. More than one in three: short delays are left out more often than long ones, because then an
@@ -91,6 +91,6 @@ export class ClusterFoundation implements FoundationWatch {
   }
 
   private draw(drawing: Drawing): void {
-    if (this.drawings.length < MOST_DRAWINGS) this.drawings.push(drawing);
+    if (this.drawings.length < MAX_DRAWINGS) this.drawings.push(drawing);
   }
 }

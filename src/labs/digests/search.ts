@@ -57,7 +57,7 @@ export function nextFinding(
     if (isEndKnown) return { kind: "agreement", is_complete: right.length === steps };
     return { kind: "ask", step: steps - 1, at_most: 1 + halvings(steps - 1 - highest(right)) };
   }
-  const differing = wrong.reduce((least, step) => Math.min(least, step));
+  const differing = wrong.reduce((min, step) => Math.min(min, step));
   const agreeing = highest(right.filter((step) => step < differing));
   if (differing - agreeing > 1) {
     const step = Math.floor((agreeing + differing) / 2);
@@ -67,13 +67,13 @@ export function nextFinding(
   return {
     kind: "divergence",
     step: differing,
-    agrees_again: later.length === 0 ? null : later.reduce((least, step) => Math.min(least, step)),
+    agrees_again: later.length === 0 ? null : later.reduce((min, step) => Math.min(min, step)),
     is_first: right.length - later.length === differing,
   };
 }
 
 function highest(steps: readonly number[]): number {
-  return steps.reduce((most, step) => Math.max(most, step), -1);
+  return steps.reduce((max, step) => Math.max(max, step), -1);
 }
 
 /** How often a distance must be halved to reach 1. */

@@ -7,17 +7,17 @@ export function keyText(number: number): string {
 }
 
 /** The most digits in a key's number, a u32. */
-const MOST_DIGITS = 10;
+const MAX_DIGITS = 10;
 /** Larger than any number of digits. */
 const DIGITS_BASE = 16;
-const POWERS_OF_TEN = Array.from({ length: MOST_DIGITS + 1 }, (_, digits) => 10 ** digits);
+const POWERS_OF_TEN = Array.from({ length: MAX_DIGITS + 1 }, (_, digits) => 10 ** digits);
 const FIRST_ROOM = 64;
 /** Slots to sort in a piece of work, which takes some five milliseconds. Fewer slots are sorted at once. */
 const SORTED_AT_ONCE = 32_768;
 /** Ranks are split into this many parts by their upper bits, and each part is sorted separately. */
 const SORTED_PARTS = 1_024;
 /** Larger than any rank. */
-const RANKS = 10 ** MOST_DIGITS * DIGITS_BASE;
+const RANKS = 10 ** MAX_DIGITS * DIGITS_BASE;
 
 /** Spreads numbers over 32 bits (Fibonacci hashing). */
 const SPREAD = 0x9e3779b1;
@@ -138,8 +138,8 @@ export class KeySlots {
 
 function rankOfNumber(number: number): number {
   let digits = 1;
-  while (digits < MOST_DIGITS && number >= (POWERS_OF_TEN[digits] as number)) digits++;
-  return number * (POWERS_OF_TEN[MOST_DIGITS - digits] as number) * DIGITS_BASE + digits;
+  while (digits < MAX_DIGITS && number >= (POWERS_OF_TEN[digits] as number)) digits++;
+  return number * (POWERS_OF_TEN[MAX_DIGITS - digits] as number) * DIGITS_BASE + digits;
 }
 
 function partOf(rank: number): number {
@@ -148,5 +148,5 @@ function partOf(rank: number): number {
 
 function numberOfRank(rank: number): number {
   const digits = rank % DIGITS_BASE;
-  return (rank - digits) / DIGITS_BASE / (POWERS_OF_TEN[MOST_DIGITS - digits] as number);
+  return (rank - digits) / DIGITS_BASE / (POWERS_OF_TEN[MAX_DIGITS - digits] as number);
 }

@@ -16,20 +16,20 @@ export const numberOf = ({ key }: Entry): number => Number(key.slice(1));
 /** The slots of the live keys in order of insertion, and the largest number of keys so far. */
 interface Appearances {
   readonly slots: Iterable<number>;
-  readonly most: number;
+  readonly max: number;
 }
 
 /** A key that is deleted and put again moves to the end. */
 function appearances({ state, log }: Snapshot): Appearances {
   const live = new Set<number>();
-  let most = 0;
+  let max = 0;
   for (let entry = 0; entry < state.applied; entry++) {
     const slot = log.slot[entry] as number;
     if (log.is_put[entry] === 0) live.delete(slot);
     else live.add(slot);
-    most = Math.max(most, live.size);
+    max = Math.max(max, live.size);
   }
-  return { slots: live, most };
+  return { slots: live, max };
 }
 
 function entriesOf(snapshot: Snapshot, slots: Iterable<number>): Entry[] {
@@ -48,10 +48,10 @@ const FIRST_BUCKETS = 16;
 
 /** Live keys in the order of Java's HashMap: by bucket, then by insertion. */
 export function byJavaHash(snapshot: Snapshot): Entry[] {
-  const { slots, most } = appearances(snapshot);
+  const { slots, max } = appearances(snapshot);
   let buckets = FIRST_BUCKETS;
   // A HashMap grows when it is three quarters full, and never shrinks.
-  while (4 * most > 3 * buckets) buckets *= 2;
+  while (4 * max > 3 * buckets) buckets *= 2;
   return entriesOf(snapshot, slots)
     .map((entry) => ({ entry, bucket: javaHash(entry.key) & (buckets - 1) }))
     .sort((a, b) => a.bucket - b.bucket)

@@ -7,6 +7,7 @@ export const simulation: SimulationSources = {
     "base/u64.ts": ["moduloU32"],
     "labs/kv/parameters.ts": ["REPLICAS", "DEFAULT_CUT", "defaultCutFrom", "defaultCutUntil"],
   },
+  // Names as data/published_names.json has them
   except: [
     ...["VIGNA_MULTIPLIER_LOW", "HI", "LO"],
     ...["ABSENT", "keyText"],

@@ -4,7 +4,7 @@ import type { BugVariant } from "../parts/bug.ts";
 import type { BrokenRule } from "../parts/places.ts";
 import type { ClassColumns, GeneratedLab, InstrumentedLab, TextColumn } from "./generated/index.js";
 import { joinSentence, readColumns, sumsOf } from "./mutant_columns.ts";
-import { DEARER, MOST_FUEL, MutantEnded, MutantRun } from "./run.ts";
+import { DEARER, MAX_FUEL, MutantEnded, MutantRun } from "./run.ts";
 
 /** One small change to a lab's simulation, described in words. */
 export interface Mutant {
@@ -159,7 +159,7 @@ export class Mutants {
       const { fuel } = run;
       run.digestInput();
       run.dump();
-      return { mutants: this.cameBy(), fuel: MOST_FUEL - fuel, messages: run.messages };
+      return { mutants: this.cameBy(), fuel: MAX_FUEL - fuel, messages: run.messages };
     } finally {
       $.watch(false);
     }

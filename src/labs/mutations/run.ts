@@ -10,7 +10,7 @@ import { OutOfFuel } from "./switch.ts";
 /**
  * The default fuel: about a second of CPU. The right runs of the published scenarios need at most 35 000.
  */
-export const MOST_FUEL = 1 << 24;
+export const MAX_FUEL = 1 << 24;
 
 /** In the instrumented code, a message or a step takes up to this many times as long. */
 export const DEARER = 4;
@@ -48,7 +48,7 @@ export class MutantRun implements Run {
     made: InstrumentedLab,
     scenario: Scenario,
     numbers: readonly number[],
-    { fuel = MOST_FUEL, ...options }: RunOptions & { readonly fuel?: number },
+    { fuel = MAX_FUEL, ...options }: RunOptions & { readonly fuel?: number },
   ) {
     this.made = made;
     this.numbers = numbers;

@@ -92,14 +92,14 @@ function* nobodyStoodFor(nodes: readonly Node[]): Iterable<string> {
 function* promisedByFew(nodes: readonly Node[]): Iterable<string> {
   const promised = nodes.map((node) => node.promised).sort((a, b) => compare(b, a));
   const highest = promised[quorumOf(nodes) - 1] ?? ZERO;
-  const most = `the highest that a quorum has promised is ${shown(highest)}`;
+  const limitText = `the highest that a quorum has promised is ${shown(highest)}`;
   for (const [index, { role, my_ballot, accepts }] of nodes.entries()) {
     if (role === LEADER && compare(my_ballot, highest) > 0) {
-      yield `node ${index}: it leads under ${shown(my_ballot)}; ${most}`;
+      yield `node ${index}: it leads under ${shown(my_ballot)}; ${limitText}`;
     }
     for (const [place, { ballot }] of accepts.entries()) {
       if (compare(ballot, highest) <= 0) continue;
-      yield `node ${index}: accepts[${place}].ballot is ${shown(ballot)}; ${most}`;
+      yield `node ${index}: accepts[${place}].ballot is ${shown(ballot)}; ${limitText}`;
     }
   }
 }

@@ -49,7 +49,7 @@ interface Seen {
 }
 
 /** Indexes stay below this, so that one number can hold a term and an index. */
-const MOST_ENTRIES = 2 ** 26;
+const MAX_ENTRIES = 2 ** 26;
 
 /** Checks a cluster after each tick. Call it after every tick from the beginning, because most invariants compare two of them. */
 export class InvariantChecker {
@@ -107,7 +107,7 @@ export class InvariantChecker {
           `node ${node.id}'s entry ${index} of term ${term} follows one of a later term`,
         ]);
       }
-      const key = term * MOST_ENTRIES + index;
+      const key = term * MAX_ENTRIES + index;
       const same = this.entryOf.get(key) ?? id;
       this.entryOf.set(key, same);
       if (this.isPrefix(same, id)) continue;

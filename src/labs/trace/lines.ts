@@ -70,18 +70,18 @@ function* telling(
   const nodes = run.scope().length;
   const { fields = "scope" } = selection;
   const isFull = fields === "all";
-  const mostStates = isFull ? LIMITS.full_trace_states : LIMITS.trace_states;
-  const mostRows = isFull ? LIMITS.full_trace_rows : LIMITS.trace_rows;
+  const maxStates = isFull ? LIMITS.full_trace_states : LIMITS.trace_states;
+  const maxRows = isFull ? LIMITS.full_trace_rows : LIMITS.trace_rows;
   const unitsOfRow = isFull ? UNITS_OF_A_FULL_ROW : UNITS_OF_A_ROW;
   // Each line needs the states after its step and before it. Without a stride, the latter is already known.
   const looks = stride === 1 ? 1 : 2;
   const told = Math.ceil((until - from) / stride);
-  checkLimit("states to look at", looks * told * nodes, mostStates, from);
+  checkLimit("states to look at", looks * told * nodes, maxStates, from);
   if (!selection.changes) {
     // The number of rows is known before the run.
     const rows = told * nodes;
-    const last = from + Math.floor(mostRows / nodes) * stride;
-    checkLimit("rows", rows, mostRows, last);
+    const last = from + Math.floor(maxRows / nodes) * stride;
+    checkLimit("rows", rows, maxRows, last);
   }
   yield* advance(run, from);
   const lines: TraceLine[] = [];
@@ -107,7 +107,7 @@ function* telling(
     if (selection.changes && changed.length === 0) continue;
     rowCount += rows.length;
     eventCount += events.length;
-    checkLimit("rows", rowCount, mostRows, step);
+    checkLimit("rows", rowCount, maxRows, step);
     checkLimit("events", eventCount, LIMITS.trace_events, step);
     lines.push({ step, rows, changed, events: selection.events ? events : null });
   }

@@ -47,7 +47,7 @@ export function quoteOfCause(lab: string, cause: RuledCause): QuotedRule | null 
 /** Quotes the rule at the end of a path, after the step that calls it: the program may break either. */
 export function quoteOf(
   path: RulePath | null | undefined,
-  most = CAUSE_LINES + SPARE_LINES,
+  max = CAUSE_LINES + SPARE_LINES,
 ): QuotedRule | null {
   const rules = path?.rules.flatMap((id) => ruleOf(id) ?? []) ?? [];
   const [first, last] = [rules[0], rules.at(-1)];
@@ -55,7 +55,7 @@ export function quoteOf(
   const names = rules.filter((rule, i) => i > 0 || rule.kind === "procedure").map(nameOf);
   const calling = callingSteps(path);
   const before = calling.flatMap((id) => shortened(linesOf(stepOf(id) as Step)));
-  const own = shownSteps(path, Math.max(most - before.length, CAUSE_LINES));
+  const own = shownSteps(path, Math.max(max - before.length, CAUSE_LINES));
   const others = path.steps.filter((id) => !path.rules.includes(ruleOfStep(id)));
   const unseen = inputsOf(path, [...calling, ...own.map(({ id }) => id), ...others]);
   return {
@@ -75,7 +75,7 @@ export function quoteOfSection(section: string): string[] {
 }
 
 /** The steps of a path's last rule that matter, with their cases and parts; then, as far as there is room, the steps around them. */
-export function shownSteps(path: RulePath, most: number): Step[] {
+export function shownSteps(path: RulePath, max: number): Step[] {
   const all = stepsAtEnd(path);
   const { kind } = ruleOf(lastOf(path)) as Rule;
   const marked = all.filter(({ id }) => path.steps.includes(id));
@@ -96,14 +96,14 @@ export function shownSteps(path: RulePath, most: number): Step[] {
   };
   const each = (steps: readonly Step[]): Step[][] => steps.map((step) => [step]);
   const isAlone = kind === "section" && marked.length > 0;
-  take(each(marked), most);
-  if (!isAlone) take(each([...(kind === "procedure" ? all.slice(0, 1) : []), ...cases]), most);
-  take(each((marked.length > 0 ? marked : [hit]).flatMap(withParts)), most);
+  take(each(marked), max);
+  if (!isAlone) take(each([...(kind === "procedure" ? all.slice(0, 1) : []), ...cases]), max);
+  take(each((marked.length > 0 ? marked : [hit]).flatMap(withParts)), max);
   if (!isAlone) {
     // The steps before it say in which case it applies.
-    take(each(earlier.filter(({ condition }) => condition === "stop")), most);
-    take(earlier.filter((step) => !cases.includes(step)).map(withParts), most);
-    take(later.map(withParts), Math.max(CAUSE_LINES, most - SPARE_LINES));
+    take(each(earlier.filter(({ condition }) => condition === "stop")), max);
+    take(earlier.filter((step) => !cases.includes(step)).map(withParts), max);
+    take(later.map(withParts), Math.max(CAUSE_LINES, max - SPARE_LINES));
   }
   return all.filter((step) => kept.has(step));
 }

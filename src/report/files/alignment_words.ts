@@ -71,7 +71,7 @@ export function skippedInWords(skipped: Report["alignment_skipped"]): string | n
 }
 
 /** With more sentences than this, the dumps merely have little in common: nothing was inserted or lost. */
-export const MOST_TOLD = 8;
+export const MAX_TOLD = 8;
 
 /** The sentences of an alignment, wrong orders first. An edit that recurs is told once. */
 export function toldOf({
@@ -287,11 +287,11 @@ function shortValue({ leaf, bytes }: FieldSample): string {
   return `${decodeValue(leaf, bytes.subarray(0, end), end)}${end < bytes.length ? "…" : ""}`;
 }
 
-/** Where to cut a field, at most `most` bytes from its start and never inside a UTF-8 character. */
-function endOfPart({ type }: Leaf, bytes: Uint8Array, most: number): number {
-  if (bytes.length <= most || type !== "utf8") return Math.min(bytes.length, most);
+/** Where to cut a field, at most `max` bytes from its start and never inside a UTF-8 character. */
+function endOfPart({ type }: Leaf, bytes: Uint8Array, max: number): number {
+  if (bytes.length <= max || type !== "utf8") return Math.min(bytes.length, max);
   const inside = (end: number) => ((bytes[end] as number) & 0xc0) === 0x80;
-  return [most, most - 1, most - 2, most - 3].find((end) => !inside(end)) ?? most;
+  return [max, max - 1, max - 2, max - 3].find((end) => !inside(end)) ?? max;
 }
 
 /** `3 bytes (00 00 00)` */

@@ -45,8 +45,8 @@ export function differenceDocument(difference: Difference, before: number) {
   };
 }
 
-export function floatsDocument({ count, most, path }: FloatSummary) {
-  return { count, ...most, path: pathText(path) };
+export function floatsDocument({ count, max, path }: FloatSummary) {
+  return { count, ...max, path: pathText(path) };
 }
 
 /** What stands in another order, if that is the first difference. */

@@ -106,9 +106,9 @@ export function floatNotes({ floats, tolerated }: Pick<Diff, "floats" | "tolerat
 const MANY_STEPS = 1e6;
 
 /** In the form that `--tolerance` takes. */
-function distanceInWords({ most, path }: FloatSummary): string {
-  const steps = most.ulp > MANY_STEPS ? "" : `, ulp=${most.ulp}`;
-  return `by at most abs=${roundedUp(most.absolute)}, rel=${roundedUp(most.relative)}${steps}; furthest at ${placeInWords(path)}`;
+function distanceInWords({ max, path }: FloatSummary): string {
+  const steps = max.ulp > MANY_STEPS ? "" : `, ulp=${max.ulp}`;
+  return `by at most abs=${roundedUp(max.absolute)}, rel=${roundedUp(max.relative)}${steps}; furthest at ${placeInWords(path)}`;
 }
 
 /** Two digits, and never less than the value: it is an upper bound. */
@@ -150,9 +150,9 @@ export function textsOf({
 }
 
 /** `is 0, expected 1`. Of long values the part that differs is shown. */
-function pairInWords(difference: Difference, most = SHOWN_CHARACTERS, verb = "is"): string {
+function pairInWords(difference: Difference, max = SHOWN_CHARACTERS, verb = "is"): string {
   const [expected, actual] = textsOf(difference);
-  const [actualText, expectedText] = toldApart(partsThatDiffer(actual, expected, most));
+  const [actualText, expectedText] = toldApart(partsThatDiffer(actual, expected, max));
   return `${verb} ${actualText}, expected ${expectedText}`;
 }
 

@@ -55,9 +55,9 @@ export function equalWords(
   oneWords: readonly string[],
   otherWords: readonly string[],
 ): [number, number] {
-  const most = Math.min(oneWords.length, otherWords.length);
+  const max = Math.min(oneWords.length, otherWords.length);
   let [before, after] = [0, 0];
-  while (before < most && oneWords[before] === otherWords[before]) before++;
-  while (before + after < most && oneWords.at(-1 - after) === otherWords.at(-1 - after)) after++;
+  while (before < max && oneWords[before] === otherWords[before]) before++;
+  while (before + after < max && oneWords.at(-1 - after) === otherWords.at(-1 - after)) after++;
   return [before, after];
 }

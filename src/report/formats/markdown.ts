@@ -173,7 +173,7 @@ function details(cases: readonly Case[], bytes: number): string[] {
 
 /** A block of text. Its fence is longer than any run of backticks inside, so nothing inside can close it (CommonMark 4.5). */
 export function fenced(text: string, language = "text"): string {
-  const longest = (text.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length), 0);
+  const longest = (text.match(/`+/g) ?? []).reduce((max, run) => Math.max(max, run.length), 0);
   const fence = "`".repeat(Math.max(3, longest + 1));
   return `${fence}${language}\n${text}\n${fence}`;
 }

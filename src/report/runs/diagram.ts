@@ -37,7 +37,7 @@ const AXIS_TO_LANE = 40;
 const BELOW_LANES = 68;
 /** How far below the last lane the marked step is named. */
 const MARK_LABEL = 60;
-const LEAST_WIDTH = 760;
+const MIN_WIDTH = 760;
 /** Pixels per step for windows of up to `steps` steps. The last is for all larger ones. */
 const PITCHES = [
   { steps: 24, pitch: 40 },
@@ -72,7 +72,7 @@ export function diagram(scenario: Scenario, window: TraceWindow, mark: number | 
   const { from, until, states, messages, events } = window;
   const nodes = states[0]?.length ?? 0;
   const pitch = PITCHES.find(({ steps }) => until - from <= steps)?.pitch ?? 0;
-  const width = Math.max(LEFT + (until - from) * pitch + RIGHT, LEAST_WIDTH);
+  const width = Math.max(LEFT + (until - from) * pitch + RIGHT, MIN_WIDTH);
   const isMarked = mark !== null && mark >= from && mark < until;
   const legend = legendOf(scenario, window, isMarked ? mark : null);
   const { rows, markup: legendMarkup } = placed(legend, width);

@@ -28,11 +28,11 @@ export function asDetails(blocks: readonly Block[], isDetail = true): Block[] {
   return blocks.map((one) => (isDetail ? { ...one, isDetail } : one));
 }
 
-/** A list of which only the details have more than `most` lines. */
-export function shortened(label: string, lines: readonly string[], most: number): Block[] {
-  const hidden = lines.length - most;
+/** A list of which only the details have more than `max` lines. */
+export function shortened(label: string, lines: readonly string[], max: number): Block[] {
+  const hidden = lines.length - max;
   if (hidden <= 0) return [{ label, lines }];
-  const first = most === 0 ? [] : [...lines.slice(0, most), `and ${hidden} more in the details`];
+  const first = max === 0 ? [] : [...lines.slice(0, max), `and ${hidden} more in the details`];
   return [
     { label, lines: first, isSummary: true },
     { label, lines, isDetail: true },

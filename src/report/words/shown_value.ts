@@ -27,17 +27,17 @@ export function pairInWords(actual: string, expected: string, verb = "is"): stri
   return `${verb} ${actualText}, expected ${expectedText}`;
 }
 
-/** Two values, cut around their first difference if one has more than `most` characters. */
-export function partsThatDiffer(one: string, other: string, most: number): [string, string] {
+/** Two values, cut around their first difference if one has more than `max` characters. */
+export function partsThatDiffer(one: string, other: string, max: number): [string, string] {
   const [first, second] = [[...one], [...other]];
   const differing = first.findIndex((character, i) => character !== second[i]);
-  const isLong = first.length > most || second.length > most;
+  const isLong = first.length > max || second.length > max;
   // If one value is a prefix of the other, they differ at its end.
   const at = differing < 0 ? first.length : differing;
   const from = isLong ? Math.max(0, at - BEFORE) : 0;
   const part = (characters: readonly string[]): string => {
-    const end = from + most < characters.length ? "..." : "";
-    return `${from > 0 ? "..." : ""}${characters.slice(from, from + most).join("")}${end}`;
+    const end = from + max < characters.length ? "..." : "";
+    return `${from > 0 ? "..." : ""}${characters.slice(from, from + max).join("")}${end}`;
   };
   return [part(first), part(second)];
 }

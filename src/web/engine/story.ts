@@ -54,8 +54,8 @@ export function storyOf(scenario: Scenario, from: number): Story {
       for (const one of reactionsOfStep(run, lab, { withHidden: false })) newsIn(one, false);
     }
     lookAtAll(from - 1);
-    const most = workOf(run) + LIMITS.told_messages;
-    while (run.step_index < run.steps && events.length < LIMITS.told_events && workOf(run) < most) {
+    const max = workOf(run) + LIMITS.told_messages;
+    while (run.step_index < run.steps && events.length < LIMITS.told_events && workOf(run) < max) {
       const [start, ...rest] = reactionsOfStep(run, lab, { withHidden: false, onEnd: tell });
       // A large cluster isn't read after each reaction.
       if (start?.after.length === 0 && rest.length > 0) lookAtAll(start.step);

@@ -24,7 +24,7 @@ export async function departureOfBug({ subject, bug, sha256 }: WithBug): Promise
   const scenario = await scenarioOfSubject(subject);
   const { lab } = scenario;
   // Nobody else waits for this thread, and "the run is right" must not mean that the search gave up.
-  const options = { sha256, most: Number.POSITIVE_INFINITY };
+  const options = { sha256, max: Number.POSITIVE_INFINITY };
   const { changed, departure, harm } = await effectsOfBug(scenario, bug, options);
   const { name, kind, simulated } = changed;
   const cutsOf = (one: Scenario) => lab.cuts?.cutsIn(one) ?? [];

@@ -34,7 +34,7 @@ export async function toldEventListing({
   diagnoses,
 }: Listed): Promise<ToldListing> {
   const scenario = await scenarioOfSubject(subject);
-  const options = { mostLines: UNBOUNDED, diagnoses };
+  const options = { maxLines: UNBOUNDED, diagnoses };
   const report = await verifyEvents(scenario, wholeRun(scenario), (push) => push(listing), options);
   const { verdict, first_difference: first } = report;
   const tick = first?.tick ?? null;
@@ -85,5 +85,5 @@ export async function areEventsRight({
   listing,
 }: About & { readonly listing: Uint8Array }) {
   const run = await scenarioOfSubject(subject);
-  return eventsMatch(run, wholeRun(run), (push) => push(listing), { mostLines: UNBOUNDED });
+  return eventsMatch(run, wholeRun(run), (push) => push(listing), { maxLines: UNBOUNDED });
 }

@@ -5,7 +5,7 @@ import { besides } from "./columns.ts";
 import { type BitField, endOf, fieldAt } from "./dump_fields.ts";
 
 /** A dump may have millions of bit fields. At most this many get their values, and as many again in bytes that differ. */
-const MOST = 50_000;
+const MAX = 50_000;
 
 /** The bit fields that share bytes, by the field of those bytes. `differing` has the fields that differ. */
 export function bitFieldsOf(
@@ -14,7 +14,7 @@ export function bitFieldsOf(
   differing: ReadonlySet<number | null>,
 ): ReadonlyMap<number, readonly BitField[]> {
   const found = new Map<number, BitField[]>();
-  const left = { same: MOST, differing: MOST };
+  const left = { same: MAX, differing: MAX };
   for (let at = 0; at < read.size; at++) {
     const { leaf, type, isUnused } = read.kind(at);
     if (leaf === null || !("kind" in type) || type.kind !== "bits") continue;

@@ -26,7 +26,7 @@ export interface DrawnLog {
   readonly committed: LogChange["committed"];
 }
 
-const MOST_COLUMNS = 5;
+const MAX_COLUMNS = 5;
 
 /** The logs after the event with index `at`, and what it changes. If `at` is null, the logs after `step`. */
 export function drawnLogs(
@@ -34,7 +34,7 @@ export function drawnLogs(
   step: number,
   at: number | null,
   hasMessages: boolean,
-  room = MOST_COLUMNS,
+  room = MAX_COLUMNS,
 ): DrawnLog[] {
   const last = at ?? Number.POSITIVE_INFINITY;
   const after = logsAfter(story, step, last);
@@ -54,8 +54,8 @@ export function drawnLogs(
   const focus = (changed.length > 0 ? changed : named).sort((a, b) => b - a).slice(0, 1);
   const ends = logs.map(({ entries, dropped }) => Math.max(endOf(entries), endOf(dropped)));
   const own = nodes.flatMap((node) => endOf(after.get(node)?.log ?? []) || []);
-  const most = Math.min(room, entriesFor(story.logs.map(({ log }) => log)));
-  const places = placesAround(focus.length > 0 ? focus : own, Math.max(0, ...ends), most);
+  const max = Math.min(room, entriesFor(story.logs.map(({ log }) => log)));
+  const places = placesAround(focus.length > 0 ? focus : own, Math.max(0, ...ends), max);
   return logs.map((log) => ({ ...log, places, focus, entries: within(log.entries, places) }));
 }
 
@@ -64,13 +64,13 @@ const endOf = (log: LogTail): number => log.at(-1)?.place ?? 0;
 const within = (log: readonly DrawnEntry[], places: readonly number[]) =>
   log.filter(({ place }) => places.includes(place));
 
-/** Chooses `most` columns: the wanted places, else `end`, and those next to them up to `end`. Earlier places come first. */
-function placesAround(wanted: readonly number[], end: number, most: number): number[] {
+/** Chooses `max` columns: the wanted places, else `end`, and those next to them up to `end`. Earlier places come first. */
+function placesAround(wanted: readonly number[], end: number, max: number): number[] {
   const middles = wanted.length > 0 ? wanted : [end];
   const near = [0, -1, 1, -2, -3, -4].flatMap((by) => middles.map((place) => place + by));
-  const first = Array.from({ length: most }, (_, i) => i + 1);
+  const first = Array.from({ length: max }, (_, i) => i + 1);
   const all = new Set([...near.filter((place) => place >= 1 && place <= end), ...first]);
-  return [...all].slice(0, most).sort((a, b) => a - b);
+  return [...all].slice(0, max).sort((a, b) => a - b);
 }
 
 /** Whole logs at the first place at which those of another run differ, and at `focus`; else at the end of the shortest. */
@@ -92,11 +92,11 @@ export function comparedLogs(
   const wanted = [...first, ...focus];
   const end = Math.max(1, ...ends);
   // Two runs share the width.
-  const most = Math.min(end, 3, Math.max(new Set(wanted).size, Math.ceil(entriesFor(both) / 2)));
+  const max = Math.min(end, 3, Math.max(new Set(wanted).size, Math.ceil(entriesFor(both) / 2)));
   const places = placesAround(
     wanted.length > 0 ? wanted : [Math.min(end, Math.min(...ends) + 1)],
     end,
-    most,
+    max,
   );
   return ownLogs.map((log, node) => {
     const [entries, last] = [within(log, places), log.at(-1) ?? null];
@@ -133,7 +133,7 @@ export function entriesFor(logs: readonly LogTail[]): number {
   if (entries.some(({ command }) => command.length > 8)) return 3;
   return entries.some(({ command, reign }) => command.length > 5 || reign.length > 2)
     ? 4
-    : MOST_COLUMNS;
+    : MAX_COLUMNS;
 }
 
 /** The number of colours for terms in logs.css. */

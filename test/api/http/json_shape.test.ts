@@ -65,6 +65,6 @@ test("a list that is too long is rejected with its length and the limit", () => 
   }));
   const flaws: Flaw[] = [];
   bisectRequestShape({ digests }, [], flaws);
-  const what = { entries: LIMITS.bisect_digests + 1, most: LIMITS.bisect_digests };
+  const what = { entries: LIMITS.bisect_digests + 1, max: LIMITS.bisect_digests };
   expect(flaws).toEqual([{ path: ["digests"], what }]);
 });

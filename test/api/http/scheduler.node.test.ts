@@ -26,7 +26,7 @@ async function simulate(requests: readonly Request[]) {
   const start = Date.now();
   const now = () => (Date.now() - start) / PIECE_MS;
   const pieces: { request: number; time: number }[] = [];
-  let [used, most] = [0, 0];
+  let [used, max] = [0, 0];
   const run = async (request: number) => {
     const { pieces: count, memory = 0 } = requests[request] as Request;
     const task = new Task();
@@ -35,7 +35,7 @@ async function simulate(requests: readonly Request[]) {
         await scheduler.turn(task, memory > 0 ? { pool, amount: memory } : null, PATIENCE_MS),
       ).toBe(true);
       if (i === 0) used += memory;
-      most = Math.max(most, used);
+      max = Math.max(max, used);
       pieces.push({ request, time: now() });
       vi.setSystemTime(Date.now() + PIECE_MS);
       admit();
@@ -64,7 +64,7 @@ async function simulate(requests: readonly Request[]) {
   }
   await Promise.all(all);
   vi.clearAllTimers();
-  return { pieces, most };
+  return { pieces, max };
 }
 
 test("it is never idle while a request can run, and never gives out more memory than it has", async () => {
@@ -75,7 +75,7 @@ test("it is never idle while a request can run, and never gives out more memory 
   });
   await fc.assert(
     fc.asyncProperty(fc.array(request, { minLength: 1, maxLength: 30 }), async (requests) => {
-      const { pieces, most } = await simulate(requests);
+      const { pieces, max } = await simulate(requests);
       // Without idling, a piece begins when the one before it has ended, or else when its request arrives.
       const arrivals = requests
         .flatMap(({ at, pieces }) => Array(pieces).fill(at))
@@ -86,7 +86,7 @@ test("it is never idle while a request can run, and never gives out more memory 
         return free - 1;
       });
       expect(pieces.map(({ time }) => time)).toEqual(times);
-      expect(most).toBeLessThanOrEqual(CAPACITY);
+      expect(max).toBeLessThanOrEqual(CAPACITY);
     }),
   );
 });

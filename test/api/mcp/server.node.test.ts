@@ -192,7 +192,7 @@ test.each(TOOLS)("$name takes exactly the arguments that its schema allows", ({ 
   const values = [null, true, -1, 0, 1.5, "", "zab", "json", "0", "00", hash, [], ["a"], [1], {}];
   const nested = values.flatMap((one) => [{ seed: one }, [{ sha256: one }], [{ digests: [one] }]]);
   const right = { lab: "zab", observations: [], expected_base64: "", actual_base64: "" };
-  const least = Object.entries(right).filter(([name]) => input.required?.includes(name));
+  const minimal = Object.entries(right).filter(([name]) => input.required?.includes(name));
   const names = [...Object.keys(input.properties ?? {}), "other", "toString"];
   const member = fc.tuple(
     fc.constantFrom(...names),
@@ -208,7 +208,7 @@ test.each(TOOLS)("$name takes exactly the arguments that its schema allows", ({ 
     }
   };
   const property = fc.property(fc.array(member, { maxLength: 2 }), (members) => {
-    const given = JSON.parse(JSON.stringify(Object.fromEntries([...least, ...members])));
+    const given = JSON.parse(JSON.stringify(Object.fromEntries([...minimal, ...members])));
     expect(isTaken(given)).toBe(fits(given));
   });
   fc.assert(property, { numRuns: 1000 });

@@ -34,9 +34,9 @@ const firstOf = (lab: Lab): Scenario =>
 
 async function compare(
   text: string | Uint8Array,
-  { scenario = A, range = whole(scenario), pieces = 4096, mostLines = 1_000_000 } = {},
+  { scenario = A, range = whole(scenario), pieces = 4096, maxLines = 1_000_000 } = {},
 ): Promise<EventComparison> {
-  const comparator = new EventComparator(scenario, range, { mostLines });
+  const comparator = new EventComparator(scenario, range, { maxLines });
   const bytes = typeof text === "string" ? new TextEncoder().encode(text) : text;
   try {
     for (let i = 0; i < bytes.length; i += pieces)
@@ -336,7 +336,7 @@ describe("rejects an invalid line, with its number:", () => {
   });
 
   test("too many lines", async () => {
-    await expect(compare(text(RIGHT), { mostLines: 10 })).rejects.toThrow(
+    await expect(compare(text(RIGHT), { maxLines: 10 })).rejects.toThrow(
       "the body has more than 10 lines; expected a part of the run's events (from and until)",
     );
   });
@@ -359,11 +359,11 @@ test("counts as many wrong lines as are allowed, and rejects one more", {
 });
 
 test("a step with too many events is an error for listing and for comparing", async () => {
-  const allowed = { most: 1000, mostInStep: 13 };
-  const listed = () => [...listedEvents(A, whole(A), { ...allowed, mostInStep: 12 })].join("");
+  const allowed = { max: 1000, maxInStep: 13 };
+  const listed = () => [...listedEvents(A, whole(A), { ...allowed, maxInStep: 12 })].join("");
   expect([...listedEvents(A, whole(A), allowed)].join("")).toBe(text(RIGHT));
   expect(listed).toThrow("more than 12 events in one step (the limit was reached at step");
-  const comparator = new EventComparator(A, whole(A), { mostInStep: 12 });
+  const comparator = new EventComparator(A, whole(A), { maxInStep: 12 });
   await expect(comparator.push(new TextEncoder().encode(text(RIGHT)))).rejects.toThrow(
     "more than 12 events in one step",
   );

@@ -119,7 +119,7 @@ test("a run is released at its end, after an error, and if the caller stops earl
   const { scenario, held } = counted(published(zab, "A"));
   expect(linesOf(scenario).length).toBeGreaterThan(100);
   expect(held()).toBe(0);
-  expect(() => [...listedEvents(scenario, whole(scenario), { most: 20 })]).toThrow(
+  expect(() => [...listedEvents(scenario, whole(scenario), { max: 20 })]).toThrow(
     "more than 20 events (the limit was reached at step 3); expected until at most 3",
   );
   expect(held()).toBe(0);
@@ -131,7 +131,7 @@ test("a run is released at its end, after an error, and if the caller stops earl
 test("lists exactly as many events as are allowed", () => {
   const scenario = published(zab, "A");
   const { length } = linesOf(scenario);
-  const told = [...listedEvents(scenario, whole(scenario), { most: length })].join("");
+  const told = [...listedEvents(scenario, whole(scenario), { max: length })].join("");
   expect(told.split("\n").length - 1).toBe(length);
-  expect(() => [...listedEvents(scenario, whole(scenario), { most: length - 1 })]).toThrow();
+  expect(() => [...listedEvents(scenario, whole(scenario), { max: length - 1 })]).toThrow();
 });

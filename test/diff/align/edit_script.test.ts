@@ -141,9 +141,9 @@ describe("an edit script", () => {
     fc.assert(
       fc.property(bytes, bytes, costs, fc.nat(20), (expected, actual, of, cost) => {
         const script = alignBytes(expected, actual, of, { ...ROOMY, cost });
-        const least = distance(expected, actual, of);
-        if (script === null) expect(least).toBeGreaterThan(cost);
-        else expect(costOf(script, of)).toBe(least);
+        const min = distance(expected, actual, of);
+        if (script === null) expect(min).toBeGreaterThan(cost);
+        else expect(costOf(script, of)).toBe(min);
       }),
       samples,
     );

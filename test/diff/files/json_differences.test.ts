@@ -268,7 +268,7 @@ describe("another spelling of the same value", () => {
 
   test("of any string is found to be the same", () => {
     const escaped = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
-    const code = fc.oneof(...[0x7f, 0x7ff, 0xffff, 0x10ffff].map((most) => fc.nat(most)));
+    const code = fc.oneof(...[0x7f, 0x7ff, 0xffff, 0x10ffff].map((max) => fc.nat(max)));
     fc.assert(
       fc.property(fc.array(code), (codes) => {
         const one = String.fromCodePoint(...codes);

@@ -18,7 +18,7 @@ test.each([
   const actual = new Uint8Array(count);
   actual[0] = 1;
   actual[count - 1] = 1;
-  const served = { ...layout, most_steps: LIMITS.served_layout_steps };
+  const served = { ...layout, max_steps: LIMITS.served_layout_steps };
   const findings = await judgeFiles([expected, actual], served, { fields: [], spans: [] });
   const names = { expected: "a.bin", actual: "b.bin", layout: null };
   const said = reportOfFiles(findings, names, "").files?.notes ?? [];

@@ -17,7 +17,7 @@ test("without a tolerance, the largest distance is measured", async () => {
   const { comparison, layout: found } = await judged("");
   const { distances } = found ?? {};
   expect(comparison.first.path).toBe("y[1]");
-  expect(distances.floats).toMatchObject({ count: 2, most: { ulp: 3 } });
+  expect(distances.floats).toMatchObject({ count: 2, max: { ulp: 3 } });
 });
 
 test("the first wrong field is the first beyond the tolerance", async () => {

@@ -58,7 +58,7 @@ const COSTLY: readonly [string, string, RegExp | null][] = [
 
 test.each(COSTLY)("%s", (_, text, message) => {
   const layout = readLayout("t.ksy", META + text, () => null);
-  const walk = new DumpWalk({ ...layout, most_steps: 100_000 }, DUMP);
+  const walk = new DumpWalk({ ...layout, max_steps: 100_000 }, DUMP);
   const read = () => {
     while (walk.next());
   };

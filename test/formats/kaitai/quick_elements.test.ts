@@ -55,7 +55,7 @@ test.each(Object.entries({ ...ELEMENTS, ...OTHERS }))(
   (_, element) => {
     const layout = layoutOf(element);
     // A server only walks.
-    const walked = { ...layout, most_steps: 1e6 };
+    const walked = { ...layout, max_steps: 1e6 };
     fc.assert(
       fc.property(fc.uint8Array({ max: 4, minLength: 60, maxLength: 120 }), (dump) => {
         expect(rowsOf(layout, dump)).toEqual(rowsOf(walked, dump));

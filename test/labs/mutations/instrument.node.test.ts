@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parse } from "../../../src/build/ast.ts";
-import { declarationOf, instrumentLab, modulesOf } from "../../../src/build/build_mutants.ts";
+import { instrumentLab, publishedSources } from "../../../src/build/build_mutants.ts";
 import {
   type Found,
   Instrumenter,
@@ -137,8 +137,7 @@ test.each(LABS)("the mutants of $id have unique ids", async (lab) => {
 });
 
 test.each(LABS)("all names that $id excludes exist", async ({ id }) => {
-  const declared = await declarationOf(id);
-  const modules = modulesOf(declared, id);
+  const { simulation: declared, sources: modules } = await publishedSources(id);
   const text = [...modules.values()].map((source) => source.text).join("\n");
   const names = [declared.except, declared.beside, ...Object.values(declared.only)].flat();
   expect(names.filter((name) => !new RegExp(`\\b${name}\\b`).test(text))).toEqual([]);

@@ -39,11 +39,11 @@ function expectSettled(cluster: Cluster, scheduledBefore: number): void {
   expect(ballots.proposer(leader.my_ballot)).toBe(leader.id);
   for (const { promised } of nodes) expect(promised).toBe(leader.my_ballot);
   // All nodes have learned the slots below the first gap of the slowest one. Only values under way may be missing.
-  const least = Math.min(...nodes.map(({ learned }) => learned.first_gap));
+  const min = Math.min(...nodes.map(({ learned }) => learned.first_gap));
   const underWay = cluster.scheduled - scheduledBefore;
   for (const { learned } of nodes) {
-    expect(learned.end).toBeLessThanOrEqual(least + underWay);
-    for (let slot = 0; slot < least; slot++) {
+    expect(learned.end).toBeLessThanOrEqual(min + underWay);
+    for (let slot = 0; slot < min; slot++) {
       expect(pvalues.valueOf(learned.at(slot))).toBe(pvalues.valueOf(leader.learned.at(slot)));
     }
   }

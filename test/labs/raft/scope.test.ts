@@ -42,9 +42,9 @@ test("a follower has no votes, a candidate at least its own, and a leader those 
         run.step();
         const rows = run.scope();
         for (const row of rows) {
-          const least = { Follower: 0, Candidate: 1, Leader: Math.floor(rows.length / 2) + 1 };
+          const min = { Follower: 0, Candidate: 1, Leader: Math.floor(rows.length / 2) + 1 };
           const counted = Number(row[votes]);
-          expect(counted).toBeGreaterThanOrEqual(least[row[role] as keyof typeof least]);
+          expect(counted).toBeGreaterThanOrEqual(min[row[role] as keyof typeof min]);
           expect(counted === 0).toBe(row[role] === "Follower");
         }
       }

@@ -54,10 +54,10 @@ export class Choices {
     return items[this.below(items.length)] as T;
   }
 
-  /** Up to `most` items. Each begins with a choice of its own, so that one can be left out. */
-  list<T>(most: number, make: (index: number) => T): T[] {
+  /** Up to `max` items. Each begins with a choice of its own, so that one can be left out. */
+  list<T>(max: number, make: (index: number) => T): T[] {
     const items: T[] = [];
-    while (items.length < most && this.below(4) > 0) items.push(make(items.length));
+    while (items.length < max && this.below(4) > 0) items.push(make(items.length));
     return items;
   }
 }

@@ -2,7 +2,7 @@ import type { Choices } from "./choices.ts";
 import type { Encoding, Extent, Field, Kind, Layout, Structure, WholeKind } from "./model.ts";
 
 const ENCODINGS: readonly Encoding[] = ["ASCII", "UTF-8", "UTF-16LE", "UTF-16BE"];
-const MOST_LEVELS = 2;
+const MAX_LEVELS = 2;
 
 /** A random layout, as people write them: counts and lengths stand before what they count. */
 export function makeLayout(choices: Choices): Layout {
@@ -130,7 +130,7 @@ class Making {
 
   private type(level: number, hasEnd = false): Structure {
     const name = `t${this.types++}`;
-    return level >= MOST_LEVELS
+    return level >= MAX_LEVELS
       ? { name, fields: [plain("a", this.whole())] }
       : this.structure(name, level + 1, hasEnd);
   }

@@ -19,10 +19,10 @@ export interface ChosenPair extends JsonPair {
 
 export function chooseOptions(choices: Choices, pair: JsonPair): ChosenPair {
   const paths = pair.values.flatMap((value) => memberPaths(value, []));
-  const some = (most: number) =>
+  const some = (max: number) =>
     paths.length === 0
       ? []
-      : choices.list(most, () =>
+      : choices.list(max, () =>
           choices
             .pick(paths)
             .map((step) => (typeof step === "number" && !choices.rarely(4) ? null : step)),

@@ -67,11 +67,11 @@ export async function smallestOf<Sample>(
 ): Promise<string> {
   const found = async (choices: Choices) =>
     (await falsehoods(subject, choices)).find((one) => one.kind === kind);
-  const least = await smallest(made, async (list) => {
+  const minimal = await smallest(made, async (list) => {
     const choices = Choices.again(list);
     return (await found(choices)) === undefined ? null : choices.made;
   });
-  const sample = subject.make(Choices.again(least));
-  const { said = "", right = "" } = (await found(Choices.again(least))) ?? {};
+  const sample = subject.make(Choices.again(minimal));
+  const { said = "", right = "" } = (await found(Choices.again(minimal))) ?? {};
   return `${subject.shown(sample)}\nsays  ${said}\nright ${right}`;
 }

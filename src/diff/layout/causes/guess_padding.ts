@@ -9,14 +9,14 @@ import type { FoundField } from "../../../formats/kaitai/walk/found_field.ts";
 import type { Guess } from "./guess.ts";
 
 /** How many types are tried with padding in that type alone. */
-const MOST_TYPES = 16;
+const MAX_TYPES = 16;
 
 /** Guesses that structures are padded as C structs are: all of them, or only those of one type. */
 export function guessPadding(types: readonly LayoutType[], names: LayoutNames): Guess[] {
   const structs = new CStructs(names);
   const all = types.filter((type) => structs.alignment(type) > 1);
   if (all.length === 0) return [];
-  const alone = all.length === 1 ? [] : all.slice(0, MOST_TYPES).map((type) => new Set([type]));
+  const alone = all.length === 1 ? [] : all.slice(0, MAX_TYPES).map((type) => new Set([type]));
   return [new Set(all), ...alone].map((padded) => new PaddedStructs(structs, padded));
 }
 

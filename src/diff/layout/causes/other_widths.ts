@@ -24,7 +24,7 @@ export interface OtherWidths {
 }
 
 /** How many widths are tried. Each takes as long as reading the dump. */
-const MOST_TRIED = 8;
+const MAX_TRIED = 8;
 
 /** Reads a dump with other widths of numbers: all that give its size, and let it be read to its end. */
 export function* readingByWidths(
@@ -34,7 +34,7 @@ export function* readingByWidths(
   const more = actualFields.dump.length - expectedFields.dump.length;
   const found: OtherWidths[] = [];
   if (more === 0 || expectedFields.fault !== null) return found;
-  const guesses = otherWidths(countedTypes(expectedFields), more).slice(0, MOST_TRIED);
+  const guesses = otherWidths(countedTypes(expectedFields), more).slice(0, MAX_TRIED);
   for (const { group, type, width } of guesses) {
     const actual = { ...type, bytes: width, label: labelOf(type, width) } as NumberType;
     const types = new Map(group.map((one) => [one.type, actual]));

@@ -12,10 +12,10 @@ export interface Guess {
 }
 
 /** Guesses one schema for all files, so that a field has the same path and type in each. */
-export function guessSchema(files: readonly Uint8Array[], mostNodes: number): Guess {
+export function guessSchema(files: readonly Uint8Array[], maxNodes: number): Guess {
   const whole = new Payloads(files.map((bytes) => new Wire(bytes)));
   for (const [file, { length }] of files.entries()) whole.add(file, 0, length);
-  const guesser = new Guesser(files.length * mostNodes);
+  const guesser = new Guesser(files.length * maxNodes);
   const message = guesser.message(whole, 0);
   return { message, evidence: guesser.evidence, isPartial: guesser.recordsLeft < 0 };
 }
@@ -75,7 +75,7 @@ interface Seen {
 }
 
 /** Deeper payloads stay bytes. Each level may be a list and a record. */
-const MOST_DEPTH = LIMITS.nested_values / 2 - 2;
+const MAX_DEPTH = LIMITS.nested_values / 2 - 2;
 
 /** Bits of evidence. A random byte is the tag of one of two given numbers in one case of 32, and a given length in one of 256. */
 const BITS = {
@@ -91,8 +91,8 @@ class Guesser {
   evidence = 3;
   recordsLeft: number;
 
-  constructor(mostRecords: number) {
-    this.recordsLeft = mostRecords;
+  constructor(maxRecords: number) {
+    this.recordsLeft = maxRecords;
   }
 
   message(payloads: Payloads, depth: number): Message {
@@ -192,7 +192,7 @@ function kindOf(wireType: number, payloads: Payloads, depth: number): Kind {
   const texts = payloads.count(
     (wire, from, until) => from < until && isPlainText(wire, from, until),
   );
-  if (texts < filled && depth < MOST_DEPTH) {
+  if (texts < filled && depth < MAX_DEPTH) {
     // A few broken messages must not hide the others, but a hash that parses by chance must not turn all hashes into messages.
     if (payloads.every(isMessage) || 2 * payloads.count(isUsualMessage) >= filled)
       return KINDS.message;

@@ -20,7 +20,7 @@ export function membersOf(
   wire: Wire,
   message: Message,
   { from, until }: Pick<WireRecord, "from" | "until">,
-  mostNodes: number,
+  maxNodes: number,
 ): { members: Member[]; fault: WireFault | null } {
   const members: Member[] = [];
   const lastOf = new Map<string, Member>();
@@ -28,7 +28,7 @@ export function membersOf(
   let count = 0;
   const fault = wire.each(from, until, (record) => {
     const { start } = record;
-    if (++count > mostNodes) throw new TooLarge(start, `it has more than ${mostNodes} values`);
+    if (++count > maxNodes) throw new TooLarge(start, `it has more than ${maxNodes} values`);
     const field = fieldOf(wire, message, record);
     let member = lastOf.get(field.name);
     if (member === undefined || !field.isRepeated) {

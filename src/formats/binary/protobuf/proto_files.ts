@@ -122,7 +122,7 @@ function withGroupsInOneofs<Result>(parse: () => Result): Result {
 }
 
 /** The library compares each field of a message with all fields and reserved numbers before it. Throws a ProtoError if that would take long. */
-export function checkSize({ name, text }: ProtoFile, mostFields: number): void {
+export function checkSize({ name, text }: ProtoFile, maxFields: number): void {
   const tokens = protobuf.tokenize(text, false);
   const next = () => guarded(name, () => tokens.next());
   const blocks: ({ fields: number } | undefined)[] = [];
@@ -133,9 +133,9 @@ export function checkSize({ name, text }: ProtoFile, mostFields: number): void {
     else if (token === "{" && keyword === "oneof") blocks.push(block);
     else if (token === "{") blocks.push(keyword === "enum" ? undefined : { fields: 0 });
     else if (block && (token === ";" || token === ",")) pairs += block.fields++;
-    if (2 * pairs > mostFields ** 2) {
+    if (2 * pairs > maxFields ** 2) {
       throw new ProtoError(
-        `${name}:${tokens.line}: its messages are too long; expected at most ${mostFields} fields in one, and fewer in several`,
+        `${name}:${tokens.line}: its messages are too long; expected at most ${maxFields} fields in one, and fewer in several`,
       );
     }
     [keyword, previous] = [previous, token];

@@ -7,8 +7,8 @@ import { narrowed } from "../cursor.ts";
 /** The wire types: the low three bits of a tag. The others are the field's number. */
 export const [VARINT, I64, LEN, GROUP, END_GROUP, I32] = [0, 1, 2, 3, 4, 5] as const;
 
-const MOST_VARINT_BYTES = 10;
-const MOST_TAG = 2 ** 32 - 1;
+const MAX_VARINT_BYTES = 10;
+const MAX_TAG = 2 ** 32 - 1;
 /** A shorter group is searched again rather than remembered. */
 const LONG_GROUP = 64;
 
@@ -59,7 +59,7 @@ export class Wire {
     const tagEnd = this.scalarEnd(VARINT, start, limit);
     const tag = tagEnd < 0 ? 0 : Number(this.varint(start, tagEnd));
     const wireType = tag & 7;
-    if (tag < 8 || tag > MOST_TAG || wireType > I32) {
+    if (tag < 8 || tag > MAX_TAG || wireType > I32) {
       return { offset: start, message: "no valid tag begins there" };
     }
     if (wireType === GROUP) return this.groupAt(tag, start, tagEnd, limit, depth);
@@ -86,9 +86,9 @@ export class Wire {
       const end = from + (wireType === I32 ? 4 : 8);
       return end <= limit ? end : -1;
     }
-    for (let at = from; at < limit && at < from + MOST_VARINT_BYTES; at++) {
+    for (let at = from; at < limit && at < from + MAX_VARINT_BYTES; at++) {
       // The tenth byte has room for one bit.
-      const bound = at - from === MOST_VARINT_BYTES - 1 ? 2 : 0x80;
+      const bound = at - from === MAX_VARINT_BYTES - 1 ? 2 : 0x80;
       if ((this.bytes[at] as number) < bound) return at + 1;
     }
     return -1;

@@ -3,8 +3,8 @@ import { EnumValue, Fraction, type LayoutValue } from "./layout_value.ts";
 import { exact } from "./parse_expression.ts";
 
 /** Bounds on the values that expressions build: instances that use each other could double them without end. */
-const MOST = 1n << 256n;
-const MOST_SHIFT = 256;
+const MAX = 1n << 256n;
+const MAX_SHIFT = 256;
 const CHARACTERS = 1 << 24;
 
 type Whole = number | bigint;
@@ -14,7 +14,7 @@ export function isWhole(value: LayoutValue): value is Whole {
 }
 
 function bounded(value: bigint): Whole {
-  if (value > MOST || value < -MOST) throw new Error("a number has more than 256 bits");
+  if (value > MAX || value < -MAX) throw new Error("a number has more than 256 bits");
   return exact(value);
 }
 
@@ -68,7 +68,7 @@ function wholes(operator: string, left: Whole, right: Whole): Whole {
     case "^":
       return bounded(a ^ b);
     default:
-      if (b < 0n || b > MOST_SHIFT) throw new Error(`a shift by ${b} bits; expected 0 to 256`);
+      if (b < 0n || b > MAX_SHIFT) throw new Error(`a shift by ${b} bits; expected 0 to 256`);
       return bounded(operator === "<<" ? a << b : a >> b);
   }
 }

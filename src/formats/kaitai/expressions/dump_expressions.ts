@@ -178,8 +178,8 @@ export class DumpExpressions implements ExpressionHost {
     if (known === BEGUN) throw new Error(`the instance ${name} needs itself`);
     if (known !== undefined) return known;
     if (this.depth === LIMITS.layout_levels) {
-      const most = LIMITS.layout_levels;
-      throw new Error(`more than ${most} instances need each other (layout_levels)`);
+      const max = LIMITS.layout_levels;
+      throw new Error(`more than ${max} instances need each other (layout_levels)`);
     }
     this.depth++;
     values.set(name, BEGUN);

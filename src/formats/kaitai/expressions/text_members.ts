@@ -47,10 +47,10 @@ function isSecondUnit(text: string, at: number): boolean {
 
 const DIGITS = "0123456789abcdefghijklmnopqrstuvwxyz";
 /** More than any number of 256 bits has, with a sign and some zeros before it. */
-const MOST_DIGITS = 300;
+const MAX_DIGITS = 300;
 
 function wholeIn(text: string, base: number): LayoutValue {
-  if (text.length > MOST_DIGITS) throw new Error(`a number has more than ${MOST_DIGITS} digits`);
+  if (text.length > MAX_DIGITS) throw new Error(`a number has more than ${MAX_DIGITS} digits`);
   const decimal = base === 10 ? wholeNumberOf(text) : null;
   if (decimal !== null) return exact(decimal);
   let value = 0n;

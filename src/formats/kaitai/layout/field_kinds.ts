@@ -120,7 +120,7 @@ export function isComparedLeaf({ leaf, ignored, isUnused }: FieldKind): boolean 
  * A tree has as many paths as nodes. After this many kinds, a field is of one kind wherever it is, and that kind's path begins with
  * an ellipsis.
  */
-const MOST_KINDS = 4096;
+const MAX_KINDS = 4096;
 export const ANYWHERE = "…";
 
 /** Why a field may be there or not: no case of its switch matches, so it has no bytes. */
@@ -213,7 +213,7 @@ export class FieldKinds {
       ("label" in type && type.label === "nothing" ? IS_NOTHING : null);
     const isSame = (kind: FieldKind) =>
       kind.type === type && kind.ignored === ignored && kind.scope === scope;
-    const isAnywhere = this.all.length >= MOST_KINDS;
+    const isAnywhere = this.all.length >= MAX_KINDS;
     const others = isAnywhere ? (this.anywhere.get(field) ?? []) : [];
     let kind = others.find(isSame);
     if (kind === undefined) {

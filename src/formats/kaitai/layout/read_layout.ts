@@ -56,7 +56,7 @@ export interface LayoutFile {
   /** The text of the main file. */
   readonly text: string;
   /** The most fields to read from a dump. If missing, the limit depends on the size of the dump. */
-  readonly most_steps?: number;
+  readonly max_steps?: number;
 }
 
 /** Reads a layout. Throws a LayoutError that names the wrong line. */
@@ -76,7 +76,7 @@ export function* readingLayout(
   const mentioned = new Set<string>();
   const warnings = new Set<string>();
   const warn: Warn = (place, message) => {
-    if (warnings.size < MOST_WARNINGS) warnings.add(`${place.file}:${place.line}: ${message}`);
+    if (warnings.size < MAX_WARNINGS) warnings.add(`${place.file}:${place.line}: ${message}`);
   };
   function* reading(name: string, source: string): Work<LayoutType> {
     if (source.length > LIMITS.layout_characters) {
@@ -133,7 +133,7 @@ export function typesIn(type: LayoutType): LayoutType[] {
 const FREE = { endian: null, bitEndian: "be", encoding: null } as const;
 
 /** A layout may have a remark on every field; more warnings would bury the report. */
-const MOST_WARNINGS = 3;
+const MAX_WARNINGS = 3;
 
 /** The id of `formats/unit.ksy` is `unit`. */
 function fileId(file: string): string {

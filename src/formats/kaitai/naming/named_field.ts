@@ -7,7 +7,7 @@ import type { LayoutFile } from "../layout/read_layout.ts";
 import { withUnused } from "../layout/unused_bits.ts";
 
 /** How many names a mistyped one is compared with. */
-const MOST_NAMES = 2000;
+const MAX_NAMES = 2000;
 
 /** A field that a path goes through or ends in. A switch may give one name to several. */
 interface Passed {
@@ -97,7 +97,7 @@ function namesIn({ main, names }: LayoutFile): string[] {
   const found: string[] = [];
   const add = (type: LayoutType, prefix: string, around: readonly LayoutType[]): void => {
     for (const field of type.fields) {
-      if (found.length >= MOST_NAMES || around.includes(type)) return;
+      if (found.length >= MAX_NAMES || around.includes(type)) return;
       const name = `${prefix}${field.id}${field.repeat === null ? "" : "[]"}`;
       found.push(name);
       for (const inner of typesOf(field.type, field, type, names)) {

@@ -18,10 +18,10 @@ export class Effort {
   private readonly refuse: () => never;
 
   /** `refuse` throws the error when the whole work takes too much. */
-  constructor(bytes: number, most: number | undefined, refuse: () => never) {
+  constructor(bytes: number, max: number | undefined, refuse: () => never) {
     const usual = LIMITS.layout_steps + FIELDS_PER_BYTE * bytes;
-    this.isCapped = most !== undefined && most < usual;
-    this.left = FIELD_UNITS * Math.min(usual, most ?? usual);
+    this.isCapped = max !== undefined && max < usual;
+    this.left = FIELD_UNITS * Math.min(usual, max ?? usual);
     this.pieceEnd = this.left - PIECE_UNITS;
     this.refuse = refuse;
   }
@@ -30,8 +30,8 @@ export class Effort {
     this.left -= units;
     if (this.left >= this.floor) return;
     if (this.left < 0) this.refuse();
-    const most = LIMITS.layout_expression_steps;
-    throw new Error(`its expression takes more than ${most} steps (layout_expression_steps)`);
+    const max = LIMITS.layout_expression_steps;
+    throw new Error(`its expression takes more than ${max} steps (layout_expression_steps)`);
   }
 
   /** Whether the whole work has taken too much. */

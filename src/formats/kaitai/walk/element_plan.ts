@@ -89,7 +89,7 @@ interface OuterValue {
 }
 
 /** Deeper structures are for the walk: a type may contain itself. */
-export const MOST_LEVELS = 8;
+export const MAX_LEVELS = 8;
 
 /** Thrown while planning a field that only the walk can read. */
 class Unplanned {}
@@ -176,7 +176,7 @@ export class ElementPlans {
 
   private partsOf(around: FieldPlan, kind: FieldKind): FieldPlan[] {
     const type = kind.type as LayoutType;
-    if (type.params.length > 0 || around.level === MOST_LEVELS) throw new Unplanned();
+    if (type.params.length > 0 || around.level === MAX_LEVELS) throw new Unplanned();
     const earlier = new Map<string, FieldPlan>();
     return type.fields.map((field) => {
       const plan = this.withRules(new FieldPlan(field, kind, around, earlier));

@@ -7,16 +7,16 @@ import type { BatchRows } from "./field_rows.ts";
 const UNKNOWN = -1;
 
 /** A batch has at most this many rows. */
-const MOST_ROWS = 8192;
+const MAX_ROWS = 8192;
 /** A field of up to this many bits has a key. */
 const KEY_BITS = 48;
 
 /** The rows of the last batch. They are used before the next one is read, so all readers share them. */
 export const BATCH: BatchRows = {
-  ids: new Uint32Array(MOST_ROWS),
-  indexes: new Int32Array(MOST_ROWS),
-  starts: new Uint32Array(MOST_ROWS),
-  sizes: new Uint32Array(MOST_ROWS),
+  ids: new Uint32Array(MAX_ROWS),
+  indexes: new Int32Array(MAX_ROWS),
+  starts: new Uint32Array(MAX_ROWS),
+  sizes: new Uint32Array(MAX_ROWS),
 };
 
 /** Adds the first rows of {@link BATCH} to the numbers of their kinds. `counts` must have all kinds. */
@@ -56,16 +56,16 @@ export class ElementReader {
   }
 
   /**
-   * Reads at most `most` elements from byte `start` on that end by byte `end`; the first has this `index`. The last one is left to the
+   * Reads at most `max` elements from byte `start` on that end by byte `end`; the first has this `index`. The last one is left to the
    * walk, which then is in the state that it would have reached alone.
    */
-  read(start: number, end: number, index: number, most: number, isInByte: boolean): Batch {
+  read(start: number, end: number, index: number, max: number, isInByte: boolean): Batch {
     const { element } = this.plans;
     this.rows = 0;
     this.isInByte = isInByte;
     this.isSized = false;
     let [at, count, last, lastRow] = [8 * start, 0, 8 * start, 0];
-    while (element !== null && count < most) {
+    while (element !== null && count < max) {
       const { rows } = this;
       const next = this.readElement(element, index + count, at, 8 * end);
       // Empty elements are for the walk, which bounds their number.
@@ -218,7 +218,7 @@ export class ElementReader {
   /** Returns false if the batch is full. */
   private add({ id }: FieldKind, index: number, start: number): boolean {
     const row = this.rows;
-    if (row === MOST_ROWS) return false;
+    if (row === MAX_ROWS) return false;
     BATCH.ids[row] = id;
     BATCH.indexes[row] = index;
     BATCH.starts[row] = start;

@@ -9,7 +9,7 @@ export interface Input {
 }
 
 /** An expression keeps this many results. With more, its inputs hardly repeat. */
-const MOST_RESULTS = 1024;
+const MAX_RESULTS = 1024;
 
 /** Remembers what an expression gave for the values of its inputs. Most depend on a tag or a flag, which has few values. */
 export class KnownResults<Result> {
@@ -35,7 +35,7 @@ export class KnownResults<Result> {
   private find(): Result | undefined {
     try {
       const result = this.evaluate();
-      if (this.size < MOST_RESULTS) this.keep(result);
+      if (this.size < MAX_RESULTS) this.keep(result);
       return result;
     } catch (error) {
       if (error instanceof DumpFault) return undefined;

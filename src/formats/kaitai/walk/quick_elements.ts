@@ -3,7 +3,7 @@ import type { Span } from "../../tree.ts";
 import type { DumpExpressions } from "../expressions/dump_expressions.ts";
 import type { FieldKind, FieldKinds } from "../layout/field_kinds.ts";
 import type { FieldType, LayoutField, LayoutType } from "../layout/field_type.ts";
-import { ElementPlans, type FieldPlan, MOST_LEVELS } from "./element_plan.ts";
+import { ElementPlans, type FieldPlan, MAX_LEVELS } from "./element_plan.ts";
 import { type Batch, countRows, ElementReader } from "./element_reader.ts";
 import { keyAt } from "./known_results.ts";
 import type { WalkFrame } from "./walk_frame.ts";
@@ -38,7 +38,7 @@ interface List {
   waiting: number;
 }
 
-const MOST_WAITING = 64;
+const MAX_WAITING = 64;
 
 /**
  * Takes the elements of lists from the walk: it skips them where the other dump has the same bytes, and reads them in batches elsewhere.
@@ -71,12 +71,12 @@ export class QuickElements {
   next(frame: WalkFrame, outer: FieldKind, field: LayoutField): SkippedRun | Batch | null {
     const { io, struct } = frame;
     const element = outer.inner.get(field)?.[0];
-    if (element === undefined || struct.depth + MOST_LEVELS >= LIMITS.layout_levels) return null;
-    const most = field.repeat?.kind === "count" ? frame.count - frame.element : Infinity;
+    if (element === undefined || struct.depth + MAX_LEVELS >= LIMITS.layout_levels) return null;
+    const max = field.repeat?.kind === "count" ? frame.count - frame.element : Infinity;
     const equal = this.nextEqual(io.at);
     const isEqual = equal.start <= io.at;
-    if (isEqual && this.equal.runs !== undefined) return this.sameRun(frame, element, most);
-    if (most < 2 || (isEqual && frame.start < equal.start)) return null;
+    if (isEqual && this.equal.runs !== undefined) return this.sameRun(frame, element, max);
+    if (max < 2 || (isEqual && frame.start < equal.start)) return null;
     const list = this.lists.get(element) ?? this.planned(frame, outer, element);
     if (list.waiting-- > 0) return null;
     const { plans, reader } = list;
@@ -84,12 +84,12 @@ export class QuickElements {
     if (plans.outerValues.some(({ key }) => key === undefined)) return null;
     const end = Math.min(io.end, isEqual ? equal.end : equal.start);
     const found = isEqual
-      ? this.skipped(list, frame, element, end, most)
-      : reader.read(io.at, end, frame.element, most, io.bitsLeft > 0);
+      ? this.skipped(list, frame, element, end, max)
+      : reader.read(io.at, end, frame.element, max, io.bitsLeft > 0);
     // Only the walk notes leftovers.
     const isRead = found.count > 0 && (isEqual || !plans.hasLeftovers);
     list.failures = isRead ? 0 : list.failures + 1;
-    list.waiting = Math.min(list.failures >> 2, MOST_WAITING);
+    list.waiting = Math.min(list.failures >> 2, MAX_WAITING);
     return isRead ? found : null;
   }
 
@@ -108,13 +108,13 @@ export class QuickElements {
   }
 
   /** The other dump's run that begins here, if it would be read in the same way. */
-  private sameRun({ io, struct }: WalkFrame, element: FieldKind, most: number): SkippedRun | null {
+  private sameRun({ io, struct }: WalkFrame, element: FieldKind, max: number): SkippedRun | null {
     const run = this.equal.runs?.[this.run] as SkippedRun;
     const isSame =
       run.element === element &&
       run.isInByte === io.bitsLeft > 0 &&
       run.outerValues.every(({ names, key }) => keyAt(struct, names) === key);
-    return isSame && run.count < most && io.at + run.end - run.start < io.end ? run : null;
+    return isSame && run.count < max && io.at + run.end - run.start < io.end ? run : null;
   }
 
   private skipped(
@@ -122,14 +122,14 @@ export class QuickElements {
     { io }: WalkFrame,
     element: FieldKind,
     end: number,
-    most: number,
+    max: number,
   ): SkippedRun {
     const counts = this.kinds.all.map(() => 0);
     const isInByte = io.bitsLeft > 0;
     let [at, count] = [io.at, 0];
     for (;;) {
       // A later batch begins with an element that was passed before.
-      const batch = reader.read(at, end, 0, most - count, isInByte && count === 0);
+      const batch = reader.read(at, end, 0, max - count, isInByte && count === 0);
       if (batch.count === 0) break;
       countRows(batch.rows, counts);
       at = batch.end;

@@ -165,7 +165,7 @@ function rulesOf(node: YamlNode | undefined): ValidRule[] {
 
 const NUMBER = /^([usf])([1248])(le|be)?$/;
 const BITS = /^b([1-9]\d?)(le|be)?$/;
-const MOST_BITS = 64;
+const MAX_BITS = 64;
 const OWN = /^([A-Za-z]\w*(?:::\w+)*)(?:\(([\s\S]*)\))?$/;
 
 class TypeReader {
@@ -224,7 +224,7 @@ class TypeReader {
     const name = textOf(node, "type").trim();
     if (name === "str" || name === "strz") return this.text(name, node);
     const bits = BITS.exec(name);
-    if (bits !== null && Number(bits[1]) <= MOST_BITS) {
+    if (bits !== null && Number(bits[1]) <= MAX_BITS) {
       const endian = bits[2] ?? this.defaults.bitEndian;
       return { kind: "bits", label: name, bits: Number(bits[1]), isLittleEndian: endian === "le" };
     }

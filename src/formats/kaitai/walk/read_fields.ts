@@ -41,7 +41,7 @@ export interface Leftover {
 }
 
 /** Of more leftovers nothing is told. */
-const MOST_LEFTOVERS = 1000;
+const MAX_LEFTOVERS = 1000;
 
 const SHOWN_VALUES = 40;
 const SHOWN_CHARACTERS = 256;
@@ -106,7 +106,7 @@ export class ReadFields {
     const walk = new DumpWalk(kinds.layout, dump);
     if (kinds.hasValues) walk.withValues();
     // A server bounds its time by the steps of the walk.
-    if (kinds.layout.most_steps === undefined) {
+    if (kinds.layout.max_steps === undefined) {
       const quick = new QuickElements(dump, kinds, walk.expressions, equal);
       walk.withSkipping((frame, list) => fields.takeElements(quick, frame, list));
     }
@@ -400,7 +400,7 @@ export class ReadFields {
     if (byte >= end) return;
     this.padded ??= new Uint8Array(this.dump);
     this.padded.fill(pad ?? 0, start, end);
-    if (this.leftovers.length < MOST_LEFTOVERS) this.leftovers.push({ at, start, end });
+    if (this.leftovers.length < MAX_LEFTOVERS) this.leftovers.push({ at, start, end });
   }
 
   /** Adds all that can't be read as one field: the one at which the reading stopped. */

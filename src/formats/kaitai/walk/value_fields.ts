@@ -38,7 +38,7 @@ export class ValueFields {
     if (type.shown === null || type.params.length > 0 || io.bitsLeft > 0) return null;
     this.walk ??= this.walkOf(dump);
     // One byte more shows that the structure is too large.
-    const part = new ByteRange(io.at, Math.min(io.end, io.at + MOST_BYTES + 1));
+    const part = new ByteRange(io.at, Math.min(io.end, io.at + MAX_BYTES + 1));
     const struct = readIn(this.walk, { ...given, io: part, values: new Map() });
     if (struct === null || struct.size === 0) return null;
     const value = this.walk.valueOfStruct(struct);
@@ -71,12 +71,12 @@ function readIn(walk: Walk, given: ReadStruct): ReadStruct | null {
 }
 
 /** A larger structure is more than a value, whatever its layout says. */
-export const MOST_BYTES = 32;
+export const MAX_BYTES = 32;
 
 /** The value that a structure stands for, such as the number of a varint; null if it is more than one value. */
 export function valueOfStruct(struct: ReadStruct, host: ExpressionHost): LayoutValue {
   const { shown } = struct.type;
-  if (shown === null || struct.size === null || struct.size > MOST_BYTES) return null;
+  if (shown === null || struct.size === null || struct.size > MAX_BYTES) return null;
   const scope = { self: struct, item: null, index: -1, host };
   let text = "";
   try {

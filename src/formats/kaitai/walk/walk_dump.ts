@@ -74,7 +74,7 @@ export class DumpWalk {
     this.layout = layout;
     this.dump = dump;
     this.found = new FoundField(dump, layout.names);
-    this.effort = new Effort(dump.length, layout.most_steps, () => this.refuse());
+    this.effort = new Effort(dump.length, layout.max_steps, () => this.refuse());
     this.expressions = new DumpExpressions(layout.names, this.effort);
     this.plain = new PlainReader(dump, this.expressions, unit, written);
     this.structs = new StructReader(layout, this.expressions, this.plain);
@@ -337,7 +337,7 @@ export class DumpWalk {
     const last = found.field === null ? "" : `; it stopped at ${found.path()}, byte ${found.start}`;
     throw new LimitFault(
       effort.isCapped
-        ? `the dump takes more than ${layout.most_steps} steps to read${last}. Only that many are made here (served_layout_steps)`
+        ? `the dump takes more than ${layout.max_steps} steps to read${last}. Only that many are made here (served_layout_steps)`
         : `the layout asks for far more than the dump has bytes${last} (layout_steps). Is a count read from the wrong place?`,
     );
   }

@@ -7,9 +7,9 @@ import { useSettled } from "./explore_hooks.ts";
 import { focusPlayer } from "./explore_player.tsx";
 
 /** More cuts than this are folded, because they would crowd out the elections. */
-const MOST_CUTS = 2;
+const MAX_CUTS = 2;
 /** How many episodes are listed until the user asks for all. */
-const MOST_LISTED = 24;
+const MAX_LISTED = 24;
 
 /** Tells the run as a list of episodes. */
 export function EpisodeList(props: RunProps) {
@@ -35,7 +35,7 @@ export function EpisodeList(props: RunProps) {
       </p>
     );
   const cuts = result.listed.filter(({ kind }) => kind === "cut");
-  const folded = cuts.length > MOST_CUTS ? cuts : [];
+  const folded = cuts.length > MAX_CUTS ? cuts : [];
   const listed = result.listed.filter((episode) => !folded.includes(episode));
   const current = markedIn(
     listed,
@@ -45,7 +45,7 @@ export function EpisodeList(props: RunProps) {
   );
   const latest = current ?? listed.findLast(({ from }) => from <= tick) ?? listed[0];
   const more = result.total - result.listed.length;
-  const shown = listed.filter((episode, i) => isWhole || i < MOST_LISTED || episode === latest);
+  const shown = listed.filter((episode, i) => isWhole || i < MAX_LISTED || episode === latest);
   const itemOf = (episode: Episode) => {
     const { from, until, kind, title, sentences } = episode;
     return (

@@ -77,9 +77,9 @@ interface Scale {
   x(step: number): number;
 }
 
-/** The left side and the width of a span. A short one is `least` pixels wide. */
-function across({ from, until }: Span, x: Scale["x"], least: number) {
-  return { x: x(from), width: Math.max(least, x(until) - x(from)) };
+/** The left side and the width of a span. A short one is `min` pixels wide. */
+function across({ from, until }: Span, x: Scale["x"], min: number) {
+  return { x: x(from), width: Math.max(min, x(until) - x(from)) };
 }
 
 /** Frames the steps in which a node is cut off, even if it loses no message. */
@@ -100,10 +100,10 @@ function CutOnLanes({ cut, x }: Pick<Scale, "x"> & { cut: PlannedCut }) {
 }
 
 function Axis({ steps, plot, height, x }: Scale & { steps: number; height: number }) {
-  const least = (steps * AXIS_LABEL) / plot;
+  const min = (steps * AXIS_LABEL) / plot;
   let scale = 1;
-  while ((AXIS_STEPS.at(-1) as number) * scale < least) scale *= 1000;
-  const stride = (AXIS_STEPS.find((one) => one * scale >= least) ?? 1) * scale;
+  while ((AXIS_STEPS.at(-1) as number) * scale < min) scale *= 1000;
+  const stride = (AXIS_STEPS.find((one) => one * scale >= min) ?? 1) * scale;
   const numbers = Array.from({ length: Math.ceil(steps / stride) }, (_, i) => i * stride)
     // A number needs room on both sides.
     .filter((step) => x(step) + String(step).length * 4 <= x(steps) + RIGHT);

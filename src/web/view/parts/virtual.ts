@@ -61,9 +61,9 @@ export function rowsInView({ top, height }: View, rowHeight: number, count: numb
 
 /**
  * Spreads new rows (or blocks of rows) over several frames, so that a quick scroll stays smooth. Returns the wanted rows that are
- * already drawn, and up to `most` new ones, the nearest to the middle first. If `key` changes, returns all at once.
+ * already drawn, and up to `max` new ones, the nearest to the middle first. If `key` changes, returns all at once.
  */
-export function useGradually(wanted: readonly number[], most: number, key: unknown): number[] {
+export function useGradually(wanted: readonly number[], max: number, key: unknown): number[] {
   const before = useRef<{ key: unknown; shown: ReadonlySet<number> }>({ key, shown: new Set() });
   const [, drawAgain] = useState({});
   const { key: keyBefore, shown: known } = before.current;
@@ -72,7 +72,7 @@ export function useGradually(wanted: readonly number[], most: number, key: unkno
   const fresh = wanted
     .filter((one) => !known.has(one))
     .sort((one, other) => Math.abs(one - middle) - Math.abs(other - middle));
-  const later = new Set(isAnew ? [] : fresh.slice(most));
+  const later = new Set(isAnew ? [] : fresh.slice(max));
   const shown = wanted.filter((one) => !later.has(one));
   before.current = { key, shown: new Set(shown) };
   useLayoutEffect(() => {

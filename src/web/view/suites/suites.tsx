@@ -10,7 +10,7 @@ import { LabSelect } from "../parts/subject_form.tsx";
 import { KnownBugs, linkTo } from "./suites_bugs.tsx";
 
 /** Suites with more scenarios begin folded. */
-const MOST_OPEN = 12;
+const MAX_OPEN = 12;
 
 /** The lab's suites: their scenarios, and the known bugs that each scenario catches. */
 export function SuitesView({ labs, subject, change }: ViewProps) {
@@ -41,7 +41,7 @@ export function SuitesView({ labs, subject, change }: ViewProps) {
 
 function Suite({ lab, suite, isFirst }: { lab: string; suite: SuiteSummary; isFirst: boolean }) {
   const { id, version, title, scenarios, is_published, sha256, mutation } = suite;
-  const [isOpen, setOpen] = useState(scenarios.length <= MOST_OPEN);
+  const [isOpen, setOpen] = useState(scenarios.length <= MAX_OPEN);
   const program = scenarios[0]?.command.split(" ")[0] ?? "program";
   return (
     <details

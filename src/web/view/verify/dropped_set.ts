@@ -16,7 +16,7 @@ export interface HeldInSet extends SetDump {
 }
 
 /** No lab has more scenarios. */
-const MOST_DUMPS = 100;
+const MAX_DUMPS = 100;
 
 /**
  * The dumps among some files, and the names of those that don't belong to them. Files are only left out beside at least three
@@ -41,7 +41,7 @@ async function setOf(all: readonly File[], labs: readonly FirstLab[]): Promise<H
   // A file manager may leave hidden files in the folder.
   const files = all.filter(({ name }) => !EVENTS_FILE.test(name) && !name.startsWith("."));
   const isLarge =
-    files.length > MOST_DUMPS || files.some(({ size }) => size > LIMITS.diagnosed_dump_bytes);
+    files.length > MAX_DUMPS || files.some(({ size }) => size > LIMITS.diagnosed_dump_bytes);
   if (folders.size > 1 || isLarge) return [];
   const given: (GivenFile & Pick<HeldInSet, "events">)[] = [];
   for (const file of files.toSorted((a, b) => a.name.localeCompare(b.name))) {
