@@ -174,13 +174,13 @@ async function writeAllScores(): Promise<void> {
   for (const lab of LABS) {
     const mutants = await ofLab(lab);
     const table = tableOf(lab);
-    console.log(`${lab.id}: ${seenInWords(mutants.count, table)}`);
+    console.log(`${lab.id}: ${describeSeen(mutants.count, table)}`);
     const file = suiteFileOf(join(ROOT, "src/labs", lab.id));
     writeScores(file, scoresOf(lab, mutants.count, table));
   }
 }
 
-function seenInWords(count: number, { classes, unseen, broken }: MutantTable): string {
+function describeSeen(count: number, { classes, unseen, broken }: MutantTable): string {
   const seen = classes.reduce((sum, { members }) => sum + members.length, 0);
   return `${count} mutations: ${seen} seen in ${classes.length} classes, ${unseen.length} seen nowhere, ${broken.length} never run to the end`;
 }

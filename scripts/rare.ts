@@ -24,7 +24,7 @@ const isInSuite = (outcomes: string): boolean =>
   [...outcomes].some((letter) => letter === "l" || isOtherDump(letter));
 const onlyRandom = table.classes.filter(({ outcomes }) => !isInSuite(outcomes));
 const keys = new Set([...table.unseen, ...onlyRandom.flatMap(({ members }) => members)]);
-const changes = (await mutants.inWords()).filter((one) => keys.has(keyOf(one.id)));
+const changes = (await mutants.describe()).filter((one) => keys.has(keyOf(one.id)));
 const hidden = new Set(lab.bugs.flatMap((bug) => (bug.is_observable ? [] : [bug.id])));
 const bugs = protocolReadings(lab).filter(({ bug }) => hidden.has(bug));
 

@@ -1,7 +1,7 @@
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import type { Bug } from "../../src/labs/parts/bug.ts";
-import { detectionInWords, firstRulingOut } from "../../src/labs/parts/suite.ts";
+import { describeDetection, firstRulingOut } from "../../src/labs/parts/suite.ts";
 import { code, table } from "./reference.ts";
 
 /**
@@ -42,7 +42,7 @@ export function pinList(lab: Lab): string {
   const rows = lab.bugs.map((bug) => [
     `<a id="${anchorOf(lab, bug)}"></a>${code(bug.id)}`,
     prose(bug.title),
-    detectionInWords(lab.suites, bug) || "no suite",
+    describeDetection(lab.suites, bug) || "no suite",
   ]);
   return [
     table(["known bug", "what a program with it does", "what it fails"], rows),

@@ -5,9 +5,9 @@ import type { Comparer } from "../front_door/compare.ts";
 import type { Case } from "../report/exam/exam.ts";
 import { examOf, examOfReport } from "../report/exam/exam_of.ts";
 import {
+  describePartialFit,
   findingOf,
   type PartlyEqual,
-  partlyInWords,
   type WrongFile,
   wrongFilesTable,
 } from "../report/files/folder_words.ts";
@@ -87,7 +87,7 @@ export async function diffFolders(
     ...(isMatch ? [] : [agree + total]),
     ...notes,
     ...(alike === null ? [] : [alike]),
-    ...partlyInWords(partly),
+    ...describePartialFit(partly),
   ].map((text) => `  ${visible(text)}\n`);
   const told = (paint: Paint) => [
     isMatch

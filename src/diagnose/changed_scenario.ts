@@ -147,7 +147,7 @@ async function withChange(
   }
   const number = mutants?.numberOf(name) ?? null;
   if (mutants === null || number === null) return null;
-  const text = (await mutants.inWords())[number - 1];
+  const text = (await mutants.describe())[number - 1];
   const title = `A mutation of ${text?.where}`;
   return { name, title, explanation: text?.sentence ?? "", parts: [{ of: "simulation", number }] };
 }

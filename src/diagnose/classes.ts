@@ -67,7 +67,7 @@ export async function findingsOfClasses(
   const findings: Finding[] = [];
   let unnamed = 0;
   for (const one of classes) {
-    const changes = await inWords(one);
+    const changes = await describeClass(one);
     if (one.bugs.length === 0 && unnamed++ < LIMITS.listed_classes) {
       findings.push({ certainty, bugs: [], ...changes, support, confirm: [] });
     }
@@ -80,12 +80,12 @@ export async function findingsOfClasses(
 }
 
 /** The first changes of a class in words. */
-export async function inWords({
+export async function describeClass({
   hypotheses,
 }: ChangeClass): Promise<Pick<Finding, "changes" | "changes_total">> {
   const changes: SingleChange[] = [];
   for (const hypothesis of hypotheses) {
-    if (changes.length < LIMITS.listed_members) changes.push(...(await hypothesis.inWords()));
+    if (changes.length < LIMITS.listed_members) changes.push(...(await hypothesis.describe()));
   }
   return {
     changes: changes.slice(0, LIMITS.listed_members),

@@ -16,7 +16,7 @@ import { Budget, type LeftOut, type Matches } from "./budget.ts";
 import { withEffects } from "./bug_effects.ts";
 import { lookUpCauses } from "./cause_index/look_up.ts";
 import { bestScenario } from "./causes_apart.ts";
-import { type ChangeClass, classesOf, failedBy, inWords, sharedOf } from "./classes.ts";
+import { type ChangeClass, classesOf, describeClass, failedBy, sharedOf } from "./classes.ts";
 import { type DifferenceShape, impossibleNumber } from "./difference_shape.ts";
 import type { Diagnosis, Finding, NextObservation, Support } from "./findings.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
@@ -240,7 +240,7 @@ class Diagnosing {
     for (const { bugs, support } of this.reproducing) {
       const [bug, other] = bugs as readonly [Bug, Bug?];
       const own = classes.find((one) => other === undefined && one.bugs.includes(bug));
-      const changes = await inWords(own ?? { bugs, hypotheses: [] });
+      const changes = await describeClass(own ?? { bugs, hypotheses: [] });
       const confirm = other === undefined ? this.confirming(bug) : [];
       findings.push({ certainty: "reproduces", bugs, ...changes, support, confirm });
     }
@@ -250,7 +250,7 @@ class Diagnosing {
       findings.push({
         certainty: "reproduces",
         bugs: [],
-        ...(await inWords(one)),
+        ...(await describeClass(one)),
         support,
         confirm: [],
       });

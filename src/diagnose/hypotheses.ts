@@ -59,7 +59,7 @@ export interface Hypothesis {
   /** Whether it only changes where our simulation keeps something in memory. Other programs have no such rule to get wrong. */
   readonly isOfMemory?: boolean;
   /** Describes the changes that it stands for. */
-  inWords(): Promise<readonly SingleChange[]>;
+  describe(): Promise<readonly SingleChange[]>;
   /** The changes that it stands for, if there are several. Scenarios of no suite may tell them apart. */
   readonly members?: Members;
 }
@@ -144,7 +144,7 @@ function hypothesis(
     part,
     tabled: () => null,
     start: (scenario, options) => startAlone(runs, part, scenario, options),
-    inWords: async () => (change === undefined ? [] : [change]),
+    describe: async () => (change === undefined ? [] : [change]),
   };
 }
 
@@ -289,8 +289,8 @@ class SimulationChange implements Hypothesis {
     });
   }
 
-  async inWords(): Promise<readonly SingleChange[]> {
-    const texts = await this.mutants.inWords();
+  async describe(): Promise<readonly SingleChange[]> {
+    const texts = await this.mutants.describe();
     return this.of.members
       .map((number) => texts[number - 1])
       .filter((text) => text !== undefined)

@@ -198,7 +198,7 @@ export function givenValues(options: CompareOptions): (readonly [CompareOption, 
 }
 
 /** What an option does, as one paragraph. */
-export function optionInWords({ forms }: CompareOption): string {
+export function describeOption({ forms }: CompareOption): string {
   return forms
     .map(([value, meaning]) => (forms.length > 1 ? `\`${value}\`: ${meaning}` : meaning))
     .map((text) => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`)

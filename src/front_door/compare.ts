@@ -9,7 +9,7 @@ import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import { mayBePasted } from "../formats/pasted/first_look.ts";
 import type { Lab } from "../labs/lab.ts";
 import { findLabIn, labBegunIn, type Registry } from "../labs/lab_entry.ts";
-import { decodingInWords } from "../report/files/files_summary.ts";
+import { describeDecoding } from "../report/files/files_summary.ts";
 import type { Report } from "../report/schema.ts";
 import { formatIn, haveFormat, ignoringOf, needsFormat, OnlyNames } from "./chosen_names.ts";
 import { compareBytes } from "./compare_bytes.ts";
@@ -237,7 +237,7 @@ function noteDecoding(report: Report, files: readonly DecodedFile[]): void {
   const [expected = null, actual = null] = files.map(({ form }) => form);
   if (report.files !== undefined) report.files.decoded_from = { expected, actual };
   else {
-    const how = decodingInWords(
+    const how = describeDecoding(
       files.map(({ name }) => name),
       { expected, actual },
     );

@@ -8,7 +8,7 @@ import { FORMATS } from "../formats/index.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
-import { damageInWords } from "../report/files/pasted_words.ts";
+import { describeDamage } from "../report/files/pasted_words.ts";
 
 interface ComparedBytes {
   readonly names: readonly [a: string, b: string];
@@ -41,7 +41,7 @@ export async function compareBytes(
   );
   if (damage !== null && report.verdict !== "match") {
     report.files?.notes.unshift(
-      `${names[1]} is exactly ${names[0]} after this damage: ${damageInWords(damage)}`,
+      `${names[1]} is exactly ${names[0]} after this damage: ${describeDamage(damage)}`,
     );
   }
   return { findings, report, damage };

@@ -3,7 +3,7 @@ import type { Ignoring } from "../diff/files/files_findings.ts";
 import { haveSameValues } from "../diff/layout/read_both.ts";
 import { LEFTOVER_MARK } from "../formats/kaitai/layout/field_type.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
-import { placeInWords } from "../report/files/difference_words.ts";
+import { describePlace } from "../report/files/difference_words.ts";
 import { orderDocument } from "../report/files/order_words.ts";
 import { judgeLabDumps } from "./judge_recorded.ts";
 
@@ -41,7 +41,7 @@ export async function changedBetween(
   if (order !== null) return { what: `the order of ${order.of}`, kind: "order" };
   const { text, binary } = findings;
   const read = binary ?? (text?.format === "json" ? text : null);
-  const values = read?.diff.differences.map(({ path }) => placeInWords(path)) ?? [];
+  const values = read?.diff.differences.map(({ path }) => describePlace(path)) ?? [];
   const fieldsOrKinds = findings.comparison.groups.flatMap(({ kind, count, fields }) =>
     layout === null || count === 1 ? fields.map(({ path }) => path) : [kind],
   );

@@ -3,7 +3,7 @@ import { DIGEST_BYTES } from "../diff/raw/digests.ts";
 import { ENCODINGS } from "../formats/pasted/encodings.ts";
 import type { Form } from "../formats/pasted/form.ts";
 import { formOf, readPasted, textIn } from "../formats/pasted/read_pasted.ts";
-import { type BytesShown, pastedHintInWords } from "../report/files/pasted_words.ts";
+import { type BytesShown, describePastedHint } from "../report/files/pasted_words.ts";
 import type { ComparedPair } from "./compared_pair.ts";
 import type { NamedFile } from "./decoded_files.ts";
 
@@ -21,7 +21,7 @@ export async function pastedHint(
   if (as === undefined) return null;
   const shown = shownBy(await compare(a, b));
   if (shown.kind === "nothing" && !a.isEvident && !b.isEvident) return null;
-  const hint = pastedHintInWords(
+  const hint = describePastedHint(
     forms.map(({ name }) => name),
     as,
     shown,

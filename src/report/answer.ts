@@ -4,7 +4,7 @@ import { type RuleId, ruleOfSection } from "../labs/parts/rule_id.ts";
 import { isOfOwnFiles, isOnlyHint } from "./diagnosis/field_hint.ts";
 import { bugOf, isOnlyCause, likelyIn } from "./diagnosis/findings.ts";
 import { describeShiftCause } from "./diagnosis/shift_words.ts";
-import { leftOutInWords } from "./diagnosis/tried_words.ts";
+import { describeLeftOut } from "./diagnosis/tried_words.ts";
 import type { Fault, QuotedRule } from "./explain/explain_schema.ts";
 import { causeOfFiles } from "./files/files_cause_words.ts";
 import type { DiagnosisDocument, FindingDocument, Report } from "./schema.ts";
@@ -145,7 +145,7 @@ export function answerOf(report: Report): Answer {
 export function untriedOf(diagnosis: DiagnosisDocument | null): string | undefined {
   if (diagnosis === null || diagnosis.left_out.length === 0) return undefined;
   const isFound = diagnosis.findings.some((one) => isReproducing(one) && one.with === null);
-  return isFound ? undefined : leftOutInWords(diagnosis);
+  return isFound ? undefined : describeLeftOut(diagnosis);
 }
 
 function causesOfDump(report: Report): Cause[] {

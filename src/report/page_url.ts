@@ -184,7 +184,7 @@ export function stateOf(fragment: string): PageState {
     }
     return value;
   };
-  const cut = cutInWords(given.get("dump_bytes"), given.get("dump"));
+  const cut = describeCut(given.get("dump_bytes"), given.get("dump"));
   if (cut !== null) faults.push(cut);
   const lab = given.get("lab");
   const named = given.get("scenario") ?? null;
@@ -249,7 +249,7 @@ export function isSameRun(a: Subject | null, b: Subject | null): boolean {
 }
 
 /** Says that a link doesn't hold its dump whole; null if it does, or if it doesn't tell the size. */
-function cutInWords(size: string | undefined, dump: string | undefined): string | null {
+function describeCut(size: string | undefined, dump: string | undefined): string | null {
   if (size === undefined) return null;
   const again = "Copy the whole link again, or drop the dump here";
   if (dump === undefined) return `it was cut short before its dump. ${again}`;

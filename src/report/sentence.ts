@@ -36,7 +36,7 @@ export function sentenceOf(report: Report, { actual: name, right }: Naming): str
       return `${name} is the first ${first.offset} of ${size} of ${whose} right dump: it was cut off.`;
     }
     const begin = first.offset === 0 ? `${name} is empty` : `${name} ends before ${place}`;
-    return `${begin}: ${missing} of ${size} are missing, from ${fieldInWords(first)} on.`;
+    return `${begin}: ${missing} of ${size} are missing, from ${describeField(first)} on.`;
   }
   if (verdict === "trailing-bytes") {
     const extra = differences?.extra_bytes ?? 0;
@@ -63,17 +63,17 @@ export function wrongFieldIn(report: Report): WrongField | null {
   const expected = shownExpected(first.type, first.expected_value, first.expected_bytes);
   const actual = shownValue(first.type, first.actual_value, first.actual_bytes);
   const is = `${width?.actual ?? actual}, expected ${width?.expected ?? expected}`;
-  const text = describeShift(report) ?? `${fieldInWords({ field, node })} is ${is}`;
+  const text = describeShift(report) ?? `${describeField({ field, node })} is ${is}`;
   return { field, node, offset: first.offset, text };
 }
 
 /** `node 0, last_zxid.counter`: the field as a person would say it. */
-function fieldInWords({ field, node }: Pick<WrongField, "field" | "node">): string {
+function describeField({ field, node }: Pick<WrongField, "field" | "node">): string {
   return node === null ? field : `node ${node}, ${field.replace(/^[^.]*\]\./, "")}`;
 }
 
 /** Each rule that the dump breaks in one visible line: where, and what the rule says. */
-export function violationsInWords({ violations }: Pick<Report, "violations">): string[] {
+export function describeViolations({ violations }: Pick<Report, "violations">): string[] {
   return violations.map(({ statement, details, total }) => {
     const more = total > 1 ? `, and ${total - 1} more` : "";
     return visible(`${details[0] ?? ""}${more}. Rule: ${statement}`);
@@ -81,6 +81,6 @@ export function violationsInWords({ violations }: Pick<Report, "violations">): s
 }
 
 /** The headline above the broken rules. */
-export function impossibleInWords(rules: number): string {
+export function describeImpossible(rules: number): string {
   return `This state is impossible in a correct run: ${rules === 1 ? "1 rule is" : `${rules} rules are`} broken`;
 }

@@ -161,7 +161,7 @@ describe("several changes in one run", () => {
 
   test("can't overlap in the source code", async () => {
     const mutants = await mutantsOf(lab);
-    const texts = (await mutants?.inWords()) ?? [];
+    const texts = (await mutants?.describe()) ?? [];
     const pairs = texts.slice(1).map(({ number }) => [number - 1, number]);
     const isApart = pairs.map((pair) => mutants?.areApart(pair));
     expect(new Set(isApart)).toEqual(new Set([true, false]));

@@ -3,8 +3,8 @@ import { effectsOfBug } from "../../src/diagnose/bug_effects.ts";
 import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
 import { listedScenarios, scenarioById, scenarioOfSuite } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
-import { departureInWords, harmInWords } from "../../src/report/runs/departure_words.ts";
-import { eventAsRow, eventInWords } from "../../src/report/runs/event_words.ts";
+import { describeDeparture, describeHarm } from "../../src/report/runs/departure_words.ts";
+import { describeEvent, eventAsRow } from "../../src/report/runs/event_words.ts";
 import { ring } from "../support/ring/index.ts";
 
 const [raft, paxos] = [findLab("raft"), findLab("paxos")];
@@ -22,7 +22,7 @@ test.each([
   ["delivered", "Node 1 gets RequestVoteReply from node 0, which refuses its vote in term 2."],
   ["lost", "Node 0's RequestVoteReply to node 1 is lost."],
 ])("a message that is %s has one sentence", (kind, sentence) => {
-  expect(eventInWords(raft, { ...vote, kind })).toBe(sentence);
+  expect(describeEvent(raft, { ...vote, kind })).toBe(sentence);
 });
 
 test("a row has all values of a message", () => {
@@ -36,7 +36,7 @@ test.each([
   ["{proposal.slot}$&", "{proposal.slot}$&"],
 ])("the value %j stays text, and a ballot is joined by a dot", (value, shown) => {
   const contents = { proposal: { ballot: { round: 3, proposer: 2 }, slot: 4, value } };
-  expect(eventInWords(paxos, { ...vote, kind: "sent", type: "Accept", contents })).toContain(
+  expect(describeEvent(paxos, { ...vote, kind: "sent", type: "Accept", contents })).toContain(
     `proposes ${shown} for slot 4 under ballot 3.2.`,
   );
 });
@@ -52,7 +52,7 @@ test.each([...LABS, ring])(
     const scenario = scenarioOfSuite(lab, listedScenarios(lab)[0]);
     const lines = [...listedEvents(scenario, { from: 0, until: Math.min(400, scenario.steps) })];
     for (const line of lines.join("").trim().split("\n")) {
-      expect(eventInWords(lab, JSON.parse(line))).toMatch(/^[A-Z][^{}?|]+\.$/);
+      expect(describeEvent(lab, JSON.parse(line))).toMatch(/^[A-Z][^{}?|]+\.$/);
     }
   },
 );
@@ -67,12 +67,12 @@ test.each([
   ["K02", "delay-by-seq", "It has an extra event: node 1 gets RequestVote from node 0."],
 ])("a departure says what differs: %s %s", async (id, bug, sentence) => {
   const { departure } = await effectsOfBug(scenarioById(raft, id), bug);
-  expect(departureInWords(raft, departure, id)[1]).toBe(sentence);
+  expect(describeDeparture(raft, departure, id)[1]).toBe(sentence);
 });
 
 test("a departure and a harm say where they are", async () => {
   const { departure, harm } = await effectsOfBug(scenarioById(raft, "K02"), "vote-ignores-log");
-  expect([departureInWords(raft, departure, "K02")[0], harmInWords(raft, harm)]).toEqual([
+  expect([describeDeparture(raft, departure, "K02")[0], describeHarm(raft, harm)]).toEqual([
     "With this bug, scenario K02 differs from tick 1275 on, when node 2 gets RequestVote from node 0.",
     expect.stringMatching(
       /^In tick 527 of scenario K03, this bug breaks the invariant leader-complete: node 3 /,

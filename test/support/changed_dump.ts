@@ -13,7 +13,7 @@ export async function changedDump(
   for (const change of (await hypothesesOf(scenario.lab)).changes) {
     if (change.part.of !== of || change.bugs.length > 0) continue;
     if (of === "simulation" && change.tabled(scenario.listed?.id ?? "") !== "d") continue;
-    if (!(await change.inWords()).some((one) => sentence.test(one.sentence))) continue;
+    if (!(await change.describe()).some((one) => sentence.test(one.sentence))) continue;
     const run = change.start(scenario);
     if (run === null) continue;
     while (run.step_index < run.steps) run.step();

@@ -40,7 +40,7 @@ export async function hypothesis(lab: Lab, words: string): Promise<Hypothesis> {
   const { bugs, changes } = await hypothesesOf(lab);
   for (const one of [...bugs, ...changes]) {
     if (one.id === words) return one;
-    const texts = await one.inWords();
+    const texts = await one.describe();
     if (texts.some(({ sentence }) => sentence.includes(words))) return one;
   }
   throw new Error(`no hypothesis of ${lab.id} has ${words}`);

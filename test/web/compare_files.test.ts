@@ -7,7 +7,7 @@ import type { ComparedFiles } from "../../src/web/engine/protocol.ts";
 import { find } from "../../src/web/model/byte_search.ts";
 import { cellsOf, spanOf } from "../../src/web/model/columns.ts";
 import { fieldAt } from "../../src/web/model/dump_fields.ts";
-import { pathInWords } from "../../src/web/model/field_values.ts";
+import { describePath } from "../../src/web/model/field_values.ts";
 import { NO_FILES, packFiles, unpackFiles } from "../../src/web/model/packed_files.ts";
 import { savedDumps } from "../../src/web/model/saved_dumps.ts";
 
@@ -64,9 +64,9 @@ types:
   });
   if (report === undefined || sides === undefined) throw new Error("nothing was compared");
   expect(filesSentence(report)).toContain(path);
-  expect(pathInWords(sides, fieldAt(sides.fields, report.first_divergence?.offset ?? 0) ?? 0)).toBe(
-    path,
-  );
+  expect(
+    describePath(sides, fieldAt(sides.fields, report.first_divergence?.offset ?? 0) ?? 0),
+  ).toBe(path);
 });
 
 function comparedTexts(one: string, other: string, ignore: string[] = []) {

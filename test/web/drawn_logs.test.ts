@@ -5,10 +5,10 @@ import { Draws } from "../../src/labs/kernel/draws.ts";
 import { storyOf } from "../../src/web/engine/story.ts";
 import {
   coloursOf,
+  describeEnd,
+  describeLog,
   drawnLogs,
-  endInWords,
   entriesFor,
-  logInWords,
 } from "../../src/web/model/drawn_logs.ts";
 import { testRows } from "../support/deep.ts";
 
@@ -22,7 +22,7 @@ test("the logs show which entries an event appends, commits and drops", () => {
     const logs = drawnLogs(story, step, at, true);
     const changed = logs.map((log) => [...log.entries, ...log.dropped]);
     return [
-      logs.map((log) => logInWords(log)),
+      logs.map((log) => describeLog(log)),
       changed.map((all) =>
         all.flatMap(({ command, change }) => (change ? [`${command} ${change}`] : [])),
       ),
@@ -66,7 +66,7 @@ test("long logs show the entry that a message is about", () => {
 test("a log that ends before the drawn entries says where", () => {
   const logs = drawnLogs(storyOf(K03, 524), 524, null, true);
   expect(logs[3]?.entries).toEqual([]);
-  expect(logs.slice(0, 4).map((log) => endInWords(log, "term").join("; "))).toEqual([
+  expect(logs.slice(0, 4).map((log) => describeEnd(log, "term").join("; "))).toEqual([
     "37, term 1; 25 committed",
     "25, term 1; 24 committed",
     "25, term 1; 24 committed",

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { contentsInWords } from "../../src/web/model/message_contents.ts";
+import { describeContents } from "../../src/web/model/message_contents.ts";
 
 test.each([
   [
@@ -16,5 +16,5 @@ test.each([
   ],
   [{ leader: null }, [["leader", "null"]]],
 ])("the contents %j in words", (contents, words) => {
-  expect(contentsInWords({ contents })).toEqual(words);
+  expect(describeContents({ contents })).toEqual(words);
 });

@@ -10,7 +10,7 @@ import { comparedFiles } from "../../src/web/engine/compare_files.ts";
 import type { Sides } from "../../src/web/engine/protocol.ts";
 import { sidesOf } from "../../src/web/engine/sides.ts";
 import { fieldCount, pathOf } from "../../src/web/model/dump_fields.ts";
-import { valueInWords } from "../../src/web/model/field_values.ts";
+import { describeValue } from "../../src/web/model/field_values.ts";
 import { savedDumps } from "../../src/web/model/saved_dumps.ts";
 import { dumpOf, type Part, partsOf } from "../support/dump_parts.ts";
 
@@ -19,7 +19,7 @@ const tableOf = (sides: Sides) => savedDumps([], sides).fields.map((row) => Obje
 /** The values of the first dump by their paths. */
 function valuesOf(sides: Sides): Map<string, string> {
   const all = Array.from({ length: fieldCount(sides.fields) }, (_, field) => field);
-  return new Map(all.map((i) => [pathOf(sides.fields, i), valueInWords(sides, "expected", i)]));
+  return new Map(all.map((i) => [pathOf(sides.fields, i), describeValue(sides, "expected", i)]));
 }
 
 /** Checks every value of the second dump against that dump `alone`: those in the table, and those shown as unchanged. */

@@ -2,10 +2,10 @@ import { expect, test } from "vitest";
 import { scenarioById } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { storyOf } from "../../src/web/engine/story.ts";
-import { drawnLogs, logInWords } from "../../src/web/model/drawn_logs.ts";
+import { describeLog, drawnLogs } from "../../src/web/model/drawn_logs.ts";
 import {
-  changesInWords,
   cutStep,
+  describeChanges,
   drawnAt,
   pressedOf,
   shownOf,
@@ -83,7 +83,7 @@ test.each(["raft", "paxos", "zab"])(
 test("Multi-Paxos shows what a node has accepted beside a learned value", () => {
   const story = storyOf(scenarioById(findLab("paxos"), "K06"), 0);
   const [, log] = drawnLogs(story, 1106, null, true);
-  expect(log && logInWords(log, "ballot")).toContain(
+  expect(log && describeLog(log, "ballot")).toContain(
     "val-4 (accepted val-3 under 1.1), val-5 (accepted nothing)",
   );
 });
@@ -96,14 +96,14 @@ test("an event has its sentence, its changed fields and its rule", () => {
     nodes: [1],
     section: expect.stringContaining("RequestVoteReply"),
   });
-  expect(changesInWords(won, "node")).toEqual(["Node 1: role Candidate → Leader, votes 1 → 2"]);
+  expect(describeChanges(won, "node")).toEqual(["Node 1: role Candidate → Leader, votes 1 → 2"]);
   // Of some 15 heartbeats, the first is told.
   expect(events.filter(({ sentence }) => sentence.includes("heartbeat timer"))).toHaveLength(1);
 });
 
 test("replicas that change alike share a line", () => {
   const [first] = storyOf(scenarioById(findLab("kv"), "A"), 0).events;
-  expect(changesInWords(first, "replica")).toEqual([
+  expect(describeChanges(first, "replica")).toEqual([
     expect.stringMatching(/^Replicas 0, 1, .*: log_length 0 → 1/),
   ]);
 });

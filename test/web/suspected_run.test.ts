@@ -94,7 +94,7 @@ describe("where two runs part", () => {
   );
 
   test("a mutation is drawn with its logs and its own timers", async () => {
-    const changes = (await (await mutantsOf(findLab("raft")))?.inWords()) ?? [];
+    const changes = (await (await mutantsOf(findLab("raft")))?.describe()) ?? [];
     const { id } = changes.find(({ sentence }) => sentence.includes("`id` is left out of `seed"));
     const { sides } = await parting("raft", "A", id);
     const deadlines = sides.map(

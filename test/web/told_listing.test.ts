@@ -68,7 +68,7 @@ describe("a listing of events", () => {
   });
 
   test("names a mutation, and each cause really gives the listing", async () => {
-    const changes = (await (await mutantsOf(findLab("raft")))?.inWords()) ?? [];
+    const changes = (await (await mutantsOf(findLab("raft")))?.describe()) ?? [];
     const { id } = changes.find(({ sentence }) => sentence.includes("`id` is left out of `seed"));
     const text = linesOf(await withBug(id));
     const { causes } = (await told(text)).answer;

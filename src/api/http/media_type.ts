@@ -6,7 +6,7 @@ export const FORM_TYPE = "application/x-www-form-urlencoded";
 export const JSON_TYPE = "application/json";
 
 /** Describes a body of a media type. The function gets the oracle's origin. */
-export type InWords = string | ((origin: string) => string);
+export type Description = string | ((origin: string) => string);
 
 /**
  * The media type of a body in lower case, without parameters (RFC 9110, section 8.3.1); "" if the request has none, which is
@@ -14,7 +14,7 @@ export type InWords = string | ((origin: string) => string);
  */
 export function requireMediaType(
   contentType: string | undefined,
-  accepted: Readonly<Record<string, { readonly is?: InWords }>>,
+  accepted: Readonly<Record<string, { readonly is?: Description }>>,
   url = "",
 ): string {
   const essence = contentType?.split(";", 1)[0]?.trim().toLowerCase() ?? "";

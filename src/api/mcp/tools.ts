@@ -2,7 +2,7 @@ import { bytesOfHex } from "../../base/hex.ts";
 import {
   COMPARE_OPTIONS,
   type CompareOption,
-  optionInWords,
+  describeOption,
 } from "../../front_door/compare_options.ts";
 import { ArgumentError, type ArgumentSchema, type Arguments } from "./arguments.ts";
 
@@ -251,7 +251,7 @@ function verifying(given: Arguments): Ask {
 }
 
 function argumentOf(option: CompareOption): ArgumentSchema {
-  const description = optionInWords(option);
+  const description = describeOption(option);
   switch (option.kind) {
     case "flag":
       return { type: "boolean", description };

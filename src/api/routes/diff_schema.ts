@@ -2,7 +2,7 @@ import * as z from "zod";
 import {
   COMPARE_OPTIONS,
   type CompareOption,
-  optionInWords,
+  describeOption,
 } from "../../front_door/compare_options.ts";
 
 function partOf(option: CompareOption) {
@@ -12,7 +12,7 @@ function partOf(option: CompareOption) {
     list: z.array(z.string()),
     file: z.array(z.file()),
   };
-  return schemas[option.kind].optional().describe(optionInWords(option));
+  return schemas[option.kind].optional().describe(describeOption(option));
 }
 
 function optionParts() {

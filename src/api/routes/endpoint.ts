@@ -4,7 +4,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { findLabIn, type Registry } from "../../labs/lab_entry.ts";
 import { diagnosisWorkOf } from "../http/bindings.ts";
 import { readIndexFile } from "../http/index_files.ts";
-import { type InWords, requireMediaType } from "../http/media_type.ts";
+import { type Description, requireMediaType } from "../http/media_type.ts";
 import { negotiate } from "../http/negotiate.ts";
 import { type QueryDeclaration, type QueryValues, readQuery } from "../http/query.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
@@ -15,7 +15,7 @@ import { offerSimulated } from "./offer_simulated.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
 
 /** A kind of request body. `is` describes it in the error for a wrong media type. */
-export type RequestContent = Content & { readonly is?: InWords };
+export type RequestContent = Content & { readonly is?: Description };
 
 export interface ResponseDoc {
   readonly description: string;

@@ -6,7 +6,7 @@ import type { Recognised } from "../../diagnose/recognise.ts";
 import { verify as verifyDump } from "../../front_door/verify.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
-import { describeAmbiguity, guessOf, shownInWords } from "../../report/runs/asked_run.ts";
+import { describeAmbiguity, describeShown, guessOf } from "../../report/runs/asked_run.ts";
 import { expectedOf } from "../http/expected_store.ts";
 import { hotAnswersOf } from "../http/hot_answers.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
@@ -122,7 +122,7 @@ function known(found: Recognised | null, dump: Uint8Array | null) {
   } else if (dump === null) detail = `no listed scenario has this hash; ${way}`;
   else if (found !== null) {
     const { lab, shown } = found;
-    const what = `a dump of ${lab.id}, but of no listed scenario: it shows ${shownInWords(shown)}`;
+    const what = `a dump of ${lab.id}, but of no listed scenario: it shows ${describeShown(shown)}`;
     detail = `the body is ${what}; give your parameters to POST /v1/labs/${lab.id}/verify`;
   }
   throw new Problem("invalid-body", [{ detail }]);

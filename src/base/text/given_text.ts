@@ -107,13 +107,13 @@ export function countLines(bytes: Uint8Array, from = 0, until = bytes.length): n
   // Four bytes at a time: `indexOf` would take longer for short lines.
   if (Math.min(until, bytes.length) - from >= 1024) {
     at += (Math.min(until, bytes.length) - from) & ~3;
-    lines = feedsInWords(viewOf(bytes), from, at);
+    lines = describeFeeds(viewOf(bytes), from, at);
   }
   for (; at < until; at++) if (bytes[at] === LINE_FEED) lines++;
   return lines;
 }
 
-function feedsInWords(view: DataView, from: number, until: number): number {
+function describeFeeds(view: DataView, from: number, until: number): number {
   let count = 0;
   for (let at = from; at < until; at += 4) {
     // A line feed becomes a zero byte, and that alone keeps its high bit clear.

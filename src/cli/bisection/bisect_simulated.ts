@@ -8,7 +8,7 @@ import type { Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";
 import { bugOf, isReproduced, reproducingFindings } from "../../report/diagnosis/findings.ts";
 import { hasMoved } from "../../report/diagnosis/shift_words.ts";
-import { type ListingReport, shiftInWords } from "../../report/runs/listing_report.ts";
+import { describeShift, type ListingReport } from "../../report/runs/listing_report.ts";
 import { accountLines } from "../../report/runs/trace_words.ts";
 import type { DiagnosisDocument, Report } from "../../report/schema.ts";
 import { inTrouble } from "../exam/examine.ts";
@@ -180,7 +180,7 @@ export class SimulatedSteps implements SteppedCase {
     const { step, actual_sha256: sha256, agrees_again, shift } = first;
     const again =
       agrees_again === null ? "" : `; the one after ${step_name} ${agrees_again} is right again`;
-    const remark = shift === null ? again : `; ${shiftInWords(shift, step_name)}`;
+    const remark = shift === null ? again : `; ${describeShift(shift, step_name)}`;
     const account = report.account as StepSummary;
     this.wrong = { sha256, flag: "--digests", remark, account, diagnosis };
     return { step, isComplete: true };

@@ -15,7 +15,7 @@ import { quoteOf } from "../../report/diagnosis/rule_quote.ts";
 import {
   type BehindState,
   eventFault,
-  type FaultInWords,
+  type FaultDescription,
   leftAlone,
   stateFault,
 } from "../../report/exam/fault_words.ts";
@@ -60,7 +60,7 @@ export function wrongRunOf(observation: Observation): WrongRun {
   return { scenario, firstWrongStep, hasDigests: digests !== null, report: null };
 }
 
-interface Found extends FaultInWords {
+interface Found extends FaultDescription {
   readonly scenario: Scenario;
   readonly command: string;
   readonly seen: Set<string>;
@@ -255,7 +255,7 @@ export class Faults {
 }
 
 interface Shown {
-  readonly fault: FaultInWords;
+  readonly fault: FaultDescription;
   readonly command: string;
 }
 

@@ -57,7 +57,7 @@ export async function lookUpScenarios(
 export async function prepareLookUps(lab: Lab): Promise<void> {
   const { searched } = await numberingOf(lab);
   // The texts of all mutations load together.
-  await searched.at(-1)?.inWords();
+  await searched.at(-1)?.describe();
   // Naming one change of the layout makes the runs that name all others.
   searched.find((one) => one.part.of === "layout" && one.bugs.length > 0);
 }

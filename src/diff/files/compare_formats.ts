@@ -72,7 +72,7 @@ export async function compareFormats(
   const isSavedOtherwise = !areSavedAlike(contents);
   const hasOtherEncoding = isSavedOtherwise && !fields.includes(TEXT_ENCODING);
   const ignored = [
-    ...pass.diff.ignored.map((one) => (row.hasLines ? maskInWords(one) : one)),
+    ...pass.diff.ignored.map((one) => (row.hasLines ? describeMask(one) : one)),
     ...(isSavedOtherwise && !hasOtherEncoding ? [{ name: TEXT_ENCODING, reason: "--ignore" }] : []),
   ];
   const notes: FormatNote[] = [
@@ -247,7 +247,7 @@ export function* idleNames(
 }
 
 /** A report names an ignored part of lines by what differs in it. */
-function maskInWords(ignored: Ignored): Ignored {
+function describeMask(ignored: Ignored): Ignored {
   const { name } = ignored;
   if (!isMaskName(name)) return ignored;
   return {

@@ -183,11 +183,11 @@ const NUMBERS = ["checksum", "packedSize", "size"] as const;
 
 function filledNumbers(local: Header): string {
   return `a local ${NUMBERS.filter((one) => local[one] !== 0)
-    .map(inWords)
+    .map(describeField)
     .join(" and ")}`;
 }
 
-function inWords(field: string): string {
+function describeField(field: string): string {
   return field.replace("Size", " size");
 }
 
@@ -200,7 +200,8 @@ function deviations(local: Header, central: Header): string {
     ((local.flags ^ central.flags) & ~HAS_DESCRIPTOR) !== 0 &&
       `flags ${local.flags} for ${central.flags}`,
     ...fields.map(
-      (one) => local[one] !== central[one] && `${inWords(one)} ${local[one]} for ${central[one]}`,
+      (one) =>
+        local[one] !== central[one] && `${describeField(one)} ${local[one]} for ${central[one]}`,
     ),
   ]);
 }

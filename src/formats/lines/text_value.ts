@@ -112,7 +112,7 @@ export function shownForm(
   { form, piece }: { readonly form: string | null; readonly piece: string | null },
   ...both: [Uint8Array, Uint8Array]
 ): readonly string[] | null {
-  if (form === LINE_ENDS) return both.map(endInWords);
+  if (form === LINE_ENDS) return both.map(describeEnd);
   if (piece === "gap") return both.map((bytes) => quoted(excerpt(bytes)));
   if (form === VALUE_SPELLING) return both.map((bytes) => excerpt(bytes));
   return (
@@ -122,7 +122,7 @@ export function shownForm(
   );
 }
 
-function endInWords(bytes: Uint8Array): string {
+function describeEnd(bytes: Uint8Array): string {
   if (bytes.at(-1) === RETURN) return "CR";
   const at = bytes.lastIndexOf(LINE_FEED);
   return at < 0 ? "missing" : bytes[at - 1] === RETURN ? "CR LF" : "LF";

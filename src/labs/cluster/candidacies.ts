@@ -2,7 +2,7 @@ import { isMessage, type MessageArrival, type RunEvent } from "../parts/events.t
 import type { Episode, Rows } from "../parts/narration.ts";
 import { compareNumbers } from "../parts/narration.ts";
 import type { ElectionContext, ElectionListener } from "./cluster_narration.ts";
-import { type Candidacy, type CandidacyTexts, electionsInWords } from "./elections_in_words.ts";
+import { type Candidacy, type CandidacyTexts, describeElections } from "./describe_elections.ts";
 
 type Row = Rows[number];
 
@@ -132,6 +132,6 @@ export class Candidacies implements ElectionListener {
 
   end(steps: number): readonly Episode[] {
     for (const own of this.open.values()) own.until = steps;
-    return electionsInWords(this.words, this.context, this.all);
+    return describeElections(this.words, this.context, this.all);
   }
 }

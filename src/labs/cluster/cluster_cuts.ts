@@ -1,6 +1,13 @@
 import type { Link, Outage } from "../kernel/links.ts";
 import type { CutPlan, CutScenario, NewCut, Recut } from "../parts/cut_plan.ts";
-import { cutInWords, cutsOf, linksBetween, linksOf, type MadeCut, type Unplugged } from "./cuts.ts";
+import {
+  cutsOf,
+  describeCut,
+  linksBetween,
+  linksOf,
+  type MadeCut,
+  type Unplugged,
+} from "./cuts.ts";
 
 interface Values {
   readonly nodes: number;
@@ -23,7 +30,7 @@ export const clusterCuts: CutPlan = {
       nodes: unplugged.length > 0 ? unplugged : drawnAt(links),
       links,
       unplugged,
-      words: cutInWords(links, nodes),
+      words: describeCut(links, nodes),
     }));
   },
 

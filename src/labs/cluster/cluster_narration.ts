@@ -9,7 +9,7 @@ import {
   type Rows,
   spanned,
 } from "../parts/narration.ts";
-import { type Cut, cutInWords, cutsOf, LinkCuts } from "./cuts.ts";
+import { type Cut, cutsOf, describeCut, LinkCuts } from "./cuts.ts";
 
 /** What a lab in which nodes elect a leader says of its leaders. */
 export interface LeaderWords {
@@ -134,7 +134,7 @@ class ClusterNarrator implements Narrator {
       until,
       nodes: [node],
       title: `Node ${node} ${leads} ${this.words.reignOf(row)}`,
-      sentences: [`Node ${node} proposes ${commandsInWords(proposed)}.`, end],
+      sentences: [`Node ${node} proposes ${describeCommands(proposed)}.`, end],
     });
   }
 
@@ -161,13 +161,13 @@ function episodeOfCut({ from, until, links }: Cut, steps: number, nodes: number)
     from,
     until,
     nodes: [...new Set(links.flatMap(({ src, dst }) => [src, dst]))].sort((a, b) => a - b),
-    title: capital(cutInWords(links, nodes)),
+    title: capital(describeCut(links, nodes)),
     sentences: [`Every message that would arrive on ${where} ${when} is lost.`],
   };
 }
 
 /** `no new command`, `cmd-0`, `cmd-0 and cmd-1`, `5 commands, cmd-0 to cmd-4`. */
-function commandsInWords(commands: readonly string[]): string {
+function describeCommands(commands: readonly string[]): string {
   if (commands.length < 3) return commands.join(" and ") || "no new command";
   return `${commands.length} commands, ${commands[0]} to ${commands.at(-1)}`;
 }

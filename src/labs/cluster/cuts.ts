@@ -153,16 +153,16 @@ function sidesOf(links: readonly Link[]): Sides | null {
 }
 
 /** Describes cut links, for example `node 4 is cut off from all others`, without a full stop. */
-export function cutInWords(links: readonly Link[], nodes: number): string {
+export function describeCut(links: readonly Link[], nodes: number): string {
   const count = new Set(links.map(({ src, dst }) => `${src},${dst}`)).size;
   if (count === nodes * (nodes - 1)) return "every link is cut";
   const sides = sidesOf(links);
-  if (sides !== null) return sidesInWords(sides, nodes);
+  if (sides !== null) return describeSides(sides, nodes);
   if (count > NAMED_LINKS) return `${count} of the ${nodes * (nodes - 1)} one-way links are cut`;
   return `the links ${listed(links.map(({ src, dst }) => `${src} -> ${dst}`))} are cut`;
 }
 
-function sidesInWords({ side, others, isBothWays }: Sides, nodes: number): string {
+function describeSides({ side, others, isBothWays }: Sides, nodes: number): string {
   const [[a, ...moreA], [b, ...moreB]] = [side, others];
   const isAll = side.length + others.length === nodes;
   if (!isBothWays) {

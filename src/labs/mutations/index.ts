@@ -113,7 +113,7 @@ export class Mutants {
   }
 
   /** The descriptions of all mutants; mutant n is at index n - 1. Loaded on first use. */
-  async inWords(): Promise<readonly Mutant[]> {
+  async describe(): Promise<readonly Mutant[]> {
     if (this.texts !== null) return this.texts;
     const columns = readColumns((await this.generated.texts()).texts);
     this.texts ??= this.ids

@@ -213,7 +213,7 @@ export function firstRulingOut(suites: readonly Suite[], bug: Bug): Suite | null
 }
 
 /** The scenarios of that suite that detect the bug, for example `published A C E (F in some readings)`; empty if none does. */
-export function detectionInWords(suites: readonly Suite[], bug: Bug): string {
+export function describeDetection(suites: readonly Suite[], bug: Bug): string {
   const suite = firstRulingOut(suites, bug);
   if (suite === null) return "";
   const { always, sometimes } = failingOf(suite, bug.id);

@@ -3,7 +3,7 @@ import { plural } from "../../base/text/plural.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import {
-  detectionInWords,
+  describeDetection,
   failingOf,
   firstRulingOut,
   isKnownTo,
@@ -96,7 +96,7 @@ export function bugText(lab: Lab | null, bug: Bug, assay: string): string {
 
 function shownBy({ suites }: Lab, bug: Bug): string {
   if (!bug.is_observable) return "no scenario: it changes no dump and no digest";
-  return detectionInWords(suites, bug);
+  return describeDetection(suites, bug);
 }
 
 /** A program that has the bug, examined with the suite that shows it. */

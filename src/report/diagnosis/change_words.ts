@@ -4,7 +4,7 @@ import { withoutStop } from "../../labs/parts/narration.ts";
 import type { BrokenRule } from "../../labs/parts/places.ts";
 
 /** A change that is no known bug, in the specification's words. */
-export interface ChangeInWords {
+export interface ChangeDescription {
   /** What goes wrong. Changes that break one rule have one title. */
   readonly title: string;
   /** What exactly the program does differently, without our own code. */
@@ -15,7 +15,7 @@ export interface ChangeInWords {
   readonly fix: string;
 }
 
-export function changeInWords(lab: Lab, change: SingleChange): ChangeInWords {
+export function describeChange(lab: Lab, change: SingleChange): ChangeDescription {
   const { rule, sentence, where } = change;
   if (rule === null) {
     const title = withoutStop(sentence);
@@ -41,8 +41,8 @@ export function changeInWords(lab: Lab, change: SingleChange): ChangeInWords {
 const OTHER_PLACES = 2;
 
 /** Changes that no scenario of the suites tells apart: the first one, and the other sections that may be wrong instead. */
-export function alikeInWords(lab: Lab, own: SingleChange, all: readonly SingleChange[]) {
-  const words = changeInWords(lab, own);
+export function describeAlike(lab: Lab, own: SingleChange, all: readonly SingleChange[]) {
+  const words = describeChange(lab, own);
   const elsewhere = all.filter(({ section }) => section !== null && section !== own.section);
   const others = [...new Set(elsewhere.map((one) => aboutOf(lab, one)))].filter(
     (about) => about !== aboutOf(lab, own),

@@ -9,10 +9,10 @@ import type { Explanation } from "../../diagnose/weigh.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { isOfNoDump } from "../../labs/parts/runbook.ts";
-import { departureInWords, harmInWords } from "../runs/departure_words.ts";
+import { describeDeparture, describeHarm } from "../runs/departure_words.ts";
 import type { ChangeDocument, DiagnosisDocument, FindingDocument } from "../schema.ts";
 import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
-import { alikeInWords, brokenBy, brokenId } from "./change_words.ts";
+import { brokenBy, brokenId, describeAlike } from "./change_words.ts";
 
 /** The diagnosis of a submission to `lab`, as the report has it. `program` is the command line that wrote it, if that is known. */
 export function diagnosisDocument(
@@ -30,7 +30,7 @@ export function diagnosisDocument(
     next: next && {
       ask: next.kind,
       id: "id" in next ? next.id : null,
-      why: nextInWords(lab, next),
+      why: describeNext(lab, next),
     },
     tried: { ...tried },
     left_out: left_out.map(leftOutDocument),
@@ -52,7 +52,7 @@ export function findingDocument(lab: Lab, finding: Finding, program?: string): F
     with: bugs[1]?.id ?? null,
     detail: null,
     ...wordsOf(lab, finding, program),
-    evidence: isSimilar ? SIMILAR : supportInWords(lab, support),
+    evidence: isSimilar ? SIMILAR : describeSupport(lab, support),
     gives: givenBy(support),
     runbook: support.kind === "runbook" ? support.row.id : null,
     breaks: bugs.length < 2 ? brokenBy(lab, changes) : null,
@@ -69,7 +69,7 @@ export function effectsDocument(
   { scenario, departure, harm }: NonNullable<Finding["effects"]>,
 ): Pick<FindingDocument, "departure" | "harm"> {
   const { step, first, is_lasting, right: expected, wrong: actual, fields } = departure;
-  const sentences = departureInWords(lab, departure, scenario);
+  const sentences = describeDeparture(lab, departure, scenario);
   return {
     departure: {
       scenario,
@@ -87,7 +87,7 @@ export function effectsDocument(
         parameters: Object.fromEntries(harm.query),
         step: harm.step,
         invariant: harm.invariant,
-        sentence: harmInWords(lab, harm),
+        sentence: describeHarm(lab, harm),
       },
     }),
   };
@@ -143,7 +143,7 @@ function wordsOf(lab: Lab, { bugs, changes, support }: Finding, program?: string
       fix: `Check it there: --lab ${other.id}${scenario === null ? "" : ` --scenario ${scenario.id}`}, or /v1/labs/${other.id}/verify.`,
     };
   }
-  if (support.kind === "shape") return { kind: null, ...shapeInWords(support.shape) };
+  if (support.kind === "shape") return { kind: null, ...describeShape(support.shape) };
   return causeWords(lab, { bugs, changes }, program);
 }
 
@@ -164,7 +164,7 @@ export function causeWords(
       fix: of((bug) => fixOf(bug, program)),
     };
   }
-  const { title, sentence, detail, fix } = alikeInWords(lab, own, changes);
+  const { title, sentence, detail, fix } = describeAlike(lab, own, changes);
   return {
     kind: own.of === "layout" ? "encoding" : "protocol",
     title,
@@ -174,7 +174,7 @@ export function causeWords(
   };
 }
 
-function shapeInWords(shape: DifferenceShape): Omit<FindingWords, "kind"> & Partial<FindingWords> {
+function describeShape(shape: DifferenceShape): Omit<FindingWords, "kind"> & Partial<FindingWords> {
   switch (shape.kind) {
     case "other-order": {
       const { list, count, key, isAll } = shape;
@@ -231,7 +231,7 @@ export function runToTellApart(scenario: string): string {
   return `Run scenario ${scenario}: it tells the possible causes apart.`;
 }
 
-function nextInWords({ step_name }: Lab, next: NextObservation): string {
+function describeNext({ step_name }: Lab, next: NextObservation): string {
   switch (next.kind) {
     case "listing":
       return `Run assay bisect to find the first wrong ${step_name}.`;
@@ -252,7 +252,7 @@ function nextInWords({ step_name }: Lab, next: NextObservation): string {
  * The evidence for a finding. For a bug or change that was run it begins with a verb: `gives exactly your dump`. Otherwise it is a
  * sentence without a full stop.
  */
-function supportInWords(lab: Lab, support: Support): string {
+function describeSupport(lab: Lab, support: Support): string {
   switch (support.kind) {
     case "same-bytes":
       return `gives exactly your dump${support.isIntact ? ", which is otherwise correct" : ""}`;
@@ -278,15 +278,15 @@ function supportInWords(lab: Lab, support: Support): string {
       return `it is right for ${found.join("; and for ")}`;
     }
     case "other-steps":
-      return `it is the state ${stepsInWords(support.found, lab.step_name, support.total)} of the run`;
+      return `it is the state ${describeSteps(support.found, lab.step_name, support.total)} of the run`;
     case "evidence":
-      return extentInWords(support, lab.step_name);
+      return describeExtent(support, lab.step_name);
     case "listing":
       return support.until === null
         ? "gives every line of your output"
         : `gives your output before ${lab.step_name} ${support.until}, including its first wrong line${support.isCutShort ? `; later ${lab.step_name}s were not compared` : ", but not the rest"}`;
     case "partial":
-      return explanationInWords(support.explanation);
+      return describeExplanation(support.explanation);
     case "shape":
       if (support.shape.kind === "other-order" && support.shape.isAll) {
         return "with the order restored, it is the expected dump";
@@ -302,7 +302,7 @@ function supportInWords(lab: Lab, support: Support): string {
 type EvidenceSupport = Extract<Support, { readonly kind: "evidence" }>;
 
 /** `gives everything your program printed in 6 scenarios, 5 of them failing` */
-function extentInWords({ extent, seen }: EvidenceSupport, stepName: string): string {
+function describeExtent({ extent, seen }: EvidenceSupport, stepName: string): string {
   const { scenarios, wrong_scenarios, states, wrong_states } = extent;
   const listing =
     states > 1 ? ` (the states after ${states} ${stepName}s, ${wrong_states} wrong)` : "";
@@ -316,7 +316,7 @@ function extentInWords({ extent, seen }: EvidenceSupport, stepName: string): str
 }
 
 /** How far a bug explains a dump. */
-function explanationInWords({ differing, first }: Explanation): string {
+function describeExplanation({ differing, first }: Explanation): string {
   if (first === null) return "gives all bytes of your dump, and more after them";
   return differing === 1
     ? `explains every wrong field but ${first}`
@@ -327,7 +327,7 @@ function explanationInWords({ differing, first }: Explanation): string {
  * `after tick 998`, `after ticks 839 to 999`, `after one tick too many`; -1 stands for the state before the first step,
  * and `total` for the one after a step more than the run has.
  */
-function stepsInWords(found: readonly number[], name: string, total: number): string {
+function describeSteps(found: readonly number[], name: string, total: number): string {
   const within = found.filter((step) => step >= 0 && step < total);
   const [first, last] = [within[0], within.at(-1)];
   const parts = found.includes(-1) ? [`before the first ${name}`] : [];
@@ -377,10 +377,10 @@ const REASONS: Readonly<Record<Reason, string>> = {
 };
 
 export function leftOutDocument({ what, why }: LeftOut): { what: string; why: string } {
-  return { what: partInWords(what), why: REASONS[why] };
+  return { what: describePart(what), why: REASONS[why] };
 }
 
-function partInWords(part: Part): string {
+function describePart(part: Part): string {
   if (typeof part === "string") return PARTS[part];
   if ("scenario" in part) return part.scenario;
   const bugs = part.bugs.join(" with ");

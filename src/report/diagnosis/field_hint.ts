@@ -25,7 +25,7 @@ export function isOfOwnFiles({ files, versions }: Placed): boolean {
  * A line for each row of a lab's runbook that the first wrong byte falls into, the published one first. One line only names them if
  * it `isBrief`, or if the bytes themselves show the cause: what a field usually means would then mislead.
  */
-export function runbookInWords(report: Placed, isBrief = false): string[] {
+export function describeRunbook(report: Placed, isBrief = false): string[] {
   const first = report.first_divergence;
   if (first === null || isOfOwnFiles(report)) return [];
   const { culprit, published_row: published } = first;
@@ -46,7 +46,7 @@ export function runbookInWords(report: Placed, isBrief = false): string[] {
 
 /** The same as one labelled line, or none, for formats that lack the whole report. */
 export function runbookNote(report: Placed, isBrief = false): string[] {
-  const lines = runbookInWords(report, isBrief);
+  const lines = describeRunbook(report, isBrief);
   return lines.length === 0 ? [] : [`runbook: ${lines.join(" ")}`];
 }
 
@@ -55,7 +55,7 @@ function nameOf({ source, where }: NonNullable<Culprit>): string {
 }
 
 /** What the user's own layout or the lab's runbook says of the first wrong field. Beside a known cause, rows are only named. */
-export function hintsInWords(report: Report): string[] {
+export function describeHints(report: Report): string[] {
   const isKnown = report.diagnosis !== null && isReproduced(report.diagnosis);
   const culprit = report.first_divergence?.culprit ?? null;
   if (culprit === null || report.files === undefined || isKnown)

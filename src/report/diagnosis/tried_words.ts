@@ -5,7 +5,7 @@ import type { DiagnosisDocument, ForetoldDocument } from "../schema.ts";
 import { isReproduced } from "./findings.ts";
 
 /** `58 known bugs: 2 fit; 1755 mutations: 0 fit`. `isCounted` is whether to say how many fit. */
-export function triedInWords(diagnosis: DiagnosisDocument, isCounted = true): string {
+export function describeTried(diagnosis: DiagnosisDocument, isCounted = true): string {
   const { findings, tried, shared, foretold, left_out } = diagnosis;
   const pairs = findings.filter((one) => isReproducing(one) && one.with !== null).length;
   const all = [
@@ -24,17 +24,17 @@ export function triedInWords(diagnosis: DiagnosisDocument, isCounted = true): st
     });
   return [
     ...(isFound ? counts : [`${listed(counts) || "nothing"}: none fits`]),
-    ...(foretold === undefined ? [] : [foretoldInWords(foretold)]),
-    ...(left_out.length === 0 ? [] : [`not tried: ${leftOutInWords(diagnosis)}`]),
+    ...(foretold === undefined ? [] : [describePredictions(foretold)]),
+    ...(left_out.length === 0 ? [] : [`not tried: ${describeLeftOut(diagnosis)}`]),
   ].join("; ");
 }
 
 /** `it predicted your program's output in 200 new scenarios, 141 of them failing`. A wrong prediction would exclude the cause. */
-export function foretoldInWords({ runs, wrong }: ForetoldDocument): string {
+export function describePredictions({ runs, wrong }: ForetoldDocument): string {
   return `it predicted your program's output in ${plural(runs, "new scenario")}, ${wrong} of them failing`;
 }
 
-export function leftOutInWords({ left_out }: DiagnosisDocument): string {
+export function describeLeftOut({ left_out }: DiagnosisDocument): string {
   const [first] = left_out;
   if (first === undefined) return "nothing";
   return `${first.what} (${first.why})${left_out.length > 1 ? ` and ${left_out.length - 1} more` : ""}`;

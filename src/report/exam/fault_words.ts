@@ -19,7 +19,7 @@ import type { QuotedRule } from "../explain/explain_schema.ts";
 import { toldOf } from "../files/alignment_words.ts";
 import { eventInShort } from "../runs/event_words.ts";
 import { type EventDifferenceDocument, eventBlocks, ruleOf } from "../runs/events_report.ts";
-import { eventCauseInWords, foundationInWords, timerInWords } from "../runs/events_words.ts";
+import { describeEventCause, describeFoundation, describeTimer } from "../runs/events_words.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
 import { labelled } from "../words/labelled.ts";
@@ -27,7 +27,7 @@ import { shownExpected, shownValue } from "../words/shown_value.ts";
 import { inShort, type RuleInputs, wordsIn } from "./rule_values.ts";
 
 /** Something that a program does wrong by its own output, in words. */
-export interface FaultInWords {
+export interface FaultDescription {
   /** Its kind, without numbers: equal faults in different scenarios have equal kinds. */
   readonly kind: string;
   readonly sentence: string;
@@ -59,13 +59,13 @@ export function eventFault(
   first: EventDifferenceDocument,
   areStatesRight = false,
   interval: Interval | null = null,
-): FaultInWords {
+): FaultDescription {
   const rows = eventBlocks(lab, first);
   const { kind, cause, timer, foundation } = first;
   const section = ruleOf(first);
   const rule = ruleOfEvent(lab, first, areStatesRight, interval);
   if (foundation !== null) {
-    const told = foundationInWords(lab, foundation);
+    const told = describeFoundation(lab, foundation);
     return {
       kind: `foundation ${foundation.kind}`,
       sentence: `${told.charAt(0).toUpperCase()}${told.slice(1)}.`,
@@ -157,7 +157,7 @@ function happening(lab: Lab, first: EventDifferenceDocument): string {
   if (timer !== null) {
     return timerFault(lab, { event: wrong, isMissing: wrong === expected, cause: timer });
   }
-  const when = cause.event === null ? "" : `, when ${eventCauseInWords(lab, cause, wrong)}`;
+  const when = cause.event === null ? "" : `, when ${describeEventCause(lab, cause, wrong)}`;
   const [member] = members;
   switch (kind) {
     case "missing":
@@ -183,7 +183,7 @@ function timerFault(lab: Lab, { event, isMissing, cause }: StateTimer): string {
   const role = lab.timers?.find(({ name }) => name === event["timer"])?.role;
   const isOpen = isMissing && cause.kind === "reckoned" && !cause.fits && role !== undefined;
   const or = isOpen ? `, or the ${lab.scope.row_name} is no longer ${role}` : "";
-  return `${timerOf(lab, event)} ${fault}: ${timerInWords(lab, cause)}${or}`;
+  return `${timerOf(lab, event)} ${fault}: ${describeTimer(lab, cause)}${or}`;
 }
 
 function timerOf({ scope }: Lab, { timer, node }: EventRecord): string {
@@ -210,7 +210,7 @@ export function stateFault(
   report: Report,
   place: string = "",
   { causes, timer, untold, before, role }: BehindState = NOTHING,
-): FaultInWords | null {
+): FaultDescription | null {
   const { first_divergence: first, after, alignment } = report;
   if (first === null) return null;
   const { field, type } = first;
@@ -241,7 +241,7 @@ export function stateFault(
   const during = acts.length === 0 ? "" : ` (${acts.join(", then ")})`;
   return {
     kind: `state ${field.replace(/\[[^\]]*\]/g, "[]")} ${runningIn(rule).join()}`,
-    sentence: `${when}${during} ${fieldInWords(lab, field, place)} is ${actual}, expected ${expected}${why}.`,
+    sentence: `${when}${during} ${describeField(lab, field, place)} is ${actual}, expected ${expected}${why}.`,
     confirmed: null,
     section: null,
     rule,
@@ -259,7 +259,12 @@ export function stateFault(
 }
 
 /** A dump with a new or lost field, or one of another width. No step of the run is to blame for that. */
-function layoutFault(lab: Lab, report: Report, when: string, place: string): FaultInWords | null {
+function layoutFault(
+  lab: Lab,
+  report: Report,
+  when: string,
+  place: string,
+): FaultDescription | null {
   const width = wrongWidthIn(report);
   const shift = report.first_divergence?.shift;
   const [gap] = shift?.places ?? [];
@@ -268,7 +273,7 @@ function layoutFault(lab: Lab, report: Report, when: string, place: string): Fau
   const sentence =
     width === null
       ? `In the dump, ${describeShift(report)}.`
-      : `${when} ${fieldInWords(lab, field, place)} is ${width.actual}, expected ${width.expected}.`;
+      : `${when} ${describeField(lab, field, place)} is ${width.actual}, expected ${width.expected}.`;
   return {
     // Scenarios differ in how exactly they show the place.
     kind: `layout ${shift ? `${shift.kind} ${shift.size_bytes}` : field.replace(/\[\d+\]/g, "[]")}`,
@@ -296,7 +301,7 @@ function arrivals(causes: readonly StateCause[]): string | null {
 }
 
 /** `commit_index of node 0`: whose it is says more than the place in the dump. */
-function fieldInWords({ scope }: Lab, field: string, place: string): string {
+function describeField({ scope }: Lab, field: string, place: string): string {
   const [, node, name] = /^nodes\[(\d+)\]\.(.+)$/.exec(field) ?? [];
   if (node !== undefined) return `${name} of ${scope.row_name} ${node}`;
   return place === "" ? field : `${field} of ${place}`;

@@ -194,7 +194,7 @@ function closestDocument(
 }
 
 function questionDocument({ kind, scenarios, why }: Question): NonNullable<ExplainAnswer["next"]> {
-  return { ask: kind, scenarios: scenarios.map(asked), why: whyInWords(why) };
+  return { ask: kind, scenarios: scenarios.map(asked), why: describeReason(why) };
 }
 
 function asked(scenario: Scenario) {
@@ -206,7 +206,7 @@ function asked(scenario: Scenario) {
   };
 }
 
-function whyInWords(why: Question["why"]): string {
+function describeReason(why: Question["why"]): string {
   switch (why.kind) {
     case "suite":
       return `all scenarios of the suite ${why.id}`;

@@ -57,7 +57,7 @@ export function skippedDocument(
 }
 
 /** Why there is no alignment, as a sentence; null if there is nothing to say. */
-export function skippedInWords(skipped: Report["alignment_skipped"]): string | null {
+export function describeSkipped(skipped: Report["alignment_skipped"]): string | null {
   switch (skipped) {
     case "not-kept":
       return `Inserted or lost bytes were not searched for: your dump has more than ${LIMITS.kept_submission_bytes} bytes.`;

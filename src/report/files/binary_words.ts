@@ -4,8 +4,8 @@ import type { Difference } from "../../diff/difference.ts";
 import { pathText } from "../../formats/path.ts";
 import type { Report } from "../schema.ts";
 import { diffDocument } from "./diff_document.ts";
-import { differenceInWords, diffInWords, floatNotes, formNotes } from "./difference_words.ts";
-import { noteInWords } from "./format_words.ts";
+import { describeDiff, describeDifference, floatNotes, formNotes } from "./difference_words.ts";
+import { describeNote } from "./format_words.ts";
 
 /** What a report says about two files of a binary format, around the sentences of their differences. */
 
@@ -20,7 +20,7 @@ export function binaryDocument(found: BinaryDiff): Partial<Files> {
     ...(faults.length > 0 && { faults: faults.map(faultDocument) }),
   };
   if (isSame) return { ...read, finding: "everything that is compared agrees" };
-  return { ...read, ...diffDocument(diff, 0, binaryInWords(found), damageIn(found).length) };
+  return { ...read, ...diffDocument(diff, 0, describeBinary(found), damageIn(found).length) };
 }
 
 /** The faults of the files themselves. A limit is no finding, so it only gets a note. */
@@ -29,27 +29,27 @@ function damageIn({ faults }: BinaryDiff): FileFault[] {
 }
 
 /** A sentence for each damaged file and each difference. */
-export function binaryInWords(found: BinaryDiff): string[] {
+export function describeBinary(found: BinaryDiff): string[] {
   const { diff, faults, sameContent, hasSameEntries, format } = found;
   const damage = damageIn(found);
   // The verdict's line has the offset of the first sentence, and the bytes of a packed file have no place in the outer one.
-  const inWords = (one: Difference) => {
+  const describe = (one: Difference) => {
     const isPlaced =
       (one === diff.differences[0] && damage.length === 0) ||
       one.innerOffsets ||
       one.path.length === 0;
-    return (isPlaced ? "" : `byte ${one.offsets[1]}: `) + differenceInWords(one);
+    return (isPlaced ? "" : `byte ${one.offsets[1]}: `) + describeDifference(one);
   };
-  const each = diff.differences.map(inWords);
+  const each = diff.differences.map(describe);
   if (faults.length > 0 && damage.length + each.length === 0) {
     return ["the bytes differ; a limit ended the comparison of their values"];
   }
   // After a fault, nobody knows whether the values are the same.
-  if (faults.length > 0) return [...damage.map(faultInWords), ...each];
+  if (faults.length > 0) return [...damage.map(describeFault), ...each];
   const [first, ...rest] = each;
   if (first === undefined) return [`the bytes differ, but no value of ${format} does`];
   if (hasSameEntries) return [`the contents are the same; ${first}`, ...rest];
-  if (sameContent === null) return diffInWords(diff, inWords);
+  if (sameContent === null) return describeDiff(diff, describe);
   return [`both unpack to the same ${plural(sameContent, "byte")}; ${first}`, ...rest];
 }
 
@@ -57,7 +57,7 @@ function faultDocument({ file, format, offset, path, message, isLimit }: FileFau
   return { file, format, offset, path: path && pathText(path), message, is_limit: isLimit };
 }
 
-function faultInWords({ file, format, offset, path, message, isLimit }: FileFault): string {
+function describeFault({ file, format, offset, path, message, isLimit }: FileFault): string {
   const whole = file === "expected" ? "the expected file" : "the file";
   const subject = path === null ? whole : `${pathText(path) || "the content"} of ${whole}`;
   const from = path === null ? ` from byte ${offset} on` : "";
@@ -66,6 +66,6 @@ function faultInWords({ file, format, offset, path, message, isLimit }: FileFaul
 
 export function binaryNotes({ diff, faults, notes }: BinaryDiff): string[] {
   const forms = faults.length > 0 ? [] : formNotes(diff);
-  const limits = faults.filter(({ isLimit }) => isLimit).map(faultInWords);
-  return [...limits, ...forms, ...floatNotes(diff), ...notes.map(noteInWords)];
+  const limits = faults.filter(({ isLimit }) => isLimit).map(describeFault);
+  return [...limits, ...forms, ...floatNotes(diff), ...notes.map(describeNote)];
 }

@@ -1,7 +1,7 @@
 import type { Diff, Difference, FloatSummary } from "../../diff/difference.ts";
 import { pathText } from "../../formats/path.ts";
 import type { Report } from "../schema.ts";
-import { diffInWords, isAllLines, placeInWords, textsOf } from "./difference_words.ts";
+import { describeDiff, describePlace, isAllLines, textsOf } from "./difference_words.ts";
 
 type Files = NonNullable<Report["files"]>;
 
@@ -12,7 +12,7 @@ type Files = NonNullable<Report["files"]>;
 export function diffDocument(
   diff: Diff,
   before = 0,
-  told = diffInWords(diff),
+  told = describeDiff(diff),
   more = 0,
 ): Pick<Files, "finding" | "besides" | "besides_total" | "differences" | "unlisted" | "floats"> {
   const [finding, ...besides] = told;
@@ -53,6 +53,6 @@ export function floatsDocument({ count, max, path }: FloatSummary) {
 export function orderOfDiff(diff: Diff): NonNullable<Files["order"]> | null {
   const [first] = diff.differences;
   if (first?.order == null) return null;
-  const of = isAllLines(first.path) ? "lines" : placeInWords(first.path);
-  return { of, count: first.order.count, description: diffInWords(diff)[0] ?? "" };
+  const of = isAllLines(first.path) ? "lines" : describePlace(first.path);
+  return { of, count: first.order.count, description: describeDiff(diff)[0] ?? "" };
 }

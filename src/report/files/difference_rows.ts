@@ -3,16 +3,16 @@ import { isSameStep, kindOf, pathText } from "../../formats/path.ts";
 import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
 import {
-  apartInWords,
+  describeApart,
+  describeDiff,
+  describeLocation,
   describeLookAlike,
-  diffInWords,
+  describeOthers,
+  describePlace,
   isAllLines,
-  othersInWords,
   partOfLine,
-  placeInWords,
   spelled,
   textsOf,
-  whereInWords,
 } from "./difference_words.ts";
 import { toldApart } from "./told_apart.ts";
 
@@ -35,7 +35,7 @@ export interface DifferenceRows {
 
 export function differenceRows(diff: Diff): DifferenceRows {
   const rows = diff.differences.map((one) => rowOf(one, diff.differences));
-  return { rows, more: diff.total - rows.length, sentences: diffInWords(diff).length };
+  return { rows, more: diff.total - rows.length, sentences: describeDiff(diff).length };
 }
 
 /** For each difference, the name for --ignore that hides it; null if that would hide more. */
@@ -66,26 +66,26 @@ function rowOf(difference: Difference, all: readonly Difference[]): DifferenceRo
   const [expected = "", actual = ""] =
     order?.parting.map(({ text }) => text) ?? textsOf(difference);
   const [right, wrong] = toldApart(partsThatDiffer(expected, actual, CELL_CHARACTERS));
-  const [, among] = whereInWords(difference);
+  const [, among] = describeLocation(difference);
   const first = order === null ? "" : " comes first";
   const remarks = [
     order === null ? "" : `${order.of} ${IN_ANOTHER_ORDER}`,
-    what === "respelled" ? formInWords(difference) : "",
-    ...(othersInWords(difference) ?? [
+    what === "respelled" ? describeForm(difference) : "",
+    ...(describeOthers(difference) ?? [
       count === 1 ? "" : what === "changed" && !isUniform ? `differs in ${among}` : `in ${among}`,
     ]),
     describeLookAlike(difference, all) ?? "",
   ];
   const remark = remarks.filter((one) => one !== "").join(", ");
   return {
-    path: isAllLines(path) ? "the lines" : placeInWords(path),
+    path: isAllLines(path) ? "the lines" : describePlace(path),
     expected: difference.expected && right + first,
     actual: difference.actual && wrong + first,
-    remark: `${what === "changed" ? apartInWords(difference) : ""} ${remark}`.trim(),
+    remark: `${what === "changed" ? describeApart(difference) : ""} ${remark}`.trim(),
   };
 }
 
-function formInWords(difference: Difference): string {
+function describeForm(difference: Difference): string {
   if (partOfLine(difference) !== null) return difference.form ?? "";
   return `same ${spelled(difference)}, other spelling`;
 }

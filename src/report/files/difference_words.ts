@@ -8,7 +8,7 @@ import { MEMBER_ORDER, VALUE_SPELLING } from "../../formats/selection.ts";
 import { IN_ANOTHER_ORDER, NOT_EXPECTED } from "../words/phrases.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
 import { shorten } from "../words/visible.ts";
-import { linesApartInWords, numbersApartInWords } from "./numbers_apart.ts";
+import { describeLinesApart, describeNumbersApart } from "./numbers_apart.ts";
 import { describeAlikeNames, toldApart } from "./told_apart.ts";
 
 /** The sentences for the differences of every format. */
@@ -21,26 +21,26 @@ export const FROM_A_MAP = "; if they come from a hash map, sort them in both pro
 export const BOTH_SORTED =
   "; both look sorted, so check that both programs sort by the same rule and locale";
 
-/** A sentence for each difference. Only the first one about an order says what to do. `inWords` may add to a sentence. */
-export function diffInWords(
+/** A sentence for each difference. Only the first one about an order says what to do. `describe` may add to a sentence. */
+export function describeDiff(
   { differences }: Pick<Diff, "differences">,
-  inWords = differenceInWords,
+  describe = describeDifference,
 ): string[] {
   const [first, ...rest] = differences;
   // Forms are listed last, so nothing else differs.
   // Whether an absent value is the default one depends on a schema.
   if (first?.form != null && partOfLine(first) === null && first.expected && first.actual) {
-    const subject = `the spelling of ${first.piece === "lead" ? "the name " : ""}${placeInWords(first.path)}`;
-    const form = first.order ? orderInWords(first, false) : spellingInWords(first, subject);
-    return [`the values are the same, but ${form}`, ...rest.map((one) => inWords(one))];
+    const subject = `the spelling of ${first.piece === "lead" ? "the name " : ""}${describePlace(first.path)}`;
+    const form = first.order ? describeReordering(first, false) : describeSpelling(first, subject);
+    return [`the values are the same, but ${form}`, ...rest.map((one) => describe(one))];
   }
   const advised = differences.find(({ what }) => what === "moved");
   const advice = advised?.order?.areSorted ? BOTH_SORTED : FROM_A_MAP;
   return differences.flatMap((one) => [
-    [inWords(one) + (one === advised ? advice : ""), describeLookAlike(one, differences)]
+    [describe(one) + (one === advised ? advice : ""), describeLookAlike(one, differences)]
       .filter(Boolean)
       .join("; "),
-    ...(othersInWords(one) ?? []),
+    ...(describeOthers(one) ?? []),
   ]);
 }
 
@@ -53,23 +53,23 @@ export function describeLookAlike(missing: Difference, all: readonly Difference[
 }
 
 /** What recurs is told once: `hp is missing in all 62 lines`. */
-export function differenceInWords(difference: Difference): string {
+export function describeDifference(difference: Difference): string {
   const { path, form, isMetadata } = difference;
-  if (isMetadata && form === null && isEntry(path.at(-2))) return metadataInWords(difference);
-  const place = placeInWords(path);
+  if (isMetadata && form === null && isEntry(path.at(-2))) return describeMetadata(difference);
+  const place = describePlace(path);
   switch (difference.what) {
     case "moved":
-      return orderInWords(difference, difference.order?.isWhole === true);
+      return describeReordering(difference, difference.order?.isWhole === true);
     case "respelled": {
       const part = partOfLine(difference);
-      if (part !== null) return partInWords(difference, `${part} ${place}`);
+      if (part !== null) return describePart(difference, `${part} ${place}`);
       const subject = `${place} has the same ${spelled(difference)}, but its spelling`;
-      return spellingInWords(difference, subject);
+      return describeSpelling(difference, subject);
     }
     case "changed":
-      return changeInWords(difference);
+      return describeChange(difference);
     default:
-      return presenceInWords(difference);
+      return describePresence(difference);
   }
 }
 
@@ -93,11 +93,11 @@ export function floatNotes({ floats, tolerated }: Pick<Diff, "floats" | "tolerat
   const notes: string[] = [];
   if (floats !== null && floats.count > 1) {
     const beyond = tolerated === null ? "" : " beyond the tolerance";
-    notes.push(`${floats.count} floats differ${beyond}, ${distanceInWords(floats)}`);
+    notes.push(`${floats.count} floats differ${beyond}, ${describeDistance(floats)}`);
   }
   if (tolerated !== null) {
     const differ = tolerated.count === 1 ? "1 float differs" : `${tolerated.count} floats differ`;
-    notes.push(`${differ} within the tolerance, ${distanceInWords(tolerated)}`);
+    notes.push(`${differ} within the tolerance, ${describeDistance(tolerated)}`);
   }
   return notes;
 }
@@ -106,9 +106,9 @@ export function floatNotes({ floats, tolerated }: Pick<Diff, "floats" | "tolerat
 const MANY_STEPS = 1e6;
 
 /** In the form that `--tolerance` takes. */
-function distanceInWords({ max, path }: FloatSummary): string {
+function describeDistance({ max, path }: FloatSummary): string {
   const steps = max.ulp > MANY_STEPS ? "" : `, ulp=${max.ulp}`;
-  return `by at most abs=${roundedUp(max.absolute)}, rel=${roundedUp(max.relative)}${steps}; furthest at ${placeInWords(path)}`;
+  return `by at most abs=${roundedUp(max.absolute)}, rel=${roundedUp(max.relative)}${steps}; furthest at ${describePlace(path)}`;
 }
 
 /** Two digits, and never less than the value: it is an upper bound. */
@@ -125,7 +125,7 @@ function describePath(path: Path): string {
 }
 
 /** The root has no path. */
-export function placeInWords(path: Path): string {
+export function describePlace(path: Path): string {
   return describePath(path) || "the file";
 }
 
@@ -150,30 +150,30 @@ export function textsOf({
 }
 
 /** `is 0, expected 1`. Of long values the part that differs is shown. */
-function pairInWords(difference: Difference, max = SHOWN_CHARACTERS, verb = "is"): string {
+function describePair(difference: Difference, max = SHOWN_CHARACTERS, verb = "is"): string {
   const [expected, actual] = textsOf(difference);
   const [actualText, expectedText] = toldApart(partsThatDiffer(actual, expected, max));
   return `${verb} ${actualText}, expected ${expectedText}`;
 }
 
-function changeInWords(difference: Difference): string {
+function describeChange(difference: Difference): string {
   const { path, count, isUniform, piece, innerOffsets } = difference;
   if (piece === "bytes") {
     const content = pathText(path) || "the content";
-    return `from its byte ${innerOffsets?.[1]} on, ${content} ${pairInWords(difference, SHOWN_CHARACTERS, "has")}`;
+    return `from its byte ${innerOffsets?.[1]} on, ${content} ${describePair(difference, SHOWN_CHARACTERS, "has")}`;
   }
-  const pair = pairInWords(difference) + apartInWords(difference);
-  const first = `${placeInWords(path)} ${pair}`;
+  const pair = describePair(difference) + describeApart(difference);
+  const first = `${describePlace(path)} ${pair}`;
   if (count === 1) return first;
-  const [member, among] = whereInWords(difference);
+  const [member, among] = describeLocation(difference);
   if (member === "") return `${first}; ${among} differ`;
   return isUniform ? `${member} ${pair}, in ${among}` : `${first}; ${member} differs in ${among}`;
 }
 
 /** `README has mode 0664, expected 0644`. */
-function metadataInWords(difference: Difference): string {
+function describeMetadata(difference: Difference): string {
   const { path, count } = difference;
-  const [member, among] = whereInWords(difference);
+  const [member, among] = describeLocation(difference);
   const entry = pathText(path.slice(0, -1));
   // Options take a plain name in place of its path.
   const name = /^\[name="([\w./@+-]+)"\]$/.exec(entry)?.[1] ?? entry;
@@ -200,10 +200,10 @@ function isEntry(step: Step | undefined): boolean {
 }
 
 /** What explains two numbers, or two lines that differ in one number. */
-export function apartInWords(difference: Difference): string {
+export function describeApart(difference: Difference): string {
   if (difference.mayBeSame) return " (may be the same value; --proto would tell)";
   const isLine = isAllLines(difference.path.slice(0, -1));
-  return (isLine ? linesApartInWords : numbersApartInWords)(...textsOf(difference));
+  return (isLine ? describeLinesApart : describeNumbersApart)(...textsOf(difference));
 }
 
 /** What a form of a line is called before the line's path; null for other forms. */
@@ -213,20 +213,20 @@ export function partOfLine({ form }: Difference): string | null {
   return form === TIMESTAMPS ? "the time in" : `the ${form} value in`;
 }
 
-function partInWords(difference: Difference, subject: string): string {
-  const more = difference.count === 1 ? "" : `; it differs in ${whereInWords(difference)[1]}`;
-  return `${subject} ${pairInWords(difference)}${more}`;
+function describePart(difference: Difference, subject: string): string {
+  const more = difference.count === 1 ? "" : `; it differs in ${describeLocation(difference)[1]}`;
+  return `${subject} ${describePair(difference)}${more}`;
 }
 
-function presenceInWords(difference: Difference): string {
+function describePresence(difference: Difference): string {
   const { what, path, count } = difference;
   const isMissing = what === "missing";
   const presence = isMissing ? "missing" : NOT_EXPECTED;
   const last = path.at(-1);
-  if (difference.form !== null) return defaultInWords(difference);
+  if (difference.form !== null) return describeDefault(difference);
   if (last === undefined || "name" in last) {
-    if (count === 1) return `${placeInWords(path)} is ${presence}`;
-    const [member, among] = whereInWords(difference);
+    if (count === 1) return `${describePlace(path)} is ${presence}`;
+    const [member, among] = describeLocation(difference);
     return `${member} is ${presence}${isMissing ? "" : ","} in ${among}`;
   }
   // If a key names the element, that says enough.
@@ -237,15 +237,15 @@ function presenceInWords(difference: Difference): string {
 }
 
 /** A member that one file leaves out, because it has its default value. */
-function defaultInWords(difference: Difference): string {
+function describeDefault(difference: Difference): string {
   const { what, path, count } = difference;
   const presence = what === "missing" ? "expected, but not written" : "written, but not expected";
-  const more = count === 1 ? "" : `, in ${whereInWords(difference)[1]}`;
+  const more = count === 1 ? "" : `, in ${describeLocation(difference)[1]}`;
   return `${describePath(path)} = ${textsOf(difference).join("")} is ${presence}: a default value${more}`;
 }
 
 /** Names the elements after the first that only one file has; null if there are none. */
-export function othersInWords({ what, others, count }: Difference): [string] | null {
+export function describeOthers({ what, others, count }: Difference): [string] | null {
   if (others.length === 0) return null;
   const more = count - 1 - others.length;
   const paths = `${others.map(describePath).join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
@@ -253,27 +253,27 @@ export function othersInWords({ what, others, count }: Difference): [string] | n
 }
 
 /** A style is a way of writing in words, and needs no `subject`. */
-function spellingInWords(difference: Difference, subject: string): string {
-  const [, among] = whereInWords(difference);
+function describeSpelling(difference: Difference, subject: string): string {
+  const [, among] = describeLocation(difference);
   const more = difference.count === 1 ? "" : `; the spelling differs in ${among}`;
-  if (difference.piece !== "style") return `${subject} ${pairInWords(difference)}${more}`;
-  const pair = pairInWords(difference, STYLE_CHARACTERS, "is written as");
-  return `${placeInWords(difference.path)} ${pair}${more}`;
+  if (difference.piece !== "style") return `${subject} ${describePair(difference)}${more}`;
+  const pair = describePair(difference, STYLE_CHARACTERS, "is written as");
+  return `${describePlace(difference.path)} ${pair}${more}`;
 }
 
-function orderInWords(difference: Difference, isWhole: boolean): string {
+function describeReordering(difference: Difference, isWhole: boolean): string {
   const { path, order } = difference;
   const { of = "elements", count = 0 } = order ?? {};
   const keys = describeFirstKeys(difference);
   if (difference.count > 1) {
-    return `${of} are ${IN_ANOTHER_ORDER} in ${whereInWords(difference)[1]}${keys}`;
+    return `${of} are ${IN_ANOTHER_ORDER} in ${describeLocation(difference)[1]}${keys}`;
   }
   if (isAllLines(path)) {
     const lines = isWhole ? `the file has the same ${plural(count, "line")}` : "the lines are";
     const from = order?.firstLine === undefined ? "" : `, from line ${order.firstLine} on`;
     return `${lines} ${IN_ANOTHER_ORDER}${from}`;
   }
-  return describeOrder(placeInWords(path), of, isWhole ? count : null) + keys;
+  return describeOrder(describePlace(path), of, isWhole ? count : null) + keys;
 }
 
 /** Says that the `parts` of a list, such as "elements", are reordered. `count` is their number if nothing else differs. */
@@ -289,12 +289,16 @@ function describeFirstKeys({ order, path, count }: Difference): string {
     order.hasFieldNumbers ? text.replace(/^"(\d+)"$/, "field $1") : text,
   );
   const [early, late] = toldApart(partsThatDiffer(actual, expected, SHOWN_CHARACTERS));
-  const where = count > 1 ? `in ${placeInWords(path)}, ` : "";
+  const where = count > 1 ? `in ${describePlace(path)}, ` : "";
   return `: ${where}${late} should come before ${early}`;
 }
 
 /** The member within its element, and in how many elements it is: `hp`, `all 62 lines`. The member is empty for the element itself. */
-export function whereInWords({ path, count, among }: Difference): [member: string, among: string] {
+export function describeLocation({
+  path,
+  count,
+  among,
+}: Difference): [member: string, among: string] {
   const list = path.findLastIndex((step) => !("name" in step));
   const member = describePath(path.slice(list + 1));
   if (among === null) return [member && describePath(kindOf(path)), plural(count, "place")];

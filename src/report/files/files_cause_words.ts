@@ -23,14 +23,14 @@ const ORDERS: Readonly<Record<OrderName, string>> = {
 export function causeOfFiles({ files }: Pick<Report, "files">): string | null {
   const { cause, other_order: fields } = files ?? {};
   if (cause) return cause.description;
-  return fields ? causeInWords({ kind: "byte-order", fields }) : null;
+  return fields ? describeCause({ kind: "byte-order", fields }) : null;
 }
 
 /** Fields that a sentence names. All are in `fields` of the report. */
 const SHOWN_FIELDS = 4;
 
 /** What alone gives all bytes of the actual file. */
-export function causeInWords(cause: FilesCause): string {
+export function describeCause(cause: FilesCause): string {
   const shown = cause.fields.slice(0, SHOWN_FIELDS).join(", ");
   const hidden = cause.fields.length - SHOWN_FIELDS;
   const fields = hidden > 0 ? `${shown} and ${plural(hidden, "other field")}` : shown;
@@ -65,7 +65,7 @@ function subjectOf(cause: FilesCause, fields: string): string {
 }
 
 /** `units[].len_name counts characters instead of bytes in 10 elements` */
-export function countedInWords({ unit, counts }: CountedLengths): string[] {
+export function describeCounted({ unit, counts }: CountedLengths): string[] {
   return [...counts].map(([field, count]) => {
     const often = field.includes("[]") ? ` in ${plural(count, "element")}` : "";
     return `${field} counts ${unit} instead of bytes${often}`;
@@ -98,7 +98,7 @@ export function widthsDocument({
   return first === written ? { finding: written, ...rest } : rest;
 }
 
-export function differenceInWords({
+export function describeDifference({
   what,
   path,
   expected,
@@ -113,7 +113,7 @@ export function differenceInWords({
 const SHOWN_ELEMENTS = 4;
 
 /** What differs in lists with keys, wherever the elements stand. */
-export function elementsInWords({
+export function describeElements({
   elements,
   order,
   besides,

@@ -8,11 +8,11 @@ import type { Report } from "../schema.ts";
 import { NOT_EXPECTED } from "../words/phrases.ts";
 import { alignmentDocument, skippedDocument } from "./alignment_words.ts";
 import { binaryDocument, binaryNotes } from "./binary_words.ts";
-import { causeInWords, differenceInWords, widthsDocument } from "./files_cause_words.ts";
+import { describeCause, describeDifference, widthsDocument } from "./files_cause_words.ts";
 import { encodingPlace, formatPlace } from "./format_place.ts";
-import { formatDocument, formatNotes, noteInWords } from "./format_words.ts";
+import { describeNote, formatDocument, formatNotes } from "./format_words.ts";
 import { layoutDocument, layoutNotes } from "./layout_document.ts";
-import { offByOneInWords } from "./numbers_apart.ts";
+import { describeOffByOne } from "./numbers_apart.ts";
 import { observationDocument } from "./observation_words.ts";
 import { orderDocument } from "./order_words.ts";
 
@@ -73,7 +73,7 @@ export function reportOfFiles(
       cause: cause && {
         kind: cause.kind,
         fields: [...cause.fields],
-        description: causeInWords(cause) + (has_ignored ? ", apart from ignored ones" : ""),
+        description: describeCause(cause) + (has_ignored ? ", apart from ignored ones" : ""),
       },
       elements: findings.layout && elementsOf(findings.layout, first),
       order: orderDocument(findings),
@@ -88,12 +88,12 @@ export function reportOfFiles(
       is_misfit: isMisread(readings?.[0].unread ?? null, first),
       notes: [
         ...(binary ? binaryNotes(binary) : [...formatNotes(text), ...recurringNotes(findings)]),
-        ...doubts.map(noteInWords),
+        ...doubts.map(describeNote),
         ...(findings.layout ? layoutNotes(findings.layout, expected, actual) : []),
       ],
     },
   } satisfies Report;
-  const hint = binary || findings.observation ? null : offByOneInWords(report, text);
+  const hint = binary || findings.observation ? null : describeOffByOne(report, text);
   return hint === null ? report : { ...report, files: { ...report.files, hint } };
 }
 
@@ -152,7 +152,7 @@ function elementsOf(
     first: first && firstOfKeyed(keyed, first),
     differences: keyed.differences.map((one) => {
       const { what, path, expected, actual } = one;
-      return { what, path, expected, actual, description: differenceInWords(one) };
+      return { what, path, expected, actual, description: describeDifference(one) };
     }),
     reordered: [...keyed.reordered],
   };

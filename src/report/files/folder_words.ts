@@ -42,7 +42,7 @@ export interface PartlyEqual {
 }
 
 /** What the reports on such files would tell. Of files with the same note, the first is named. */
-export function partlyInWords(files: readonly PartlyEqual[]): string[] {
+export function describePartialFit(files: readonly PartlyEqual[]): string[] {
   if (files.length === 0) return [];
   const all = files.flatMap(({ name, notes }) => notes.map((note) => ({ name, note })));
   const notes = [...Map.groupBy(all, ({ note }) => note)].map(([note, [first, ...more]]) => {

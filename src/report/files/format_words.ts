@@ -6,7 +6,7 @@ import type { BrokenJson } from "../../formats/json/json_fault.ts";
 import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
 import type { Report } from "../schema.ts";
 import { diffDocument, orderOfDiff } from "./diff_document.ts";
-import { diffInWords, floatNotes, formNotes } from "./difference_words.ts";
+import { describeDiff, floatNotes, formNotes } from "./difference_words.ts";
 import { leadingFault, lineNumberAt } from "./format_place.ts";
 
 /** What a report says about two files of one format, around the sentences of their differences. */
@@ -33,9 +33,9 @@ export function formatDocument(
   }
   const broken = leadingFault(found);
   const told = [
-    ...(broken === null ? [] : [brokenInWords(broken)]),
-    ...diffInWords(toldOf(found)),
-    ...(hasOtherEncoding ? [encodingInWords(...contents)] : []),
+    ...(broken === null ? [] : [describeBroken(broken)]),
+    ...describeDiff(toldOf(found)),
+    ...(hasOtherEncoding ? [describeEncoding(...contents)] : []),
   ];
   const more = Number(broken !== null) + Number(hasOtherEncoding);
   return {
@@ -55,7 +55,7 @@ export function toldOf({ diff, format, start }: FormatDiff): Diff {
   return { ...diff, differences };
 }
 
-function encodingInWords(expected: Content, actual: Content): string {
+function describeEncoding(expected: Content, actual: Content): string {
   const ignore = "to ignore that: --ignore 'text encoding'";
   if (expected.encoding !== actual.encoding) {
     const shell = expected.encoding === "UTF-8" ? "in PowerShell, > may write it so; " : "";
@@ -80,7 +80,7 @@ function varyingDocument(found: FormatDiff): Pick<Files, "varying"> {
   };
 }
 
-function brokenInWords({ file, found, before, line, column }: BrokenJson): string {
+function describeBroken({ file, found, before, line, column }: BrokenJson): string {
   const invalid = `the ${file === "expected" ? "expected file" : "file"} is not valid JSON`;
   if (found === null) return `${invalid}: it ends too early`;
   const after = before === null ? "" : ` after ${quoted(before)}`;
@@ -104,12 +104,12 @@ export function formatNotes(found: FormatDiff | null): string[] {
   return [
     ...formNotes(diff),
     ...floatNotes(diff),
-    ...notes.map(noteInWords),
-    ...(isNoted ? [`${isJson ? "" : "compared as text, because "}${brokenInWords(broken)}`] : []),
+    ...notes.map(describeNote),
+    ...(isNoted ? [`${isJson ? "" : "compared as text, because "}${describeBroken(broken)}`] : []),
   ];
 }
 
-export function noteInWords(note: FormatNote): string {
+export function describeNote(note: FormatNote): string {
   switch (note.why) {
     case "unread":
       return `neither file can be read as ${note.name}; in the expected one, at byte ${note.fault.offset}: ${note.fault.message}`;

@@ -5,8 +5,8 @@ import type { LayoutFindings } from "../../diff/layout/layout_findings.ts";
 import type { ResizedField } from "../../diff/layout/resized_field.ts";
 import type { Report } from "../schema.ts";
 import { differenceDocument, floatsDocument } from "./diff_document.ts";
-import { differenceInWords, floatNotes } from "./difference_words.ts";
-import { countedInWords } from "./files_cause_words.ts";
+import { describeDifference, floatNotes } from "./difference_words.ts";
+import { describeCounted } from "./files_cause_words.ts";
 
 type Files = NonNullable<Report["files"]>;
 type Told = Pick<Files, "finding" | "besides" | "besides_total" | "differences" | "floats">;
@@ -15,7 +15,7 @@ type Told = Pick<Files, "finding" | "besides" | "besides_total" | "differences" 
 export function layoutDocument({ told, resized, distances }: LayoutFindings): Told {
   if (resized) return resizedDocument(resized);
   if (!told) return {};
-  const [finding = "", ...besides] = told.differences.map(fieldInWords);
+  const [finding = "", ...besides] = told.differences.map(describeField);
   return {
     ...(told.isReordered && { finding, besides, besides_total: told.total - 1 }),
     differences: told.differences.map((one) => differenceDocument(one, 0)),
@@ -23,13 +23,13 @@ export function layoutDocument({ told, resized, distances }: LayoutFindings): To
   };
 }
 
-function fieldInWords(difference: Difference): string {
+function describeField(difference: Difference): string {
   const [expected, actual] = [difference.expected, difference.actual].map(
     (side) => side && side.end - side.start,
   );
   const isResized = Number.isInteger(expected) && Number.isInteger(actual) && expected !== actual;
   const sizes = isResized ? ` (${plural(actual as number, "byte")} instead of ${expected})` : "";
-  return differenceInWords(difference) + sizes;
+  return describeDifference(difference) + sizes;
 }
 
 function resizedDocument({ path, sizes: [expected, actual], next }: ResizedField): Told {
@@ -65,7 +65,7 @@ export function layoutNotes(findings: LayoutFindings, expected: string, actual: 
       const file = i === 0 ? expected : actual;
       // The cause explains why the layout doesn't fit.
       if (i === 1 && cause !== null) return [];
-      if (i === 1 && counted !== null) return countedInWords(counted);
+      if (i === 1 && counted !== null) return describeCounted(counted);
       const all = fault === null ? breaches : [`can't be read to its end: ${fault}`, ...breaches];
       const notes = all.map((note) => `${file}: ${note}`);
       return i === 0 && shortness !== null ? [shortness, ...notes] : notes;

@@ -102,7 +102,7 @@ function stepToMember(name: string, seen: Map<string, number>): Step {
 }
 
 /** A row without its offset and bytes. Lines have no numbers, which would all change after an inserted one. */
-function rowInWords({ path, kind, value, style, start }: Row): string {
+function describeRow({ path, kind, value, style, start }: Row): string {
   const name = pathText(path);
   if (kind === "line") return visible(`${name} | ${value}`.trimStart());
   if (kind === "bytes") return visible(`${name}@${hexOffset(start)} = ${value}`);
@@ -120,14 +120,14 @@ export function* valuesAsText(file: OpenedFile): Generator<string> {
     if (row.file !== listed || lines.text.length > PIECE_CHARACTERS) yield lines.text.take();
     if (row.file !== listed) [listed, lines] = [row.file, new FieldLines(row.file.bytes)];
     // The words of these rows have all their bytes.
-    lines.add(row.start, row.kind === "value" ? row.end : row.start, rowInWords(row));
+    lines.add(row.start, row.kind === "value" ? row.end : row.start, describeRow(row));
   }
   yield lines.text.take();
 }
 
 /** Names and values, a line each. The last line has the hash, or git would hide a change that no value shows. */
 export function* valuesByName(file: OpenedFile, sha256: string): Generator<string> {
-  yield* inPieces(rowsOf(file), (row) => `${rowInWords(row)}\n`);
+  yield* inPieces(rowsOf(file), (row) => `${describeRow(row)}\n`);
   yield `SHA-256 of the file: ${sha256}\n`;
 }
 
@@ -157,7 +157,7 @@ export function faultsIn(file: OpenedFile): string[] {
     [...packed.values()].some((one) => one instanceof Broken || hasFault(one));
   const faults: string[] = [];
   for (const row of hasFault(file) ? rowsOf(file) : [])
-    if (row.kind === "fault") faults.push(rowInWords(row));
+    if (row.kind === "fault") faults.push(describeRow(row));
   return faults;
 }
 

@@ -7,44 +7,44 @@ import type { Report } from "../schema.ts";
 const FEW_STEPS = 1000;
 
 /** ` (2 ulp)` if rounding may explain the distance of two floats; else empty. */
-function stepsInWords(expected: number, actual: number, type: NumberType): string {
+function describeSteps(expected: number, actual: number, type: NumberType): string {
   const { ulp } = distanceOf(expected, actual, type);
   return ulp === 0 || ulp > FEW_STEPS ? "" : ` (${ulp} ulp)`;
 }
 
 /** What explains two numbers of a layout, given as hex: rounding, a conversion or an overflow. Empty if nothing does. */
-export function fieldsApartInWords(type: string | null, expected: string, actual: string): string {
+export function describeFieldsApart(type: string | null, expected: string, actual: string): string {
   const [, size, order] = /^f([48])([lb]e)$/.exec(type ?? "") ?? [];
-  if (size === undefined) return lostBitsInWords(type, expected, actual);
+  if (size === undefined) return describeLostBits(type, expected, actual);
   if ([expected, actual].some(({ length }) => length !== 2 * Number(size))) return "";
   const floatOf = (digits: string): number => {
     const bytes = Uint8Array.from(digits.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
     const view = new DataView(bytes.buffer);
     return size === "4" ? view.getFloat32(0, order === "le") : view.getFloat64(0, order === "le");
   };
-  return stepsInWords(floatOf(expected), floatOf(actual), size === "4" ? "f4" : "f8");
+  return describeSteps(floatOf(expected), floatOf(actual), size === "4" ? "f4" : "f8");
 }
 
 const WHOLE = /^-?\d+$/;
 const NUMBER = /^-?\d+(\.\d+)?(e[-+]?\d+)?$/i;
 
 /** What explains two numbers in text or JSON: a slip with a whole number, or steps between floats of 64 bits. Empty if nothing does. */
-export function numbersApartInWords(...texts: [expected: string, actual: string]): string {
+export function describeNumbersApart(...texts: [expected: string, actual: string]): string {
   if (!texts.every((text) => NUMBER.test(text) && Number.isFinite(Number(text)))) return "";
   const [right, wrong] = texts.map(wholeNumberOf);
-  const slip = right == null || wrong == null ? "" : slipInWords(right, wrong);
+  const slip = right == null || wrong == null ? "" : describeSlip(right, wrong);
   if (slip !== "") return slip;
   if (right != null && wrong != null && texts.every((text) => WHOLE.test(text))) {
-    return overflowInWords(right, wrong, 64) || overflowInWords(right, wrong, 32);
+    return describeOverflow(right, wrong, 64) || describeOverflow(right, wrong, 32);
   }
   if (Object.is(Number(texts[0]), Number(texts[1]))) return " (equal as 64-bit floats)";
-  return stepsInWords(Number(texts[0]), Number(texts[1]), "f8");
+  return describeSteps(Number(texts[0]), Number(texts[1]), "f8");
 }
 
 /** The same for two lines that differ in one number. */
-export function linesApartInWords(expected: string, actual: string): string {
+export function describeLinesApart(expected: string, actual: string): string {
   const [word, other] = wrongWords(expected, actual);
-  return word === undefined || other ? "" : numbersApartInWords(word.expected, word.actual);
+  return word === undefined || other ? "" : describeNumbersApart(word.expected, word.actual);
 }
 
 /** The exact value of a number of JSON, such as `12`, `12.0` or `1.2e1`; null if it isn't whole. */
@@ -65,7 +65,7 @@ function isRounded(exact: bigint, rounded: bigint): boolean {
 }
 
 /** Names the conversion that turns the right whole number into exactly the wrong one; empty if none does. `bits` is their width. */
-function slipInWords(right: bigint, wrong: bigint, bits = 64): string {
+function describeSlip(right: bigint, wrong: bigint, bits = 64): string {
   if (isRounded(right, wrong)) return " (as if rounded to a double, above 2^53)";
   // Fields without a sign hold negative numbers, too.
   const signed = right < 1n << BigInt(bits) ? BigInt.asIntN(bits, right) : right;
@@ -80,7 +80,7 @@ function slipInWords(right: bigint, wrong: bigint, bits = 64): string {
 }
 
 /** What explains two whole numbers of a layout: a conversion, or an overflow in half of their bits. Empty for all others. */
-function lostBitsInWords(type: string | null, expected: string, actual: string): string {
+function describeLostBits(type: string | null, expected: string, actual: string): string {
   const [, sign, size, order] = /^([us])([248])([lb]e)$/.exec(type ?? "") ?? [];
   const digits = 2 * Number(size);
   if (size === undefined || expected.length !== digits || actual.length !== digits) return "";
@@ -91,13 +91,13 @@ function lostBitsInWords(type: string | null, expected: string, actual: string):
   };
   const half = 2 * digits;
   const [right, wrong] = [numberOf(expected), numberOf(actual)];
-  const slip = slipInWords(right, wrong, 2 * half);
+  const slip = describeSlip(right, wrong, 2 * half);
   // One of 256 wrong numbers of two bytes has the right lower half by chance.
-  return slip !== "" || size === "2" ? slip : overflowInWords(right, wrong, half);
+  return slip !== "" || size === "2" ? slip : describeOverflow(right, wrong, half);
 }
 
 /** Says if the distance is a multiple of what `bits` can hold. Then a calculation with so many bits may have overflowed. */
-function overflowInWords(right: bigint, wrong: bigint, bits: number): string {
+function describeOverflow(right: bigint, wrong: bigint, bits: number): string {
   const times = (right - wrong) >> BigInt(bits);
   const isMultiple = times << BigInt(bits) === right - wrong;
   // Fixed-point numbers without a fraction differ so, too.
@@ -136,7 +136,7 @@ function isOffByOne({ expected, actual }: WrongValue): boolean {
 }
 
 /** A hint if all wrong values are whole numbers that are off by one, or all with the name of the first; else null. */
-export function offByOneInWords(report: Report, text: FormatDiff | null): string | null {
+export function describeOffByOne(report: Report, text: FormatDiff | null): string | null {
   const { list = [], isAll = false } = evidenceOf(report, text) ?? {};
   const name = list.every(isOffByOne) ? null : list[0]?.name;
   const values = name === null ? list : list.filter((one) => name && one.name === name);

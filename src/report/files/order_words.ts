@@ -3,7 +3,7 @@ import type { FilesCause } from "../../diff/layout/causes/files_cause.ts";
 import type { Report } from "../schema.ts";
 import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
 import { BOTH_SORTED, describeOrder, FROM_A_MAP } from "./difference_words.ts";
-import { differenceInWords } from "./files_cause_words.ts";
+import { describeDifference } from "./files_cause_words.ts";
 import { formatOrder } from "./format_words.ts";
 
 type OrderDocument = NonNullable<NonNullable<Report["files"]>["order"]>;
@@ -34,7 +34,7 @@ export function orderDocument({ moved, text, layout }: FilesFindings): OrderDocu
       const { path, key, count, isSame, isSorted, sortedBy } = moved;
       const wrong = keyed?.differences.find((one) => one.path.endsWith(`].${sortedBy}`));
       if (wrong !== undefined) {
-        const description = `${differenceInWords(wrong)}, which changes the order of ${path}`;
+        const description = `${describeDifference(wrong)}, which changes the order of ${path}`;
         return { of: path, count, wrong: wrong.path, description };
       }
       const isAnything = key === null && count <= FEW;

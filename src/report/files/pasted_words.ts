@@ -6,7 +6,7 @@ import { toldOffset } from "./files_summary.ts";
 
 /** What a report says about bytes that were written as text, and about damage on the way. */
 
-export function damageInWords({ title, description, cause, fix }: Bug): string {
+export function describeDamage({ title, description, cause, fix }: Bug): string {
   return `${title}. ${description} Usual cause: ${cause.charAt(0).toLowerCase()}${cause.slice(1)} ${fix}`;
 }
 
@@ -18,15 +18,19 @@ export type BytesShown =
   | { readonly kind: "nothing"; readonly possible: readonly string[] };
 
 /** The hint for files that were compared as they are, although their texts have these forms. */
-export function pastedHintInWords(forms: readonly string[], as: string, shown: BytesShown): string {
+export function describePastedHint(
+  forms: readonly string[],
+  as: string,
+  shown: BytesShown,
+): string {
   const looks = [...new Set(forms)].join(" and ");
   switch (shown.kind) {
     case "same":
       return `decoded with --as ${as}, both are the same ${plural(shown.size, "byte")}`;
     case "damage":
-      return `decoded with --as ${as}, the bytes differ only by this damage: ${damageInWords(shown.damage)}`;
+      return `decoded with --as ${as}, the bytes differ only by this damage: ${describeDamage(shown.damage)}`;
     case "format":
-      return `decoded with --as ${as}, they are ${shown.format}; ${firstInWords(shown.report)}`;
+      return `decoded with --as ${as}, they are ${shown.format}; ${describeFirst(shown.report)}`;
     case "nothing": {
       const [format] = shown.possible;
       const values = format === undefined ? "" : `, or --as ${format}, which reads both`;
@@ -35,7 +39,7 @@ export function pastedHintInWords(forms: readonly string[], as: string, shown: B
   }
 }
 
-function firstInWords(report: Report): string {
+function describeFirst(report: Report): string {
   const first = report.first_divergence;
   if (first === null) return "they differ";
   return `byte ${toldOffset(report.files) ?? first.offset}: ${wrongInFiles(report, first)}`;

@@ -1,6 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
 import { listed } from "../../labs/parts/narration.ts";
-import { hintsInWords } from "../diagnosis/field_hint.ts";
+import { describeHints } from "../diagnosis/field_hint.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
 import { agreements, commandOfCase, type SharedCase, sharedCases } from "../exam/programs_exam.ts";
 import {
@@ -87,7 +87,7 @@ function cell(one: Case | null, exam: Exam): string {
   if (!isBad(one.outcome)) {
     return `<td${one.outcome === "passed" ? ' class="ok"' : ""}>${escaped(outcomeWords(one))}</td>`;
   }
-  const hints = one.report === null ? [] : hintsInWords(one.report);
+  const hints = one.report === null ? [] : describeHints(one.report);
   const command = one.report === null ? shownCommand(one) : commandOfCase(exam, one);
   const parts = [
     `<p>${escaped(caseSummary(one))}</p>`,

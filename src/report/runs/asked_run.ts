@@ -9,7 +9,7 @@ import type { GuessedScenario } from "../page_url.ts";
 import type { Report } from "../schema.ts";
 
 /** `5 nodes and at least 30 proposals` */
-export function shownInWords(shown: readonly ShownValue[]): string {
+export function describeShown(shown: readonly ShownValue[]): string {
   return shown
     .map(({ name, value, is_least }) => {
       const noun = value === 1 ? name.replace(/s$/, "") : name;
@@ -19,7 +19,7 @@ export function shownInWords(shown: readonly ShownValue[]): string {
 }
 
 /** Says that the scenario of a dump is one of several. */
-export function alsoFitsInWords(others: readonly string[]): string {
+export function describeAlsoFits(others: readonly string[]): string {
   return `A bug gives the same dump in scenario${others.length === 1 ? "" : "s"} ${listed(others)} too.`;
 }
 
@@ -33,9 +33,9 @@ export function guessOf({ others = [] }: Recognised): NonNullable<Report["guess"
   return { others: others.map(({ id }) => id) };
 }
 
-export function guessInWords({ id, others }: GuessedScenario): string {
+export function describeGuess({ id, others }: GuessedScenario): string {
   const guess = `Scenario ${id} is a guess. This result holds only if you ran it.`;
-  return others.length === 0 ? guess : `${guess} ${alsoFitsInWords(others)}`;
+  return others.length === 0 ? guess : `${guess} ${describeAlsoFits(others)}`;
 }
 
 /** The flags of a run: `--seed SEED --nodes 5`. Users must fill in the values that the dump doesn't show for certain. */
@@ -78,14 +78,14 @@ const TOLD_CUTS = 2;
 const TOLD_STEPS = 3;
 
 /** A parameter that lists steps: `3 requests in ticks 400 and 720`. */
-function timesInWords(name: string, stepName: string, steps: readonly number[]): string {
+function describeTimes(name: string, stepName: string, steps: readonly number[]): string {
   const distinct = [...new Set(steps)].sort((a, b) => a - b);
   const when = distinct.length > TOLD_STEPS ? "" : ` in ${named(stepName, distinct)}`;
   return `${plural(steps.length, name)}${when}`;
 }
 
 /** The parameters of a run: `seed 2024, 5 nodes, 900 rounds, 30 proposals, node 0 is cut off from all others in ticks 300 to 599`. */
-export function runInWords(scenario: Scenario): string {
+export function describeRun(scenario: Scenario): string {
   const { lab, query, parameters, steps } = scenario;
   const cuts = lab.cuts?.cutsIn(scenario) ?? [];
   const told = cuts.map(({ words, from, until }) => {
@@ -98,7 +98,7 @@ export function runInWords(scenario: Scenario): string {
       .map(([name, text]) => {
         const value = parameters[name];
         if (Array.isArray(value) && lab.parameters[name]?.type.members?.[0] === lab.step_name) {
-          return timesInWords(name, lab.step_name, value);
+          return describeTimes(name, lab.step_name, value);
         }
         const isCount = typeof value === "number" && name.endsWith("s");
         return isCount ? plural(value, name.slice(0, -1)) : `${name.replaceAll("_", " ")} ${text}`;

@@ -11,7 +11,7 @@ import { isExplained } from "../answer.ts";
 import { blocksOf } from "../blocks.ts";
 import { queryOf } from "../build.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
-import { triedInWords } from "../diagnosis/tried_words.ts";
+import { describeTried } from "../diagnosis/tried_words.ts";
 import { answerOfDiagnosis } from "../next_step.ts";
 import {
   diagnosisSchema,
@@ -22,9 +22,9 @@ import {
   versionsSchema,
 } from "../schema.ts";
 import { asDetails, block, textOf } from "../words/block.ts";
-import { versionsInWords } from "../words/versions_words.ts";
+import { describeVersions } from "../words/versions_words.ts";
 import { accountDocument, accountSchema } from "./trace_schema.ts";
-import { accountLines, subjectDocument, subjectInWords } from "./trace_words.ts";
+import { accountLines, describeSubject, subjectDocument } from "./trace_words.ts";
 
 /** The requests and answers of a bisection. */
 
@@ -100,7 +100,7 @@ export function bisectAnswer(
   return {
     schema_version: SCHEMA_VERSION,
     status: finding.kind === "agreement" ? "match" : finding.kind,
-    message: inWords(scenario, finding),
+    message: describeFinding(scenario, finding),
     ...subjectDocument(scenario),
     steps: scenario.steps,
     of,
@@ -147,7 +147,10 @@ function stateCommand(scenario: Scenario, step: number, of: StateKind): string {
 }
 
 /** A finding as a sentence. */
-function inWords({ lab: { step_name }, steps }: Scenario, finding: BisectionFinding): string {
+function describeFinding(
+  { lab: { step_name }, steps }: Scenario,
+  finding: BisectionFinding,
+): string {
   switch (finding.kind) {
     case "ask":
       return `send the hash of the state after ${step_name} ${finding.step} too (${finding.at_most} at most to go)`;
@@ -196,10 +199,10 @@ export function renderBisectAnswer(
         "known",
         known.length === 0 ? null : `${plural(known.length, "state")}, ${right} of them right`,
       ),
-      block("tried", diagnosis && triedInWords(diagnosis)),
-      block("versions", first && versionsInWords(versions)),
+      block("tried", diagnosis && describeTried(diagnosis)),
+      block("versions", first && describeVersions(versions)),
     ]),
   ];
   const below = textOf(groups, { isDetailed });
-  return `${status.toUpperCase()}  ${subjectInWords(found)}: ${message}\n${below}`;
+  return `${status.toUpperCase()}  ${describeSubject(found)}: ${message}\n${below}`;
 }

@@ -6,7 +6,7 @@ import type { Lab } from "../../labs/lab.ts";
 import { eventInShort } from "./event_words.ts";
 
 /** Says where the run with a bug leaves the right one, and then what differs there. Each line is a sentence. */
-export function departureInWords(
+export function describeDeparture(
   lab: Lab,
   departure: Departure,
   scenario: string | null,
@@ -48,7 +48,7 @@ export function fieldName({ scope }: Lab, { node, name }: DifferingField): strin
 }
 
 /** Names the invariant that a bug breaks, and where. */
-export function harmInWords({ step_name }: Lab, harm: Harm): string {
+export function describeHarm({ step_name }: Lab, harm: Harm): string {
   const { scenario, isHere, step, invariant, how } = harm;
   const run = isHere ? "" : ` of ${scenario === null ? "another run" : `scenario ${scenario}`}`;
   return `In ${step_name} ${step}${run}, this bug breaks the invariant ${invariant}: ${how}.`;

@@ -25,7 +25,7 @@ export function eventInShort({ events, scope }: Words, event: AnyEvent): string 
 }
 
 /** The event's sentence: `Node 0 gets RequestVote from node 1, which asks for a vote in term 1.` */
-export function eventInWords(lab: Words, event: AnyEvent): string {
+export function describeEvent(lab: Words, event: AnyEvent): string {
   const { kind, type, contents } = event as EventRecord;
   const clause = capital(eventInShort(lab, event));
   const form = lab.messages?.find(({ name }) => name === type);

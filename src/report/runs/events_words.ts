@@ -10,7 +10,7 @@ import { eventInShort } from "./event_words.ts";
 type Words = Pick<Lab, "events" | "scope" | "step_name">;
 
 /** How an event came about, in words. */
-export function eventCauseInWords(lab: Words, { by, event }: EventCause, of: EventRecord): string {
+export function describeEventCause(lab: Words, { by, event }: EventCause, of: EventRecord): string {
   if (event !== null) return eventInShort(lab, event);
   if (by === "arrival")
     return "the network decides whether, when and in which order messages arrive";
@@ -21,7 +21,7 @@ export function eventCauseInWords(lab: Words, { by, event }: EventCause, of: Eve
 }
 
 /** Why a timer runs out in a wrong tick. */
-export function timerInWords(
+export function describeTimer(
   lab: Words,
   { kind, tick, cause, is_certain, constants }: TimerCause,
 ): string {
@@ -43,7 +43,7 @@ export function timerInWords(
 }
 
 /** The facts about a wrong value, each as a sentence without a full stop. `when` is the moment of the node's state. */
-export function cluesInWords(
+export function describeClues(
   { scope }: Words,
   { cause, members }: { cause: EventCause; members: readonly { member: string }[] },
   clues: readonly ValueClue[],
@@ -73,7 +73,7 @@ export const FOUNDATIONS: Readonly<Record<FoundationFault["kind"], string>> = {
 };
 
 /** A mistake below the protocol, as a sentence without a full stop. */
-export function foundationInWords({ step_name, scope }: Lab, fault: FoundationFault): string {
+export function describeFoundation({ step_name, scope }: Lab, fault: FoundationFault): string {
   if (fault.kind === "generator") {
     const { does, drawings, right } = fault;
     return does === null

@@ -11,7 +11,7 @@ import { blocksOf } from "../blocks.ts";
 import { queryOf } from "../build.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
 import { ruleAddresses } from "../diagnosis/specification_address.ts";
-import { triedInWords } from "../diagnosis/tried_words.ts";
+import { describeTried } from "../diagnosis/tried_words.ts";
 import { answerOfListing } from "../next_step.ts";
 import {
   diagnosisSchema,
@@ -22,9 +22,9 @@ import {
   versionsSchema,
 } from "../schema.ts";
 import { asDetails, type Block, block, textOf } from "../words/block.ts";
-import { versionsInWords } from "../words/versions_words.ts";
+import { describeVersions } from "../words/versions_words.ts";
 import { accountDocument, accountSchema } from "./trace_schema.ts";
-import { accountLines, subjectDocument, subjectInWords } from "./trace_words.ts";
+import { accountLines, describeSubject, subjectDocument } from "./trace_words.ts";
 
 export const listingReportSchema = z
   .strictObject({
@@ -164,7 +164,7 @@ export function renderListingReport(
   isDetailed = false,
   answer = answerOfListing(report, "digests"),
 ): string {
-  const head = `${report.verdict.toUpperCase()}  ${subjectInWords(report)}: ${listingVerdict(scenario.lab, report)}\n`;
+  const head = `${report.verdict.toUpperCase()}  ${describeSubject(report)}: ${listingVerdict(scenario.lab, report)}\n`;
   return head + textOf(listingBlocks(scenario, report, answer), { isDetailed });
 }
 
@@ -188,9 +188,9 @@ export function listingBlocks(
     // With a cause, nobody needs to study the step.
     asDetails([block(lab.step_name, ...step.filter((line) => line !== ""))], isExplained(answer)),
     asDetails([
-      block("lines", extentInWords(lab, report)),
-      block("tried", diagnosis && triedInWords(diagnosis)),
-      block("versions", versionsInWords(report.versions)),
+      block("lines", describeExtent(lab, report)),
+      block("tried", diagnosis && describeTried(diagnosis)),
+      block("versions", describeVersions(report.versions)),
       block(
         "rules",
         ...ruleAddresses(
@@ -241,7 +241,7 @@ function partAdvice(scenario: Scenario, { verdict, part, listing }: ListingRepor
 }
 
 /** `50 lines, ticks 0 .. 980 of 0 .. 999, every 20th`. */
-function extentInWords({ step_name }: Lab, { listing, steps }: ListingReport): string {
+function describeExtent({ step_name }: Lab, { listing, steps }: ListingReport): string {
   const { lines, first_step, last_step, stride, extra_lines } = listing;
   if (first_step === null || last_step === null) return "no line of the run";
   const apart = stride === 1 ? "" : `, ${stride} apart`;
@@ -259,7 +259,7 @@ function placeBlocks(
   const again = agrees_again === null ? "" : `; ${step_name} ${agrees_again} is right again`;
   const where = `the first wrong ${step_name} is one of ${(before ?? -1) + 1} .. ${at}: send all their lines to see which`;
   return [
-    block("shifted", shift && shiftInWords(shift, step_name)),
+    block("shifted", shift && describeShift(shift, step_name)),
     block("where", first.is_exact ? null : where),
     block("wrong", `${differing_lines} of ${plural(listing.lines, "line")}${again}`),
     ...asDetails([block("expected", first.expected_sha256), block("actual", first.actual_sha256)]),
@@ -267,7 +267,7 @@ function placeBlocks(
 }
 
 /** Explains lines that are right for a step `steps` away from their own. */
-export function shiftInWords(
+export function describeShift(
   { steps, cause }: { readonly steps: -1 | 1; readonly cause: ShiftCause },
   stepName: string,
 ): string {

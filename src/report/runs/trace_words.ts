@@ -26,7 +26,7 @@ function more(count: number, noun: string): string[] {
 }
 
 /** What an answer is about, in words. */
-export function subjectInWords({
+export function describeSubject({
   lab,
   scenario,
 }: {

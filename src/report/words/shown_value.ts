@@ -22,7 +22,7 @@ const SHOWN = 60;
 const BEFORE = 8;
 
 /** `is 0, expected 1`. Of long values the part that differs is shown. */
-export function pairInWords(actual: string, expected: string, verb = "is"): string {
+export function describePair(actual: string, expected: string, verb = "is"): string {
   const [actualText, expectedText] = partsThatDiffer(actual, expected, SHOWN);
   return `${verb} ${actualText}, expected ${expectedText}`;
 }

@@ -1,6 +1,6 @@
 import type { Versions } from "../../labs/version.ts";
 
 /** What an answer was made with, for the last lines of a report. */
-export function versionsInWords({ engine, specification, suite_sha256 }: Versions): string {
+export function describeVersions({ engine, specification, suite_sha256 }: Versions): string {
   return `engine ${engine}, specification ${specification}, suite ${suite_sha256.slice(0, 12)}`;
 }

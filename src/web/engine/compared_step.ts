@@ -6,7 +6,7 @@ import { advance } from "../../labs/expected.ts";
 import type { Lab, NodeValues, Scenario, ScopeValue } from "../../labs/lab.ts";
 import { capital } from "../../labs/parts/narration.ts";
 import { fieldName, memberApart } from "../../report/runs/departure_words.ts";
-import { eventInShort, eventInWords } from "../../report/runs/event_words.ts";
+import { describeEvent, eventInShort } from "../../report/runs/event_words.ts";
 import { comparedLogs } from "../model/drawn_logs.ts";
 import type { DrawnEvent, LogTail } from "../model/story_event.ts";
 import { deadlineOf } from "../model/timeline.ts";
@@ -51,7 +51,7 @@ export function bothRunsIn(right: Scenario, other: Scenario, shown: ShownStep): 
   });
   return {
     step,
-    cause: trigger && eventInWords(lab, trigger),
+    cause: trigger && describeEvent(lab, trigger),
     handled,
     section: difference?.cause.section ?? null,
     sides: [sideOf(own, twin, "right"), sideOf(twin, own, "wrong")],
@@ -95,13 +95,13 @@ function eventOf(lab: Lab, difference: StepDifference | null, side: "right" | "w
   const { right = null, wrong = null } = difference ?? {};
   const which = side === "right" ? "expected" : "actual";
   // A sentence doesn't name every value of its message.
-  const isAlike = right && wrong && eventInWords(lab, right) === eventInWords(lab, wrong);
+  const isAlike = right && wrong && describeEvent(lab, right) === describeEvent(lab, wrong);
   const member = isAlike ? memberApart(right, wrong) : null;
   if (event && member) {
     const sentence = `${capital(eventInShort(lab, event))}, with ${member.name} ${member[which]}.`;
     return { ...drawn, sentence };
   }
-  if (event) return { ...drawn, sentence: eventInWords(lab, event) };
+  if (event) return { ...drawn, sentence: describeEvent(lab, event) };
   if (right || wrong) return { ...drawn, sentence: "No such event." };
   if (field === undefined) return { ...drawn, sentence: "No new difference." };
   return { ...drawn, sentence: `${fieldName(lab, field)} is ${field[which] ?? "missing"}.` };

@@ -7,7 +7,7 @@ import type { CutSwitch, NewCut, Recut } from "../../labs/parts/cut_plan.ts";
 import { recipientsIn } from "../../labs/parts/recipients.ts";
 import { REGISTRY, SHOWN_FIRST } from "../../labs/registry.ts";
 import type { Subject } from "../../report/page_url.ts";
-import { runInWords } from "../../report/runs/asked_run.ts";
+import { describeRun } from "../../report/runs/asked_run.ts";
 import type { Report } from "../../report/schema.ts";
 import type { About, Explained, Submitted, Suspected, Tell, Verified } from "./protocol.ts";
 import { labOf, scenarioOfRun, scenarioOfSubject } from "./subject.ts";
@@ -76,7 +76,7 @@ export const HANDLERS = {
     const { expected, alignment } = findings;
     const map = expected.scenario.lab.field_map;
     const sides = sidesOf(map, expected.dump, given.submission.dump, alignment);
-    const run = runInWords(expected.scenario);
+    const run = describeRun(expected.scenario);
     return { report, run, sides, expected: expected.dump };
   },
 

@@ -11,7 +11,7 @@ import { workOf } from "../../labs/expected.ts";
 import type { Lab, NodeValues, Run, Scenario } from "../../labs/lab.ts";
 import { isMessage } from "../../labs/parts/events.ts";
 import type { LogEntry } from "../../labs/parts/log_entry.ts";
-import { eventInWords } from "../../report/runs/event_words.ts";
+import { describeEvent } from "../../report/runs/event_words.ts";
 import { keptEntries, type LogChange, type Story, type StoryEvent } from "../model/story_event.ts";
 
 /** An event that changes nothing is left out if it last came within this many steps. Leaders send heartbeats every 50 ticks. */
@@ -70,7 +70,7 @@ export function storyOf(scenario: Scenario, from: number): Story {
 function sentenceOf(lab: Lab, { trigger, events }: Reaction): string | null {
   const own = events.filter((event) => !isSending(event));
   const told = trigger !== null ? [trigger, ...own] : own.length > 0 ? own : events.slice(0, 1);
-  return told.map((event) => eventInWords(lab, event)).join(" ") || null;
+  return told.map((event) => describeEvent(lab, event)).join(" ") || null;
 }
 
 function drawnOf(lab: Lab, reaction: Reaction): Omit<StoryEvent, "sentence" | "changes"> {

@@ -6,9 +6,9 @@ import { differenceInStep } from "../../diagnose/events/step_difference.ts";
 import type { Harm } from "../../diagnose/harm.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { capital, withoutStop } from "../../labs/parts/narration.ts";
-import { changeInWords } from "../../report/diagnosis/change_words.ts";
+import { describeChange } from "../../report/diagnosis/change_words.ts";
 import { firstOf, type Subject } from "../../report/page_url.ts";
-import { harmInWords } from "../../report/runs/departure_words.ts";
+import { describeHarm } from "../../report/runs/departure_words.ts";
 import { bothRunsIn } from "./compared_step.ts";
 import type { About, ComparedStep, Departure } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
@@ -51,16 +51,21 @@ function shownHarm(lab: Lab, own: Subject, harm: Harm): Departure["harm"] {
   const { scenario, query, isHere, step } = harm;
   const parameters = scenario === null ? Object.fromEntries(query) : {};
   const subject = isHere ? { ...own, after: null } : { ...firstOf(lab.id), scenario, parameters };
-  return { subject, isHere, tick: step, sentence: harmInWords(lab, harm) };
+  return { subject, isHere, tick: step, sentence: describeHarm(lab, harm) };
 }
 
 /** A mutation of the simulation is explained in plain words. Its title has our own code. */
 async function wordsOf({ name, title, explanation, scenario: { lab } }: ChangedScenario) {
   const { mutants } = await ChangedRuns.of(lab);
   const number = mutants?.numberOf(name);
-  const change = number && (await mutants?.inWords())?.[number - 1];
+  const change = number && (await mutants?.describe())?.[number - 1];
   if (!change) return { title, explanation };
-  const words = changeInWords(lab, { ...change, of: "simulation", word: change.where, source: "" });
+  const words = describeChange(lab, {
+    ...change,
+    of: "simulation",
+    word: change.where,
+    source: "",
+  });
   return {
     title: `In Assay's simulation, ${withoutStop(explanation)}`,
     explanation: `${words.title}.${words.detail === null ? "" : ` ${capital(words.detail)}.`}`,

@@ -4,7 +4,7 @@ import { eventsMatch, verifyEvents } from "../../front_door/verify_events.ts";
 import { NO_ANSWER } from "../../report/answer.ts";
 import { eventFault } from "../../report/exam/fault_words.ts";
 import { answerOfListing } from "../../report/next_step.ts";
-import { runInWords } from "../../report/runs/asked_run.ts";
+import { describeRun } from "../../report/runs/asked_run.ts";
 import {
   eventsBlocks,
   eventsVerdict,
@@ -45,7 +45,7 @@ export async function toldEventListing({
     verdict,
     tick,
     answer,
-    run: runInWords(scenario),
+    run: describeRun(scenario),
     sentence: `Your event log${first?.actual ? "," : ":"} ${eventsVerdict(scenario.lab, report)}.`,
     blocks: eventsBlocks(scenario.lab, report, NO_ANSWER).flat(),
     report: renderEventsReport(scenario, report, true, answer),
@@ -73,7 +73,7 @@ export async function toldDigests({ subject, listing, diagnoses }: Listed): Prom
     verdict,
     tick,
     answer,
-    run: runInWords(scenario),
+    run: describeRun(scenario),
     sentence: `Your digests: ${listingVerdict(scenario.lab, report)}.`,
     blocks: listingBlocks(scenario, report, NO_ANSWER).flat(),
     report: renderListingReport(scenario, report, true, answer),

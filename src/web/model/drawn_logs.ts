@@ -110,21 +110,21 @@ function compared(entry: LogEntry, twin: LogEntry | undefined): DrawnEntry {
   const differs = (note: string[] = []) => ({ ...entry, change: "differs" as const, note });
   if (twin?.command !== command) return differs();
   if (JSON.stringify(accepted) !== JSON.stringify(twin.accepted)) {
-    return differs(reign ? ["accepted", shown(command)] : acceptedInWords(accepted));
+    return differs(reign ? ["accepted", shown(command)] : describeAccepted(accepted));
   }
   if (isCommitted !== twin.isCommitted) return differs([isCommitted ? "committed" : "pending"]);
-  if (reign !== twin.reign) return differs(reign ? [] : acceptedInWords(undefined));
+  if (reign !== twin.reign) return differs(reign ? [] : describeAccepted(undefined));
   return id === twin.id ? { ...entry, change: null } : differs(["at", id]);
 }
 
-const acceptedInWords = (accepted: LogEntry["accepted"]) => [
+const describeAccepted = (accepted: LogEntry["accepted"]) => [
   "accepted",
   ...(accepted ? [shown(accepted.command), "under", accepted.reign] : ["nothing"]),
 ];
 
 /** Writes the note under an entry. It says how the entry differs from another run, or that its node accepted another value. */
 export function noteOn({ note = [], accepted, reign }: DrawnEntry, word?: string) {
-  return note.length === 0 && word && reign === "" ? acceptedInWords(accepted) : note;
+  return note.length === 0 && word && reign === "" ? describeAccepted(accepted) : note;
 }
 
 /** How many entries of each log are drawn: fewer if a command or a term is long. */
@@ -181,7 +181,7 @@ function logsAfter({ logs }: Story, step: number, event: number): Map<number, Lo
 }
 
 /** `cmd-0 of term 1, committed; cmd-1 of term 2, not committed; drops cmd-3 of term 1`. `word` is `term` here. */
-export function logInWords({ entries, dropped, last }: DrawnLog, word?: string): string {
+export function describeLog({ entries, dropped, last }: DrawnLog, word?: string): string {
   const names = (all: readonly DrawnEntry[]) =>
     listed(
       all.map((entry) => {
@@ -202,7 +202,7 @@ export function logInWords({ entries, dropped, last }: DrawnLog, word?: string):
 }
 
 /** Where a log ends and how far it is committed: `37, term 1` and `24 committed`. Empty for an empty log. */
-export function endInWords(
+export function describeEnd(
   { last, committed }: DrawnLog,
   word?: string,
   done = "committed",

@@ -41,8 +41,8 @@ function toldBits({ values }: Sides, field: number) {
   return wrong.length > 0 ? wrong : all;
 }
 
-/** The path of a field. Of bit fields that share bytes, it names those that {@link valueInWords} gives. */
-export function pathInWords(sides: Sides, field: number): string {
+/** The path of a field. Of bit fields that share bytes, it names those that {@link describeValue} gives. */
+export function describePath(sides: Sides, field: number): string {
   const path = keyedPathOf(sides.fields, field);
   const names = toldBits(sides, field).map(({ name }) => name);
   return names.length === 0 ? path : path.slice(0, path.lastIndexOf(".") + 1) + names.join(", ");
@@ -74,12 +74,12 @@ export function otherPlace(sides: Sides, field: number): string {
 }
 
 /** The value of a field for people to read. */
-export function valueInWords(sides: Sides, side: Side, field: number): string {
+export function describeValue(sides: Sides, side: Side, field: number): string {
   const [{ fields, values }, bytes] = [sides, bytesOf(sides, side, field)];
   const bits = toldBits(sides, field);
   if (bits.length > 0) return bits.map((one) => one[side]).join(", ");
   const own = side === "actual" ? ownOf(sides, field) : null;
-  if (own !== null) return valueInWords(...own);
+  if (own !== null) return describeValue(...own);
   const [leaf, right] = [leafOf(fields, field), bytesOf(sides, "expected", field)];
   const size = right.length;
   if (bytes.length > 0 && bytes.length < size) {
@@ -108,23 +108,23 @@ function widened(type: string, bytes: Uint8Array, size: number): Uint8Array | nu
 }
 
 /** A difference as a row of a table. */
-export function differenceInWords(
+export function describeDifference(
   { field, near, from, until, is_missing, added }: MarkedDifference,
   sides: Sides,
 ): { readonly field: string; readonly expected: string; readonly actual: string } {
   if (added && sides.own) {
-    const actual = valueInWords(sides.own, "expected", added.field);
+    const actual = describeValue(sides.own, "expected", added.field);
     return {
-      field: pathInWords(sides.own, added.field),
+      field: describePath(sides.own, added.field),
       expected: "(this value is additional)",
       actual,
     };
   }
   if (field === null) {
-    const place = near < 0 ? "at the start" : `near ${pathInWords(sides, near)}`;
+    const place = near < 0 ? "at the start" : `near ${describePath(sides, near)}`;
     return { field: place, expected: "", actual: `${plural(until - from, "byte")} too many` };
   }
-  const [path, expected] = [pathInWords(sides, field), valueInWords(sides, "expected", field)];
-  const actual = valueInWords(sides, "actual", field) + otherPlace(sides, field);
+  const [path, expected] = [describePath(sides, field), describeValue(sides, "expected", field)];
+  const actual = describeValue(sides, "actual", field) + otherPlace(sides, field);
   return { field: path, expected, actual: is_missing ? "missing" : actual };
 }

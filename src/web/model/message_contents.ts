@@ -1,16 +1,16 @@
 import type { MessageArrival } from "../../labs/parts/events.ts";
 
 /** The contents of a message as pairs of name and text. Nested parts keep their names. */
-export function contentsInWords({
+export function describeContents({
   contents,
 }: Pick<MessageArrival, "contents">): [string, string][] {
-  return Object.entries(contents).map(([name, value]) => [name, inWords(value)]);
+  return Object.entries(contents).map(([name, value]) => [name, describeValue(value)]);
 }
 
-function inWords(value: unknown): string {
+function describeValue(value: unknown): string {
   if (value === null || typeof value !== "object") return value === "" ? "(empty)" : String(value);
   const parts = Object.entries(value).map(([name, part]) => {
-    const text = inWords(part);
+    const text = describeValue(part);
     return part !== null && typeof part === "object" ? `${name} (${text})` : `${name} ${text}`;
   });
   return parts.join(", ");

@@ -4,7 +4,7 @@ import type { GivenFile, Sides } from "../engine/protocol.ts";
 import { cellsOf } from "./columns.ts";
 import { differencesOf, type MarkedDifference } from "./differences.ts";
 import { hasNames } from "./dump_fields.ts";
-import { differenceInWords } from "./field_values.ts";
+import { describeDifference } from "./field_values.ts";
 import { lineAt, rowsAround } from "./hex_rows.ts";
 
 /** Bytes in a row. */
@@ -28,7 +28,7 @@ export function savedDumps(
   const shown = hasNames(sides.fields) ? places.slice(0, ROWS) : [];
   return {
     ...given,
-    fields: shown.map((place) => differenceInWords(place, sides)),
+    fields: shown.map((place) => describeDifference(place, sides)),
     more_fields: places.length - shown.length,
     rows: rowsOf(places, sides),
   };

@@ -38,7 +38,7 @@ export const SPEEDS = {
 export const FLIGHT = 500;
 
 /** An event's changed fields, a line for each group of nodes: `Node 2: voted_for none → 1`. */
-export function changesInWords({ changes }: StoryEvent, row_name: string): string[] {
+export function describeChanges({ changes }: StoryEvent, row_name: string): string[] {
   const ofNodes = [...Map.groupBy(changes, ({ node }) => node)].map(([node, own]) => ({
     node,
     text: own.map(({ name, one, other }) => `${name} ${one} → ${other}`).join(", "),

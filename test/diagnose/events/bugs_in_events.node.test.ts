@@ -170,7 +170,7 @@ function withSetting(scenario: Scenario, first: EventDifference | null): EventDi
   return cause ? { ...first, cause } : first;
 }
 
-function inWords(first: EventDifference | null): string {
+function describeFirst(first: EventDifference | null): string {
   if (first === null) return NOTHING;
   const { kind, expected, actual, cause } = first;
   const event = (kind === "missing" || kind === "different" ? expected : actual) ?? {};
@@ -205,7 +205,7 @@ describe.each(LABS)("the first wrong event of a bug in $id", (lab) => {
     for (const { id } of protocolBugs(lab)) {
       const first = await firstWrong(scenarios, rightOf, id);
       const isThere = first !== null && rules.isBrokenIn(id, first.cause.section);
-      if (!isThere) others[id] = inWords(first);
+      if (!isThere) others[id] = describeFirst(first);
     }
     expect(others).toEqual(
       Object.fromEntries(Object.entries(elsewhere).map(([id, [first]]) => [id, first])),

@@ -60,7 +60,7 @@ test("a mutation can be run by its id, and an unknown bug is rejected", async ()
   if (mutants === null) throw new Error("the lab has no mutations");
   const number = [...mutants.reach(scenario).mutants][0] as number;
   const [changed] = await changedScenarios(scenario, mutants.idOf(number));
-  expect(changed.explanation).toBe((await mutants.inWords())[number - 1]?.sentence);
+  expect(changed.explanation).toBe((await mutants.describe())[number - 1]?.sentence);
   expect(changed.scenario.start().steps).toBe(scenario.steps);
   for (const name of ["no-such-bug", "commit-quorum-excludes-self:9", ""]) {
     await expect(changedScenarios(scenario, name)).rejects.toThrow(

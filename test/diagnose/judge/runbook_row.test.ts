@@ -7,7 +7,7 @@ import { findLab, LABS } from "../../../src/labs/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { versionsOf } from "../../../src/labs/version.ts";
 import { reportOf, reportOfGiven } from "../../../src/report/build.ts";
-import { runbookInWords } from "../../../src/report/diagnosis/field_hint.ts";
+import { describeRunbook } from "../../../src/report/diagnosis/field_hint.ts";
 import { htmlOfReport } from "../../../src/report/formats/html.ts";
 import { asVersion02 } from "../../../src/report/older_answer.ts";
 import { readAnswer } from "../../../src/report/read_answer.ts";
@@ -168,13 +168,13 @@ test("history entries in another order have only the published row", async () =>
   wrong.set(b.bytes, a.offset);
   const report = await reportOn(scenario, wrong);
   expect(idsOf(report)).toEqual(["history-entry", "history-entry"]);
-  expect(runbookInWords(report)).toHaveLength(1);
+  expect(describeRunbook(report)).toHaveLength(1);
 });
 
 test("if the bytes show the cause, the rows are named without advice", async () => {
   const scenario = await scenarioOf("zab");
   const report = await reportOn(scenario, scenario.dump.subarray(0, 0x21));
-  expect(runbookInWords(report)).toEqual([
+  expect(describeRunbook(report)).toEqual([
     `Published row "a node's last_committed"; Assay's row "the dump ends too early but is right up to there"`,
   ]);
 });

@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
 import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
-import { causeInWords } from "../../../src/report/files/files_cause_words.ts";
+import { describeCause } from "../../../src/report/files/files_cause_words.ts";
 
 const LAYOUT = `
 meta: {id: ships, endian: le, encoding: UTF-8}
@@ -104,7 +104,7 @@ const ships = fc.uniqueArray(
 async function causeOf(expected: Uint8Array, actual: Uint8Array): Promise<string | null> {
   const { cause } =
     (await judgeFiles([expected, actual], layout, { fields: [], spans: [] })).layout ?? {};
-  return cause && causeInWords(cause);
+  return cause && describeCause(cause);
 }
 
 const MISTAKES: readonly [string, Partial<Writer>][] = [

@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
 import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
-import { differenceInWords } from "../../../src/report/files/files_cause_words.ts";
+import { describeDifference } from "../../../src/report/files/files_cause_words.ts";
 
 const LAYOUT = `
 meta: {id: t, endian: le, encoding: UTF-8}
@@ -47,7 +47,7 @@ async function found(expected: Uint8Array, actual: Uint8Array): Promise<string[]
     (await judgeFiles([expected, actual], layout, { fields: [], spans: [] })).layout ?? {};
   return [
     ...(keyed?.reordered.map((list) => `${list} are in another order`) ?? []),
-    ...(keyed?.differences.map(differenceInWords) ?? []),
+    ...(keyed?.differences.map(describeDifference) ?? []),
   ];
 }
 
@@ -165,7 +165,7 @@ types:
   const { keyed } =
     (await judgeFiles([expected, actual], long, { fields: [], spans: [] })).layout ?? {};
   expect(keyed?.total).toBe(1);
-  expect(keyed?.differences.map(differenceInWords)).toEqual([
+  expect(keyed?.differences.map(describeDifference)).toEqual([
     "ships[id=2].map is …080506, expected …070506",
   ]);
 });

@@ -133,7 +133,7 @@ test.each(LABS)("the mutants of $id have unique ids", async (lab) => {
   const ids = Array.from({ length: mutants.count }, (_, i) => mutants.idOf(i + 1));
   expect(ids.length).toBeGreaterThan(300);
   expect(new Set(ids).size).toBe(ids.length);
-  for (const { sentence } of await mutants.inWords()) expect(sentence).toMatch(/^.{5,300}\.$/);
+  for (const { sentence } of await mutants.describe()) expect(sentence).toMatch(/^.{5,300}\.$/);
 });
 
 test.each(LABS)("all names that $id excludes exist", async ({ id }) => {

@@ -8,8 +8,8 @@ test("a load that never ends doesn't hold up the next caller", async () => {
   const stuckOnce = (load) => vi.fn(load).mockReturnValueOnce(new Promise(() => {}));
   const generated = { ...zab, texts: stuckOnce(zab.texts), classes: stuckOnce(zab.classes) };
   const mutants = new Mutants(generated, await zab.simulation());
-  void [mutants.inWords(), mutants.classes()];
-  expect(await mutants.inWords()).toHaveLength(mutants.count);
+  void [mutants.describe(), mutants.classes()];
+  expect(await mutants.describe()).toHaveLength(mutants.count);
   expect(await mutants.classes()).toBe(await mutants.classes());
 });
 

@@ -33,7 +33,7 @@ function ended(start: () => Run): string {
 }
 
 async function numberBy(mutants: Mutants, sentence: string): Promise<number> {
-  const found = (await mutants.inWords()).find((mutant) => mutant.sentence === sentence);
+  const found = (await mutants.describe()).find((mutant) => mutant.sentence === sentence);
   if (found === undefined) throw new Error(`no mutant says ${sentence}`);
   return found.number;
 }
@@ -129,7 +129,7 @@ describe.each(LABS)("the mutants of $id", (lab) => {
   });
 
   test("each have a place and a sentence", async () => {
-    const words = await (await ofLab(lab)).inWords();
+    const words = await (await ofLab(lab)).describe();
     for (const { file, line, where, sentence } of words) {
       expect(file).toMatch(/^(base|labs)\/.*\.ts$/);
       expect(line).toBeGreaterThan(0);

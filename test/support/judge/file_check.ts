@@ -49,7 +49,7 @@ export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
   const { findings, report, line } = await examined(files, layoutFile(layout), ignored);
   // Whether a list differs if only its ignored count does is a matter of taste.
   if (report.verdict === "match" && right.isSameElsewhere) return [];
-  const doubts = new Doubts(line, inWords(right));
+  const doubts = new Doubts(line, describeAnswer(right));
   const { first } = right;
   doubts.check("verdict", (first === null) === (report.verdict === "match"));
   const listed = report.files?.ignored.map(({ field }) => field) ?? [];
@@ -274,7 +274,7 @@ function isOver(leaf: Leaf | null, file: Uint8Array): boolean {
   return leaf === null || leaf.start === file.length;
 }
 
-function inWords({ first, ignored }: RightAnswer): string {
+function describeAnswer({ first, ignored }: RightAnswer): string {
   const more = ignored.all.length === 0 ? "" : `; ignored: ${ignored.all.join(", ")}`;
   if (first === null) return `match${more}`;
   const { expected, actual, offset } = first;

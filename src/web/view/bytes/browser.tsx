@@ -13,11 +13,11 @@ import {
 import { fieldAt, hasNames, leafOf, nodeOf, startOf } from "../../model/dump_fields.ts";
 import {
   bytesOf,
-  differenceInWords,
+  describeDifference,
+  describePath,
+  describeValue,
   otherPlace,
-  pathInWords,
   SHOWN_BYTES,
-  valueInWords,
 } from "../../model/field_values.ts";
 import { type Browsing, Check, Steps } from "./browsing.tsx";
 import { FieldTree } from "./field_tree.tsx";
@@ -126,7 +126,7 @@ function CurrentField({ sides, selection, names, differing }: Browsing) {
   if (field === null) {
     const first = cellsOf(columns, from, from + 1)[0]?.actual ?? 0;
     const bytes = actual?.subarray(first, first + until - from) ?? new Uint8Array();
-    const { field: path, actual: text } = differenceInWords(selection, sides);
+    const { field: path, actual: text } = describeDifference(selection, sides);
     return (
       <>
         <span class="path">{added ? path : text}</span>
@@ -145,7 +145,7 @@ function CurrentField({ sides, selection, names, differing }: Browsing) {
   const [right, others] = [bytesOf(sides, "expected", field), bytesOf(sides, "actual", field)];
   const value = (side: "expected" | "actual", bytes: Uint8Array): string => {
     if (side === "actual" && differing.get(field)?.is_missing) return "missing";
-    const shown = isNamed ? valueInWords(sides, side, field) : "";
+    const shown = isNamed ? describeValue(sides, side, field) : "";
     // The hex digits are shown beside the value anyway.
     const isHex = leaf.type === "hex" && shown.startsWith(hex(bytes.subarray(0, SHOWN_BYTES)));
     return isHex && !sides.values?.bits.has(field) ? "" : shown;
@@ -153,7 +153,7 @@ function CurrentField({ sides, selection, names, differing }: Browsing) {
   return (
     <>
       <span class="path">
-        {isNamed ? pathInWords(sides, field) : `byte ${start} (${hexOffset(start)})`}
+        {isNamed ? describePath(sides, field) : `byte ${start} (${hexOffset(start)})`}
       </span>
       {isNamed && (
         <span class="facts">

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type BitField, leafOf } from "../../model/dump_fields.ts";
-import { differenceInWords, otherPlace, valueInWords } from "../../model/field_values.ts";
+import { describeDifference, describeValue, otherPlace } from "../../model/field_values.ts";
 import {
   type FieldGroup,
   groupsAround,
@@ -187,12 +187,12 @@ function contentOf(
     );
   }
   if (extra !== null) {
-    const { field: path, actual } = differenceInWords(extra, sides);
+    const { field: path, actual } = describeDifference(extra, sides);
     if (extra.added) return line("twist", `added: ${path}`, actual, ["+", "not expected"]);
     return line("twist", actual, "", [`+${extra.until - extra.from}`, ""]);
   }
   const difference = differing.get(field);
-  const value = (side: "expected" | "actual") => bit?.[side] ?? valueInWords(sides, side, field);
+  const value = (side: "expected" | "actual") => bit?.[side] ?? describeValue(sides, side, field);
   const name = bit?.name ?? nameInGroup(sides.fields, field);
   const named = [`swatch tint${leafOf(sides.fields, field).index % 8}`, name] as const;
   if (difference?.is_missing) return line(...named, value("expected"), ["−", "missing"]);

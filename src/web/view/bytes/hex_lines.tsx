@@ -108,7 +108,7 @@ function rowOf(
         <span
           class={own[0]?.[side] === null ? `${classes} gap` : classes}
           role="cell"
-          aria-label={differs ? differenceInWords(sides, own, side, called) : undefined}
+          aria-label={differs ? describeDifference(sides, own, side, called) : undefined}
           data-cell={start}
         >
           {hexOf(sides, side, own)}
@@ -125,7 +125,7 @@ function offsetOf(cells: readonly Cell[], side: Side, digits: number): string | 
 }
 
 /** Describes differing bytes for screen readers: `differs: 00, expected 01`. */
-function differenceInWords(
+function describeDifference(
   sides: Sides,
   cells: readonly Cell[],
   name: Side,

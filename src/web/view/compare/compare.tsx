@@ -127,7 +127,7 @@ export function CompareView(view: ViewProps) {
             <summary>
               {!hasPasted && (
                 <>
-                  A <b>{a.name}</b> and B <b>{b.name}</b>, {sizesInWords(a, b)}{" "}
+                  A <b>{a.name}</b> and B <b>{b.name}</b>, {describeSizes(a, b)}{" "}
                 </>
               )}
               <span class="link">{hasPasted ? "Options" : "change"}</span>
@@ -318,7 +318,7 @@ function withFiles(before: FileSet, a: GivenFile | null, b: GivenFile | null): F
   return { ...before, files: [named(a, "A"), named(b, "B")] };
 }
 
-function sizesInWords(a: GivenFile, b: GivenFile): string {
+function describeSizes(a: GivenFile, b: GivenFile): string {
   const [one, other] = [a.bytes.length, b.bytes.length];
   return one === other ? `${one} bytes` : `${one} and ${other} bytes`;
 }

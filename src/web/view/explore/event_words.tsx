@@ -1,4 +1,4 @@
-import { contentsInWords } from "../../model/message_contents.ts";
+import { describeContents } from "../../model/message_contents.ts";
 import type { DrawnEvent } from "../../model/story_event.ts";
 import { SectionLink, unbroken } from "../parts/rule_text.tsx";
 
@@ -9,8 +9,8 @@ export function MessageLine({ message, other }: { message: Message; other?: Mess
   if (message === undefined) return <p class="message-line" />;
   const { type, from, to, contents } = message;
   const isTwin = other?.type === type && other.from === from && other.to === to;
-  const twins = new Map(contentsInWords(isTwin ? other : message));
-  const values = contentsInWords(message).map(([name, text], i) => {
+  const twins = new Map(describeContents(isTwin ? other : message));
+  const values = describeContents(message).map(([name, text], i) => {
     const words = unbroken(
       typeof contents[name] === "object" ? `${name} (${text})` : `${name} ${text}`,
     );

@@ -28,7 +28,7 @@ export function useSuspectedRun(subject: Subject, bug: string | null) {
   return key === asked ? { run: result, fault } : { run: null, fault: null };
 }
 
-function inWords({ kind, steps, parting }: Departure, step_name: string): string {
+function describeParting({ kind, steps, parting }: Departure, step_name: string): string {
   const run = kind === "scenario" ? "The run of the other scenario" : "With this bug the run";
   if (parting !== null) {
     const [at, { first, step }] = [`in ${step_name}`, parting];
@@ -79,7 +79,7 @@ export function DepartureHead({
     <section class="departure-head" aria-labelledby="departure">
       <div class="bar">
         <h2 id="departure" ref={heading} tabIndex={-1}>
-          {inWords(departure, step_name)}
+          {describeParting(departure, step_name)}
         </h2>
         <button type="button" class="quiet" onClick={onEnd}>
           Show the right run alone

@@ -2,8 +2,8 @@ import type { LabSummary } from "../../engine/protocol.ts";
 import {
   coloursOf,
   type DrawnLog,
-  endInWords,
-  logInWords,
+  describeEnd,
+  describeLog,
   noteOn,
   shown,
 } from "../../model/drawn_logs.ts";
@@ -72,8 +72,8 @@ export function Logs({
         {logs.map((log) => (
           <li key={log.node}>
             <span class="unseen">
-              {row_name} {log.node}: {logInWords(log, reign?.word)}
-              {log.last && `; last entry ${endInWords(log, reign?.word, doneIn(lab)).join(", ")}`}
+              {row_name} {log.node}: {describeLog(log, reign?.word)}
+              {log.last && `; last entry ${describeEnd(log, reign?.word, doneIn(lab)).join(", ")}`}
             </span>
             <LogRow {...{ log, lab, colours }} />
           </li>
@@ -125,7 +125,7 @@ function LogRow(props: { log: DrawnLog; lab: LabSummary; colours: ReadonlyMap<st
   const { node, last, entries, places, dropped, known } = log;
   const { row_name, reign: { word } = {} } = lab.scope;
   const isLonger = (last?.place ?? 0) > (places.at(-1) ?? 0);
-  const [end, committed] = endInWords(log, word, doneIn(lab));
+  const [end, committed] = describeEnd(log, word, doneIn(lab));
   const boxAt = (place: number) => {
     const [kept, gone] = [entries, dropped].map((all) => all.find((one) => one.place === place));
     const entry = kept ?? gone;

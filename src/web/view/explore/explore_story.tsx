@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { capital } from "../../../labs/parts/narration.ts";
 import { drawnLogs } from "../../model/drawn_logs.ts";
-import { changesInWords, eventBeside, eventIn } from "../../model/story.ts";
+import { describeChanges, eventBeside, eventIn } from "../../model/story.ts";
 import type { StoryEvent } from "../../model/story_event.ts";
 import type { RunProps } from "../parts/props.ts";
 import { unbroken } from "../parts/rule_text.tsx";
@@ -51,7 +51,7 @@ export function Story(props: StoryProps) {
   const next =
     coming === undefined ? "" : ` Next, in ${lab.step_name} ${coming.step}: ${coming.sentence}`;
   const nothing = hasNext ? `${quiet}${next}` : "The run ends here.";
-  const changes = event === null ? [] : changesInWords(event, lab.scope.row_name);
+  const changes = event === null ? [] : describeChanges(event, lab.scope.row_name);
   const hasBefore = eventBeside(events, tick, at, -1) !== null || (story?.from ?? 0) > 0;
   const texts = [sentence ?? nothing, ...changes];
   const hasMessages = lab.scope.message_types.length > 0;

@@ -1,7 +1,7 @@
 import { plural } from "../../../base/text/plural.ts";
 import { capital } from "../../../labs/parts/narration.ts";
 import type { Answer, Cause } from "../../../report/answer.ts";
-import { causeBlocks, notFoundInWords, surenessOf } from "../../../report/blocks.ts";
+import { causeBlocks, describeNotFound, surenessOf } from "../../../report/blocks.ts";
 import { type Block, shownBlocks } from "../../../report/words/block.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { ReadRule } from "../parts/read_rule.tsx";
@@ -21,7 +21,7 @@ export function Causes({
   return (
     <section class="causes" aria-label="Why">
       {first === undefined && !isWorking && seen !== null && (
-        <h3>{capital(notFoundInWords(seen))}.</h3>
+        <h3>{capital(describeNotFound(seen))}.</h3>
       )}
       {first !== undefined && <CauseToCheck key={first.id} cause={first} lab={lab} />}
       {others.length > 0 && (

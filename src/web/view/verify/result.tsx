@@ -3,7 +3,7 @@ import { hex, hexOffset } from "../../../base/hex.ts";
 import { plural } from "../../../base/text/plural.ts";
 import { decodeValue } from "../../../formats/dump/value.ts";
 import { isDamagedOnly } from "../../../report/diagnosis/findings.ts";
-import { triedInWords } from "../../../report/diagnosis/tried_words.ts";
+import { describeTried } from "../../../report/diagnosis/tried_words.ts";
 import { lookForRareBugs, nextOfMatch } from "../../../report/next_step.ts";
 import { linkedValue } from "../../../report/page_link.ts";
 import type { LinkedFinding, Subject } from "../../../report/page_url.ts";
@@ -59,10 +59,10 @@ export function ResultHead({
   return (
     <>
       {finding !== null && report.verdict === "mismatch" ? (
-        <p class="note hint">{checkedInWords(sides, expected, finding)}</p>
+        <p class="note hint">{describeChecked(sides, expected, finding)}</p>
       ) : (
         <Verdict verdict={report.verdict}>
-          {wrong?.text ?? verdictInWords(report)}{" "}
+          {wrong?.text ?? describeVerdict(report)}{" "}
           {wrong !== null && (
             <span class="place">
               byte {wrong.offset} ({hexOffset(wrong.offset)})
@@ -93,7 +93,7 @@ export function ResultHead({
 }
 
 /** The sentence beside the verdict. */
-export function verdictInWords(report: Report): string {
+export function describeVerdict(report: Report): string {
   return wasDamaged(report)
     ? "Your program's dump is right, but it was changed on its way here."
     : sentenceOf(report, { actual: "Your dump", right: "right" });
@@ -106,7 +106,11 @@ function wasDamaged({ verdict, diagnosis }: Report): boolean {
 }
 
 /** Checks a link without its dump: says whether the right dump has the expected value that the link names. */
-function checkedInWords(sides: Sides | null, expected: Uint8Array, finding: LinkedFinding): string {
+function describeChecked(
+  sides: Sides | null,
+  expected: Uint8Array,
+  finding: LinkedFinding,
+): string {
   const ask = "Drop the dump to see its bytes.";
   const differs = "The hash in the link is not that of the right dump";
   if (sides === null) return `${differs}. ${ask}`;
@@ -154,7 +158,7 @@ export function ResultBody({
   const facts = [
     ["Expected", `${report.expected.sha256}${sizeOf(report.expected)}, ${provenance}`],
     ["Yours", `${actual.sha256}${sizeOf(actual)}`],
-    ["Tried", diagnosis === null ? "" : triedInWords(diagnosis, false)],
+    ["Tried", diagnosis === null ? "" : describeTried(diagnosis, false)],
   ] as const;
   return (
     <>

@@ -10,9 +10,9 @@ import {
   type PageState,
   type Subject,
 } from "../../../report/page_url.ts";
-import { guessInWords } from "../../../report/runs/asked_run.ts";
+import { describeGuess } from "../../../report/runs/asked_run.ts";
 import type { Report } from "../../../report/schema.ts";
-import { parametersInWords, reportBlocks, wholeAnswerOf } from "../../../report/text.ts";
+import { describeParameters, reportBlocks, wholeAnswerOf } from "../../../report/text.ts";
 import { type Block, block, textOf } from "../../../report/words/block.ts";
 import type { Explained, HeldListing, ToldListing, Verified } from "../../engine/protocol.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
@@ -68,9 +68,9 @@ export function ShareDump({
   /** More buttons. */
   children?: ComponentChildren;
 }) {
-  const holds = heldInWords(held, checked);
+  const holds = describeHeld(held, checked);
   const { lab, scenario } = report;
-  const run = scenario ?? parametersInWords(report);
+  const run = scenario ?? describeParameters(report);
   const guess = guessIn(checked.state);
   const named = guess === null ? scenario : `${guess.id} (guessed)`;
   const complete = async () => {
@@ -117,11 +117,11 @@ export function ShareDump({
 
 function guessBlock(state: PageState): Block {
   const guess = guessIn(state);
-  return block("scenario", guess && guessInWords(guess));
+  return block("scenario", guess && describeGuess(guess));
 }
 
 /** What the link holds; null until that is known. */
-function heldInWords(held: HeldDump | null, { state, isTooLarge }: Checked): string | null {
+function describeHeld(held: HeldDump | null, { state, isTooLarge }: Checked): string | null {
   if (held === null) return "only the hash";
   if (isShort(held) || state.files !== null) return "your dump";
   return isTooLarge ? "only the hash and the first difference" : null;

@@ -42,7 +42,7 @@ const FOLDED = 3;
 const ANSWERED = 2 * LONGEST_DELAY + 1;
 
 /** An episode for each election, in the order of their numbers. */
-export function electionsInWords(
+export function describeElections(
   texts: CandidacyTexts,
   context: ElectionContext,
   candidacies: readonly Candidacy[],

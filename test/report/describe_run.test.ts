@@ -3,7 +3,7 @@ import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { raft } from "../../src/labs/raft/index.ts";
-import { runInWords } from "../../src/report/runs/asked_run.ts";
+import { describeRun } from "../../src/report/runs/asked_run.ts";
 
 const OUTAGE = "300,600,0,1,300,600,0,2,300,600,1,0,300,600,2,0";
 
@@ -34,5 +34,5 @@ test.each<[Lab, string, string]>([
     "seed 7, 2000 ops, 128 keys, workload partition, replicas 3 and 4 are cut off in operations 500 to 1499",
   ],
 ])("%# the parameters of a run are told in words", (lab, flags, words) => {
-  expect(runInWords(scenarioOfFlags(lab, flags))).toBe(words);
+  expect(describeRun(scenarioOfFlags(lab, flags))).toBe(words);
 });
