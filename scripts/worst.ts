@@ -4,7 +4,7 @@
  * small requests waited, and fails if a row misses a goal. `node scripts/worst.ts TEXT` only runs rows whose names contain TEXT.
  *
  * Memory is measured in two ways, both as the highest value above idle in MB. "held" is what counts for a Worker's limit: the
- * isolate's heap objects, including garbage, and its buffers, as the inspector reports them between two pieces of work. "RSS"
+ * isolate's heap objects, including garbage, and its buffers, as the inspector reports them between two time slices. "RSS"
  * covers the whole process, with freed memory that the allocator keeps (about 25 MB) and Miniflare's isolates. Only "held" has
  * goals. CPU, latency and RSS are measured in a separate run, because inspecting costs time.
  *

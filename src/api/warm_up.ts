@@ -1,5 +1,5 @@
 import type { Hono } from "hono";
-import { Pieces } from "../base/work.ts";
+import { YieldCounter } from "../base/work.ts";
 import { verify } from "../front_door/verify.ts";
 import { scenarioOfSuite } from "../labs/define.ts";
 import { seal, simulate } from "../labs/expected.ts";
@@ -44,7 +44,7 @@ async function judgeTwice(lab: Lab, registry: Registry): Promise<void> {
   wrong.fill(0x55, wrong.length >> 1, (wrong.length >> 1) + 1);
   const pace = {
     diagnosis_work: DIAGNOSIS_WORK,
-    pieces: new Pieces(),
+    counter: new YieldCounter(),
     pause: async () => undefined,
   };
   for (const dump of [expected.dump, wrong]) {

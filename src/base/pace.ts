@@ -1,4 +1,4 @@
-import { finished, type Pieces, type Work } from "./work.ts";
+import { finished, type Work, type YieldCounter } from "./work.ts";
 
 /** Lets long work take turns with other work. */
 export interface Pace {
@@ -14,7 +14,7 @@ export interface Pace {
    * Counts the work since the last pause, over all runs: an answer may take thousands of short runs, none of which would pause
    * by itself.
    */
-  readonly pieces: Pieces;
+  readonly counter: YieldCounter;
   /** Is awaited before the work begins. */
   begin?(): Promise<void>;
   /**
@@ -22,7 +22,7 @@ export interface Pace {
    * afterwards.
    */
   queue?(): Promise<void>;
-  /** Is awaited between two pieces of work. An error that it throws ends the work. */
+  /** Is awaited between two time slices. An error that it throws ends the work. */
   pause(): Promise<void>;
   /** Replaces `pause` for work that needs little memory: see {@link lightPace}. */
   giveWay?(): Promise<void>;

@@ -6,7 +6,7 @@
 export type Work<T> = Generator<void, T, void>;
 
 /** Units between two pauses: about five milliseconds of a simulation. */
-export const PIECE = 20_000;
+export const SLICE_UNITS = 20_000;
 /** Writing and hashing this many bytes takes about as long as handling one message. */
 const BYTES_OF_A_UNIT = 16;
 /** The fixed cost of a dump, whatever its size. */
@@ -26,13 +26,13 @@ export function finished<T>(work: Work<T>): T {
 }
 
 /** Counts units until it is time to pause. */
-export class Pieces {
+export class YieldCounter {
   private spent = 0;
 
   /** Adds units. Returns true when it is time to pause. */
-  isFull(units: number): boolean {
+  shouldYieldAfter(units: number): boolean {
     this.spent += units;
-    if (this.spent < PIECE) return false;
+    if (this.spent < SLICE_UNITS) return false;
     this.spent = 0;
     return true;
   }

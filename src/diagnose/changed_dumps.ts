@@ -89,7 +89,7 @@ export class ChangedDumps {
     );
     if (dump === null) return { sha256: null, work, bytes: 0 };
     const bytes = dump.length;
-    if (pace?.pieces.isFull(unitsOfDump(bytes))) await pace.pause();
+    if (pace?.counter.shouldYieldAfter(unitsOfDump(bytes))) await pace.pause();
     const sha256 = await sha256Hex(dump);
     releaseLarge(dump);
     return { sha256: sha256 === this.expected.sha256 ? null : sha256, work, bytes };

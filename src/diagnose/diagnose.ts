@@ -309,13 +309,13 @@ class Diagnosing {
   }
 
   private async isOf(trial: Trial, bytes: Uint8Array): Promise<boolean> {
-    if (this.pace?.pieces.isFull(unitsOfDump(bytes.length))) await this.pace.pause();
+    if (this.pace?.counter.shouldYieldAfter(unitsOfDump(bytes.length))) await this.pace.pause();
     return trial.isOf(bytes);
   }
 
   private async carriers(trial: Trial, bytes: Uint8Array): Promise<Bug[]> {
     const units = TRANSPORT_BUGS.length * unitsOfDump(bytes.length);
-    if (this.pace?.pieces.isFull(units)) await this.pace.pause();
+    if (this.pace?.counter.shouldYieldAfter(units)) await this.pace.pause();
     return trial.carriers(bytes);
   }
 
@@ -425,7 +425,7 @@ class Diagnosing {
     for (const suspect of [...(await this.encodings()), ...(await this.protocols())]) {
       const { encoding } = suspect;
       const units = WEIGHING * unitsOfDump(suspect.bytes.length);
-      if (this.pace?.pieces.isFull(units)) await this.pace.pause();
+      if (this.pace?.counter.shouldYieldAfter(units)) await this.pace.pause();
       const map = encoding === null ? field_map : this.lab.encodedFieldMap(encoding);
       const found = scales.weigh(map, suspect.bytes);
       if (found !== null) weighed.push({ suspect, found });

@@ -1,6 +1,6 @@
 import { LIMITS } from "../base/limits.ts";
 import { type Pace, paced } from "../base/pace.ts";
-import { Pieces, type Work } from "../base/work.ts";
+import { type Work, YieldCounter } from "../base/work.ts";
 import { workOf } from "../labs/expected.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { isWriting, limitedBy, PATIENT } from "./changed_runs.ts";
@@ -30,14 +30,14 @@ export async function diagnoseEvents(
   const tried = { bugs: new Set<unknown>(), changes: 0 };
   const share = Math.min(1, (pace?.diagnosis_work ?? Infinity) / LIMITS.diagnosis_work);
   let work = share * (pace?.patience ?? 1) * LIMITS.changed_work;
-  const pieces = pace?.pieces ?? new Pieces();
+  const counter = pace?.counter ?? new YieldCounter();
   function* comparedFrom(hypothesis: Hypothesis, from: number, options = briefly): Work<number> {
     // There are thousands of runs, and most are too short to yield by themselves.
-    if (pieces.isFull(UNITS_OF_A_RUN)) yield;
+    if (counter.shouldYieldAfter(UNITS_OF_A_RUN)) yield;
     const run = unlessEnded(() => hypothesis.start(scenario, options));
     if (run === null) return seen.wrong;
     try {
-      return yield* firstOtherStep(scenario, run, seen, from, pieces);
+      return yield* firstOtherStep(scenario, run, seen, from, counter);
     } finally {
       work -= workOf(run);
       run.release?.();

@@ -69,7 +69,7 @@ class Search {
         if (areEqual(dump, this.dump)) return true;
         const units = unitsOfDump(dump.length);
         this.left -= units;
-        if (this.pace?.pieces.isFull(units)) await this.pace.pause();
+        if (this.pace?.counter.shouldYieldAfter(units)) await this.pace.pause();
       }
       return false;
     } finally {

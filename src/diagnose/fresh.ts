@@ -16,7 +16,7 @@ const DRAWN = 12_000;
 const WEIGHED = 250;
 const MAX_WEIGHED = 1_000;
 /** Drawing this many takes up to twenty milliseconds, because some labs run a cluster to find its leader. */
-const DRAWS_OF_A_PIECE = 25;
+const DRAWS_PER_SLICE = 25;
 /** The most similar changes from which the scenarios should tell the candidate apart. */
 const RIVALS = 3;
 /** How many of these may be equivalent to the candidate in all suites. */
@@ -36,7 +36,7 @@ function* drawnFor({ lab, cases }: Evidence, candidate: Candidate): Generator<Sc
   const draws = new Draws({ hi: 0, lo: hashOf(keyOf(candidate)) });
   const known = new Set<string>();
   for (let i = 0; i < DRAWN; i++) {
-    if (i % DRAWS_OF_A_PIECE === DRAWS_OF_A_PIECE - 1) yield null;
+    if (i % DRAWS_PER_SLICE === DRAWS_PER_SLICE - 1) yield null;
     const random = i % 8 < 4 ? lab.random(draws) : (lab.directed ?? lab.random)(draws);
     const given =
       failing.length === 0 || i % 4 === 0

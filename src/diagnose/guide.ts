@@ -214,13 +214,14 @@ export class Guide {
     const spent = work + Math.ceil(units / STATES_FOR_ONE);
     this.budget.left -= spent + UNITS_OF_A_RUN;
     run?.release?.();
-    if (this.pace?.pieces.isFull(work + UNITS_OF_A_RUN)) await this.pace.pause();
+    if (this.pace?.counter.shouldYieldAfter(work + UNITS_OF_A_RUN)) await this.pace.pause();
   }
 
   /** The work of writing and hashing a state. */
   private async written(state: Uint8Array): Promise<number> {
     const units = unitsOfDump(state.length);
-    if (this.pace?.pieces.isFull(Math.ceil(units / STATES_FOR_ONE))) await this.pace.pause();
+    if (this.pace?.counter.shouldYieldAfter(Math.ceil(units / STATES_FOR_ONE)))
+      await this.pace.pause();
     return units;
   }
 

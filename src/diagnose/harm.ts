@@ -1,6 +1,6 @@
 import { LIMITS } from "../base/limits.ts";
 import { type Pace, paced } from "../base/pace.ts";
-import { Pieces, type Work } from "../base/work.ts";
+import { type Work, YieldCounter } from "../base/work.ts";
 import { listedScenarios, scenarioOfSuite } from "../labs/define.ts";
 import { workOf } from "../labs/expected.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
@@ -45,7 +45,7 @@ export async function harmOfBug(own: Scenario, bug: string, pace?: Pace): Promis
 function* firstBreach(scenario: Scenario, budget: { work: number }): Work<Breach | null> {
   const run = scenario.start();
   try {
-    const pieces = new Pieces();
+    const counter = new YieldCounter();
     while (run.step_index < run.steps) {
       const [step, spent] = [run.step_index, workOf(run)];
       run.step();
@@ -54,7 +54,7 @@ function* firstBreach(scenario: Scenario, budget: { work: number }): Work<Breach
       const units = workOf(run) - spent + UNITS_OF_A_CHECK;
       budget.work -= units;
       if (budget.work < 0) return null;
-      if (pieces.isFull(units)) yield;
+      if (counter.shouldYieldAfter(units)) yield;
     }
     // Some invariants are only checked in dumps, and the run of a mutation checks none itself.
     const [broken] = violationsOf(scenario.lab, run.dump());

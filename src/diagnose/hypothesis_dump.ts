@@ -25,10 +25,10 @@ export async function dumpOfHypothesis(
   await one.prepare?.(scenario, pace);
   let run: Run | null = null;
   let work = 0;
-  const isPieceFull = (besides = 0): boolean => {
+  const isSliceFull = (besides = 0): boolean => {
     const before = work;
     work = run === null ? 0 : workOf(run);
-    return pace?.pieces.isFull(DEARER * (work - before) + besides) === true;
+    return pace?.counter.shouldYieldAfter(DEARER * (work - before) + besides) === true;
   };
   try {
     run = one.start(scenario, limits);
@@ -36,13 +36,13 @@ export async function dumpOfHypothesis(
     const until = scenario.after === null ? run.steps : scenario.after + 1;
     while (run.step_index < until) {
       run.step();
-      if (isPieceFull()) await pace?.pause();
+      if (isSliceFull()) await pace?.pause();
     }
     return { dump: run.dump(), work };
   } catch (error) {
     if (!isEnded(error)) throw error;
     // Several failing runs may follow each other.
-    if (isPieceFull(UNITS_OF_A_FAILURE)) await pace?.pause();
+    if (isSliceFull(UNITS_OF_A_FAILURE)) await pace?.pause();
     return { dump: null, work };
   } finally {
     run?.release?.();

@@ -1,6 +1,6 @@
 import { mixed } from "../base/bytes.ts";
 import { WorkLimitError } from "../base/errors.ts";
-import { Pieces, unitsOfDump, type Work } from "../base/work.ts";
+import { unitsOfDump, type Work, YieldCounter } from "../base/work.ts";
 import type { Run } from "../labs/lab.ts";
 import { DEARER, MutantEnded } from "../labs/mutations/run.ts";
 import type { Hypothesis } from "./hypotheses.ts";
@@ -30,7 +30,7 @@ export function* outcomeOf(
   start: () => Run,
   { every, max_bytes = Number.POSITIVE_INFINITY }: Looking,
 ): Work<number | null> {
-  const pieces = new Pieces();
+  const counter = new YieldCounter();
   let run: Run | null = null;
   let hash = 0;
   try {
@@ -39,11 +39,11 @@ export function* outcomeOf(
     while (run.step_index < run.steps) {
       const sent = run.messages;
       run.step();
-      if (pieces.isFull(DEARER * (run.messages - sent + 1))) yield;
+      if (counter.shouldYieldAfter(DEARER * (run.messages - sent + 1))) yield;
       if (run.step_index % every !== 0) continue;
       const state = run.digestInput();
       if (state.length * run.steps > max_bytes) return null;
-      if (state !== before && pieces.isFull(unitsOfDump(state.length))) yield;
+      if (state !== before && counter.shouldYieldAfter(unitsOfDump(state.length))) yield;
       if (state !== before) hash = mixed(hash ^ run.step_index, state);
       before = state;
     }

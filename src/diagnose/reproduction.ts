@@ -35,7 +35,7 @@ export async function workOfRight(scenario: Scenario, pace: Pace | undefined): P
   const work = workOf(run);
   works.set(scenario, work);
   run.release?.();
-  if (pace?.pieces.isFull(UNITS_OF_A_RUN + work)) await pace.pause();
+  if (pace?.counter.shouldYieldAfter(UNITS_OF_A_RUN + work)) await pace.pause();
   return work;
 }
 
@@ -291,7 +291,7 @@ class Reproducer {
       this.work -= run === null ? 0 : workOf(run);
       run?.release?.();
       // There are thousands of runs, and most are too short to yield by themselves.
-      if (this.pace?.pieces.isFull(UNITS_OF_A_RUN)) await this.pace.pause();
+      if (this.pace?.counter.shouldYieldAfter(UNITS_OF_A_RUN)) await this.pace.pause();
     }
   }
 

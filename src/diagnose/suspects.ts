@@ -1,7 +1,7 @@
 import { areEqual } from "../base/bytes.ts";
 import { WorkLimitError } from "../base/errors.ts";
 import { LIMITS } from "../base/limits.ts";
-import { Pieces, unitsOfDump, type Work } from "../base/work.ts";
+import { unitsOfDump, type Work, YieldCounter } from "../base/work.ts";
 import { advance, type Expected, running, workOf } from "../labs/expected.ts";
 import type { Run, RunOptions, Scenario } from "../labs/lab.ts";
 import { type Bug, type BugVariant, bugsOf } from "../labs/parts/bug.ts";
@@ -74,7 +74,7 @@ export class Suspects {
   /** The known bugs of which at least one reading was run. */
   readonly ran = new Set<Bug>();
   private rightRun: Run | null = null;
-  private readonly pieces = new Pieces();
+  private readonly counter = new YieldCounter();
   /** Messages and steps of the kept runs. */
   private keptWork = 0;
   private isKeptFull = false;
@@ -172,7 +172,7 @@ export class Suspects {
       }
       if (step < first) continue;
       const bytes = run.dump();
-      if (this.pieces.isFull(unitsOfDump(bytes.length))) yield;
+      if (this.counter.shouldYieldAfter(unitsOfDump(bytes.length))) yield;
       if (!this.budget.spendBytes(bytes.length, "more-states")) break;
       if (!areEqual(bytes, this.expected.dump)) found.push({ step, bytes });
     }
@@ -242,7 +242,7 @@ export class Suspects {
         if (!this.budget.spendBytes(plain.length, "more-pairs")) return found;
         const what = { bugs: both.map(({ id }) => id), reading: null };
         const bytes = this.attempt(what, () => run.dump(encoding));
-        if (this.pieces.isFull(unitsOfDump(plain.length))) yield;
+        if (this.counter.shouldYieldAfter(unitsOfDump(plain.length))) yield;
         if (bytes !== null) this.ran.add(bug);
         if (bytes !== null && !areEqual(bytes, plain))
           found.push({ bugs: both, variant, encoding, bytes });
@@ -277,7 +277,7 @@ export class Suspects {
     const spent = run === null ? message_limit : workOf(run);
     this.budget.spendWork(spent);
     // A long run yields by itself, but many short ones don't.
-    if (this.pieces.isFull(spent)) yield;
+    if (this.counter.shouldYieldAfter(spent)) yield;
     return run;
   }
 

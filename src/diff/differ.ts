@@ -1,6 +1,6 @@
 import { areEqual } from "../base/bytes.ts";
 import { releaseLarge } from "../base/memory.ts";
-import { Pieces, type Work } from "../base/work.ts";
+import { type Work, YieldCounter } from "../base/work.ts";
 import { ANY, type Step } from "../formats/path.ts";
 import {
   MEMBER_ORDER,
@@ -78,7 +78,7 @@ class Differ {
   private readonly maxPaired: number;
   private readonly maxDepth: number;
   private options: DiffOptions;
-  private readonly pieces: Pieces;
+  private readonly counter: YieldCounter;
   private readonly bytes: EqualBytes;
   private readonly values: Values;
   private readonly hashes: readonly [NodeHashes, NodeHashes];
@@ -92,11 +92,11 @@ class Differ {
     this.maxPaired = options.maxPaired ?? Infinity;
     this.maxDepth = options.maxDepth ?? MAX_DEPTH;
     this.options = options;
-    this.pieces = options.pieces ?? new Pieces();
+    this.counter = options.counter ?? new YieldCounter();
     this.bytes = new EqualBytes(expected.bytes, actual.bytes);
     this.values = new Values(expected, actual);
     const hashesOf = (tree: Tree) =>
-      new NodeHashes(tree, selection.tolerance !== null, this.pieces);
+      new NodeHashes(tree, selection.tolerance !== null, this.counter);
     this.hashes = [hashesOf(expected), hashesOf(actual)];
     this.findings = new Findings(expected, actual, this.bytes, options);
     this.trialBytesLeft =
@@ -248,7 +248,7 @@ class Differ {
   /** Compares the pairs of parts in `changed` from index `from` on. */
   private compareChanged(whole: Pair, changed: readonly number[], from: number): Work<void> | null {
     for (let i = from; i < changed.length; i += 2) {
-      if (this.pieces.isFull(UNITS_OF_A_DIFFERENCE)) {
+      if (this.counter.shouldYieldAfter(UNITS_OF_A_DIFFERENCE)) {
         return inTurn(pausing(), () => this.compareChanged(whole, changed, i));
       }
       const one = changed[i] as number;
@@ -263,9 +263,9 @@ class Differ {
 
   private *compareOtherMembers(pair: Pair, expected: Members, actual: Members): Work<void> {
     const { scope } = pair;
-    const partners = yield* expected.partnersIn(actual, this.pieces);
+    const partners = yield* expected.partnersIn(actual, this.counter);
     const paired = pairedMembers(pair, expected, actual, partners, !isRising(partners));
-    const counted = paired.isMoved && (yield* expected.compared(partners, scope, this.pieces));
+    const counted = paired.isMoved && (yield* expected.compared(partners, scope, this.counter));
     const isTold = counted && !scope.isOnly && !isRising(counted);
     const order = isTold
       ? this.addOrder(pair, { ...paired, partners: counted }, "members", null)
@@ -295,13 +295,14 @@ class Differ {
     );
     const [inExpected, inActual] = lists;
     // Listing the elements may have visited each of them.
-    if (this.pieces.isFull((inExpected.parts.length + inActual.parts.length) >>> 3)) yield;
+    if (this.counter.shouldYieldAfter((inExpected.parts.length + inActual.parts.length) >>> 3))
+      yield;
     const isTooLong = !isByIndex && lists.some(({ size }) => size > this.maxPaired);
     const pairing =
       isByIndex || isTooLong ? pairedByIndex(lists) : yield* this.pairLists(lists, pair);
     const { partners, isMoved, isGivenUp, ordered = partners } = pairing;
     const isKeyed =
-      pairing.key !== null && (yield* areKeysAbsent(lists, partners, pairing.key, this.pieces));
+      pairing.key !== null && (yield* areKeysAbsent(lists, partners, pairing.key, this.counter));
     const key = isKeyed ? pairing.key : null;
     this.findings.isGivenUp ||= isGivenUp || isTooLong;
     const elements = partners.reduce((sum, j) => sum - (j < 0 ? 1 : 0), inExpected.parts.length);
@@ -343,7 +344,7 @@ class Differ {
         place: { ...above, kind: new Kind(), depth: above.depth + 1 },
         scope: scopeOfPair(lists, i, j, scope),
       });
-    return pairSelected(lists, scope, { pair, agree, pieces: this.pieces });
+    return pairSelected(lists, scope, { pair, agree, counter: this.counter });
   }
 
   private *pairElements(lists: TwoLists, whole: Pair): Work<ListPairing> {
@@ -359,7 +360,7 @@ class Differ {
       return { partners, isMoved: false, isGivenUp: false, key: null };
     }
     const hasTolerance = this.selection.tolerance !== null;
-    const found = yield* new ListPairer(lists, scope, hasTolerance, this.pieces).pair();
+    const found = yield* new ListPairer(lists, scope, hasTolerance, this.counter).pair();
     return found.isMoved && isInOrder ? pairedByIndex(lists) : found;
   }
 
@@ -369,7 +370,7 @@ class Differ {
     paired: Paired,
     order: { isWhole: boolean } | null,
   ): Work<void> {
-    const { findings, pieces } = this;
+    const { findings, counter } = this;
     const { expected, actual, partners, isMoved } = paired;
     const { wrong } = findings;
     const isTaken = isMoved ? new Uint8Array(actual.size) : null;
@@ -377,7 +378,7 @@ class Differ {
     let isAllPaired = !isMoved && expected.size === actual.size;
     for (let i = 0; i < expected.size; i++) {
       const j = partners[i] as number;
-      if (pieces.isFull(j < 0 ? UNITS_OF_A_DIFFERENCE : 1)) yield;
+      if (counter.shouldYieldAfter(j < 0 ? UNITS_OF_A_DIFFERENCE : 1)) yield;
       if (j < 0) {
         this.addLone(whole, paired, i, -1, isMoved ? actual.size : next);
         isAllPaired = false;
@@ -385,7 +386,7 @@ class Differ {
       }
       if (isTaken !== null) isTaken[j] = 1;
       for (; !isMoved && next < j; next++) {
-        if (pieces.isFull(UNITS_OF_A_DIFFERENCE)) yield;
+        if (counter.shouldYieldAfter(UNITS_OF_A_DIFFERENCE)) yield;
         this.addLone(whole, paired, -1, next, i);
       }
       next = j + 1;
@@ -400,7 +401,7 @@ class Differ {
       const { place, scope } = paired.locate(i, j);
       const pair = { one, other, place, scope };
       const before = findings.wrong;
-      if (pieces.isFull(UNITS_OF_A_DIFFERENCE)) yield;
+      if (counter.shouldYieldAfter(UNITS_OF_A_DIFFERENCE)) yield;
       const rest = isSame ? null : this.compare(pair);
       if (rest !== null) yield* rest;
       // A lead may hold a length, which only follows from a wrong value.
@@ -408,7 +409,7 @@ class Differ {
     }
     for (let j = isMoved ? 0 : next; j < actual.size; j++) {
       if (isTaken?.[j] === 1) continue;
-      if (pieces.isFull(UNITS_OF_A_DIFFERENCE)) yield;
+      if (counter.shouldYieldAfter(UNITS_OF_A_DIFFERENCE)) yield;
       this.addLone(whole, paired, -1, j, expected.size);
     }
     const isRight = findings.wrong === wrong;

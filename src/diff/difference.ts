@@ -1,4 +1,4 @@
-import type { Pieces, Work } from "../base/work.ts";
+import type { Work, YieldCounter } from "../base/work.ts";
 import type { Path } from "../formats/path.ts";
 import type { Scope } from "../formats/selection.ts";
 import type { Distance } from "../formats/tolerance.ts";
@@ -192,5 +192,5 @@ export interface DiffOptions {
   readonly packed?: (pair: PackedPair) => Work<Diff | null>;
   /** For trees whose depth has its own bound. The default is MAX_DEPTH. */
   readonly maxDepth?: number;
-  readonly pieces?: Pieces | undefined;
+  readonly counter?: YieldCounter | undefined;
 }

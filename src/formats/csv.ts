@@ -116,7 +116,7 @@ function shownPath(path: Path): Path {
   return first !== undefined && "key" in first ? path : [ALL_LINES, ...path];
 }
 
-function* treeOf(bytes: Uint8Array, dialect: Dialect, { masks, pieces }: Reading): Work<Tree> {
+function* treeOf(bytes: Uint8Array, dialect: Dialect, { masks, counter }: Reading): Work<Tree> {
   const [starts, lines, widths] = [new GrowingRow(), new GrowingRow(), new GrowingRow()];
   const edges: number[] = [];
   for (let at = 0, line = 1; at < bytes.length; ) {
@@ -125,7 +125,7 @@ function* treeOf(bytes: Uint8Array, dialect: Dialect, { masks, pieces }: Reading
     lines.push(line);
     widths.push(edges.length / 2);
     line += countLines(bytes, at, end) + Number(bytes[end - 1] === RETURN);
-    if (pieces.isFull(1 + ((end - at) >>> 5))) yield;
+    if (counter.shouldYieldAfter(1 + ((end - at) >>> 5))) yield;
     at = end;
   }
   starts.push(bytes.length);

@@ -1,4 +1,4 @@
-import type { Pieces, Work } from "../base/work.ts";
+import type { Work, YieldCounter } from "../base/work.ts";
 import type { BrokenJson } from "./json/json_fault.ts";
 import type { Path } from "./path.ts";
 import type { Selection } from "./selection.ts";
@@ -19,7 +19,7 @@ export interface Reading {
   /** Whether the user has named the format, so that no doubt counts. */
   readonly isNamed?: boolean;
   readonly fileNames?: readonly string[] | undefined;
-  readonly pieces: Pieces;
+  readonly counter: YieldCounter;
 }
 
 export type TwoTrees = readonly [expected: Tree, actual: Tree];

@@ -1,4 +1,4 @@
-import { Pieces, type Work } from "../base/work.ts";
+import { type Work, YieldCounter } from "../base/work.ts";
 import {
   ANY,
   isCertainElement,
@@ -85,21 +85,21 @@ export class Selection {
   /** The rules of `only` that compare nothing in these trees. If that is all of them, a match means nothing. */
   *uncompared(
     trees: readonly Tree[],
-    pieces = new Pieces(),
+    counter = new YieldCounter(),
     isInPacked?: IsInPacked,
   ): Work<Rule[]> {
     const idle: Rule[] = [];
     for (const rule of this.only) {
-      if (!(yield* isInAny(trees, rule, this.root, pieces, isInPacked))) idle.push(rule);
+      if (!(yield* isInAny(trees, rule, this.root, counter, isInPacked))) idle.push(rule);
     }
     return idle;
   }
 
   /** The rules of `ignored` whose paths none of these trees has. */
-  *absent(trees: readonly Tree[], pieces = new Pieces()): Work<Rule[]> {
+  *absent(trees: readonly Tree[], counter = new YieldCounter()): Work<Rule[]> {
     const idle: Rule[] = [];
     for (const rule of this.ignored) {
-      if (!(yield* isInAny(trees, rule, null, pieces))) idle.push(rule);
+      if (!(yield* isInAny(trees, rule, null, counter))) idle.push(rule);
     }
     return idle;
   }
@@ -253,7 +253,7 @@ function* isInAny(
   trees: readonly Tree[],
   rule: Rule,
   scope: Scope | null,
-  pieces: Pieces,
+  counter: YieldCounter,
   isInPacked: IsInPacked = () => true,
 ): Work<boolean> {
   const { path } = rule;
@@ -265,7 +265,7 @@ function* isInAny(
     if (tree.shape(node) !== ("name" in step ? "record" : "list")) return false;
     const parts = tree.parts(node);
     for (let i = 0, repeat = -1; i < parts.length; i++) {
-      if (pieces.isFull(2)) yield;
+      if (counter.shouldYieldAfter(2)) yield;
       const part = parts[i] as number;
       let inner: Scope | undefined;
       if ("name" in step) {

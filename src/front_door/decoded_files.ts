@@ -62,7 +62,7 @@ async function decode(files: readonly NamedFile[], as: string | undefined, pace:
   const texts: (string | null)[] = [];
   for (const file of files) {
     texts.push(textOf(file));
-    if (pace?.pieces.isFull(file.bytes.length)) await pace.pause();
+    if (pace?.counter.shouldYieldAfter(file.bytes.length)) await pace.pause();
   }
   const forms = reader.formsOf(texts, encoding);
   const decoded: DecodedFile[] = [];
@@ -80,7 +80,7 @@ async function decode(files: readonly NamedFile[], as: string | undefined, pace:
       decoded.push(undecoded(file));
       continue;
     }
-    if (pace?.pieces.isFull(text.length)) await pace.pause();
+    if (pace?.counter.shouldYieldAfter(text.length)) await pace.pause();
     const bytes = reader.readPasted(text, form, maxBytes);
     printed.push({ ...file, decoded: bytes instanceof Uint8Array ? bytes : null });
     if (bytes instanceof Uint8Array) {

@@ -1,6 +1,6 @@
 import { Problem } from "../base/errors.ts";
 import { sha256Hex } from "../base/sha256.ts";
-import { finished, PIECE, type Work } from "../base/work.ts";
+import { finished, SLICE_UNITS, type Work } from "../base/work.ts";
 import type { Run, RunOptions, Scenario } from "./lab.ts";
 
 /** Whether the lab has published this hash, or it only follows from the specification. */
@@ -23,12 +23,12 @@ export function workOf({ messages, step_index }: Pick<Run, "messages" | "step_in
 
 /** Simulates up to step `until`, exclusive. Throws a WorkLimitError if the run exceeds a limit. */
 export function* advance(run: Run, until: number): Work<void> {
-  let next = workOf(run) + PIECE;
+  let next = workOf(run) + SLICE_UNITS;
   while (run.step_index < until) {
     run.step();
     const spent = workOf(run);
     if (spent < next) continue;
-    next = spent + PIECE;
+    next = spent + SLICE_UNITS;
     yield;
   }
 }

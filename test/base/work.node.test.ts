@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../src/base/limits.ts";
 import { type Pace, paced } from "../../src/base/pace.ts";
-import { finished, PIECE, Pieces, type Work } from "../../src/base/work.ts";
+import { finished, SLICE_UNITS, type Work, YieldCounter } from "../../src/base/work.ts";
 import { judge } from "../../src/diagnose/judge/judge.ts";
 import { judgeListing } from "../../src/diagnose/judge/judge_listing.ts";
 import { aligningFields } from "../../src/diff/align/align.ts";
@@ -17,7 +17,7 @@ import { testRows } from "../support/deep.ts";
 import { published } from "../support/scenarios.ts";
 
 class Counting implements Pace {
-  readonly pieces = new Pieces();
+  readonly counter = new YieldCounter();
   pauses = 0;
   async pause(): Promise<void> {
     this.pauses++;
@@ -25,7 +25,7 @@ class Counting implements Pace {
 }
 
 class Stopping implements Pace {
-  readonly pieces = new Pieces();
+  readonly counter = new YieldCounter();
   async pause(): Promise<void> {
     throw new Error("stopped");
   }
@@ -95,13 +95,10 @@ describe("long work gives the same result with pauses, and stops if a pause thro
 });
 
 test("it is time to pause whenever PIECE units have been spent", () => {
-  const pieces = new Pieces();
-  expect([PIECE - 1, 1, PIECE - 1, 5].map((units) => pieces.isFull(units))).toEqual([
-    false,
-    true,
-    false,
-    true,
-  ]);
+  const counter = new YieldCounter();
+  expect(
+    [SLICE_UNITS - 1, 1, SLICE_UNITS - 1, 5].map((units) => counter.shouldYieldAfter(units)),
+  ).toEqual([false, true, false, true]);
 });
 
 test("`finished` and `paced` return the result of the work", async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
-import { finished, Pieces } from "../../src/base/work.ts";
+import { finished, YieldCounter } from "../../src/base/work.ts";
 import { effectsOfBug } from "../../src/diagnose/bug_effects.ts";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
 import { departing } from "../../src/diagnose/events/departure.ts";
@@ -71,7 +71,7 @@ test.each([0, 200])("an event log from tick %i on gets its cause, with pauses", 
   const range = { from, until: 400 };
   const log = utf8Bytes([...listedEvents(scenario, range)].join(""));
   let pauses = 0;
-  const pace = { pieces: new Pieces(), pause: async () => void pauses++ };
+  const pace = { counter: new YieldCounter(), pause: async () => void pauses++ };
   const { diagnosis } = await verifyEvents(raft("A"), range, (push) => push(log), { pace });
   expect(diagnosis?.findings[0]).toMatchObject({ bug: "noop-always", certainty: "reproduces" });
   expect(pauses).toBeGreaterThan(5);
@@ -90,7 +90,7 @@ test("a report has the effects of its first cause, unless the oracle's budget is
   expect(renderText(report)).toMatch(
     /effect .* tick 715 .*\n.*commit_index.*\n +harm .*leader-complete/,
   );
-  const pace = { pieces: new Pieces(), pause: async () => {}, diagnosis_work: 500_000 };
+  const pace = { counter: new YieldCounter(), pause: async () => {}, diagnosis_work: 500_000 };
   const small = await verify(right, dump, { registry: REGISTRY, pace });
   expect(small.diagnosis?.findings[0]).toMatchObject({ bug: "commit-any-term" });
   expect(small.diagnosis?.findings[0]).not.toHaveProperty("departure");

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { wrongDumps } from "../../scripts/support/wrong_dumps.ts";
 import type { Pace } from "../../src/base/pace.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
-import { Pieces } from "../../src/base/work.ts";
+import { YieldCounter } from "../../src/base/work.ts";
 import { DATA } from "../../src/build/build_cause_index.ts";
 import { indexPath, readHeader } from "../../src/diagnose/cause_index/index_file.ts";
 import { lookUpCauses } from "../../src/diagnose/cause_index/look_up.ts";
@@ -28,7 +28,7 @@ function stored(path: string): string {
 
 function paceWith(read: (path: string) => string | null, diagnosis_work?: number): Pace {
   const readIndex = async (path: string) => read(path);
-  return { pieces: new Pieces(), pause: async () => undefined, readIndex, diagnosis_work };
+  return { counter: new YieldCounter(), pause: async () => undefined, readIndex, diagnosis_work };
 }
 
 function expectedIn(lab: Lab, id: string): Promise<Expected> {

@@ -1,6 +1,6 @@
 import { gzipSync, strToU8, zipSync } from "fflate";
 import { describe, expect, test } from "vitest";
-import { Pieces } from "../../src/base/work.ts";
+import { YieldCounter } from "../../src/base/work.ts";
 import { compare } from "../../src/front_door/compare.ts";
 import { compareLong } from "../../src/front_door/compare_long.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
@@ -108,7 +108,7 @@ describe("a selection", () => {
 });
 
 describe("a limit", () => {
-  const pace = { isServed: true, pieces: new Pieces(), pause: async () => {} };
+  const pace = { isServed: true, counter: new YieldCounter(), pause: async () => {} };
   const expectNoVerdict = (report, limit) =>
     expect(report).rejects.toMatchObject({
       code: "work-limit-exceeded",

@@ -1,10 +1,10 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { finished, Pieces } from "../../src/base/work.ts";
+import { finished, YieldCounter } from "../../src/base/work.ts";
 import { JsonScan } from "../../src/formats/json/json_scan.ts";
 
 const scanOf = (text: string, twin?: JsonScan) =>
-  finished(JsonScan.of(new TextEncoder().encode(text), false, new Pieces(), twin));
+  finished(JsonScan.of(new TextEncoder().encode(text), false, new YieldCounter(), twin));
 
 const units = Array.from({ length: 200 }, (_, id) => ({ id, tags: ["a", [id]] }));
 

@@ -1,4 +1,4 @@
-import { finished, Pieces } from "../../src/base/work.ts";
+import { finished, YieldCounter } from "../../src/base/work.ts";
 import { diff } from "../../src/diff/differ.ts";
 import type { Diff } from "../../src/diff/difference.ts";
 import { type NamedParts, selectionOf } from "../../src/diff/files/format_diff.ts";
@@ -12,7 +12,7 @@ export function jsonTrees(expected: string, actual: string, names: Partial<Named
   const reading = {
     selection: selectionOf({ fields: [], ...names }),
     masks: [],
-    pieces: new Pieces(),
+    counter: new YieldCounter(),
   };
   const { trees, selection } = finished(JSON_FORMAT.open(files, reading));
   if (trees === null) throw new Error("a text is no JSON");

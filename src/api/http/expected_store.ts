@@ -60,7 +60,8 @@ export async function expectedOf(
 const HASHED_AT_ONCE = 2 * 1024 * 1024;
 
 async function sha256Of(dump: Uint8Array, pace: RequestPace): Promise<string> {
-  if (pace.pieces.isFull(unitsOfDump(Math.min(dump.length, HASHED_AT_ONCE)))) await pace.pause();
+  if (pace.counter.shouldYieldAfter(unitsOfDump(Math.min(dump.length, HASHED_AT_ONCE))))
+    await pace.pause();
   if (dump.length <= HASHED_AT_ONCE) return sha256Hex(dump);
   const digest = new StreamedDigest("sha-256");
   for (let at = 0; at < dump.length; at += HASHED_AT_ONCE) {

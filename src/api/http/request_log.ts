@@ -2,7 +2,7 @@ import type { Context } from "hono";
 import type { ProblemCode } from "../../base/errors.ts";
 import { bindingsOf } from "./bindings.ts";
 
-/** The context variable in which a handler leaves its pieces of work for the log. */
+/** The context variable in which a handler leaves its time slices for the log. */
 export const PIECES = "pieces";
 
 /** What the log says about an answered request. */

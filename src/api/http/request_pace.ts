@@ -1,7 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS, RATE_PERIOD_SECONDS } from "../../base/limits.ts";
 import type { Pace } from "../../base/pace.ts";
-import { Pieces } from "../../base/work.ts";
+import { YieldCounter } from "../../base/work.ts";
 import { type Claim, type Pool, Scheduler, Task } from "./scheduler.ts";
 
 const scheduler = new Scheduler();
@@ -10,8 +10,8 @@ const scheduler = new Scheduler();
 const MUCH_MEMORY: Claim = { pool: { capacity: 1 }, amount: 1 };
 /** A request is heavy if it may need more memory than this… */
 const LIGHT_BYTES = 256 * 1024;
-/** …or has done more pieces of work, since what it has made so far takes memory too… */
-const LIGHT_PIECES = 10;
+/** …or has done more time slices, since what it has made so far takes memory too… */
+const LIGHT_SLICES = 10;
 /** …or simulates more steps… */
 const LIGHT_STEPS = 20_000;
 /** …or parses a longer text, such as hundreds of outages. */
@@ -35,10 +35,10 @@ const TRANSFER_MS = 10_000;
  */
 export class RequestPace implements Pace {
   readonly isServed = true;
-  readonly pieces = new Pieces();
+  readonly counter = new YieldCounter();
   readonly diagnosis_work: number | undefined;
   readonly readIndex: Pace["readIndex"];
-  /** How many pieces of work have ended. */
+  /** How many time slices have ended. */
   worked = 0;
   private readonly signal: AbortSignal;
   private readonly task = new Task();
@@ -83,7 +83,7 @@ export class RequestPace implements Pace {
 
   pause(): Promise<void> {
     this.worked++;
-    return this.turn(this.isHeavy || this.worked > LIGHT_PIECES ? MUCH_MEMORY : null);
+    return this.turn(this.isHeavy || this.worked > LIGHT_SLICES ? MUCH_MEMORY : null);
   }
 
   /** Pauses work that takes no memory however long it lasts, such as hashing a body while it arrives. */

@@ -1,7 +1,7 @@
 /**
  * Decides which request of an isolate works next.
  *
- * Requests take turns, one piece of work each, and a turn ends when new requests have been read, so they get in between any two.
+ * Requests take turns, one time slice each, and a turn ends when new requests have been read, so they get in between any two.
  * After its first two turns, a request gives way to as many later turns as it has had, so cheap requests go first and costly ones still finish.
  * A request that needs memory from a pool waits until there is room, and keeps that room until it is answered or overdue.
  *
@@ -160,7 +160,7 @@ export class Scheduler {
     }, HEARTBEAT_MS);
   }
 
-  /** The time since the last heartbeat proves nothing: one long piece of work may have taken all of it. */
+  /** The time since the last heartbeat proves nothing: one long time slice may have taken all of it. */
   private async endTurnIfKilled(turn: Wait): Promise<void> {
     for (let round = 0; round < MAX_ROUNDS_OF_A_TURN; round++) {
       await afterSockets();

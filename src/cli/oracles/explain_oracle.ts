@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { LIMITS } from "../../base/limits.ts";
-import { Pieces } from "../../base/work.ts";
+import { YieldCounter } from "../../base/work.ts";
 import type { ExplainMemory, ExplainOptions } from "../../diagnose/explain/explain.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
 import { explain } from "../../front_door/explain.ts";
@@ -53,7 +53,7 @@ class LocalExplainOracle implements ExplainOracle {
       await setImmediate();
       if (isOpen && asking.isEnded?.() === true) throw new Ended();
     };
-    const pace = { pieces: new Pieces(), pause };
+    const pace = { counter: new YieldCounter(), pause };
     const { memory } = this;
     const more = { single: LOCAL_BUDGET, several_work: SEVERAL_WORK, memory };
     const options = { pace, ...more, ...asking, onSeveral };

@@ -1,6 +1,6 @@
 import { areEqual } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { Pieces, unitsOfDump, type Work } from "../../base/work.ts";
+import { unitsOfDump, type Work, YieldCounter } from "../../base/work.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
 import { eventRecord } from "./event_lines.ts";
 import { observeAll, UNITS_OF_AN_EVENT } from "./events_of_run.ts";
@@ -49,7 +49,7 @@ function* differingSteps(right: Scenario, changed: Scenario, max: number) {
   try {
     const steps = Math.min(right.steps, changed.steps, (right.after ?? right.steps) + 1);
     const nodes = own.run.scope().length;
-    const pieces = new Pieces();
+    const counter = new YieldCounter();
     let first: number | null = null;
     let since: number | null = null;
     let [quiet, isShown, work, bytes] = [0, false, max, LIMITS.changed_bytes];
@@ -72,7 +72,7 @@ function* differingSteps(right: Scenario, changed: Scenario, max: number) {
       if (isVisible) first ??= step;
       isShown ||= isVisible;
       work -= units;
-      if (pieces.isFull(units)) yield;
+      if (counter.shouldYieldAfter(units)) yield;
     }
     return { first, lasting: isShown ? since : null };
   } finally {

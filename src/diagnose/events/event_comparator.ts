@@ -167,7 +167,7 @@ export class EventComparator {
       if (event) this.onEvent?.(event);
       await this.rest.take(submitted.number, () => event ?? this.read(text), text);
     }
-    if (this.pace?.pieces.isFull(UNITS_OF_A_LINE)) await this.pace.pause();
+    if (this.pace?.counter.shouldYieldAfter(UNITS_OF_A_LINE)) await this.pace.pause();
   }
 
   private async compare(text: string): Promise<void> {

@@ -2,7 +2,7 @@ import { Problem, WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { type Pace, paced } from "../../base/pace.ts";
 import { textSha256 } from "../../base/sha256.ts";
-import { Pieces, type Work } from "../../base/work.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Lab, Run, RunOptions, Scenario } from "../../labs/lab.ts";
 import { eventLine, type ListedEvent } from "./event_lines.ts";
@@ -51,11 +51,11 @@ export function* listedEvents(
       if (count - before > maxInStep) throw tooManyInStep(maxInStep, run.step_index);
       text += eventLine(lab, event);
     });
-    const pieces = new Pieces();
+    const counter = new YieldCounter();
     while (run.step_index < until) {
       before = count;
       run.step();
-      if (!pieces.isFull((count - before) * UNITS_OF_AN_EVENT + 1)) continue;
+      if (!counter.shouldYieldAfter((count - before) * UNITS_OF_AN_EVENT + 1)) continue;
       yield text;
       text = "";
       yield "";
@@ -99,12 +99,12 @@ export async function eventsSha256(
 function* listing(lab: Lab, run: Run): Work<string | null> {
   const lines: string[] = [];
   observeAll(run, (event) => void lines.push(eventLine(lab, event)));
-  const pieces = new Pieces();
+  const counter = new YieldCounter();
   while (run.step_index < run.steps) {
     const before = lines.length;
     run.step();
     if (lines.length > LIMITS.verified_events) return null;
-    if (pieces.isFull((lines.length - before) * UNITS_OF_AN_EVENT + 1)) yield;
+    if (counter.shouldYieldAfter((lines.length - before) * UNITS_OF_AN_EVENT + 1)) yield;
   }
   return lines.join("");
 }

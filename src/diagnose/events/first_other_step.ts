@@ -1,4 +1,4 @@
-import type { Pieces, Work } from "../../base/work.ts";
+import type { Work, YieldCounter } from "../../base/work.ts";
 import { workOf } from "../../labs/expected.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
 import { DEARER, isEnded } from "../../labs/mutations/run.ts";
@@ -30,7 +30,7 @@ export function* firstOtherStep(
   run: Run,
   { events }: SeenEvents,
   from: number,
-  pieces: Pieces,
+  counter: YieldCounter,
 ): Work<number> {
   let at = events.firstFrom(from);
   let isSame = true;
@@ -43,7 +43,10 @@ export function* firstOtherStep(
     }
     const isMade = unlessEnded(() => run.step() ?? true) !== null;
     const isMissing = step >= from && events.stepAt(at) <= step;
-    if (pieces.isFull(DEARER * (workOf(run) - spent) + UNITS_OF_AN_EVENT * (at - compared))) yield;
+    if (
+      counter.shouldYieldAfter(DEARER * (workOf(run) - spent) + UNITS_OF_AN_EVENT * (at - compared))
+    )
+      yield;
     if (!isMade || !isSame || isMissing) return step;
   }
   return at < events.count ? run.step_index : Number.POSITIVE_INFINITY;

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { Pieces, type Work } from "../../base/work.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
 import { NEVER } from "../../labs/cluster/election_deadline.ts";
 import type { RunOptions, Scenario } from "../../labs/lab.ts";
 import type { DeadlineRule, TimerFit, TimerSample } from "../../labs/parts/timer_constants.ts";
@@ -21,11 +21,11 @@ export function* fitTimers(scenario: Scenario, seen: SeenEvents): Work<FittedTim
   const { timer_constants } = scenario.lab;
   // Any constants give a log that ends before its first wrong step.
   if (timer_constants === undefined || seen.events.firstFrom(seen.wrong) < 0) return null;
-  const pieces = new Pieces();
+  const counter = new YieldCounter();
   function* reachWith(options: RunOptions): Work<number> {
     const run = scenario.start(options);
     try {
-      return yield* firstOtherStep(scenario, run, seen, seen.from, pieces);
+      return yield* firstOtherStep(scenario, run, seen, seen.from, counter);
     } finally {
       run.release?.();
     }

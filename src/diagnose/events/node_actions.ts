@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { Pieces, type Work } from "../../base/work.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
 import { CauseFollower, type EventCause } from "./event_cause.ts";
@@ -69,12 +69,12 @@ export function* actionsOf(
       if (isActing) current = begin(run.step_index);
       if (record["kind"] === "sent" && record["from"] === node) onSent?.(record, actions);
     });
-    const pieces = new Pieces();
+    const counter = new YieldCounter();
     while (run.step_index < Math.min(step + 1, run.steps)) {
       const [sent, tick] = [run.messages, run.step_index];
       run.step();
       close(tick);
-      if (pieces.isFull(run.messages - sent + UNITS_OF_A_NODE * nodes)) yield;
+      if (counter.shouldYieldAfter(run.messages - sent + UNITS_OF_A_NODE * nodes)) yield;
     }
     return actions;
   } finally {

@@ -1,5 +1,5 @@
 import { type Pace, paced } from "../../base/pace.ts";
-import { Pieces, type Work } from "../../base/work.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
 import { type EventRecord, eventRecord, type ListedEvent } from "./event_lines.ts";
@@ -18,7 +18,7 @@ export class RightEvents {
   step = -1;
   isEnded = false;
   private isBegun = false;
-  private readonly pieces = new Pieces();
+  private readonly counter = new YieldCounter();
   private readonly lab: Lab;
   private readonly run: Run;
   private readonly range: EventRange;
@@ -44,7 +44,7 @@ export class RightEvents {
   }
 
   private *stepping(): Work<void> {
-    const { run, range, pieces } = this;
+    const { run, range, counter } = this;
     if (!this.isBegun) {
       this.isBegun = true;
       yield* advance(run, range.from);
@@ -53,7 +53,10 @@ export class RightEvents {
     while (this.events.length === 0 && run.step_index < range.until) {
       const sent = run.messages;
       run.step();
-      if (pieces.isFull(1 + run.messages - sent + this.events.length * UNITS_OF_AN_EVENT)) yield;
+      if (
+        counter.shouldYieldAfter(1 + run.messages - sent + this.events.length * UNITS_OF_AN_EVENT)
+      )
+        yield;
     }
   }
 

@@ -102,7 +102,7 @@ export async function readSubmission(
     await sha256.write(chunk);
     // Don't pause while the reader buffers the dump: many waiting requests would fill the memory.
     if (reader.size <= LIMITS.kept_submission_bytes) return;
-    if (pace?.pieces.isFull(unitsOfDump(chunk.length))) await pace.giveWay?.();
+    if (pace?.counter.shouldYieldAfter(unitsOfDump(chunk.length))) await pace.giveWay?.();
   });
   reader ??= new SubmissionReader(expected);
   if (isCorrect) return { ...reader.finish(expected.sha256), bytes: expected.dump };

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { Pieces, type Work } from "../../base/work.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
 import type { FieldMap } from "../../formats/dump/field_map.ts";
 import { type FieldSource, UNITS_OF_A_FIELD } from "../../formats/dump/field_source.ts";
 import { isReadable } from "../../formats/dump/fields.ts";
@@ -142,12 +142,12 @@ function* countShifted(
   actual: Uint8Array,
   roots: readonly FieldRange[],
 ): Work<number> {
-  const pieces = new Pieces();
+  const counter = new YieldCounter();
   let shifted = 0;
   let [root, field] = [0, 0];
   const cursor = map.cursor(expected);
   while (cursor.next()) {
-    if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+    if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
     while (root < roots.length && (roots[root] as FieldRange).last < field) root++;
     const isRoot = root < roots.length && (roots[root] as FieldRange).first <= field;
     if (!isRoot && !isAtOffset(expected, actual, cursor.offset, cursor.size)) shifted++;

@@ -1,6 +1,6 @@
 import { areEqual } from "../../base/bytes.ts";
 import { firstOf } from "../../base/search.ts";
-import { Pieces, type Work } from "../../base/work.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
 import { DumpTree } from "../../formats/dump/dump_tree.ts";
 import { type FieldSource, UNITS_OF_A_FIELD } from "../../formats/dump/field_source.ts";
 import { NONE } from "../../formats/tree.ts";
@@ -83,13 +83,13 @@ class FieldPartners {
 
   *finish(): Work<PairedFields> {
     const { expected, actual, alone } = this;
-    const pieces = new Pieces();
+    const counter = new YieldCounter();
     const partners = new Int32Array(expected.numbers.at(-1) as number).fill(-1);
     const depths = new Int32Array(actual.numbers.at(-1) as number).fill(UNNAMED);
     const resized = new Set<number>();
     for (const [j, depth] of alone[1].entries()) depths[actual.numbers[j] as number] = depth;
     for (let i = 0, j = -1; i < expected.size; i++) {
-      if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+      if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
       if (alone[0][i] !== PAIRED) continue;
       j = alone[1].indexOf(PAIRED, j + 1);
       this.changeUpTo(i, j);

@@ -1,6 +1,6 @@
 import { IntegerRows } from "../../base/integer_rows.ts";
 import { firstOf } from "../../base/search.ts";
-import { Pieces, type Work } from "../../base/work.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
 import type { Leaf } from "../../formats/dump/field_map.ts";
 import {
   type FieldSource,
@@ -54,10 +54,10 @@ export class FieldTable {
     const fieldTotals = new Int32Array(map.leaves.length);
     const ordered = merged(extents);
     let extent = 0;
-    const pieces = new Pieces();
+    const counter = new YieldCounter();
     const cursor = map.cursor(dump);
     for (let number = 0; cursor.next(); number++) {
-      if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+      if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
       const { offset, size } = cursor;
       const { index, repeats } = cursor.leaf as Leaf;
       const end = offset + size;

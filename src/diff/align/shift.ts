@@ -1,6 +1,6 @@
 import { areEqual } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { Pieces, type Work } from "../../base/work.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
 import {
   FieldCursor,
   type FieldMap,
@@ -131,7 +131,7 @@ interface Fit {
 
 class GapSearch {
   private readonly dumps: ComparedDumps;
-  private readonly pieces = new Pieces();
+  private readonly counter = new YieldCounter();
   /** Sampled fields of the expected dump, by path. */
   private readonly sample = new Map<string, { leaf: Leaf; bytes: Uint8Array }>();
 
@@ -234,7 +234,7 @@ class GapSearch {
       // Elements that have lost all fields take no bytes, so a wrong count of them would never reach the end.
       for (let left = dump.length + walk.program.length; left > 0; left--) {
         if (!cursor.next()) return true;
-        if (this.pieces.isFull(UNITS_OF_A_FIELD)) yield;
+        if (this.counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
         visit?.(cursor, cursor.leaf as Leaf);
       }
     } catch (error) {

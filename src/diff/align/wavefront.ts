@@ -39,7 +39,7 @@ export interface SearchLimits {
 }
 
 /** Steps between two pauses: about ten milliseconds. */
-const STEPS_OF_A_PIECE = 200_000;
+const STEPS_PER_SLICE = 200_000;
 
 /** Marks a point that can't be reached. It stays negative after a few additions. */
 const NOWHERE = -(2 ** 30);
@@ -97,7 +97,7 @@ function* tracingWay(
   const wavefronts = (count: number) =>
     Array.from({ length: count }, () => new Int32Array(2 * middle + 1).fill(NOWHERE));
   const [all, inserting, removing] = [wavefronts(kept), wavefronts(2), wavefronts(2)];
-  let pause = meter.steps + STEPS_OF_A_PIECE;
+  let pause = meter.steps + STEPS_PER_SLICE;
   for (let cost = 0; cost <= limits.cost; cost++) {
     const points = all[cost % kept] as Int32Array;
     const substitutable = all[(cost + kept - costs.substitution) % kept] as Int32Array;
@@ -151,7 +151,7 @@ function* tracingWay(
     }
     traces.push({ lowest, reachedBy });
     if (meter.steps > pause) {
-      pause = meter.steps + STEPS_OF_A_PIECE;
+      pause = meter.steps + STEPS_PER_SLICE;
       yield;
     }
     if (points[middle + last] === to.length) return stepsBack(traces, costs, last);

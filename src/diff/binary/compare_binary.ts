@@ -1,7 +1,7 @@
 import { areEqual, firstDifference } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { type Pace, paced } from "../../base/pace.ts";
-import { Pieces, type Work } from "../../base/work.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
 import { type BinaryTree, faultOf, hexText, treesOf } from "../../formats/binary/binary_tree.ts";
 import { Broken, TooLarge } from "../../formats/binary/broken.ts";
 import { inflaterFor } from "../../formats/binary/inflate.ts";
@@ -159,7 +159,7 @@ class Comparison {
   async run(): Promise<BinaryDiff> {
     const { trees, parts, faults, read, selection } = this;
     const { pace } = this.shared;
-    const pieces = pace?.pieces ?? new Pieces();
+    const counter = pace?.counter ?? new YieldCounter();
     // The differ can't wait for a promise, so it pauses until the packed files have been compared.
     let waiting: Promise<void> | null = null;
     const compare = (pair: PackedPair) => this.comparePacked(pair);
@@ -176,7 +176,7 @@ class Comparison {
       const about = expected === NONE ? trees[1].about(actual) : trees[0].about(expected);
       if (form === null && !about.isMetadata) this.hasSameEntries = false;
     };
-    const options = { listed: parts.listed, pieces, packed, ...(this.hasSameEntries && { each }) };
+    const options = { listed: parts.listed, counter, packed, ...(this.hasSameEntries && { each }) };
     const work = diff(...trees, selection, options);
     let step = work.next();
     for (; !step.done; step = work.next()) {
@@ -186,11 +186,14 @@ class Comparison {
     const named = read.name === "protobuf" ? withFieldNumbers(step.value) : step.value;
     const found = withPaths(named, (path) => this.shown(path));
     // Nobody knows which names follow a fault.
-    const uncompared = faults.length > 0 ? [] : await this.findUncompared(found.isSame, pieces);
+    const uncompared = faults.length > 0 ? [] : await this.findUncompared(found.isSame, counter);
     const idle =
       faults.length > 0
         ? []
-        : await paced(idleNames(trees, selection, uncompared, this.wrapped !== null, pieces), pace);
+        : await paced(
+            idleNames(trees, selection, uncompared, this.wrapped !== null, counter),
+            pace,
+          );
     return {
       format: read.name,
       sign: read.sign,
@@ -210,7 +213,7 @@ class Comparison {
   }
 
   /** The rules of `--only` that compare nothing. Before a match, that takes a look into the packed files that the differ passed over. */
-  private async findUncompared(isSame: boolean, pieces: Pieces): Promise<Rule[]> {
+  private async findUncompared(isSame: boolean, counter: YieldCounter): Promise<Rule[]> {
     const { trees, selection, comparedInside, shared } = this;
     const isAllEqual = this.wrapped === "file" && !this.hasOtherContent && !shared.isLookup;
     const places: { rule: Rule; file: Packed; scope: Scope }[] = [];
@@ -219,7 +222,7 @@ class Comparison {
       places.push({ rule, file: (tree as BinaryTree).packed(node) as Packed, scope });
       return false;
     };
-    const absent = await paced(selection.uncompared(trees, pieces, isInPacked), shared.pace);
+    const absent = await paced(selection.uncompared(trees, counter, isInPacked), shared.pace);
     for (const { rule, file, scope } of places) {
       if (absent.includes(rule) && !comparedInside.has(rule.text)) await this.lookUp(file, scope);
     }
@@ -254,7 +257,7 @@ class Comparison {
 
   private async unpack(file: Packed): Promise<Uint8Array> {
     const { pace, depth, inflate } = this.shared;
-    if (pace?.pieces.isFull(UNITS_OF_A_FILE)) await pace.pause();
+    if (pace?.counter.shouldYieldAfter(UNITS_OF_A_FILE)) await pace.pause();
     if (depth === LIMITS.nested_files) throw tooDeep();
     return file.unpack(inflate);
   }

@@ -39,12 +39,12 @@ export async function recognise(
     const format = (sign === "option" && given) || (await row.load());
     await pace?.begin?.();
     // Most readers don't pause, so each long file is a piece of its own.
-    if (pace?.pieces.isFull(files[0]?.length ?? 0)) await pace.pause();
+    if (pace?.counter.shouldYieldAfter(files[0]?.length ?? 0)) await pace.pause();
     const known = format.prepare?.(files, maxNodes);
     const read: ReadFile[] = [];
     for (const bytes of files) {
       read.push(await paced(readingFile(format, bytes, known, maxNodes), pace));
-      if (pace?.pieces.isFull(bytes.length)) await pace.pause();
+      if (pace?.counter.shouldYieldAfter(bytes.length)) await pace.pause();
       if (sign === "parsing" && !read.every(isWhole)) break;
     }
     const found = { name: row.name, sign, files: read };

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type Pace, paced } from "../../base/pace.ts";
 import { countLines } from "../../base/text/given_text.ts";
-import { Pieces, type Work } from "../../base/work.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
 import { areSavedAlike, type Contents, TEXT_ENCODING } from "../../formats/contents.ts";
 import type { Format, Opened, Reading, TwoTrees } from "../../formats/format.ts";
 import { type FormatRow, type Kind, kindOfFiles, TEXT_ROW } from "../../formats/index.ts";
@@ -45,7 +45,7 @@ export async function compareFormats(
 ): Promise<FormatDiff | null> {
   const { fields, listed, start } = parts;
   const { contents } = kind;
-  const pieces = pace?.pieces ?? new Pieces();
+  const counter = pace?.counter ?? new YieldCounter();
   const both = [contents[0].bytes, contents[1].bytes] as const;
   const masks = fields.filter(isMaskName);
   const selection = selectionOf(parts);
@@ -55,7 +55,7 @@ export async function compareFormats(
     linesBefore: start?.line,
     isNamed: !!parts.as,
     fileNames: parts.fileNames,
-    pieces,
+    counter,
   };
   const { read, refusals } = await firstReading(contents, kind.rows(), reading, pace);
   if (read === null) return null;
@@ -64,7 +64,7 @@ export async function compareFormats(
   function* compare(grouped: readonly string[]): Work<Pass> {
     const again = { ...reading, masks: [...masks, ...grouped] };
     const opened = grouped.length === 0 ? plain : yield* format.open(both, again);
-    return yield* passOver({ ...(opened as Read), row }, grouped, listed, pieces);
+    return yield* passOver({ ...(opened as Read), row }, grouped, listed, counter);
   }
   const lineCount = () => Math.min(...both.map((bytes) => countLines(bytes)));
   const comparing = row.hasLines ? noticingVarying(compare, masks, lineCount) : compare([]);
@@ -102,7 +102,7 @@ export async function compareFormats(
   const { limit } = refusals.find((one) => one.limit) ?? {};
   if (limit && !isSame && notes.some(isUnappliedName)) throw new CutShort(limit);
   const isOfFiles = row === TEXT_ROW && both.every(({ length }, i) => length === files[i]?.length);
-  const lines = isOfFiles ? pass : isSame ? null : await linesOf(files, contents, pieces, pace);
+  const lines = isOfFiles ? pass : isSame ? null : await linesOf(files, contents, counter, pace);
   return {
     ...pass,
     diff: asShown(pass, read, contents),
@@ -135,19 +135,19 @@ export async function absentNames(
   parts: NamedParts,
   pace?: Pace,
 ): Promise<readonly string[]> {
-  const pieces = pace?.pieces ?? new Pieces();
+  const counter = pace?.counter ?? new YieldCounter();
   const { contents, rows } = kindOfFiles([bytes, bytes], parts);
   const reading = {
     selection: selectionOf(parts),
     masks: [],
     fileNames: parts.fileNames,
     linesBefore: parts.start?.line,
-    pieces,
+    counter,
   };
   const named = [...rows()].filter((row) => row !== TEXT_ROW);
   const { read } = await firstReading([contents[0], contents[0]], named, reading, pace);
   if (read === null) return parts.only ?? [];
-  const absent = await paced(read.selection.uncompared([read.trees[0]], pieces), pace);
+  const absent = await paced(read.selection.uncompared([read.trees[0]], counter), pace);
   return absent.map(({ text }) => text);
 }
 
@@ -174,7 +174,7 @@ function* passOver(
   { trees, selection, row }: Pick<Read, "trees" | "selection" | "row">,
   grouped: readonly string[],
   listed: number | undefined,
-  pieces: Pieces,
+  counter: YieldCounter,
 ): Work<Pass> {
   const isPlain = row === TEXT_ROW;
   const values = new WrongValues();
@@ -186,19 +186,19 @@ function* passOver(
   };
   const group = isPlain ? "places" : "kinds";
   return {
-    diff: yield* diff(...trees, selection, { listed, group, each, pieces }),
+    diff: yield* diff(...trees, selection, { listed, group, each, counter }),
     values,
     places,
   };
 }
 
 /** The plain lines of the files as they are saved, for the edits of their bytes. Of large files, the values say all. */
-async function linesOf(files: TwoFiles, contents: Contents, pieces: Pieces, pace?: Pace) {
+async function linesOf(files: TwoFiles, contents: Contents, counter: YieldCounter, pace?: Pace) {
   const isLarge = files.some(({ length }) => length > LIMITS.ordered_bytes);
   if (isLarge || contents.some(({ encoding }) => encoding !== "UTF-8")) return null;
-  const reading = { selection: selectionOf({ fields: [] }), masks: [], pieces };
+  const reading = { selection: selectionOf({ fields: [] }), masks: [], counter };
   const opened = await paced((await TEXT_ROW.load()).open(files, reading), pace);
-  return paced(passOver({ ...(opened as Read), row: TEXT_ROW }, [], 0, pieces), pace);
+  return paced(passOver({ ...(opened as Read), row: TEXT_ROW }, [], 0, counter), pace);
 }
 
 /** Notes on the given names that do nothing in these files. Throws if that leaves `--only` nothing to compare. */
@@ -214,8 +214,8 @@ function* unappliedNames({ trees, selection, row }: Read, given: Reading): Work<
       ...only.map(({ text }) => ({ why: "all-lines", name: text }) as const),
     ];
   }
-  const uncompared = yield* selection.uncompared(trees, given.pieces);
-  return yield* idleNames(trees, selection, uncompared, row.hasLines, given.pieces);
+  const uncompared = yield* selection.uncompared(trees, given.counter);
+  return yield* idleNames(trees, selection, uncompared, row.hasLines, given.counter);
 }
 
 /** Whether a name is meant as a path, and not as a form or as a part of lines. */
@@ -229,7 +229,7 @@ export function* idleNames(
   selection: Selection,
   uncompared: readonly Rule[],
   hasLines: boolean,
-  pieces: Pieces,
+  counter: YieldCounter,
 ): Work<FormatNote[]> {
   if (uncompared.length > 0 && uncompared.length === selection.only.length) {
     const names = uncompared.map(({ text }) => text);
@@ -238,7 +238,7 @@ export function* idleNames(
       : "";
     throw new NothingCompared(names, `neither file has ${names.join(" or ")}${orIgnored}`);
   }
-  const absent = (yield* selection.absent(trees, pieces)).filter((one) => isPath(one, hasLines));
+  const absent = (yield* selection.absent(trees, counter)).filter((one) => isPath(one, hasLines));
   return [...absent, ...uncompared].map((rule) => ({
     why: "not-found",
     name: rule.text,

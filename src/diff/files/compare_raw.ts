@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type Pace, paced } from "../../base/pace.ts";
 import { countLines } from "../../base/text/given_text.ts";
-import { Pieces, type Work } from "../../base/work.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
 import {
   type Alignment,
   aligningBy,
@@ -120,7 +120,8 @@ async function observe(
 ): Promise<RawObservation | Digests | null> {
   if (text === null) {
     return (
-      (await paced(observeRaw(files, pace?.pieces ?? new Pieces()), pace)) ?? findDigests(files)
+      (await paced(observeRaw(files, pace?.counter ?? new YieldCounter()), pace)) ??
+      findDigests(files)
     );
   }
   const [first] = text.diff.differences;
@@ -183,7 +184,7 @@ async function compared(
   const comparator = new Comparator(fields, expected);
   for (let at = 0; at < actual.length; at += PIECE_BYTES) {
     comparator.push(actual.subarray(at, at + PIECE_BYTES));
-    if (pace?.pieces.isFull(PIECE_BYTES >>> 4)) await pace.pause();
+    if (pace?.counter.shouldYieldAfter(PIECE_BYTES >>> 4)) await pace.pause();
   }
   return comparator.finish();
 }

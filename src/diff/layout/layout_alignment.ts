@@ -1,5 +1,5 @@
 import { concatenated, countDifferences } from "../../base/bytes.ts";
-import { Pieces, type Work } from "../../base/work.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
 import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
 import { LayoutFields } from "../../formats/kaitai/layout/layout_fields.ts";
 import type { SkippedRun } from "../../formats/kaitai/walk/quick_elements.ts";
@@ -33,9 +33,9 @@ export function* aligningByLayout(differences: LayoutDifferences): Work<Alignmen
   // Only a list of edits that gives the actual dump is an explanation.
   const changes = moved.length === 0 ? byteChanges(differences) : null;
   if (changes === null && moved.length === 0) return { skipped: "too-different" };
-  const pieces = new Pieces();
+  const counter = new YieldCounter();
   // Each step may look at all fields.
-  if (pieces.isFull(expectedFields.size >>> 2)) yield;
+  if (counter.shouldYieldAfter(expectedFields.size >>> 2)) yield;
   const { expected, actual } = countedBytes(edits);
   const isSameSize = expectedFields.dump.length === actualFields.dump.length;
   if (
@@ -45,7 +45,7 @@ export function* aligningByLayout(differences: LayoutDifferences): Work<Alignmen
   ) {
     return { skipped: "by-offset-is-as-good" };
   }
-  if (pieces.isFull(expectedFields.size >>> 2)) yield;
+  if (counter.shouldYieldAfter(expectedFields.size >>> 2)) yield;
   return {
     changes,
     edits,

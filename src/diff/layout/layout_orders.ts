@@ -1,7 +1,7 @@
 import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Work } from "../../base/work.ts";
-import { Pieces } from "../../base/work.ts";
+import { YieldCounter } from "../../base/work.ts";
 import { UNITS_OF_A_FIELD } from "../../formats/dump/field_source.ts";
 import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { LayoutField } from "../../formats/kaitai/layout/field_type.ts";
@@ -89,10 +89,10 @@ function isElement(fields: ReadFields, at: number, list: MovedList): boolean {
 
 /** 1 if the elements of a list rise by a field, -1 if they fall, and otherwise 0. */
 function* directionOf(fields: ReadFields, [from, until]: FieldRange, id: string): Work<number> {
-  const pieces = new Pieces();
+  const counter = new YieldCounter();
   let [direction, last] = [0, null as ElementKey | null];
   for (let at = from; at < until; at = fields.next(at)) {
-    if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+    if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
     const part = partOf(fields, at, id);
     const value = part < 0 ? null : keyOf(fields.value(part));
     if (value === null) return 0;
@@ -167,12 +167,12 @@ function* ordersBy(
   [from, until]: FieldRange,
   key: string | null,
 ): Work<SortedBy & { readonly isUnique: boolean }> {
-  const pieces = new Pieces();
+  const counter = new YieldCounter();
   const test = new OrderTest();
   const seen = new Set<unknown>();
   let [longest, index, next] = [0, 0, -1];
   for (let at = from; at < until; at++) {
-    if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+    if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
     if (fields.kind(at).field !== list) continue;
     const part = key === null ? at : partOf(fields, at, key);
     const value = part < 0 ? null : keyOf(fields.value(part));

@@ -1,5 +1,5 @@
 import { equalAfter, viewOf } from "../../base/bytes.ts";
-import type { Pieces, Work } from "../../base/work.ts";
+import type { Work, YieldCounter } from "../../base/work.ts";
 import type { TwoFiles } from "../files/files_findings.ts";
 import { Gaps } from "./gaps.ts";
 import type { LengthPrefixes, Prefix } from "./observation.ts";
@@ -45,18 +45,23 @@ const READERS: readonly (readonly [type: string, read: Reader])[] = [
 export function* findLengthPrefixes(
   files: TwoFiles,
   from: number,
-  pieces: Pieces,
+  counter: YieldCounter,
 ): Work<LengthPrefixes | null> {
   if (files[0].length === files[1].length) return null;
   for (const [type, read] of READERS) {
-    const found = yield* matchPrefixes(files, from, read, pieces);
+    const found = yield* matchPrefixes(files, from, read, counter);
     if (found !== null) return { kind: "length-prefix", type, ...found };
   }
   return null;
 }
 
 /** Any small number is the length of some bytes after it. So a part must end with the file, with a text, or at the next prefix. */
-function* matchPrefixes([expected, actual]: TwoFiles, from: number, read: Reader, pieces: Pieces) {
+function* matchPrefixes(
+  [expected, actual]: TwoFiles,
+  from: number,
+  read: Reader,
+  counter: YieldCounter,
+) {
   const isAdded = actual.length > expected.length;
   const [long, short] = isAdded ? [actual, expected] : [expected, actual];
   const [longView, shortView] = [viewOf(long), viewOf(short)];
@@ -96,7 +101,7 @@ function* matchPrefixes([expected, actual]: TwoFiles, from: number, read: Reader
     partEnd = offset + size + length;
     const isText = isWholeText(long, offset + size, partEnd);
     wrong = partEnd + (isText ? countEqual(partEnd, partEnd - shift, long.length) : 0);
-    if (pieces.isFull(4 + ((wrong - offset) >>> 4))) yield;
+    if (counter.shouldYieldAfter(4 + ((wrong - offset) >>> 4))) yield;
   }
   const isWhole = shift === long.length - short.length;
   if (first === null || !isWhole || maxLength < MIN_LENGTH) return null;

@@ -1,4 +1,4 @@
-import type { Pieces, Work } from "../../base/work.ts";
+import type { Work, YieldCounter } from "../../base/work.ts";
 import { equalEnds } from "../align/edit_script.ts";
 import type { TwoFiles } from "../files/files_findings.ts";
 import { Gaps } from "./gaps.ts";
@@ -10,24 +10,28 @@ const WIDTHS = [2, 4, 8, 16, 32];
 const CHUNK_BYTES = 4096;
 
 /** The files must differ. */
-export function* observeRaw(files: TwoFiles, pieces: Pieces): Work<RawObservation | null> {
+export function* observeRaw(files: TwoFiles, counter: YieldCounter): Work<RawObservation | null> {
   if (files.some(({ length }) => length === 0)) return null;
   const ends = equalEnds(...files);
   // Small numbers in the other byte order only move zeros too, so the order of these matters.
   return (
-    (yield* findByteOrder(files, ends, pieces)) ??
-    (yield* findLengthPrefixes(files, ends.prefix, pieces)) ??
-    (yield* findZeros(files, ends.prefix, pieces))
+    (yield* findByteOrder(files, ends, counter)) ??
+    (yield* findLengthPrefixes(files, ends.prefix, counter)) ??
+    (yield* findZeros(files, ends.prefix, counter))
   );
 }
 
 type Ends = ReturnType<typeof equalEnds>;
 
-function* findByteOrder(files: TwoFiles, ends: Ends, pieces: Pieces): Work<ByteOrder | null> {
+function* findByteOrder(
+  files: TwoFiles,
+  ends: Ends,
+  counter: YieldCounter,
+): Work<ByteOrder | null> {
   if (files[0].length !== files[1].length) return null;
   for (const width of [...WIDTHS, null]) {
     const widths = width === null ? WIDTHS : [width];
-    if (yield* fitsReversedGroups(files, ends, widths, pieces))
+    if (yield* fitsReversedGroups(files, ends, widths, counter))
       return { kind: "byte-order", width };
   }
   return null;
@@ -38,7 +42,7 @@ function* fitsReversedGroups(
   [expected, actual]: TwoFiles,
   { prefix, suffix }: Ends,
   widths: readonly number[],
-  pieces: Pieces,
+  counter: YieldCounter,
 ): Work<boolean> {
   const isReversed = (start: number, width: number): boolean => {
     if (start + width > expected.length) return false;
@@ -52,7 +56,7 @@ function* fitsReversedGroups(
   // Bit n is set if the bytes before `at + n` can be split like that.
   let splits = 1;
   for (let at = Math.max(0, prefix - Math.max(...widths)); at < end && splits !== 0; at++) {
-    if (at % CHUNK_BYTES === 0 && pieces.isFull(CHUNK_BYTES >>> 2)) yield;
+    if (at % CHUNK_BYTES === 0 && counter.shouldYieldAfter(CHUNK_BYTES >>> 2)) yield;
     const isStart = (splits & 1) === 1;
     splits >>>= 1;
     if (!isStart) continue;
@@ -69,12 +73,12 @@ function* fitsReversedGroups(
 function* findZeros(
   [expected, actual]: TwoFiles,
   from: number,
-  pieces: Pieces,
+  counter: YieldCounter,
 ): Work<Zeros | null> {
   const gaps = new Gaps();
   let [i, j] = [from, from];
   for (let step = 1; i < expected.length || j < actual.length; step++) {
-    if (step % CHUNK_BYTES === 0 && pieces.isFull(CHUNK_BYTES >>> 4)) yield;
+    if (step % CHUNK_BYTES === 0 && counter.shouldYieldAfter(CHUNK_BYTES >>> 4)) yield;
     if (expected[i] === actual[j]) {
       i++;
       j++;

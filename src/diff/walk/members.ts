@@ -1,5 +1,5 @@
 import { releaseLarge } from "../../base/memory.ts";
-import type { Pieces, Work } from "../../base/work.ts";
+import type { Work, YieldCounter } from "../../base/work.ts";
 import { type Scope, WHOLE } from "../../formats/selection.ts";
 import type { Tree } from "../../formats/tree.ts";
 import { Hash, reasonToDiffer } from "./node_hashes.ts";
@@ -50,12 +50,12 @@ export class Members {
   }
 
   /** The partners of the members that are compared: the order of the others doesn't count. */
-  *compared(partners: Int32Array, around: Scope, pieces: Pieces): Work<Int32Array> {
+  *compared(partners: Int32Array, around: Scope, counter: YieldCounter): Work<Int32Array> {
     const counted = partners.slice();
     for (let i = 0; i < counted.length; i++) {
       if (reasonToDiffer(this.tree, this.parts[i] as number, this.scope(i, around)) !== null)
         counted[i] = -1;
-      if (pieces.isFull(UNITS_OF_A_NAME)) yield;
+      if (counter.shouldYieldAfter(UNITS_OF_A_NAME)) yield;
     }
     return counted;
   }
@@ -69,13 +69,13 @@ export class Members {
   }
 
   /** For each member the other one of the same name, or -1. Of repeated names, the first belongs to the first. */
-  *partnersIn(others: Members, pieces: Pieces): Work<Int32Array> {
+  *partnersIn(others: Members, counter: YieldCounter): Work<Int32Array> {
     const [size, otherSize] = [this.parts.length, others.parts.length];
     const partners = new Int32Array(size);
     let from = 0;
     for (; from < size && from < otherSize && this.name(from) === others.name(from); from++) {
       partners[from] = from;
-      if (pieces.isFull(UNITS_OF_A_NAME)) yield;
+      if (counter.shouldYieldAfter(UNITS_OF_A_NAME)) yield;
     }
     if (from < size) partners.fill(-1, from);
     if (from === size || from === otherSize) return partners;
@@ -84,15 +84,15 @@ export class Members {
       return partners;
     }
     const numbering = new Numbering();
-    const expected = yield* this.numbered(from, numbering, pieces);
-    const actual = yield* others.numbered(from, numbering, pieces);
+    const expected = yield* this.numbered(from, numbering, counter);
+    const actual = yield* others.numbered(from, numbering, counter);
     numbering.release();
     const gap = { from, until: size, start: from, end: otherSize };
     const same = occurrences(expected, actual, gap, numbering.size);
     for (let i = from; i < size; i++) {
       const j = same[i - from] as number;
       if (j >= 0 && this.name(i) === others.name(j)) partners[i] = j;
-      if (pieces.isFull(UNITS_OF_A_NAME)) yield;
+      if (counter.shouldYieldAfter(UNITS_OF_A_NAME)) yield;
     }
     releaseLarge(expected, actual, same);
     return partners;
@@ -109,11 +109,11 @@ export class Members {
     }
   }
 
-  private *numbered(from: number, numbering: Numbering, pieces: Pieces): Work<Int32Array> {
+  private *numbered(from: number, numbering: Numbering, counter: YieldCounter): Work<Int32Array> {
     const numbers = new Int32Array(this.parts.length);
     for (let i = from; i < numbers.length; i++) {
       numbers[i] = numberOf(this.name(i), numbering);
-      if (pieces.isFull(UNITS_OF_A_NAME)) yield;
+      if (counter.shouldYieldAfter(UNITS_OF_A_NAME)) yield;
     }
     return numbers;
   }

@@ -1,4 +1,4 @@
-import type { Pieces, Work } from "../../base/work.ts";
+import type { Work, YieldCounter } from "../../base/work.ts";
 import { type Scope, WHOLE } from "../../formats/selection.ts";
 import type { NumberType, Tree, ValueSink } from "../../formats/tree.ts";
 
@@ -94,17 +94,17 @@ export class NodeHashes {
   low = 0;
   private readonly tree: Tree;
   private readonly hasTolerance: boolean;
-  private readonly pieces: Pieces;
+  private readonly counter: YieldCounter;
   private readonly hash = new Hash();
   private readonly open: Open[] = [];
   private readonly kept = new Map<number, Hashed>();
   private readonly recent = new Map<number, Hashed>();
   private isCounted: IsCounted | null = null;
 
-  constructor(tree: Tree, hasTolerance: boolean, pieces: Pieces) {
+  constructor(tree: Tree, hasTolerance: boolean, counter: YieldCounter) {
     this.tree = tree;
     this.hasTolerance = hasTolerance;
-    this.pieces = pieces;
+    this.counter = counter;
   }
 
   /** Returns true if it is time to pause: then call {@link rest}. Most nodes are small, and a generator for each would be slow. */
@@ -112,7 +112,7 @@ export class NodeHashes {
     this.isCounted = isCounted;
     if (this.isLeftOut(node, scope)) this.leave(1, 1);
     else if (this.enter(node, scope)) return this.run();
-    return this.pieces.isFull(1);
+    return this.counter.shouldYieldAfter(1);
   }
 
   *rest(): Work<void> {
@@ -124,7 +124,7 @@ export class NodeHashes {
   private run(): boolean {
     const { tree, open } = this;
     for (let top = open.at(-1); top !== undefined; top = open.at(-1)) {
-      if (this.pieces.isFull(1)) return true;
+      if (this.counter.shouldYieldAfter(1)) return true;
       if (++top.index === top.parts.length) {
         this.close(top);
         continue;

@@ -1,5 +1,5 @@
 import { releaseLarge } from "../../base/memory.ts";
-import type { Pieces, Work } from "../../base/work.ts";
+import type { Work, YieldCounter } from "../../base/work.ts";
 import { memberOf, type Scope, WHOLE } from "../../formats/selection.ts";
 import { NONE } from "../../formats/tree.ts";
 import { type Elements, elementAt, scopeAt, type TwoLists } from "./elements.ts";
@@ -43,7 +43,7 @@ export function* areKeysAbsent(
   [expected, actual]: TwoLists,
   partners: Int32Array,
   key: string,
-  pieces: Pieces,
+  counter: YieldCounter,
 ): Work<boolean> {
   const hash = new Hash();
   const keyOf = ({ tree }: Elements, element: number) => {
@@ -56,12 +56,12 @@ export function* areKeysAbsent(
     const keys = new Set<number | null>();
     for (let i = 0; i < list.size && keys.size < SAMPLE; i++) {
       if (!isUnmatched(i)) continue;
-      if (pieces.isFull(4)) yield;
+      if (counter.shouldYieldAfter(4)) yield;
       keys.add(keyOf(list, elementAt(list, i)));
     }
     keys.delete(null);
     for (let i = 0; keys.size > 0 && i < other.parts.length; i++) {
-      if (pieces.isFull(4)) yield;
+      if (counter.shouldYieldAfter(4)) yield;
       if (keys.has(keyOf(other, other.parts[i] as number))) return false;
     }
     return true;
@@ -79,16 +79,16 @@ export class ListPairer {
   private readonly lists: TwoLists;
   private readonly scope: Scope;
   private readonly hasTolerance: boolean;
-  private readonly pieces: Pieces;
+  private readonly counter: YieldCounter;
   /** The members that count; null if all do. */
   private agreeing: ReadonlySet<string> | null = null;
   private alike: Numbered | null = null;
 
-  constructor(lists: TwoLists, scope: Scope, hasTolerance: boolean, pieces: Pieces) {
+  constructor(lists: TwoLists, scope: Scope, hasTolerance: boolean, counter: YieldCounter) {
     this.lists = lists;
     this.scope = scope;
     this.hasTolerance = hasTolerance;
-    this.pieces = pieces;
+    this.counter = counter;
   }
 
   *pair(): Work<ListPairing> {
@@ -98,7 +98,7 @@ export class ListPairer {
   }
 
   private *search(): Work<ListPairing> {
-    const { lists, pieces } = this;
+    const { lists, counter } = this;
     const [expected, actual] = lists;
     const declared = expected.tree.about?.(expected.list).key;
     const given = declared === undefined ? null : yield* this.keysOf(declared, true);
@@ -123,7 +123,7 @@ export class ListPairer {
     }
     const { numbers, distinct } = yield* this.numberedAlike(areRecords);
     const mayDiffer = areRecords || expected.tree.about?.(expected.list).areDistinctive === true;
-    return { ...(yield* pairItems(...numbers, distinct, mayDiffer, pieces)), key: null };
+    return { ...(yield* pairItems(...numbers, distinct, mayDiffer, counter)), key: null };
   }
 
   private candidates(): string[] {
@@ -150,7 +150,7 @@ export class ListPairer {
       return !hash.hasFloat;
     };
     for (let i = 0; i < expected.size; i++) {
-      if (this.pieces.isFull(8)) yield;
+      if (this.counter.shouldYieldAfter(8)) yield;
       if (!read(expected, i, one) || !read(actual, i, other) || one.high !== other.high)
         return false;
       if (i < SAMPLE && seen.add(one.high).size <= i) return false;
@@ -166,7 +166,7 @@ export class ListPairer {
     for (const [side, list] of this.lists.entries()) {
       const { tree, size } = list;
       for (let i = 0; i < size; i++) {
-        if (this.pieces.isFull(4)) yield;
+        if (this.counter.shouldYieldAfter(4)) yield;
         const part = memberOf(tree, elementAt(list, i), name);
         const isValue = part !== NONE && tree.shape(part) === "value";
         if (part === NONE || !(isValue || mayHaveParts)) return null;

@@ -1,4 +1,4 @@
-import type { Pieces, Work } from "../../base/work.ts";
+import type { Work, YieldCounter } from "../../base/work.ts";
 import { ANY } from "../../formats/path.ts";
 import type { Scope } from "../../formats/selection.ts";
 import type { Tree } from "../../formats/tree.ts";
@@ -23,7 +23,7 @@ export interface PairingTools {
   pair(lists: TwoLists): Work<ListPairing>;
   /** Whether two elements agree in all that is compared; null if the budget for such trials is spent. */
   agree(i: number, j: number): Work<boolean | null>;
-  readonly pieces: Pieces;
+  readonly counter: YieldCounter;
 }
 
 /** A list, and which of its elements the other file may lack. */
@@ -45,8 +45,8 @@ export function* pairSelected(
   scope: Scope,
   tools: PairingTools,
 ): Work<ListPairing> {
-  const expected = yield* mark(lists[0], scope, tools.pieces);
-  const actual = yield* mark(lists[1], scope, tools.pieces);
+  const expected = yield* mark(lists[0], scope, tools.counter);
+  const actual = yield* mark(lists[1], scope, tools.counter);
   const hasOptional = expected.isOptional.includes(1) || actual.isOptional.includes(1);
   let pairing: ListPairing;
   if (expected.tree.about?.(expected.list).isUnordered) pairing = yield* tools.pair(lists);
@@ -66,10 +66,10 @@ export function* pairSelected(
   return { ...pairing, isMoved: !isRising(partners), ordered };
 }
 
-function* mark(list: Elements, scope: Scope, pieces: Pieces): Work<Marked> {
+function* mark(list: Elements, scope: Scope, counter: YieldCounter): Work<Marked> {
   const isOptional = new Uint8Array(list.size);
   for (let i = 0; i < list.size; i++) {
-    if (pieces.isFull(UNITS_OF_AN_ELEMENT)) yield;
+    if (counter.shouldYieldAfter(UNITS_OF_AN_ELEMENT)) yield;
     if (mayBeAbsent(list.tree, elementAt(list, i), scopeAt(list, i, scope))) isOptional[i] = 1;
   }
   return { ...list, isOptional };
@@ -104,7 +104,7 @@ function* findAgreement(
   expected: Marked,
   actual: Marked,
   scope: Scope,
-  { agree, pieces }: PairingTools,
+  { agree, counter }: PairingTools,
 ): Work<Int32Array | null> {
   const nextRequired = ({ isOptional, size }: Marked, from: number) => {
     const at = isOptional.indexOf(0, from);
@@ -130,7 +130,7 @@ function* findAgreement(
   const tried = new Set<number>();
   if (!extend(-1, -1)) return partners;
   while (stack.length > 0) {
-    if (pieces.isFull(UNITS_OF_AN_ELEMENT)) yield;
+    if (counter.shouldYieldAfter(UNITS_OF_AN_ELEMENT)) yield;
     const [i, j, before] = stack.splice(-3) as [number, number, number];
     if (tried.has(i * actual.size + j)) continue;
     if (expected.isOptional[i] || actual.isOptional[j]) tried.add(i * actual.size + j);

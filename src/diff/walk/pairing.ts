@@ -1,6 +1,6 @@
 import { releaseLarge } from "../../base/memory.ts";
 import { firstOf } from "../../base/search.ts";
-import { Pieces, type Work } from "../../base/work.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
 import { type Gap, searchEdits, trimmed } from "./edit_search.ts";
 
 /** Which items of two sequences belong together. */
@@ -28,7 +28,7 @@ export function* pairItems(
   actual: Int32Array,
   distinct: number,
   mayDiffer: boolean,
-  pieces = new Pieces(),
+  counter = new YieldCounter(),
 ): Work<Pairing> {
   const whole = trimmed(expected, actual, {
     from: 0,
@@ -40,21 +40,21 @@ export function* pairItems(
   if (size === 0 || otherSize === 0) return byPlace(expected, actual, whole);
   // Each step looks at every item once or twice.
   const units = (size + otherSize) >>> 4;
-  if (pieces.isFull(units)) yield;
+  if (counter.shouldYieldAfter(units)) yield;
   const same = occurrences(expected, actual, whole, distinct);
   const common = same.reduce((sum, partner) => sum + (partner < 0 ? 0 : 1), 0);
   const changes = Math.max(size, otherSize) - common;
-  if (pieces.isFull(units)) yield;
+  if (counter.shouldYieldAfter(units)) yield;
   if (changes === 0 || mayDiffer) {
     const moved = isRising(same) ? 0 : common - longestRise(same).length;
     if (moved > changes) return movedItems(expected, actual, whole, same);
   }
   releaseLarge(same);
-  if (pieces.isFull(units)) yield;
+  if (counter.shouldYieldAfter(units)) yield;
   const edits = searchEdits(expected, actual, whole, MAX_EDITS);
-  if (pieces.isFull(units)) yield;
+  if (counter.shouldYieldAfter(units)) yield;
   const found = new AroundGaps(expected, actual);
-  if (edits === null) yield* betweenAnchors(expected, actual, whole, distinct, found, pieces);
+  if (edits === null) yield* betweenAnchors(expected, actual, whole, distinct, found, counter);
   else for (const gap of edits) found.add(gap);
   const partners = found.finish();
   if (SAVING * found.cost <= costByPlace(expected, actual, whole)) {
@@ -71,7 +71,7 @@ function* betweenAnchors(
   whole: Gap,
   distinct: number,
   found: AroundGaps,
-  pieces: Pieces,
+  counter: YieldCounter,
 ): Work<void> {
   let { from, start } = whole;
   const anchors = anchorsIn(expected, actual, whole, distinct);
@@ -87,7 +87,7 @@ function* betweenAnchors(
     if (edits === null) found.add(gap);
     else for (const edit of edits) found.add(edit);
     [from, start] = [until + 1, end + 1];
-    if (pieces.isFull(1)) yield;
+    if (counter.shouldYieldAfter(1)) yield;
   }
   releaseLarge(anchors);
 }

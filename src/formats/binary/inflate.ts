@@ -21,7 +21,7 @@ export function inflaterFor(pace: Pace | undefined): Inflate {
         0,
         `unpacking has reached its limit of ${mib(inAll)} for one comparison, where each packed file adds ${BYTES_OF_A_START / 1024} KiB`,
       );
-    if (pace?.pieces.isFull(UNITS_OF_A_CHUNK + (bytes >>> 3))) await pace.pause();
+    if (pace?.counter.shouldYieldAfter(UNITS_OF_A_CHUNK + (bytes >>> 3))) await pace.pause();
   };
   return async (bytes, method) => {
     await spend(BYTES_OF_A_START);

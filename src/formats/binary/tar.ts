@@ -1,7 +1,7 @@
 import { concatenated } from "../../base/bytes.ts";
 import { losslessText } from "../../base/text/lossless_text.ts";
 import { plural } from "../../base/text/plural.ts";
-import { Pieces } from "../../base/work.ts";
+import { YieldCounter } from "../../base/work.ts";
 import {
   ARCHIVE,
   Entries,
@@ -31,13 +31,13 @@ export const TAR: BinaryFormat<boolean> = {
   *read(input, out, areFilled) {
     const { bytes } = input;
     const entries = new Entries(out);
-    const pieces = new Pieces();
+    const counter = new YieldCounter();
     const targets = new LinkTargets(bytes.length);
     let extended: ExtendedHeader | undefined;
     while (!isAtEnd(input)) {
       extended = new ExtendedHeader(input, extended);
       readEntry(input, extended, out, entries, targets);
-      if (pieces.isFull(UNITS_OF_AN_ENTRY)) yield;
+      if (counter.shouldYieldAfter(UNITS_OF_AN_ENTRY)) yield;
     }
     out.close(bytes.length);
     let end = input.at;

@@ -1,7 +1,7 @@
 import { areEqual } from "../../base/bytes.ts";
 import { crc32 } from "../../base/crc32.ts";
 import { plural } from "../../base/text/plural.ts";
-import { Pieces, type Work } from "../../base/work.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
 import { ARCHIVE, Entries, escaped, METADATA_TEXT, phrases, UNITS_OF_AN_ENTRY } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { Broken } from "./broken.ts";
@@ -58,12 +58,12 @@ function* readingByDirectory(
 ): Work<void> {
   const { bytes } = input;
   const { start, end, count, shift, comment, commentEnd } = directory;
-  const pieces = new Pieces();
+  const counter = new YieldCounter();
   const listed: Listed[] = [];
   for (const list = new Cursor(bytes, start, end); !list.isAtEnd; ) {
     const header = readHeader(list, CENTRAL);
     listed.push({ start: header.start, offset: header.offset });
-    if (pieces.isFull(UNITS_OF_AN_ENTRY)) yield;
+    if (counter.shouldYieldAfter(UNITS_OF_AN_ENTRY)) yield;
   }
   // Some writers let the count overflow.
   if (count !== listed.length && count !== listed.length % 0x10000) {
@@ -83,7 +83,7 @@ function* readingByDirectory(
       entries.describe("bytes_after", at, bytes.subarray(at, startOf(sorted[i + 1])));
     }
     out.close(at);
-    if (pieces.isFull(UNITS_OF_AN_ENTRY)) yield;
+    if (counter.shouldYieldAfter(UNITS_OF_AN_ENTRY)) yield;
   }
   out.close(bytes.length);
   const last = sorted.length === 0 ? start : input.at;
@@ -102,13 +102,13 @@ function* readingByDirectory(
 
 /** A file that is cut off still has its first local headers. */
 function* readingWithoutDirectory(input: Cursor, out: NodeTable, entries: Entries): Work<never> {
-  const pieces = new Pieces();
+  const counter = new YieldCounter();
   while (hasNumbers(input.bytes, input.at, [LOCAL, 4])) {
     const local = readHeader(input, LOCAL);
     const sizes = local.flags & HAS_DESCRIPTOR ? findDescriptor(input) : {};
     addEntry(input, out, entries, local, { ...local, ...sizes });
     out.close(input.at);
-    if (pieces.isFull(UNITS_OF_AN_ENTRY)) yield;
+    if (counter.shouldYieldAfter(UNITS_OF_AN_ENTRY)) yield;
   }
   throw new Broken(input.at, "the central directory is missing, cut off or damaged");
 }

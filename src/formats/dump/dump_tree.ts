@@ -1,5 +1,5 @@
 import { hex } from "../../base/hex.ts";
-import { Pieces, type Work } from "../../base/work.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
 import type { About, Shape, Tree, ValueSink } from "../tree.ts";
 import { type FieldSource, UNITS_OF_A_FIELD } from "./field_source.ts";
 import { isUnnamed } from "./unnamed_bytes.ts";
@@ -31,11 +31,11 @@ export class DumpTree implements Tree {
 
   static *of(map: FieldSource, dump: Uint8Array): Work<DumpTree> {
     const tree = new DumpTree(map, dump);
-    const pieces = new Pieces();
+    const counter = new YieldCounter();
     const cursor = map.cursor(dump);
     let number = 0;
     for (; cursor.next(); number++) {
-      if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+      if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
       if (isUnnamed((cursor.leaf as Leaf).kind)) continue;
       tree.numbers.push(number);
       tree.ends.push(cursor.offset + cursor.size);

@@ -34,7 +34,7 @@ const wholes = new WeakMap<Layout<never>, Encode<never>>();
 const inParts = new WeakMap<Layout<never>, Parts<never>>();
 
 /** Elements written between two pauses: about five milliseconds of work. */
-const ITEMS_OF_A_PIECE = 32_768;
+const ITEMS_PER_SLICE = 32_768;
 
 /**
  * The canonical dump of `value`. The value must fit the layout: nothing is checked here, and a number that is too large
@@ -88,11 +88,11 @@ function* encodingSequence(
     }
     return offset;
   }
-  // Listing many items is a piece of work too.
-  if (length > ITEMS_OF_A_PIECE) yield;
+  // Listing many items counts as work too.
+  if (length > ITEMS_PER_SLICE) yield;
   const place = ids === undefined ? placeOf(start) : placeByIds(writer, start, field, ids);
   while (place.next < length) {
-    encodeUntil(writer, items, place, Math.min(length, place.next + ITEMS_OF_A_PIECE), encoder);
+    encodeUntil(writer, items, place, Math.min(length, place.next + ITEMS_PER_SLICE), encoder);
     if (place.next < length) yield;
   }
   return place.offset;

@@ -3,7 +3,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { enlarged, releaseLarge } from "../../base/memory.ts";
 import { firstOf } from "../../base/search.ts";
 import { hasUtf8Mark } from "../../base/text/given_text.ts";
-import type { Pieces, Work } from "../../base/work.ts";
+import type { Work, YieldCounter } from "../../base/work.ts";
 import {
   afterSpace,
   afterString,
@@ -79,12 +79,12 @@ export class JsonScan {
   static *of(
     bytes: Uint8Array,
     takesScalar: boolean,
-    pieces: Pieces,
+    counter: YieldCounter,
     twin?: JsonScan,
   ): Work<JsonScan> {
     const scan = new JsonScan(bytes);
     const start = twin?.unfit === null ? scan.follow(twin) : firstToken(bytes);
-    if (yield* scan.readTexts(start, takesScalar, pieces))
+    if (yield* scan.readTexts(start, takesScalar, counter))
       scan.texts = scan.starts.slice(0, scan.count);
     releaseLarge(scan.starts);
     return scan;
@@ -112,7 +112,7 @@ export class JsonScan {
     return start;
   }
 
-  private *readTexts(from: number, takesScalar: boolean, pieces: Pieces): Work<boolean> {
+  private *readTexts(from: number, takesScalar: boolean, counter: YieldCounter): Work<boolean> {
     const { bytes, others } = this;
     for (let at = from; at < bytes.length; ) {
       // The first text may be begun already.
@@ -126,7 +126,7 @@ export class JsonScan {
       while (end === PAUSED) {
         const before = this.at;
         end = this.run(read, before + PIECE_BYTES);
-        if (pieces.isFull(1 + ((Math.max(end, this.at) - before) >>> 4))) yield;
+        if (counter.shouldYieldAfter(1 + ((Math.max(end, this.at) - before) >>> 4))) yield;
       }
       if (end === NO_JSON || (isScalar && afterSpace(bytes, end) < bytes.length)) {
         this.unfit ??= { token: this.at, text: start };

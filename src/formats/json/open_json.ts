@@ -11,14 +11,14 @@ const QUOTE = 0x22;
 
 /** JSON, or JSON lines if either file has several texts. */
 export const JSON_FORMAT: Format = {
-  *open([one, other], { selection, masks, linesBefore = 0, isNamed, fileNames = [], pieces }) {
+  *open([one, other], { selection, masks, linesBefore = 0, isNamed, fileNames = [], counter }) {
     // A lone 1.10 may be a version, so it takes a file name or quotes to make JSON of a scalar.
     const isEvident =
       fileNames.some((name) => /\.(json|jsonl|ndjson)$/i.test(name)) || one[0] === QUOTE;
     const takesScalar = isNamed === true || (isEvident && selection.ignoresForm(VALUE_SPELLING));
-    const expected = yield* JsonScan.of(one, takesScalar, pieces);
+    const expected = yield* JsonScan.of(one, takesScalar, counter);
     const actual =
-      one === other ? expected : yield* JsonScan.of(other, takesScalar, pieces, expected);
+      one === other ? expected : yield* JsonScan.of(other, takesScalar, counter, expected);
     const scans = [expected, actual];
     const isTooDeep = scans.some((scan) => scan.isTooDeep);
     const rules = [...selection.ignored, ...selection.only];

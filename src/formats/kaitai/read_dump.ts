@@ -1,4 +1,4 @@
-import { finished, Pieces, type Work } from "../../base/work.ts";
+import { finished, type Work, YieldCounter } from "../../base/work.ts";
 import { type Scope, type Selection, WHOLE } from "../selection.ts";
 import { FieldKinds, optionOf } from "./layout/field_kinds.ts";
 import type { LayoutFile } from "./layout/read_layout.ts";
@@ -21,7 +21,7 @@ export function* readingDump(
   const { root } = kinds.selection;
   if (!root.namesElements) return fields;
   const tree = new LayoutTree(fields);
-  yield* selecting(tree, tree.root, root, new Pieces());
+  yield* selecting(tree, tree.root, root, new YieldCounter());
   tree.release();
   return fields;
 }
@@ -30,18 +30,23 @@ export function* readingDump(
 const UNITS_OF_A_PART = 8;
 
 /** Gives the parts of a node that its scope leaves out kinds that say so. */
-function* selecting(tree: LayoutTree, node: number, scope: Scope, pieces: Pieces): Work<void> {
+function* selecting(
+  tree: LayoutTree,
+  node: number,
+  scope: Scope,
+  counter: YieldCounter,
+): Work<void> {
   const isList = tree.shape(node) === "list";
   const parts = tree.parts(node);
   for (let i = 0; i < parts.length; i++) {
-    if (pieces.isFull(UNITS_OF_A_PART)) yield;
+    if (counter.shouldYieldAfter(UNITS_OF_A_PART)) yield;
     const part = parts[i] as number;
     const inner = isList ? scope.element(tree, node, i, part) : scope.member(tree.name(part));
     const option = optionOf(inner);
     // An index that --only chooses stays that index, whatever is missing before it.
     if (option !== null) leaveOut(tree, part, option, isList && !scope.choosesIndexes);
     else if (inner !== WHOLE && tree.shape(part) !== "value") {
-      yield* selecting(tree, part, inner, pieces);
+      yield* selecting(tree, part, inner, counter);
     }
   }
 }

@@ -31,12 +31,12 @@ function* treeOf(bytes: Uint8Array, reading: Reading): Work<Tree> {
   let count = bytes.length === 0 ? 0 : 1;
   for (let at = 0; at < last; at += PIECE_BYTES) {
     count += countLines(bytes, at, Math.min(last, at + PIECE_BYTES));
-    if (reading.pieces.isFull(PIECE_BYTES >>> 6)) yield;
+    if (reading.counter.shouldYieldAfter(PIECE_BYTES >>> 6)) yield;
   }
   const starts = new Int32Array(count);
   for (let at = 0, line = 1; at < last; at += PIECE_BYTES) {
     line = noteStarts(bytes, at, Math.min(last, at + PIECE_BYTES), starts, line);
-    if (reading.pieces.isFull(PIECE_BYTES >>> 6)) yield;
+    if (reading.counter.shouldYieldAfter(PIECE_BYTES >>> 6)) yield;
   }
   return new LineTree(bytes, starts, reading);
 }

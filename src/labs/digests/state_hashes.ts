@@ -67,7 +67,7 @@ export class StateHashes {
       if (this.last !== null) releaseLarge(this.last);
     }
     this.last = bytes;
-    if (pace?.pieces.isFull(units)) await pace.pause();
+    if (pace?.counter.shouldYieldAfter(units)) await pace.pause();
     return stateSha256(bytes);
   }
 

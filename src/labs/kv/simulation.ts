@@ -17,7 +17,7 @@ export const simulation: SimulationSources = {
     ...["KeySlots", "SPREAD", "MOST_DIGITS", "DIGITS_BASE", "POWERS_OF_TEN", "FIRST_ROOM"],
     ...["SORTED_AT_ONCE", "SORTED_PARTS", "RANKS", "partOf"],
     ...["grow", "enlarged", "release", "releaseLarge", "LARGE_BYTES", "copy"],
-    // Dividing long work into pieces isn't a rule either.
+    // Dividing long work into time slices isn't a rule either.
     ...["Pieces", "PIECE", "BYTES_OF_A_UNIT", "UNITS_OF_A_DUMP", "unitsOfDump", "finished"],
     ...["observe", "hasJustHealed", "isCutOff"],
     // A mutation of these would only repeat a known bug.

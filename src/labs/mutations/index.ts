@@ -1,4 +1,4 @@
-import { finished, Pieces, type Work } from "../../base/work.ts";
+import { finished, type Work, YieldCounter } from "../../base/work.ts";
 import type { Lab, RunOptions, Scenario } from "../lab.ts";
 import type { BugVariant } from "../parts/bug.ts";
 import type { BrokenRule } from "../parts/places.ts";
@@ -143,13 +143,13 @@ export class Mutants {
     try {
       const run = this.startAll(scenario, [], options);
       const steps = scenario.after === null ? run.steps : scenario.after + 1;
-      const pieces = new Pieces();
+      const counter = new YieldCounter();
       let spent = 0;
       while (run.step_index < steps) {
         run.step();
         const before = spent;
         spent = run.messages + run.step_index;
-        if (!pieces.isFull(DEARER * (spent - before))) continue;
+        if (!counter.shouldYieldAfter(DEARER * (spent - before))) continue;
         const seen = $.c.slice();
         $.watch(false);
         yield;

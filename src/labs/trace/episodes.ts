@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { finished, Pieces, type Work } from "../../base/work.ts";
+import { finished, type Work, YieldCounter } from "../../base/work.ts";
 import type { Run, Scenario } from "../lab.ts";
 import type { Episode, Narration } from "../parts/narration.ts";
 
@@ -35,12 +35,12 @@ function* listening(run: Run, scenario: Scenario, narration: Narration): Work<Ep
   };
   const narrator = narration(scenario, first, tell);
   run.observe((event) => narrator.event(event));
-  const pieces = new Pieces();
+  const counter = new YieldCounter();
   while (run.step_index < run.steps) {
     const sent = run.messages;
     run.step();
     narrator.step(run.step_index - 1, run.scope());
-    if (pieces.isFull(run.messages - sent + UNITS_OF_A_NODE * first.length)) yield;
+    if (counter.shouldYieldAfter(run.messages - sent + UNITS_OF_A_NODE * first.length)) yield;
   }
   narrator.end();
   // A cut comes before what it causes.

@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { finished, Pieces, type Work } from "../../base/work.ts";
+import { finished, type Work, YieldCounter } from "../../base/work.ts";
 import type { StepRange } from "../digests/digests.ts";
 import { advance } from "../expected.ts";
 import type { Run, Scenario, Scope, ScopeValue } from "../lab.ts";
@@ -85,7 +85,7 @@ function* telling(
   }
   yield* advance(run, from);
   const lines: TraceLine[] = [];
-  const pieces = new Pieces();
+  const counter = new YieldCounter();
   let before = tracedRows(run, fields);
   let [rowCount, eventCount] = [0, 0];
   for (let step = from; step < until; step++) {
@@ -99,7 +99,8 @@ function* telling(
     );
     const sent = run.messages;
     run.step();
-    if (pieces.isFull(run.messages - sent + (isTold ? looks * unitsOfRow * nodes : 1))) yield;
+    if (counter.shouldYieldAfter(run.messages - sent + (isTold ? looks * unitsOfRow * nodes : 1)))
+      yield;
     if (!isTold) continue;
     const rows = keptOf(tracedRows(run, fields), before);
     const changed = rows.flatMap((row, node) => (row === before[node] ? [] : [node]));

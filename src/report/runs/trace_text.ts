@@ -17,11 +17,11 @@ export function traceLineAsJson(
 }
 
 /** Rows (a step and a node) of a trace that are put into words at a time: those of 64 nodes with all their fields have 1500 bytes. */
-const ROWS_OF_A_PIECE = 500;
+const ROWS_PER_SLICE = 500;
 
 /** The lines of a trace, in pieces. */
 function* piecesOf(lines: readonly TraceLine[]): Generator<readonly TraceLine[]> {
-  const count = Math.max(1, Math.floor(ROWS_OF_A_PIECE / (lines[0]?.rows.length || 1)));
+  const count = Math.max(1, Math.floor(ROWS_PER_SLICE / (lines[0]?.rows.length || 1)));
   for (let i = 0; i < lines.length; i += count) yield lines.slice(i, i + count);
 }
 

@@ -1,10 +1,10 @@
 import type { Pace } from "../../base/pace.ts";
-import { Pieces } from "../../base/work.ts";
+import { YieldCounter } from "../../base/work.ts";
 import { DumpFault } from "../../formats/kaitai/expressions/dump_expressions.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
 import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
 
-/** How many pieces of work are done in advance, to see how many bytes one reads. */
+/** How many time slices are done in advance, to see how many bytes one reads. */
 const SAMPLED = 8;
 
 /**
@@ -17,11 +17,11 @@ export function tellingPace(
   tell: (percent: number) => void,
 ): Pace {
   const share = bytesOfPiece(layout, a) / (a.length + b.length);
-  let [pieces, told] = [0, 0];
+  let [slices, told] = [0, 0];
   return {
-    pieces: new Pieces(),
+    counter: new YieldCounter(),
     async pause() {
-      const percent = Math.min(100, Math.floor(100 * share * ++pieces));
+      const percent = Math.min(100, Math.floor(100 * share * ++slices));
       if (percent > told) tell(percent);
       told = percent;
     },
@@ -33,10 +33,10 @@ function bytesOfPiece(layout: LayoutFile, dump: Uint8Array): number {
   const walk = new DumpWalk(layout, dump).withValues();
   let end = 0;
   try {
-    for (let pieces = 0; pieces < SAMPLED; ) {
+    for (let slices = 0; slices < SAMPLED; ) {
       const reached = walk.step();
       if (reached === "end") return 0;
-      if (reached === "pause") pieces++;
+      if (reached === "pause") slices++;
       else end = Math.max(end, walk.found.end);
     }
   } catch (error) {

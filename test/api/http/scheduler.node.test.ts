@@ -5,30 +5,30 @@ import { Scheduler, SILENT_MS, Task } from "../../../src/api/http/scheduler.ts";
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-const PIECE_MS = 5;
+const SLICE_MS = 5;
 const PATIENCE_MS = 60_000;
 const CAPACITY = 4;
 
 interface Request {
-  /** When it arrives, in pieces. */
+  /** When it arrives, in slices. */
   readonly at: number;
-  readonly pieces: number;
+  readonly slices: number;
   readonly memory?: number;
 }
 
 /**
- * Runs requests on a simulated clock. A piece of work moves the clock and lets no timer fire, as computing does. Returns which request
- * began a piece at which time, and the most memory in use.
+ * Runs requests on a simulated clock. A time slice moves the clock and lets no timer fire, as computing does. Returns which request
+ * began a slice at which time, and the most memory in use.
  */
 async function simulate(requests: readonly Request[]) {
   const scheduler = new Scheduler();
   const pool = { capacity: CAPACITY };
   const start = Date.now();
-  const now = () => (Date.now() - start) / PIECE_MS;
-  const pieces: { request: number; time: number }[] = [];
+  const now = () => (Date.now() - start) / SLICE_MS;
+  const slices: { request: number; time: number }[] = [];
   let [used, max] = [0, 0];
   const run = async (request: number) => {
-    const { pieces: count, memory = 0 } = requests[request] as Request;
+    const { slices: count, memory = 0 } = requests[request] as Request;
     const task = new Task();
     for (let i = 0; i < count; i++) {
       expect(
@@ -36,8 +36,8 @@ async function simulate(requests: readonly Request[]) {
       ).toBe(true);
       if (i === 0) used += memory;
       max = Math.max(max, used);
-      pieces.push({ request, time: now() });
-      vi.setSystemTime(Date.now() + PIECE_MS);
+      slices.push({ request, time: now() });
+      vi.setSystemTime(Date.now() + SLICE_MS);
       admit();
     }
     used -= memory;
@@ -52,72 +52,72 @@ async function simulate(requests: readonly Request[]) {
       all.push(run(request));
     }
   };
-  const total = requests.reduce((sum, one) => sum + one.pieces, 0);
-  while (pieces.length < total) {
-    const done = pieces.length;
+  const total = requests.reduce((sum, one) => sum + one.slices, 0);
+  while (slices.length < total) {
+    const done = slices.length;
     admit();
     // One round of the event loop. Only if no work gets done in it does time pass otherwise.
     for (let i = 0; i < 10; i++) await null;
-    if (pieces.length === done) vi.advanceTimersToNextTimer();
+    if (slices.length === done) vi.advanceTimersToNextTimer();
     for (let i = 0; i < 10; i++) await null;
-    if (pieces.length === done && vi.getTimerCount() === 0) vi.advanceTimersByTime(PIECE_MS);
+    if (slices.length === done && vi.getTimerCount() === 0) vi.advanceTimersByTime(SLICE_MS);
   }
   await Promise.all(all);
   vi.clearAllTimers();
-  return { pieces, max };
+  return { slices, max };
 }
 
 test("it is never idle while a request can run, and never gives out more memory than it has", async () => {
   const request = fc.record({
     at: fc.nat(60),
-    pieces: fc.integer({ min: 1, max: 12 }),
+    slices: fc.integer({ min: 1, max: 12 }),
     memory: fc.nat(CAPACITY),
   });
   await fc.assert(
     fc.asyncProperty(fc.array(request, { minLength: 1, maxLength: 30 }), async (requests) => {
-      const { pieces, max } = await simulate(requests);
-      // Without idling, a piece begins when the one before it has ended, or else when its request arrives.
+      const { slices, max } = await simulate(requests);
+      // Without idling, a slice begins when the one before it has ended, or else when its request arrives.
       const arrivals = requests
-        .flatMap(({ at, pieces }) => Array(pieces).fill(at))
+        .flatMap(({ at, slices }) => Array(slices).fill(at))
         .sort((a, b) => a - b);
       let free = 0;
       const times = arrivals.map((at) => {
         free = Math.max(free, at) + 1;
         return free - 1;
       });
-      expect(pieces.map(({ time }) => time)).toEqual(times);
+      expect(slices.map(({ time }) => time)).toEqual(times);
       expect(max).toBeLessThanOrEqual(CAPACITY);
     }),
   );
 });
 
 test("cheap requests go before one that has done more work", async () => {
-  const { pieces } = await simulate([
-    { at: 0, pieces: 12 },
-    { at: 10, pieces: 2 },
-    { at: 10, pieces: 1 },
+  const { slices } = await simulate([
+    { at: 0, slices: 12 },
+    { at: 10, slices: 2 },
+    { at: 10, slices: 1 },
   ]);
-  expect(pieces.map(({ request }) => request).join("")).toBe("000000000011200");
+  expect(slices.map(({ request }) => request).join("")).toBe("000000000011200");
 });
 
 test("in a rush, a request of two pieces doesn't wait for the line again; a longer one does", async () => {
-  const { pieces } = await simulate([3, 2, 1, 1].map((count) => ({ at: 0, pieces: count })));
-  expect(pieces.map(({ request }) => request).join("")).toBe("0011230");
+  const { slices } = await simulate([3, 2, 1, 1].map((count) => ({ at: 0, slices: count })));
+  expect(slices.map(({ request }) => request).join("")).toBe("0011230");
 });
 
 test("a flood of cheap requests doesn't starve a costly one", async () => {
-  const flood = Array.from({ length: 300 }, (_, i) => ({ at: 25 + Math.max(0, i - 2), pieces: 1 }));
-  const { pieces } = await simulate([{ at: 0, pieces: 30 }, ...flood]);
-  expect(pieces.findLast(({ request }) => request === 0)?.time).toBeLessThan(200);
+  const flood = Array.from({ length: 300 }, (_, i) => ({ at: 25 + Math.max(0, i - 2), slices: 1 }));
+  const { slices } = await simulate([{ at: 0, slices: 30 }, ...flood]);
+  expect(slices.findLast(({ request }) => request === 0)?.time).toBeLessThan(200);
 });
 
 test("small claims don't pass a large one that waits for the same pool", async () => {
-  const { pieces } = await simulate([
-    { at: 0, pieces: 4, memory: 1 },
-    { at: 1, pieces: 1, memory: CAPACITY },
-    { at: 2, pieces: 1, memory: 1 },
+  const { slices } = await simulate([
+    { at: 0, slices: 4, memory: 1 },
+    { at: 1, slices: 1, memory: CAPACITY },
+    { at: 2, slices: 1, memory: 1 },
   ]);
-  expect(pieces.map(({ request }) => request).join("")).toBe("000012");
+  expect(slices.map(({ request }) => request).join("")).toBe("000012");
 });
 
 test.each(["goes on", "leaves"])(
@@ -135,7 +135,7 @@ test.each(["goes on", "leaves"])(
     // workerd has read the new request when the first timer runs, but begins it only after that.
     await vi.advanceTimersByTimeAsync(0);
     ask("new", new Task());
-    await vi.advanceTimersByTimeAsync(PIECE_MS);
+    await vi.advanceTimersByTimeAsync(SLICE_MS);
     expect(order.slice(0, 3)).toEqual(["first", "new", "second"]);
   },
 );
@@ -153,7 +153,7 @@ async function waitOfNext(scheduler: Scheduler): Promise<number> {
 test.each([
   ["in its turn", 100, () => {}],
   ["as it asks for the next turn", 100, (ask) => void ask()],
-  ["between two turns", SILENT_MS, () => vi.advanceTimersByTimeAsync(PIECE_MS)],
+  ["between two turns", SILENT_MS, () => vi.advanceTimersByTimeAsync(SLICE_MS)],
 ])("a request that is killed %s loses its memory within %i ms", async (_, maxMs, goOn) => {
   const [scheduler, task] = [new Scheduler(), new Task()];
   const ask = () => scheduler.turn(task, ALL_MEMORY, PATIENCE_MS);
@@ -168,11 +168,11 @@ test("a request whose clock stands still keeps its memory while it works", async
   const [scheduler, task] = [new Scheduler(), new Task()];
   const frozen = Date.now();
   const granted = vi.fn();
-  for (let piece = 0; piece < 10; piece++) {
+  for (let slice = 0; slice < 10; slice++) {
     const clock = vi.spyOn(Date, "now").mockReturnValue(frozen);
     const turn = scheduler.turn(task, ALL_MEMORY, PATIENCE_MS);
     clock.mockRestore();
-    if (piece === 0) scheduler.turn(new Task(), ALL_MEMORY, PATIENCE_MS).then(granted);
+    if (slice === 0) scheduler.turn(new Task(), ALL_MEMORY, PATIENCE_MS).then(granted);
     await Promise.all([turn, vi.advanceTimersByTimeAsync(SILENT_MS / 2)]);
   }
   expect(granted).not.toHaveBeenCalled();

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
-import { Pieces } from "../../../src/base/work.ts";
+import { YieldCounter } from "../../../src/base/work.ts";
 import {
   EventComparator,
   type EventComparison,
@@ -34,13 +34,13 @@ const firstOf = (lab: Lab): Scenario =>
 
 async function compare(
   text: string | Uint8Array,
-  { scenario = A, range = whole(scenario), pieces = 4096, maxLines = 1_000_000 } = {},
+  { scenario = A, range = whole(scenario), chunkBytes = 4096, maxLines = 1_000_000 } = {},
 ): Promise<EventComparison> {
   const comparator = new EventComparator(scenario, range, { maxLines });
   const bytes = typeof text === "string" ? new TextEncoder().encode(text) : text;
   try {
-    for (let i = 0; i < bytes.length; i += pieces)
-      await comparator.push(bytes.subarray(i, i + pieces));
+    for (let i = 0; i < bytes.length; i += chunkBytes)
+      await comparator.push(bytes.subarray(i, i + chunkBytes));
     return await comparator.finish();
   } finally {
     comparator.end();
@@ -58,8 +58,8 @@ describe("a right listing of events", () => {
   test.each([...LABS, ring])("is a match in $id, in pieces of any size", async (lab) => {
     const scenario = firstOf(lab);
     const lines = linesOf(scenario);
-    for (const pieces of [7, 100_000]) {
-      expect(await compare(text(lines), { scenario, pieces })).toEqual({
+    for (const chunkBytes of [7, 100_000]) {
+      expect(await compare(text(lines), { scenario, chunkBytes })).toEqual({
         verdict: "match",
         lines: lines.length,
         agreeing_lines: lines.length,
@@ -388,7 +388,7 @@ test("a comparison always releases its runs", async () => {
   await expect(gone).rejects.toThrow("gone");
   expect(held()).toBe(0);
   const busy = {
-    pieces: new Pieces(),
+    counter: new YieldCounter(),
     pause: async () => {
       throw new Error("its time is over");
     },
@@ -405,7 +405,7 @@ test("a diagnosis never simulates the whole run in one piece", async () => {
     new Map(new URLSearchParams("seed=5&nodes=3&rounds=300&proposals=2")),
   );
   const wrong = new TextEncoder().encode(`${linesOf(scenario)[3]}\n`);
-  const pace = { pieces: new Pieces(), pause: async () => {} };
+  const pace = { counter: new YieldCounter(), pause: async () => {} };
   const options = { diagnoses: true, pace };
   const { diagnosis } = await judgeEvents(
     scenario,

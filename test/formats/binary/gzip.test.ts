@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { concatenated } from "../../../src/base/bytes.ts";
 import { LIMITS } from "../../../src/base/limits.ts";
-import { Pieces } from "../../../src/base/work.ts";
+import { YieldCounter } from "../../../src/base/work.ts";
 import {
   differencesOf,
   expectEveryByteToCount,
@@ -18,7 +18,7 @@ async function packed(content, method = "gzip") {
 /** "hi\n" in a stored block, after a header with the time 1, Unix and the name "a". */
 const STORED = "1f8b 08 08 01000000 00 03 6100  01 0300 fcff 68690a  7a7a6fed 03000000";
 const DEFLATED = "1f8b 08 08 01000000 00 03 6100  cbc8e40200  7a7a6fed 03000000";
-const SERVED = { isServed: true, pieces: new Pieces(), pause: async () => {} };
+const SERVED = { isServed: true, counter: new YieldCounter(), pause: async () => {} };
 
 test("another header around the same content", async () => {
   const { files, first_divergence } = await reportOn(STORED, fromHex(STORED).with(9, 19));

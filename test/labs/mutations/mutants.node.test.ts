@@ -103,14 +103,14 @@ describe.each(LABS)("the mutants of $id", (lab) => {
     const long = scenarioOfFlags(lab, LONG[lab.id] as string);
     const reach = mutants.reach(long);
     const work = mutants.reaching(long);
-    let pieces = 1;
+    let slices = 1;
     let made = work.next();
     for (; made.done !== true; made = work.next()) {
-      pieces++;
+      slices++;
       // The code that this run executes must not count for the other one.
       mutants.reach(small(lab));
     }
-    expect(pieces).toBeGreaterThan(1);
+    expect(slices).toBeGreaterThan(1);
     expect(made.value).toEqual(reach);
   });
 

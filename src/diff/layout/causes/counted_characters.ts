@@ -1,4 +1,4 @@
-import { Pieces, type Work } from "../../../base/work.ts";
+import { type Work, YieldCounter } from "../../../base/work.ts";
 import { UNITS_OF_A_FIELD } from "../../../formats/dump/field_source.ts";
 import { DumpFault } from "../../../formats/kaitai/expressions/dump_expressions.ts";
 import type { ReadStruct } from "../../../formats/kaitai/expressions/layout_value.ts";
@@ -75,14 +75,14 @@ function* miscountedLengths(
   actual: Uint8Array,
   unit: CountedUnit,
 ): Work<string[] | null> {
-  const pieces = new Pieces();
+  const counter = new YieldCounter();
   const { dump } = fields;
   const changed = new Set<string>();
   /** The integers of the current structures that differ, or that may be lengths. */
   const integers = new Map<string, number>();
   const wrong = new Set<number>();
   for (let at = 0; at < fields.size; at++) {
-    if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+    if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
     const { leaf, ignored, type, field } = fields.kind(at);
     if (leaf === null || ignored !== null || field === null || !("kind" in type)) continue;
     const [start, end] = [fields.start(at) >>> 3, (fields.start(at + 1) + 7) >>> 3];
@@ -130,7 +130,7 @@ export function* readingByCharacters(
   expected: ReadFields,
   { kinds, written: dump }: ReadFields,
 ): Work<CountedLengths | null> {
-  const pieces = new Pieces();
+  const counter = new YieldCounter();
   if (!hasLengths(expected)) return null;
   for (const unit of COUNTED_UNITS) {
     const written = new Uint8Array(dump);
@@ -140,7 +140,7 @@ export function* readingByCharacters(
     const walk = new DumpWalk(kinds.layout, dump, unit);
     try {
       while (walk.next()) {
-        if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+        if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
         const { found } = walk;
         const length = lengths.of(found);
         if (length === null) continue;
@@ -164,12 +164,12 @@ export function* readingByCharacters(
 
 /** Whether a dump has all `texts`. Each is a length field and its text: `units[].len_name Ada`. */
 function* havingTexts({ kinds, dump }: ReadFields, texts: ReadonlySet<string>): Work<boolean> {
-  const pieces = new Pieces();
+  const counter = new YieldCounter();
   const missing = new Set(texts);
   const lengths = new TextLengths();
   const walk = new DumpWalk(kinds.layout, dump);
   while (missing.size > 0 && walk.next()) {
-    if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+    if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
     const { found } = walk;
     const length = lengths.of(found);
     if (length !== null) missing.delete(`${lengthPath(found, length.field)} ${found.value()}`);

@@ -1,5 +1,5 @@
 import { enlarged } from "../../../base/memory.ts";
-import { Pieces, type Work } from "../../../base/work.ts";
+import { type Work, YieldCounter } from "../../../base/work.ts";
 import { UNITS_OF_A_FIELD } from "../../../formats/dump/field_source.ts";
 import { DumpFault } from "../../../formats/kaitai/expressions/dump_expressions.ts";
 import type { ReadStruct } from "../../../formats/kaitai/expressions/layout_value.ts";
@@ -76,13 +76,13 @@ function* rewritten(
     written.set(bytes, size);
     size += bytes.length;
   };
-  const pieces = new Pieces();
+  const counter = new YieldCounter();
   const walk = new DumpWalk(kinds.layout, dump, null, types);
   const numbers = new Set<PlainType>(types.values());
   let done = 0;
   try {
     while (walk.next()) {
-      if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+      if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
       const { type, holder, start, end } = walk.found;
       if (!numbers.has(type)) continue;
       // Another width would not fit into a part with a size of its own.

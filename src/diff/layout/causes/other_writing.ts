@@ -1,5 +1,5 @@
 import { areEqual } from "../../../base/bytes.ts";
-import { Pieces, type Work } from "../../../base/work.ts";
+import { type Work, YieldCounter } from "../../../base/work.ts";
 import { UNITS_OF_A_FIELD } from "../../../formats/dump/field_source.ts";
 import { DumpFault } from "../../../formats/kaitai/expressions/dump_expressions.ts";
 import type { FieldKind } from "../../../formats/kaitai/layout/field_kinds.ts";
@@ -16,7 +16,7 @@ import { guessTextEnds } from "./guess_text_ends.ts";
 /** Finds one mistake in how a longer or shorter dump is written. Returns null unless it explains every byte. */
 export function* findingWriting(fields: ReadFields, actual: Uint8Array): Work<FilesCause | null> {
   const { dump: expected, kinds } = fields;
-  const pieces = new Pieces();
+  const counter = new YieldCounter();
   const more = actual.length - expected.length;
   const types = countedTypes(fields);
   const holders = [...new Set(types.map(({ within }) => within))];
@@ -35,7 +35,7 @@ export function* findingWriting(fields: ReadFields, actual: Uint8Array): Work<Fi
   let [done, row] = [0, 0];
   try {
     while (guesses.length > 0 && walk.next()) {
-      if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+      if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
       const { found } = walk;
       const { start, end } = found;
       if (done < start) keep((guess) => guess.copies(done, start));
@@ -68,13 +68,13 @@ export function* findingByteOrder(
   actual: Uint8Array,
 ): Work<string[] | null> {
   if (expectedFields.dump.length !== actual.length) return null;
-  const pieces = new Pieces();
+  const counter = new YieldCounter();
   const reversed = new Set<FieldKind>();
   const actualFields = expectedFields.in(actual);
   // The second time, all fields of the kinds that were found must be reversed.
   for (const isFirst of [true, false]) {
     for (let at = 0; at < expectedFields.size; at++) {
-      if (pieces.isFull(UNITS_OF_A_FIELD)) yield;
+      if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
       const kind = expectedFields.kind(at);
       if (kind.leaf === null || kind.ignored !== null || kind.isSkipped) continue;
       const [start, end] = [

@@ -1,4 +1,4 @@
-import type { Pieces, Work } from "../../../base/work.ts";
+import type { Work, YieldCounter } from "../../../base/work.ts";
 import type { Expression } from "../expressions/parse_expression.ts";
 import type { FieldType, LayoutField, LayoutType } from "./field_type.ts";
 import { refuse, type SourcePlace } from "./layout_error.ts";
@@ -8,7 +8,7 @@ import { findEnum, type LayoutNames, mainOf } from "./layout_names.ts";
 export const UNITS_OF_A_PART = 20;
 
 /** Refuses a layout that uses undefined names, so that the error comes before any dump is read. */
-export function* checkingNames(names: LayoutNames, pieces: Pieces): Work<void> {
+export function* checkingNames(names: LayoutNames, counter: YieldCounter): Work<void> {
   const { files } = names;
   const checkType = (type: FieldType, field: LayoutField, from: LayoutType): void => {
     if (type.kind === "own") {
@@ -31,7 +31,7 @@ export function* checkingNames(names: LayoutNames, pieces: Pieces): Work<void> {
       for (const expression of expressionsOf(field)) {
         checkExpression(expression, type, field, files);
       }
-      if (pieces.isFull(UNITS_OF_A_PART)) yield;
+      if (counter.shouldYieldAfter(UNITS_OF_A_PART)) yield;
     }
     for (const inner of type.types.values()) yield* checking(inner);
   }

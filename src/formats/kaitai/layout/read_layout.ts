@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../base/limits.ts";
-import { finished, Pieces, type Work } from "../../../base/work.ts";
+import { finished, type Work, YieldCounter } from "../../../base/work.ts";
 import { exact, parseExpression } from "../expressions/parse_expression.ts";
 import {
   expressionOf,
@@ -70,7 +70,7 @@ export function* readingLayout(
   text: string,
   readImport: ReadImport,
 ): Work<LayoutFile> {
-  const pieces = new Pieces();
+  const counter = new YieldCounter();
   const files = new Map<string, LayoutType>();
   const seen = new Set([file]);
   const mentioned = new Set<string>();
@@ -87,9 +87,9 @@ export function* readingLayout(
     }
     const root = readYaml(name, source);
     if (root.kind !== "map") refuse(root, "this isn't a layout; expected meta: and seq:");
-    if (pieces.isFull(source.length >>> 2)) yield;
+    if (counter.shouldYieldAfter(source.length >>> 2)) yield;
     mentionedNames(root, mentioned);
-    const type = yield* readingType(root, fileId(name), null, { ...FREE, warn }, pieces);
+    const type = yield* readingType(root, fileId(name), null, { ...FREE, warn }, counter);
     files.set(type.name, type);
     files.set(fileId(name), type);
     for (const item of importsIn(root)) {
@@ -111,7 +111,7 @@ export function* readingLayout(
   }
   const main = yield* reading(file, text);
   const names = new LayoutNames(files);
-  yield* checkingNames(names, pieces);
+  yield* checkingNames(names, counter);
   const all = [...files.values()].flatMap(typesIn);
   return {
     main,
@@ -145,9 +145,9 @@ function* readingType(
   fallback: string,
   outer: LayoutType | null,
   outside: FieldDefaults,
-  pieces: Pieces,
+  counter: YieldCounter,
 ): Work<LayoutType> {
-  if (pieces.isFull(UNITS_OF_A_PART)) yield;
+  if (counter.shouldYieldAfter(UNITS_OF_A_PART)) yield;
   const { warn } = outside;
   checkKeys(outer === null ? "the layout" : fallback, entries, KEYS.type, warn);
   const meta = membersOf(entries.get("meta"), "meta");
@@ -158,7 +158,7 @@ function* readingType(
   const fields: LayoutField[] = [];
   for (const item of itemsOf(entries.get("seq"), "seq")) {
     fields.push(sequenceField(item, fields.length, defaults));
-    if (pieces.isFull(UNITS_OF_A_PART)) yield;
+    if (counter.shouldYieldAfter(UNITS_OF_A_PART)) yield;
   }
   const instances = membersOf(entries.get("instances"), "instances");
   const withKey = (key: string) =>
@@ -180,7 +180,7 @@ function* readingType(
   };
   for (const [name, node] of membersOf(entries.get("types"), "types")) {
     if (node.kind !== "map") refuse(node, `the type ${name} is empty; expected seq:`);
-    types.set(nameOf(name, node), yield* readingType(node, name, type, defaults, pieces));
+    types.set(nameOf(name, node), yield* readingType(node, name, type, defaults, counter));
   }
   return type;
 }

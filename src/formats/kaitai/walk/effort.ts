@@ -49,7 +49,7 @@ export class Effort {
   }
 
   /** Whether it is time to pause. */
-  isPieceOver(): boolean {
+  isSliceOver(): boolean {
     if (this.left > this.pieceEnd) return false;
     this.pieceEnd = this.left - PIECE_UNITS;
     return true;

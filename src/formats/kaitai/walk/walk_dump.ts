@@ -147,7 +147,7 @@ export class DumpWalk {
     for (;;) {
       try {
         while (this.depth >= 0 || this.beginInstance()) {
-          if (this.effort.isPieceOver()) return "pause";
+          if (this.effort.isSliceOver()) return "pause";
           if (this.isAtField()) return "field";
         }
         return "end";
