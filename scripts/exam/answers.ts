@@ -26,10 +26,10 @@ export async function answersOf(program: string, lines: readonly string[]): Prom
 function shell(commands: string): Promise<string> {
   return new Promise((resolve, reject) => {
     const child = spawn("sh", { stdio: ["pipe", "pipe", "ignore"] });
-    const pieces: Buffer[] = [];
-    child.stdout.on("data", (piece: Buffer) => pieces.push(piece));
+    const chunks: Buffer[] = [];
+    child.stdout.on("data", (chunk: Buffer) => chunks.push(chunk));
     child.on("error", reject);
-    child.on("close", () => resolve(Buffer.concat(pieces).toString("latin1")));
+    child.on("close", () => resolve(Buffer.concat(chunks).toString("latin1")));
     child.stdin.end(commands);
   });
 }

@@ -58,24 +58,24 @@ function bytesOf(draws: Draws, length: number): Uint8Array<ArrayBuffer> {
 /** Damages a dump: changes, inserts, removes, cuts off or appends bytes, or replaces everything. */
 function damage(draws: Draws, dump: Uint8Array): Uint8Array<ArrayBuffer> {
   const at = draws.below(dump.length + 1);
-  const piece = bytesOf(draws, 1 + draws.below(24));
+  const chunk = bytesOf(draws, 1 + draws.below(24));
   const [head, tail] = [dump.subarray(0, at), dump.subarray(at)];
   switch (draws.below(6)) {
     case 0:
-      return Uint8Array.from([...head, ...piece, ...tail]);
+      return Uint8Array.from([...head, ...chunk, ...tail]);
     case 1:
-      return Uint8Array.from([...head, ...tail.subarray(piece.length)]);
+      return Uint8Array.from([...head, ...tail.subarray(chunk.length)]);
     case 2:
       return Uint8Array.from(head);
     case 3:
-      return Uint8Array.from([...dump, ...piece]);
+      return Uint8Array.from([...dump, ...chunk]);
     case 4:
       return bytesOf(draws, draws.below(600));
     default:
       return Uint8Array.from([
         ...head,
-        ...piece.subarray(0, tail.length),
-        ...tail.subarray(piece.length),
+        ...chunk.subarray(0, tail.length),
+        ...tail.subarray(chunk.length),
       ]);
   }
 }

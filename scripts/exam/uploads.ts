@@ -10,8 +10,8 @@ function rawRequest(origin: string, request: string): Promise<string> {
     let answer = "";
     const socket = connect({ host: hostname, port: Number(port), allowHalfOpen: true });
     socket.setEncoding("latin1");
-    socket.on("data", (piece) => {
-      answer += piece;
+    socket.on("data", (chunk) => {
+      answer += chunk;
     });
     socket.on("close", () => resolve(answer.split("\r\n")[0] ?? ""));
     socket.on("error", reject);

@@ -1,11 +1,11 @@
 /** Only texts up to this size are built with `+=`, because that keeps an object for each part until the text is read. */
-export const PIECE_BYTES = 1024;
+export const CHUNK_BYTES = 1024;
 
 const DECODER = new TextDecoder();
 
 /** The ASCII texts that a table has for the bytes, one after the other. */
 export function spelled(bytes: Uint8Array, table: readonly string[]): string {
-  if (bytes.length <= PIECE_BYTES) {
+  if (bytes.length <= CHUNK_BYTES) {
     let text = "";
     for (const byte of bytes) text += table[byte];
     return text;

@@ -17,9 +17,9 @@ class FileStream extends Writable {
     this.descriptor = descriptor;
   }
 
-  override _write(piece: Buffer, _: BufferEncoding, done: (error?: Error) => void): void {
+  override _write(chunk: Buffer, _: BufferEncoding, done: (error?: Error) => void): void {
     try {
-      for (let at = 0; at < piece.length; ) at += this.writeSome(piece, at);
+      for (let at = 0; at < chunk.length; ) at += this.writeSome(chunk, at);
     } catch (error) {
       done(error as Error);
       return;
@@ -27,9 +27,9 @@ class FileStream extends Writable {
     done();
   }
 
-  private writeSome(piece: Buffer, at: number): number {
+  private writeSome(chunk: Buffer, at: number): number {
     try {
-      return writeSync(this.descriptor, piece, at);
+      return writeSync(this.descriptor, chunk, at);
     } catch (error) {
       // The pipe is full, and somebody else who has it doesn't want to wait for it.
       if ((error as NodeJS.ErrnoException).code !== "EAGAIN") throw error;

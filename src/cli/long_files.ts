@@ -6,15 +6,15 @@ import type { LongText, TextLines } from "../front_door/compare_long.ts";
 import { faultOf, isLong } from "./files.ts";
 import { UsageError } from "./usage.ts";
 
-const PIECE_BYTES = 1024 * 1024;
+const CHUNK_BYTES = 1024 * 1024;
 /** The longest line. */
-const LINE_BYTES = 16 * PIECE_BYTES;
+const LINE_BYTES = 16 * CHUNK_BYTES;
 
 export function longText(name: string): LongText {
   return { name, open: () => new LinesOfFile(name) };
 }
 
-/** The lines of a file, which is read in pieces. */
+/** The lines of a file, which is read in chunks. */
 class LinesOfFile implements TextLines {
   readonly name: string;
   private readonly descriptor: number;
@@ -65,10 +65,10 @@ class LinesOfFile implements TextLines {
   }
 
   private read(): void {
-    const piece = Buffer.allocUnsafe(PIECE_BYTES);
-    const size = readSync(this.descriptor, piece);
+    const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
+    const size = readSync(this.descriptor, chunk);
     this.isAtEnd = size === 0;
-    this.hash.update(piece.subarray(0, size));
-    this.rest = Buffer.concat([this.rest, piece.subarray(0, size)]);
+    this.hash.update(chunk.subarray(0, size));
+    this.rest = Buffer.concat([this.rest, chunk.subarray(0, size)]);
   }
 }

@@ -57,12 +57,12 @@ export async function waysOf(arrived: Uint8Array, registry?: Registry): Promise<
   return ways;
 }
 
-/** Before version 8, curl reads a file in pieces of at most this size, which end with a line. */
-const FORM_PIECE_BYTES = 255;
+/** Before version 8, curl reads a file in chunks of at most this size, which end with a line. */
+const FORM_CHUNK_BYTES = 255;
 
 /**
  * Whether `arrived` is the dump without the bytes that curl -d removes: each 00, 0A and 0D. Before version 8 (`isOlder`), it also removed
- * the rest of the piece after one of these.
+ * the rest of the chunk after one of these.
  */
 function isStripped(dump: Uint8Array, arrived: Uint8Array, isOlder: boolean): boolean {
   let [length, end, isOver] = [0, 0, false];
@@ -70,7 +70,7 @@ function isStripped(dump: Uint8Array, arrived: Uint8Array, isOlder: boolean): bo
     const byte = dump[i] as number;
     if (i === end) {
       const line = dump.indexOf(LINE_FEED, i) + 1;
-      end = Math.min(i + FORM_PIECE_BYTES, line === 0 ? dump.length : line);
+      end = Math.min(i + FORM_CHUNK_BYTES, line === 0 ? dump.length : line);
       isOver = false;
     }
     if (byte === NUL || byte === LINE_FEED || byte === CARRIAGE_RETURN) isOver = isOlder;

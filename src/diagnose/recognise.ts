@@ -15,34 +15,34 @@ import { waysOf } from "./arrivals.ts";
 import { isPossible, lacksMost, type ShownValue, shownIn } from "./shown_parameters.ts";
 import { scenarioBeforeText } from "./stray_text.ts";
 
-const PIECE_BYTES = 4;
+const CHUNK_BYTES = 4;
 /** Only this many bytes of a longer dump are compared. */
 const MAX_BYTES = 16_384;
 
-interface DumpPieces {
+interface DumpChunks {
   /** How often each piece is there. */
   readonly counts: ReadonlyMap<number, number>;
   readonly total: number;
 }
 
-function piecesOf(dump: Uint8Array): DumpPieces {
+function piecesOf(dump: Uint8Array): DumpChunks {
   const counts = new Map<number, number>();
   const total = piecesIn(dump.length);
   let piece = 0;
-  for (let i = 0; i < total + PIECE_BYTES - 1; i++) {
+  for (let i = 0; i < total + CHUNK_BYTES - 1; i++) {
     piece = (piece << 8) | (dump[i] as number);
-    if (i >= PIECE_BYTES - 1) counts.set(piece, (counts.get(piece) ?? 0) + 1);
+    if (i >= CHUNK_BYTES - 1) counts.set(piece, (counts.get(piece) ?? 0) + 1);
   }
   return { counts, total };
 }
 
 /** The pieces of a dump of so many bytes. */
 function piecesIn(bytes: number): number {
-  return Math.max(0, Math.min(bytes, MAX_BYTES) - PIECE_BYTES + 1);
+  return Math.max(0, Math.min(bytes, MAX_BYTES) - CHUNK_BYTES + 1);
 }
 
 /** How many pieces two dumps have in common, in any place: from 0 (none) to 1000 (all). */
-function likeness(a: DumpPieces, b: DumpPieces): number {
+function likeness(a: DumpChunks, b: DumpChunks): number {
   let common = 0;
   for (const [piece, count] of a.counts) common += Math.min(count, b.counts.get(piece) ?? 0);
   return inThousandths(common, a.total, b.total);

@@ -12,7 +12,7 @@ import {
   WHOLE,
 } from "../formats/selection.ts";
 import { isWithinTolerance } from "../formats/tolerance.ts";
-import { NONE, type Piece, type Span, type Tree } from "../formats/tree.ts";
+import { NONE, type Region, type Span, type Tree } from "../formats/tree.ts";
 import type { Diff, DiffOptions, Order } from "./difference.ts";
 import {
   type Elements,
@@ -545,7 +545,7 @@ class Differ {
   }
 
   private compareSpelling(
-    piece: Piece,
+    piece: Region,
     { one, other, place }: Pair,
     expectedSpan: Span,
     actualSpan: Span,

@@ -13,7 +13,7 @@ import { type Rule, VALUE_SPELLING } from "./selection.ts";
 import {
   type About,
   NONE,
-  type Piece,
+  type Region,
   type Shape,
   type Spelled,
   type Tree,
@@ -257,7 +257,7 @@ class CsvTree implements Tree {
     return /^-?\d[\d.]*(e[-+]?\d+)?$/i.test(plain) ? plain : this.values.show(text, from);
   }
 
-  spelling(piece: Piece, expected: Spelled, actual: Spelled): string[] {
+  spelling(region: Region, expected: Spelled, actual: Spelled): string[] {
     if (expected.node === LIST) return [];
     const { values } = this;
     const actualTree = actual.tree as CsvTree;
@@ -270,7 +270,7 @@ class CsvTree implements Tree {
     const [one, other] = [expected, actual].map(({ tree, start, end }) =>
       tree.bytes.subarray(start, end),
     ) as [Uint8Array, Uint8Array];
-    if (piece === "gap") {
+    if (region === "gap") {
       const isEnd = [one, other].every((gap) =>
         gap.every((byte) => byte === RETURN || byte === LINE_FEED),
       );

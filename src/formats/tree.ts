@@ -63,10 +63,10 @@ export interface Tree {
    * Names the forms in which two pieces of bytes differ though they mean the same, such as "line ends". `--ignore` takes these names.
    * No name means that the difference doesn't count. The default is ["value spelling"].
    */
-  spelling?(piece: Piece, expected: Spelled, actual: Spelled): readonly string[];
+  spelling?(region: Region, expected: Spelled, actual: Spelled): readonly string[];
   /** Says how two pieces that mean the same are written, such as "float64" and "uint32". The default is their text. */
   styles?(
-    piece: Piece,
+    region: Region,
     expected: Spelled,
     actual: Spelled,
     form?: string,
@@ -78,7 +78,7 @@ export interface Tree {
 }
 
 /** The bytes of a value; those from a part's lead to its start; or those of a record or list before, between or after its parts. */
-export type Piece = "value" | "lead" | "gap";
+export type Region = "value" | "lead" | "gap";
 
 /** A piece of a node. */
 export interface Spelled extends Span {

@@ -43,10 +43,10 @@ type Handler = (request: IncomingMessage, body: Buffer, response: ServerResponse
 async function serve(handler: Handler): Promise<{ url: string; asked: string[] }> {
   const asked: string[] = [];
   const server = createServer(async (request, response) => {
-    const pieces: Buffer[] = [];
-    for await (const piece of request) pieces.push(piece as Buffer);
+    const chunks: Buffer[] = [];
+    for await (const chunk of request) chunks.push(chunk as Buffer);
     asked.push(`${request.method} ${request.url} ${request.headers["content-type"]}`);
-    await handler(request, Buffer.concat(pieces), response);
+    await handler(request, Buffer.concat(chunks), response);
     response.end();
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -179,8 +179,8 @@ describe("an oracle over HTTP", () => {
       "without end",
       (_, __, response) =>
         new Promise((resolve) => {
-          const piece = Buffer.alloc(1024 * 1024, "x");
-          const timer = setInterval(() => response.write(piece), 1);
+          const chunk = Buffer.alloc(1024 * 1024, "x");
+          const timer = setInterval(() => response.write(chunk), 1);
           response.once("close", () => {
             clearInterval(timer);
             resolve(null);

@@ -245,9 +245,9 @@ describe("assay explain", () => {
     const right = program(folder, "right", [published("A", "kv")]);
     const [answered, asked]: [object[], unknown[]] = [[], []];
     const server = createServer(async (request, response) => {
-      const pieces: Buffer[] = [];
-      for await (const piece of request) pieces.push(piece as Buffer);
-      asked.push([request.method, request.url, JSON.parse(String(Buffer.concat(pieces)))]);
+      const chunks: Buffer[] = [];
+      for await (const chunk of request) chunks.push(chunk as Buffer);
+      asked.push([request.method, request.url, JSON.parse(String(Buffer.concat(chunks)))]);
       response.end(JSON.stringify(answered.shift() ?? {}));
     });
     beforeAll(() => new Promise<void>((done) => server.listen(0, "127.0.0.1", done)));

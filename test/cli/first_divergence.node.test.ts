@@ -275,9 +275,9 @@ async function oracle(answers: (asked: string) => string | null = () => null) {
   const asked: string[] = [];
   const local = stateOracleOf(undefined);
   const server = createServer(async (request, response) => {
-    const pieces: Buffer[] = [];
-    for await (const piece of request) pieces.push(piece as Buffer);
-    const body = Buffer.concat(pieces);
+    const chunks: Buffer[] = [];
+    for await (const chunk of request) chunks.push(chunk as Buffer);
+    const body = Buffer.concat(chunks);
     const url = new URL(request.url ?? "", "http://x");
     const path = url.pathname.replace("/v1/labs/zab/", "");
     asked.push(path);

@@ -9,12 +9,12 @@ test("programs that run at once get their own output, environment and folder", a
   const folders = Array.from({ length: 8 }, temporaryFolder);
   const printed = folders.map(async (folder, i) => {
     const program = await startProgram('echo "$WHO $PWD"; exit $WHO', { WHO: `${i}` }, folder);
-    const pieces: Buffer[] = [];
-    program.stdout.on("data", (piece: Buffer) => pieces.push(piece));
+    const chunks: Buffer[] = [];
+    program.stdout.on("data", (chunk: Buffer) => chunks.push(chunk));
     program.stderr.resume();
     const { code } = await program.closed;
     program.release();
-    return `${Buffer.concat(pieces)}${code}`;
+    return `${Buffer.concat(chunks)}${code}`;
   });
   expect(await Promise.all(printed)).toEqual(folders.map((folder, i) => `${i} ${folder}\n${i}`));
 });

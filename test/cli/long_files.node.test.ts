@@ -13,7 +13,7 @@ import { renderText } from "../../src/report/text.ts";
 const folder = mkdtempSync(join(tmpdir(), "assay-long-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-// Longer than the pieces in which files are read.
+// Longer than the chunks in which files are read.
 const STEPS = Array.from({ length: 60_000 }, (_, i) => `{"pc":${i},"gas":${i * 3},"refund":0}\n`);
 
 async function compared(

@@ -17,8 +17,8 @@ async function answer(words: readonly string[]): Promise<Buffer> {
   const write = { stdout: process.stdout.write, stderr: process.stderr.write };
   const written: Record<keyof typeof write, Buffer[]> = { stdout: [], stderr: [] };
   for (const name of ["stdout", "stderr"] as const) {
-    process[name].write = (piece: string | Uint8Array) => {
-      written[name].push(Buffer.from(piece as string));
+    process[name].write = (chunk: string | Uint8Array) => {
+      written[name].push(Buffer.from(chunk as string));
       return true;
     };
   }
@@ -38,8 +38,8 @@ function serve(socket: Socket): void {
   let received = "";
   socket.setEncoding("utf8");
   socket.on("error", () => {}); // A program that is ended asks no more.
-  socket.on("data", (piece) => {
-    received += piece;
+  socket.on("data", (chunk) => {
+    received += chunk;
     const [count, ...words] = received.split("\0");
     if (count === undefined || words.length <= Number(count)) return;
     latest = latest.then(async () => socket.end(await answer(words.slice(0, -1))));

@@ -81,18 +81,18 @@ describe("the file of --output", () => {
 test("assay verify prints where a dump is wrong before it looks for the cause", async () => {
   const folder = temporaryFolder();
   const [dump, file] = [write(folder, "dump.bin", "DSEZAB02"), join(folder, "report.txt")];
-  const pieces: string[] = [];
-  const stdout = vi.spyOn(process.stdout, "write").mockImplementation((piece) => {
-    return pieces.push(String(piece)) > 0;
+  const chunks: string[] = [];
+  const stdout = vi.spyOn(process.stdout, "write").mockImplementation((chunk) => {
+    return chunks.push(String(chunk)) > 0;
   });
   const line = `verify --lab zab --scenario D ${dump} --format text --format text --output ${file}`;
   const code = await main(line.split(" ")).finally(() => stdout.mockRestore());
   expect(code).toBe(1);
-  expect(pieces).toEqual([
+  expect(chunks).toEqual([
     expect.stringMatching(/^MISMATCH {2}zab scenario D: .*magic is .*\n$/),
     expect.stringContaining("\n"),
   ]);
-  expect(pieces.join("")).toBe(readFileSync(file, "utf8"));
+  expect(chunks.join("")).toBe(readFileSync(file, "utf8"));
 });
 
 test("assay exits with 2 if its standard output exceeds a file size limit", async () => {

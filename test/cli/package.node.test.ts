@@ -179,8 +179,8 @@ describe("the installed command line", () => {
     );
     onTestFinished(() => void serving.kill("SIGKILL"));
     const ended = once(serving, "close");
-    const [piece] = await once(serving.stdout, "data");
-    const [, url] = /^the oracle answers at (http:\S+)\n$/.exec(String(piece)) ?? [];
+    const [chunk] = await once(serving.stdout, "data");
+    const [, url] = /^the oracle answers at (http:\S+)\n$/.exec(String(chunk)) ?? [];
     const [{ id: lab, suites }] = LABS;
     const [scenario] = suites[0].scenarios;
     const hash = await fetch(`${url}/v1/labs/${lab}/expected?scenario=${scenario?.id}&format=hash`);

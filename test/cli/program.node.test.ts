@@ -203,9 +203,9 @@ describe.concurrent("runProgram reports", () => {
 describe("a program whose output is read while it runs", () => {
   test("may print any amount, and isn't timed while it waits for the reader", async () => {
     let bytes = 0;
-    const taken = runProgram(timed("yes | head -c 3000000 #", 400), "", async (piece) => {
+    const taken = runProgram(timed("yes | head -c 3000000 #", 400), "", async (chunk) => {
       if (bytes === 0) await new Promise((resolve) => setTimeout(resolve, 600));
-      bytes += piece.length;
+      bytes += chunk.length;
     });
     expect(await taken).toMatchObject({ kind: "output", stdout: Buffer.alloc(0) });
     expect(bytes).toBe(3_000_000);

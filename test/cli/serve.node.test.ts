@@ -21,12 +21,12 @@ testRows(1, ["SIGTERM", "SIGKILL"])(
     );
     onTestFinished(() => void serving.kill("SIGKILL"));
     let stderr = "";
-    serving.stderr.on("data", (piece: Buffer) => {
-      stderr += piece;
+    serving.stderr.on("data", (chunk: Buffer) => {
+      stderr += chunk;
     });
     const ended = once(serving, "close");
     const printed = await Promise.race([
-      once(serving.stdout, "data").then(([piece]) => String(piece)),
+      once(serving.stdout, "data").then(([chunk]) => String(chunk)),
       ended.then(() => stderr),
     ]);
     const [, url] = /^the oracle answers at (http:\/\/127\.0\.0\.1:\d+)\n$/.exec(printed) ?? [

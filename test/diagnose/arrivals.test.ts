@@ -51,7 +51,7 @@ const hexdump = (dump: Uint8Array): string => {
   return `${lines.join("").replace(/(\*\n)+/g, "*\n")}${row(dump.length)}\n`;
 };
 
-/** What curl 7.88 sends for a file with -d: from each piece of a line with at most 255 bytes, only the part before a 00 or 0D. */
+/** What curl 7.88 sends for a file with -d: from each chunk of a line with at most 255 bytes, only the part before a 00 or 0D. */
 const olderForm = (dump: Uint8Array): Uint8Array =>
   bytes(
     (latin1(dump).match(/[^\n]{0,254}(?:\n|[^\n]|$)/g) ?? [])

@@ -1,12 +1,12 @@
 import { Problem } from "../../base/errors.ts";
 import { checkDigest, type PromisedDigest, parseContentDigest, StreamedDigest } from "./digest.ts";
 
-/** How many bytes to read at a time. The default reader returns pieces of 4 KiB, which takes four times as long. */
+/** How many bytes to read at a time. The default reader returns chunks of 4 KiB, which takes four times as long. */
 const CHUNK_BYTES = 64 * 1024;
 /** Pause after this many bytes: reading what has already arrived never waits, so other requests would get no turn. */
 const BYTES_AT_ONCE = 256 * 1024;
 
-type Take = (piece: Uint8Array) => void | Promise<void>;
+type Take = (chunk: Uint8Array) => void | Promise<void>;
 
 /** What a request's headers say about its body. */
 export interface BodyPlan {
@@ -27,7 +27,7 @@ export function planBody(headers: Headers): BodyPlan {
 }
 
 /**
- * Reads a request's body to its end, decompresses it and passes it to `sink` in pieces, each valid only during the call.
+ * Reads a request's body to its end, decompresses it and passes it to `sink` in chunks, each valid only during the call.
  * `limit` applies to the bytes as sent and again to the decompressed ones; they are counted as they arrive, whatever
  * Content-Length says. Checks Content-Digest if it was sent.
  *
@@ -41,9 +41,9 @@ export async function readBody(
 ): Promise<void> {
   const digests = promised.map(({ algorithm }) => new StreamedDigest(algorithm));
   const inflation = isGzip ? await inflationInto(new Intake(INFLATED, limit, sink)) : null;
-  const wire = new Intake(WIRE, limit, async (piece) => {
-    for (const digest of digests) await digest.write(piece);
-    await (inflation === null ? sink(piece) : inflation.push(piece));
+  const wire = new Intake(WIRE, limit, async (chunk) => {
+    for (const digest of digests) await digest.write(chunk);
+    await (inflation === null ? sink(chunk) : inflation.push(chunk));
   });
   if (isSmall(request)) await readAtOnce(request, wire);
   else if (request.body !== null) await readAll(request.body, wire);
@@ -102,7 +102,7 @@ const INFLATED: StreamKind = {
   broken: "the body is not one complete gzip stream, as Content-Encoding says it is",
 };
 
-/** Passes on the pieces of a stream: counts them against the limit, and lets other requests work in between. */
+/** Passes on the chunks of a stream: counts them against the limit, and lets other requests work in between. */
 class Intake {
   private readonly kind: StreamKind;
   private readonly limit: number;
@@ -116,15 +116,15 @@ class Intake {
     this.sink = sink;
   }
 
-  async take(piece: Uint8Array): Promise<void> {
-    if (piece.length === 0) return;
+  async take(chunk: Uint8Array): Promise<void> {
+    if (chunk.length === 0) return;
     const { limit } = this;
-    this.total += piece.length;
+    this.total += chunk.length;
     if (this.total > limit) {
       const detail = `the body has more than ${limit} bytes${this.kind.size}; expected at most ${limit}`;
       throw new Problem("body-too-large", [{ detail, offset: limit }]);
     }
-    await this.sink(piece);
+    await this.sink(chunk);
     if (this.total < this.pause) return;
     this.pause = this.total + BYTES_AT_ONCE;
     await new Promise((resolve) => setTimeout(resolve, 0));

@@ -59,7 +59,7 @@ export function parseContentDigest(header: string): PromisedDigest[] {
 /** Bodies up to this size are hashed in one call, because setting up a stream costs more than hashing them. */
 const KEPT_BYTES = 4_096;
 
-/** Computes a digest piece by piece with workerd's crypto.DigestStream. */
+/** Computes a digest chunk by chunk with workerd's crypto.DigestStream. */
 export class StreamedDigest {
   private readonly name: string;
   /** Everything written so far, until it exceeds {@link KEPT_BYTES}; then null. */

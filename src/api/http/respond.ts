@@ -4,7 +4,7 @@ import { apiResponse } from "./headers.ts";
 import type { RequestPace } from "./request_pace.ts";
 
 /** How many bytes to make or send at a time. */
-const PIECE_BYTES = 64 * 1024;
+const CHUNK_BYTES = 64 * 1024;
 
 /** Indented, because people read the answers in a terminal. */
 export function jsonText(value: unknown): string {
@@ -30,16 +30,16 @@ export function textResponse(
 
 const ENCODER = new TextEncoder();
 
-/** Makes a text in pieces and only then sends it. It is kept as bytes, which take less memory than strings. */
-export async function textInPieces(
-  pieces: Iterable<string>,
+/** Makes a text in chunks and only then sends it. It is kept as bytes, which take less memory than strings. */
+export async function textInChunks(
+  chunks: Iterable<string>,
   pace: RequestPace,
 ): Promise<ReadableStream<Uint8Array>> {
   const made: Uint8Array[] = [];
   let text = "";
-  for (const piece of pieces) {
-    text += piece;
-    if (text.length < PIECE_BYTES && piece !== "") continue;
+  for (const chunk of chunks) {
+    text += chunk;
+    if (text.length < CHUNK_BYTES && chunk !== "") continue;
     if (text !== "") made.push(ENCODER.encode(text));
     text = "";
     await pace.pause();
@@ -72,21 +72,21 @@ export function jsonOrText(
     : jsonResponse(value, status, headers);
 }
 
-/** Larger bodies are sent in pieces. */
+/** Larger bodies are sent in chunks. */
 export const LARGE_BODY = 1024 * 1024;
 
-/** A large body, sent in pieces. The bytes must stay in memory until the last piece is sent. */
-export function inPieces(bytes: Uint8Array, pace: RequestPace): ReadableStream<Uint8Array> {
+/** A large body, sent in chunks. The bytes must stay in memory until the last chunk is sent. */
+export function inChunks(bytes: Uint8Array, pace: RequestPace): ReadableStream<Uint8Array> {
   let offset = 0;
   const next = (): Uint8Array | null => {
     if (offset >= bytes.length) return null;
-    offset += PIECE_BYTES;
-    return bytes.slice(offset - PIECE_BYTES, offset);
+    offset += CHUNK_BYTES;
+    return bytes.slice(offset - CHUNK_BYTES, offset);
   };
   return streamed(next, bytes.length, pace);
 }
 
-/** Sends `size` bytes in pieces; `next` returns null after the last. The request keeps its memory while a large body is sent. */
+/** Sends `size` bytes in chunks; `next` returns null after the last. The request keeps its memory while a large body is sent. */
 function streamed(
   next: () => Uint8Array | null,
   size: number,
@@ -98,14 +98,14 @@ function streamed(
     whenSent();
   };
   const whenSent = size > LARGE_BODY ? pace.sending(breakOff) : () => {};
-  const pieces = new ReadableStream<Uint8Array>({
+  const chunks = new ReadableStream<Uint8Array>({
     start(controller) {
       stream = controller;
     },
     pull(controller) {
-      const piece = next();
-      if (piece !== null) {
-        controller.enqueue(piece);
+      const chunk = next();
+      if (chunk !== null) {
+        controller.enqueue(chunk);
         return;
       }
       controller.close();
@@ -113,7 +113,7 @@ function streamed(
     },
     cancel: whenSent,
   });
-  return pieces.pipeThrough(new FixedLengthStream(size));
+  return chunks.pipeThrough(new FixedLengthStream(size));
 }
 
 /** An answer lists this many errors and counts the rest. */

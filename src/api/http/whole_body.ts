@@ -28,13 +28,13 @@ export async function readWhole(
     let whole = new Uint8Array(isKnown ? announced : FIRST_BYTES);
     pace.whenAnswered(() => releaseLarge(whole));
     let length = 0;
-    const take = (piece: Uint8Array): void => {
-      const needed = length + piece.length;
+    const take = (chunk: Uint8Array): void => {
+      const needed = length + chunk.length;
       if (needed > whole.length) {
         const room = Math.min(max, Math.max(needed, 2 * whole.length));
         whole = new Uint8Array(whole.buffer.transfer(room));
       }
-      whole.set(piece, length);
+      whole.set(chunk, length);
       length = needed;
     };
     await readBody(request, plan, max, take).catch((error) => {

@@ -103,11 +103,11 @@ async function textOf(response: Response): Promise<string | null> {
   const decoder = new TextDecoder();
   let text = "";
   let bytes = 0;
-  for await (const piece of response.body ?? []) {
-    bytes += piece.length;
+  for await (const chunk of response.body ?? []) {
+    bytes += chunk.length;
     // Leaving the loop cancels the rest.
     if (bytes > LIMITS.mcp_answer_bytes) return null;
-    text += decoder.decode(piece, { stream: true });
+    text += decoder.decode(chunk, { stream: true });
   }
   return text + decoder.decode();
 }

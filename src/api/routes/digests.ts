@@ -27,7 +27,7 @@ const LINES: Readonly<Record<Format, (digest: StepDigest) => string>> = {
 };
 
 /** Join this many lines at a time. Kept separately, they would take five times as much memory. */
-const LINES_OF_A_PIECE = 500;
+const LINES_PER_CHUNK = 500;
 
 export const getDigests = defineEndpoint({
   method: "GET",
@@ -58,15 +58,15 @@ export const getDigests = defineEndpoint({
       ["digests", format, query.from ?? 0, query.until, query.stride ?? 1],
       async () => {
         // Make all lines before sending the first, so that an exceeded limit can still be an error.
-        const pieces: string[] = [];
+        const chunks: string[] = [];
         let lines: string[] = [];
         for await (const digest of scenario.digests(query)) {
-          if (lines.push(LINES[format](digest)) < LINES_OF_A_PIECE) continue;
-          pieces.push(lines.join(""));
+          if (lines.push(LINES[format](digest)) < LINES_PER_CHUNK) continue;
+          chunks.push(lines.join(""));
           lines = [];
         }
         const type = format === "ndjson" ? { "Content-Type": "application/x-ndjson" } : {};
-        return textResponse([...pieces, ...lines].join(""), 200, type);
+        return textResponse([...chunks, ...lines].join(""), 200, type);
       },
     );
   },

@@ -7,7 +7,7 @@ import { conditional } from "../http/conditional.ts";
 import { FORM_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
-import { jsonOrText, judged, textInPieces, textResponse } from "../http/respond.ts";
+import { jsonOrText, judged, textInChunks, textResponse } from "../http/respond.ts";
 import {
   BODY_HEADERS,
   DETAILS,
@@ -42,7 +42,7 @@ export const getEvents = defineEndpoint({
       const limits = { max: LIMITS.event_lines, maxInStep: LIMITS.step_events };
       const lines = listedEvents(scenario, range, limits);
       const type = { "Content-Type": "application/x-ndjson" };
-      return textResponse(await textInPieces(lines, pace), 200, type);
+      return textResponse(await textInChunks(lines, pace), 200, type);
     });
   },
 });

@@ -7,7 +7,7 @@ import { choice } from "../../labs/parts/parameter_types.ts";
 import { reprDigest } from "../http/digest.ts";
 import { hotAnswersOf } from "../http/hot_answers.ts";
 import type { RequestPace } from "../http/request_pace.ts";
-import { inPieces, jsonResponse, LARGE_BODY, textResponse } from "../http/respond.ts";
+import { inChunks, jsonResponse, LARGE_BODY, textResponse } from "../http/respond.ts";
 import { ETAG, json, NOT_MODIFIED, REVALIDATION } from "./declarations.ts";
 import { type AboutCase, expectedSchema } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
@@ -138,7 +138,7 @@ function expectedResponse(
   }
   const { lab, scenario, after } = about;
   const name = `${lab}-${scenario ?? sha256.slice(0, 12)}${after === null ? "" : `-after-${after}`}`;
-  const body = dump.length > LARGE_BODY ? inPieces(dump, pace) : dump;
+  const body = dump.length > LARGE_BODY ? inChunks(dump, pace) : dump;
   return new Response(body as BodyInit, {
     headers: {
       "Content-Type": "application/octet-stream",

@@ -5,12 +5,12 @@ import { choice, u32, withArticle } from "../../labs/parts/parameter_types.ts";
 import { tracing } from "../../labs/trace/lines.ts";
 import { defaultWindow, windowing } from "../../labs/trace/window.ts";
 import { traceLineSchema } from "../../report/runs/trace_schema.ts";
-import { traceAsNdjson, traceInPieces } from "../../report/runs/trace_text.ts";
+import { traceAsNdjson, traceInChunks } from "../../report/runs/trace_text.ts";
 import { conditional } from "../http/conditional.ts";
 import { TEXT_OR_NDJSON } from "../http/negotiate.ts";
 import { builtDocument } from "../http/page.ts";
 import { SWITCH } from "../http/query.ts";
-import { textInPieces, textResponse } from "../http/respond.ts";
+import { textInChunks, textResponse } from "../http/respond.ts";
 import { formatOf, plain, REVALIDATION, revalidated } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import { FROM, rangeOf, refused, STRIDE, UNTIL } from "./range.ts";
@@ -56,8 +56,8 @@ export const getTrace = defineEndpoint({
       // Make all lines before sending the first, so that an exceeded limit can still be an error.
       const lines = await paced(tracing(scenario, range, selection), pace);
       if (format === "text")
-        return textResponse(await textInPieces(traceInPieces(lab, lines), pace));
-      const ndjson = await textInPieces(traceAsNdjson(lab, lines), pace);
+        return textResponse(await textInChunks(traceInChunks(lab, lines), pace));
+      const ndjson = await textInChunks(traceAsNdjson(lab, lines), pace);
       return textResponse(ndjson, 200, { "Content-Type": "application/x-ndjson" });
     });
   },

@@ -10,7 +10,7 @@ const CARRIAGE_RETURN = 0x0d;
 const SPACES: readonly (number | undefined)[] = [0x20, 0x09, CARRIAGE_RETURN];
 
 /**
- * Splits a long text into lines while it arrives in pieces of any size. Each line is passed on as UTF-8 and is valid only
+ * Splits a long text into lines while it arrives in chunks of any size. Each line is passed on as UTF-8 and is valid only
  * during the call. Accepts the encodings that `GivenText` accepts and skips the same lines. The longest line bounds memory.
  */
 export class SubmittedLines {
@@ -43,10 +43,10 @@ export class SubmittedLines {
     this.take = take;
   }
 
-  /** Takes the next bytes. The caller may reuse the piece afterwards. */
-  async push(piece: Uint8Array): Promise<void> {
-    if (this.head === null) return this.read(piece);
-    const head = this.head.length === 0 ? piece : concatenated([this.head, piece]);
+  /** Takes the next bytes. The caller may reuse the chunk afterwards. */
+  async push(chunk: Uint8Array): Promise<void> {
+    if (this.head === null) return this.read(chunk);
+    const head = this.head.length === 0 ? chunk : concatenated([this.head, chunk]);
     if (head.length < ENCODING_BYTES) this.head = head.slice();
     else await this.begin(head);
   }
@@ -74,11 +74,11 @@ export class SubmittedLines {
 
   private async read(given: Uint8Array): Promise<void> {
     const { decoder } = this;
-    const piece = decoder === null ? given : utf8Bytes(decoder.decode(given, { stream: true }));
+    const chunk = decoder === null ? given : utf8Bytes(decoder.decode(given, { stream: true }));
     let start = 0;
     for (;;) {
-      const end = piece.indexOf(LINE_FEED, start);
-      this.keep(piece.subarray(start, end < 0 ? piece.length : end));
+      const end = chunk.indexOf(LINE_FEED, start);
+      this.keep(chunk.subarray(start, end < 0 ? chunk.length : end));
       if (end < 0) return;
       const words = this.words();
       if (words !== null) await this.take(words);

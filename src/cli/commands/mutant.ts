@@ -150,9 +150,9 @@ function withoutRange(words: readonly string[]): {
 }
 
 function printEvents(scenario: Scenario, range: EventRange, { options }: Change): void {
-  for (const piece of listedEvents(scenario, range, { options })) {
+  for (const chunk of listedEvents(scenario, range, { options })) {
     if (process.stdout.errored) return;
-    process.stdout.write(piece);
+    process.stdout.write(chunk);
   }
 }
 

@@ -57,7 +57,7 @@ export const remoteStates = (endpoint: string): StateOracle => ({
       if (lines.length === LIMITS.digest_lines && until < steps) await send(until);
     };
     const submitted = new SubmittedLines(LIMITS.digest_line_bytes, LISTING_LINE, take, true);
-    await feed((piece) => submitted.push(piece));
+    await feed((chunk) => submitted.push(chunk));
     await submitted.finish();
     await send(steps);
     return joined(reports);

@@ -53,9 +53,9 @@ class Examined {
     this.scenario = scenario;
   }
 
-  /** Runs the program. `look` receives its output piece by piece; such output may have any length and isn't kept. */
-  ask(args: string, look?: (piece: Buffer) => void): Promise<ProgramResult> {
-    const sink = look && (async (piece: Buffer): Promise<void> => look(piece));
+  /** Runs the program. `look` receives its output chunk by chunk; such output may have any length and isn't kept. */
+  ask(args: string, look?: (chunk: Buffer) => void): Promise<ProgramResult> {
+    const sink = look && (async (chunk: Buffer): Promise<void> => look(chunk));
     return runProgram(this.timed, args, sink);
   }
 
@@ -152,7 +152,7 @@ async function checkDigests(examined: Examined, hasDumpAfter: boolean): Promise<
   const formPromise = `--digests prints a line for each ${lab.step_name}, its number from 0, a space and 64 hex digits`;
   const [middle, last] = [Math.floor((steps - 1) / 2), steps - 1];
   const form = new ListingForm([middle, last]);
-  const digests = await examined.ask(listing, (piece) => form.push(piece));
+  const digests = await examined.ask(listing, (chunk) => form.push(chunk));
   if (digests.kind === "trouble") {
     const finding = isRefusal(digests) ? absent("--digests") : troubled(digests);
     examined.note("digests", formPromise, listing, finding);
@@ -178,7 +178,7 @@ async function checkEvents(examined: Examined): Promise<void> {
   const promise = `--events prints a line of JSON for each event, in the order of their ${lab.step_name}s`;
   const range = { from: Math.floor(steps / 2), until: Math.ceil((steps * 3) / 4) };
   const form = new EventsForm(scenario, range);
-  const printed = await examined.ask(args, (piece) => form.push(piece));
+  const printed = await examined.ask(args, (chunk) => form.push(chunk));
   if (printed.kind === "trouble") {
     const finding = isRefusal(printed) ? absent("--events") : troubled(printed);
     examined.note("events", promise, args, finding);
@@ -189,7 +189,7 @@ async function checkEvents(examined: Examined): Promise<void> {
   if (fault !== null) return;
   const partArgs = `${flags} ${eventFlags(scenario, range)}`;
   const hash = createHash("sha256");
-  const part = await examined.ask(partArgs, (piece) => void hash.update(piece));
+  const part = await examined.ask(partArgs, (chunk) => void hash.update(chunk));
   const isSame = hash.digest("hex") === form.hashOfRange();
   examined.note(
     "events-of-a-part",

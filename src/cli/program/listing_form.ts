@@ -5,7 +5,7 @@ import type { Scenario } from "../../labs/lab.ts";
 import { PrintedLines } from "./program_feed.ts";
 
 /**
- * Checks the form of a listing of digests, pushed in pieces of any size. Each step has a line, from 0 on: its number, a space,
+ * Checks the form of a listing of digests, pushed in chunks of any size. Each step has a line, from 0 on: its number, a space,
  * and 64 lower-case hex digits. Doesn't check whether the digests are right.
  */
 export class ListingForm {
@@ -19,8 +19,8 @@ export class ListingForm {
     this.wanted = new Set(wanted);
   }
 
-  push(piece: Buffer): void {
-    this.printed.push(piece);
+  push(chunk: Buffer): void {
+    this.printed.push(chunk);
   }
 
   get lines(): number {
@@ -57,7 +57,7 @@ export function lengthFault({ lines }: ListingForm, steps: number): string | nul
 }
 
 /**
- * Checks the form of a program's --events, pushed in pieces of any size: each line is an event of the lab, its step is one of the
+ * Checks the form of a program's --events, pushed in chunks of any size: each line is an event of the lab, its step is one of the
  * run's, and steps never go back. Doesn't check whether the events are right.
  */
 export class EventsForm {
@@ -73,11 +73,11 @@ export class EventsForm {
     this.range = range;
   }
 
-  push(piece: Buffer): void {
-    this.printed.push(piece);
+  push(chunk: Buffer): void {
+    this.printed.push(chunk);
   }
 
-  /** The first fault in the form; null if there is none. Ask after the last piece. */
+  /** The first fault in the form; null if there is none. Ask after the last chunk. */
   get fault(): string | null {
     return this.printed.isEnded ? this.wrong : "the last line does not end with a newline";
   }

@@ -112,8 +112,8 @@ class PrintedListing {
   /** Throws a Problem if a line can't be read. */
   readonly feed: Feed = async (push) => {
     const hash = createHash("sha256");
-    const pass = async (piece: Uint8Array): Promise<void> => {
-      this.printed.push(piece as Buffer);
+    const pass = async (chunk: Uint8Array): Promise<void> => {
+      this.printed.push(chunk as Buffer);
       if (this.read.length === 0) return;
       const text = Buffer.from(this.read.join(""), "latin1");
       this.read = [];
@@ -144,10 +144,10 @@ class PrintedListing {
 
   /** Waits for the whole listing, and keeps it. */
   async kept(): Promise<Feed> {
-    const pieces: Uint8Array[] = [];
-    await this.feed(async (piece) => void pieces.push(piece));
+    const chunks: Uint8Array[] = [];
+    await this.feed(async (chunk) => void chunks.push(chunk));
     return async (push) => {
-      for (const piece of pieces) await push(piece);
+      for (const chunk of chunks) await push(chunk);
     };
   }
 }

@@ -34,7 +34,7 @@ export function fedBy(timed: TimedProgram, args: string): Feed {
 /** Lines in the contract's formats are shorter. Of longer lines, only the beginning is kept. */
 const MAX_CHARACTERS = 8_192;
 
-/** Splits a program's output, which comes in pieces of any size, into lines without their LF. Uses bounded memory. */
+/** Splits a program's output, which comes in chunks of any size, into lines without their LF. Uses bounded memory. */
 export class PrintedLines {
   /** The number of complete lines so far. */
   count = 0;
@@ -45,8 +45,8 @@ export class PrintedLines {
     this.take = take;
   }
 
-  push(piece: Buffer): void {
-    const lines = piece.toString("latin1").split("\n");
+  push(chunk: Buffer): void {
+    const lines = chunk.toString("latin1").split("\n");
     lines[0] = this.rest + lines[0];
     this.rest = (lines.pop() as string).slice(0, MAX_CHARACTERS);
     for (const line of lines) this.take(line, this.count++);

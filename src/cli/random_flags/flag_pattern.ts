@@ -94,13 +94,13 @@ function readWord(text: string): PatternWord {
   const [, start = "", rest = ""] = /^(-[^=|]*=)?(.*)$/su.exec(text) ?? [];
   const before: PatternWord = start === "" ? [] : [{ kind: "fixed", text: start }];
   const options = rest.split("|");
-  if (options.length === 1) return [...before, ...readPieces(rest)];
+  if (options.length === 1) return [...before, ...readChunks(rest)];
   if (options.includes("")) {
     throw new UsageError(
       `${text} has an empty alternative; for an optional flag, expected [--flag]`,
     );
   }
-  return [...before, { kind: "choice", options: options.map(readPieces) }];
+  return [...before, { kind: "choice", options: options.map(readChunks) }];
 }
 
 const VARYING = /(text:\d+\.\.\d+|-?\d+\.\.-?\d+)/;
@@ -108,7 +108,7 @@ const VARYING = /(text:\d+\.\.\d+|-?\d+\.\.-?\d+)/;
 /** What somebody writes who wants a range, but isn't one: `1...9`, `0.5..1.5`, `text:5`. */
 const NO_RANGE = /^text:|\d\.\.|\.\.\d/;
 
-function readPieces(text: string): PatternWord {
+function readChunks(text: string): PatternWord {
   const parts = text.split(VARYING);
   const isCut = parts.some(
     (part, i) => i % 2 === 0 && /^\.\d|\d\.$/.test(part) && parts.length > 1,

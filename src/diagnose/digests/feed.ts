@@ -1,9 +1,9 @@
-/** Passes a submitted listing on in pieces of any size. */
-export type Feed = (push: (piece: Uint8Array) => Promise<void>) => Promise<void>;
+/** Passes a submitted listing on in chunks of any size. */
+export type Feed = (push: (chunk: Uint8Array) => Promise<void>) => Promise<void>;
 
 /** Compares a submitted listing with a right run. It holds that run until {@link end}. */
 interface Comparator<T> {
-  push(piece: Uint8Array): Promise<void>;
+  push(chunk: Uint8Array): Promise<void>;
   finish(): Promise<T>;
   end(): void;
 }
@@ -11,7 +11,7 @@ interface Comparator<T> {
 /** The result of comparing everything that `feed` passes on. Always ends the comparator. */
 export async function comparisonBy<T>(comparator: Comparator<T>, feed: Feed): Promise<T> {
   try {
-    await feed((piece) => comparator.push(piece));
+    await feed((chunk) => comparator.push(chunk));
     return await comparator.finish();
   } finally {
     comparator.end();

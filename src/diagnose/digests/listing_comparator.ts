@@ -98,7 +98,7 @@ export function wholeRun({ steps }: Scenario): StepRange {
 }
 
 /**
- * Compares a submitted listing with a right run. The listing may be pushed in pieces of any size; the simulation advances only
+ * Compares a submitted listing with a right run. The listing may be pushed in chunks of any size; the simulation advances only
  * as far as the lines do, and memory is bounded. Throws a Problem that names the first invalid line, or the line that exceeds
  * a limit. The caller must always call {@link end}.
  */
@@ -150,9 +150,9 @@ export class ListingComparator {
     this.digests = new DigestWindow(scenario.start(), limits.hashed_bytes, pace);
   }
 
-  /** Takes the next bytes. The caller may reuse the piece afterwards. */
-  push(piece: Uint8Array): Promise<void> {
-    return this.submitted.push(piece);
+  /** Takes the next bytes. The caller may reuse the chunk afterwards. */
+  push(chunk: Uint8Array): Promise<void> {
+    return this.submitted.push(chunk);
   }
 
   /** The result, after all bytes have been pushed. */

@@ -72,7 +72,7 @@ const UNITS_OF_A_LINE = 20;
 const LAST_ASCII = 127;
 
 /**
- * Compares a submitted listing of events with a right run. The listing may be pushed in pieces of any size; the simulation
+ * Compares a submitted listing of events with a right run. The listing may be pushed in chunks of any size; the simulation
  * advances only as far as the lines do, and memory is bounded by the events of one step. Throws a Problem that names the
  * first invalid line, or the line that exceeds a limit. The caller must always call {@link end}.
  */
@@ -118,9 +118,9 @@ export class EventComparator {
     this.causes = new CauseFollower(scenario.lab);
   }
 
-  /** Takes the next bytes. The caller may reuse the piece afterwards. */
-  push(piece: Uint8Array): Promise<void> {
-    return this.submitted.push(piece);
+  /** Takes the next bytes. The caller may reuse the chunk afterwards. */
+  push(chunk: Uint8Array): Promise<void> {
+    return this.submitted.push(chunk);
   }
 
   /** The result, after all bytes have been pushed. */

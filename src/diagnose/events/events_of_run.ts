@@ -25,7 +25,7 @@ interface EventOptions {
 export const UNITS_OF_AN_EVENT = 4;
 
 /**
- * Lists a run's events in the steps of `range`, in pieces of whole lines. An empty piece is a chance to pause. Throws a Problem
+ * Lists a run's events in the steps of `range`, in chunks of whole lines. An empty chunk is a chance to pause. Throws a Problem
  * in the step that exceeds `max` events or a limit of the simulation. The run is always released, even if the caller stops
  * early.
  */

@@ -26,7 +26,7 @@ export interface HashSubmission {
   readonly sha256: string;
 }
 
-/** Compares a dump while it arrives in pieces. Keeps up to LIMITS.kept_submission_bytes for stages that need the whole dump. */
+/** Compares a dump while it arrives in chunks. Keeps up to LIMITS.kept_submission_bytes for stages that need the whole dump. */
 class SubmissionReader {
   private readonly comparator: Comparator;
   /** Null once the dump is too large. */
@@ -38,22 +38,22 @@ class SubmissionReader {
     this.kept = new Uint8Array(Math.min(dump.length + 1, LIMITS.kept_submission_bytes));
   }
 
-  /** The caller may reuse the piece afterwards. */
-  push(piece: Uint8Array): void {
-    this.comparator.push(piece);
-    this.keep(piece);
-    this.size += piece.length;
+  /** The caller may reuse the chunk afterwards. */
+  push(chunk: Uint8Array): void {
+    this.comparator.push(chunk);
+    this.keep(chunk);
+    this.size += chunk.length;
   }
 
-  /** Returns the submission after all pieces were pushed. `sha256` is the hash of the whole dump. */
+  /** Returns the submission after all chunks were pushed. `sha256` is the hash of the whole dump. */
   finish(sha256: string): DumpSubmission {
     const bytes = this.kept?.subarray(0, this.size) ?? null;
     return { kind: "dump", sha256, comparison: this.comparator.finish(), bytes };
   }
 
-  private keep(piece: Uint8Array): void {
+  private keep(chunk: Uint8Array): void {
     if (this.kept === null) return;
-    const needed = this.size + piece.length;
+    const needed = this.size + chunk.length;
     if (needed > LIMITS.kept_submission_bytes) {
       releaseLarge(this.kept);
       this.kept = null;
@@ -63,7 +63,7 @@ class SubmissionReader {
       const length = Math.min(Math.max(needed, 2 * this.kept.length), LIMITS.kept_submission_bytes);
       this.kept = enlarged(this.kept, length);
     }
-    this.kept.set(piece, this.size);
+    this.kept.set(chunk, this.size);
   }
 }
 

@@ -173,7 +173,7 @@ function* aligningRaw(
 }
 
 /** How many bytes are compared between two looks at whether others wait. */
-const PIECE_BYTES = 64 * 1024;
+const CHUNK_BYTES = 64 * 1024;
 
 async function compared(
   fields: RawFields,
@@ -182,9 +182,9 @@ async function compared(
   pace: Pace | undefined,
 ): Promise<Comparison> {
   const comparator = new Comparator(fields, expected);
-  for (let at = 0; at < actual.length; at += PIECE_BYTES) {
-    comparator.push(actual.subarray(at, at + PIECE_BYTES));
-    if (pace?.counter.shouldYieldAfter(PIECE_BYTES >>> 4)) await pace.pause();
+  for (let at = 0; at < actual.length; at += CHUNK_BYTES) {
+    comparator.push(actual.subarray(at, at + CHUNK_BYTES));
+    if (pace?.counter.shouldYieldAfter(CHUNK_BYTES >>> 4)) await pace.pause();
   }
   return comparator.finish();
 }

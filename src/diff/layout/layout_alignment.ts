@@ -90,21 +90,21 @@ export function* aligningMisread(
   { expected: expectedFields, actual: actualFields, ignoredSpans }: LayoutDifferences,
   limits: AlignmentLimits,
 ): Work<Alignment | NoAlignment> {
-  const pieces: Uint8Array[] = [];
+  const chunks: Uint8Array[] = [];
   /** How much further each piece is in the actual dump. */
   const shifts: { readonly until: number; readonly shift: number }[] = [];
   let [at, size] = [0, 0];
   for (const span of ignoredSpans) {
     const [from, until] = rangeOf(actualFields, span.actual);
     const right = expectedFields.written.subarray(...rangeOf(expectedFields, span.expected));
-    pieces.push(actualFields.written.subarray(at, from), right);
+    chunks.push(actualFields.written.subarray(at, from), right);
     size += from - at + right.length;
     shifts.push({ until: size, shift: from - (size - right.length) });
     at = until;
   }
   const end = actualFields.written.subarray(at);
   shifts.push({ until: size + end.length + 1, shift: at - size });
-  const actual = ignoredSpans.length === 0 ? actualFields.written : concatenated([...pieces, end]);
+  const actual = ignoredSpans.length === 0 ? actualFields.written : concatenated([...chunks, end]);
   const mine = expectedFields.in(expectedFields.written);
   const found = yield* aligningFields(new LayoutFields(mine), mine.dump, actual, limits);
   if ("skipped" in found || ignoredSpans.length === 0) return found;

@@ -5,7 +5,7 @@ import { losslessText } from "../../base/text/lossless_text.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { Work } from "../../base/work.ts";
 import { KEY_TYPES, MEMBER_ORDER, VALUE_SPELLING } from "../selection.ts";
-import type { About, Fault, Piece, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
+import type { About, Fault, Region, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { Broken, TooLarge } from "./broken.ts";
 import { Cursor } from "./cursor.ts";
@@ -174,18 +174,18 @@ export class BinaryTree implements Tree {
     return Object.is(value, otherValue);
   }
 
-  spelling(piece: Piece, expected: Spelled, actual: Spelled): readonly string[] {
+  spelling(region: Region, expected: Spelled, actual: Spelled): readonly string[] {
     // A part of the style may stand after a fault.
     const isPartlyRead = this.isPacked(expected.node) || this.about(expected.node).isScattered;
     if (isPartlyRead && (this.fault ?? actual.tree.fault) !== null) return [];
-    if (piece !== "lead") return [this.table.type(expected.node).form ?? VALUE_SPELLING];
+    if (region !== "lead") return [this.table.type(expected.node).form ?? VALUE_SPELLING];
     const [one, other] = [expected, actual].map(({ tree, node }) =>
       (tree as BinaryTree).wholeText(keyOf(tree, node)),
     );
     return [one === other ? VALUE_SPELLING : KEY_TYPES];
   }
 
-  styles(piece: Piece, expected: Spelled, actual: Spelled, form?: string): [string, string] {
+  styles(region: Region, expected: Spelled, actual: Spelled, form?: string): [string, string] {
     const both = (tell: (side: Spelled) => string): [string, string] => [
       tell(expected),
       tell(actual),
@@ -195,16 +195,16 @@ export class BinaryTree implements Tree {
     }
     const styles = withoutCommonPhrases(
       both(
-        ({ tree, node }) => tree.about?.(piece === "lead" ? keyOf(tree, node) : node).style ?? "",
+        ({ tree, node }) => tree.about?.(region === "lead" ? keyOf(tree, node) : node).style ?? "",
       ),
     );
-    if (piece === "value" && this.isPacked(expected.node)) {
+    if (region === "value" && this.isPacked(expected.node)) {
       const [one = "", other = ""] = both(({ tree, node }) => tree.show(node)).map((size, i) =>
         (styles[i] as string).replace(/(?=, |$)/, ` in ${size}`),
       );
       return [one, one === other ? "as many other bytes" : other];
     }
-    const ways = [...(piece === "lead" ? [both(shownKey)] : []), styles];
+    const ways = [...(region === "lead" ? [both(shownKey)] : []), styles];
     return (
       ways.find(([one, other]) => one !== other && one !== "" && other !== "") ??
       both(({ tree, start, end }) => hexText(tree.bytes.subarray(start, end)))

@@ -74,7 +74,7 @@ function readLongTag(input: Cursor, start: number): number {
   return number;
 }
 
-function isInPieces({ type, isConstructed }: Head): boolean {
+function isChunked({ type, isConstructed }: Head): boolean {
   return (
     isConstructed && (type === BIT_STRING || type === OCTET_STRING || type === 12 || type > SET)
   );
@@ -86,7 +86,7 @@ function hasPieces(bytes: Uint8Array): boolean {
     for (const input = new Cursor(bytes); !input.isAtEnd; ) {
       if (takesEnd(input)) continue;
       const head = readHead(input);
-      if (isInPieces(head)) return true;
+      if (isChunked(head)) return true;
       if (!head.isConstructed) input.skip(head.size as number);
     }
   } catch (error) {
@@ -107,7 +107,7 @@ function readItem(input: Cursor, out: NodeTable, looksInside: boolean, isInStrin
   const head = readHead(input);
   const { start, type, name, size, form } = head;
   if (type >= 0) out.evidence += KNOWN_TAG;
-  if (head.isConstructed && !isInPieces(head)) {
+  if (head.isConstructed && !isChunked(head)) {
     const style = `${withArticle(name)}${form || " of definite length"}`;
     const kind = isInString ? name + form : name;
     const variant = kind === "SEQUENCE" ? {} : { variant: kind };
@@ -125,7 +125,7 @@ function readItem(input: Cursor, out: NodeTable, looksInside: boolean, isInStrin
     if (size !== 0) out.evidence += FITTING_LENGTH;
     return;
   }
-  const content = head.isConstructed ? readPieces(input, head) : input.take(size as number);
+  const content = head.isConstructed ? readChunks(input, head) : input.take(size as number);
   if (looksInside && !(isInString && form) && readsInside(input, out, head, content)) return;
   const { value, spelling = "", ...about } = valueOfType(type, name, content);
   const style = `${withArticle(name)}${spelling}${head.isConstructed ? " in pieces" : ""}${form}`;
@@ -151,7 +151,7 @@ function readParts(input: Cursor, size: number | null, readPart: () => void): vo
 const NESTED_PIECES = 8;
 
 /** The content that the string would have in one piece. Each piece of a BIT STRING begins with the number of its unused bits. */
-function readPieces(input: Cursor, whole: Head): Uint8Array {
+function readChunks(input: Cursor, whole: Head): Uint8Array {
   const isBits = whole.type === BIT_STRING;
   // Copies instead of a view for each piece, of which there may be millions.
   const blocks: Uint8Array[] = [];

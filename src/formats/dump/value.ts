@@ -1,5 +1,5 @@
 import { compareBytes } from "../../base/bytes.ts";
-import { hex, PIECE_BYTES, spelled } from "../../base/hex.ts";
+import { CHUNK_BYTES, hex, spelled } from "../../base/hex.ts";
 import type { U64 } from "../../base/u64.ts";
 import { sequenceBytes } from "../../base/utf8_bytes.ts";
 import type { Leaf } from "./field_map.ts";
@@ -102,18 +102,18 @@ const UNCLEAR = /[\p{Cc}\p{Cf}\p{Co}\p{Z}\p{Noncharacter_Code_Point}\uFFFD]/u;
  * only if their bytes are.
  */
 export function utf8Text(bytes: Uint8Array): string {
-  const pieces: string[] = [];
+  const chunks: string[] = [];
   for (let i = 0; i < bytes.length; ) {
     const parts: string[] = [];
-    for (const end = Math.min(bytes.length, i + PIECE_BYTES); i < end; ) {
+    for (const end = Math.min(bytes.length, i + CHUNK_BYTES); i < end; ) {
       const byte = bytes[i] as number;
       const size = byte < 0x80 ? 1 : Math.max(1, sequenceBytes(bytes, i));
       parts.push(size === 1 ? (ASCII[byte] as string) : clear(bytes.subarray(i, i + size)));
       i += size;
     }
-    pieces.push(parts.join(""));
+    chunks.push(parts.join(""));
   }
-  return pieces.join("");
+  return chunks.join("");
 }
 
 /** A character beyond ASCII; its bytes if it would be invisible. */

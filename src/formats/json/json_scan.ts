@@ -25,7 +25,7 @@ export const KEPT_BYTES = 2048;
 /** In these top levels, every long one is kept, so that another file can go on from there. */
 const TOP_LEVELS = 8;
 /** How many bytes are read between two looks at whether others wait. */
-const PIECE_BYTES = 16 * 1024;
+const CHUNK_BYTES = 16 * 1024;
 /** A file is given up once so many more of its lines are text than JSON. */
 const SPARE_LINES = 16;
 const LINE_FEED = 0x0a;
@@ -125,7 +125,7 @@ export class JsonScan {
       let end: number = isScalar && !(takesScalar && texts === 0) ? NO_JSON : PAUSED;
       while (end === PAUSED) {
         const before = this.at;
-        end = this.run(read, before + PIECE_BYTES);
+        end = this.run(read, before + CHUNK_BYTES);
         if (counter.shouldYieldAfter(1 + ((Math.max(end, this.at) - before) >>> 4))) yield;
       }
       if (end === NO_JSON || (isScalar && afterSpace(bytes, end) < bytes.length)) {

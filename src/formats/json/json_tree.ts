@@ -7,7 +7,7 @@ import { VALUE_SPELLING } from "../selection.ts";
 import {
   type About,
   NONE,
-  type Piece,
+  type Region,
   type Shape,
   type Spelled,
   type Tree,
@@ -189,11 +189,11 @@ export class JsonTree implements Tree {
   }
 
   /** White space means nothing, after a name or in what is nested too deep. */
-  spelling(piece: Piece, expected: Spelled, actual: Spelled): readonly string[] {
+  spelling(region: Region, expected: Spelled, actual: Spelled): readonly string[] {
     if (isOpening(this.bytes[expected.start])) return NO_FORMS;
     const nameOf = ({ tree: { bytes }, start }: Spelled) =>
       bytes.subarray(start, afterString(bytes, start));
-    return piece === "lead" && areEqual(nameOf(expected), nameOf(actual))
+    return region === "lead" && areEqual(nameOf(expected), nameOf(actual))
       ? NO_FORMS
       : [VALUE_SPELLING];
   }

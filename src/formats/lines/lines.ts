@@ -3,7 +3,7 @@ import { countLines } from "../../base/text/given_text.ts";
 import type { Work } from "../../base/work.ts";
 import type { Format, Reading } from "../format.ts";
 import { inLines } from "../path.ts";
-import type { About, Piece, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
+import type { About, Region, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
 import { NO_PARTS } from "./line_mask.ts";
 import { MaskedLines } from "./masked_lines.ts";
 import { LINE_ENDS, LINE_FEED, type MaskedText, TextValues, textEnd } from "./text_value.ts";
@@ -11,7 +11,7 @@ import { LINE_ENDS, LINE_FEED, type MaskedText, TextValues, textEnd } from "./te
 const [ROOT, LIST] = [-2, -3];
 const ABOUT: About = { mustBeThere: true, areDistinctive: true };
 /** The search for line ends may pause after this many bytes. */
-const PIECE_BYTES = 1 << 16;
+const CHUNK_BYTES = 1 << 16;
 
 /** Any text, as the list `line`. Only a certain line can be ignored, and nothing can be chosen. */
 export const LINES: Format = {
@@ -29,14 +29,14 @@ export const LINES: Format = {
 function* treeOf(bytes: Uint8Array, reading: Reading): Work<Tree> {
   const last = bytes.length - 1;
   let count = bytes.length === 0 ? 0 : 1;
-  for (let at = 0; at < last; at += PIECE_BYTES) {
-    count += countLines(bytes, at, Math.min(last, at + PIECE_BYTES));
-    if (reading.counter.shouldYieldAfter(PIECE_BYTES >>> 6)) yield;
+  for (let at = 0; at < last; at += CHUNK_BYTES) {
+    count += countLines(bytes, at, Math.min(last, at + CHUNK_BYTES));
+    if (reading.counter.shouldYieldAfter(CHUNK_BYTES >>> 6)) yield;
   }
   const starts = new Int32Array(count);
-  for (let at = 0, line = 1; at < last; at += PIECE_BYTES) {
-    line = noteStarts(bytes, at, Math.min(last, at + PIECE_BYTES), starts, line);
-    if (reading.counter.shouldYieldAfter(PIECE_BYTES >>> 6)) yield;
+  for (let at = 0, line = 1; at < last; at += CHUNK_BYTES) {
+    line = noteStarts(bytes, at, Math.min(last, at + CHUNK_BYTES), starts, line);
+    if (reading.counter.shouldYieldAfter(CHUNK_BYTES >>> 6)) yield;
   }
   return new LineTree(bytes, starts, reading);
 }
@@ -118,7 +118,7 @@ class LineTree implements Tree {
     return this.values.show(this.bytes.subarray(start, end), from);
   }
 
-  spelling(_piece: Piece, inExpected: Spelled, inActual: Spelled): string[] {
+  spelling(_region: Region, inExpected: Spelled, inActual: Spelled): string[] {
     const expected = this.textOf(inExpected.node);
     const actual = (inActual.tree as LineTree).textOf(inActual.node);
     const forms = this.values.forms(expected, actual);

@@ -111,13 +111,13 @@ function describeRow({ path, kind, value, style, start }: Row): string {
 }
 
 /** The text is passed on in pieces of about this size. */
-const PIECE_CHARACTERS = 1 << 16;
+const CHUNK_CHARACTERS = 1 << 16;
 
 /** A line for each value with its offset, bytes, path and value. Offsets in a packed file count its unpacked bytes. */
 export function* valuesAsText(file: OpenedFile): Generator<string> {
   let [listed, lines] = [file, new FieldLines(file.bytes)];
   for (const row of rowsOf(file)) {
-    if (row.file !== listed || lines.text.length > PIECE_CHARACTERS) yield lines.text.take();
+    if (row.file !== listed || lines.text.length > CHUNK_CHARACTERS) yield lines.text.take();
     if (row.file !== listed) [listed, lines] = [row.file, new FieldLines(row.file.bytes)];
     // The words of these rows have all their bytes.
     lines.add(row.start, row.kind === "value" ? row.end : row.start, describeRow(row));
@@ -127,7 +127,7 @@ export function* valuesAsText(file: OpenedFile): Generator<string> {
 
 /** Names and values, a line each. The last line has the hash, or git would hide a change that no value shows. */
 export function* valuesByName(file: OpenedFile, sha256: string): Generator<string> {
-  yield* inPieces(rowsOf(file), (row) => `${describeRow(row)}\n`);
+  yield* inChunks(rowsOf(file), (row) => `${describeRow(row)}\n`);
   yield `SHA-256 of the file: ${sha256}\n`;
 }
 
@@ -135,7 +135,7 @@ export function* valuesByName(file: OpenedFile, sha256: string): Generator<strin
 export function* valuesAsJson(file: OpenedFile): Generator<string> {
   yield `{"format":${JSON.stringify(file.read?.format ?? null)},"fields":[`;
   let separator = "";
-  yield* inPieces(rowsOf(file), ({ inside, start, end, path, kind, value, style }) => {
+  yield* inChunks(rowsOf(file), ({ inside, start, end, path, kind, value, style }) => {
     const field = {
       offset: start,
       size_bytes: end - start,
@@ -161,11 +161,11 @@ export function faultsIn(file: OpenedFile): string[] {
   return faults;
 }
 
-function* inPieces(rows: Iterable<Row>, textOf: (row: Row) => string): Generator<string> {
+function* inChunks(rows: Iterable<Row>, textOf: (row: Row) => string): Generator<string> {
   let text = "";
   for (const row of rows) {
     text += textOf(row);
-    if (text.length < PIECE_CHARACTERS) continue;
+    if (text.length < CHUNK_CHARACTERS) continue;
     yield text;
     text = "";
   }

@@ -19,29 +19,29 @@ export function traceLineAsJson(
 /** Rows (a step and a node) of a trace that are put into words at a time: those of 64 nodes with all their fields have 1500 bytes. */
 const ROWS_PER_SLICE = 500;
 
-/** The lines of a trace, in pieces. */
+/** The lines of a trace, in chunks. */
 function* piecesOf(lines: readonly TraceLine[]): Generator<readonly TraceLine[]> {
   const count = Math.max(1, Math.floor(ROWS_PER_SLICE / (lines[0]?.rows.length || 1)));
   for (let i = 0; i < lines.length; i += count) yield lines.slice(i, i + count);
 }
 
-/** A trace as lines of JSON, in pieces. */
+/** A trace as lines of JSON, in chunks. */
 export function* traceAsNdjson(lab: Lab, lines: readonly TraceLine[]): Generator<string> {
-  for (const piece of piecesOf(lines)) {
-    yield piece.map((line) => `${traceLineAsJson(lab, line)}\n`).join("");
+  for (const chunk of piecesOf(lines)) {
+    yield chunk.map((line) => `${traceLineAsJson(lab, line)}\n`).join("");
   }
 }
 
-/** {@link traceInPieces} at once. */
+/** {@link traceInChunks} at once. */
 export function traceAsText(lab: Lab, lines: readonly TraceLine[]): string {
-  return [...traceInPieces(lab, lines)].join("");
+  return [...traceInChunks(lab, lines)].join("");
 }
 
 /**
- * A trace as a table, in pieces: a row for each step and node; `*` marks the nodes that changed in the step, and the
+ * A trace as a table, in chunks: a row for each step and node; `*` marks the nodes that changed in the step, and the
  * events of a step stand below it. Ends with a newline.
  */
-export function* traceInPieces(lab: Lab, lines: readonly TraceLine[]): Generator<string> {
+export function* traceInChunks(lab: Lab, lines: readonly TraceLine[]): Generator<string> {
   const { scope, step_name } = lab;
   const columns = tracedColumns(scope, "all").slice(
     0,
@@ -55,8 +55,8 @@ export function* traceInPieces(lab: Lab, lines: readonly TraceLine[]): Generator
   const values = new Columns(columns);
   // An unchanged row is the same array as in the line before, so it isn't measured or formatted again.
   const measured: Row[] = [];
-  for (const piece of piecesOf(lines)) {
-    for (const { step, rows } of piece) {
+  for (const chunk of piecesOf(lines)) {
+    for (const { step, rows } of chunk) {
       places.widenFor([step, rows.length - 1]);
       for (const [node, row] of rows.entries()) {
         if (measured[node] !== row) values.widenFor(row);
@@ -67,9 +67,9 @@ export function* traceInPieces(lab: Lab, lines: readonly TraceLine[]): Generator
   }
   yield lineOf(places.head(), values.head());
   const formatted: { readonly row: Row; readonly text: string }[] = [];
-  for (const piece of piecesOf(lines)) {
+  for (const chunk of piecesOf(lines)) {
     let text = "";
-    for (const { step, rows, changed, events } of piece) {
+    for (const { step, rows, changed, events } of chunk) {
       for (const [node, row] of rows.entries()) {
         if (formatted[node]?.row !== row) formatted[node] = { row, text: values.format(row) };
         const place = places.format([step, node, changed.includes(node) ? "*" : ""]);

@@ -5,7 +5,7 @@ import { readParts } from "../../../src/api/http/multipart.ts";
 /** Random bytes with many boundaries and line breaks. */
 const bytes = fc
   .array(fc.constantFrom("\r", "\n", "\r\n", "--", "x", "\0", "ÿ", "\r\n--x"), { maxLength: 12 })
-  .map((pieces) => new TextEncoder().encode(pieces.join("")));
+  .map((chunks) => new TextEncoder().encode(chunks.join("")));
 const part = fc.record({
   name: fc.constantFrom("expected", "layout", 'a"b', "ü"),
   filename: fc.constantFrom("a.bin", "b c.ksy", 'q"uote.bin', "ünder.bin"),

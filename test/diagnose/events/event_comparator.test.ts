@@ -400,7 +400,7 @@ test("a comparison always releases its runs", async () => {
 });
 
 test("a diagnosis never simulates the whole run in one piece", async () => {
-  const inOnePiece = vi.spyOn(Mutants.prototype, "reach");
+  const inOneChunk = vi.spyOn(Mutants.prototype, "reach");
   const scenario = zab.scenario(
     new Map(new URLSearchParams("seed=5&nodes=3&rounds=300&proposals=2")),
   );
@@ -414,8 +414,8 @@ test("a diagnosis never simulates the whole run in one piece", async () => {
     options,
   );
   expect(diagnosis?.tried.changes).toBeGreaterThan(100);
-  expect(inOnePiece).not.toHaveBeenCalled();
-  inOnePiece.mockRestore();
+  expect(inOneChunk).not.toHaveBeenCalled();
+  inOneChunk.mockRestore();
 });
 
 describe("the report", () => {

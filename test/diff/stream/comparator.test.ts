@@ -18,15 +18,15 @@ const SUBJECTS = LABS.flatMap((lab) =>
 function compare(lab: Lab, expected: Uint8Array, actual: Uint8Array, cuts: readonly number[] = []) {
   const comparator = new Comparator(lab.field_map, expected);
   let from = 0;
-  // All pieces are passed in the same buffer, which is then overwritten: the comparator must not keep it.
+  // All chunks are passed in the same buffer, which is then overwritten: the comparator must not keep it.
   const shared = new Uint8Array(actual.length);
   for (const cut of [
     ...cuts.map((n) => n % (actual.length + 1)).toSorted((a, b) => a - b),
     actual.length,
   ]) {
-    const piece = shared.subarray(0, cut - from);
-    piece.set(actual.subarray(from, cut));
-    comparator.push(piece);
+    const chunk = shared.subarray(0, cut - from);
+    chunk.set(actual.subarray(from, cut));
+    comparator.push(chunk);
     shared.fill(0xee);
     from = cut;
   }

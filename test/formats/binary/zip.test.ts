@@ -25,15 +25,15 @@ function zip(files = FILES, { mode = 0o644, ...options } = {}) {
 
 /** As a program writes it that can't seek: with data descriptors. */
 function streamed(entries) {
-  const pieces = [];
-  const archive = new Zip((_, piece) => pieces.push(piece));
+  const chunks = [];
+  const archive = new Zip((_, chunk) => chunks.push(chunk));
   for (const [name, data] of entries) {
     const file = Object.assign(new ZipDeflate(name), { mtime: NEW_YEAR, os: 3 });
     archive.add(Object.assign(file, { attrs: 0o100644 << 16 }));
     file.push(Buffer.from(data), true);
   }
   archive.end();
-  return Buffer.concat(pieces);
+  return Buffer.concat(chunks);
 }
 
 /** "hi\n" as "a", with the fields in the order of the APPNOTE: Unix times and an owner, a data descriptor, and comments. */
