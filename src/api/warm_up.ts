@@ -42,7 +42,7 @@ async function judgeTwice(lab: Lab, registry: Registry): Promise<void> {
   const expected = await seal(scenario, simulate(scenario));
   const wrong = expected.dump.slice();
   wrong.fill(0x55, wrong.length >> 1, (wrong.length >> 1) + 1);
-  const pace = {
+  const runContext = {
     diagnosis_work: DIAGNOSIS_WORK,
     counter: new YieldCounter(),
     pause: async () => undefined,
@@ -50,7 +50,7 @@ async function judgeTwice(lab: Lab, registry: Registry): Promise<void> {
   for (const dump of [expected.dump, wrong]) {
     const report = await verify(expected, dump, {
       registry,
-      pace,
+      runContext,
       origin: "https://assay.invalid",
     });
     JSON.stringify(report);

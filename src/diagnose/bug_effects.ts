@@ -1,5 +1,5 @@
 import { LIMITS } from "../base/limits.ts";
-import { type Pace, paced } from "../base/pace.ts";
+import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { sha256Hex } from "../base/sha256.ts";
 import { running } from "../labs/expected.ts";
 import type { Scenario } from "../labs/lab.ts";
@@ -21,7 +21,7 @@ export interface BugEffects {
 interface EffectOptions {
   /** The hash of the program's dump. It picks the variant; otherwise the first one that shows is taken. */
   readonly sha256?: string | null;
-  readonly pace?: Pace | undefined;
+  readonly runContext?: RunContext | undefined;
   /** The most units of work for comparing two runs; LIMITS.changed_work by default. */
   readonly max?: number;
 }
@@ -30,15 +30,17 @@ interface EffectOptions {
 export async function effectsOfBug(
   scenario: Scenario,
   name: string,
-  { sha256 = null, pace, max }: EffectOptions = {},
+  { sha256 = null, runContext, max }: EffectOptions = {},
 ): Promise<BugEffects> {
   const variants = await changedScenarios(scenario, name);
-  const giving = variants.length > 1 && sha256 ? await givingDump(variants, sha256, pace) : null;
+  const giving =
+    variants.length > 1 && sha256 ? await givingDump(variants, sha256, runContext) : null;
   for (const changed of giving === null ? variants : [giving]) {
     if (changed.kind === "written") continue;
-    const departure = await paced(departing(scenario, changed.simulated, max), pace);
+    const departure = await runInSlices(departing(scenario, changed.simulated, max), runContext);
     if (departure === null) continue;
-    const harm = changed.kind === "run" ? await harmOfBug(scenario, changed.name, pace) : null;
+    const harm =
+      changed.kind === "run" ? await harmOfBug(scenario, changed.name, runContext) : null;
     return { changed, departure, harm };
   }
   return { changed: giving ?? variants[0], departure: null, harm: null };
@@ -56,7 +58,7 @@ export async function withEffects<D extends Diagnosis>(
   const [first, ...others] = diagnosis.findings;
   const name = first && isReproducing(first) ? nameOfRun(first) : null;
   const isSmall =
-    (options.pace?.diagnosis_work ?? Number.POSITIVE_INFINITY) < LIMITS.diagnosis_work;
+    (options.runContext?.diagnosis_work ?? Number.POSITIVE_INFINITY) < LIMITS.diagnosis_work;
   if (name === null) return diagnosis;
   if (isSmall) {
     return {
@@ -89,11 +91,11 @@ function nameOfRun({ bugs, changes: [change] }: Finding): string | null {
 async function givingDump(
   variants: readonly ChangedScenario[],
   sha256: string,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<ChangedScenario | null> {
   for (const variant of variants) {
     try {
-      const run = await paced(running(variant.scenario), pace);
+      const run = await runInSlices(running(variant.scenario), runContext);
       const dump = run.dump();
       run.release?.();
       if ((await sha256Hex(dump)) === sha256) return variant;

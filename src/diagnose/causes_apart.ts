@@ -1,5 +1,5 @@
 import { LIMITS } from "../base/limits.ts";
-import type { Pace } from "../base/pace.ts";
+import type { RunContext } from "../base/run_context.ts";
 import { sha256Hex } from "../base/sha256.ts";
 import { listedScenarios, scenarioOfSuite } from "../labs/define.ts";
 import { simulate } from "../labs/expected.ts";
@@ -23,7 +23,7 @@ export async function bestScenario(
   lab: Lab,
   all: readonly Rival[],
   seen: ReadonlySet<string>,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<string | null> {
   const known = all.filter(isKnownBug);
   const rivals = [
@@ -38,7 +38,7 @@ export async function bestScenario(
       return { listed, max: pairsApart(letters, known.length) };
     })
     .toSorted((a, b) => b.max - a.max);
-  let steps = SHARE * (pace?.diagnosis_work ?? LIMITS.diagnosis_work);
+  let steps = SHARE * (runContext?.diagnosis_work ?? LIMITS.diagnosis_work);
   let best = { id: null as string | null, pairs: 0 };
   for (const { listed, max } of hopeful) {
     if (max <= best.pairs) break;
@@ -49,7 +49,7 @@ export async function bestScenario(
       if (isTooLong || recorded(lab, one, listed) !== null) continue;
       steps -= scenario.steps;
       ran.set(one, await letterOfRun(one, scenario, listed));
-      await pace?.pause();
+      await runContext?.pause();
     }
     const letters = lettersOf(
       rivals,

@@ -1,6 +1,6 @@
 import { LIMITS } from "../base/limits.ts";
 import { releaseLarge } from "../base/memory.ts";
-import type { Pace } from "../base/pace.ts";
+import type { RunContext } from "../base/run_context.ts";
 import { sha256Hex } from "../base/sha256.ts";
 import { unitsOfDump } from "../base/work.ts";
 import { type Expected, workOf } from "../labs/expected.ts";
@@ -28,15 +28,19 @@ export class ChangedDumps {
   }
 
   /** `right` is the right run at its end; null if it is too large to repeat with changes. */
-  async giving(sha256: string, right: Run | null, pace?: Pace): Promise<Matches<Hypothesis>> {
+  async giving(
+    sha256: string,
+    right: Run | null,
+    runContext?: RunContext,
+  ): Promise<Matches<Hypothesis>> {
     const found: Hypothesis[] = [];
     let tried = 0;
     const ended = (what: "every-change" | "more-changes", why: LeftOut["why"]) => {
       return { found, tried, leftOut: [{ what, why }] };
     };
     // This takes some hundred runs, so it needs the full budget.
-    if (pace?.diagnosis_work !== undefined) return ended("every-change", "small-budget");
-    const patience = pace?.patience ?? 1;
+    if (runContext?.diagnosis_work !== undefined) return ended("every-change", "small-budget");
+    const patience = runContext?.patience ?? 1;
     let work = patience * LIMITS.changed_work;
     let bytes = patience * LIMITS.changed_bytes;
     if (right === null || workOf(right) * MIN_RUNS > work) {
@@ -48,7 +52,7 @@ export class ChangedDumps {
         if (work < workOf(right)) return ended("more-changes", "work-spent");
         if (bytes < 0) return ended("more-changes", "bytes-spent");
         // Count the work of earlier results too, so that a submission always gets the same answer.
-        const made = this.made.get(change) ?? (await this.make(change, right, pace));
+        const made = this.made.get(change) ?? (await this.make(change, right, runContext));
         this.made.set(change, made);
         work -= made.work;
         bytes -= made.bytes;
@@ -76,7 +80,11 @@ export class ChangedDumps {
     return this.tabled === null || (change.mayGive?.(this.tabled, sha256) ?? true);
   }
 
-  private async make(change: Hypothesis, right: Run, pace: Pace | undefined): Promise<Made> {
+  private async make(
+    change: Hypothesis,
+    right: Run,
+    runContext: RunContext | undefined,
+  ): Promise<Made> {
     // With many changes, a cluster never settles and sends dozens of times as many messages. Changes with a known result are rare, so they may.
     const isKnown = this.tabled !== null && change.tabled(this.tabled) === "d";
     const limits = isKnown ? { message_limit: LIMITS.changed_work } : undefined;
@@ -84,12 +92,12 @@ export class ChangedDumps {
       change,
       this.expected.scenario,
       right,
-      pace,
+      runContext,
       limits,
     );
     if (dump === null) return { sha256: null, work, bytes: 0 };
     const bytes = dump.length;
-    if (pace?.counter.shouldYieldAfter(unitsOfDump(bytes))) await pace.pause();
+    if (runContext?.counter.shouldYieldAfter(unitsOfDump(bytes))) await runContext.pause();
     const sha256 = await sha256Hex(dump);
     releaseLarge(dump);
     return { sha256: sha256 === this.expected.sha256 ? null : sha256, work, bytes };

@@ -1,6 +1,6 @@
 import { WorkLimitError } from "../base/errors.ts";
 import { LIMITS } from "../base/limits.ts";
-import { type Pace, paced } from "../base/pace.ts";
+import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { byteChangesOf } from "../formats/dump/byte_changes.ts";
 import type { ByteChange, Layout } from "../formats/dump/layout.ts";
 import type {
@@ -117,9 +117,9 @@ export class ChangedRuns {
   }
 
   /** Does in pieces what a scenario's first run with a change of the simulation needs. */
-  async prepare(scenario: Scenario, pace: Pace | undefined): Promise<void> {
+  async prepare(scenario: Scenario, runContext: RunContext | undefined): Promise<void> {
     if (this.mutants === null || this.reaches.has(scenario)) return;
-    this.reaches.set(scenario, await paced(this.mutants.reaching(scenario), pace));
+    this.reaches.set(scenario, await runInSlices(this.mutants.reaching(scenario), runContext));
   }
 
   /**

@@ -1,7 +1,7 @@
 import { firstDifference } from "../base/bytes.ts";
 import { HASH_OF_NOTHING } from "../base/hash_text.ts";
 import { LIMITS } from "../base/limits.ts";
-import { lightPace, type Pace, paced } from "../base/pace.ts";
+import { lightRunContext, type RunContext, runInSlices } from "../base/run_context.ts";
 import { unitsOfDump, type Work } from "../base/work.ts";
 import type { Comparison } from "../diff/stream/comparator.ts";
 import { readingFault } from "../formats/dump/fields.ts";
@@ -50,7 +50,7 @@ export interface Mismatch {
 }
 
 export interface DiagnosisOptions {
-  readonly pace?: Pace | undefined;
+  readonly runContext?: RunContext | undefined;
   /** Whether to try mutations too, which takes the most work. */
   readonly changes?: boolean;
   /** Whether to simulate what the first cause does to the run. */
@@ -66,24 +66,28 @@ export async function diagnose(
   expected: Expected,
   mismatch: Mismatch,
   registry: Registry,
-  { pace, changes = true, effects = false }: DiagnosisOptions = {},
+  { runContext, changes = true, effects = false }: DiagnosisOptions = {},
 ): Promise<Diagnosis> {
   const { scenario } = expected;
   const { sha256 } = mismatch;
-  async function run(suspects: Suspects, indexed: SingleCauses | null, pace: Pace | undefined) {
-    const diagnosing = new Diagnosing(expected, mismatch, registry, suspects, pace, changes);
+  async function run(
+    suspects: Suspects,
+    indexed: SingleCauses | null,
+    runContext: RunContext | undefined,
+  ) {
+    const diagnosing = new Diagnosing(expected, mismatch, registry, suspects, runContext, changes);
     const found = await diagnosing.run(indexed);
-    return effects ? withEffects(found, scenario, { sha256, pace }) : found;
+    return effects ? withEffects(found, scenario, { sha256, runContext }) : found;
   }
-  const indexed = await lookUpCauses(scenario, sha256, pace);
+  const indexed = await lookUpCauses(scenario, sha256, runContext);
   if (indexed !== null && (changes || indexed.hasKnownBug)) {
     // The index replaces the search. Simulating a known bug then needs little memory; a mutation may need a lot.
-    const unused = new Suspects(expected, pace?.diagnosis_work);
-    return run(unused, indexed, indexed.hasKnownBug ? lightPace(pace) : pace);
+    const unused = new Suspects(expected, runContext?.diagnosis_work);
+    return run(unused, indexed, indexed.hasKnownBug ? lightRunContext(runContext) : runContext);
   }
-  await pace?.queue?.();
-  const suspects = takeSuspects(expected, pace?.diagnosis_work);
-  const diagnosis = await run(suspects, null, pace);
+  await runContext?.queue?.();
+  const suspects = takeSuspects(expected, runContext?.diagnosis_work);
+  const diagnosis = await run(suspects, null, runContext);
   // If the diagnosis was aborted, the suspects are incomplete and aren't returned.
   giveBackSuspects(expected, suspects);
   return diagnosis;
@@ -98,7 +102,7 @@ class Diagnosing {
   /** The submission. A large one is only checked for damage in transport. */
   private readonly arrived: Uint8Array | null;
   private readonly registry: Registry;
-  private readonly pace: Pace | undefined;
+  private readonly runContext: RunContext | undefined;
   private readonly triesChanges: boolean;
   /** The budget for hashing and comparing. The suspects have their own. */
   private readonly budget: Budget;
@@ -116,12 +120,12 @@ class Diagnosing {
     mismatch: Mismatch,
     registry: Registry,
     suspects: Suspects,
-    pace: Pace | undefined,
+    runContext: RunContext | undefined,
     triesChanges: boolean,
   ) {
-    this.pace = pace;
+    this.runContext = runContext;
     this.triesChanges = triesChanges;
-    this.budget = new Budget(pace?.diagnosis_work);
+    this.budget = new Budget(runContext?.diagnosis_work);
     this.expected = expected;
     const { comparison } = mismatch;
     this.arrived = mismatch.bytes;
@@ -142,11 +146,11 @@ class Diagnosing {
     if (trial === null) this.recogniseWays();
     else {
       const isSubmitted = (dump: Uint8Array) => this.isOf(trial, dump);
-      const { suspects, mismatch, pace } = this;
+      const { suspects, mismatch, runContext } = this;
       await this.damage(trial);
       await this.singles(
         trial,
-        indexed ?? searchedCauses(suspects, mismatch.sha256, isSubmitted, pace),
+        indexed ?? searchedCauses(suspects, mismatch.sha256, isSubmitted, runContext),
       );
       if (this.isUnexplained) await this.pairs(trial);
     }
@@ -192,7 +196,12 @@ class Diagnosing {
     const rivals = classes.map(({ bugs, hypotheses }) =>
       hypotheses.length > 0 ? hypotheses : readings.filter((one) => one.bugs[0] === bugs[0]),
     );
-    return bestScenario(this.lab, rivals, new Set(listed === null ? [] : [listed.id]), this.pace);
+    return bestScenario(
+      this.lab,
+      rivals,
+      new Set(listed === null ? [] : [listed.id]),
+      this.runContext,
+    );
   }
 
   /** If the dump begins like those of another lab, no bug of this lab explains it. */
@@ -201,7 +210,7 @@ class Diagnosing {
     const begun = labBegunIn(this.registry, this.arrived);
     // Without a magic it may still be another lab's dump as text or compressed, unless a bug of this lab gives it.
     if (begun === null ? isIndexed : begun.id === this.lab.id) return null;
-    const found = await recognise(this.arrived, this.registry, this.pace);
+    const found = await recognise(this.arrived, this.registry, this.runContext);
     if (found === null || !found.is_certain || found.lab.id === this.lab.id) return null;
     const { lab, scenario, is_right } = found;
     this.tried.scenarios++;
@@ -309,13 +318,14 @@ class Diagnosing {
   }
 
   private async isOf(trial: Trial, bytes: Uint8Array): Promise<boolean> {
-    if (this.pace?.counter.shouldYieldAfter(unitsOfDump(bytes.length))) await this.pace.pause();
+    if (this.runContext?.counter.shouldYieldAfter(unitsOfDump(bytes.length)))
+      await this.runContext.pause();
     return trial.isOf(bytes);
   }
 
   private async carriers(trial: Trial, bytes: Uint8Array): Promise<Bug[]> {
     const units = TRANSPORT_BUGS.length * unitsOfDump(bytes.length);
-    if (this.pace?.counter.shouldYieldAfter(units)) await this.pace.pause();
+    if (this.runContext?.counter.shouldYieldAfter(units)) await this.runContext.pause();
     return trial.carriers(bytes);
   }
 
@@ -329,7 +339,7 @@ class Diagnosing {
 
   /** Gets suspects, and records which ones are left out. */
   private async use<T>(work: Work<Lineup<T>>): Promise<readonly T[]> {
-    const { suspects, leftOut } = await paced(work, this.pace);
+    const { suspects, leftOut } = await runInSlices(work, this.runContext);
     for (const one of leftOut) this.leftOut.add(one);
     return suspects;
   }
@@ -425,7 +435,7 @@ class Diagnosing {
     for (const suspect of [...(await this.encodings()), ...(await this.protocols())]) {
       const { encoding } = suspect;
       const units = WEIGHING * unitsOfDump(suspect.bytes.length);
-      if (this.pace?.counter.shouldYieldAfter(units)) await this.pace.pause();
+      if (this.runContext?.counter.shouldYieldAfter(units)) await this.runContext.pause();
       const map = encoding === null ? field_map : this.lab.encodedFieldMap(encoding);
       const found = scales.weigh(map, suspect.bytes);
       if (found !== null) weighed.push({ suspect, found });

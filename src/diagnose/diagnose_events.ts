@@ -1,5 +1,5 @@
 import { LIMITS } from "../base/limits.ts";
-import { type Pace, paced } from "../base/pace.ts";
+import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { type Work, YieldCounter } from "../base/work.ts";
 import { workOf } from "../labs/expected.ts";
 import type { Scenario } from "../labs/lab.ts";
@@ -19,18 +19,18 @@ export async function diagnoseEvents(
   scenario: Scenario,
   seen: SeenEvents,
   timers: FittedTimers | null,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<Diagnosis> {
-  await pace?.queue?.();
+  await runContext?.queue?.();
   const { bugs, changes } = await hypothesesOf(scenario.lab);
-  const correctWork = await workOfRight(scenario, pace);
+  const correctWork = await workOfRight(scenario, runContext);
   const briefly = limitedBy(correctWork, 1);
   // A run that ends at its limit looks like one that differs. So one that gives the first wrong step may send all that the log has.
   const patiently = limitedBy(correctWork + seen.events.count, PATIENT);
   const tried = { bugs: new Set<unknown>(), changes: 0 };
-  const share = Math.min(1, (pace?.diagnosis_work ?? Infinity) / LIMITS.diagnosis_work);
-  let work = share * (pace?.patience ?? 1) * LIMITS.changed_work;
-  const counter = pace?.counter ?? new YieldCounter();
+  const share = Math.min(1, (runContext?.diagnosis_work ?? Infinity) / LIMITS.diagnosis_work);
+  let work = share * (runContext?.patience ?? 1) * LIMITS.changed_work;
+  const counter = runContext?.counter ?? new YieldCounter();
   function* comparedFrom(hypothesis: Hypothesis, from: number, options = briefly): Work<number> {
     // There are thousands of runs, and most are too short to yield by themselves.
     if (counter.shouldYieldAfter(UNITS_OF_A_RUN)) yield;
@@ -59,8 +59,8 @@ export async function diagnoseEvents(
     if (isWriting(hypothesis.part) || hypothesis.isOfMemory) continue;
     // Changes with the same states in all suites may still send other messages.
     const { each, only } = hypothesis.members ?? { each: [hypothesis], only: () => hypothesis };
-    for (const one of each) await one.prepare?.(scenario, pace);
-    const reaches = await paced(reachesOf(each), pace);
+    for (const one of each) await one.prepare?.(scenario, runContext);
+    const reaches = await runInSlices(reachesOf(each), runContext);
     const max = Math.max(...reaches);
     if (max > best) [found, best] = [[], max];
     if (max === best) found.push(only(each.filter((_, i) => reaches[i] === max)));

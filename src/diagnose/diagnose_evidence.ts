@@ -36,10 +36,15 @@ export async function diagnoseEvidence(
   });
   const [candidate] = candidates;
   const foretold =
-    candidate === undefined ? null : await foretoldBy(evidence, candidate, options?.pace);
+    candidate === undefined ? null : await foretoldBy(evidence, candidate, options?.runContext);
   const is_alone = classes.length === 1;
   const certainty = suretyOf({ evidence, messages, is_alone, left_out, foretold });
-  const best = await bestScenario(evidence.lab, candidates, seenScenarios(evidence), options?.pace);
+  const best = await bestScenario(
+    evidence.lab,
+    candidates,
+    seenScenarios(evidence),
+    options?.runContext,
+  );
   return {
     findings: await findingsOf(evidence, classes, certainty, all.cases.length),
     shared: sharedOf(classes),

@@ -1,6 +1,6 @@
 import { areEqual } from "../base/bytes.ts";
 import { LIMITS } from "../base/limits.ts";
-import { type Pace, paced } from "../base/pace.ts";
+import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { unitsOfDump } from "../base/work.ts";
 import { scenarioOfSuite } from "../labs/define.ts";
 import { running, workOf } from "../labs/expected.ts";
@@ -19,7 +19,7 @@ export async function fittingScenarios(
   scenarios: readonly SuiteScenario[],
   tried: readonly SuiteScenario[],
   { dump, sha256 }: { readonly dump: Uint8Array; readonly sha256: string },
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<SuiteScenario[]> {
   const { bugs, changes } = await hypothesesOf(lab);
   // Changes with tables come first, because the tables rule most of them out. Changes without tables come last.
@@ -33,7 +33,7 @@ export async function fittingScenarios(
       ),
     () => changes.filter((one) => one.mayGive === undefined),
   ];
-  const search = new Search(dump, pace);
+  const search = new Search(dump, runContext);
   const found: SuiteScenario[] = [];
   for (const hypothesesIn of kinds) {
     for (const listed of scenarios.filter((one) => !found.includes(one))) {
@@ -48,28 +48,28 @@ export async function fittingScenarios(
 /** Runs hypotheses and compares their dumps with a given one, until the budget is spent. */
 class Search {
   private readonly dump: Uint8Array;
-  private readonly pace: Pace | undefined;
+  private readonly runContext: RunContext | undefined;
   private left: number = LIMITS.recognition_work;
 
-  constructor(dump: Uint8Array, pace: Pace | undefined) {
+  constructor(dump: Uint8Array, runContext: RunContext | undefined) {
     this.dump = dump;
-    this.pace = pace;
+    this.runContext = runContext;
   }
 
   async isGiven(scenario: Scenario, hypotheses: readonly Hypothesis[]): Promise<boolean> {
     if (this.left <= 0 || hypotheses.length === 0) return false;
-    const right = await paced(running(scenario), this.pace);
+    const right = await runInSlices(running(scenario), this.runContext);
     try {
       this.left -= workOf(right);
       for (const one of hypotheses) {
         if (this.left <= 0) return false;
-        const { dump, work } = await dumpOfHypothesis(one, scenario, right, this.pace);
+        const { dump, work } = await dumpOfHypothesis(one, scenario, right, this.runContext);
         this.left -= one.part.of === "simulation" ? DEARER * work : work;
         if (dump === null) continue;
         if (areEqual(dump, this.dump)) return true;
         const units = unitsOfDump(dump.length);
         this.left -= units;
-        if (this.pace?.counter.shouldYieldAfter(units)) await this.pace.pause();
+        if (this.runContext?.counter.shouldYieldAfter(units)) await this.runContext.pause();
       }
       return false;
     } finally {

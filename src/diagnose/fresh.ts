@@ -1,5 +1,5 @@
 import { LIMITS } from "../base/limits.ts";
-import { type Pace, paced } from "../base/pace.ts";
+import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { legalScenario, listedScenarios } from "../labs/define.ts";
 import { Draws } from "../labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
@@ -93,7 +93,7 @@ function hashOf(text: string): number {
 export async function foretoldBy(
   evidence: Evidence,
   candidate: Candidate,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<Foretold> {
   const fresh = new Map<string, CaseEvidence>(
     evidence.cases.flatMap((one) =>
@@ -105,7 +105,7 @@ export async function foretoldBy(
   let [runs, wrong] = [0, 0];
   if (fresh.size === 0) return { runs, wrong };
   for (const scenario of drawnFor(evidence, candidate)) {
-    if (scenario === null) await pace?.pause();
+    if (scenario === null) await runContext?.pause();
     const seen = scenario === null ? undefined : fresh.get(scenario.flags);
     if (seen === undefined) continue;
     runs++;
@@ -116,7 +116,7 @@ export async function foretoldBy(
 }
 
 export interface FreshOptions {
-  readonly pace?: Pace | undefined;
+  readonly runContext?: RunContext | undefined;
   /** The most steps to simulate when choosing them. */
   readonly work?: number | undefined;
   /** The flags of scenarios that were already run without a result. */
@@ -131,14 +131,14 @@ export async function freshScenarios(
   evidence: Evidence,
   candidates: readonly Candidate[],
   runs: ChangedRuns,
-  { pace, work = Number.POSITIVE_INFINITY, asked = new Set() }: FreshOptions = {},
+  { runContext, work = Number.POSITIVE_INFINITY, asked = new Set() }: FreshOptions = {},
 ): Promise<readonly Scenario[]> {
   const [first, ...others] = candidates;
   if (first === undefined) return [];
   // If the bug only shows in long runs, these short scenarios wouldn't show it.
   const failing = evidence.cases.filter(isWrong);
   if (failing.every(({ scenario }) => scenario.steps > STEPS)) return [];
-  const foretold = await foretoldBy(evidence, first, pace);
+  const foretold = await foretoldBy(evidence, first, runContext);
   const missing = (what: keyof Foretold): number => Math.max(0, TO_FORETELL[what] - foretold[what]);
   if (missing("runs") + missing("wrong") === 0) return [];
   const rivals = [...others, ...(await rivalsOf(evidence.lab, first))].slice(0, RIVALS);
@@ -150,21 +150,21 @@ export async function freshScenarios(
     const enough = wrongs >= missing("wrong") ? WEIGHED : MAX_WEIGHED;
     if (drawn.length >= enough || left <= 0) break;
     if (scenario === null) {
-      await pace?.pause();
+      await runContext?.pause();
       continue;
     }
     if (seen.has(scenario.flags) || asked.has(scenario.flags)) continue;
     const startRight = () => scenario.start({ message_limit: MESSAGES });
-    const right = await paced(outcomeOf(startRight, LOOKING), pace);
+    const right = await runInSlices(outcomeOf(startRight, LOOKING), runContext);
     const outcome = (one: Candidate): Promise<number | null> => {
       left -= scenario.steps;
       const parts = one.map(({ part }) => part);
       const start = () =>
         runs.start(parts, scenario, { message_limit: MESSAGES, fuel: LIMITS.fresh_fuel });
-      return paced(outcomeOf(start, LOOKING), pace);
+      return runInSlices(outcomeOf(start, LOOKING), runContext);
     };
     const own = await outcome(first);
-    await pace?.pause();
+    await runContext?.pause();
     if (right === null || own === null) continue;
     const isWrong = own !== right;
     // The most similar rival counts more than all others together.
@@ -172,7 +172,7 @@ export async function freshScenarios(
     for (const rival of isWrong ? rivals : []) {
       apart = 2 * apart + ((await outcome(rival)) === own ? 0 : 1);
     }
-    await pace?.pause();
+    await runContext?.pause();
     drawn.push({ scenario, isWrong, apart });
     if (isWrong) wrongs++;
   }

@@ -1,5 +1,5 @@
 import { mixed } from "../base/bytes.ts";
-import { type Pace, paced } from "../base/pace.ts";
+import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { sha256Hex, textSha256 } from "../base/sha256.ts";
 import { unitsOfDump } from "../base/work.ts";
 import type { StateKind } from "../labs/digests/search.ts";
@@ -64,7 +64,7 @@ export class Guide {
   private readonly listing: string | null;
   private readonly runs: ChangedRuns;
   private readonly budget: WorkLeft;
-  private readonly pace: Pace | undefined;
+  private readonly runContext: RunContext | undefined;
 
   constructor(
     seen: CaseEvidence,
@@ -72,7 +72,7 @@ export class Guide {
     context: {
       readonly runs: ChangedRuns;
       readonly budget: WorkLeft;
-      readonly pace: Pace | undefined;
+      readonly runContext: RunContext | undefined;
     },
   ) {
     const { scenario, states, final, listing } = seen;
@@ -86,7 +86,7 @@ export class Guide {
     this.listing = listing?.sha256 ?? null;
     this.runs = context.runs;
     this.budget = context.budget;
-    this.pace = context.pace;
+    this.runContext = context.runContext;
   }
 
   /** Whether states before the last were seen, so that the first difference can be located. */
@@ -214,14 +214,15 @@ export class Guide {
     const spent = work + Math.ceil(units / STATES_FOR_ONE);
     this.budget.left -= spent + UNITS_OF_A_RUN;
     run?.release?.();
-    if (this.pace?.counter.shouldYieldAfter(work + UNITS_OF_A_RUN)) await this.pace.pause();
+    if (this.runContext?.counter.shouldYieldAfter(work + UNITS_OF_A_RUN))
+      await this.runContext.pause();
   }
 
   /** The work of writing and hashing a state. */
   private async written(state: Uint8Array): Promise<number> {
     const units = unitsOfDump(state.length);
-    if (this.pace?.counter.shouldYieldAfter(Math.ceil(units / STATES_FOR_ONE)))
-      await this.pace.pause();
+    if (this.runContext?.counter.shouldYieldAfter(Math.ceil(units / STATES_FOR_ONE)))
+      await this.runContext.pause();
     return units;
   }
 
@@ -230,14 +231,14 @@ export class Guide {
     if (!isEnd && step >= run.steps) return false;
     const until = isEnd ? run.steps : step + 1;
     if (until - run.step_index === 1) run.step();
-    else if (until > run.step_index) await paced(advance(run, until), this.pace);
+    else if (until > run.step_index) await runInSlices(advance(run, until), this.runContext);
     return true;
   }
 
   private async listingOf(parts: readonly ChangedPart[]): Promise<string> {
     const run = this.start(parts);
     const hashes = new StateHashes(run, {
-      pace: this.pace,
+      runContext: this.runContext,
       bytesOf: (state) => state.digestInput(),
     });
     try {

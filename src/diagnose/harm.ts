@@ -1,5 +1,5 @@
 import { LIMITS } from "../base/limits.ts";
-import { type Pace, paced } from "../base/pace.ts";
+import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { type Work, YieldCounter } from "../base/work.ts";
 import { listedScenarios, scenarioOfSuite } from "../labs/define.ts";
 import { workOf } from "../labs/expected.ts";
@@ -29,12 +29,16 @@ const UNITS_OF_A_CHECK = 20;
  * Looks in a scenario, and in other ones if the bug is known to be unsafe. `bug` is a name for {@link changedScenarios}. Null if no
  * invariant breaks within LIMITS.changed_work.
  */
-export async function harmOfBug(own: Scenario, bug: string, pace?: Pace): Promise<Harm | null> {
+export async function harmOfBug(
+  own: Scenario,
+  bug: string,
+  runContext?: RunContext,
+): Promise<Harm | null> {
   const budget = { work: LIMITS.changed_work };
   for (const scenario of [own, ...harmfulScenarios(own.lab, bug)]) {
     if (budget.work < 0) break;
     const [{ simulated }] = await changedScenarios(scenario, bug);
-    const breach = await paced(firstBreach(simulated, budget), pace);
+    const breach = await runInSlices(firstBreach(simulated, budget), runContext);
     if (breach === null) continue;
     const { listed, query } = scenario;
     return { scenario: listed?.id ?? null, query, isHere: scenario === own, ...breach };

@@ -1,4 +1,4 @@
-import type { Pace } from "../base/pace.ts";
+import type { RunContext } from "../base/run_context.ts";
 import type { ByteChange } from "../formats/dump/layout.ts";
 import type { Lab, Run, Scenario } from "../labs/lab.ts";
 import type { MutantClass, Mutants } from "../labs/mutations/index.ts";
@@ -53,7 +53,7 @@ export interface Hypothesis {
   /** Whether its recorded result allows this wrong dump in a scenario of the suites. Absent if no results are recorded. */
   mayGive?(scenario: string, sha256: string): boolean;
   /** Does a run's preparation in pieces. Without it, `start` does that in one go. */
-  prepare?(scenario: Scenario, pace: Pace | undefined): Promise<void>;
+  prepare?(scenario: Scenario, runContext: RunContext | undefined): Promise<void>;
   /** Starts a run with it alone; null if the run would be right. The run also throws a MutantEnded if it can't continue. */
   start(scenario: Scenario, options?: ChangedRunOptions): Run | null;
   /** Whether it only changes where our simulation keeps something in memory. Other programs have no such rule to get wrong. */
@@ -277,8 +277,8 @@ class SimulationChange implements Hypothesis {
     return listed !== null && after === null && this.tabled(listed.id) === "d";
   }
 
-  async prepare(scenario: Scenario, pace: Pace | undefined): Promise<void> {
-    if (!this.isKnownToEnd(scenario)) await this.runs.prepare(scenario, pace);
+  async prepare(scenario: Scenario, runContext: RunContext | undefined): Promise<void> {
+    if (!this.isKnownToEnd(scenario)) await this.runs.prepare(scenario, runContext);
   }
 
   start(scenario: Scenario, options?: ChangedRunOptions): Run | null {

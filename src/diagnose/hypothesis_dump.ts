@@ -1,4 +1,4 @@
-import type { Pace } from "../base/pace.ts";
+import type { RunContext } from "../base/run_context.ts";
 import { workOf } from "../labs/expected.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
 import { DEARER, isEnded } from "../labs/mutations/run.ts";
@@ -16,19 +16,19 @@ export async function dumpOfHypothesis(
   one: Hypothesis,
   scenario: Scenario,
   right: Run,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
   limits: ChangedRunOptions = limitedBy(workOf(right), 1),
 ): Promise<{ readonly dump: Uint8Array | null; readonly work: number }> {
   const { part } = one;
   if (part.of === "layout") return { dump: right.dump(part.change), work: 0 };
   if (part.of === "encoding") return { dump: right.dump(part.reading), work: 0 };
-  await one.prepare?.(scenario, pace);
+  await one.prepare?.(scenario, runContext);
   let run: Run | null = null;
   let work = 0;
   const isSliceFull = (besides = 0): boolean => {
     const before = work;
     work = run === null ? 0 : workOf(run);
-    return pace?.counter.shouldYieldAfter(DEARER * (work - before) + besides) === true;
+    return runContext?.counter.shouldYieldAfter(DEARER * (work - before) + besides) === true;
   };
   try {
     run = one.start(scenario, limits);
@@ -36,13 +36,13 @@ export async function dumpOfHypothesis(
     const until = scenario.after === null ? run.steps : scenario.after + 1;
     while (run.step_index < until) {
       run.step();
-      if (isSliceFull()) await pace?.pause();
+      if (isSliceFull()) await runContext?.pause();
     }
     return { dump: run.dump(), work };
   } catch (error) {
     if (!isEnded(error)) throw error;
     // Several failing runs may follow each other.
-    if (isSliceFull(UNITS_OF_A_FAILURE)) await pace?.pause();
+    if (isSliceFull(UNITS_OF_A_FAILURE)) await runContext?.pause();
     return { dump: null, work };
   } finally {
     run?.release?.();

@@ -1,6 +1,6 @@
 import { WorkLimitError } from "../base/errors.ts";
 import { LIMITS } from "../base/limits.ts";
-import type { Pace } from "../base/pace.ts";
+import type { RunContext } from "../base/run_context.ts";
 import { StateHashes } from "../labs/digests/state_hashes.ts";
 import { workOf } from "../labs/expected.ts";
 import type { Scenario } from "../labs/lab.ts";
@@ -25,21 +25,21 @@ export async function withPartialCause(
   diagnosis: Diagnosis,
   scenario: Scenario,
   states: readonly SeenState[],
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<Diagnosis> {
   const wrong = states.find(({ agrees }) => !agrees);
   if (wrong === undefined) return diagnosis;
-  const budget = new Budget(pace?.diagnosis_work);
+  const budget = new Budget(runContext?.diagnosis_work);
   const tried = new Set<Bug>();
   let best: (Agreement & { readonly bug: Bug }) | null = null;
   for (const bug of scenario.lab.bugs) {
     if (bug.kind === "transport") continue;
     for (const { scenario: changed } of await changedScenarios(scenario, bug.id)) {
       // One state is much quicker to compare than all.
-      const first = await agreementOf(changed, [wrong], budget, pace);
+      const first = await agreementOf(changed, [wrong], budget, runContext);
       if (!first.isCutShort) tried.add(bug);
       if (first.until <= wrong.step) continue;
-      const all = await agreementOf(changed, states, budget, pace);
+      const all = await agreementOf(changed, states, budget, runContext);
       if (all.until > (best?.until ?? wrong.step)) best = { ...all, bug };
     }
   }
@@ -72,7 +72,7 @@ async function agreementOf(
   scenario: Scenario,
   states: readonly SeenState[],
   budget: Budget,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<Agreement> {
   if (budget.work < 0) return { until: 0, isCutShort: true };
   const run = scenario.start({ message_limit: Math.min(LIMITS.messages, budget.work) });
@@ -81,7 +81,7 @@ async function agreementOf(
     budget.bytes -= bytes.length;
     return bytes;
   };
-  const hashes = new StateHashes(run, { pace, bytesOf });
+  const hashes = new StateHashes(run, { runContext, bytesOf });
   let next = 0;
   try {
     for (const { step, sha256 } of states) {

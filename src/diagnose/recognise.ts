@@ -1,7 +1,7 @@
 import { areEqual, concatenated } from "../base/bytes.ts";
 import { WorkLimitError } from "../base/errors.ts";
 import { LIMITS } from "../base/limits.ts";
-import { type Pace, paced } from "../base/pace.ts";
+import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { sha256Hex } from "../base/sha256.ts";
 import { utf8Bytes } from "../base/utf8_bytes.ts";
 import { endsEarly, readingFault } from "../formats/dump/fields.ts";
@@ -131,17 +131,17 @@ async function labReadIn(registry: Registry, dump: Uint8Array): Promise<Lab | nu
 export async function recognise(
   dump: Uint8Array,
   registry: Registry,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<Recognised | null> {
   const begun = labBegunIn(registry, dump);
-  if (begun !== null) return inLab(await begun.load(), dump, true, pace);
+  if (begun !== null) return inLab(await begun.load(), dump, true, runContext);
   for (const sent of await sentAs(dump, registry)) {
     const entry = labBegunIn(registry, sent);
-    if (entry !== null) return inLab(await entry.load(), sent, true, pace);
+    if (entry !== null) return inLab(await entry.load(), sent, true, runContext);
   }
   const meant = labMeantIn(registry, dump);
   const lab = meant === null ? await labReadIn(registry, dump) : await meant.load();
-  return lab && inLab(lab, dump, false, pace);
+  return lab && inLab(lab, dump, false, runContext);
 }
 
 /** The scenario whose right dump has a hash, in any lab. */
@@ -176,7 +176,7 @@ async function inLab(
   lab: Lab,
   dump: Uint8Array,
   is_certain: boolean,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<Recognised> {
   const sha256 = await sha256Hex(dump);
   const listed = listedScenarios(lab);
@@ -185,20 +185,22 @@ async function inLab(
   const byHash = byExpectedHash(lab, sha256);
   if (byHash !== null) return { ...byHash, shown };
   const possible = listed.filter((one) => isPossible(one, shown));
-  const isCut = pace?.diagnosis_work === undefined && endsEarly(lab.field_map, dump);
+  const isCut = runContext?.diagnosis_work === undefined && endsEarly(lab.field_map, dump);
   const whole = isCut
-    ? await cutOffFrom(lab, possible, dump, pace)
+    ? await cutOffFrom(lab, possible, dump, runContext)
     : await scenarioBeforeText(dump, listed);
   if (whole !== null) return { ...found, scenario: whole, is_right: false, is_guess: false };
   // A small budget allows none of the runs below.
   const indexed =
-    pace?.diagnosis_work === undefined ? null : await byIndex(lab, possible, sha256, pace);
+    runContext?.diagnosis_work === undefined
+      ? null
+      : await byIndex(lab, possible, sha256, runContext);
   if (indexed !== null) return { ...found, ...indexed, is_right: false };
-  const similar = await mostSimilar(lab, possible, dump, isCut ? null : shown, pace);
+  const similar = await mostSimilar(lab, possible, dump, isCut ? null : shown, runContext);
   const fitting: SuiteScenario[] = [];
   if (
     is_certain &&
-    pace?.diagnosis_work === undefined &&
+    runContext?.diagnosis_work === undefined &&
     dump.length <= LIMITS.weighed_dump_bytes
   ) {
     // A bug may make a dump unlike its right one, so published scenarios are always tried. They come first, as more people run them.
@@ -208,13 +210,14 @@ async function inLab(
     const isBegun = (own: Uint8Array) =>
       own.length <= 2 * dump.length && isWhole(own.subarray(0, dump.length));
     for (const fits of isCut ? [isWhole, isBegun] : [isWhole]) {
-      for (const one of tried) if (await isGivenByBug(lab, one, fits, pace)) fitting.push(one);
+      for (const one of tried)
+        if (await isGivenByBug(lab, one, fits, runContext)) fitting.push(one);
       if (fitting.length > 0) break;
     }
     if (fitting.length === 0 && possible.length > 0) {
       const { fittingScenarios } = await import("./fitting_scenarios.ts");
       const likeliest = [...new Set([...similar, ...possible])];
-      const far = await fittingScenarios(lab, likeliest, tried, { dump, sha256 }, pace);
+      const far = await fittingScenarios(lab, likeliest, tried, { dump, sha256 }, runContext);
       const [scenario, ...others] = possible.filter((one) => far.includes(one));
       if (scenario !== undefined) {
         return { ...found, scenario, others, is_right: false, is_guess: true, is_fitting: true };
@@ -232,10 +235,10 @@ async function byIndex(
   lab: Lab,
   possible: readonly SuiteScenario[],
   sha256: string,
-  pace: Pace,
+  runContext: RunContext,
 ): Promise<Pick<Recognised, "scenario" | "others" | "is_guess" | "is_fitting"> | null> {
   const { lookUpScenarios } = await import("./cause_index/look_up.ts");
-  const { byBug, byMutation } = await lookUpScenarios(lab, possible, sha256, pace);
+  const { byBug, byMutation } = await lookUpScenarios(lab, possible, sha256, runContext);
   const [scenario, ...others] = byBug.length > 0 ? byBug : byMutation;
   if (scenario === undefined) return null;
   return byBug.length > 0 && lab.scenarios.includes(scenario)
@@ -248,7 +251,7 @@ async function isGivenByBug(
   lab: Lab,
   listed: SuiteScenario,
   fits: (dump: Uint8Array) => boolean,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<boolean> {
   const failing = (kind: "protocol" | "encoding"): BugVariant[] =>
     bugsOf(lab.bugs, kind)
@@ -257,7 +260,7 @@ async function isGivenByBug(
   const gives = async (bugs: BugVariant[], encodings: readonly (BugVariant | undefined)[]) => {
     let run: Run | undefined;
     try {
-      run = await paced(running(scenarioOfSuite(lab, listed), { bugs }), pace);
+      run = await runInSlices(running(scenarioOfSuite(lab, listed), { bugs }), runContext);
       return encodings.some((encoding) => fits((run as Run).dump(encoding)));
     } catch (error) {
       if (error instanceof WorkLimitError) return false;
@@ -276,11 +279,11 @@ async function cutOffFrom(
   lab: Lab,
   scenarios: readonly SuiteScenario[],
   dump: Uint8Array,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<SuiteScenario | null> {
   for (const scenario of scenarios) {
     if (scenario.size_bytes <= dump.length) continue;
-    const right = await paced(simulating(scenarioOfSuite(lab, scenario)), pace);
+    const right = await runInSlices(simulating(scenarioOfSuite(lab, scenario)), runContext);
     if (areEqual(right.subarray(0, dump.length), dump)) return scenario;
   }
   return null;
@@ -301,7 +304,7 @@ async function mostSimilar(
   scenarios: readonly SuiteScenario[],
   dump: Uint8Array,
   shown: readonly ShownValue[] | null,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<SuiteScenario[]> {
   const given = piecesOf(dump);
   const startOf = (one: SuiteScenario): number => (lab.scenarios.includes(one) ? HEAD_START : 0);
@@ -312,11 +315,12 @@ async function mostSimilar(
       return { scenario, max: maxLikeness(given.total, total) + startOf(scenario) };
     })
     .toSorted((a, b) => b.max - a.max);
-  if (pace?.diagnosis_work !== undefined) return candidates.slice(0, 1).map((one) => one.scenario);
+  if (runContext?.diagnosis_work !== undefined)
+    return candidates.slice(0, 1).map((one) => one.scenario);
   const best: { readonly scenario: SuiteScenario; readonly score: number }[] = [];
   for (const { scenario, max } of candidates) {
     if (max <= (best[SIMILAR - 1]?.score ?? -1)) break;
-    const right = await paced(simulating(scenarioOfSuite(lab, scenario)), pace);
+    const right = await runInSlices(simulating(scenarioOfSuite(lab, scenario)), runContext);
     if (shown !== null && lacksMost(shown, shownIn(lab, right))) continue;
     best.push({
       scenario,

@@ -1,5 +1,5 @@
 import { LIMITS } from "../base/limits.ts";
-import { type Pace, paced } from "../base/pace.ts";
+import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { textSha256 } from "../base/sha256.ts";
 import type { StateKind } from "../labs/digests/search.ts";
 import { StateHashes } from "../labs/digests/state_hashes.ts";
@@ -28,14 +28,17 @@ export interface Reproduction {
 const works = new WeakMap<Scenario, number>();
 
 /** The work of the right run of a scenario. */
-export async function workOfRight(scenario: Scenario, pace: Pace | undefined): Promise<number> {
+export async function workOfRight(
+  scenario: Scenario,
+  runContext: RunContext | undefined,
+): Promise<number> {
   const known = works.get(scenario);
   if (known !== undefined) return known;
-  const run = await paced(running(scenario), pace);
+  const run = await runInSlices(running(scenario), runContext);
   const work = workOf(run);
   works.set(scenario, work);
   run.release?.();
-  if (pace?.counter.shouldYieldAfter(UNITS_OF_A_RUN + work)) await pace.pause();
+  if (runContext?.counter.shouldYieldAfter(UNITS_OF_A_RUN + work)) await runContext.pause();
   return work;
 }
 
@@ -49,7 +52,7 @@ const OBSERVED = 4;
 export const UNITS_OF_A_RUN = 500;
 
 export interface ReproductionOptions {
-  readonly pace?: Pace | undefined;
+  readonly runContext?: RunContext | undefined;
   /** Messages and steps that may be simulated; LIMITS.changed_work by default. */
   readonly work?: number;
   /** Bytes that may be written and hashed; LIMITS.changed_bytes by default. */
@@ -91,22 +94,22 @@ interface Giving {
 
 class Reproducer {
   private readonly evidence: Evidence;
-  private readonly pace: Pace | undefined;
+  private readonly runContext: RunContext | undefined;
   private work: number;
   private bytes: number;
   private readonly leftOut: LeftOut[] = [];
   private readonly memory: Memory;
 
-  constructor(evidence: Evidence, { pace, work, bytes, memory }: ReproductionOptions) {
+  constructor(evidence: Evidence, { runContext, work, bytes, memory }: ReproductionOptions) {
     this.memory = memory ?? new WeakMap();
     this.evidence = evidence;
-    this.pace = pace;
+    this.runContext = runContext;
     this.work = work ?? LIMITS.changed_work;
     this.bytes = bytes ?? LIMITS.changed_bytes;
   }
 
   async run(): Promise<Reproduction> {
-    if (this.pace?.diagnosis_work !== undefined) {
+    if (this.runContext?.diagnosis_work !== undefined) {
       return { ...NOT_TRIED, on: this.evidence };
     }
     const { bugs, changes } = await hypothesesOf(this.evidence.lab);
@@ -191,7 +194,7 @@ class Reproducer {
       if (!isKnown && this.work < OBSERVED * work) return null;
       const isGiven = await this.remembered(seen, key, async () => {
         this.work -= OBSERVED * work;
-        return givesEvents(start, seen, this.pace);
+        return givesEvents(start, seen, this.runContext);
       });
       if (!isGiven) return false;
     }
@@ -217,7 +220,7 @@ class Reproducer {
   private async weighed(): Promise<Weighed[]> {
     const cases: Weighed[] = [];
     for (const seen of this.evidence.cases) {
-      cases.push({ seen, work: await workOfRight(seen.scenario, this.pace) });
+      cases.push({ seen, work: await workOfRight(seen.scenario, this.runContext) });
     }
     const cost = ({ seen, work }: Weighed): number =>
       (firstWrong(seen) === null ? HASHED : 1) * work;
@@ -278,7 +281,7 @@ class Reproducer {
     part: CaseEvidence,
     options: ChangedRunOptions,
   ): Promise<boolean> {
-    await hypothesis.prepare?.(part.scenario, this.pace);
+    await hypothesis.prepare?.(part.scenario, this.runContext);
     let run: Run | null = null;
     try {
       run = hypothesis.start(part.scenario, options);
@@ -291,7 +294,7 @@ class Reproducer {
       this.work -= run === null ? 0 : workOf(run);
       run?.release?.();
       // There are thousands of runs, and most are too short to yield by themselves.
-      if (this.pace?.counter.shouldYieldAfter(UNITS_OF_A_RUN)) await this.pace.pause();
+      if (this.runContext?.counter.shouldYieldAfter(UNITS_OF_A_RUN)) await this.runContext.pause();
     }
   }
 
@@ -325,7 +328,7 @@ class Reproducer {
     const spend = (size: number): void => {
       this.bytes -= size;
     };
-    return new StateHashes(run, { pace: this.pace, bytesOf, spend });
+    return new StateHashes(run, { runContext: this.runContext, bytesOf, spend });
   }
 }
 

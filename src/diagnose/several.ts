@@ -1,5 +1,5 @@
 import { LIMITS } from "../base/limits.ts";
-import type { Pace } from "../base/pace.ts";
+import type { RunContext } from "../base/run_context.ts";
 import type { Scenario } from "../labs/lab.ts";
 import type { LeftOut } from "./budget.ts";
 import { type ChangedPart, ChangedRuns, isWriting } from "./changed_runs.ts";
@@ -49,7 +49,7 @@ export interface Several {
 }
 
 export interface SeveralOptions {
-  readonly pace?: Pace | undefined;
+  readonly runContext?: RunContext | undefined;
   /** Messages, steps and states that may be simulated; LIMITS.several_work by default. */
   readonly work?: number | undefined;
   /** The most changes in a set. */
@@ -111,7 +111,7 @@ class SetSearch {
   private readonly singles: readonly Hypothesis[];
   private readonly runs: ChangedRuns;
   private readonly max: number;
-  private readonly pace: Pace | undefined;
+  private readonly runContext: RunContext | undefined;
   private readonly isOver: () => boolean;
   private readonly untried: readonly LeftOut[];
   private readonly budget: WorkLeft;
@@ -133,7 +133,7 @@ class SetSearch {
     singles: readonly Hypothesis[],
     runs: ChangedRuns,
     {
-      pace,
+      runContext,
       work = LIMITS.several_work,
       max = 3,
       isOver = () => false,
@@ -145,7 +145,7 @@ class SetSearch {
     this.runs = runs;
     this.max = max;
     this.size = max;
-    this.pace = pace;
+    this.runContext = runContext;
     this.isOver = isOver;
     this.untried = untried;
     this.budget = new WorkLeft(work);
@@ -178,7 +178,7 @@ class SetSearch {
 
   private async foundSet(members: Candidate, is_alone: boolean): Promise<FoundSet> {
     const { evidence } = this;
-    const foretold = await foretoldBy(evidence, members, this.pace);
+    const foretold = await foretoldBy(evidence, members, this.runContext);
     const messages = await this.messagesOf(members);
     const left_out = [...this.untried, ...this.leftOut];
     const certainty = suretyOf({ evidence, messages, is_alone, left_out, foretold });
@@ -190,17 +190,17 @@ class SetSearch {
     const listed = this.evidence.cases.filter(({ events = null }) => events !== null);
     for (const seen of listed) {
       const start = (scenario: Scenario) => this.runs.start(parts, scenario);
-      if (!(await givesEvents(start, seen, this.pace))) return "other";
+      if (!(await givesEvents(start, seen, this.runContext))) return "other";
     }
     return listed.length === 0 ? "unseen" : "same";
   }
 
   private async prepare(root: Node): Promise<void> {
-    const { runs, budget, pace } = this;
+    const { runs, budget, runContext } = this;
     const made: { guide: Guide; cost: number }[] = [];
     for (const seen of this.evidence.cases) {
       const work = await this.workOf(seen);
-      const guide = new Guide(seen, work, { runs, budget, pace });
+      const guide = new Guide(seen, work, { runs, budget, runContext });
       if (!guide.isWrong) {
         made.push({ guide, cost: Number.MAX_SAFE_INTEGER / 2 + work });
         continue;
@@ -228,7 +228,7 @@ class SetSearch {
   }
 
   private async workOf({ scenario }: CaseEvidence): Promise<number> {
-    const work = await workOfRight(scenario, this.pace);
+    const work = await workOfRight(scenario, this.runContext);
     this.budget.left -= work;
     return work;
   }

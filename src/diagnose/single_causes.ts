@@ -1,5 +1,5 @@
 import { areEqual } from "../base/bytes.ts";
-import { type Pace, paced } from "../base/pace.ts";
+import { type RunContext, runInSlices } from "../base/run_context.ts";
 import type { Work } from "../base/work.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import type { Matches } from "./budget.ts";
@@ -22,12 +22,12 @@ export function searchedCauses(
   suspects: Suspects,
   sha256: string,
   isSubmitted: (dump: Uint8Array) => Promise<boolean>,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): SingleCauses {
   async function matches<T extends { readonly bytes: Uint8Array }>(
     work: Work<Lineup<T>>,
   ): Promise<Matches<T>> {
-    const { suspects: all, leftOut } = await paced(work, pace);
+    const { suspects: all, leftOut } = await runInSlices(work, runContext);
     const found: T[] = [];
     let previous: Uint8Array | null = null;
     let isFound = false;
@@ -59,6 +59,6 @@ export function searchedCauses(
     nearSteps: () => steps(suspects.neighbours()),
     allSteps: () => steps(suspects.states()),
     mutations: async () =>
-      suspects.changed.giving(sha256, await paced(suspects.right(), pace), pace),
+      suspects.changed.giving(sha256, await runInSlices(suspects.right(), runContext), runContext),
   };
 }

@@ -1,4 +1,4 @@
-import type { Pace } from "../base/pace.ts";
+import type { RunContext } from "../base/run_context.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
 import { isEnded } from "../labs/mutations/run.ts";
 import type { LeftOut } from "./budget.ts";
@@ -21,13 +21,13 @@ export type StartChanged = (scenario: Scenario) => Run | null;
 export async function givesEvents(
   start: StartChanged,
   { scenario, events = null }: CaseEvidence,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<boolean> {
   if (events === null) return true;
   let run: Run | null = null;
   try {
     run = start(scenario) ?? scenario.start();
-    return (await eventsSha256(scenario.lab, run, pace)) === events;
+    return (await eventsSha256(scenario.lab, run, runContext)) === events;
   } catch (error) {
     // The run fails or never ends, and the program did neither.
     if (isEnded(error)) return false;

@@ -1,4 +1,4 @@
-import type { Pace } from "../base/pace.ts";
+import type { RunContext } from "../base/run_context.ts";
 import { judgeBisection } from "../diagnose/judge/judge_bisection.ts";
 import type { KnownState, StateKind } from "../labs/digests/search.ts";
 import type { Scenario } from "../labs/lab.ts";
@@ -8,7 +8,7 @@ import { type BisectAnswer, bisectAnswer } from "../report/runs/bisect_answer.ts
 interface BisectContext {
   /** The most bytes to hash. */
   readonly byteLimit?: number;
-  readonly pace?: Pace;
+  readonly runContext?: RunContext;
   /** The server that the answer's commands ask. */
   readonly origin?: string | null;
 }
@@ -18,8 +18,8 @@ export async function bisect(
   scenario: Scenario,
   known: readonly KnownState[],
   of: StateKind,
-  { byteLimit, pace, origin = null }: BisectContext,
+  { byteLimit, runContext, origin = null }: BisectContext,
 ): Promise<BisectAnswer> {
-  const findings = await judgeBisection(scenario, known, of, byteLimit, pace);
+  const findings = await judgeBisection(scenario, known, of, byteLimit, runContext);
   return bisectAnswer(findings, await versionsOf(scenario.lab), origin);
 }

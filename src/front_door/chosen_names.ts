@@ -1,4 +1,4 @@
-import type { Pace } from "../base/pace.ts";
+import type { RunContext } from "../base/run_context.ts";
 import { absentNames } from "../diff/files/compare_formats.ts";
 import type { ByteSpan, Ignoring, TwoFiles } from "../diff/files/files_findings.ts";
 import { type FormatNote, type NamedParts, selectionOf } from "../diff/files/format_diff.ts";
@@ -70,13 +70,13 @@ export function needsFormat(options: CompareOptions): boolean {
 export async function haveFormat(
   files: TwoFiles,
   parts: Pick<NamedParts, "as" | "fileNames" | "reader">,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<boolean> {
   const { rows, binary } = kindOfFiles(files, parts);
   if (!rows().next().done || binary[0]?.sign === "option") return true;
   if (binary.length === 0) return false;
   const { recognise } = await import("../diff/binary/recognise.ts");
-  return (await recognise(files, binary, parts.reader, pace)).read !== null;
+  return (await recognise(files, binary, parts.reader, runContext)).read !== null;
 }
 
 function toleranceOf(
@@ -137,12 +137,16 @@ export interface FilePart {
 export async function absentMembers(
   names: readonly string[],
   parts: Iterable<FilePart>,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<string[]> {
   let only = names;
   for (const { bytes, name = "", linesBefore: line } of parts) {
     const start = line === undefined ? {} : { start: { line, offset: 0 } };
-    only = await absentNames(bytes, { fields: [], only, fileNames: [name, name], ...start }, pace);
+    only = await absentNames(
+      bytes,
+      { fields: [], only, fileNames: [name, name], ...start },
+      runContext,
+    );
     if (only.length === 0) break;
   }
   return [...only];
@@ -166,14 +170,14 @@ export class OnlyNames {
   async take(
     { verdict, expected, actual }: Hashes & { readonly verdict: string },
     parts: Iterable<FilePart>,
-    pace?: Pace,
+    runContext?: RunContext,
     notes?: readonly FormatNote[],
   ): Promise<void> {
     if (verdict !== "match" || this.absent.length === 0) return;
     this.hasHidden ||= expected.sha256 !== actual.sha256;
     this.absent =
       notes === undefined
-        ? await absentMembers(this.absent, parts, pace)
+        ? await absentMembers(this.absent, parts, runContext)
         : this.absent.filter((name) =>
             notes.some((one) => one.why === "not-found" && one.name === name),
           );

@@ -1,6 +1,6 @@
 import { areEqual } from "../base/bytes.ts";
 import { LIMITS } from "../base/limits.ts";
-import { type Pace, paced } from "../base/pace.ts";
+import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { isDumpOf, labOfDumps, labsApart } from "../diagnose/judge/judge_dumps.ts";
 import type { Ignoring } from "../diff/files/files_findings.ts";
 import { NothingCompared } from "../diff/files/format_diff.ts";
@@ -29,7 +29,7 @@ export interface CompareContext {
   readonly registry: Registry;
   /** The word that begins the rerun command. */
   readonly assay?: string;
-  readonly pace?: Pace | undefined;
+  readonly runContext?: RunContext | undefined;
   /** The most steps for reading a file by a layout, where others wait. */
   readonly layoutSteps?: number;
   /** How many differences are listed without `details`. */
@@ -69,16 +69,16 @@ export class Comparer {
 
   /** Reads the options. Throws a Problem for one that no files can make valid. */
   static async of(given: CompareOptions, context: CompareContext): Promise<Comparer> {
-    const { registry, pace, layoutSteps } = context;
+    const { registry, runContext, layoutSteps } = context;
     const options = optionsFrom(({ name, kind }) =>
       kind === "list" ? (given[name] as string[] | undefined)?.flatMap(listItems) : given[name],
     );
     if (options.lab !== undefined && options.layout?.length) {
       throw new OptionError("lab", null, "is given beside a layout; expected one or the other");
     }
-    const { options: implied, reader } = await withProto(options, pace);
+    const { options: implied, reader } = await withProto(options, runContext);
     const lab = options.lab === undefined ? null : await findLabIn(registry, options.lab).load();
-    const read = await layoutIn(options.layout ?? [], pace);
+    const read = await layoutIn(options.layout ?? [], runContext);
     const layout = read && layoutSteps !== undefined ? { ...read, max_steps: layoutSteps } : read;
     // A command only names the main layout, and finds the imports itself.
     const main = options.layout?.filter(({ name }) => name === layout?.main.file);
@@ -110,19 +110,27 @@ export class Comparer {
     return labOfDumps(this.context.registry, dumps);
   }
 
-  async compare(a: NamedFile, b: NamedFile, pace = this.context.pace): Promise<ComparedPair> {
-    const files = await decodedFiles([a, b], this.options.as, pace);
-    const compared = await this.compareDecoded(...files, pace);
+  async compare(
+    a: NamedFile,
+    b: NamedFile,
+    runContext = this.context.runContext,
+  ): Promise<ComparedPair> {
+    const files = await decodedFiles([a, b], this.options.as, runContext);
+    const compared = await this.compareDecoded(...files, runContext);
     const { report } = compared;
     if (files.some(({ form }) => form !== null)) {
       const isSwapped = compared.lab !== null && compared.findings.swapped !== null;
       noteDecoding(report, isSwapped ? files.toReversed() : files);
-    } else if (this.options.as === undefined) await this.hintAtBytes(compared, [a, b], pace);
+    } else if (this.options.as === undefined) await this.hintAtBytes(compared, [a, b], runContext);
     return compared;
   }
 
   /** Says what two different files would show if they were decoded. */
-  private async hintAtBytes(compared: ComparedPair, given: readonly NamedFile[], pace?: Pace) {
+  private async hintAtBytes(
+    compared: ComparedPair,
+    given: readonly NamedFile[],
+    runContext?: RunContext,
+  ) {
     const { verdict, files } = compared.report;
     if (compared.lab !== null || compared.damage !== null || this.layout !== null) return;
     if (verdict === "match" || files === undefined || files.recognised_by !== undefined) return;
@@ -130,10 +138,14 @@ export class Comparer {
     if (!mayBePasted(dumps, files.read_as === "text")) return;
     const { pastedHint } = await import("./pasted_hint.ts");
     const plain = new Comparer({}, this.context, null, null, null);
-    Object.assign(files, await pastedHint(given, (a, b) => plain.compareDecoded(a, b, pace)));
+    Object.assign(files, await pastedHint(given, (a, b) => plain.compareDecoded(a, b, runContext)));
   }
 
-  private async compareDecoded(a: Compared, b: Compared, pace?: Pace): Promise<ComparedPair> {
+  private async compareDecoded(
+    a: Compared,
+    b: Compared,
+    runContext?: RunContext,
+  ): Promise<ComparedPair> {
     const { context, layout } = this;
     const wordOf = (file: Compared) => file.argument ?? file.name;
     const names = [a.name, b.name] as const;
@@ -143,7 +155,7 @@ export class Comparer {
     const isAsked =
       lab === null && layout === null && needsFormat(this.options) && !areEqual(...dumps);
     const hasFormat =
-      !isAsked || (await haveFormat(dumps, { as: this.format, fileNames: names }, pace));
+      !isAsked || (await haveFormat(dumps, { as: this.format, fileNames: names }, runContext));
     const ignore = this.options.ignore?.filter(
       (name) => !context.isLenient || this.canIgnore(name, lab, hasFormat),
     );
@@ -155,8 +167,8 @@ export class Comparer {
         context.assay,
       );
       const files = { names, dumps, layout, ignoring: this.ignoring(options, hasFormat), command };
-      const found = await compareBytes(files, pace).catch(refuseNothing);
-      await this.only.take(found.report, [a], pace, found.findings.binary?.notes);
+      const found = await compareBytes(files, runContext).catch(refuseNothing);
+      await this.only.take(found.report, [a], runContext, found.findings.binary?.notes);
       // A format that the user has named is no sign of a misfit.
       const outgrown =
         context.arePeers &&
@@ -179,7 +191,11 @@ export class Comparer {
       );
     const isOrdered = !context.isUnordered && !context.arePeers;
     const { compareInLab } = await import("./compare_in_lab.ts");
-    const found = await compareInLab(lab, { names, dumps, spans, isOrdered, commandFor }, pace);
+    const found = await compareInLab(
+      lab,
+      { names, dumps, spans, isOrdered, commandFor },
+      runContext,
+    );
     const apart = this.lab === null ? labsApart(context.registry, dumps) : null;
     if (apart !== null) {
       const note = `these are from two labs: ${a.name} from ${apart[0].id}, ${b.name} from ${apart[1].id}`;
@@ -246,10 +262,13 @@ function noteDecoding(report: Report, files: readonly DecodedFile[]): void {
 }
 
 /** The layout language is half of the code that a comparison can need, so it only loads for a layout. */
-async function layoutIn(files: readonly OptionFile[], pace?: Pace): Promise<LayoutFile | null> {
+async function layoutIn(
+  files: readonly OptionFile[],
+  runContext?: RunContext,
+): Promise<LayoutFile | null> {
   if (files.length === 0) return null;
   const { givenLayout } = await import("./given_layout.ts");
-  return paced(givenLayout(files), pace);
+  return runInSlices(givenLayout(files), runContext);
 }
 
 function refuseNothing(error: unknown): never {

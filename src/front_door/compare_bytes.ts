@@ -1,5 +1,5 @@
 import { areEqual } from "../base/bytes.ts";
-import type { Pace } from "../base/pace.ts";
+import type { RunContext } from "../base/run_context.ts";
 import { textSha256 } from "../base/sha256.ts";
 import type { Ignoring, TwoFiles } from "../diff/files/files_findings.ts";
 import { judgeFiles } from "../diff/files/judge_files.ts";
@@ -22,7 +22,7 @@ interface ComparedBytes {
 /** Compares two files of any program that are in memory. Throws as {@link judgeFiles}. */
 export async function compareBytes(
   { names, dumps, layout, ignoring, command }: ComparedBytes,
-  pace?: Pace,
+  runContext?: RunContext,
 ) {
   const damage = await damageOf(dumps);
   // In a damaged file, a format would only find values that nobody has written.
@@ -30,7 +30,7 @@ export async function compareBytes(
   const isAsText = FORMATS.some(({ name }) => name === as);
   const isPlain = damage !== null && fields.length + only.length === 0 && !isAsText;
   const parts = { ...ignoring, fileNames: names, ...(isPlain && { as: "bytes" }) };
-  const findings = await judgeFiles(dumps, layout, parts, pace);
+  const findings = await judgeFiles(dumps, layout, parts, runContext);
   const known = layout && { name: layout.main.name, sha256: await textSha256(layout.text) };
   const files = { expected: names[0], actual: names[1], layout: known };
   // Damage explains the bytes better than what they have in common.

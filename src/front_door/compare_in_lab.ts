@@ -1,5 +1,5 @@
 import { Problem } from "../base/errors.ts";
-import type { Pace } from "../base/pace.ts";
+import type { RunContext } from "../base/run_context.ts";
 import { type GivenFindings, judgeDumps, UnreadableDumps } from "../diagnose/judge/judge_dumps.ts";
 import type { ByteSpan, TwoFiles } from "../diff/files/files_findings.ts";
 import { inGivenBytes, withoutSpans } from "../diff/files/judge_files.ts";
@@ -23,10 +23,10 @@ interface LabDumps {
 export async function compareInLab(
   lab: Lab,
   { names, dumps, spans, isOrdered, commandFor }: LabDumps,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<{ readonly findings: GivenFindings; readonly report: Report }> {
   const [a, b] = names;
-  const whole = await judgeDumps(lab, dumps, isOrdered, pace).catch((error) => {
+  const whole = await judgeDumps(lab, dumps, isOrdered, runContext).catch((error) => {
     if (!(error instanceof UnreadableDumps)) throw error;
     const [ofA, ofB] = error.faults;
     const detail = `neither file reads as a dump of ${lab.id}: in ${a} ${ofA}; in ${b} ${ofB}`;
@@ -34,7 +34,7 @@ export async function compareInLab(
   });
   const { swapped } = whole;
   const [expected, actual] = swapped === null ? [a, b] : [b, a];
-  const { findings, ignored } = await apartFrom(spans, whole, pace);
+  const { findings, ignored } = await apartFrom(spans, whole, runContext);
   const report = reportOfGiven(findings, await versionsOf(lab), commandFor(swapped !== null));
   if (swapped !== null && "fault" in swapped) {
     report.notes = [
@@ -61,11 +61,15 @@ export async function compareInLab(
 }
 
 /** The findings without the differences in `spans`, and the spans that have some. */
-async function apartFrom(spans: readonly ByteSpan[], whole: GivenFindings, pace: Pace | undefined) {
+async function apartFrom(
+  spans: readonly ByteSpan[],
+  whole: GivenFindings,
+  runContext: RunContext | undefined,
+) {
   const { lab, expected, actual, swapped } = whole;
   const masked = withoutSpans([expected.bytes, actual.bytes], spans, 0);
   if (masked.differing.length === 0) return { findings: whole, ignored: [] };
-  const rest = await judgeDumps(lab, [expected.bytes, masked.actual], true, pace);
+  const rest = await judgeDumps(lab, [expected.bytes, masked.actual], true, runContext);
   const comparison = inGivenBytes(rest.comparison, 0, actual.bytes);
   return { findings: { ...rest, actual, swapped, comparison }, ignored: masked.differing };
 }

@@ -1,6 +1,6 @@
 import { Problem } from "../base/errors.ts";
 import { LIMITS } from "../base/limits.ts";
-import type { Pace } from "../base/pace.ts";
+import type { RunContext } from "../base/run_context.ts";
 import { BINARY_FORMATS } from "../formats/index.ts";
 import { splitAs } from "../formats/pasted/encodings.ts";
 import type { PrintedFile } from "./own_bytes.ts";
@@ -35,12 +35,12 @@ export function isDecoding(as: string | undefined): boolean {
 export async function decodedFiles<const Files extends readonly NamedFile[]>(
   files: Files,
   as: string | undefined,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<{ readonly [I in keyof Files]: DecodedFile }> {
   const isAsked = isDecoding(as);
   const decoded =
     isAsked || files.some(({ isPasted }) => isPasted)
-      ? await decode(files, as, pace)
+      ? await decode(files, as, runContext)
       : files.map(undecoded);
   return decoded as { readonly [I in keyof Files]: DecodedFile };
 }
@@ -49,10 +49,14 @@ function undecoded({ name, bytes }: NamedFile): DecodedFile {
   return { name, bytes, form: null };
 }
 
-async function decode(files: readonly NamedFile[], as: string | undefined, pace: Pace | undefined) {
+async function decode(
+  files: readonly NamedFile[],
+  as: string | undefined,
+  runContext: RunContext | undefined,
+) {
   const reader = await import("../formats/pasted/read_pasted.ts");
   const { encoding } = splitAs(as);
-  const maxBytes = pace?.isServed ? LIMITS.served_unpacked_bytes : LIMITS.body_bytes;
+  const maxBytes = runContext?.isServed ? LIMITS.served_unpacked_bytes : LIMITS.body_bytes;
   const textOf = ({ bytes, isPasted }: NamedFile): string | null => {
     if (isPasted) return new TextDecoder().decode(bytes);
     const text = isDecoding(as) ? reader.textIn(bytes) : null;
@@ -62,7 +66,7 @@ async function decode(files: readonly NamedFile[], as: string | undefined, pace:
   const texts: (string | null)[] = [];
   for (const file of files) {
     texts.push(textOf(file));
-    if (pace?.counter.shouldYieldAfter(file.bytes.length)) await pace.pause();
+    if (runContext?.counter.shouldYieldAfter(file.bytes.length)) await runContext.pause();
   }
   const forms = reader.formsOf(texts, encoding);
   const decoded: DecodedFile[] = [];
@@ -80,7 +84,7 @@ async function decode(files: readonly NamedFile[], as: string | undefined, pace:
       decoded.push(undecoded(file));
       continue;
     }
-    if (pace?.counter.shouldYieldAfter(text.length)) await pace.pause();
+    if (runContext?.counter.shouldYieldAfter(text.length)) await runContext.pause();
     const bytes = reader.readPasted(text, form, maxBytes);
     printed.push({ ...file, decoded: bytes instanceof Uint8Array ? bytes : null });
     if (bytes instanceof Uint8Array) {
@@ -97,7 +101,7 @@ async function decode(files: readonly NamedFile[], as: string | undefined, pace:
   const row = BINARY_FORMATS.find(({ name }) => name === as);
   if (row && printed.length > 0 && !files.some(({ isPasted }) => isPasted)) {
     const { areOwnBytes } = await import("./own_bytes.ts");
-    if (await areOwnBytes(printed, row, pace)) return files.map(undecoded);
+    if (await areOwnBytes(printed, row, runContext)) return files.map(undecoded);
   }
   if (faults.length > 0) throw new Problem("invalid-parameters", faults);
   return decoded;

@@ -1,5 +1,5 @@
 import { Problem } from "../base/errors.ts";
-import type { Pace } from "../base/pace.ts";
+import type { RunContext } from "../base/run_context.ts";
 import type { RecordedCase } from "../diagnose/recorded/read_cases.ts";
 import { goldenFile, type RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
 import type { FilesFindings, Ignoring, TwoFiles } from "../diff/files/files_findings.ts";
@@ -26,13 +26,18 @@ export async function judgeRecorded(
   dump: Uint8Array,
   name: string,
   reproduce: Report["reproduce"],
-  pace?: Pace,
+  runContext?: RunContext,
   ignoring: Ignoring = { fields: [], spans: [] },
 ): Promise<Report> {
   const { layout, layout_sha256 } = lab;
   // The extension of an expected file may tell the format.
   const named = one.expected && { fileNames: [one.expected.path, one.expected.path] as const };
-  const findings = await judgeLabDumps([right.dump, dump], layout, { ...ignoring, ...named }, pace);
+  const findings = await judgeLabDumps(
+    [right.dump, dump],
+    layout,
+    { ...ignoring, ...named },
+    runContext,
+  );
   const names = {
     expected: right.name ?? nameOfRight(one, right),
     actual: name,
@@ -54,11 +59,11 @@ export function judgeLabDumps(
   dumps: TwoFiles,
   layout: LayoutFile | null,
   ignoring: Ignoring,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<FilesFindings> {
-  return judgeFiles(dumps, layout, ignoring, pace).catch((error) => {
+  return judgeFiles(dumps, layout, ignoring, runContext).catch((error) => {
     if (!(error instanceof NothingCompared)) throw error;
-    return judgeFiles(dumps, layout, { ...ignoring, only: [] }, pace);
+    return judgeFiles(dumps, layout, { ...ignoring, only: [] }, runContext);
   });
 }
 

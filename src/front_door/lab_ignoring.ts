@@ -1,6 +1,6 @@
 import { Problem } from "../base/errors.ts";
 import { LIMITS } from "../base/limits.ts";
-import type { Pace } from "../base/pace.ts";
+import type { RunContext } from "../base/run_context.ts";
 import { CONFIG_FILE, LabFileError } from "../diagnose/recorded/lab_files.ts";
 import { goldenOf, type RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
 import type { CompareOptions } from "../diff/compare_options.ts";
@@ -11,9 +11,9 @@ import { OptionError } from "./option_error.ts";
 import { withProto } from "./with_proto.ts";
 
 /** How a lab's dumps are compared by its own options. Throws a LabFileError if they can't be used. */
-export async function labIgnoring(lab: RecordedLab, pace?: Pace): Promise<Ignoring> {
+export async function labIgnoring(lab: RecordedLab, runContext?: RunContext): Promise<Ignoring> {
   try {
-    return await ignoringWith(lab, {}, pace);
+    return await ignoringWith(lab, {}, runContext);
   } catch (error) {
     throw error instanceof Problem ? new LabFileError(`${CONFIG_FILE}: ${error.message}`) : error;
   }
@@ -23,7 +23,7 @@ export async function labIgnoring(lab: RecordedLab, pace?: Pace): Promise<Ignori
 export async function ignoringWith(
   { layout, options: own }: RecordedLab,
   given: CompareOptions,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<Ignoring> {
   const merged = mergeOptions(own, given);
   if (splitAs(merged.as).encoding !== undefined) {
@@ -40,7 +40,7 @@ export async function ignoringWith(
       "is given, but the lab has a layout; expected one or the other",
     );
   }
-  const { options, reader } = await withProto(merged, pace);
+  const { options, reader } = await withProto(merged, runContext);
   return {
     ...ignoringOf(options, layout),
     ...(reader && { reader }),

@@ -1,4 +1,4 @@
-import type { Pace } from "../base/pace.ts";
+import type { RunContext } from "../base/run_context.ts";
 import type { Stage } from "../diagnose/judge/judge.ts";
 import { annotate } from "../formats/dump/annotate.ts";
 import type { AnyLab } from "../labs/any_lab.ts";
@@ -15,12 +15,12 @@ import { verify } from "./verify.ts";
 export class LocalJudge {
   private readonly known = new WeakMap<Scenario, Promise<Expected>>();
   private readonly assay: string | undefined;
-  private readonly pace: Pace | undefined;
+  private readonly runContext: RunContext | undefined;
 
   /** `assay` begins the commands in reports. */
-  constructor(assay?: string, pace?: Pace) {
+  constructor(assay?: string, runContext?: RunContext) {
     this.assay = assay;
-    this.pace = pace;
+    this.runContext = runContext;
   }
 
   /** `onPlace` gets a first report that says where the submission differs, before the search for the cause. */
@@ -55,8 +55,8 @@ export class LocalJudge {
     until: Stage,
     onPlace?: (report: Report) => void,
   ): Promise<Report> {
-    const { assay, pace } = this;
-    const context = { registry: REGISTRY, until, pace, assay, onPlace };
+    const { assay, runContext } = this;
+    const context = { registry: REGISTRY, until, runContext, assay, onPlace };
     return verify(await this.expected(scenario), given, context);
   }
 }

@@ -1,5 +1,5 @@
 import { areEqual } from "../base/bytes.ts";
-import type { Pace } from "../base/pace.ts";
+import type { RunContext } from "../base/run_context.ts";
 import { recognise } from "../diff/binary/recognise.ts";
 import { TOP } from "../formats/binary/node_table.ts";
 import { type BinaryRow, isPromised } from "../formats/index.ts";
@@ -15,10 +15,10 @@ export interface PrintedFile {
 export async function areOwnBytes(
   files: readonly PrintedFile[],
   row: BinaryRow,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<boolean> {
   const readAll = async (all: readonly Uint8Array[]) => {
-    const { read } = await recognise(all, [{ row, sign: "option" }], undefined, pace);
+    const { read } = await recognise(all, [{ row, sign: "option" }], undefined, runContext);
     return read?.files.every(({ fault }) => fault === null) ? read.files : null;
   };
   const own = await readAll(files.map(({ bytes }) => bytes));

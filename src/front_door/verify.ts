@@ -1,4 +1,4 @@
-import type { Pace } from "../base/pace.ts";
+import type { RunContext } from "../base/run_context.ts";
 import { type Findings, judge, judgeFurther, type Stage } from "../diagnose/judge/judge.ts";
 import {
   type DumpStream,
@@ -20,7 +20,7 @@ export interface VerifyContext {
   readonly registry: Registry;
   /** How far to look for the cause; all the way by default. */
   readonly until?: Stage;
-  readonly pace?: Pace | undefined;
+  readonly runContext?: RunContext | undefined;
   /** The server that the report's commands ask. Without one, they begin with `assay`. */
   readonly origin?: string | null;
   readonly assay?: string | undefined;
@@ -43,27 +43,39 @@ export async function verify(
 export async function verifyWithFindings(
   expected: Expected,
   given: DumpOrHash,
-  { registry, until = "diagnosis", pace, origin = null, assay, onPlace, earlier }: VerifyContext,
+  {
+    registry,
+    until = "diagnosis",
+    runContext,
+    origin = null,
+    assay,
+    onPlace,
+    earlier,
+  }: VerifyContext,
 ): Promise<{ readonly report: Report; readonly findings: Findings }> {
   const versions = await versionsOf(expected.scenario.lab);
-  const submission = await asSubmission(expected, given, pace);
+  const submission = await asSubmission(expected, given, runContext);
   const isKnown =
     earlier?.expected === expected &&
     earlier.submission.kind === submission.kind &&
     earlier.submission.sha256 === submission.sha256;
   // The first line of a report needs the alignment: it may name a width in place of a value.
   const stage = until === "place" ? until : "alignment";
-  const located = isKnown ? earlier : await judge(expected, submission, stage, registry, pace);
+  const located = isKnown
+    ? earlier
+    : await judge(expected, submission, stage, registry, runContext);
   onPlace?.(reportOf(located, versions, origin, assay));
-  const findings = await judgeFurther(located, until, registry, pace);
+  const findings = await judgeFurther(located, until, registry, runContext);
   return { report: reportOf(findings, versions, origin, assay), findings };
 }
 
 async function asSubmission(
   expected: Expected,
   given: DumpOrHash,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<Submission> {
   if (typeof given === "string") return { kind: "hash", sha256: given };
-  return "feed" in given ? readSubmission(expected, given, pace) : submissionOf(expected, given);
+  return "feed" in given
+    ? readSubmission(expected, given, runContext)
+    : submissionOf(expected, given);
 }

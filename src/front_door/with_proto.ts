@@ -1,5 +1,5 @@
 import { LIMITS } from "../base/limits.ts";
-import { type Pace, paced } from "../base/pace.ts";
+import { type RunContext, runInSlices } from "../base/run_context.ts";
 import type { BinaryFormat } from "../formats/binary/binary_format.ts";
 import { splitAs } from "../formats/pasted/encodings.ts";
 import { formatIn } from "./chosen_names.ts";
@@ -11,7 +11,7 @@ const PROTOBUF = "protobuf";
 /** The options with the format that a .proto file implies, and the reader for that file. Its parser only loads for one. */
 export async function withProto(
   options: CompareOptions,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<{ readonly options: CompareOptions; readonly reader: BinaryFormat | null }> {
   const { proto = [], message, layout = [], lab } = options;
   if (proto.length === 0) {
@@ -23,8 +23,8 @@ export async function withProto(
     throw new OptionError("proto", null, `is given beside ${other}; expected one or the other`);
   }
   const { givenProto } = await import("./given_proto.ts");
-  const maxFields = pace?.isServed ? LIMITS.served_proto_fields : LIMITS.proto_fields;
-  const { main, reader } = await paced(givenProto(proto, message, maxFields), pace);
+  const maxFields = runContext?.isServed ? LIMITS.served_proto_fields : LIMITS.proto_fields;
+  const { main, reader } = await runInSlices(givenProto(proto, message, maxFields), runContext);
   const { encoding } = splitAs(options.as);
   const as = encoding === undefined ? PROTOBUF : `${encoding},${PROTOBUF}`;
   return { options: { ...options, as, proto: [main] }, reader };

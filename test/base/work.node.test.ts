@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../src/base/limits.ts";
-import { type Pace, paced } from "../../src/base/pace.ts";
+import { type RunContext, runInSlices } from "../../src/base/run_context.ts";
 import { finished, SLICE_UNITS, type Work, YieldCounter } from "../../src/base/work.ts";
 import { judge } from "../../src/diagnose/judge/judge.ts";
 import { judgeListing } from "../../src/diagnose/judge/judge_listing.ts";
@@ -16,7 +16,7 @@ import { zab } from "../../src/labs/zab/index.ts";
 import { testRows } from "../support/deep.ts";
 import { published } from "../support/scenarios.ts";
 
-class Counting implements Pace {
+class Counting implements RunContext {
   readonly counter = new YieldCounter();
   pauses = 0;
   async pause(): Promise<void> {
@@ -24,7 +24,7 @@ class Counting implements Pace {
   }
 }
 
-class Stopping implements Pace {
+class Stopping implements RunContext {
   readonly counter = new YieldCounter();
   async pause(): Promise<void> {
     throw new Error("stopped");
@@ -48,28 +48,33 @@ describe("long work gives the same result with pauses, and stops if a pause thro
   const dump = simulate(ofKv("seed=1&ops=2000&keys=2000&workload=default"));
   const wrong = dump.map((byte, i) => (i % 9 === 0 ? byte ^ 1 : byte));
   const aligned = () => aligningFields(kv.field_map, dump, wrong);
-  const digests = async (pace?: Pace) => {
+  const digests = async (runContext?: RunContext) => {
     const found = [];
-    for await (const digest of digestsOf(long, range, { pace })) found.push(digest);
+    for await (const digest of digestsOf(long, range, { runContext })) found.push(digest);
     return found;
   };
-  testRows<[string, number, (pace?: Pace) => Promise<unknown>]>(3, [
-    ["a simulation", 20, (pace) => paced(simulating(long), pace)],
+  testRows<[string, number, (runContext?: RunContext) => Promise<unknown>]>(3, [
+    ["a simulation", 20, (runContext) => runInSlices(simulating(long), runContext)],
     ["digests", 40, digests],
-    ["checking hashes", 20, (pace) => judgeStates(long, hashes, "dump", 1e9, pace)],
+    ["checking hashes", 20, (runContext) => judgeStates(long, hashes, "dump", 1e9, runContext)],
     [
       "a listing that is judged",
       20,
-      (pace) => judgeListing(long, all, (push) => push(listing), { pace }),
+      (runContext) => judgeListing(long, all, (push) => push(listing), { runContext }),
     ],
-    ["a trace", 20, (pace) => paced(tracing(long, range, { changes: true, events: true }), pace)],
-    ["the dump of many keys", 6, (pace) => paced(manyKeys(), pace)],
-    ["an alignment", 4, (pace) => paced(aligned(), pace)],
-    ["a window", 20, (pace) => paced(windowing(long, 399_000, 399_100), pace)],
+    [
+      "a trace",
+      20,
+      (runContext) =>
+        runInSlices(tracing(long, range, { changes: true, events: true }), runContext),
+    ],
+    ["the dump of many keys", 6, (runContext) => runInSlices(manyKeys(), runContext)],
+    ["an alignment", 4, (runContext) => runInSlices(aligned(), runContext)],
+    ["a window", 20, (runContext) => runInSlices(windowing(long, 399_000, 399_100), runContext)],
   ])("%s", async (_, min, work) => {
-    const pace = new Counting();
-    expect(JSON.stringify(await work(pace))).toBe(JSON.stringify(await work()));
-    expect(pace.pauses).toBeGreaterThan(min);
+    const runContext = new Counting();
+    expect(JSON.stringify(await work(runContext))).toBe(JSON.stringify(await work()));
+    expect(runContext.pauses).toBeGreaterThan(min);
     await expect(work(new Stopping())).rejects.toThrow("stopped");
   });
 
@@ -79,14 +84,19 @@ describe("long work gives the same result with pauses, and stops if a pause thro
     async (lab) => {
       const scenario = published(lab, "A");
       const expected = async () => seal(scenario, simulate(scenario));
-      const diagnosed = async (one: Awaited<ReturnType<typeof expected>>, pace?: Pace) =>
-        judge(one, { kind: "hash", sha256: "0".repeat(64) }, "diagnosis", REGISTRY, pace);
+      const diagnosed = async (
+        one: Awaited<ReturnType<typeof expected>>,
+        runContext?: RunContext,
+      ) => judge(one, { kind: "hash", sha256: "0".repeat(64) }, "diagnosis", REGISTRY, runContext);
       const right = (await diagnosed(await expected())).diagnosis;
       const shared = await expected();
-      const pace = new Counting();
-      const both = await Promise.all([diagnosed(shared, pace), diagnosed(shared, pace)]);
+      const runContext = new Counting();
+      const both = await Promise.all([
+        diagnosed(shared, runContext),
+        diagnosed(shared, runContext),
+      ]);
       for (const { diagnosis } of both) expect(diagnosis).toEqual(right);
-      expect(pace.pauses).toBeGreaterThan(2);
+      expect(runContext.pauses).toBeGreaterThan(2);
       await expect(diagnosed(await expected(), new Stopping())).rejects.toThrow("stopped");
       await expect(diagnosed(shared, new Stopping())).rejects.toThrow("stopped");
       expect((await diagnosed(shared)).diagnosis).toEqual(right);
@@ -107,7 +117,7 @@ test("`finished` and `paced` return the result of the work", async () => {
     return 7;
   }
   expect(finished(work())).toBe(7);
-  expect(await paced(work(), new Counting())).toBe(7);
+  expect(await runInSlices(work(), new Counting())).toBe(7);
 });
 
 describe("a step with too many events throws an error early", () => {

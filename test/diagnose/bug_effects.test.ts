@@ -71,8 +71,8 @@ test.each([0, 200])("an event log from tick %i on gets its cause, with pauses", 
   const range = { from, until: 400 };
   const log = utf8Bytes([...listedEvents(scenario, range)].join(""));
   let pauses = 0;
-  const pace = { counter: new YieldCounter(), pause: async () => void pauses++ };
-  const { diagnosis } = await verifyEvents(raft("A"), range, (push) => push(log), { pace });
+  const runContext = { counter: new YieldCounter(), pause: async () => void pauses++ };
+  const { diagnosis } = await verifyEvents(raft("A"), range, (push) => push(log), { runContext });
   expect(diagnosis?.findings[0]).toMatchObject({ bug: "noop-always", certainty: "reproduces" });
   expect(pauses).toBeGreaterThan(5);
 });
@@ -90,8 +90,12 @@ test("a report has the effects of its first cause, unless the oracle's budget is
   expect(renderText(report)).toMatch(
     /effect .* tick 715 .*\n.*commit_index.*\n +harm .*leader-complete/,
   );
-  const pace = { counter: new YieldCounter(), pause: async () => {}, diagnosis_work: 500_000 };
-  const small = await verify(right, dump, { registry: REGISTRY, pace });
+  const runContext = {
+    counter: new YieldCounter(),
+    pause: async () => {},
+    diagnosis_work: 500_000,
+  };
+  const small = await verify(right, dump, { registry: REGISTRY, runContext });
   expect(small.diagnosis?.findings[0]).toMatchObject({ bug: "commit-any-term" });
   expect(small.diagnosis?.findings[0]).not.toHaveProperty("departure");
 });

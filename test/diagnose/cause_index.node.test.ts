@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { wrongDumps } from "../../scripts/support/wrong_dumps.ts";
-import type { Pace } from "../../src/base/pace.ts";
+import type { RunContext } from "../../src/base/run_context.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { YieldCounter } from "../../src/base/work.ts";
 import { DATA } from "../../src/build/build_cause_index.ts";
@@ -26,7 +26,10 @@ function stored(path: string): string {
   return existsSync(join(DATA, path)) ? readFileSync(join(DATA, path), "utf8") : "";
 }
 
-function paceWith(read: (path: string) => string | null, diagnosis_work?: number): Pace {
+function runContextWith(
+  read: (path: string) => string | null,
+  diagnosis_work?: number,
+): RunContext {
   const readIndex = async (path: string) => read(path);
   return { counter: new YieldCounter(), pause: async () => undefined, readIndex, diagnosis_work };
 }
@@ -36,10 +39,15 @@ function expectedIn(lab: Lab, id: string): Promise<Expected> {
   return seal(scenario, simulate(scenario));
 }
 
-async function diagnosisOf(expected: Expected, dump: Uint8Array, isHash: boolean, pace?: Pace) {
+async function diagnosisOf(
+  expected: Expected,
+  dump: Uint8Array,
+  isHash: boolean,
+  runContext?: RunContext,
+) {
   const sha256 = await sha256Hex(dump);
   const mismatch = { sha256, bytes: isHash ? null : dump, isHash, row: null, shape: null };
-  const diagnosis = await diagnose(expected, mismatch, REGISTRY, { pace });
+  const diagnosis = await diagnose(expected, mismatch, REGISTRY, { runContext });
   return diagnosisDocument(expected.scenario.lab, diagnosis);
 }
 
@@ -53,9 +61,9 @@ async function expectSameAsSearch(lab: Lab, id: string, max: number): Promise<vo
   for (const [i, dump] of dumps.entries()) {
     const isHash = i % 2 === 0;
     const searched = await diagnosisOf(expected, dump, isHash);
-    expect(await diagnosisOf(expected, dump, isHash, paceWith(stored))).toEqual(searched);
+    expect(await diagnosisOf(expected, dump, isHash, runContextWith(stored))).toEqual(searched);
     const { findings, shared, tried } = searched;
-    const free = await diagnosisOf(expected, dump, isHash, paceWith(stored, 8_000));
+    const free = await diagnosisOf(expected, dump, isHash, runContextWith(stored, 8_000));
     expect(free).toMatchObject({ findings, shared, tried });
   }
 }
@@ -85,10 +93,10 @@ test.each<[string, (file: string) => string | null]>([
   const expected = await expectedIn(kv, "T02");
   const dump = (await wrongDumps(expected.scenario, "known bug")).at(-1) as Uint8Array;
   const sha256 = await sha256Hex(dump);
-  const pace = paceWith((path) => change(stored(path)));
-  expect(await lookUpCauses(expected.scenario, sha256, paceWith(stored))).not.toBeNull();
-  expect(await lookUpCauses(expected.scenario, sha256, pace)).toBeNull();
-  expect(await diagnosisOf(expected, dump, false, pace)).toEqual(
+  const runContext = runContextWith((path) => change(stored(path)));
+  expect(await lookUpCauses(expected.scenario, sha256, runContextWith(stored))).not.toBeNull();
+  expect(await lookUpCauses(expected.scenario, sha256, runContext)).toBeNull();
+  expect(await diagnosisOf(expected, dump, false, runContext)).toEqual(
     await diagnosisOf(expected, dump, false),
   );
 });

@@ -108,7 +108,7 @@ describe("a selection", () => {
 });
 
 describe("a limit", () => {
-  const pace = { isServed: true, counter: new YieldCounter(), pause: async () => {} };
+  const runContext = { isServed: true, counter: new YieldCounter(), pause: async () => {} };
   const expectNoVerdict = (report, limit) =>
     expect(report).rejects.toMatchObject({
       code: "work-limit-exceeded",
@@ -118,21 +118,24 @@ describe("a limit", () => {
 
   test("leaves the first difference before it, and gets a note", async () => {
     const files = ["01", "02"].map((t) => `a26174${t}616c${LONG_LIST}`);
-    const { finding, notes } = (await reportOn(...files, { as: "cbor", pace })).files;
+    const { finding, notes } = (await reportOn(...files, { as: "cbor", runContext })).files;
     expect(finding).toBe("t is 2, expected 1");
     expect(notes[0]).toContain("32000 values");
-    await expectNoVerdict(reportOn(...files, { as: "cbor", pace, ignore: ["t"] }), "32000 values");
+    await expectNoVerdict(
+      reportOn(...files, { as: "cbor", runContext, ignore: ["t"] }),
+      "32000 values",
+    );
   });
 
   test("doesn't make a member after it missing", async () => {
     const files = [`a2617401616c${LONG_LIST}`, `a2616c${LONG_LIST}617401`];
-    const options = { as: "cbor", pace, ignore: ["member order"] };
+    const options = { as: "cbor", runContext, ignore: ["member order"] };
     await expectNoVerdict(reportOn(...files, options), "32000 values");
   });
 
   test("doesn't turn messages of protobuf into bytes that differ", async () => {
     const files = ["01", "02"].map((t) => `0a080a040a0208${t}1001`.repeat(12_000));
-    const options = { as: "protobuf", pace, ignore: ["1[].1.1.1"] };
+    const options = { as: "protobuf", runContext, ignore: ["1[].1.1.1"] };
     await expectNoVerdict(reportOn(...files, options), "32000 values");
   });
 

@@ -1,5 +1,5 @@
 import { createApp } from "../../src/api/app.ts";
-import { RequestPace } from "../../src/api/http/request_pace.ts";
+import { RequestRunContext } from "../../src/api/http/request_run_context.ts";
 
 /**
  * The oracle, with a stand-in for the CPU limit: the header `Kill-At: N` kills a request when it has been granted its turn number N,
@@ -9,8 +9,8 @@ import { RequestPace } from "../../src/api/http/request_pace.ts";
 const app = createApp();
 const countdowns = new WeakMap<AbortSignal, () => void>();
 
-const { turn } = RequestPace.prototype;
-RequestPace.prototype.turn = async function (claim) {
+const { turn } = RequestRunContext.prototype;
+RequestRunContext.prototype.turn = async function (claim) {
   await turn.call(this, claim);
   countdowns.get(this.signal)?.();
 };

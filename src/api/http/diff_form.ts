@@ -11,7 +11,7 @@ import {
 import { MULTIPART_TYPE, rightCommand } from "./diff_url.ts";
 import { type FormPart, readParts } from "./multipart.ts";
 import { originOf } from "./origin.ts";
-import type { RequestPace } from "./request_pace.ts";
+import type { RequestRunContext } from "./request_run_context.ts";
 import { readWhole } from "./whole_body.ts";
 
 /** How many parts of a name are allowed, and their maximum size. */
@@ -45,14 +45,17 @@ export interface DiffForm {
 }
 
 /** Reads the form. Throws a Problem that names every wrong or missing part. */
-export async function readDiffForm(request: Request, pace: RequestPace): Promise<DiffForm> {
+export async function readDiffForm(
+  request: Request,
+  runContext: RequestRunContext,
+): Promise<DiffForm> {
   const type = request.headers.get("Content-Type");
   if (type === null) {
     const detail = `there is no Content-Type; expected ${MULTIPART_TYPE} (${rightCommand(originOf(request.url))})`;
     throw new Problem("unsupported-media-type", [{ header: "Content-Type", detail }]);
   }
   const remedy = `expected dumps of at most ${LIMITS.diffed_dump_bytes} each. ${LARGER}`;
-  const body = await readWhole(request, LIMITS.diff_body_bytes, pace, remedy);
+  const body = await readWhole(request, LIMITS.diff_body_bytes, runContext, remedy);
   const parts = readParts(type, body, LIMITS.diff_parts);
   const given = Map.groupBy(parts, ({ name }) => name);
   const problems = [...given].flatMap(([name, all]) => faultsOf(name, all));

@@ -2,7 +2,7 @@ import type { Context } from "hono";
 import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { release } from "../../base/memory.ts";
-import { paced } from "../../base/pace.ts";
+import { runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
 import { type Expected, sealed, simulating } from "../../labs/expected.ts";
@@ -10,7 +10,7 @@ import type { Scenario } from "../../labs/lab.ts";
 import { deploymentOf } from "./conditional.ts";
 import { StreamedDigest } from "./digest.ts";
 import { RecentlyUsed } from "./recently_used.ts";
-import type { RequestPace } from "./request_pace.ts";
+import type { RequestRunContext } from "./request_run_context.ts";
 
 /** Whether an expected dump was computed for this request or for an earlier one. */
 export type Origin = "computed" | "cached";
@@ -35,7 +35,7 @@ const LARGEST_HOT = HOT_BYTES / 4;
 export async function expectedOf(
   c: Context,
   scenario: Scenario,
-  pace: RequestPace,
+  runContext: RequestRunContext,
 ): Promise<{ expected: Expected; origin: Origin }> {
   const { lab, query, after } = scenario;
   const key = JSON.stringify([deploymentOf(c), lab.id, lab.specification, query, after]);
@@ -45,11 +45,11 @@ export async function expectedOf(
     return { expected: shared, origin: "cached" };
   }
 
-  const dump = await paced(simulating(scenario), pace);
-  const sha256 = await sha256Of(dump, pace);
+  const dump = await runInSlices(simulating(scenario), runContext);
+  const sha256 = await sha256Of(dump, runContext);
   if (dump.length > LIMITS.cached_dump_bytes) {
     // No other request shares it, so free it after the answer.
-    pace.whenAnswered(() => release(dump));
+    runContext.whenAnswered(() => release(dump));
     return { expected: sealed(scenario, dump, sha256), origin: "computed" };
   }
   const expected = hold(key, sealed(scenario, dump, sha256));
@@ -59,14 +59,14 @@ export async function expectedOf(
 /** How many bytes to hash before pausing: about ten milliseconds of work. */
 const HASHED_AT_ONCE = 2 * 1024 * 1024;
 
-async function sha256Of(dump: Uint8Array, pace: RequestPace): Promise<string> {
-  if (pace.counter.shouldYieldAfter(unitsOfDump(Math.min(dump.length, HASHED_AT_ONCE))))
-    await pace.pause();
+async function sha256Of(dump: Uint8Array, runContext: RequestRunContext): Promise<string> {
+  if (runContext.counter.shouldYieldAfter(unitsOfDump(Math.min(dump.length, HASHED_AT_ONCE))))
+    await runContext.pause();
   if (dump.length <= HASHED_AT_ONCE) return sha256Hex(dump);
   const digest = new StreamedDigest("sha-256");
   for (let at = 0; at < dump.length; at += HASHED_AT_ONCE) {
     await digest.write(dump.subarray(at, at + HASHED_AT_ONCE));
-    await pace.pause();
+    await runContext.pause();
   }
   return hex(await digest.finish());
 }

@@ -1,7 +1,7 @@
 import { PROBLEMS, type Problem, type ProblemItem } from "../../base/errors.ts";
 import { visible, visibleJson } from "../../report/words/visible.ts";
 import { apiResponse } from "./headers.ts";
-import type { RequestPace } from "./request_pace.ts";
+import type { RequestRunContext } from "./request_run_context.ts";
 
 /** How many bytes to make or send at a time. */
 const CHUNK_BYTES = 64 * 1024;
@@ -33,7 +33,7 @@ const ENCODER = new TextEncoder();
 /** Makes a text in chunks and only then sends it. It is kept as bytes, which take less memory than strings. */
 export async function textInChunks(
   chunks: Iterable<string>,
-  pace: RequestPace,
+  runContext: RequestRunContext,
 ): Promise<ReadableStream<Uint8Array>> {
   const made: Uint8Array[] = [];
   let text = "";
@@ -42,11 +42,11 @@ export async function textInChunks(
     if (text.length < CHUNK_BYTES && chunk !== "") continue;
     if (text !== "") made.push(ENCODER.encode(text));
     text = "";
-    await pace.pause();
+    await runContext.pause();
   }
   if (text !== "") made.push(ENCODER.encode(text));
   const size = made.reduce((sum, { length }) => sum + length, 0);
-  return streamed(() => made.shift() ?? null, size, pace);
+  return streamed(() => made.shift() ?? null, size, runContext);
 }
 
 /** For answers that depend on a request's body. */
@@ -76,28 +76,31 @@ export function jsonOrText(
 export const LARGE_BODY = 1024 * 1024;
 
 /** A large body, sent in chunks. The bytes must stay in memory until the last chunk is sent. */
-export function inChunks(bytes: Uint8Array, pace: RequestPace): ReadableStream<Uint8Array> {
+export function inChunks(
+  bytes: Uint8Array,
+  runContext: RequestRunContext,
+): ReadableStream<Uint8Array> {
   let offset = 0;
   const next = (): Uint8Array | null => {
     if (offset >= bytes.length) return null;
     offset += CHUNK_BYTES;
     return bytes.slice(offset - CHUNK_BYTES, offset);
   };
-  return streamed(next, bytes.length, pace);
+  return streamed(next, bytes.length, runContext);
 }
 
 /** Sends `size` bytes in chunks; `next` returns null after the last. The request keeps its memory while a large body is sent. */
 function streamed(
   next: () => Uint8Array | null,
   size: number,
-  pace: RequestPace,
+  runContext: RequestRunContext,
 ): ReadableStream<Uint8Array> {
   let stream: ReadableStreamDefaultController<Uint8Array> | null = null;
   const breakOff = (): void => {
     stream?.error(new Error("the client took this answer too slowly while others waited"));
     whenSent();
   };
-  const whenSent = size > LARGE_BODY ? pace.sending(breakOff) : () => {};
+  const whenSent = size > LARGE_BODY ? runContext.sending(breakOff) : () => {};
   const chunks = new ReadableStream<Uint8Array>({
     start(controller) {
       stream = controller;

@@ -6,7 +6,7 @@ import { GivenText } from "../../base/text/given_text.ts";
 import { planBody, readBody } from "./body.ts";
 import { parseJson } from "./json_body.ts";
 import { membersOf, text as textOf } from "./json_shape.ts";
-import type { RequestPace } from "./request_pace.ts";
+import type { RequestRunContext } from "./request_run_context.ts";
 
 /** Room for the first bytes of a body whose length is unknown. */
 const FIRST_BYTES = 16 * 1024;
@@ -18,15 +18,15 @@ const FIRST_BYTES = 16 * 1024;
 export async function readWhole(
   request: Request,
   max: number,
-  pace: RequestPace,
+  runContext: RequestRunContext,
   remedy: string | null = null,
 ): Promise<Uint8Array> {
   const plan = planBody(request.headers);
   const announced = Number(request.headers.get("Content-Length") ?? Number.NaN);
   const isKnown = !plan.isGzip && announced <= max;
-  return pace.reading(isKnown ? announced : max, async () => {
+  return runContext.reading(isKnown ? announced : max, async () => {
     let whole = new Uint8Array(isKnown ? announced : FIRST_BYTES);
-    pace.whenAnswered(() => releaseLarge(whole));
+    runContext.whenAnswered(() => releaseLarge(whole));
     let length = 0;
     const take = (chunk: Uint8Array): void => {
       const needed = length + chunk.length;
@@ -52,9 +52,9 @@ export async function readWhole(
 export async function readText(
   request: Request,
   max: number,
-  pace: RequestPace,
+  runContext: RequestRunContext,
 ): Promise<GivenText> {
-  const given = new GivenText(await readWhole(request, max, pace));
+  const given = new GivenText(await readWhole(request, max, runContext));
   if (given.isUnicode) return given;
   throw new Problem("invalid-body", [{ detail: "the body is not UTF-8; expected text" }]);
 }
@@ -66,7 +66,7 @@ const EXPECTED_HASH =
 export const hashBodyShape = membersOf({ sha256: textOf(SHA256_DIGITS) });
 
 /** Reads the hash from a JSON body. */
-export async function readHash(request: Request, pace: RequestPace): Promise<string> {
-  const { text } = await readText(request, LIMITS.json_body_bytes, pace);
+export async function readHash(request: Request, runContext: RequestRunContext): Promise<string> {
+  const { text } = await readText(request, LIMITS.json_body_bytes, runContext);
   return parseJson(text, hashBodyShape, EXPECTED_HASH).sha256.toLowerCase();
 }

@@ -133,7 +133,7 @@ export const bisect = defineEndpoint({
       content: json(bisectAnswerSchema, "text/plain"),
     },
   },
-  async handle({ c, lab, scenario, query, bodyType, pace }) {
+  async handle({ c, lab, scenario, query, bodyType, runContext }) {
     if (scenario.steps === 0) {
       throw new Problem("invalid-parameters", [
         {
@@ -142,7 +142,7 @@ export const bisect = defineEndpoint({
       ]);
     }
     const origin = originOf(c.req.url);
-    const given = await readText(c.req.raw, LIMITS.bisect_body_bytes, pace);
+    const given = await readText(c.req.raw, LIMITS.bisect_body_bytes, runContext);
     // curl -d and fetch() send JSON with another media type. Lines of hashes never begin with a brace.
     const isJson = bodyType === JSON_TYPE || given.text.trimStart().startsWith("{");
     const { known, of } = isJson
@@ -150,7 +150,7 @@ export const bisect = defineEndpoint({
       : { known: readLines(scenario, given), of: query.of ?? "dump" };
     // Few requests need this code, so the Worker starts without it.
     const { bisect: bisectStates } = await import("../../front_door/bisect.ts");
-    const answer = await bisectStates(scenario, known, of, { pace, origin });
+    const answer = await bisectStates(scenario, known, of, { runContext, origin });
     return jsonOrText(query.format, answer, () =>
       renderBisectAnswer(scenario, answer, query.details === true),
     );

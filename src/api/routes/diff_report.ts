@@ -8,7 +8,7 @@ import type { Registry } from "../../labs/lab_entry.ts";
 import type { Report } from "../../report/schema.ts";
 import { type DiffForm, fileOf, readDiffForm } from "../http/diff_form.ts";
 import { diffUrl } from "../http/diff_url.ts";
-import type { RequestPace } from "../http/request_pace.ts";
+import type { RequestRunContext } from "../http/request_run_context.ts";
 
 /** How much memory a comparison takes for a byte of a dump, at most. */
 const HELD_BY_A_BYTE = 16;
@@ -18,22 +18,22 @@ export async function reportOnTwo(
   request: Request,
   registry: Registry,
   origin: string,
-  pace: RequestPace,
+  runContext: RequestRunContext,
 ): Promise<{ readonly report: Report; readonly isDetailed: boolean }> {
-  const form = await readDiffForm(request, pace);
+  const form = await readDiffForm(request, runContext);
   const { options } = form;
   const [a, b] = [form.expected.bytes, form.actual.bytes];
   // Comparing equal dumps takes no memory, and so little time that nobody should wait for a turn.
-  if (!areEqual(a, b)) pace.weigh(HELD_BY_A_BYTE * (a.length + b.length));
-  await pace.begin();
+  if (!areEqual(a, b)) runContext.weigh(HELD_BY_A_BYTE * (a.length + b.length));
+  await runContext.begin();
   const { layout = [], proto = [] } = options;
-  await pace.beginReading([...layout, ...proto].map(({ text }) => text).join(""));
+  await runContext.beginReading([...layout, ...proto].map(({ text }) => text).join(""));
   const [nameOfA, nameOfB] = namesOf(form);
   const [expected, actual] = [
     { name: nameOfA, bytes: a },
     { name: nameOfB, bytes: b },
   ];
-  const context = { registry, pace, layoutSteps: LIMITS.served_layout_steps };
+  const context = { registry, runContext, layoutSteps: LIMITS.served_layout_steps };
   const report = await compare(expected, actual, options, context).catch((error) => {
     // Here the options are parts of the body.
     const isOfOption = error instanceof Problem && error.code === "invalid-parameters";

@@ -9,7 +9,7 @@ import { negotiate } from "../http/negotiate.ts";
 import { type QueryDeclaration, type QueryValues, readQuery } from "../http/query.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
 import { PIECES } from "../http/request_log.ts";
-import { RequestPace } from "../http/request_pace.ts";
+import { RequestRunContext } from "../http/request_run_context.ts";
 import type { Content } from "./declarations.ts";
 import { offerSimulated } from "./offer_simulated.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
@@ -70,11 +70,11 @@ export interface Call<T extends Takes, Q extends QueryDeclaration, Any = false> 
   readonly query: QueryValues<Q>;
   /** The media type of the body, without parameters; "" if the request has none. */
   readonly bodyType: string;
-  readonly pace: RequestPace;
+  readonly runContext: RequestRunContext;
 }
 
 /** Reads a scenario's parameters from the body of a request instead of its query. */
-export type ReadScenario = (pace: RequestPace) => Promise<URLSearchParams>;
+export type ReadScenario = (runContext: RequestRunContext) => Promise<URLSearchParams>;
 
 /** An endpoint as the app registers it. */
 export interface Endpoint extends EndpointDoc {
@@ -97,36 +97,40 @@ export function defineEndpoint<
   return {
     ...doc,
     async answer(c, registry, readScenario) {
-      const pace = new RequestPace(c.req.raw.signal, diagnosisWorkOf(c), (path) =>
+      const runContext = new RequestRunContext(c.req.raw.signal, diagnosisWorkOf(c), (path) =>
         readIndexFile(c, path),
       );
       try {
-        await pace.arrive();
-        const lab = doc.takes === "nothing" ? null : await offeredLab(c, registry, pace);
+        await runContext.arrive();
+        const lab = doc.takes === "nothing" ? null : await offeredLab(c, registry, runContext);
         if (!isForAnyLab && lab?.simulation === null) throw needsSimulation(lab, doc);
-        const { run, ...given } = await read(c, lab, doc, pace, readScenario);
+        const { run, ...given } = await read(c, lab, doc, runContext, readScenario);
         const subject = isForAnyLab
           ? { lab, scenario: run }
           : { lab: lab?.simulation ?? null, scenario: run?.simulation ?? null };
         // `lab` and `scenario` are null exactly where T requires it, but the compiler can't prove that.
-        return await handle({ c, registry, pace, ...subject, ...given } as Call<T, Q, Any>);
+        return await handle({ c, registry, runContext, ...subject, ...given } as Call<T, Q, Any>);
       } finally {
         // The body of an answer to HEAD is never read, so don't wait until it has been sent.
-        pace.end(c.req.method === "HEAD");
-        c.set(PIECES, pace.worked);
+        runContext.end(c.req.method === "HEAD");
+        c.set(PIECES, runContext.worked);
       }
     },
   };
 }
 
 /** The lab that the path names. Throws `not-found` if there is none. */
-async function offeredLab(c: Context, registry: Registry, pace: RequestPace): Promise<OfferedLab> {
+async function offeredLab(
+  c: Context,
+  registry: Registry,
+  runContext: RequestRunContext,
+): Promise<OfferedLab> {
   const id = c.req.param("lab") ?? "";
   const simulated = registry.find((one) => one.id === id);
   const found = simulated ?? findLabIn([...registry, ...(await servedLabs(c))], id);
-  if ("load" in found) return offerSimulated(c, registry, await found.load(), pace);
+  if ("load" in found) return offerSimulated(c, registry, await found.load(), runContext);
   const { offerRecorded } = await import("./offer_recorded.ts");
-  return offerRecorded(c, found, pace);
+  return offerRecorded(c, found, runContext);
 }
 
 function needsSimulation({ id }: OfferedLab, { operationId }: EndpointDoc): Problem {
@@ -148,13 +152,13 @@ async function read(
   c: Context,
   lab: OfferedLab | null,
   { takes, query: declaration, requestBody }: EndpointDoc,
-  pace: RequestPace,
+  runContext: RequestRunContext,
   readScenario: ReadScenario | undefined,
 ) {
   const isOfRun = lab !== null && (takes === "run" || takes === "state");
   const others = isOfRun ? lab.parameters(takes) : [];
-  const body = readScenario === undefined ? null : String(await readScenario(pace));
-  if (body !== null) await pace.beginReading(body);
+  const body = readScenario === undefined ? null : String(await readScenario(runContext));
+  if (body !== null) await runContext.beginReading(body);
   const { values, rest } = readQuery(c.req.url, declaration, body === null ? others : []);
   const given = body === null ? rest : readQuery(`form:?${body}`, {}, others).rest;
   const run = isOfRun ? lab.runOf(given) : null;
@@ -167,6 +171,6 @@ async function read(
     format: values["format"] ?? negotiate(c.req.header("Accept"), offers),
   };
   const scenario = run?.simulation;
-  if (scenario) pace.weigh(scenario.weight, (scenario.after ?? scenario.steps - 1) + 1);
+  if (scenario) runContext.weigh(scenario.weight, (scenario.after ?? scenario.steps - 1) + 1);
   return { run, query: { ...values, ...format }, bodyType };
 }

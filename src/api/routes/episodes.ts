@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { paced } from "../../base/pace.ts";
+import { runInSlices } from "../../base/run_context.ts";
 import { narrating } from "../../labs/trace/episodes.ts";
 import {
   episodesAnswer,
@@ -24,9 +24,9 @@ export const getEpisodes = defineEndpoint({
   takes: "run",
   headers: REVALIDATION,
   responses: revalidated("The episodes", json(episodesSchema, "text/plain")),
-  async handle({ c, lab, scenario, query: { format }, pace }) {
+  async handle({ c, lab, scenario, query: { format }, runContext }) {
     return conditional(c, lab, ["episodes", format, scenario.query], async (versions) => {
-      const episodes = await paced(narrating(scenario), pace);
+      const episodes = await runInSlices(narrating(scenario), runContext);
       return format === "text"
         ? textResponse(episodesAsText(lab, episodes))
         : jsonResponse(episodesAnswer(scenario, episodes, versions));

@@ -34,15 +34,15 @@ export const getEvents = defineEndpoint({
   responses: revalidated("The events. The schema describes one line", {
     "application/x-ndjson": { schema: eventLineSchema },
   }),
-  async handle({ c, lab, scenario, query, pace }) {
+  async handle({ c, lab, scenario, query, runContext }) {
     const range = rangeOf(scenario, query);
     return conditional(c, lab, ["events", scenario.query, range], async () => {
-      await pace.begin();
+      await runContext.begin();
       // Make all lines before sending the first, so that an exceeded limit can still be an error.
       const limits = { max: LIMITS.event_lines, maxInStep: LIMITS.step_events };
       const lines = listedEvents(scenario, range, limits);
       const type = { "Content-Type": "application/x-ndjson" };
-      return textResponse(await textInChunks(lines, pace), 200, type);
+      return textResponse(await textInChunks(lines, runContext), 200, type);
     });
   },
 });
@@ -73,7 +73,7 @@ export const verifyEvents = defineEndpoint({
     json(eventsReportSchema, "text/plain"),
     "match, mismatch, truncated or trailing-lines",
   ),
-  async handle({ c, scenario, query, pace }) {
+  async handle({ c, scenario, query, runContext }) {
     const range = rangeOf(scenario, query);
     const plan = planBody(c.req.raw.headers);
     const origin = originOf(c.req.url);
@@ -83,7 +83,7 @@ export const verifyEvents = defineEndpoint({
       scenario,
       range,
       (push) => readBody(c.req.raw, plan, LIMITS.body_bytes, push),
-      { pace, origin },
+      { runContext, origin },
     );
     const text = () => renderEventsReport(scenario, report, query.details === true);
     return jsonOrText(query.format, report, text, judged(report, query.fail));

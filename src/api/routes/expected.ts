@@ -6,7 +6,7 @@ import type { Registry } from "../../labs/lab_entry.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
 import { reprDigest } from "../http/digest.ts";
 import { hotAnswersOf } from "../http/hot_answers.ts";
-import type { RequestPace } from "../http/request_pace.ts";
+import type { RequestRunContext } from "../http/request_run_context.ts";
 import { inChunks, jsonResponse, LARGE_BODY, textResponse } from "../http/respond.ts";
 import { ETAG, json, NOT_MODIFIED, REVALIDATION } from "./declarations.ts";
 import { type AboutCase, expectedSchema } from "./documents.ts";
@@ -56,10 +56,10 @@ export const getExpected = defineEndpoint({
     304: NOT_MODIFIED,
   },
   async handle(call) {
-    const { scenario, query, pace } = call;
+    const { scenario, query, runContext } = call;
     const format = OTHER_NAMES[query.format] ?? (query.format as Format);
     const about = await scenario.about();
-    return answer(call, format, (right) => expectedResponse(format, about, right, pace));
+    return answer(call, format, (right) => expectedResponse(format, about, right, runContext));
   },
 });
 
@@ -129,7 +129,7 @@ function expectedResponse(
   format: Format,
   about: AboutCase,
   { dump, sha256, provenance }: RightDump,
-  pace: RequestPace,
+  runContext: RequestRunContext,
 ): Response {
   if (format === "text") return textResponse(sha256);
   if (format === "json") {
@@ -138,7 +138,7 @@ function expectedResponse(
   }
   const { lab, scenario, after } = about;
   const name = `${lab}-${scenario ?? sha256.slice(0, 12)}${after === null ? "" : `-after-${after}`}`;
-  const body = dump.length > LARGE_BODY ? inChunks(dump, pace) : dump;
+  const body = dump.length > LARGE_BODY ? inChunks(dump, runContext) : dump;
   return new Response(body as BodyInit, {
     headers: {
       "Content-Type": "application/octet-stream",

@@ -45,15 +45,15 @@ export const mcp = defineEndpoint({
     },
     202: { description: "The notification was accepted", content: {} },
   },
-  async handle({ c, registry, pace }) {
+  async handle({ c, registry, runContext }) {
     requireOwnOrigin(c.req.header("Origin"), c.req.url);
     const origin = originOf(c.req.url);
-    const { text } = await readText(c.req.raw, LIMITS.mcp_body_bytes, pace);
+    const { text } = await readText(c.req.raw, LIMITS.mcp_body_bytes, runContext);
     const messages = withExactIntegers(parseJson(text, BODY, EXPECTED), text);
     // Each message counts for the rate limit. The first was counted with the request.
     if (Array.isArray(messages)) for (const _ of messages.slice(1)) await admit(c);
     // The requests that follow from the message have places of their own.
-    pace.end();
+    runContext.end();
     const labs = [...registry, ...(await servedLabs(c))].map(({ id }) => id);
     const api = apiOf(registry);
     // Only agents need this code.

@@ -36,7 +36,7 @@ import type { Report } from "../../report/schema.ts";
 import { revalidated } from "../http/conditional.ts";
 import { originOf } from "../http/origin.ts";
 import { labFile, openServedLab } from "../http/recorded_labs.ts";
-import type { RequestPace } from "../http/request_pace.ts";
+import type { RequestRunContext } from "../http/request_run_context.ts";
 import { readHash, readText, readWhole } from "../http/whole_body.ts";
 import { find } from "./declarations.ts";
 import type { ScenarioDocument } from "./documents.ts";
@@ -100,7 +100,7 @@ function usable<T>(id: string, work: Promise<T>): Promise<T> {
 export async function offerRecorded(
   c: Context,
   served: ServedLab,
-  pace: RequestPace,
+  runContext: RequestRunContext,
 ): Promise<OfferedLab> {
   const { id } = served;
   const opened = await usable(id, openServedLab(c, served));
@@ -121,7 +121,7 @@ export async function offerRecorded(
     ...(lab.hasInputs && { inputs: lab.cases }),
     flagsOf: (name) => recordedCase(lab, name).flags,
     parameters: () => ["scenario", "after"],
-    runOf: (given) => recordedRun(c, lab, caseOf(lab, given), pace),
+    runOf: (given) => recordedRun(c, lab, caseOf(lab, given), runContext),
   };
 }
 
@@ -176,7 +176,7 @@ function recordedRun(
   c: Context,
   lab: RecordedLab,
   one: RecordedCase,
-  pace: RequestPace,
+  runContext: RequestRunContext,
 ): OfferedRun {
   const { id, ignored } = lab;
   const command = commandOf(one);
@@ -217,20 +217,29 @@ function recordedRun(
       };
       const answer = (report: Report) => ({ report, command: reproduce.program, lasting: null });
       if (isHash) {
-        const sha256 = await readHash(c.req.raw, pace);
+        const sha256 = await readHash(c.req.raw, runContext);
         return answer(judgeRecordedHash(lab, one, await dump(), sha256, reproduce));
       }
       const remedy = 'send its hash: --json \'{"sha256": "…"}\'';
-      const body = await readWhole(c.req.raw, LIMITS.recorded_body_bytes, pace, remedy);
-      await pace.queue();
-      const ignoring = await usable(id, labIgnoring(lab, pace));
+      const body = await readWhole(c.req.raw, LIMITS.recorded_body_bytes, runContext, remedy);
+      await runContext.queue();
+      const ignoring = await usable(id, labIgnoring(lab, runContext));
       return answer(
-        await judgeRecorded(lab, one, await dump(), body, "dump.bin", reproduce, pace, ignoring),
+        await judgeRecorded(
+          lab,
+          one,
+          await dump(),
+          body,
+          "dump.bin",
+          reproduce,
+          runContext,
+          ignoring,
+        ),
       );
     },
     async judgeListing() {
       const expected = await rightDigests();
-      const { text } = await readText(c.req.raw, LIMITS.recorded_body_bytes, pace);
+      const { text } = await readText(c.req.raw, LIMITS.recorded_body_bytes, runContext);
       const report = recordedListingReport(lab, one, expected, stepsOfRun(text, expected), {
         program: `${command} --digests > digests.txt`,
         curl: `curl -sS --data-binary @digests.txt ${urlOf("digests/verify", "text")}`,

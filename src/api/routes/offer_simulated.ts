@@ -16,7 +16,7 @@ import { conditional, DOCUMENT_CACHE } from "../http/conditional.ts";
 import { StreamedDigest } from "../http/digest.ts";
 import { expectedOf } from "../http/expected_store.ts";
 import { originOf } from "../http/origin.ts";
-import type { RequestPace } from "../http/request_pace.ts";
+import type { RequestRunContext } from "../http/request_run_context.ts";
 import { scenarioOf, scenarioParameters } from "../http/scenario_query.ts";
 import { readHash } from "../http/whole_body.ts";
 import { find } from "./declarations.ts";
@@ -29,7 +29,7 @@ export function offerSimulated(
   c: Context,
   registry: Registry,
   lab: Lab,
-  pace: RequestPace,
+  runContext: RequestRunContext,
 ): OfferedLab {
   const documentOf = (one: SuiteScenario) => scenarioDocument(lab, one);
   const listed = (id: string) => find(listedScenarios(lab), id, "id", `${lab.id} has no scenario`);
@@ -60,7 +60,7 @@ export function offerSimulated(
     },
     flagsOf: (id) => scenarioOfSuite(lab, listed(id)).flags,
     parameters: (what) => scenarioParameters(lab, what),
-    runOf: (given) => simulatedRun(c, registry, scenarioOf(lab, given), pace),
+    runOf: (given) => simulatedRun(c, registry, scenarioOf(lab, given), runContext),
   };
 }
 
@@ -68,7 +68,7 @@ function simulatedRun(
   c: Context,
   registry: Registry,
   scenario: Scenario,
-  pace: RequestPace,
+  runContext: RequestRunContext,
 ): OfferedRun {
   const { lab, listed, parameters, after, command } = scenario;
   return {
@@ -81,22 +81,22 @@ function simulatedRun(
       return { ...subject, after, command, versions: await versionsOf(lab) };
     },
     async dump() {
-      const { expected, origin } = await expectedOf(c, scenario, pace);
+      const { expected, origin } = await expectedOf(c, scenario, runContext);
       return { ...expected, origin };
     },
-    digests: (range) => digestsOf(scenario, limitedRange(scenario, range), { pace }),
+    digests: (range) => digestsOf(scenario, limitedRange(scenario, range), { runContext }),
     async judge(isHash, until) {
       const plan = planBody(c.req.raw.headers);
       const origin = originOf(c.req.url);
       // Read a hash before simulating anything. A dump is compared while it arrives.
-      const hash = isHash ? await readHash(c.req.raw, pace) : null;
-      const { expected } = await expectedOf(c, scenario, pace);
-      pace.release();
+      const hash = isHash ? await readHash(c.req.raw, runContext) : null;
+      const { expected } = await expectedOf(c, scenario, runContext);
+      runContext.release();
       const given: DumpOrHash = hash ?? {
         feed: (push) => readBody(c.req.raw, plan, LIMITS.body_bytes, push),
         sha256: new StreamedDigest("sha-256"),
       };
-      const context = { registry, until, pace, origin };
+      const context = { registry, until, runContext, origin };
       const { report, findings } = await verifyWithFindings(expected, given, context);
       const { submission } = findings;
       const bytes = submission.kind === "dump" ? submission.bytes : null;
@@ -112,7 +112,7 @@ function simulatedRun(
       const feed: Feed = (push) => readBody(c.req.raw, plan, LIMITS.body_bytes, push);
       // Few requests need this code, so the Worker starts without it.
       const { verifyDigests } = await import("../../front_door/verify_digests.ts");
-      const report = await verifyDigests(scenario, part, feed, { pace, diagnoses, origin });
+      const report = await verifyDigests(scenario, part, feed, { runContext, diagnoses, origin });
       return { report, text: (isDetailed) => renderListingReport(scenario, report, isDetailed) };
     },
   };

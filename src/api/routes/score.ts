@@ -2,7 +2,7 @@ import * as z from "zod";
 import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { HASH_OF_NOTHING, SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { Pace } from "../../base/pace.ts";
+import type { RunContext } from "../../base/run_context.ts";
 import type { GivenText } from "../../base/text/given_text.ts";
 import { CASE_HEADING, cellsOf } from "../../base/text/line_cells.ts";
 import type { GivenHashes, HashesOfSuite } from "../../diagnose/judge/judge_suite.ts";
@@ -102,16 +102,16 @@ export const scoreSuite = defineEndpoint({
       content: json(answerSchema, "text/plain"),
     },
   },
-  async handle({ c, registry, lab, query, bodyType, pace }) {
+  async handle({ c, registry, lab, query, bodyType, runContext }) {
     const latest = findSuite(lab, c.req.param("suite") ?? "");
-    const given = await readText(c.req.raw, LIMITS.score_body_bytes, pace);
+    const given = await readText(c.req.raw, LIMITS.score_body_bytes, runContext);
     const hashes =
       bodyType === JSON_TYPE
         ? hashesOfJson(lab, latest, given.text)
         : hashesOfLines(lab, latest, given);
 
     const suite = versionWith(latest, new Set(hashes.keys()));
-    const answer = await scoredDocument(lab, suite, hashes, registry, pace);
+    const answer = await scoredDocument(lab, suite, hashes, registry, runContext);
     const isPassed = answer.score.scenarios.passed === answer.score.scenarios.total;
     const status = query.fail === true && !isPassed ? 422 : 200;
     const { concludingLines } = await loadConclusion();
@@ -131,10 +131,10 @@ async function scoredDocument(
   suite: Suite,
   hashes: HashesOfSuite,
   registry: Registry,
-  pace: Pace,
+  runContext: RunContext,
 ): Promise<z.infer<typeof answerSchema>> {
   const { judgeHashes } = await import("../../diagnose/judge/judge_suite.ts");
-  const judged = await judgeHashes(lab, suite, hashes, registry, pace);
+  const judged = await judgeHashes(lab, suite, hashes, registry, runContext);
   const scenarios = judged.scenarios.map((one) => {
     const { scenario, verdict, actual, actual_digests, findings } = one;
     const { id, title, sha256: expected, digests_sha256: expected_digests } = scenario;

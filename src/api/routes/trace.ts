@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { paced } from "../../base/pace.ts";
+import { runInSlices } from "../../base/run_context.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { choice, u32, withArticle } from "../../labs/parts/parameter_types.ts";
 import { tracing } from "../../labs/trace/lines.ts";
@@ -48,16 +48,16 @@ export const getTrace = defineEndpoint({
     "text/plain": { example: null },
     "application/x-ndjson": { schema: traceLineSchema },
   }),
-  async handle({ c, lab, scenario, query, pace }) {
+  async handle({ c, lab, scenario, query, runContext }) {
     const range = rangeOf(scenario, query);
     const { format, changes = false, events = false, fields = "scope" } = query;
     const selection = { changes, events, fields };
     return conditional(c, lab, ["trace", format, scenario.query, range, selection], async () => {
       // Make all lines before sending the first, so that an exceeded limit can still be an error.
-      const lines = await paced(tracing(scenario, range, selection), pace);
+      const lines = await runInSlices(tracing(scenario, range, selection), runContext);
       if (format === "text")
-        return textResponse(await textInChunks(traceInChunks(lab, lines), pace));
-      const ndjson = await textInChunks(traceAsNdjson(lab, lines), pace);
+        return textResponse(await textInChunks(traceInChunks(lab, lines), runContext));
+      const ndjson = await textInChunks(traceAsNdjson(lab, lines), runContext);
       return textResponse(ndjson, 200, { "Content-Type": "application/x-ndjson" });
     });
   },
@@ -103,7 +103,7 @@ export const getDiagram = defineEndpoint({
   takes: "run",
   headers: REVALIDATION,
   responses: revalidated("The diagram", plain("image/svg+xml")),
-  async handle({ c, lab, scenario, query, pace }) {
+  async handle({ c, lab, scenario, query, runContext }) {
     const { mark = null, from = null, until = null } = query;
     if (mark !== null && mark >= scenario.steps) {
       const expected = `${withArticle(lab.step_name)} below ${scenario.steps}`;
@@ -111,7 +111,7 @@ export const getDiagram = defineEndpoint({
     }
     const range = rangeOf(scenario, query, defaultWindow(scenario, { from, until }, mark));
     return conditional(c, lab, ["diagram", scenario.query, range, mark], async () => {
-      const window = await paced(windowing(scenario, range.from, range.until), pace);
+      const window = await runInSlices(windowing(scenario, range.from, range.until), runContext);
       const type = { "Content-Type": "image/svg+xml; charset=utf-8" };
       // Few requests need this code, so the Worker starts without it.
       const { diagram } = await import("../../report/runs/diagram.ts");

@@ -84,22 +84,26 @@ export const verifyAny = defineEndpoint({
   takes: "nothing",
   ...dumpOrHash(LIMITS.kept_submission_bytes),
   responses: REPORT_RESPONSES,
-  async handle({ c, registry, query, bodyType, pace }) {
+  async handle({ c, registry, query, bodyType, runContext }) {
     const origin = originOf(c.req.url);
-    const sha256 = bodyType === JSON_TYPE ? await readHash(c.req.raw, pace) : null;
+    const sha256 = bodyType === JSON_TYPE ? await readHash(c.req.raw, runContext) : null;
     const dump =
-      sha256 === null ? await readWhole(c.req.raw, LIMITS.kept_submission_bytes, pace) : null;
+      sha256 === null ? await readWhole(c.req.raw, LIMITS.kept_submission_bytes, runContext) : null;
     // Few requests need it.
     const { recognise, recogniseHash } = await import("../../diagnose/recognise.ts");
     const found =
       dump === null
         ? await recogniseHash(sha256 ?? "", registry)
-        : await recognise(dump, registry, pace);
+        : await recognise(dump, registry, runContext);
     const { lab, scenario, guess } = known(found, dump);
-    pace.weigh(scenario.weight, scenario.steps);
-    const { expected } = await expectedOf(c, scenario, pace);
-    pace.release();
-    const report = await verifyDump(expected, dump ?? sha256 ?? "", { registry, pace, origin });
+    runContext.weigh(scenario.weight, scenario.steps);
+    const { expected } = await expectedOf(c, scenario, runContext);
+    runContext.release();
+    const report = await verifyDump(expected, dump ?? sha256 ?? "", {
+      registry,
+      runContext,
+      origin,
+    });
     const name = `${lab.id}/${report.scenario}`;
     return reportResponse({ ...report, guess }, query, [name, scenario.command]);
   },

@@ -135,12 +135,12 @@ async function causeOfFailures(
     },
   };
   // The cause must explain everything that the exam has seen, give the program's events, and predict new scenarios.
-  const options = { ...LOCAL_BUDGET, pace: interruption.pace, memory: new WeakMap() };
+  const options = { ...LOCAL_BUDGET, runContext: interruption.runContext, memory: new WeakMap() };
   const seen = evidenceOfExam(lab, results);
   const diagnose = (evidence: Evidence) =>
     interruption.unlessOver(async () => {
       const found = await foretelling(evidence, asked, options);
-      return found && withEffectsIn(evidence, found, interruption.pace);
+      return found && withEffectsIn(evidence, found, interruption.runContext);
     });
   let diagnosis = await diagnose(seen);
   if (diagnosis === null && interruption.isOver) return null;

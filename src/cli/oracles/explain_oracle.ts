@@ -53,10 +53,10 @@ class LocalExplainOracle implements ExplainOracle {
       await setImmediate();
       if (isOpen && asking.isEnded?.() === true) throw new Ended();
     };
-    const pace = { counter: new YieldCounter(), pause };
+    const runContext = { counter: new YieldCounter(), pause };
     const { memory } = this;
     const more = { single: LOCAL_BUDGET, several_work: SEVERAL_WORK, memory };
-    const options = { pace, ...more, ...asking, onSeveral };
+    const options = { runContext, ...more, ...asking, onSeveral };
     try {
       return await explain(lab, observations, options);
     } catch (error) {

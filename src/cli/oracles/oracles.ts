@@ -1,4 +1,4 @@
-import type { Pace } from "../../base/pace.ts";
+import type { RunContext } from "../../base/run_context.ts";
 import { LocalJudge } from "../../front_door/local_judge.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Report } from "../../report/schema.ts";
@@ -17,10 +17,10 @@ export interface Judge {
   onDump(scenario: Scenario, dump: Uint8Array, until: Depth, onPlace?: OnPlace): Promise<Report>;
 }
 
-/** The oracle of `--endpoint`, or the engine in this process. `pace` says how far that engine searches, and when it pauses. */
-export async function judgeOf(line: CommandLine, pace?: Pace): Promise<Judge> {
+/** The oracle of `--endpoint`, or the engine in this process. `runContext` says how far that engine searches, and when it pauses. */
+export async function judgeOf(line: CommandLine, runContext?: RunContext): Promise<Judge> {
   const endpoint = line.text("endpoint");
-  if (endpoint === undefined) return new LocalJudge(line.assay, pace);
+  if (endpoint === undefined) return new LocalJudge(line.assay, runContext);
   const { RemoteJudge } = await import("./remote_judge.ts");
   return new RemoteJudge(endpoint);
 }

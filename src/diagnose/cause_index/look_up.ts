@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { type Pace, paced } from "../../base/pace.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
@@ -30,10 +30,12 @@ export interface IndexedCauses extends SingleCauses {
 export async function lookUpCauses(
   scenario: Scenario,
   sha256: string,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<IndexedCauses | null> {
-  const causes = await readCauses(scenario, sha256, pace);
-  return causes && (await isRefuted(causes.hypotheses, scenario, sha256, pace)) ? null : causes;
+  const causes = await readCauses(scenario, sha256, runContext);
+  return causes && (await isRefuted(causes.hypotheses, scenario, sha256, runContext))
+    ? null
+    : causes;
 }
 
 /** Those of `candidates` in which a known bug gives a wrong dump, and those in which only a mutation does. */
@@ -41,13 +43,13 @@ export async function lookUpScenarios(
   lab: Lab,
   candidates: readonly SuiteScenario[],
   sha256: string,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<Record<"byBug" | "byMutation", SuiteScenario[]>> {
-  const ids = readDirectory((await pace?.readIndex?.(directoryPath(lab.id))) ?? "", sha256);
+  const ids = readDirectory((await runContext?.readIndex?.(directoryPath(lab.id))) ?? "", sha256);
   const byBug: SuiteScenario[] = [];
   const byMutation: SuiteScenario[] = [];
   for (const listed of candidates.filter(({ id }) => ids.includes(id))) {
-    const causes = await readCauses(scenarioOfSuite(lab, listed), sha256, pace);
+    const causes = await readCauses(scenarioOfSuite(lab, listed), sha256, runContext);
     if (causes !== null) (causes.hasKnownBug ? byBug : byMutation).push(listed);
   }
   return { byBug, byMutation };
@@ -67,11 +69,11 @@ const fingerprints = new WeakMap<SuiteScenario, string>();
 async function readCauses(
   scenario: Scenario,
   sha256: string,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<IndexedCauses | null> {
   const { lab, listed, after } = scenario;
   if (listed === null || after !== null) return null;
-  const file = (await pace?.readIndex?.(indexPath(lab.id, listed.id))) ?? "";
+  const file = (await runContext?.readIndex?.(indexPath(lab.id, listed.id))) ?? "";
   const entry = readEntry(file, sha256);
   if (entry === null) return null;
   const fingerprint =
@@ -117,14 +119,14 @@ async function isRefuted(
   hypotheses: readonly Hypothesis[],
   scenario: Scenario,
   sha256: string,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<boolean> {
-  let budget = pace?.diagnosis_work ?? LIMITS.changed_work;
+  let budget = runContext?.diagnosis_work ?? LIMITS.changed_work;
   for (const one of hypotheses.filter(({ part }) => part.of !== "simulation")) {
-    const correct = correctRuns.get(scenario) ?? (await paced(running(scenario), pace));
+    const correct = correctRuns.get(scenario) ?? (await runInSlices(running(scenario), runContext));
     correctRuns.set(scenario, correct);
     const limits = { message_limit: budget };
-    const { dump, work } = await dumpOfHypothesis(one, scenario, correct, pace, limits);
+    const { dump, work } = await dumpOfHypothesis(one, scenario, correct, runContext, limits);
     if (dump === null) return work < budget;
     if ((await sha256Hex(dump)) !== sha256) return true;
     budget -= work + unitsOfDump(dump.length);

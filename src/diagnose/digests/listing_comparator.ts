@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { Pace } from "../../base/pace.ts";
+import type { RunContext } from "../../base/run_context.ts";
 import { SubmittedLines } from "../../base/text/submitted_lines.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { ascii } from "../../formats/dump/value.ts";
@@ -135,7 +135,7 @@ export class ListingComparator {
     scenario: Scenario,
     part: StepRange,
     limits: ListingLimits = LIMITS_OF_REQUEST,
-    pace?: Pace,
+    runContext?: RunContext,
     isExact = false,
   ) {
     const { digest_line_bytes } = LIMITS;
@@ -147,7 +147,7 @@ export class ListingComparator {
     // A part's numbers can't show whether the program counts from 1.
     this.isNumberedFromOne = part.from === 0 && part.stride === 1 && part.until === scenario.steps;
     this.limits = limits;
-    this.digests = new DigestWindow(scenario.start(), limits.hashed_bytes, pace);
+    this.digests = new DigestWindow(scenario.start(), limits.hashed_bytes, runContext);
   }
 
   /** Takes the next bytes. The caller may reuse the chunk afterwards. */
@@ -316,9 +316,9 @@ class DigestWindow {
   private readonly hashes: StateHashes;
   private readonly kept = new Map<number, string>();
 
-  constructor(run: Run, byteLimit: number, pace: Pace | undefined) {
+  constructor(run: Run, byteLimit: number, runContext: RunContext | undefined) {
     this.hashes = new StateHashes(run, {
-      pace,
+      runContext,
       bytesOf: (state) => state.digestInput(),
       limit: {
         bytes: byteLimit,

@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { Pace } from "../../base/pace.ts";
+import type { RunContext } from "../../base/run_context.ts";
 import { SubmittedLines } from "../../base/text/submitted_lines.ts";
 import { ascii } from "../../formats/dump/value.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
@@ -47,7 +47,7 @@ export interface ComparatorOptions {
   readonly maxLines?: number;
   /** The most events that one step of the right run may have. */
   readonly maxInStep?: number;
-  readonly pace?: Pace | undefined;
+  readonly runContext?: RunContext | undefined;
   /** Whether the listing comes directly from the program. Then it must follow the contract exactly. */
   readonly isExact?: boolean;
   /** Is called with every event of the listing. */
@@ -79,7 +79,7 @@ const LAST_ASCII = 127;
 export class EventComparator {
   private readonly lab: Lab;
   private readonly maxLines: number;
-  private readonly pace: Pace | undefined;
+  private readonly runContext: RunContext | undefined;
   private readonly right: RightEvents;
   private readonly causes: CauseFollower;
   private readonly submitted: SubmittedLines;
@@ -97,7 +97,7 @@ export class EventComparator {
     {
       maxLines = LIMITS.verified_events,
       maxInStep = LIMITS.step_events,
-      pace,
+      runContext,
       isExact,
       onEvent,
     }: ComparatorOptions = {},
@@ -113,8 +113,8 @@ export class EventComparator {
     this.lab = scenario.lab;
     this.onEvent = onEvent;
     this.maxLines = maxLines;
-    this.pace = pace;
-    this.right = new RightEvents(scenario, range, maxInStep, pace);
+    this.runContext = runContext;
+    this.right = new RightEvents(scenario, range, maxInStep, runContext);
     this.causes = new CauseFollower(scenario.lab);
   }
 
@@ -167,7 +167,7 @@ export class EventComparator {
       if (event) this.onEvent?.(event);
       await this.rest.take(submitted.number, () => event ?? this.read(text), text);
     }
-    if (this.pace?.counter.shouldYieldAfter(UNITS_OF_A_LINE)) await this.pace.pause();
+    if (this.runContext?.counter.shouldYieldAfter(UNITS_OF_A_LINE)) await this.runContext.pause();
   }
 
   private async compare(text: string): Promise<void> {

@@ -1,6 +1,6 @@
 import { Problem, WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { type Pace, paced } from "../../base/pace.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { textSha256 } from "../../base/sha256.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { advance } from "../../labs/expected.ts";
@@ -90,9 +90,9 @@ function tooMany(max: number, step: number): Problem {
 export async function eventsSha256(
   lab: Lab,
   run: Run,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<string | null> {
-  const text = await paced(listing(lab, run), pace);
+  const text = await runInSlices(listing(lab, run), runContext);
   return text === null ? null : textSha256(text);
 }
 

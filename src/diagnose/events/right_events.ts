@@ -1,4 +1,4 @@
-import { type Pace, paced } from "../../base/pace.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
@@ -23,13 +23,18 @@ export class RightEvents {
   private readonly run: Run;
   private readonly range: EventRange;
   private readonly max: number;
-  private readonly pace: Pace | undefined;
+  private readonly runContext: RunContext | undefined;
 
   /** `max` limits the events of one step. */
-  constructor(scenario: Scenario, range: EventRange, max: number, pace: Pace | undefined) {
+  constructor(
+    scenario: Scenario,
+    range: EventRange,
+    max: number,
+    runContext: RunContext | undefined,
+  ) {
     this.max = max;
     this.range = range;
-    this.pace = pace;
+    this.runContext = runContext;
     this.lab = scenario.lab;
     this.run = scenario.start();
     this.step = range.from - 1;
@@ -38,7 +43,7 @@ export class RightEvents {
   /** Moves on to the next step with events, or sets `isEnded`. Throws a WorkLimitError if the run exceeds a limit. */
   async next(): Promise<void> {
     this.events = [];
-    await paced(this.stepping(), this.pace);
+    await runInSlices(this.stepping(), this.runContext);
     this.step = this.run.step_index - 1;
     this.isEnded = this.events.length === 0;
   }

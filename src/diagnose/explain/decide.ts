@@ -1,4 +1,4 @@
-import { type Pace, paced } from "../../base/pace.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { ChangedRuns } from "../changed_runs.ts";
@@ -32,7 +32,7 @@ export async function decidingScenario(
   runs: ChangedRuns,
   candidates: readonly Candidate[],
   { seen, of, work = WORK }: Asked,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<Deciding | null> {
   const { lab } = runs;
   const asked = candidates.slice(0, CANDIDATES);
@@ -47,8 +47,8 @@ export async function decidingScenario(
       const parts = one.map(({ part }) => part);
       const start = () => runs.start(parts, scenario, { message_limit: work });
       const every = of === "end" ? Number.POSITIVE_INFINITY : 1;
-      outcomes.add(await paced(outcomeOf(start, { every }), pace));
-      await pace?.pause();
+      outcomes.add(await runInSlices(outcomeOf(start, { every }), runContext));
+      await runContext?.pause();
     }
     if (outcomes.has(null) || outcomes.size <= (best?.parts ?? 1)) continue;
     best = { scenario, parts: outcomes.size };
@@ -70,7 +70,7 @@ export async function tellingAlikeApart(
   runs: ChangedRuns,
   { candidates: [candidate, ...others], findings: [finding] }: EvidenceDiagnosis,
   what: Asked,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<Deciding | null> {
   if (candidate === undefined || finding === undefined || others.length > 0) return null;
   const { changes } = await hypothesesOf(runs.lab);
@@ -86,7 +86,7 @@ export async function tellingAlikeApart(
         runs,
         [candidate, ...alike.slice(0, MAX)],
         { ...what, work: ALIKE_WORK },
-        pace,
+        runContext,
       );
 }
 

@@ -1,6 +1,6 @@
 import { WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { type Pace, paced } from "../../base/pace.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { textSha256 } from "../../base/sha256.ts";
 import { StateHashes, stateSha256 } from "../../labs/digests/state_hashes.ts";
 import { advance, workOf } from "../../labs/expected.ts";
@@ -55,14 +55,14 @@ interface Right {
 
 /** Compares observations with the right hashes: from the suite if possible, or else from a simulation. */
 export class Observing {
-  private readonly pace: Pace | undefined;
+  private readonly runContext: RunContext | undefined;
   private work: number;
   private steps: number;
   private bytes: number;
   private readonly limits: ObservingLimits;
 
-  constructor(pace: Pace | undefined, limits: ObservingLimits) {
-    this.pace = pace;
+  constructor(runContext: RunContext | undefined, limits: ObservingLimits) {
+    this.runContext = runContext;
     this.limits = limits;
     this.work = limits.work;
     this.steps = limits.steps;
@@ -115,7 +115,7 @@ export class Observing {
     try {
       const needsStates = digests !== null || (digests_sha256 !== null && !listed?.digests_sha256);
       const lines = needsStates ? await this.statesOf(run, scenario) : null;
-      if (lines === null) await paced(advance(run, steps), this.pace);
+      if (lines === null) await runInSlices(advance(run, steps), this.runContext);
       this.work -= run.messages;
       const text = lines?.map((hash, step) => `${step} ${hash}\n`).join("") ?? null;
       return {
@@ -131,7 +131,7 @@ export class Observing {
 
   private async statesOf(run: Run, { command }: Scenario): Promise<string[]> {
     const hashes = new StateHashes(run, {
-      pace: this.pace,
+      runContext: this.runContext,
       bytesOf: (state) => state.digestInput(),
       spend: (size) => {
         this.bytes -= size;

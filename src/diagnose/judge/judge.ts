@@ -1,4 +1,4 @@
-import { type Pace, paced } from "../../base/pace.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import type { Alignment, NoAlignment } from "../../diff/align/align.ts";
 import {
   type ComparedDumps,
@@ -67,12 +67,13 @@ export async function judge(
   submission: Submission,
   until: Stage,
   registry: Registry,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<Findings> {
   const findings = located(expected, submission, registry);
   const dumps = comparedDumps(findings);
-  const shift = dumps && (await paced(findShift(dumps, pace?.diagnosis_work), pace));
-  return judgeFurther(withShift(findings, shift), until, registry, pace);
+  const shift =
+    dumps && (await runInSlices(findShift(dumps, runContext?.diagnosis_work), runContext));
+  return judgeFurther(withShift(findings, shift), until, registry, runContext);
 }
 
 /** Continues with the missing stages up to `until`. */
@@ -80,13 +81,13 @@ export async function judgeFurther(
   findings: Findings,
   until: Stage,
   registry: Registry,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<Findings> {
   let reached = findings;
   for (const stage of STAGES.slice(STAGES.indexOf(findings.stage) + 1, STAGES.indexOf(until) + 1)) {
-    if (stage === "alignment") reached = await aligned(reached, pace);
+    if (stage === "alignment") reached = await aligned(reached, runContext);
     // The last stage also tries the known bugs, so skip the stage "bugs".
-    else if (stage === until) reached = await diagnosed(reached, stage, registry, pace);
+    else if (stage === until) reached = await diagnosed(reached, stage, registry, runContext);
   }
   return reached;
 }
@@ -133,16 +134,16 @@ function withShift(findings: Findings, shift: Shift | null): Findings {
 }
 
 /** Loads the code for aligning only when it is needed. The page's first view doesn't need it. */
-async function aligned(findings: Findings, pace: Pace | undefined): Promise<Findings> {
+async function aligned(findings: Findings, runContext: RunContext | undefined): Promise<Findings> {
   const { expected, submission, verdict } = findings;
   const stage = "alignment";
   if (verdict === "match" || submission.kind === "hash") return { ...findings, stage };
   const { bytes } = submission;
   if (bytes === null) return { ...findings, stage, alignment: { skipped: "not-kept" } };
   const { aligningDumps, alignmentLimits } = await import("../../diff/align/align.ts");
-  const limits = alignmentLimits(pace?.diagnosis_work);
+  const limits = alignmentLimits(runContext?.diagnosis_work);
   const work = aligningDumps(expected.scenario.lab.field_map, expected.dump, bytes, limits);
-  const alignment = await paced(work, pace);
+  const alignment = await runInSlices(work, runContext);
   const dumps = comparedDumps(findings);
   const shift = findings.shift ?? (dumps && shiftOfAlignment(dumps, alignment));
   if (shift !== null) return { ...withShift(findings, shift), stage, alignment };
@@ -160,7 +161,7 @@ async function diagnosed(
   findings: Findings,
   stage: Stage,
   registry: Registry,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<Findings> {
   const { expected, submission, verdict, alignment, row, shape, comparison } = findings;
   if (verdict === "match") return { ...findings, stage };
@@ -181,7 +182,7 @@ async function diagnosed(
     comparison,
   };
   const isWhole = stage === "diagnosis";
-  const options = { pace, changes: isWhole, effects: isWhole };
+  const options = { runContext, changes: isWhole, effects: isWhole };
   const diagnosis = await diagnose(expected, mismatch, registry, options);
   // A dump of another lab breaks this lab's invariants only by accident.
   const isForeign = diagnosis.findings.some(({ bugs }) => bugs.some(({ id }) => id === WRONG_LAB));

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { type Pace, paced } from "../../base/pace.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import {
   type BisectionFinding,
   type JudgedState,
@@ -35,17 +35,20 @@ export async function judgeBisection(
   known: readonly KnownState[],
   of: StateKind,
   byteLimit: number = LIMITS.digest_bytes,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<BisectionFindings> {
-  const judged = await judgeStates(scenario, known, of, byteLimit, pace);
+  const judged = await judgeStates(scenario, known, of, byteLimit, runContext);
   const finding = nextFinding(scenario.steps, judged);
   const wrong =
     finding.kind === "divergence" ? judged.find(({ step }) => step === finding.step) : undefined;
   const divergent =
     wrong === undefined
       ? null
-      : { state: wrong, account: await paced(accounting(scenario, wrong.step, of), pace) };
+      : {
+          state: wrong,
+          account: await runInSlices(accounting(scenario, wrong.step, of), runContext),
+        };
   const states = judged.map((state) => ({ ...state, of }));
-  const diagnosis = divergent && (await diagnoseStates(scenario, states, pace));
+  const diagnosis = divergent && (await diagnoseStates(scenario, states, runContext));
   return { scenario, of, judged, finding, divergent, diagnosis };
 }

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { type Pace, paced } from "../../base/pace.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import {
   type Alignment,
@@ -57,7 +57,7 @@ export async function judgeDumps(
   lab: Lab,
   [a, b]: readonly [Uint8Array, Uint8Array],
   isOrdered = false,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<GivenFindings> {
   const [first, second] = [await given(a), await given(b)];
   const faults = [readingFault(lab.field_map, a), readingFault(lab.field_map, b)] as const;
@@ -75,11 +75,11 @@ export async function judgeDumps(
   const comparator = new Comparator(lab.field_map, expected.bytes);
   comparator.push(actual.bytes);
   const comparison = comparator.finish();
-  const limits = alignmentLimits(pace?.diagnosis_work);
+  const limits = alignmentLimits(runContext?.diagnosis_work);
   const dumps = { map: lab.field_map, expected: expected.bytes, actual: actual.bytes, comparison };
-  const alignment = await paced(
+  const alignment = await runInSlices(
     aligningDumps(dumps.map, dumps.expected, dumps.actual, limits),
-    pace,
+    runContext,
   );
   return {
     lab,
@@ -91,7 +91,7 @@ export async function judgeDumps(
     ...rowsOf(lab, expected.bytes, comparison, kindsOf(lab, expected.bytes, actual.bytes)),
     alignment,
     shift:
-      (await paced(findShift(dumps, pace?.diagnosis_work), pace)) ??
+      (await runInSlices(findShift(dumps, runContext?.diagnosis_work), runContext)) ??
       shiftOfAlignment(dumps, alignment),
   };
 }

@@ -1,4 +1,4 @@
-import { paced } from "../../base/pace.ts";
+import { runInSlices } from "../../base/run_context.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Run, Scenario, ScopeValue } from "../../labs/lab.ts";
 import type { FoundationFault } from "../../labs/parts/events.ts";
@@ -84,22 +84,26 @@ async function judgeKeeping(
   const comparison = await comparisonBy(comparator, feed);
   const { difference } = comparison;
   const state =
-    difference === null ? null : await paced(stateBefore(scenario, difference.tick), options.pace);
+    difference === null
+      ? null
+      : await runInSlices(stateBefore(scenario, difference.tick), options.runContext);
   const foundation = difference === null ? null : (watch?.fault() ?? null);
   const isWhole = events.count === comparison.lines;
   const isMismatch = comparison.verdict === "mismatch";
   const seen = difference && { events, from: range.from, wrong: difference.tick };
   const wrong = difference && wrongTimer(difference);
-  const cause = wrong && (await paced(timerCause(scenario, wrong), options.pace));
+  const cause = wrong && (await runInSlices(timerCause(scenario, wrong), options.runContext));
   const mayFit = seen && wrong && comparison.verdict !== "truncated" && foundation === null;
-  const fitted = mayFit ? await paced(fitTimers(scenario, seen), options.pace) : null;
+  const fitted = mayFit ? await runInSlices(fitTimers(scenario, seen), options.runContext) : null;
   const timer = fitted === null ? cause : withConstants(cause, fitted, isWhole);
   const isEarly = difference?.kind === "additional" && timer?.constants === undefined;
   const additional = isEarly ? timerOf(difference.actual) : null;
-  const put_off = additional && (await paced(lastSetting(scenario, additional), options.pace));
+  const put_off =
+    additional && (await runInSlices(lastSetting(scenario, additional), options.runContext));
   const isSought = seen && options.diagnoses && isWhole && (isMismatch || fitted !== null);
-  const found = isSought ? await diagnoseEvents(scenario, seen, fitted, options.pace) : null;
-  const diagnosis = found && (await withEffects(found, scenario, { pace: options.pace }));
+  const found = isSought ? await diagnoseEvents(scenario, seen, fitted, options.runContext) : null;
+  const diagnosis =
+    found && (await withEffects(found, scenario, { runContext: options.runContext }));
   return { scenario, range, comparison, state, put_off, timer, foundation, diagnosis };
 }
 

@@ -1,4 +1,4 @@
-import { type Pace, paced } from "../../base/pace.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { accounting, type StepSummary } from "../../labs/trace/account.ts";
@@ -28,7 +28,7 @@ export interface ListingFindings {
 
 export interface ListingOptions {
   readonly limits?: ListingLimits;
-  readonly pace?: Pace | undefined;
+  readonly runContext?: RunContext | undefined;
   /** Whether the listing comes directly from the program. Then it must have exactly the contract's form. */
   readonly isExact?: boolean;
   /** Whether to diagnose a wrong listing. */
@@ -43,9 +43,9 @@ export async function judgeListing(
   scenario: Scenario,
   part: StepRange,
   feed: Feed,
-  { limits, pace, isExact, diagnoses = true }: ListingOptions = {},
+  { limits, runContext, isExact, diagnoses = true }: ListingOptions = {},
 ): Promise<ListingFindings> {
-  const comparator = new ListingComparator(scenario, part, limits, pace, isExact);
+  const comparator = new ListingComparator(scenario, part, limits, runContext, isExact);
   const comparison = await comparisonBy(comparator, feed);
   const { divergence } = comparison;
   const is_exact =
@@ -53,12 +53,13 @@ export async function judgeListing(
   // If only the numbering is wrong, there is no wrong step to describe.
   const isTold = is_exact && divergence.shift?.cause !== "numbering";
   const account = isTold
-    ? await paced(accounting(scenario, divergence.step, "digest"), pace)
+    ? await runInSlices(accounting(scenario, divergence.step, "digest"), runContext)
     : null;
   // A wrong numbering of the lines explains them, so other causes aren't tried then.
   const lines = diagnoses && divergence?.shift === null ? comparator.judged : null;
   const states = lines?.map((line) => ({ ...line, of: "digest" as const }));
-  const diagnosis = states === undefined ? null : await diagnoseListing(scenario, states, pace);
+  const diagnosis =
+    states === undefined ? null : await diagnoseListing(scenario, states, runContext);
   return { scenario, part, comparison, is_exact, account, diagnosis };
 }
 
@@ -66,10 +67,10 @@ export async function judgeListing(
 async function diagnoseListing(
   scenario: Scenario,
   states: readonly SeenState[],
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<Diagnosis> {
-  const diagnosis = await diagnoseStates(scenario, states, pace);
+  const diagnosis = await diagnoseStates(scenario, states, runContext);
   if (diagnosis.findings.length > 0) return diagnosis;
   const { withPartialCause } = await import("../partial_cause.ts");
-  return withPartialCause(diagnosis, scenario, states, pace);
+  return withPartialCause(diagnosis, scenario, states, runContext);
 }

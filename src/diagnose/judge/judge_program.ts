@@ -1,4 +1,4 @@
-import type { Pace } from "../../base/pace.ts";
+import type { RunContext } from "../../base/run_context.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { EvidenceDiagnosis } from "../diagnose_evidence.ts";
 import { type Evidence, isWrong, type SeenState } from "../evidence.ts";
@@ -9,12 +9,12 @@ import type { ReproductionOptions } from "../reproduction.ts";
 export async function diagnoseStates(
   scenario: Scenario,
   states: readonly SeenState[],
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<Diagnosis> {
   const { diagnoseEvidence } = await import("../diagnose_evidence.ts");
   const seen = { scenario, final: null, listing: null, states };
   const evidence = { lab: scenario.lab, cases: [seen] };
-  return withEffectsIn(evidence, await diagnoseEvidence(evidence, { pace }), pace);
+  return withEffectsIn(evidence, await diagnoseEvidence(evidence, { runContext }), runContext);
 }
 
 /** Finds bugs that explain a program's behaviour in several scenarios, including passed ones; null if nothing is wrong. */
@@ -31,10 +31,13 @@ export async function judgeProgram(
 export async function withEffectsIn<D extends Diagnosis>(
   { cases }: Pick<Evidence, "cases">,
   diagnosis: D,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<D> {
   const failed = cases.find(isWrong);
   if (failed === undefined) return diagnosis;
   const { withEffects } = await import("../bug_effects.ts");
-  return withEffects(diagnosis, failed.scenario, { sha256: failed.final?.sha256 ?? null, pace });
+  return withEffects(diagnosis, failed.scenario, {
+    sha256: failed.final?.sha256 ?? null,
+    runContext,
+  });
 }

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { type Pace, paced } from "../../base/pace.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import { seal, simulating } from "../../labs/expected.ts";
 import type { Lab } from "../../labs/lab.ts";
@@ -96,26 +96,28 @@ export async function judgeHashes(
   suite: Suite,
   hashes: HashesOfSuite,
   registry: Registry,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<JudgedSuite> {
   const scenarios: ScoredScenario[] = [];
   let diagnosed = 0;
   // Each diagnosis may use the whole budget. If the platform sets a smaller one, it is for the whole request, so only diagnose one.
-  const max = pace?.diagnosis_work === undefined ? LIMITS.diagnosed_cases : 1;
+  const max = runContext?.diagnosis_work === undefined ? LIMITS.diagnosed_cases : 1;
   for (const scenario of suite.scenarios) {
     const given = hashes.get(scenario.id) ?? null;
     const actual = given?.sha256 ?? null;
     const verdict = verdictOf(scenario, given);
     const isWrong = actual !== null && actual !== scenario.sha256;
     const isJudged = isWrong && diagnosed++ < max;
-    const findings = isJudged ? await findingsOfHash(lab, scenario, actual, registry, pace) : null;
+    const findings = isJudged
+      ? await findingsOfHash(lab, scenario, actual, registry, runContext)
+      : null;
     const actual_digests = given?.digests_sha256 ?? null;
     scenarios.push({ scenario, verdict, actual, actual_digests, findings });
   }
   const verdicts = new Map(scenarios.map(({ scenario: { id }, verdict }) => [id, verdict]));
   const evidence = scoredEvidence(lab, scenarios);
-  const found = await judgeProgram(evidence, { pace });
-  const diagnosis = found && (await withEffectsIn(evidence, found, pace));
+  const found = await judgeProgram(evidence, { runContext });
+  const diagnosis = found && (await withEffectsIn(evidence, found, runContext));
   return { scenarios, score: scoreOf(suite, lab.bugs, verdicts), diagnosis };
 }
 
@@ -151,9 +153,9 @@ async function findingsOfHash(
   of: SuiteScenario,
   sha256: string,
   registry: Registry,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<Findings> {
   const scenario = scenarioOfSuite(lab, of);
-  const expected = await seal(scenario, await paced(simulating(scenario), pace));
-  return judge(expected, { kind: "hash", sha256 }, "bugs", registry, pace);
+  const expected = await seal(scenario, await runInSlices(simulating(scenario), runContext));
+  return judge(expected, { kind: "hash", sha256 }, "bugs", registry, runContext);
 }

@@ -2,7 +2,7 @@ import { areEqual } from "../../base/bytes.ts";
 import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { enlarged, releaseLarge } from "../../base/memory.ts";
-import type { Pace } from "../../base/pace.ts";
+import type { RunContext } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
 import { Comparator, type Comparison } from "../../diff/stream/comparator.ts";
@@ -87,7 +87,7 @@ export interface DumpStream {
 export async function readSubmission(
   expected: Expected,
   { feed, sha256 }: DumpStream,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<DumpSubmission> {
   // Created at the first chunk, so that a client that sends nothing holds no buffer.
   let reader: SubmissionReader | undefined;
@@ -102,7 +102,8 @@ export async function readSubmission(
     await sha256.write(chunk);
     // Don't pause while the reader buffers the dump: many waiting requests would fill the memory.
     if (reader.size <= LIMITS.kept_submission_bytes) return;
-    if (pace?.counter.shouldYieldAfter(unitsOfDump(chunk.length))) await pace.giveWay?.();
+    if (runContext?.counter.shouldYieldAfter(unitsOfDump(chunk.length)))
+      await runContext.giveWay?.();
   });
   reader ??= new SubmissionReader(expected);
   if (isCorrect) return { ...reader.finish(expected.sha256), bytes: expected.dump };

@@ -1,6 +1,6 @@
 import { areEqual, firstDifference } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { type Pace, paced } from "../../base/pace.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { type BinaryTree, faultOf, hexText, treesOf } from "../../formats/binary/binary_tree.ts";
 import { Broken, TooLarge } from "../../formats/binary/broken.ts";
@@ -52,7 +52,7 @@ import { type Recognised, recognise } from "./recognise.ts";
 
 /** What the comparison of a packed file shares with that of the file around it. */
 interface Shared {
-  readonly pace: Pace | undefined;
+  readonly runContext: RunContext | undefined;
   readonly inflate: Inflate;
   readonly depth: number;
   /** The members of entries that are ignored in an archive around the file. */
@@ -74,10 +74,10 @@ export async function compareBinary(
   files: TwoFiles,
   candidates: readonly Candidate[],
   parts: NamedParts,
-  pace: Pace | undefined,
-  shared: Shared = { pace, inflate: inflaterFor(pace), depth: 0, ofEntries: [] },
+  runContext: RunContext | undefined,
+  shared: Shared = { runContext, inflate: inflaterFor(runContext), depth: 0, ofEntries: [] },
 ): Promise<BinaryFindings> {
-  const { read, possible, failed } = await recognise(files, candidates, parts.reader, pace);
+  const { read, possible, failed } = await recognise(files, candidates, parts.reader, runContext);
   const binary = read && (await new Comparison(read, parts, shared).run());
   // A packed file leaves this to the outermost one, which may have a difference elsewhere.
   if (binary !== null && shared.depth === 0 && !selectionOf(parts).isEmpty) refuseCutShort(binary);
@@ -104,13 +104,13 @@ function refuseCutShort({ diff: { total }, faults }: BinaryDiff): void {
 
 /** Compares two unpacked files in their own format. */
 async function compareContents(files: TwoFiles, parts: NamedParts, shared: Shared) {
-  const { pace, depth } = shared;
-  const kind = await recogniseFiles(files, parts, pace);
-  const text = await compareFormats(files, kind, parts, pace);
+  const { runContext, depth } = shared;
+  const kind = await recogniseFiles(files, parts, runContext);
+  const text = await compareFormats(files, kind, parts, runContext);
   const { binary, doubts } =
     isAboutLines(text, parts) && !shared.isLookup
       ? { binary: null, doubts: [] }
-      : await compareBinary(files, kind.binary, parts, pace, { ...shared, depth: depth + 1 });
+      : await compareBinary(files, kind.binary, parts, runContext, { ...shared, depth: depth + 1 });
   return { found: binary ?? text, text, binary, doubts };
 }
 
@@ -158,8 +158,8 @@ class Comparison {
 
   async run(): Promise<BinaryDiff> {
     const { trees, parts, faults, read, selection } = this;
-    const { pace } = this.shared;
-    const counter = pace?.counter ?? new YieldCounter();
+    const { runContext } = this.shared;
+    const counter = runContext?.counter ?? new YieldCounter();
     // The differ can't wait for a promise, so it pauses until the packed files have been compared.
     let waiting: Promise<void> | null = null;
     const compare = (pair: PackedPair) => this.comparePacked(pair);
@@ -180,7 +180,7 @@ class Comparison {
     const work = diff(...trees, selection, options);
     let step = work.next();
     for (; !step.done; step = work.next()) {
-      await (waiting ?? pace?.pause());
+      await (waiting ?? runContext?.pause());
       waiting = null;
     }
     const named = read.name === "protobuf" ? withFieldNumbers(step.value) : step.value;
@@ -190,9 +190,9 @@ class Comparison {
     const idle =
       faults.length > 0
         ? []
-        : await paced(
+        : await runInSlices(
             idleNames(trees, selection, uncompared, this.wrapped !== null, counter),
-            pace,
+            runContext,
           );
     return {
       format: read.name,
@@ -222,7 +222,10 @@ class Comparison {
       places.push({ rule, file: (tree as BinaryTree).packed(node) as Packed, scope });
       return false;
     };
-    const absent = await paced(selection.uncompared(trees, counter, isInPacked), shared.pace);
+    const absent = await runInSlices(
+      selection.uncompared(trees, counter, isInPacked),
+      shared.runContext,
+    );
     for (const { rule, file, scope } of places) {
       if (absent.includes(rule) && !comparedInside.has(rule.text)) await this.lookUp(file, scope);
     }
@@ -256,8 +259,8 @@ class Comparison {
   }
 
   private async unpack(file: Packed): Promise<Uint8Array> {
-    const { pace, depth, inflate } = this.shared;
-    if (pace?.counter.shouldYieldAfter(UNITS_OF_A_FILE)) await pace.pause();
+    const { runContext, depth, inflate } = this.shared;
+    if (runContext?.counter.shouldYieldAfter(UNITS_OF_A_FILE)) await runContext.pause();
     if (depth === LIMITS.nested_files) throw tooDeep();
     return file.unpack(inflate);
   }

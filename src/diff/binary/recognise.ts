@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { type Pace, paced } from "../../base/pace.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import type { BinaryFormat } from "../../formats/binary/binary_format.ts";
 import { type ReadFile, readingFile } from "../../formats/binary/binary_tree.ts";
 import { TOP } from "../../formats/binary/node_table.ts";
@@ -30,21 +30,21 @@ export async function recognise(
   files: readonly Uint8Array[],
   candidates: readonly Candidate[],
   given?: BinaryFormat,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<Recognition> {
-  const maxNodes = pace?.isServed ? LIMITS.served_binary_values : LIMITS.binary_values;
+  const maxNodes = runContext?.isServed ? LIMITS.served_binary_values : LIMITS.binary_values;
   const parsed: Recognised[] = [];
   let failed: Recognised | null = null;
   for (const { row, sign } of candidates) {
     const format = (sign === "option" && given) || (await row.load());
-    await pace?.begin?.();
+    await runContext?.begin?.();
     // Most readers don't pause, so each long file is a piece of its own.
-    if (pace?.counter.shouldYieldAfter(files[0]?.length ?? 0)) await pace.pause();
+    if (runContext?.counter.shouldYieldAfter(files[0]?.length ?? 0)) await runContext.pause();
     const known = format.prepare?.(files, maxNodes);
     const read: ReadFile[] = [];
     for (const bytes of files) {
-      read.push(await paced(readingFile(format, bytes, known, maxNodes), pace));
-      if (pace?.counter.shouldYieldAfter(bytes.length)) await pace.pause();
+      read.push(await runInSlices(readingFile(format, bytes, known, maxNodes), runContext));
+      if (runContext?.counter.shouldYieldAfter(bytes.length)) await runContext.pause();
       if (sign === "parsing" && !read.every(isWhole)) break;
     }
     const found = { name: row.name, sign, files: read };

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { type Pace, paced } from "../../base/pace.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { countLines } from "../../base/text/given_text.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { areSavedAlike, type Contents, TEXT_ENCODING } from "../../formats/contents.ts";
@@ -41,11 +41,11 @@ export async function compareFormats(
   files: TwoFiles,
   kind: Kind,
   parts: NamedParts,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<FormatDiff | null> {
   const { fields, listed, start } = parts;
   const { contents } = kind;
-  const counter = pace?.counter ?? new YieldCounter();
+  const counter = runContext?.counter ?? new YieldCounter();
   const both = [contents[0].bytes, contents[1].bytes] as const;
   const masks = fields.filter(isMaskName);
   const selection = selectionOf(parts);
@@ -57,7 +57,7 @@ export async function compareFormats(
     fileNames: parts.fileNames,
     counter,
   };
-  const { read, refusals } = await firstReading(contents, kind.rows(), reading, pace);
+  const { read, refusals } = await firstReading(contents, kind.rows(), reading, runContext);
   if (read === null) return null;
   const { row, format } = read;
   const plain = read;
@@ -68,7 +68,7 @@ export async function compareFormats(
   }
   const lineCount = () => Math.min(...both.map((bytes) => countLines(bytes)));
   const comparing = row.hasLines ? noticingVarying(compare, masks, lineCount) : compare([]);
-  const pass = await paced(comparing, pace);
+  const pass = await runInSlices(comparing, runContext);
   const isSavedOtherwise = !areSavedAlike(contents);
   const hasOtherEncoding = isSavedOtherwise && !fields.includes(TEXT_ENCODING);
   const ignored = [
@@ -79,7 +79,7 @@ export async function compareFormats(
     ...(parts.as !== undefined && parts.as !== row.name
       ? [{ why: "other-format", name: parts.as } as const]
       : []),
-    ...(await paced(unappliedNames(read, reading), pace)),
+    ...(await runInSlices(unappliedNames(read, reading), runContext)),
     ...(refusals.some(({ isTooDeep }) => isTooDeep) ? [{ why: "too-deep" } as const] : []),
     ...refusals.flatMap(({ separators }) =>
       separators ? [{ why: "ambiguous-table", separators } as const] : [],
@@ -89,7 +89,7 @@ export async function compareFormats(
   // Without options, white space in JSON counts too.
   const isSame = pass.diff.isSame && !selection.isEmpty && !hasOtherEncoding;
   if (!isSame && refusals.some(({ isLog }) => isLog)) {
-    const asJson = await matchAsJson(files, parts, pace);
+    const asJson = await matchAsJson(files, parts, runContext);
     if (asJson !== null) return asJson;
   }
   // As text, JSON has no members or forms that the options could apply to.
@@ -102,7 +102,11 @@ export async function compareFormats(
   const { limit } = refusals.find((one) => one.limit) ?? {};
   if (limit && !isSame && notes.some(isUnappliedName)) throw new CutShort(limit);
   const isOfFiles = row === TEXT_ROW && both.every(({ length }, i) => length === files[i]?.length);
-  const lines = isOfFiles ? pass : isSame ? null : await linesOf(files, contents, counter, pace);
+  const lines = isOfFiles
+    ? pass
+    : isSame
+      ? null
+      : await linesOf(files, contents, counter, runContext);
   return {
     ...pass,
     diff: asShown(pass, read, contents),
@@ -122,10 +126,10 @@ export async function compareFormats(
 }
 
 /** `--ignore timestamps` makes a log of JSON Lines with a banner. That must not undo a match that the other options give. */
-async function matchAsJson(files: TwoFiles, given: NamedParts, pace: Pace | undefined) {
+async function matchAsJson(files: TwoFiles, given: NamedParts, runContext: RunContext | undefined) {
   const parts = { ...given, fields: given.fields.filter((name) => !isMaskName(name)) };
   if (selectionOf(parts).isEmpty) return null;
-  const found = await compareFormats(files, kindOfFiles(files, parts), parts, pace);
+  const found = await compareFormats(files, kindOfFiles(files, parts), parts, runContext);
   return found?.isSame ? found : null;
 }
 
@@ -133,9 +137,9 @@ async function matchAsJson(files: TwoFiles, given: NamedParts, pace: Pace | unde
 export async function absentNames(
   bytes: Uint8Array,
   parts: NamedParts,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<readonly string[]> {
-  const counter = pace?.counter ?? new YieldCounter();
+  const counter = runContext?.counter ?? new YieldCounter();
   const { contents, rows } = kindOfFiles([bytes, bytes], parts);
   const reading = {
     selection: selectionOf(parts),
@@ -145,9 +149,9 @@ export async function absentNames(
     counter,
   };
   const named = [...rows()].filter((row) => row !== TEXT_ROW);
-  const { read } = await firstReading([contents[0], contents[0]], named, reading, pace);
+  const { read } = await firstReading([contents[0], contents[0]], named, reading, runContext);
   if (read === null) return parts.only ?? [];
-  const absent = await paced(read.selection.uncompared([read.trees[0]], counter), pace);
+  const absent = await runInSlices(read.selection.uncompared([read.trees[0]], counter), runContext);
   return absent.map(({ text }) => text);
 }
 
@@ -156,13 +160,13 @@ async function firstReading(
   contents: Contents,
   rows: Iterable<FormatRow>,
   reading: Reading,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<{ read: Read | null; refusals: Opened[] }> {
   const both = [contents[0].bytes, contents[1].bytes] as const;
   const refusals: Opened[] = [];
   for (const row of rows) {
     const format = await row.load();
-    const opened = await paced(format.open(both, reading), pace);
+    const opened = await runInSlices(format.open(both, reading), runContext);
     const { trees } = opened;
     if (trees !== null) return { read: { ...opened, trees, row, format }, refusals };
     refusals.push(opened);
@@ -193,12 +197,17 @@ function* passOver(
 }
 
 /** The plain lines of the files as they are saved, for the edits of their bytes. Of large files, the values say all. */
-async function linesOf(files: TwoFiles, contents: Contents, counter: YieldCounter, pace?: Pace) {
+async function linesOf(
+  files: TwoFiles,
+  contents: Contents,
+  counter: YieldCounter,
+  runContext?: RunContext,
+) {
   const isLarge = files.some(({ length }) => length > LIMITS.ordered_bytes);
   if (isLarge || contents.some(({ encoding }) => encoding !== "UTF-8")) return null;
   const reading = { selection: selectionOf({ fields: [] }), masks: [], counter };
-  const opened = await paced((await TEXT_ROW.load()).open(files, reading), pace);
-  return paced(passOver({ ...(opened as Read), row: TEXT_ROW }, [], 0, counter), pace);
+  const opened = await runInSlices((await TEXT_ROW.load()).open(files, reading), runContext);
+  return runInSlices(passOver({ ...(opened as Read), row: TEXT_ROW }, [], 0, counter), runContext);
 }
 
 /** Notes on the given names that do nothing in these files. Throws if that leaves `--only` nothing to compare. */

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { type Pace, paced } from "../../base/pace.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { countLines } from "../../base/text/given_text.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import {
@@ -32,20 +32,20 @@ const LINE_BYTES = 1024;
 export async function compareRaw(
   [expected, given]: TwoFiles,
   ignoring: Ignoring,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<Compared> {
   const ends = equalEnds(expected, given);
   const isEqual = ends.prefix === Math.max(expected.length, given.length);
-  const kind = await recogniseFiles([expected, given], ignoring, pace);
+  const kind = await recogniseFiles([expected, given], ignoring, runContext);
   const areTexts = kind.contents[0].encoding !== null;
-  const text = isEqual ? null : await compareFormats([expected, given], kind, ignoring, pace);
+  const text = isEqual ? null : await compareFormats([expected, given], kind, ignoring, runContext);
   // A part of a file has no binary format.
   const isPlain =
     isEqual || kind.binary.length === 0 || ignoring.start || isAboutLines(text, ignoring);
   const { binary, doubts } = isPlain
     ? { binary: null, doubts: [] }
     : await import("../binary/compare_binary.ts").then(({ compareBinary }) =>
-        compareBinary([expected, given], kind.binary, ignoring, pace),
+        compareBinary([expected, given], kind.binary, ignoring, runContext),
       );
   // What may differ counts as equal.
   const isSame = (binary ?? text)?.isSame === true;
@@ -53,7 +53,7 @@ export async function compareRaw(
   const { prefix, suffix } = isSame ? equalEnds(expected, actual) : ends;
   const line = areTexts ? expected.lastIndexOf(0x0a, Math.max(0, prefix - 1)) + 1 : prefix;
   const isUnexplained = !isEqual && !isSame && binary === null && ignoring.start === undefined;
-  const observation = isUnexplained ? await observe([expected, actual], text, pace) : null;
+  const observation = isUnexplained ? await observe([expected, actual], text, runContext) : null;
   const observed = observation !== null && "changes" in observation ? observation.changes : null;
   // Changes of whole lines or prefixes may reach into the equal ends.
   const known = isSame ? null : (text?.changes ?? observed);
@@ -72,7 +72,7 @@ export async function compareRaw(
   const { start = { line: 0, offset: 0 } } = ignoring;
   const linesBefore = areTexts ? start.line + countLines(expected.subarray(0, base)) : null;
   const fields = new RawFields(expectedBytes, actualBytes, start.offset + base, linesBefore);
-  const comparison = await compared(fields, expectedBytes, actualBytes, pace);
+  const comparison = await compared(fields, expectedBytes, actualBytes, runContext);
   const { first } = comparison;
   const changes = known?.map((change) => ({
     ...change,
@@ -83,7 +83,7 @@ export async function compareRaw(
     text,
     changes,
     { map: fields, expected: expectedBytes, actual: actualBytes },
-    pace,
+    runContext,
   );
   // The zeros of reversed numbers would look like a shift.
   const isInPlace = observation?.kind === "byte-order";
@@ -98,7 +98,7 @@ export async function compareRaw(
       areTexts && first !== null
         ? { ...comparison, first: { ...first, actual: lineAt(actualBytes, first.field_offset) } }
         : comparison,
-    alignment: skipped === null ? await paced(aligning, pace) : { skipped },
+    alignment: skipped === null ? await runInSlices(aligning, runContext) : { skipped },
     changes: changes ?? null,
     moved: mayBeMoved ? movedBytes(expected, actual, { prefix, suffix }) : null,
     // A part of a file says nothing about all of its differences.
@@ -116,12 +116,14 @@ export async function compareRaw(
 async function observe(
   files: TwoFiles,
   text: FormatDiff | null,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<RawObservation | Digests | null> {
   if (text === null) {
     return (
-      (await paced(observeRaw(files, pace?.counter ?? new YieldCounter()), pace)) ??
-      findDigests(files)
+      (await runInSlices(
+        observeRaw(files, runContext?.counter ?? new YieldCounter()),
+        runContext,
+      )) ?? findDigests(files)
     );
   }
   const [first] = text.diff.differences;
@@ -147,9 +149,9 @@ function* aligningRaw(
   text: FormatDiff | null,
   changes: readonly Change[] | undefined,
   { map, expected, actual }: Pick<Alignable, "map" | "expected" | "actual">,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Work<Alignment | NoAlignment> {
-  const limits = alignmentLimits(pace?.diagnosis_work);
+  const limits = alignmentLimits(runContext?.diagnosis_work);
   if (text === null) {
     return yield* changes === undefined
       ? aligningFields(map, expected, actual, limits)
@@ -179,12 +181,12 @@ async function compared(
   fields: RawFields,
   expected: Uint8Array,
   actual: Uint8Array,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<Comparison> {
   const comparator = new Comparator(fields, expected);
   for (let at = 0; at < actual.length; at += CHUNK_BYTES) {
     comparator.push(actual.subarray(at, at + CHUNK_BYTES));
-    if (pace?.counter.shouldYieldAfter(CHUNK_BYTES >>> 4)) await pace.pause();
+    if (runContext?.counter.shouldYieldAfter(CHUNK_BYTES >>> 4)) await runContext.pause();
   }
   return comparator.finish();
 }

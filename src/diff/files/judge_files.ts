@@ -1,6 +1,6 @@
 import { areEqual } from "../../base/bytes.ts";
 import { hex } from "../../base/hex.ts";
-import { type Pace, paced } from "../../base/pace.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
 import { alignmentLimits } from "../align/align.ts";
@@ -15,17 +15,19 @@ export async function judgeFiles(
   files: TwoFiles,
   layout: LayoutFile | null,
   ignoring: Ignoring,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<FilesFindings> {
-  const found = await judgeOnce(files, layout, ignoring, pace);
+  const found = await judgeOnce(files, layout, ignoring, runContext);
   const ignoresParts = layout?.hasIgnored || !selectionOf(ignoring).isEmpty;
   if (found.comparison.verdict === "match" || ignoring.spans.length === 0 || !ignoresParts)
     return found;
   // An ignored part of another size shifts what follows. Then the expected bytes of a range overwrite the wrong place.
-  const whole = await judgeOnce(files, layout, { ...ignoring, spans: [] }, pace).catch((error) => {
-    if (error instanceof NothingCompared || error instanceof CutShort) return found;
-    throw error;
-  });
+  const whole = await judgeOnce(files, layout, { ...ignoring, spans: [] }, runContext).catch(
+    (error) => {
+      if (error instanceof NothingCompared || error instanceof CutShort) return found;
+      throw error;
+    },
+  );
   return whole.comparison.verdict === "match" ? whole : found;
 }
 
@@ -33,7 +35,7 @@ async function judgeOnce(
   files: TwoFiles,
   layout: LayoutFile | null,
   ignoring: Ignoring,
-  pace: Pace | undefined,
+  runContext: RunContext | undefined,
 ): Promise<FilesFindings> {
   const [expected, actual] = files;
   const given = {
@@ -45,10 +47,10 @@ async function judgeOnce(
   const compared = [expected, spans.actual] as const;
   // Equal files need no names of fields, and have no ignored differences.
   if (layout === null || areEqual(...compared)) {
-    let found = await compareRaw(compared, ignoring, pace);
+    let found = await compareRaw(compared, ignoring, runContext);
     // The expected bytes may have broken the JSON, or moved its fault.
     if (spans.differing.length > 0 && isTakenForNoJson(found)) {
-      const whole = await judgeFiles(files, null, { ...ignoring, spans: [] }, pace);
+      const whole = await judgeFiles(files, null, { ...ignoring, spans: [] }, runContext);
       const { text } = whole;
       if (text?.format === "json") {
         return { ...whole, text: { ...text, notes: [...text.notes, { why: "spans-break-json" }] } };
@@ -67,8 +69,11 @@ async function judgeOnce(
     return { ...given, ...found, comparison, text, ignored, ignored_total: ignored.length };
   }
   const { comparingByLayout } = await import("../layout/compare_by_layout.ts");
-  const limits = alignmentLimits(pace?.diagnosis_work);
-  const found = await paced(comparingByLayout(compared, actual, layout, ignoring, limits), pace);
+  const limits = alignmentLimits(runContext?.diagnosis_work);
+  const found = await runInSlices(
+    comparingByLayout(compared, actual, layout, ignoring, limits),
+    runContext,
+  );
   return {
     ...given,
     ...found,

@@ -1,4 +1,4 @@
-import type { Pace } from "../../base/pace.ts";
+import type { RunContext } from "../../base/run_context.ts";
 import { type Kind, kindOfFiles } from "../../formats/index.ts";
 import type { TwoFiles } from "./files_findings.ts";
 import type { NamedParts } from "./format_diff.ts";
@@ -10,14 +10,14 @@ import type { NamedParts } from "./format_diff.ts";
 export async function recogniseFiles(
   files: TwoFiles,
   parts: Pick<NamedParts, "as" | "fileNames" | "start">,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<Kind> {
   const kind = kindOfFiles(files, parts);
   const { contents, binary } = kind;
   const [first] = binary;
   if (contents[0].encoding === null || !first || first.row.isText || parts.start) return kind;
   const { recognise } = await import("../binary/recognise.ts");
-  const { read } = await recognise(files, binary, undefined, pace);
+  const { read } = await recognise(files, binary, undefined, runContext);
   if (read === null) return { ...kind, binary: [] };
   return { ...kindOfFiles(files, { as: "bytes" }), binary };
 }

@@ -1,6 +1,6 @@
 import { concatenated } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { Pace } from "../../base/pace.ts";
+import type { RunContext } from "../../base/run_context.ts";
 import { Broken, TooLarge } from "./broken.ts";
 import type { Inflate } from "./node_type.ts";
 
@@ -10,9 +10,9 @@ const BYTES_OF_A_START = 4096;
 const UNITS_OF_A_CHUNK = 1024;
 
 /** Unpacks for one comparison, in memory and within its limits. */
-export function inflaterFor(pace: Pace | undefined): Inflate {
-  const max = pace?.isServed ? LIMITS.served_unpacked_bytes : LIMITS.unpacked_bytes;
-  const inAll = pace?.isServed ? LIMITS.served_all_unpacked_bytes : LIMITS.all_unpacked_bytes;
+export function inflaterFor(runContext: RunContext | undefined): Inflate {
+  const max = runContext?.isServed ? LIMITS.served_unpacked_bytes : LIMITS.unpacked_bytes;
+  const inAll = runContext?.isServed ? LIMITS.served_all_unpacked_bytes : LIMITS.all_unpacked_bytes;
   let left = inAll;
   const spend = async (bytes: number) => {
     left -= bytes;
@@ -21,7 +21,8 @@ export function inflaterFor(pace: Pace | undefined): Inflate {
         0,
         `unpacking has reached its limit of ${mib(inAll)} for one comparison, where each packed file adds ${BYTES_OF_A_START / 1024} KiB`,
       );
-    if (pace?.counter.shouldYieldAfter(UNITS_OF_A_CHUNK + (bytes >>> 3))) await pace.pause();
+    if (runContext?.counter.shouldYieldAfter(UNITS_OF_A_CHUNK + (bytes >>> 3)))
+      await runContext.pause();
   };
   return async (bytes, method) => {
     await spend(BYTES_OF_A_START);

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import type { Pace } from "../../base/pace.ts";
+import type { RunContext } from "../../base/run_context.ts";
 import type { RunOptions, Scenario } from "../lab.ts";
 import type { BugVariant } from "../parts/bug.ts";
 import { StateHashes } from "./state_hashes.ts";
@@ -24,7 +24,7 @@ interface DigestOptions {
   /** The options and the encoding of a run with a known bug. */
   readonly options?: RunOptions;
   readonly encoding?: BugVariant | undefined;
-  readonly pace?: Pace | undefined;
+  readonly runContext?: RunContext | undefined;
 }
 
 /**
@@ -34,11 +34,11 @@ interface DigestOptions {
 export async function* digestsOf(
   scenario: Scenario,
   range: StepRange,
-  { byteLimit = LIMITS.digest_bytes, options = {}, encoding, pace }: DigestOptions = {},
+  { byteLimit = LIMITS.digest_bytes, options = {}, encoding, runContext }: DigestOptions = {},
 ): AsyncGenerator<StepDigest> {
   const { from, until, stride } = range;
   const hashes = new StateHashes(scenario.start(options), {
-    pace,
+    runContext,
     bytesOf: (run) => run.digestInput(encoding),
     limit: {
       bytes: byteLimit,

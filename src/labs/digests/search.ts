@@ -1,4 +1,4 @@
-import type { Pace } from "../../base/pace.ts";
+import type { RunContext } from "../../base/run_context.ts";
 import type { Scenario } from "../lab.ts";
 import { StateHashes } from "./state_hashes.ts";
 
@@ -92,10 +92,10 @@ export async function judgeStates(
   known: readonly KnownState[],
   of: StateKind,
   byteLimit: number,
-  pace?: Pace,
+  runContext?: RunContext,
 ): Promise<JudgedState[]> {
   const hashes = new StateHashes(scenario.start(), {
-    pace,
+    runContext,
     bytesOf: (run) => (of === "digest" ? run.digestInput() : run.dump()),
     limit: {
       bytes: byteLimit,

@@ -1,6 +1,6 @@
 import { type Remedy, WorkLimitError } from "../../base/errors.ts";
 import { releaseLarge } from "../../base/memory.ts";
-import { type Pace, paced } from "../../base/pace.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
 import { advance, workOf } from "../expected.ts";
@@ -22,7 +22,7 @@ export async function stateSha256(state: Uint8Array): Promise<string> {
 }
 
 interface HashingOptions {
-  readonly pace: Pace | undefined;
+  readonly runContext: RunContext | undefined;
   /** The bytes of a state to hash. */
   bytesOf(run: Run): Uint8Array;
   /** The most bytes to hash in total. An unchanged state counts each time. */
@@ -52,9 +52,9 @@ export class StateHashes {
    * or the simulation exceeds its limits.
    */
   async after(step: number): Promise<string> {
-    const { limit, pace, bytesOf, spend } = this.options;
+    const { limit, runContext, bytesOf, spend } = this.options;
     const before = workOf(this.run);
-    await paced(advance(this.run, step + 1), pace);
+    await runInSlices(advance(this.run, step + 1), runContext);
     let units = workOf(this.run) - before;
     const bytes = bytesOf(this.run);
     this.hashed += bytes.length;
@@ -67,7 +67,7 @@ export class StateHashes {
       if (this.last !== null) releaseLarge(this.last);
     }
     this.last = bytes;
-    if (pace?.counter.shouldYieldAfter(units)) await pace.pause();
+    if (runContext?.counter.shouldYieldAfter(units)) await runContext.pause();
     return stateSha256(bytes);
   }
 

@@ -1,4 +1,4 @@
-import type { Pace } from "../../base/pace.ts";
+import type { RunContext } from "../../base/run_context.ts";
 import { YieldCounter } from "../../base/work.ts";
 import { DumpFault } from "../../formats/kaitai/expressions/dump_expressions.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
@@ -8,14 +8,14 @@ import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
 const SAMPLED = 8;
 
 /**
- * A pace that tells about how much of both files the layout has read. It assumes that the rest is read as fast as the
+ * A run context that tells about how much of both files the layout has read. It assumes that the rest is read as fast as the
  * beginning. At 100, the fields remain to be compared.
  */
-export function tellingPace(
+export function progressRunContext(
   layout: LayoutFile,
   [a, b]: readonly [Uint8Array, Uint8Array],
   tell: (percent: number) => void,
-): Pace {
+): RunContext {
   const share = bytesOfPiece(layout, a) / (a.length + b.length);
   let [slices, told] = [0, 0];
   return {

@@ -395,7 +395,9 @@ test("a comparison always releases its runs", async () => {
   };
   const large = published(zab, "B");
   const other = counted({ ...large });
-  await judgeEvents(other.scenario, whole(large), async () => {}, { pace: busy }).catch(() => {});
+  await judgeEvents(other.scenario, whole(large), async () => {}, { runContext: busy }).catch(
+    () => {},
+  );
   expect(other.held()).toBe(0);
 });
 
@@ -405,8 +407,8 @@ test("a diagnosis never simulates the whole run in one piece", async () => {
     new Map(new URLSearchParams("seed=5&nodes=3&rounds=300&proposals=2")),
   );
   const wrong = new TextEncoder().encode(`${linesOf(scenario)[3]}\n`);
-  const pace = { counter: new YieldCounter(), pause: async () => {} };
-  const options = { diagnoses: true, pace };
+  const runContext = { counter: new YieldCounter(), pause: async () => {} };
+  const options = { diagnoses: true, runContext };
   const { diagnosis } = await judgeEvents(
     scenario,
     whole(scenario),

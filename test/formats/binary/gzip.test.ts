@@ -106,7 +106,7 @@ test("files that only begin like zlib are bytes", async () => {
 
 test("a content above the limit isn't unpacked", async () => {
   const large = await packed(new Uint8Array(LIMITS.served_unpacked_bytes + 1));
-  const { files } = await reportOn(large, DEFLATED, { pace: SERVED });
+  const { files } = await reportOn(large, DEFLATED, { runContext: SERVED });
   expect(files.notes).toContain(
     "the content of the expected file is too large to be read as gzip: it unpacks to more than 2 MiB",
   );

@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS, RATE_PERIOD_SECONDS } from "../../base/limits.ts";
-import type { Pace } from "../../base/pace.ts";
+import type { RunContext } from "../../base/run_context.ts";
 import { YieldCounter } from "../../base/work.ts";
 import { type Claim, type Pool, Scheduler, Task } from "./scheduler.ts";
 
@@ -33,11 +33,11 @@ const TRANSFER_MS = 10_000;
  * workerd reports a lost client only if its connection was reset. If the connection was closed, the request runs to its end. The
  * limit on waiting bounds what many such clients can cost.
  */
-export class RequestPace implements Pace {
+export class RequestRunContext implements RunContext {
   readonly isServed = true;
   readonly counter = new YieldCounter();
   readonly diagnosis_work: number | undefined;
-  readonly readIndex: Pace["readIndex"];
+  readonly readIndex: RunContext["readIndex"];
   /** How many time slices have ended. */
   worked = 0;
   private readonly signal: AbortSignal;
@@ -46,7 +46,7 @@ export class RequestPace implements Pace {
   private isHeavy = false;
   private isSending = false;
 
-  constructor(signal: AbortSignal, diagnosis_work?: number, readIndex?: Pace["readIndex"]) {
+  constructor(signal: AbortSignal, diagnosis_work?: number, readIndex?: RunContext["readIndex"]) {
     this.signal = signal;
     this.diagnosis_work = diagnosis_work;
     this.readIndex = readIndex;

@@ -1,7 +1,7 @@
 import { finished, type Work, type YieldCounter } from "./work.ts";
 
 /** Lets long work take turns with other work. */
-export interface Pace {
+export interface RunContext {
   /** The most work for a diagnosis; LIMITS.diagnosis_work by default. */
   readonly diagnosis_work?: number | undefined;
   /** Whether the work shares a Worker's memory and time with others. Then lower limits hold. */
@@ -24,22 +24,27 @@ export interface Pace {
   queue?(): Promise<void>;
   /** Is awaited between two time slices. An error that it throws ends the work. */
   pause(): Promise<void>;
-  /** Replaces `pause` for work that needs little memory: see {@link lightPace}. */
+  /** Replaces `pause` for work that needs little memory: see {@link lightRunContext}. */
   giveWay?(): Promise<void>;
 }
 
-/** The pace for work that takes little memory: it takes turns with others, but never waits until they have finished. */
-export function lightPace(pace: Pace | undefined): Pace | undefined {
-  return pace?.giveWay === undefined ? pace : { ...pace, pause: pace.giveWay.bind(pace) };
+/** The run context for work that takes little memory: it takes turns with others, but never waits until they have finished. */
+export function lightRunContext(runContext: RunContext | undefined): RunContext | undefined {
+  return runContext?.giveWay === undefined
+    ? runContext
+    : { ...runContext, pause: runContext.giveWay.bind(runContext) };
 }
 
-/** Runs work with the pauses of `pace`, or without any if there is none. */
-export async function paced<T>(work: Work<T>, pace: Pace | undefined): Promise<T> {
-  if (pace === undefined) return finished(work);
-  await pace.begin?.();
+/** Runs work with the pauses of `runContext`, or without any if there is none. */
+export async function runInSlices<T>(
+  work: Work<T>,
+  runContext: RunContext | undefined,
+): Promise<T> {
+  if (runContext === undefined) return finished(work);
+  await runContext.begin?.();
   for (;;) {
     const { done, value } = work.next();
     if (done) return value;
-    await pace.pause();
+    await runContext.pause();
   }
 }

@@ -1,26 +1,26 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { RequestPace } from "../../../src/api/http/request_pace.ts";
+import { RequestRunContext } from "../../../src/api/http/request_run_context.ts";
 import { LIMITS } from "../../../src/base/limits.ts";
 
-const paces: RequestPace[] = [];
+const paces: RequestRunContext[] = [];
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => {
   // The last first, so that nobody who waits gets a turn.
-  for (const pace of paces.splice(0).reverse()) pace.end(true);
+  for (const runContext of paces.splice(0).reverse()) runContext.end(true);
   vi.useRealTimers();
 });
 
-function light(signal = new AbortController().signal, work?: number): RequestPace {
-  const pace = new RequestPace(signal, work);
-  paces.push(pace);
-  return pace;
+function light(signal = new AbortController().signal, work?: number): RequestRunContext {
+  const runContext = new RequestRunContext(signal, work);
+  paces.push(runContext);
+  return runContext;
 }
 
-function heavy(signal?: AbortSignal): RequestPace {
-  const pace = light(signal);
-  pace.weigh(32 * 1024 * 1024);
-  return pace;
+function heavy(signal?: AbortSignal): RequestRunContext {
+  const runContext = light(signal);
+  runContext.weigh(32 * 1024 * 1024);
+  return runContext;
 }
 
 /** Tells at any time what has become of a promise: "waits", "done", or the code or name of its error. */
@@ -55,26 +55,28 @@ test("a request that has waited too long gets 429, and later ones keep their pla
 });
 
 test("a diagnosis waits for much memory, unless its limit is low", async () => {
-  const all = [light(), light(), light(undefined, 8_000)].map((pace) => watched(pace.queue()));
+  const all = [light(), light(), light(undefined, 8_000)].map((runContext) =>
+    watched(runContext.queue()),
+  );
   await pass(1_000);
   expect(all.map(({ state }) => state)).toEqual(["done", "waits", "done"]);
 });
 
 test("a light request needs much memory after ten pieces of work", async () => {
   await heavy().begin();
-  const pace = light();
+  const runContext = light();
   const work = async () => {
-    while (pace.worked < 20) await pace.pause();
+    while (runContext.worked < 20) await runContext.pause();
   };
   watched(work());
   await pass(1_000);
-  expect(pace.worked).toBe(11);
+  expect(runContext.worked).toBe(11);
 });
 
 test("a lost client gives up its memory and its place at once", async () => {
   const [first, second] = [new AbortController(), new AbortController()];
   await heavy(first.signal).begin();
-  const all = [heavy(second.signal), heavy()].map((pace) => watched(pace.begin()));
+  const all = [heavy(second.signal), heavy()].map((runContext) => watched(runContext.begin()));
   second.abort();
   first.abort();
   await handOver();
@@ -83,10 +85,10 @@ test("a lost client gives up its memory and its place at once", async () => {
 
 test("a large answer may be received slowly, unless others wait", async () => {
   const breakOff = vi.fn();
-  const pace = light();
-  await pace.arrive();
-  pace.sending(breakOff);
-  pace.end();
+  const runContext = light();
+  await runContext.arrive();
+  runContext.sending(breakOff);
+  runContext.end();
   await pass(30_000);
   expect(breakOff).not.toHaveBeenCalled();
   const next = watched(heavy().begin());
@@ -99,8 +101,8 @@ describe("a large body", () => {
 
   test("is read when there is room for it", async () => {
     const first = light();
-    const all = [first, light(), light()].map((pace) =>
-      watched(pace.reading(HALF, async () => {})),
+    const all = [first, light(), light()].map((runContext) =>
+      watched(runContext.reading(HALF, async () => {})),
     );
     const small = watched(light().reading(1_000, async () => {}));
     await pass(1_000);
