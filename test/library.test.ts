@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { LocalJudge } from "../src/front_door/local_judge.ts";
+import { LocalChecker } from "../src/front_door/local_checker.ts";
 import { findLab, LABS } from "../src/labs/index.ts";
 import { asText, expected, Problem, verify } from "../src/library.ts";
 import { renderText } from "../src/report/text.ts";
@@ -42,7 +42,11 @@ describe("verify", () => {
     const wrong = dump.slice().fill(0, 33, 41);
     const report = await verify(D, wrong);
     expect(report).toEqual(
-      await new LocalJudge("npx assay").onDump(published(findLab("zab"), "D"), wrong, "diagnosis"),
+      await new LocalChecker("npx assay").onDump(
+        published(findLab("zab"), "D"),
+        wrong,
+        "diagnosis",
+      ),
     );
     expect(report.verdict).toBe("mismatch");
     expect(report.diagnosis).not.toBeNull();

@@ -1,8 +1,8 @@
 import { inParallel } from "../../src/cli/exam/examine.ts";
 import { examineAndDiagnose } from "../../src/cli/exam/examine_scenario.ts";
-import { RemoteJudge } from "../../src/cli/oracles/remote_judge.ts";
+import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
 import { runProgram } from "../../src/cli/program/program.ts";
-import { LocalJudge } from "../../src/front_door/local_judge.ts";
+import { LocalChecker } from "../../src/front_door/local_checker.ts";
 import type { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { renderText } from "../../src/report/text.ts";
@@ -15,9 +15,9 @@ const TIMEOUT_MILLISECONDS = 60_000;
 
 /** The runs whose recorded hash doesn't match the oracle. */
 export async function refusedBy(origin: string, runs: readonly Recorded[]): Promise<Recorded[]> {
-  const judge = new RemoteJudge(origin);
+  const checker = new RemoteChecker(origin);
   const verdicts = await inParallel(runs, JOBS, async ({ scenario, sha256 }) => {
-    return (await judge.onHash(scenario, sha256, "place")).verdict;
+    return (await checker.onHash(scenario, sha256, "place")).verdict;
   });
   return runs.filter((_, i) => verdicts[i] !== "match");
 }
@@ -35,7 +35,7 @@ export async function missedBy(program: string, runs: readonly Recorded[]): Prom
 
 /** The report of `assay exam` on a program's mistake in a scenario. */
 export async function reportOn(program: string, scenario: Scenario): Promise<string> {
-  const exam = { program, judge: new LocalJudge(), timeoutMilliseconds: TIMEOUT_MILLISECONDS };
+  const exam = { program, checker: new LocalChecker(), timeoutMilliseconds: TIMEOUT_MILLISECONDS };
   const { report, trouble } = await examineAndDiagnose(exam, { name: "", scenario });
   return report === null ? `${trouble?.message}\n${trouble?.stderr}` : renderText(report);
 }
@@ -51,18 +51,18 @@ export async function examineDamage(
   program: string,
   scenario: Scenario,
 ): Promise<string> {
-  const judge = new RemoteJudge(origin);
+  const checker = new RemoteChecker(origin);
   const timed = { program, timeoutMilliseconds: TIMEOUT_MILLISECONDS };
   const output = await runProgram(timed, `${scenario.flags} --dump`);
   const dump = output.kind === "output" ? output.stdout : Buffer.alloc(0);
-  const { verdict } = await judge.onDump(scenario, dump, "place");
+  const { verdict } = await checker.onDump(scenario, dump, "place");
   const what = `${program} ${scenario.flags} --dump`;
   if (!tally.check(verdict === "match", `${what}: ${verdict}`)) return "wrong without damage";
 
   const offset = draws.below(dump.length);
   const damaged = Uint8Array.from(dump);
   damaged[offset] = (damaged[offset] as number) ^ 1;
-  const { first_divergence: found } = await judge.onDump(scenario, damaged, "place");
+  const { first_divergence: found } = await checker.onDump(scenario, damaged, "place");
   const place = found === null ? "nothing" : `byte ${found.offset}, ${found.field}`;
   const isFound = found?.offset === offset;
   tally.check(isFound, `${what}, byte ${offset} changed: the oracle finds ${place}`);

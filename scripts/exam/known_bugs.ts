@@ -1,7 +1,7 @@
 import { areEqual } from "../../src/base/bytes.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { inParallel } from "../../src/cli/exam/examine.ts";
-import { RemoteJudge } from "../../src/cli/oracles/remote_judge.ts";
+import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { runOf, simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
@@ -33,12 +33,12 @@ function reproducedBy({ diagnosis }: Report): string[] {
  * diagnosis must name the bug both times.
  */
 export async function examineKnownBugs({ tally, origin }: DeepRun): Promise<void> {
-  const judge = new RemoteJudge(origin);
+  const checker = new RemoteChecker(origin);
   for (const lab of LABS) {
     const shown = await inParallel(shownBugs(lab), JOBS, async ({ variant, scenario, dump }) => {
       const reports = [
-        await judge.onDump(scenario, dump, "bugs"),
-        await judge.onHash(scenario, await sha256Hex(dump), "bugs"),
+        await checker.onDump(scenario, dump, "bugs"),
+        await checker.onHash(scenario, await sha256Hex(dump), "bugs"),
       ];
       const named = reports.map(reproducedBy);
       return tally.check(

@@ -1,11 +1,11 @@
 import { LOCAL_BUDGET } from "../../src/cli/oracles/explain_oracle.ts";
+import { checkDigests } from "../../src/diagnose/check/check_digests.ts";
+import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
+import { submissionOf } from "../../src/diagnose/check/submission.ts";
 import { wholeRun } from "../../src/diagnose/digests/listing_comparator.ts";
 import { foretelling } from "../../src/diagnose/explain/foretelling.ts";
 import type { Observation } from "../../src/diagnose/explain/observations.ts";
 import type { Diagnosis } from "../../src/diagnose/findings.ts";
-import { judge } from "../../src/diagnose/judge/judge.ts";
-import { judgeListing } from "../../src/diagnose/judge/judge_listing.ts";
-import { submissionOf } from "../../src/diagnose/judge/submission.ts";
 import { type Expected, seal, simulate } from "../../src/labs/expected.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
@@ -75,7 +75,7 @@ function expectedOf(scenario: Scenario): Promise<Expected> {
 async function claimsOfAnswer({ scenario, dump, listing }: WrongAnswer): Promise<readonly Claim[]> {
   const claims: Claim[] = [];
   if (listing !== null) {
-    const { diagnosis } = await judgeListing(
+    const { diagnosis } = await checkDigests(
       scenario,
       wholeRun(scenario),
       (push) => push(listing),
@@ -88,7 +88,7 @@ async function claimsOfAnswer({ scenario, dump, listing }: WrongAnswer): Promise
   if (dump !== null) {
     const expected = await expectedOf(scenario);
     const submission = await submissionOf(expected, dump);
-    const { diagnosis } = await judge(expected, submission, "diagnosis", REGISTRY);
+    const { diagnosis } = await checkSubmission(expected, submission, "diagnosis", REGISTRY);
     claims.push(...claimsOf(diagnosis));
   }
   return claims;

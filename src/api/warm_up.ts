@@ -24,7 +24,7 @@ export async function warmUp(app: Hono, registry: Registry, hasSmallBudget = fal
     await entry
       .load()
       .then(async (lab) => {
-        await judgeTwice(lab, registry);
+        await checkTwice(lab, registry);
         // With a full budget the first lookup has time for this, and `npm start` shouldn't wait for it.
         if (!hasSmallBudget) return;
         const { prepareLookUps } = await import("../diagnose/cause_index/look_up.ts");
@@ -35,7 +35,7 @@ export async function warmUp(app: Hono, registry: Registry, hasSmallBudget = fal
 }
 
 /** Judges a right and a wrong dump, and writes both reports. */
-async function judgeTwice(lab: Lab, registry: Registry): Promise<void> {
+async function checkTwice(lab: Lab, registry: Registry): Promise<void> {
   const listed = lab.suites[0].scenarios.at(-1);
   if (listed === undefined) return;
   const scenario = scenarioOfSuite(lab, listed);

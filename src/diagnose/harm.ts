@@ -6,7 +6,7 @@ import { workOf } from "../labs/expected.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
 import { isKnownToPass } from "../labs/parts/suite.ts";
 import { changedScenarios } from "./changed_scenario.ts";
-import { violationsOf } from "./judge/violations.ts";
+import { violationsOf } from "./check/violations.ts";
 
 /** Where the run with a bug first breaks an invariant. */
 export interface Harm {

@@ -1,5 +1,5 @@
 import type { RunContext } from "../base/run_context.ts";
-import { judgeBisection } from "../diagnose/judge/judge_bisection.ts";
+import { checkBisection } from "../diagnose/check/check_bisection.ts";
 import type { KnownState, StateKind } from "../labs/digests/search.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { versionsOf } from "../labs/version.ts";
@@ -20,6 +20,6 @@ export async function bisect(
   of: StateKind,
   { byteLimit, runContext, origin = null }: BisectContext,
 ): Promise<BisectAnswer> {
-  const findings = await judgeBisection(scenario, known, of, byteLimit, runContext);
+  const findings = await checkBisection(scenario, known, of, byteLimit, runContext);
   return bisectAnswer(findings, await versionsOf(scenario.lab), origin);
 }

@@ -1,7 +1,7 @@
 import { areEqual } from "../base/bytes.ts";
 import { LIMITS } from "../base/limits.ts";
 import { type RunContext, runInSlices } from "../base/run_context.ts";
-import { isDumpOf, labOfDumps, labsApart } from "../diagnose/judge/judge_dumps.ts";
+import { isDumpOf, labOfDumps, labsApart } from "../diagnose/check/check_dumps.ts";
 import type { Ignoring } from "../diff/files/files_findings.ts";
 import { NothingCompared } from "../diff/files/format_diff.ts";
 import type { BinaryFormat } from "../formats/binary/binary_format.ts";

@@ -1,8 +1,8 @@
 import { areEqual } from "../base/bytes.ts";
 import type { RunContext } from "../base/run_context.ts";
 import { textSha256 } from "../base/sha256.ts";
+import { compareFiles } from "../diff/files/compare_files.ts";
 import type { Ignoring, TwoFiles } from "../diff/files/files_findings.ts";
-import { judgeFiles } from "../diff/files/judge_files.ts";
 import { isText } from "../formats/contents.ts";
 import { FORMATS } from "../formats/index.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
@@ -19,7 +19,7 @@ interface ComparedBytes {
   readonly command: string;
 }
 
-/** Compares two files of any program that are in memory. Throws as {@link judgeFiles}. */
+/** Compares two files of any program that are in memory. Throws as {@link compareFiles}. */
 export async function compareBytes(
   { names, dumps, layout, ignoring, command }: ComparedBytes,
   runContext?: RunContext,
@@ -30,7 +30,7 @@ export async function compareBytes(
   const isAsText = FORMATS.some(({ name }) => name === as);
   const isPlain = damage !== null && fields.length + only.length === 0 && !isAsText;
   const parts = { ...ignoring, fileNames: names, ...(isPlain && { as: "bytes" }) };
-  const findings = await judgeFiles(dumps, layout, parts, runContext);
+  const findings = await compareFiles(dumps, layout, parts, runContext);
   const known = layout && { name: layout.main.name, sha256: await textSha256(layout.text) };
   const files = { expected: names[0], actual: names[1], layout: known };
   // Damage explains the bytes better than what they have in common.

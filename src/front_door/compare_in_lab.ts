@@ -1,8 +1,8 @@
 import { Problem } from "../base/errors.ts";
 import type { RunContext } from "../base/run_context.ts";
-import { type GivenFindings, judgeDumps, UnreadableDumps } from "../diagnose/judge/judge_dumps.ts";
+import { checkDumps, type GivenFindings, UnreadableDumps } from "../diagnose/check/check_dumps.ts";
+import { inGivenBytes, withoutSpans } from "../diff/files/compare_files.ts";
 import type { ByteSpan, TwoFiles } from "../diff/files/files_findings.ts";
-import { inGivenBytes, withoutSpans } from "../diff/files/judge_files.ts";
 import type { Lab } from "../labs/lab.ts";
 import { versionsOf } from "../labs/version.ts";
 import { reportOfGiven } from "../report/build.ts";
@@ -26,7 +26,7 @@ export async function compareInLab(
   runContext?: RunContext,
 ): Promise<{ readonly findings: GivenFindings; readonly report: Report }> {
   const [a, b] = names;
-  const whole = await judgeDumps(lab, dumps, isOrdered, runContext).catch((error) => {
+  const whole = await checkDumps(lab, dumps, isOrdered, runContext).catch((error) => {
     if (!(error instanceof UnreadableDumps)) throw error;
     const [ofA, ofB] = error.faults;
     const detail = `neither file reads as a dump of ${lab.id}: in ${a} ${ofA}; in ${b} ${ofB}`;
@@ -69,7 +69,7 @@ async function apartFrom(
   const { lab, expected, actual, swapped } = whole;
   const masked = withoutSpans([expected.bytes, actual.bytes], spans, 0);
   if (masked.differing.length === 0) return { findings: whole, ignored: [] };
-  const rest = await judgeDumps(lab, [expected.bytes, masked.actual], true, runContext);
+  const rest = await checkDumps(lab, [expected.bytes, masked.actual], true, runContext);
   const comparison = inGivenBytes(rest.comparison, 0, actual.bytes);
   return { findings: { ...rest, actual, swapped, comparison }, ignored: masked.differing };
 }

@@ -1,8 +1,8 @@
 import { areEqual, concatenated } from "../base/bytes.ts";
 import { LIMITS } from "../base/limits.ts";
+import { compareFiles } from "../diff/files/compare_files.ts";
 import type { Ignoring } from "../diff/files/files_findings.ts";
 import { CutShort, isUnappliedName, NothingCompared } from "../diff/files/format_diff.ts";
-import { judgeFiles } from "../diff/files/judge_files.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
 import { shorten } from "../report/words/visible.ts";
@@ -100,7 +100,7 @@ class BlockComparer {
   async agrees(block: Block): Promise<boolean> {
     if (areEqual(bytesOf(block[0]), bytesOf(block[1]))) return true;
     try {
-      const { comparison, ignored } = await this.judge(block);
+      const { comparison, ignored } = await this.check(block);
       if (comparison.verdict !== "match") return false;
       for (const { path, reason } of ignored) this.ignored.set(path, reason);
     } catch (error) {
@@ -140,7 +140,7 @@ class BlockComparer {
 
   /** Throws if the block may only differ because it is a block: it has no header, and its lines are taken in step. */
   private async confirmDifference(block: Block): Promise<void> {
-    const { text } = await this.judge(block);
+    const { text } = await this.check(block);
     const { fields, only = [], as } = this.ignoring;
     const limit = `text above ${LIMITS.file_bytes / 2 ** 20} MiB is compared line by line`;
     const isTable = as === "csv" || this.files.some(({ name }) => /\.[ct]sv$/i.test(name));
@@ -159,7 +159,7 @@ class BlockComparer {
   async reportOn(block: Block, notes: readonly string[]): Promise<Report> {
     const [expectedFile, actualFile] = this.files;
     const names = { expected: expectedFile.name, actual: actualFile.name, layout: null };
-    const findings = await this.judge(block);
+    const findings = await this.check(block);
     for (const { path, reason } of findings.ignored) this.ignored.set(path, reason);
     const report = reportOfFiles(findings, names, this.command);
     const { verdict, differences } = report;
@@ -190,12 +190,12 @@ class BlockComparer {
     };
   }
 
-  private judge([one, other]: Block) {
+  private check([one, other]: Block) {
     const { line = 0, offset = 0 } = other[0] ?? {};
     // After ignored members of another length, the same bytes have other offsets.
     const spans = (one[0]?.offset ?? 0) === offset ? this.ignoring.spans : [];
     const ignoring = { ...this.ignoring, start: { line, offset }, spans };
-    return judgeFiles([bytesOf(one), bytesOf(other)], null, ignoring);
+    return compareFiles([bytesOf(one), bytesOf(other)], null, ignoring);
   }
 }
 

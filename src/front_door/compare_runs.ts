@@ -5,7 +5,7 @@ import { LEFTOVER_MARK } from "../formats/kaitai/layout/field_type.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import { describePlace } from "../report/files/difference_words.ts";
 import { orderDocument } from "../report/files/order_words.ts";
-import { judgeLabDumps } from "./judge_recorded.ts";
+import { compareLabDumps } from "./check_recorded.ts";
 
 /** How many names a sentence lists. */
 const LISTED_NAMES = 8;
@@ -31,7 +31,7 @@ export async function changedBetween(
   ignoring: Ignoring = { fields: [], spans: [] },
 ): Promise<ChangeOfRuns | null> {
   if (agree(layout, dump, again)) return null;
-  const findings = await judgeLabDumps([dump, again], layout, ignoring);
+  const findings = await compareLabDumps([dump, again], layout, ignoring);
   if (findings.comparison.verdict === "match") return null;
   if (layout === null && !findings.binary && dump.length !== again.length) {
     const what = `the size of the dump, ${dump.length} and ${again.length} bytes,`;

@@ -5,8 +5,8 @@ import type { Ignoring } from "../diff/files/files_findings.ts";
 import type { FormatDiff } from "../diff/files/format_diff.ts";
 import { LINE_ENDS } from "../formats/lines/text_value.ts";
 import { pathText } from "../formats/path.ts";
+import { compareLabDumps } from "./check_recorded.ts";
 import { absentMembers } from "./chosen_names.ts";
-import { judgeLabDumps } from "./judge_recorded.ts";
 
 /** How two states differ. */
 export interface StateDifference {
@@ -25,7 +25,7 @@ export async function stateDifference(
   actual: Uint8Array,
 ): Promise<StateDifference | null> {
   if (areEqual(expected, actual)) return null;
-  const { comparison, text } = await judgeLabDumps([expected, actual], lab.layout, ignoring);
+  const { comparison, text } = await compareLabDumps([expected, actual], lab.layout, ignoring);
   if (comparison.verdict === "match") return null;
   if (text === null) return { kind: "values", only: [], line: null };
   const found = ofTexts(text);

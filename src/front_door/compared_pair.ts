@@ -1,4 +1,4 @@
-import type { GivenFindings } from "../diagnose/judge/judge_dumps.ts";
+import type { GivenFindings } from "../diagnose/check/check_dumps.ts";
 import type { FilesFindings } from "../diff/files/files_findings.ts";
 import type { Lab } from "../labs/lab.ts";
 import type { LabEntry } from "../labs/lab_entry.ts";

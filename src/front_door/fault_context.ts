@@ -1,10 +1,10 @@
 import { finished } from "../base/work.ts";
+import { stateBefore } from "../diagnose/check/check_events.ts";
 import { type Interval, intervalBefore } from "../diagnose/events/node_actions.ts";
 import { stateCauses } from "../diagnose/events/state_cause.ts";
 import { timerBehind } from "../diagnose/events/state_timer.ts";
 import { actionsBefore } from "../diagnose/events/timer_cause.ts";
 import { wrongEvent } from "../diagnose/events/wrong_event.ts";
-import { stateBefore } from "../diagnose/judge/judge_events.ts";
 import { contentRuleOf } from "../diagnose/rules/event_rule.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { tracedColumns } from "../labs/trace/lines.ts";

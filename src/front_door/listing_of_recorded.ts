@@ -3,7 +3,7 @@ import type { RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
 import type { DigestList } from "../labs/any_lab.ts";
 import { SCHEMA_VERSION } from "../labs/version.ts";
 import type { ListingReport } from "../report/runs/listing_report.ts";
-import { recordedVersions } from "./judge_recorded.ts";
+import { recordedVersions } from "./check_recorded.ts";
 
 /** Compares what a program printed with `--digests` to the recorded digests. A digest may be any word. */
 export function recordedListingReport(

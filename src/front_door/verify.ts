@@ -1,11 +1,16 @@
 import type { RunContext } from "../base/run_context.ts";
-import { type Findings, judge, judgeFurther, type Stage } from "../diagnose/judge/judge.ts";
+import {
+  checkFurther,
+  checkSubmission,
+  type Findings,
+  type Stage,
+} from "../diagnose/check/check_submission.ts";
 import {
   type DumpStream,
   readSubmission,
   type Submission,
   submissionOf,
-} from "../diagnose/judge/submission.ts";
+} from "../diagnose/check/submission.ts";
 import type { Expected } from "../labs/expected.ts";
 import type { Registry } from "../labs/lab_entry.ts";
 import { versionsOf } from "../labs/version.ts";
@@ -63,9 +68,9 @@ export async function verifyWithFindings(
   const stage = until === "place" ? until : "alignment";
   const located = isKnown
     ? earlier
-    : await judge(expected, submission, stage, registry, runContext);
+    : await checkSubmission(expected, submission, stage, registry, runContext);
   onPlace?.(reportOf(located, versions, origin, assay));
-  const findings = await judgeFurther(located, until, registry, runContext);
+  const findings = await checkFurther(located, until, registry, runContext);
   return { report: reportOf(findings, versions, origin, assay), findings };
 }
 

@@ -1,5 +1,5 @@
+import { checkDigests, type ListingOptions } from "../diagnose/check/check_digests.ts";
 import type { Feed } from "../diagnose/digests/feed.ts";
-import { judgeListing, type ListingOptions } from "../diagnose/judge/judge_listing.ts";
 import type { StepRange } from "../labs/digests/digests.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { versionsOf } from "../labs/version.ts";
@@ -12,6 +12,6 @@ export async function verifyDigests(
   feed: Feed,
   { origin = null, ...options }: ListingOptions & { readonly origin?: string | null },
 ): Promise<ListingReport> {
-  const findings = await judgeListing(scenario, range, feed, options);
+  const findings = await checkDigests(scenario, range, feed, options);
   return listingReport(findings, await versionsOf(scenario.lab), origin);
 }

@@ -1,7 +1,7 @@
+import { checkEvents, type EventsOptions } from "../diagnose/check/check_events.ts";
 import { comparisonBy, type Feed } from "../diagnose/digests/feed.ts";
 import { EventComparator } from "../diagnose/events/event_comparator.ts";
 import type { EventRange } from "../diagnose/events/events_of_run.ts";
-import { type EventsOptions, judgeEvents } from "../diagnose/judge/judge_events.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { versionsOf } from "../labs/version.ts";
 import { type EventsReport, eventsReport } from "../report/runs/events_report.ts";
@@ -20,7 +20,7 @@ export async function verifyEvents(
   feed: Feed,
   { origin = null, program, ...options }: EventsContext = {},
 ): Promise<EventsReport> {
-  const findings = await judgeEvents(scenario, range, feed, { diagnoses: true, ...options });
+  const findings = await checkEvents(scenario, range, feed, { diagnoses: true, ...options });
   return eventsReport(findings, await versionsOf(scenario.lab), origin, program);
 }
 

@@ -5,7 +5,7 @@ import type { Provenance } from "./expected.ts";
  * an exam asks, src/cli/bisection/bisection.ts what a bisection asks. Diagnosis, traces and events need a simulation. There are
  * three kinds:
  *
- * - a simulated lab computes the right dump (src/front_door/local_judge.ts). It also knows bugs and events: labs/lab.ts;
+ * - a simulated lab computes the right dump (src/front_door/local_checker.ts). It also knows bugs and events: labs/lab.ts;
  * - a recorded one has it in files (src/diagnose/recorded/recorded_lab.ts), from a folder or an oracle;
  * - a reference program writes it when it is asked (src/cli/lab_folder/right_dumps.ts).
  */

@@ -2,11 +2,11 @@ import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../src/base/limits.ts";
 import { type RunContext, runInSlices } from "../../src/base/run_context.ts";
 import { finished, SLICE_UNITS, type Work, YieldCounter } from "../../src/base/work.ts";
-import { judge } from "../../src/diagnose/judge/judge.ts";
-import { judgeListing } from "../../src/diagnose/judge/judge_listing.ts";
+import { checkDigests } from "../../src/diagnose/check/check_digests.ts";
+import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
 import { aligningFields } from "../../src/diff/align/align.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
-import { judgeStates } from "../../src/labs/digests/search.ts";
+import { checkStates } from "../../src/labs/digests/search.ts";
 import { runOf, seal, simulate, simulating } from "../../src/labs/expected.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
@@ -56,11 +56,11 @@ describe("long work gives the same result with pauses, and stops if a pause thro
   testRows<[string, number, (runContext?: RunContext) => Promise<unknown>]>(3, [
     ["a simulation", 20, (runContext) => runInSlices(simulating(long), runContext)],
     ["digests", 40, digests],
-    ["checking hashes", 20, (runContext) => judgeStates(long, hashes, "dump", 1e9, runContext)],
+    ["checking hashes", 20, (runContext) => checkStates(long, hashes, "dump", 1e9, runContext)],
     [
       "a listing that is judged",
       20,
-      (runContext) => judgeListing(long, all, (push) => push(listing), { runContext }),
+      (runContext) => checkDigests(long, all, (push) => push(listing), { runContext }),
     ],
     [
       "a trace",
@@ -87,7 +87,14 @@ describe("long work gives the same result with pauses, and stops if a pause thro
       const diagnosed = async (
         one: Awaited<ReturnType<typeof expected>>,
         runContext?: RunContext,
-      ) => judge(one, { kind: "hash", sha256: "0".repeat(64) }, "diagnosis", REGISTRY, runContext);
+      ) =>
+        checkSubmission(
+          one,
+          { kind: "hash", sha256: "0".repeat(64) },
+          "diagnosis",
+          REGISTRY,
+          runContext,
+        );
       const right = (await diagnosed(await expected())).diagnosis;
       const shared = await expected();
       const runContext = new Counting();
@@ -176,7 +183,7 @@ describe("with a million keys that were never written,", () => {
   }, async () => {
     const steps = Array.from({ length: LIMITS.bisect_digests }, (_, i) => from + i);
     const hashes = steps.map((step) => ({ step, sha256: zeros }));
-    const { length } = await judgeStates(idle, hashes, "digest", 1e9);
+    const { length } = await checkStates(idle, hashes, "digest", 1e9);
     expect(length).toBe(LIMITS.bisect_digests);
   });
 

@@ -3,13 +3,13 @@ import type { AddressInfo } from "node:net";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { explainOracleOf } from "../../src/cli/oracles/explain_oracle.ts";
 import { proxyFor } from "../../src/cli/oracles/proxy.ts";
-import { RemoteJudge } from "../../src/cli/oracles/remote_judge.ts";
+import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
 import { Retrier, TransientError } from "../../src/cli/oracles/retry.ts";
 import { takeHeaders } from "../../src/cli/oracles/sent_headers.ts";
+import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
+import { submissionOf } from "../../src/diagnose/check/submission.ts";
 import { explain } from "../../src/diagnose/explain/explain.ts";
-import { judge } from "../../src/diagnose/judge/judge.ts";
-import { submissionOf } from "../../src/diagnose/judge/submission.ts";
-import { LocalJudge } from "../../src/front_door/local_judge.ts";
+import { LocalChecker } from "../../src/front_door/local_checker.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { seal, simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
@@ -74,10 +74,10 @@ async function answered(request: IncomingMessage, body: Buffer): Promise<Report>
   query.delete("diagnosis");
   const id = query.get("scenario");
   const scenario = id === null ? zab.scenario(new Map(query)) : published(id);
-  const judge = new LocalJudge();
+  const checker = new LocalChecker();
   const report = request.headers["content-type"]?.includes("json")
-    ? await judge.onHash(scenario, JSON.parse(body.toString()).sha256, "place")
-    : await judge.onDump(scenario, body, "place");
+    ? await checker.onHash(scenario, JSON.parse(body.toString()).sha256, "place")
+    : await checker.onDump(scenario, body, "place");
   return { ...report, versions: { ...report.versions, engine: "9.9.9" } };
 }
 
@@ -134,9 +134,9 @@ describe("an oracle over HTTP", () => {
     ],
   ])("gives the same report as the engine here for %s", async (_, scenario, query) => {
     const { url, asked } = await serve(oracle);
-    const remote = new RemoteJudge(`${url}//`);
+    const remote = new RemoteChecker(`${url}//`);
     const dump = flip(9)(simulate(scenario), scenario);
-    const local = await new LocalJudge().onDump(scenario, dump, "place");
+    const local = await new LocalChecker().onDump(scenario, dump, "place");
     const report = await remote.onDump(scenario, dump, "place");
     expect(report.first_divergence).toEqual(local.first_divergence);
     expect(await remote.onHash(scenario, report.expected.sha256, "place")).toMatchObject({
@@ -195,7 +195,7 @@ describe("an oracle over HTTP", () => {
     ],
   ])("that answers %s is an error", async (_, handler, message) => {
     const { url } = await serve(handler);
-    await expect(new RemoteJudge(url).onHash(A, NOBODY, "place")).rejects.toMatchObject({
+    await expect(new RemoteChecker(url).onHash(A, NOBODY, "place")).rejects.toMatchObject({
       name: "OracleError",
       message: expect.stringContaining(message),
     });
@@ -221,7 +221,7 @@ describe("an oracle over HTTP", () => {
       if (!request.url?.includes("diagnosis=bugs")) return oracle(request, body, response);
       response.writeHead(400).write('{"errors":[{"parameter":"diagnosis","detail":"…"}]}');
     });
-    const report = await new RemoteJudge(url).onHash(A, NOBODY, "bugs");
+    const report = await new RemoteChecker(url).onHash(A, NOBODY, "bugs");
     expect(report.verdict).toBe("mismatch");
     expect(asked.map((line) => line.split(" ")[1])).toEqual([
       "/v1/labs/zab/verify?scenario=A&diagnosis=bugs",
@@ -252,7 +252,7 @@ describe("an oracle over HTTP", () => {
     const { url, asked } = await serve((_, __, response) =>
       response.writeHead(429, { "Retry-After": later }).write("not now"),
     );
-    const answered = new RemoteJudge(url).onHash(A, NOBODY, "place");
+    const answered = new RemoteChecker(url).onHash(A, NOBODY, "place");
     await expect(answered).rejects.toThrow("answered 429: not now");
     expect(asked).toHaveLength(times);
   });
@@ -261,7 +261,7 @@ describe("an oracle over HTTP", () => {
     const { url, asked } = await serve((request, body, response) =>
       asked.length === 1 ? response.destroy() : oracle(request, body, response),
     );
-    expect((await new RemoteJudge(url).onHash(A, HASH_OF_A, "place")).verdict).toBe("match");
+    expect((await new RemoteChecker(url).onHash(A, HASH_OF_A, "place")).verdict).toBe("match");
   });
 
   test("that stays down gets four tries, then one for each request until it is back", async () => {
@@ -287,7 +287,7 @@ describe("an oracle over HTTP", () => {
 
   test("whose report lacks a member is an error that names the member", async () => {
     const { url } = await serve(changed(({ unseen: _, ...report }) => report));
-    const asked = new RemoteJudge(url).onHash(A, NOBODY, "place");
+    const asked = new RemoteChecker(url).onHash(A, NOBODY, "place");
     await expect(asked).rejects.toThrow(/this version can't read, .* \(unseen: /);
   });
 
@@ -311,7 +311,7 @@ describe("an oracle over HTTP", () => {
       takeHeaders(environment);
       onTestFinished(() => takeHeaders({}));
       expect(environment).toEqual({});
-      return new RemoteJudge(url).onHash(A, NOBODY, "place");
+      return new RemoteChecker(url).onHash(A, NOBODY, "place");
     };
 
     test("gets the user's headers", async () => {
@@ -348,7 +348,7 @@ describe("an oracle over HTTP", () => {
 
   test("that can't be reached is an error that says why", async () => {
     const url = await vacant();
-    await expect(new RemoteJudge(url).onHash(A, NOBODY, "place")).rejects.toThrow(
+    await expect(new RemoteChecker(url).onHash(A, NOBODY, "place")).rejects.toThrow(
       new RegExp(
         `^${url}/v1/labs/zab/verify\\?scenario=A&diagnosis=0 gave no answer: .*ECONNREFUSED`,
       ),
@@ -460,7 +460,7 @@ describe("--endpoint", () => {
       const origin = `http://${request.headers.host}`;
       const expected = await seal(A, simulate(A));
       const submission = await submissionOf(expected, body);
-      const findings = await judge(expected, submission, "place", registryOf([zab]));
+      const findings = await checkSubmission(expected, submission, "place", registryOf([zab]));
       response.write(JSON.stringify(reportOf(findings, await versionsOf(zab), origin)));
     });
     const file = write(temporaryFolder(), "dump", flip(9)(simulate(A), A));

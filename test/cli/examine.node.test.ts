@@ -5,7 +5,7 @@ import { examineAll, inParallel } from "../../src/cli/exam/examine.ts";
 import { commandOf, examine, examinerOf } from "../../src/cli/exam/examine_scenario.ts";
 import { shrink } from "../../src/cli/exam/shrink.ts";
 import { OracleError } from "../../src/cli/usage.ts";
-import { LocalJudge } from "../../src/front_door/local_judge.ts";
+import { LocalChecker } from "../../src/front_door/local_checker.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
@@ -13,10 +13,10 @@ import type { Scenario } from "../../src/labs/lab.ts";
 import { flip, HASH_OF_A, program, published, script, temporaryFolder, write } from "./support.ts";
 
 const A = published("A");
-const judge = new LocalJudge();
+const checker = new LocalChecker();
 
 async function outcomeOf(command: string, scenario: Scenario = A) {
-  const exam = { program: command, judge, timeoutMilliseconds: 30_000 };
+  const exam = { program: command, checker, timeoutMilliseconds: 30_000 };
   return examine(exam, { name: "x", scenario });
 }
 
@@ -159,7 +159,7 @@ test.each([
   ["the program's wrong hash", "0".repeat(64), "0".repeat(64), "the program's hash"],
 ])("a note says if a suite file is wrong: it has %s", async (_, stated_sha256, hash, words) => {
   const program = `p() { case "$*" in *--dump) exit 2;; esac; printf ${hash}; }; p`;
-  const exam = { judge, timeoutMilliseconds: 30_000, program };
+  const exam = { checker, timeoutMilliseconds: 30_000, program };
   const { note } = await examine(exam, { name: "x", scenario: A, stated_sha256 });
   if (words === null) expect(note).toBeNull();
   else expect(note).toContain(`the suite's file has ${words}; the right one is ${HASH_OF_A}`);
@@ -177,7 +177,7 @@ test.each([
     throw error;
   };
   const unable = { onHash: refuse, onDump: refuse };
-  const exam = { judge: unable, timeoutMilliseconds: 30_000 };
+  const exam = { checker: unable, timeoutMilliseconds: 30_000 };
   const one = await examine(
     { ...exam, program: `printf ${HASH_OF_A} #` },
     { name: "x", scenario: A },
@@ -301,7 +301,7 @@ test("only the first failures are diagnosed, and the others say so", async () =>
     scenarioOfFlags(findLab("zab"), `--seed ${seed} --nodes 1 --rounds 9 --proposals 1`),
   );
   const command = program(temporaryFolder(), "wrong", scenarios, flip(13));
-  const exam = { program: command, judge, timeoutMilliseconds: 30_000 };
+  const exam = { program: command, checker, timeoutMilliseconds: 30_000 };
   const named = scenarios.map((scenario, i) => ({ name: `x${i}`, scenario }));
   const rows = await examineAll([examinerOf(exam)], named, { jobs: 4 });
   const notes = rows.map(([one]) => [one?.note, one?.report?.diagnosis === null]);

@@ -3,7 +3,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { stateOracleOf } from "../../src/cli/oracles/oracles.ts";
-import { LocalJudge } from "../../src/front_door/local_judge.ts";
+import { LocalChecker } from "../../src/front_door/local_checker.ts";
 import { afterStep, scenarioOfFlags } from "../../src/labs/define.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import type { Exam } from "../../src/report/exam/exam.ts";
@@ -287,10 +287,10 @@ async function oracle(answers: (asked: string) => string | null = () => null) {
       if (path === "digests/verify") return local.onListing(scenario, (push) => push(body), true);
       if (path === "bisect") return local.onDumps(scenario, JSON.parse(String(body)).digests);
       const isHash = request.headers["content-type"] === "application/json";
-      const judge = new LocalJudge();
+      const checker = new LocalChecker();
       return isHash
-        ? judge.onHash(scenario, JSON.parse(String(body)).sha256, "diagnosis")
-        : judge.onDump(scenario, body, "diagnosis");
+        ? checker.onHash(scenario, JSON.parse(String(body)).sha256, "diagnosis")
+        : checker.onDump(scenario, body, "diagnosis");
     };
     response.end(answers(path) ?? JSON.stringify(await answer()));
   });

@@ -17,19 +17,19 @@ const byHash = (name: string): Case =>
 const gone = (name: string): Case =>
   caseOf(name, "trouble", { trouble: trouble("crashed", "it crashed") });
 
-function judge(text: string, given: readonly Case[], others: readonly string[] = []) {
+function check(text: string, given: readonly Case[], others: readonly string[] = []) {
   const list = new KnownFailing(text, "list.txt");
-  const judged = list.apply(
+  const checked = list.apply(
     given.map((one) => [one]),
     others,
   );
-  const cases = judged.rows.flatMap(([one]) => one ?? []);
+  const cases = checked.rows.flatMap(([one]) => one ?? []);
   return {
     outcomes: cases.map(({ outcome }) => outcome),
     notes: cases.map(({ note }) => note),
-    stale: judged.stale,
-    isWrong: list.isWrong(judged),
-    corrected: list.corrected(judged.rows, others),
+    stale: checked.stale,
+    isWrong: list.isWrong(checked),
+    corrected: list.corrected(checked.rows, others),
   };
 }
 
@@ -205,13 +205,13 @@ const TABLE: readonly (readonly [
 
 describe("a known-failing list", () => {
   test.each(TABLE)("may have %s", (_, list, cases, outcomes, stale, corrected) => {
-    const judged = judge(list, cases);
-    expect(judged).toMatchObject({ outcomes, stale, corrected: corrected ?? list });
+    const checked = check(list, cases);
+    expect(checked).toMatchObject({ outcomes, stale, corrected: corrected ?? list });
   });
 
   test.each(TABLE)("needs no second correction: %s", (_, list, cases) => {
-    const { corrected } = judge(list, cases);
-    const again = judge(corrected, cases);
+    const { corrected } = check(list, cases);
+    const again = check(corrected, cases);
     expect(again.isWrong).toBe(false);
     expect(again.stale).toEqual([]);
     expect(again.outcomes).not.toContain("unexpectedly-passed");
@@ -226,12 +226,12 @@ describe("a known-failing list", () => {
     ["is stale", "zab/Z\n", [passed(A)], true],
     ["names another field", `${B} ${ELSEWHERE}\n`, [failed(B)], true],
   ])("that %s: wrong is %j", (_, list, cases, isWrong) => {
-    expect(judge(list, cases).isWrong).toBe(isWrong);
+    expect(check(list, cases).isWrong).toBe(isWrong);
   });
 
   test("adds a note to each listed case", () => {
     expect(
-      judge(`${A}\n${B}\n${C} ${ELSEWHERE}\n`, [passed(A), failed(B), failed(C)]).notes,
+      check(`${A}\n${B}\n${C} ${ELSEWHERE}\n`, [passed(A), failed(B), failed(C)]).notes,
     ).toEqual([
       "listed as known to fail, but passes",
       "listed as known to fail",
@@ -241,12 +241,12 @@ describe("a known-failing list", () => {
 
   test("keeps the entries of cases that weren't run", () => {
     const list = `${B} ${FIELD}\nzab/Z\n`;
-    expect(judge(list, [passed(A)], [B, C])).toMatchObject({
+    expect(check(list, [passed(A)], [B, C])).toMatchObject({
       outcomes: ["passed"],
       stale: ["zab/Z"],
       corrected: `${B} ${FIELD}\n`,
     });
-    expect(judge(`zab/* ${KIND} # x\n`, [passed(A)], [B, C]).corrected).toBe(
+    expect(check(`zab/* ${KIND} # x\n`, [passed(A)], [B, C]).corrected).toBe(
       `${B} ${KIND} # x\n${C} ${KIND} # x\n`,
     );
   });
@@ -354,30 +354,30 @@ const PROGRAMS_TABLE: readonly (readonly [
 ];
 
 describe("a known-failing list of two programs", () => {
-  const judgeRows = (text: string, rows: readonly Row[]) => {
+  const checkRows = (text: string, rows: readonly Row[]) => {
     const list = new KnownFailing(text, "list.txt", [], ["rust", "go"]);
-    const judged = list.apply(rows);
+    const checked = list.apply(rows);
     return {
-      outcomes: judged.rows.map((row) => row.map((one) => `${one?.outcome ?? null}`).join(" ")),
-      stale: judged.stale,
-      isWrong: list.isWrong(judged),
-      corrected: list.corrected(judged.rows),
+      outcomes: checked.rows.map((row) => row.map((one) => `${one?.outcome ?? null}`).join(" ")),
+      stale: checked.stale,
+      isWrong: list.isWrong(checked),
+      corrected: list.corrected(checked.rows),
     };
   };
 
   test.each(PROGRAMS_TABLE)("works if %s", (_, list, rows, outcomes, stale, corrected) => {
-    expect(judgeRows(list, rows)).toMatchObject({ outcomes, stale, corrected: corrected ?? list });
+    expect(checkRows(list, rows)).toMatchObject({ outcomes, stale, corrected: corrected ?? list });
   });
 
   test.each(PROGRAMS_TABLE)("needs no second correction if %s", (_, list, rows) => {
-    const { corrected } = judgeRows(list, rows);
-    expect(judgeRows(corrected, rows)).toMatchObject({ isWrong: false, stale: [], corrected });
+    const { corrected } = checkRows(list, rows);
+    expect(checkRows(corrected, rows)).toMatchObject({ isWrong: false, stale: [], corrected });
   });
 });
 
 test.each(["line 3", '["a, b"].c#'])("a corrected list with the field %s can be read", (field) => {
   const first_divergence = mismatch.first_divergence && { ...mismatch.first_divergence, field };
   const cases = [caseOf(B, "failed", { report: { ...mismatch, first_divergence } })];
-  const { corrected } = judge(`${B} ${ELSEWHERE}\n`, cases);
-  expect(judge(corrected, cases).outcomes).toEqual(["known-failing"]);
+  const { corrected } = check(`${B} ${ELSEWHERE}\n`, cases);
+  expect(check(corrected, cases).outcomes).toEqual(["known-failing"]);
 });

@@ -4,7 +4,7 @@ import type { SuiteCase } from "../../src/cli/exam/cases.ts";
 import { largeCaseOf } from "../../src/cli/exam/exam_simulated.ts";
 import { examineLargeRun } from "../../src/cli/exam/examine.ts";
 import { examinerOf } from "../../src/cli/exam/examine_scenario.ts";
-import { LocalJudge } from "../../src/front_door/local_judge.ts";
+import { LocalChecker } from "../../src/front_door/local_checker.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
 
@@ -14,7 +14,7 @@ const large = largeCaseOf(raft) as SuiteCase;
 async function outcomeOf(program: string): Promise<string | undefined> {
   const exam = {
     program,
-    judge: new LocalJudge(),
+    checker: new LocalChecker(),
     timeoutMilliseconds: 9000,
   };
   const [result] = await examineLargeRun([examinerOf(exam)], [], large);
@@ -34,7 +34,7 @@ test("a program that prints no hash in the large run doesn't fail", async () => 
 });
 
 test("the large run needs a program that passes everything else", async () => {
-  const exam = { program: "false", judge: new LocalJudge(), timeoutMilliseconds: 9000 };
+  const exam = { program: "false", checker: new LocalChecker(), timeoutMilliseconds: 9000 };
   const failed = { outcome: "failed" } as never;
   expect(await examineLargeRun([examinerOf(exam)], [[failed]], large)).toEqual([null]);
 });

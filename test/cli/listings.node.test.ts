@@ -5,9 +5,9 @@ import { type Examination, examine } from "../../src/cli/exam/examine_scenario.t
 import { type Fingerprint, fingerprintOf, isAlike } from "../../src/cli/exam/shrink.ts";
 import { stateOracleOf } from "../../src/cli/oracles/oracles.ts";
 import { Listings } from "../../src/cli/program/listings.ts";
+import { checkDigests } from "../../src/diagnose/check/check_digests.ts";
 import { wholeRun } from "../../src/diagnose/digests/listing_comparator.ts";
-import { judgeListing } from "../../src/diagnose/judge/judge_listing.ts";
-import { LocalJudge } from "../../src/front_door/local_judge.ts";
+import { LocalChecker } from "../../src/front_door/local_checker.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { seal, simulate } from "../../src/labs/expected.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
@@ -35,7 +35,7 @@ function programOf(name: string, answer: string): Examination {
   const body = `case "$*" in *--digests) ${answer} ;; *) printf ${HASH_OF_A} ;; esac`;
   const program = script(folder, name, body);
   const listings = new Listings({ program, timeoutMilliseconds: 30_000 }, stateOracleOf(undefined));
-  return { program, judge: new LocalJudge(), timeoutMilliseconds: 30_000, listings };
+  return { program, checker: new LocalChecker(), timeoutMilliseconds: 30_000, listings };
 }
 
 const printing = async (name: string, wrong: readonly number[]): Promise<string> =>
@@ -139,7 +139,7 @@ describe("a run with more steps than fit into one answer", () => {
       { program, timeoutMilliseconds: 30_000 },
       stateOracleOf(endpoint),
     );
-    const exam = { program, judge: new LocalJudge(), timeoutMilliseconds: 30_000, listings };
+    const exam = { program, checker: new LocalChecker(), timeoutMilliseconds: 30_000, listings };
     return examine(exam, { name: "x", scenario: LONG });
   };
   const failed = {
@@ -159,7 +159,7 @@ describe("a run with more steps than fit into one answer", () => {
       const [from, until] = ["from", "until"].map((name) => searchParams.get(name));
       asked.push([from as string | null, until as string | null]);
       const part = { from: Number(from ?? 0), until: Number(until ?? LONG.steps), stride: 1 };
-      const findings = await judgeListing(LONG, part, (push) => push(body), { diagnoses: false });
+      const findings = await checkDigests(LONG, part, (push) => push(body), { diagnoses: false });
       response.end(JSON.stringify(listingReport(findings, await versionsOf(zab), "http://x")));
     });
     onTestFinished(() => void server.close());

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { checkEvents } from "../../src/diagnose/check/check_events.ts";
 import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
-import { judgeEvents } from "../../src/diagnose/judge/judge_events.ts";
 import { ruleOf, stepsOfBug } from "../../src/diagnose/rules/rule_table.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
@@ -23,7 +23,7 @@ async function placeOf(lab: Lab, bug: string): Promise<string | null> {
     const listing = listingOf(scenario, { bugs: [{ bug, variant: 0 }] });
     if (listing === listingOf(scenario)) continue;
     const bytes = new TextEncoder().encode(listing);
-    const found = await judgeEvents(scenario, whole(scenario), async (push) => push(bytes));
+    const found = await checkEvents(scenario, whole(scenario), async (push) => push(bytes));
     const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
     return first && (quoteOf(eventFault(lab, first).rule.paths[0])?.place ?? null);
   }

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { finished } from "../../src/base/work.ts";
+import { checkEvents } from "../../src/diagnose/check/check_events.ts";
 import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
 import { intervalBefore } from "../../src/diagnose/events/node_actions.ts";
-import { judgeEvents } from "../../src/diagnose/judge/judge_events.ts";
 import { ruleOfEvent } from "../../src/diagnose/rules/event_rule.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
@@ -17,7 +17,7 @@ async function quoteFor(id: string, edit: (listing: string) => string, areStates
   const scenario = scenarioOfFlags(lab, "--seed 1 --nodes 3 --rounds 300 --proposals 2");
   const range = { from: 0, until: scenario.steps };
   const bytes = new TextEncoder().encode(edit([...listedEvents(scenario, range)].join("")));
-  const found = await judgeEvents(scenario, range, async (push) => push(bytes));
+  const found = await checkEvents(scenario, range, async (push) => push(bytes));
   const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
   if (first === null) throw new Error("the edit changes nothing");
   return quoteOf(eventFault(lab, first, areStatesRight).rule.paths[0])
@@ -90,7 +90,7 @@ test.each([
   const listing = [...listedEvents(scenario, range)]
     .join("")
     .replace(/("sent".*"index":)\d+/g, (all, head) => (count++ === nth ? `${head}77` : all));
-  const found = await judgeEvents(scenario, range, async (push) =>
+  const found = await checkEvents(scenario, range, async (push) =>
     push(new TextEncoder().encode(listing)),
   );
   const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);

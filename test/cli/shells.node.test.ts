@@ -4,8 +4,8 @@ import { concatenated } from "../../src/base/bytes.ts";
 import { LIMITS } from "../../src/base/limits.ts";
 import { type Examination, examineAndDiagnose } from "../../src/cli/exam/examine_scenario.ts";
 import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
-import { RemoteJudge } from "../../src/cli/oracles/remote_judge.ts";
-import { LocalJudge } from "../../src/front_door/local_judge.ts";
+import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
+import { LocalChecker } from "../../src/front_door/local_checker.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
@@ -51,7 +51,7 @@ async function inAnExam(scenario: Scenario, dump: Uint8Array): Promise<Report> {
   const command = program(temporaryFolder(), "program", [scenario], () => dump);
   const exam: Examination = {
     program: command,
-    judge: new LocalJudge(),
+    checker: new LocalChecker(),
     timeoutMilliseconds: 30_000,
   };
   const { report, trouble } = await examineAndDiagnose(exam, { name: "x", scenario });
@@ -60,15 +60,15 @@ async function inAnExam(scenario: Scenario, dump: Uint8Array): Promise<Report> {
 }
 
 async function expectOneReport(scenario: Scenario, dump: Uint8Array): Promise<Comparable> {
-  const first = comparable(await new LocalJudge().onDump(scenario, dump, "diagnosis"));
+  const first = comparable(await new LocalChecker().onDump(scenario, dump, "diagnosis"));
   expect(comparable(await overHttp(scenario, dump))).toEqual(first);
-  expect(comparable(await new RemoteJudge(oracle.url).onDump(scenario, dump, "diagnosis"))).toEqual(
-    first,
-  );
+  expect(
+    comparable(await new RemoteChecker(oracle.url).onDump(scenario, dump, "diagnosis")),
+  ).toEqual(first);
   expect(comparable(await onThePage(scenario, dump))).toEqual(first);
   const exam = comparable(await inAnExam(scenario, dump));
   // An exam doesn't try mutations on one case, because it does so later on all of them.
-  const withoutChanges = comparable(await new LocalJudge().onDump(scenario, dump, "bugs"));
+  const withoutChanges = comparable(await new LocalChecker().onDump(scenario, dump, "bugs"));
   if (first.verdict !== "match") expect(exam).toEqual(withoutChanges);
   return first;
 }

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
+import { kindsOf } from "../../src/diagnose/check/runbook_row.ts";
+import { submissionOf } from "../../src/diagnose/check/submission.ts";
 import { type DifferenceShape, shapeOf } from "../../src/diagnose/difference_shape.ts";
-import { judge } from "../../src/diagnose/judge/judge.ts";
-import { kindsOf } from "../../src/diagnose/judge/runbook_row.ts";
-import { submissionOf } from "../../src/diagnose/judge/submission.ts";
 import { Comparator } from "../../src/diff/stream/comparator.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
@@ -63,7 +63,7 @@ test.each([
   ["raft", "B", "nodes[0].log", null],
 ])("swapped elements are another order: %s %s, %s", async (lab, scenario, list, name) => {
   const [expected, wrong] = await withSwap(lab, scenario, list.includes("."));
-  const { shape } = await judge(
+  const { shape } = await checkSubmission(
     expected,
     await submissionOf(expected, wrong),
     "alignment",
@@ -89,7 +89,7 @@ test("keys in another order are found beside another bug, and moved entries aren
   const entries = parts.at(-1)?.elements ?? [];
   entries.push(...entries.splice(0, 7).slice(1));
   const submission = await submissionOf(expected, dumpOf(parts));
-  const { shape, alignment } = await judge(expected, submission, "alignment", REGISTRY);
+  const { shape, alignment } = await checkSubmission(expected, submission, "alignment", REGISTRY);
   expect(shape).toMatchObject({ kind: "other-order", list: "entries", count: 24, isAll: false });
   const edits = alignment !== null && "edits" in alignment ? alignment.edits : [];
   const gaps = edits.map(({ root }) => Math.abs(root.expected_size - root.actual_size));

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { areEqual } from "../../src/base/bytes.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
+import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
+import { type Submission, submissionOf } from "../../src/diagnose/check/submission.ts";
 import type { Diagnosis } from "../../src/diagnose/findings.ts";
-import { judge } from "../../src/diagnose/judge/judge.ts";
-import { type Submission, submissionOf } from "../../src/diagnose/judge/submission.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { dumpWith, readings } from "../support/bugs.ts";
@@ -35,7 +35,7 @@ const inScenario = (scenario: Scenario) => {
       shown++;
       const submitted = [await submissionOf(expected, dump), await hashOf(dump)];
       const found = await Promise.all(
-        submitted.map((one) => judge(expected, one, "bugs", REGISTRY)),
+        submitted.map((one) => checkSubmission(expected, one, "bugs", REGISTRY)),
       );
       if (!found.every(({ diagnosis }) => isNamed(diagnosis, variant.bug))) {
         missed.push(`${variant.bug} ${variant.variant}`);

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { hex } from "../../src/base/hex.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
-import { recogniseWrongHash } from "../../src/diagnose/judge/recognise_wrong_hash.ts";
+import { recogniseWrongHash } from "../../src/diagnose/check/recognise_wrong_hash.ts";
 import { recognise, recogniseHash } from "../../src/diagnose/recognise.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { judgeFiles } from "../../src/diff/files/judge_files.ts";
+import { compareFiles } from "../../src/diff/files/compare_files.ts";
 import { differences, reportOn } from "../support/differences.ts";
 import { told } from "../support/told.ts";
 
@@ -102,7 +102,10 @@ test("the changes turn the expected text into the actual one", async () => {
     fc.asyncProperty(text, text, async (...given) => {
       const texts = given.map(([lines, isEnded]) => lines.join("\n") + (isEnded ? "\n" : ""));
       const [expected, actual] = texts.map((one) => Buffer.from(one)) as [Buffer, Buffer];
-      const { text: found } = await judgeFiles([expected, actual], null, { fields: [], spans: [] });
+      const { text: found } = await compareFiles([expected, actual], null, {
+        fields: [],
+        spans: [],
+      });
       expect(found === null).toBe(expected.equals(actual));
       if (found?.changes == null) return;
       const pieces: Buffer[] = [];

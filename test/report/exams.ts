@@ -1,5 +1,5 @@
-import { judge } from "../../src/diagnose/judge/judge.ts";
-import { submissionOf } from "../../src/diagnose/judge/submission.ts";
+import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
+import { submissionOf } from "../../src/diagnose/check/submission.ts";
 import { seal, simulate } from "../../src/labs/expected.ts";
 import { registryOf } from "../../src/labs/lab_entry.ts";
 import { versionsOf } from "../../src/labs/version.ts";
@@ -50,12 +50,12 @@ async function expectedOfD() {
 export async function reportOn(change: (dump: Uint8Array) => Uint8Array): Promise<Report> {
   const expected = await expectedOfD();
   const submission = await submissionOf(expected, change(expected.dump.slice()));
-  const findings = await judge(expected, submission, "place", registryOf([zab]));
+  const findings = await checkSubmission(expected, submission, "place", registryOf([zab]));
   return reportOf(findings, await versionsOf(zab), "http://127.0.0.1:8787");
 }
 
 async function hashReport(sha256: string): Promise<Report> {
-  const findings = await judge(
+  const findings = await checkSubmission(
     await expectedOfD(),
     { kind: "hash", sha256 },
     "place",

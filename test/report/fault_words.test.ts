@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { checkEvents } from "../../src/diagnose/check/check_events.ts";
 import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
-import { judgeEvents } from "../../src/diagnose/judge/judge_events.ts";
 import { ruleOfEvent } from "../../src/diagnose/rules/event_rule.ts";
 import { afterStep, scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
@@ -8,7 +8,7 @@ import { versionsOf } from "../../src/labs/version.ts";
 import { reportOf } from "../../src/report/build.ts";
 import { eventFault, stateFault } from "../../src/report/exam/fault_words.ts";
 import { eventsReport } from "../../src/report/runs/events_report.ts";
-import { expectedOf, judgedDump } from "../support/diagnoses.ts";
+import { checkedDump, expectedOf } from "../support/diagnoses.ts";
 
 test("a replica that is wrong after heal() leads to the rule for healing", async () => {
   const lab = findLab("kv");
@@ -17,7 +17,7 @@ test("a replica that is wrong after heal() leads to the rule for healing", async
   const expected = await expectedOf(scenario);
   const wrong = expected.dump.slice();
   wrong[wrong.length - 8] = 77;
-  const report = reportOf(await judgedDump(expected, wrong), await versionsOf(lab), null);
+  const report = reportOf(await checkedDump(expected, wrong), await versionsOf(lab), null);
   const untold = (step: number) => lab.event_rules.untold?.(scenario.values, step) ?? null;
   expect(untold(2)).toBeNull();
   const behind = { causes: [], timer: null, untold: untold(3), before: null };
@@ -35,7 +35,7 @@ async function faultOf(id: string, flags: string, edit: (lines: string[]) => voi
   const lines = [...listedEvents(scenario, range)].join("").split("\n");
   edit(lines);
   const bytes = new TextEncoder().encode(lines.join("\n"));
-  const found = await judgeEvents(scenario, range, async (push) => push(bytes));
+  const found = await checkEvents(scenario, range, async (push) => push(bytes));
   const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
   if (first === null) throw new Error("the edit changes nothing");
   return eventFault(lab, first);

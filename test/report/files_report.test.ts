@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { judgeFiles } from "../../src/diff/files/judge_files.ts";
+import { compareFiles } from "../../src/diff/files/compare_files.ts";
 import { readLayout } from "../../src/formats/kaitai/layout/read_layout.ts";
 import { diffCommand } from "../../src/front_door/diff_command.ts";
 import { filesSentence } from "../../src/report/exam/verdict_text.ts";
@@ -22,7 +22,7 @@ types:
 `;
   const layout = readLayout("fleet.ksy", text, () => null);
   const ignoring = { fields: [], spans: [] };
-  const findings = await judgeFiles([RIGHT, RIGHT.with(9, 90)], layout, ignoring);
+  const findings = await compareFiles([RIGHT, RIGHT.with(9, 90)], layout, ignoring);
   const names = { expected: "a.bin", actual: "b.bin", layout: { name: "fleet", sha256: "" } };
   return filesSentence(reportOfFiles(findings, names, "assay diff a.bin b.bin"));
 }
@@ -68,7 +68,7 @@ test.each([
     new DataView(bytes.buffer).setBigInt64(0, value, true);
     return bytes.subarray(0, Number(type[1]));
   }) as [Uint8Array, Uint8Array];
-  const findings = await judgeFiles([right, wrong], layout, { fields: [], spans: [] });
+  const findings = await compareFiles([right, wrong], layout, { fields: [], spans: [] });
   const names = { expected: "a", actual: "b", layout: null };
   const told = filesSentence(reportOfFiles(findings, names, ""));
   expect(told.replace(/^b, byte \d: /, "")).toBe(sentence);
@@ -77,7 +77,7 @@ test.each([
 test("a line of text is quoted to its end, also where the other is longer", async () => {
   const files = ["tick 5 rng 77", "tick 6 \n"].map((text) => new TextEncoder().encode(text));
   const [right, wrong] = files as [Uint8Array, Uint8Array];
-  const findings = await judgeFiles([right, wrong], null, { fields: [], spans: [] });
+  const findings = await compareFiles([right, wrong], null, { fields: [], spans: [] });
   const names = { expected: "a", actual: "b", layout: null };
   expect(filesSentence(reportOfFiles(findings, names, ""))).toBe(
     'b, byte 5: line[1] is "tick 6 ", expected "tick 5 rng 77"',
@@ -107,7 +107,7 @@ test.each([
   const text = "{meta: {id: t}, seq: [{id: a, type: s1}, {id: b, type: s1}]}";
   const layout = readLayout("t.ksy", text, () => null);
   const both = [Uint8Array.from(right), Uint8Array.from(wrong)] as const;
-  const findings = await judgeFiles(both, layout, { fields: [], spans: [] });
+  const findings = await compareFiles(both, layout, { fields: [], spans: [] });
   const names = { expected: "a.bin", actual: "b.bin", layout: { name: "t", sha256: "" } };
   const printed = renderText(reportOfFiles(findings, names, "assay diff a.bin b.bin"));
   if (hint === null) expect(printed).not.toContain("hint");
@@ -155,7 +155,7 @@ test("a list without a key is among the reordered ones if only its order differs
     ...RIGHT.subarray(0, 6),
   );
   const layout = readLayout("fleet.ksy", text, () => null);
-  const findings = await judgeFiles([RIGHT, actual], layout, { fields: [], spans: [] });
+  const findings = await compareFiles([RIGHT, actual], layout, { fields: [], spans: [] });
   const { files } = reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
   expect(files?.elements).toMatchObject({ total: 0, reordered: ["ships"] });
 });

@@ -6,7 +6,7 @@ import { versionsOf } from "../../src/labs/version.ts";
 import { reportOf } from "../../src/report/build.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { renderText } from "../../src/report/text.ts";
-import { judgedDump } from "../support/diagnoses.ts";
+import { checkedDump } from "../support/diagnoses.ts";
 import { FIXTURES } from "../support/files.ts";
 import { goldenReport } from "../support/golden.ts";
 
@@ -81,7 +81,7 @@ describe("the text of a report", () => {
       "\x00\x07\x7f\\",
     ]) {
       const body = new TextEncoder().encode(hostile.repeat(9));
-      const findings = await judgedDump(expected, body);
+      const findings = await checkedDump(expected, body);
       const text = renderText(reportOf(findings, await versionsOf(lab), "http://x"));
       expect(text).toMatch(/^[\x20-\x7e\n]*$/);
       expect(text).not.toMatch(/^\s*::|##\w*\[/m);

@@ -3,7 +3,7 @@ import type * as z from "zod";
 import olderBisection from "../../fixtures/answers/0.2.0/bisect.json" with { type: "json" };
 import olderListing from "../../fixtures/answers/0.2.0/digests_verify.json" with { type: "json" };
 import olderReport from "../../fixtures/answers/0.2.0/verify.json" with { type: "json" };
-import { judgeBisection } from "../../src/diagnose/judge/judge_bisection.ts";
+import { checkBisection } from "../../src/diagnose/check/check_bisection.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { versionsOf } from "../../src/labs/version.ts";
 import { readAnswer } from "../../src/report/read_answer.ts";
@@ -29,7 +29,7 @@ const isMap = (path: string): boolean => path.endsWith(".parameters");
 async function bisection() {
   const scenario = published(findLab("zab"), "D");
   const known = [{ step: 199, sha256: "0".repeat(64) }];
-  const findings = await judgeBisection(scenario, known, "dump", Number.POSITIVE_INFINITY);
+  const findings = await checkBisection(scenario, known, "dump", Number.POSITIVE_INFINITY);
   return bisectAnswer(findings, await versionsOf(scenario.lab), "http://x");
 }
 
@@ -135,7 +135,7 @@ test("events keep the members that are specific to their lab", async () => {
   const kv = findLab("kv");
   const scenario = published(kv, "A");
   const known = [{ step: 0, sha256: "0".repeat(64) }];
-  const findings = await judgeBisection(scenario, known, "dump", Number.POSITIVE_INFINITY);
+  const findings = await checkBisection(scenario, known, "dump", Number.POSITIVE_INFINITY);
   const answer = bisectAnswer(findings, await versionsOf(kv), "http://x");
   expect(answer.account?.events[0]).toHaveProperty("key");
   expect(readAnswer(bisectAnswerSchema, answer)).toEqual({ isRead: true, value: answer });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type ScenarioVerdict, scoreOf } from "../../src/diagnose/judge/judge_suite.ts";
+import { type ScenarioVerdict, scoreOf } from "../../src/diagnose/check/check_suite.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import type { Suite } from "../../src/labs/parts/suite.ts";
 import { scoreSchema } from "../../src/report/exam/exam.ts";

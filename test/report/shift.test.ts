@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { judge, type Stage } from "../../src/diagnose/judge/judge.ts";
-import { judgeDumps } from "../../src/diagnose/judge/judge_dumps.ts";
-import { submissionOf } from "../../src/diagnose/judge/submission.ts";
+import { checkDumps } from "../../src/diagnose/check/check_dumps.ts";
+import { checkSubmission, type Stage } from "../../src/diagnose/check/check_submission.ts";
+import { submissionOf } from "../../src/diagnose/check/submission.ts";
 import { fieldsOf, type ReadField } from "../../src/formats/dump/fields.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import type { Expected } from "../../src/labs/expected.ts";
@@ -42,7 +42,12 @@ function written({ scenario, dump }: Expected, writers: Writers): Uint8Array {
 }
 
 async function reportOn(expected: Expected, dump: Uint8Array, until: Stage = "place") {
-  const findings = await judge(expected, await submissionOf(expected, dump), until, REGISTRY);
+  const findings = await checkSubmission(
+    expected,
+    await submissionOf(expected, dump),
+    until,
+    REGISTRY,
+  );
   return reportOf(findings, await versionsOf(expected.scenario.lab), null);
 }
 
@@ -195,7 +200,7 @@ test("a shifted dump that is readable by chance breaks no invariant", async () =
 
 test("the second of two dumps can be described as lacking the first one's field", async () => {
   const [lab, expected] = [findLab("zab"), await scenarioA("zab")];
-  const findings = await judgeDumps(lab, [written(expected, NEW_FIELD), expected.dump]);
+  const findings = await checkDumps(lab, [written(expected, NEW_FIELD), expected.dump]);
   const report = reportOfGiven(findings, await versionsOf(lab), "");
   expect(describeShift(report, { isReversed: findings.swapped !== null, hasFullPath: true })).toBe(
     "4 bytes are missing before nodes[0].last_zxid, in each node",

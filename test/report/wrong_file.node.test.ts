@@ -5,11 +5,11 @@ import { zab } from "../../src/labs/zab/index.ts";
 import { reportOf } from "../../src/report/build.ts";
 import { renderText } from "../../src/report/text.ts";
 import { dumpWith } from "../support/bugs.ts";
-import { expectedOf, judgedDump, text } from "../support/diagnoses.ts";
+import { checkedDump, expectedOf, text } from "../support/diagnoses.ts";
 import { published } from "../support/scenarios.ts";
 
 async function textOn(lab: typeof zab, scenario: string, dump: Uint8Array): Promise<string> {
-  const findings = await judgedDump(await expectedOf(published(lab, scenario)), dump);
+  const findings = await checkedDump(await expectedOf(published(lab, scenario)), dump);
   return renderText(reportOf(findings, await versionsOf(lab), null));
 }
 

@@ -1,6 +1,6 @@
+import { checkSubmission, type Findings } from "../../src/diagnose/check/check_submission.ts";
+import { submissionOf } from "../../src/diagnose/check/submission.ts";
 import { diagnose } from "../../src/diagnose/diagnose.ts";
-import { type Findings, judge } from "../../src/diagnose/judge/judge.ts";
-import { submissionOf } from "../../src/diagnose/judge/submission.ts";
 import { type Expected, seal, simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
@@ -13,12 +13,12 @@ export const expectedOf = (scenario: Scenario): Promise<Expected> =>
   seal(scenario, simulate(scenario));
 
 /** Judges a dump with all stages. */
-export async function judgedDump(expected: Expected, dump: Uint8Array): Promise<Findings> {
-  return judge(expected, await submissionOf(expected, dump), "diagnosis", REGISTRY);
+export async function checkedDump(expected: Expected, dump: Uint8Array): Promise<Findings> {
+  return checkSubmission(expected, await submissionOf(expected, dump), "diagnosis", REGISTRY);
 }
 
 export async function ofDump(expected: Expected, bytes: Uint8Array): Promise<DiagnosisDocument> {
-  const { diagnosis } = await judgedDump(expected, bytes);
+  const { diagnosis } = await checkedDump(expected, bytes);
   if (diagnosis === null) throw new Error("the verdict is a match");
   return diagnosisDocument(expected.scenario.lab, diagnosis);
 }

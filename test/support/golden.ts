@@ -3,7 +3,7 @@ import type { Lab } from "../../src/labs/lab.ts";
 import { versionsOf } from "../../src/labs/version.ts";
 import { reportOf } from "../../src/report/build.ts";
 import type { Report } from "../../src/report/schema.ts";
-import { expectedOf, judgedDump } from "./diagnoses.ts";
+import { checkedDump, expectedOf } from "./diagnoses.ts";
 import { fromHex } from "./hex.ts";
 
 /** The report for a folder of fixtures: `dump` is the text of its `dump.hex`, and `scenario` that of its `scenario.txt`, a query. */
@@ -11,7 +11,7 @@ export async function goldenReport(lab: Lab, scenario: string, dump: string): Pr
   const { after, ...parameters } = Object.fromEntries(new URLSearchParams(scenario.trim()));
   const whole = lab.scenario(new Map(Object.entries(parameters)));
   const expected = await expectedOf(after === undefined ? whole : afterStep(whole, after));
-  const findings = await judgedDump(expected, fromHex(dump));
+  const findings = await checkedDump(expected, fromHex(dump));
   const report = reportOf(findings, await versionsOf(lab), "http://127.0.0.1:8787");
   // Any edit of a simulation moves its lines.
   return JSON.parse(JSON.stringify(report), (key, value) =>

@@ -1,5 +1,5 @@
+import { compareFiles } from "../../src/diff/files/compare_files.ts";
 import type { Ignoring } from "../../src/diff/files/files_findings.ts";
-import { judgeFiles } from "../../src/diff/files/judge_files.ts";
 import { reportOfFiles } from "../../src/report/files/files_report.ts";
 import { renderText } from "../../src/report/text.ts";
 
@@ -13,7 +13,7 @@ export async function told(
     typeof text === "string" ? new TextEncoder().encode(text) : text,
   );
   const [expectedBytes, actualBytes] = texts as [Uint8Array, Uint8Array];
-  const findings = await judgeFiles([expectedBytes, actualBytes], null, {
+  const findings = await compareFiles([expectedBytes, actualBytes], null, {
     fields: [],
     spans: [],
     ...names,

@@ -53,7 +53,7 @@ export async function textInChunks(
 export const NOT_STORED = { "Cache-Control": "no-store", Vary: "Accept" };
 
 /** The status and headers for a verdict. A mismatch is a valid result, so the status is 200, or 422 if `fail` is on. */
-export function judged({ verdict }: { readonly verdict: string }, fail = false) {
+export function verdictStatus({ verdict }: { readonly verdict: string }, fail = false) {
   return {
     status: fail && verdict !== "match" ? 422 : 200,
     headers: { "Assay-Verdict": verdict, ...NOT_STORED },

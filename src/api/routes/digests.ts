@@ -4,7 +4,7 @@ import { listingReportSchema } from "../../report/runs/listing_report.ts";
 import { FORM_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT, TEXT_OR_NDJSON } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
-import { jsonOrText, judged, textResponse } from "../http/respond.ts";
+import { jsonOrText, textResponse, verdictStatus } from "../http/respond.ts";
 import {
   BODY_HEADERS,
   DETAILS,
@@ -112,12 +112,12 @@ export const verifyDigests = defineEndpoint({
     "match, mismatch, truncated, partial or trailing-lines",
   ),
   async handle({ scenario, query }) {
-    const { report, text } = await scenario.judgeListing(query, query.diagnosis !== false);
+    const { report, text } = await scenario.checkDigests(query, query.diagnosis !== false);
     return jsonOrText(
       query.format,
       report,
       () => text(query.details === true),
-      judged(report, query.fail),
+      verdictStatus(report, query.fail),
     );
   },
 });

@@ -7,7 +7,7 @@ import { conditional } from "../http/conditional.ts";
 import { FORM_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
-import { jsonOrText, judged, textInChunks, textResponse } from "../http/respond.ts";
+import { jsonOrText, textInChunks, textResponse, verdictStatus } from "../http/respond.ts";
 import {
   BODY_HEADERS,
   DETAILS,
@@ -86,6 +86,6 @@ export const verifyEvents = defineEndpoint({
       { runContext, origin },
     );
     const text = () => renderEventsReport(scenario, report, query.details === true);
-    return jsonOrText(query.format, report, text, judged(report, query.fail));
+    return jsonOrText(query.format, report, text, verdictStatus(report, query.fail));
   },
 });

@@ -23,10 +23,10 @@ import {
   recordedCase,
 } from "../../diagnose/recorded/recorded_lab.ts";
 import {
-  judgeRecorded,
-  judgeRecordedHash,
+  checkRecorded,
+  checkRecordedHash,
   recordedVersions,
-} from "../../front_door/judge_recorded.ts";
+} from "../../front_door/check_recorded.ts";
 import { labIgnoring } from "../../front_door/lab_ignoring.ts";
 import { recordedListingReport } from "../../front_door/listing_of_recorded.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
@@ -206,7 +206,7 @@ function recordedRun(
         .map((sha256, i) => ({ step: first + i, sha256 }))
         .filter(({ step }) => step >= from && step < until && (step - from) % stride === 0);
     },
-    async judge(isHash) {
+    async check(isHash) {
       const reproduce = {
         program: one.input
           ? `curl -fsS -o ${copyName(one.input)} '${originOf(c.req.url)}${inputHref(id, one.input)}' && ${command} > dump.bin`
@@ -218,14 +218,14 @@ function recordedRun(
       const answer = (report: Report) => ({ report, command: reproduce.program, lasting: null });
       if (isHash) {
         const sha256 = await readHash(c.req.raw, runContext);
-        return answer(judgeRecordedHash(lab, one, await dump(), sha256, reproduce));
+        return answer(checkRecordedHash(lab, one, await dump(), sha256, reproduce));
       }
       const remedy = 'send its hash: --json \'{"sha256": "…"}\'';
       const body = await readWhole(c.req.raw, LIMITS.recorded_body_bytes, runContext, remedy);
       await runContext.queue();
       const ignoring = await usable(id, labIgnoring(lab, runContext));
       return answer(
-        await judgeRecorded(
+        await checkRecorded(
           lab,
           one,
           await dump(),
@@ -237,7 +237,7 @@ function recordedRun(
         ),
       );
     },
-    async judgeListing() {
+    async checkDigests() {
       const expected = await rightDigests();
       const { text } = await readText(c.req.raw, LIMITS.recorded_body_bytes, runContext);
       const report = recordedListingReport(lab, one, expected, stepsOfRun(text, expected), {

@@ -85,7 +85,7 @@ function simulatedRun(
       return { ...expected, origin };
     },
     digests: (range) => digestsOf(scenario, limitedRange(scenario, range), { runContext }),
-    async judge(isHash, until) {
+    async check(isHash, until) {
       const plan = planBody(c.req.raw.headers);
       const origin = originOf(c.req.url);
       // Read a hash before simulating anything. A dump is compared while it arrives.
@@ -105,7 +105,7 @@ function simulatedRun(
       const isFinal = diagnosis !== null && isReproduced(diagnosis) && diagnosis.tried.changes > 0;
       return { report, command, lasting: isFinal || bytes === expected.dump ? bytes : null };
     },
-    async judgeListing(range, diagnoses) {
+    async checkDigests(range, diagnoses) {
       const part = rangeOf(scenario, range);
       const plan = planBody(c.req.raw.headers);
       const origin = originOf(c.req.url);

@@ -1,4 +1,4 @@
-import type { Stage } from "../../diagnose/judge/judge.ts";
+import type { Stage } from "../../diagnose/check/check_submission.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { AnyLab, RightDump } from "../../labs/any_lab.ts";
 import type { StepDigest } from "../../labs/digests/digests.ts";
@@ -45,12 +45,12 @@ export interface OfferedRun extends Pick<AnyLab<never>, "annotate" | "ignored"> 
   dump(): Promise<RightDump & { readonly origin?: Origin }>;
   digests(range: RangeQuery): AsyncIterable<StepDigest>;
   /** Judges the request's body, a hash or a dump. `lasting` is the body, if it is likely to come again and always gets this report. */
-  judge(
+  check(
     isHash: boolean,
     until: Stage,
   ): Promise<{ report: Report; command: string; lasting: Uint8Array | null }>;
   /** Judges the request's body, a listing. */
-  judgeListing(
+  checkDigests(
     range: RangeQuery,
     diagnoses: boolean,
   ): Promise<{ report: ListingReport; text: (isDetailed: boolean) => string }>;

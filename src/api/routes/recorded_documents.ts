@@ -4,8 +4,8 @@ import { copyName, inputHref, queryValue } from "../../diagnose/recorded/input_c
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { goldenOf, type RecordedLab } from "../../diagnose/recorded/recorded_lab.ts";
 import { readDump } from "../../formats/kaitai/read_dump.ts";
+import { recordedVersions } from "../../front_door/check_recorded.ts";
 import { givenValues } from "../../front_door/compare_options.ts";
-import { recordedVersions } from "../../front_door/judge_recorded.ts";
 import type {
   LabDocument,
   labSummarySchema,

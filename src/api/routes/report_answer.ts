@@ -4,7 +4,7 @@ import { type Report, reportSchema } from "../../report/schema.ts";
 import { renderText } from "../../report/text.ts";
 import type { Offer } from "../http/negotiate.ts";
 import type { QueryValues } from "../http/query.ts";
-import { jsonResponse, judged, textResponse } from "../http/respond.ts";
+import { jsonResponse, textResponse, verdictStatus } from "../http/respond.ts";
 import { DETAILS, FAIL, verdictResponses } from "./declarations.ts";
 
 /** The formats to choose from by Accept. JSON is the default. If several formats share a media type, only the first is offered. */
@@ -46,7 +46,7 @@ export async function reportResponse(
   [name, command]: readonly [name: string, command: string],
   isDetailed = false,
 ): Promise<Response> {
-  const { status, headers } = judged(report, fail);
+  const { status, headers } = verdictStatus(report, fail);
   if (format === "json") return jsonResponse(report, status, headers);
   if (format === "text") {
     return textResponse(

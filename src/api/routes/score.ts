@@ -5,7 +5,7 @@ import { LIMITS } from "../../base/limits.ts";
 import type { RunContext } from "../../base/run_context.ts";
 import type { GivenText } from "../../base/text/given_text.ts";
 import { CASE_HEADING, cellsOf } from "../../base/text/line_cells.ts";
-import type { GivenHashes, HashesOfSuite } from "../../diagnose/judge/judge_suite.ts";
+import type { GivenHashes, HashesOfSuite } from "../../diagnose/check/check_suite.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { idInLab, type Suite, versionWith } from "../../labs/parts/suite.ts";
@@ -133,9 +133,9 @@ async function scoredDocument(
   registry: Registry,
   runContext: RunContext,
 ): Promise<z.infer<typeof answerSchema>> {
-  const { judgeHashes } = await import("../../diagnose/judge/judge_suite.ts");
-  const judged = await judgeHashes(lab, suite, hashes, registry, runContext);
-  const scenarios = judged.scenarios.map((one) => {
+  const { checkHashes } = await import("../../diagnose/check/check_suite.ts");
+  const checked = await checkHashes(lab, suite, hashes, registry, runContext);
+  const scenarios = checked.scenarios.map((one) => {
     const { scenario, verdict, actual, actual_digests, findings } = one;
     const { id, title, sha256: expected, digests_sha256: expected_digests } = scenario;
     const found = findings?.diagnosis ?? null;
@@ -148,7 +148,7 @@ async function scoredDocument(
     report: { scenario, diagnosis },
   }));
   const { conclusionOf, diagnosisUnder } = await loadConclusion();
-  const conclusion = conclusionOf(lab, cases, judged.diagnosis);
+  const conclusion = conclusionOf(lab, cases, checked.diagnosis);
   return {
     lab: lab.id,
     // Drop bugs from a scenario's diagnosis that other scenarios rule out.
@@ -156,7 +156,7 @@ async function scoredDocument(
       const isConcluded = conclusion !== null && one.diagnosis !== null;
       return isConcluded ? { ...one, diagnosis: diagnosisUnder(conclusion, one.diagnosis) } : one;
     }),
-    score: scoreDocument(judged.score, await suiteSha256(suite)),
+    score: scoreDocument(checked.score, await suiteSha256(suite)),
     conclusion,
     versions: await versionsOf(lab),
   };

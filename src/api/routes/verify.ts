@@ -63,7 +63,7 @@ export const verify = defineEndpoint({
   responses: REPORT_RESPONSES,
   async handle({ registry, scenario, query, bodyType }) {
     const until = DEPTHS[query.diagnosis ?? "1"];
-    const { report, command, lasting } = await scenario.judge(bodyType === JSON_TYPE, until);
+    const { report, command, lasting } = await scenario.check(bodyType === JSON_TYPE, until);
     const name = `${report.lab}/${report.scenario ?? "scenario"}`;
     const response = await reportResponse(report, query, [name, command]);
     if (lasting !== null) hotAnswersOf(registry).mayKeep(response, lasting);

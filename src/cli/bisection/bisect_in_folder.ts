@@ -11,7 +11,7 @@ import { labelled, type Paint } from "../../report/words/labelled.ts";
 import { folderCommand } from "../../report/words/local_commands.ts";
 import { ProgramInFolder } from "../exam/exam_in_folder.ts";
 import { type FolderLine, folderOf, ignoresNothing } from "../lab_folder/folder_line.ts";
-import { judgeInFolder } from "../lab_folder/folder_report.ts";
+import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import { ProgramDigests } from "../lab_folder/program_digests.ts";
 import { wholeNumber } from "../options.ts";
 import { type OwnProgram, outputFlag } from "../program/own_program.ts";
@@ -172,11 +172,17 @@ class StepsOfReference implements SteppedCase {
     return step === null ? null : this.reportOn(step, note);
   }
 
-  async judgeEnd() {
+  async checkEnd() {
     const { asked, program, one, digests } = this;
     const dump = await program.dump(one);
     if (!Buffer.isBuffer(dump)) throw new ProgramFault(dump);
-    const report = await judgeInFolder(asked, program, one, await asked.right.dumpOf(one), dump);
+    const report = await checkRecordedDump(
+      asked,
+      program,
+      one,
+      await asked.right.dumpOf(one),
+      dump,
+    );
     const isOther = digests.listing?.verdict === "mismatch";
     return { report, ...digests, ...(isOther && { wrong_digests: program.digestsCommand(one) }) };
   }
@@ -203,7 +209,7 @@ class StepsOfReference implements SteppedCase {
     const difference = await stateDifference(asked, right.dump, dump);
     const { only = [], line = null } = difference ?? {};
     const ignoring = { ...asked.ignoring, only };
-    const report = await judgeInFolder({ ...asked, ignoring }, program, one, right, dump);
+    const report = await checkRecordedDump({ ...asked, ignoring }, program, one, right, dump);
     const before = line === null ? [] : linesBefore(dump, line);
     const more = textOf([[block("before", ...before)]]);
     return wrongState(program.dumpCommand(one, step), note, report, more);

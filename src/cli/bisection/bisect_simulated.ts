@@ -14,7 +14,7 @@ import type { DiagnosisDocument, Report } from "../../report/schema.ts";
 import { inTrouble } from "../exam/examine.ts";
 import { commandOf, ofProgram } from "../exam/examine_scenario.ts";
 import type { StateOracle } from "../oracles/asked_states.ts";
-import type { Judge } from "../oracles/oracles.ts";
+import type { Checker } from "../oracles/oracles.ts";
 import { COMPARED_RUNS, differingListings } from "../program/differing_runs.ts";
 import { dumpsOfDigest } from "../program/dumps_of_digest.ts";
 import { runProgram, type TimedProgram } from "../program/program.ts";
@@ -24,7 +24,7 @@ import { type SearchedStep, type SteppedCase, type ToldCase, wrongState } from "
 
 /** The program under exam, and the oracle that judges it. */
 interface Examined extends TimedProgram {
-  readonly judge: Judge;
+  readonly checker: Checker;
   readonly oracle: StateOracle;
 }
 
@@ -116,7 +116,7 @@ export class SimulatedSteps implements SteppedCase {
   }
 
   /** The final hash may be wrong although the states are right, if the program hashes something else. */
-  async judgeEnd() {
+  async checkEnd() {
     const last = await this.reportAfter(this.scenario, this.scenario.steps - 1);
     const final = last.verdict === "match" ? await this.reportOnHash() : last;
     const report = final.verdict === "match" ? last : final;
@@ -124,7 +124,7 @@ export class SimulatedSteps implements SteppedCase {
   }
 
   private reportOnHash(): Promise<Report> {
-    return this.examined.judge.onHash(this.scenario, this.hash, "bugs");
+    return this.examined.checker.onHash(this.scenario, this.hash, "bugs");
   }
 
   private async ask(output: string): Promise<Buffer> {
@@ -188,11 +188,11 @@ export class SimulatedSteps implements SteppedCase {
 
   /** Judges the program's dump after a step. */
   private async reportAfter(scenario: Scenario, step: number): Promise<Report> {
-    const { program, judge } = this.examined;
+    const { program, checker } = this.examined;
     const flags = `${scenario.flags} --dump-after ${step}`;
     const dumped = await runProgram(this.examined, flags);
     if (dumped.kind === "trouble") throw new ProgramFault(dumped.trouble);
-    const report = await judge.onDump(afterStep(scenario, String(step)), dumped.stdout, "bugs");
+    const report = await checker.onDump(afterStep(scenario, String(step)), dumped.stdout, "bugs");
     return ofProgram(report, commandOf(program, scenario));
   }
 

@@ -23,7 +23,7 @@ export interface SteppedCase {
   /** Searches again, for right values that are written in another way. Only text dumps have several ways. */
   otherForm?(run: Steps): Promise<ToldCase | null>;
   /** Judges the final output, which may be wrong although no state is. */
-  judgeEnd(): Promise<FinalOutput>;
+  checkEnd(): Promise<FinalOutput>;
 }
 
 export interface Steps {
@@ -87,7 +87,7 @@ async function agreement(
   isComplete: boolean,
 ): Promise<ToldCase> {
   const { command, step_name } = stepped;
-  const { remark = "", wrong_digests, ...end } = await stepped.judgeEnd();
+  const { remark = "", wrong_digests, ...end } = await stepped.checkEnd();
   const note = isComplete
     ? `the states after all ${steps} ${step_name}s are right${remark}`
     : `the state after the last ${step_name} is right; without --digests no other was compared${remark}`;

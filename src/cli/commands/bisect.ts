@@ -15,7 +15,7 @@ import {
   scenarioOf,
   timeoutOf,
 } from "../options.ts";
-import { judgeOf, stateOracleOf } from "../oracles/oracles.ts";
+import { checkerOf, stateOracleOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
 import { OwnProgram } from "../program/own_program.ts";
 import { programOf } from "../program/program_word.ts";
@@ -46,7 +46,7 @@ export async function run(call: Invocation): Promise<number> {
   if (folder === null) return ofSimulated(call);
   const { caseOfLine, OF_DUMPS, readFolderLine } = await import("../lab_folder/folder_line.ts");
   const { bisectInFolder } = await import("../bisection/bisect_in_folder.ts");
-  const { recordedVersions } = await import("../../front_door/judge_recorded.ts");
+  const { recordedVersions } = await import("../../front_door/check_recorded.ts");
   const asked = await readFolderLine(folder, call, [
     "program",
     "steps",
@@ -75,7 +75,7 @@ async function ofSimulated(call: Invocation): Promise<number> {
   const examined = {
     program,
     timeoutMilliseconds: timeoutOf(line),
-    judge: await judgeOf(line),
+    checker: await checkerOf(line),
     oracle: stateOracleOf(line.text("endpoint")),
   };
   const found = await bisect(new SimulatedSteps(examined, scenario));

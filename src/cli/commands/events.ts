@@ -1,7 +1,7 @@
 import { type EventRange, listedEvents } from "../../diagnose/events/events_of_run.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { type EventsReport, renderEventsReport } from "../../report/runs/events_report.ts";
-import { judgeProgramEvents } from "../exam/first_event.ts";
+import { checkProgramEvents } from "../exam/first_event.ts";
 import { type CommandLine, labOf, readScenarioLine, scenarioOf, timeoutOf } from "../options.ts";
 import { checkOutputs, type Renderings, writeAll, writeFormats } from "../output.ts";
 import { eventRangeOf } from "../program/event_range.ts";
@@ -50,7 +50,7 @@ export async function run(call: Invocation): Promise<number> {
 
 async function compared(line: CommandLine, scenario: Scenario, range: EventRange): Promise<number> {
   const timed = { program: programOf(line), timeoutMilliseconds: timeoutOf(line) };
-  const report = await judgeProgramEvents(timed, scenario, range);
+  const report = await checkProgramEvents(timed, scenario, range);
   if ("trouble" in report) {
     const { message, stderr } = report.trouble;
     notice(`assay events: with --events, ${message}\n${stderr}`.trimEnd());

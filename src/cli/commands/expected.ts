@@ -1,6 +1,6 @@
 import { digestText } from "../../diagnose/recorded/digest_list.ts";
-import { mayDiffer } from "../../front_door/judge_recorded.ts";
-import { simulatedLab } from "../../front_door/local_judge.ts";
+import { mayDiffer } from "../../front_door/check_recorded.ts";
+import { simulatedLab } from "../../front_door/local_checker.ts";
 import type { AnyLab } from "../../labs/any_lab.ts";
 import { labFolderIn } from "../lab_folder/lab_option.ts";
 import { type CommandLine, labOf, readScenarioLine, scenarioOf } from "../options.ts";

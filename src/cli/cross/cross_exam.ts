@@ -25,9 +25,9 @@ export async function runCrossExam<One extends NamedCase>(
   const all = [...lab.cases, ...(large ? [large] : [])];
   const known = knownFailingIn(line.text("known-failing"), all, names);
   const rowOf = (result: Case): Row => names.map(() => result);
-  const judge = (result: Case) => (known ? mergeJudged(known.judge(rowOf(result)), names) : result);
+  const check = (result: Case) => (known ? mergeJudged(known.check(rowOf(result)), names) : result);
 
-  const isLast = ([result]: Row) => line.has("fail-fast") && isBad(judge(result as Case).outcome);
+  const isLast = ([result]: Row) => line.has("fail-fast") && isBad(check(result as Case).outcome);
   const results = await examiner.examineAll(selected, { jobs: jobsOf(line), interruption, isLast });
   const not_run = selected.length - results.size;
   const notes: string[] = [];
@@ -40,13 +40,13 @@ export async function runCrossExam<One extends NamedCase>(
   }
 
   const others = all.filter((one) => !results.has(one)).map(({ name }) => name);
-  const judged = known?.apply([...results.values()].map(rowOf), others);
-  const cases = [...results.values()].map(judge);
-  const found = { suite, cases, not_run, notes, stale_entries: [...(judged?.stale ?? [])] };
+  const checked = known?.apply([...results.values()].map(rowOf), others);
+  const cases = [...results.values()].map(check);
+  const found = { suite, cases, not_run, notes, stale_entries: [...(checked?.stale ?? [])] };
   const code = writeCrossExam(line, examiner, found, interruption);
-  if (judged && known?.isWrong(judged)) {
+  if (checked && known?.isWrong(checked)) {
     notice(
-      `\n# The known-failing list corrected by this run\n${known.corrected(judged.rows, others).trimEnd()}`,
+      `\n# The known-failing list corrected by this run\n${known.corrected(checked.rows, others).trimEnd()}`,
     );
   }
   return code;

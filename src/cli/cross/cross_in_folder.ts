@@ -1,15 +1,15 @@
 import { sha256Hex } from "../../base/sha256.ts";
 import { shellWord } from "../../base/text/shell_word.ts";
+import { checkRecorded, recordedVersions } from "../../front_door/check_recorded.ts";
 import { differenceIn, fitsOnlySecond } from "../../front_door/compare_peers.ts";
-import { judgeRecorded, recordedVersions } from "../../front_door/judge_recorded.ts";
 import {
   dumpOptionsIn,
   type FolderCase,
   type FolderLine,
   ignoresNothing,
 } from "../lab_folder/folder_line.ts";
-import { judgeInFolder } from "../lab_folder/folder_report.ts";
-import { judgeRejection } from "../program/program_failure.ts";
+import { checkRecordedDump } from "../lab_folder/folder_report.ts";
+import { checkRejection } from "../program/program_failure.ts";
 import { UsageError } from "../usage.ts";
 import {
   type CrossLab,
@@ -34,7 +34,7 @@ export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
     async run(program, { one }) {
       const ended = await program.dump(one);
       // Programs that rightly reject an input agree, whatever they print.
-      const dump = one.isRejected ? (judgeRejection(ended) ?? Buffer.alloc(0)) : ended;
+      const dump = one.isRejected ? (checkRejection(ended) ?? Buffer.alloc(0)) : ended;
       return Buffer.isBuffer(dump) ? { dump, sha256: await sha256Hex(dump) } : dump;
     },
 
@@ -50,7 +50,7 @@ export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
         expected_dump: null,
         page: null,
       };
-      const report = await judgeRecorded(
+      const report = await checkRecorded(
         lab,
         one,
         side,
@@ -74,7 +74,7 @@ export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
           if (typeof step === "number") return false;
         }
         if (output.sha256 === dump.sha256) return true;
-        const report = await judgeInFolder(asked, output.program, one, dump, dumpOf(output));
+        const report = await checkRecordedDump(asked, output.program, one, dump, dumpOf(output));
         return report.verdict === "match";
       };
       const agreeing: string[] = [];

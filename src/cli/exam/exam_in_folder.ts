@@ -1,7 +1,7 @@
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { needsRecording } from "../../diagnose/recorded/recorded_lab.ts";
+import { recordedVersions } from "../../front_door/check_recorded.ts";
 import { changedBetween } from "../../front_door/compare_runs.ts";
-import { recordedVersions } from "../../front_door/judge_recorded.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { Interruption } from "../interruption.ts";
 import { randomIn } from "../lab_folder/changing_dumps.ts";
@@ -14,7 +14,7 @@ import {
   OF_DUMPS,
   readFolderLine,
 } from "../lab_folder/folder_line.ts";
-import { judgeInFolder } from "../lab_folder/folder_report.ts";
+import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import { isServedLab } from "../lab_folder/lab_option.ts";
 import { tellOrphans } from "../lab_folder/open_folder.ts";
 import { digestsOfProgram, ProgramDigests, uncompared } from "../lab_folder/program_digests.ts";
@@ -22,7 +22,7 @@ import type { RightCase } from "../lab_folder/right_dumps.ts";
 import { jobsOf, type OptionName, timeoutOf } from "../options.ts";
 import { checkOutputs } from "../output.ts";
 import { OwnProgram } from "../program/own_program.ts";
-import { judgeRejection } from "../program/program_failure.ts";
+import { checkRejection } from "../program/program_failure.ts";
 import { type Invocation, UsageError } from "../usage.ts";
 import {
   type ConcludingExaminer,
@@ -119,9 +119,9 @@ export class ProgramInFolder implements ConcludingExaminer<FolderCase> {
     const start = performance.now();
     const dump = await program.dump(one);
     const seconds = (performance.now() - start) / 1000;
-    if (right === null) return { command, seconds, trouble: judgeRejection(dump) };
+    if (right === null) return { command, seconds, trouble: checkRejection(dump) };
     if (!Buffer.isBuffer(dump)) return { command, seconds, trouble: dump };
-    const report = await judgeInFolder(asked, program, one, right.dump, dump);
+    const report = await checkRecordedDump(asked, program, one, right.dump, dump);
     const compareDigests = async () => {
       const isCovered = right.digests !== null && !ignoresNothing(asked.ignoring);
       const obstacle = isCovered

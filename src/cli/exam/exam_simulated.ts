@@ -1,10 +1,10 @@
 import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
+import { withEffectsIn } from "../../diagnose/check/check_program.ts";
+import { scoreOf } from "../../diagnose/check/check_suite.ts";
 import { type CaseEvidence, type Evidence, isSuiteSeen } from "../../diagnose/evidence.ts";
 import { type AskedProgram, foretelling } from "../../diagnose/explain/foretelling.ts";
 import { type Diagnosis, isReproducing } from "../../diagnose/findings.ts";
-import { withEffectsIn } from "../../diagnose/judge/judge_program.ts";
-import { scoreOf } from "../../diagnose/judge/judge_suite.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { suiteSha256 } from "../../labs/version.ts";
 import { conclusionOf, isFailure } from "../../report/exam/conclusion.ts";
@@ -13,7 +13,7 @@ import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
 import type { Interruption } from "../interruption.ts";
 import { jobsOf, labOf, type OptionName, readCommandLine } from "../options.ts";
 import { LOCAL_BUDGET } from "../oracles/explain_oracle.ts";
-import { judgeOf } from "../oracles/oracles.ts";
+import { checkerOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
 import { differingHashes, differingListings } from "../program/differing_runs.ts";
 import { runProgram } from "../program/program.ts";
@@ -50,9 +50,9 @@ export async function simulatedExam(
     crossLab: async () =>
       (await import("../cross/cross_simulated.ts")).simulatedCrossLab(lab, line),
     async examinersOf(programs) {
-      const judge = await judgeOf(line);
+      const checker = await checkerOf(line);
       return programs.map((program) => {
-        const examination = examinationOf(line, program, judge);
+        const examination = examinationOf(line, program, checker);
         return {
           ...examinerOf(examination),
           conclude: (results, interruption) =>

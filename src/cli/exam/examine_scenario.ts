@@ -7,7 +7,7 @@ import type { Case, Trouble } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
 import { programLines } from "../../report/words/local_commands.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
-import { type Judge, stateOracleOf } from "../oracles/oracles.ts";
+import { type Checker, stateOracleOf } from "../oracles/oracles.ts";
 import { COMPARED_RUNS } from "../program/differing_runs.ts";
 import { Listings } from "../program/listings.ts";
 import { type PrintedHash, readPrintedHash } from "../program/printed_hash.ts";
@@ -16,24 +16,24 @@ import { badOutput } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
 import type { SuiteCase } from "./cases.ts";
 import {
+  type CheckedRun,
   type Examiner,
   examineCase,
-  type JudgedRun,
   joinedNotes,
   withDiagnosis,
 } from "./examine.ts";
 
 /** How a program is run and judged in a simulated lab. */
 export interface Examination extends TimedProgram {
-  readonly judge: Judge;
+  readonly checker: Checker;
   /** Compares listings of cases whose dump is right; missing if they aren't to be compared. */
   readonly listings?: Listings;
 }
 
 /** How a command line says to run and judge a program. */
-export function examinationOf(line: CommandLine, program: string, judge: Judge): Examination {
+export function examinationOf(line: CommandLine, program: string, checker: Checker): Examination {
   const timed = { program, timeoutMilliseconds: timeoutOf(line) };
-  return { ...timed, judge, listings: new Listings(timed, stateOracleOf(line.text("endpoint"))) };
+  return { ...timed, checker, listings: new Listings(timed, stateOracleOf(line.text("endpoint"))) };
 }
 
 export function examinerOf(exam: Examination): Examiner<SuiteCase> {
@@ -55,11 +55,11 @@ export function examinerOf(exam: Examination): Examiner<SuiteCase> {
       };
     },
     async diagnose({ scenario }, { command, report, dump }) {
-      const judged =
+      const checked =
         dump === null
-          ? await exam.judge.onHash(scenario, report.actual.sha256, "bugs")
-          : await exam.judge.onDump(scenario, dump, "bugs");
-      return ofProgram(judged, command);
+          ? await exam.checker.onHash(scenario, report.actual.sha256, "bugs")
+          : await exam.checker.onDump(scenario, dump, "bugs");
+      return ofProgram(checked, command);
     },
   };
 }
@@ -100,22 +100,22 @@ export function commandOf(program: string, scenario: Scenario): string {
 }
 
 type Answer =
-  | (Pick<JudgedRun, "report" | "dump"> & Pick<Case, "note" | "dump_fault">)
+  | (Pick<CheckedRun, "report" | "dump"> & Pick<Case, "note" | "dump_fault">)
   | { readonly trouble: Trouble };
 
 /** Asks for the hash first, as the contract prescribes, and for the dump only if the hash is wrong, to find the first wrong field. */
 async function ask(exam: Examination, scenario: Scenario): Promise<Answer> {
-  const { judge } = exam;
+  const { checker } = exam;
   const { flags } = scenario;
   const printed = await runProgram(exam, flags);
   if (printed.kind === "trouble") return printed;
   try {
     const read = await readPrintedHash(scenario, printed.stdout);
     if (read.kind === "bad-output") {
-      const message = await misprinted(judge, scenario, read);
+      const message = await misprinted(checker, scenario, read);
       return { trouble: badOutput(message, printed.stderr) };
     }
-    const byHash = await judge.onHash(scenario, read.sha256, "place");
+    const byHash = await checker.onHash(scenario, read.sha256, "place");
     if (byHash.verdict === "match") return { report: byHash, note: null, dump: null };
     return await askForDump(exam, scenario, byHash);
   } catch (error) {
@@ -150,7 +150,7 @@ async function askForDump(
     return withoutDump(message, kind === "refused" ? "unsupported" : undefined);
   }
   const dump = dumped.stdout;
-  const report = await exam.judge.onDump(scenario, dump, "place");
+  const report = await exam.checker.onDump(scenario, dump, "place");
   if (report.actual.sha256 === hash) return { report, note: null, dump };
   if ((await readPrintedHash(scenario, dump)).kind === "hash") {
     return withoutDump("the program prints a hash too", "unsupported");
@@ -175,12 +175,12 @@ async function askForDump(
 
 /** Says what is wrong with output that isn't a plain hash, and whether the hash in it is right all the same. */
 async function misprinted(
-  judge: Judge,
+  checker: Checker,
   scenario: Scenario,
   { message, meant }: Exclude<PrintedHash, { kind: "hash" }>,
 ): Promise<string> {
   if (meant === null) return message;
-  const { verdict } = await judge.onHash(scenario, meant.sha256, "place");
+  const { verdict } = await checker.onHash(scenario, meant.sha256, "place");
   const what = meant.as === "dump" ? "the dump" : "the hash itself";
   return `${message}; ${what} is ${verdict === "match" ? "right" : "wrong"}`;
 }
@@ -190,6 +190,6 @@ export async function versionsBehind(
   cases: readonly Pick<Case, "report">[],
   lab: Lab,
 ): Promise<Versions> {
-  const judged = cases.find(({ report }) => report !== null);
-  return judged?.report?.versions ?? versionsOf(lab);
+  const checked = cases.find(({ report }) => report !== null);
+  return checked?.report?.versions ?? versionsOf(lab);
 }

@@ -231,22 +231,22 @@ export class Faults {
     place: string,
     field?: FieldTest,
   ): Promise<Shown | null> {
-    const { program, judge } = this.examination;
+    const { program, checker } = this.examination;
     const command = `${commandOf(program, scenario)} ${flag}`;
     const printed = await runProgram(this.examination, `${scenario.flags} ${flag}`);
     if (printed.kind === "trouble") return null;
-    const judged = async (until: "place" | "bugs"): Promise<Shown | null> => {
-      const whole = await judge.onDump(scenario, printed.stdout, until);
+    const checked = async (until: "place" | "bugs"): Promise<Shown | null> => {
+      const whole = await checker.onDump(scenario, printed.stdout, until);
       const report = field === undefined ? whole : reportOnField(whole, field);
       const fault =
         report && stateFault(scenario.lab, report, place, this.behind(scenario, report));
       return fault && { fault, command };
     };
     try {
-      const shown = await judged("place");
+      const shown = await checked("place");
       // Finding inserted, lost or swapped elements takes longer, so it is done once for each kind of fault.
       if (shown === null || this.found.has(shown.fault.kind)) return shown;
-      return (await judged("bugs")) ?? shown;
+      return (await checked("bugs")) ?? shown;
     } catch (error) {
       if (!(error instanceof OracleError || error instanceof Problem)) throw error;
       return null;

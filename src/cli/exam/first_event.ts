@@ -12,7 +12,7 @@ import { fedBy, ProgramFault } from "../program/program_feed.ts";
  * Compares a program's --events with the right run while the program prints them. Throws a Problem for a line that isn't an
  * event.
  */
-export async function judgeProgramEvents(
+export async function checkProgramEvents(
   timed: TimedProgram,
   scenario: Scenario,
   range: EventRange,
@@ -41,7 +41,7 @@ export async function firstEventIn(
 ): Promise<EventDifferenceDocument | "none" | null> {
   const range = { from: 0, until: scenario.steps };
   try {
-    const found = await judgeProgramEvents(timed, scenario, range, false);
+    const found = await checkProgramEvents(timed, scenario, range, false);
     if (!("trouble" in found)) return found.first_difference;
     return found.trouble.kind === "refused" ? "none" : null;
   } catch (error) {

@@ -9,7 +9,7 @@ import {
   type RecordedLab,
 } from "../../diagnose/recorded/recorded_lab.ts";
 import { kaitaiText } from "../../formats/dump/kaitai_text.ts";
-import { simulatedLab } from "../../front_door/local_judge.ts";
+import { simulatedLab } from "../../front_door/local_checker.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import { suiteCases } from "../exam/cases.ts";

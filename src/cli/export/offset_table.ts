@@ -24,7 +24,7 @@ import {
   type RecordedLab,
 } from "../../diagnose/recorded/recorded_lab.ts";
 import { isDecoding } from "../../front_door/decoded_files.ts";
-import { simulatedLab } from "../../front_door/local_judge.ts";
+import { simulatedLab } from "../../front_door/local_checker.ts";
 import { scenarioOfFlags } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { labBegunIn } from "../../labs/lab_entry.ts";

@@ -1,13 +1,13 @@
 import { LIMITS } from "../../base/limits.ts";
 import { ignoredBy } from "../../diagnose/recorded/recorded_lab.ts";
-import { judgeRecordedHash } from "../../front_door/judge_recorded.ts";
+import { checkRecordedHash } from "../../front_door/check_recorded.ts";
 import { checkOutputs } from "../output.ts";
 import { OwnProgram } from "../program/own_program.ts";
 import { givenIn } from "../recognised_scenario.ts";
 import { writeReport } from "../report_output.ts";
 import type { Invocation } from "../usage.ts";
 import { caseOfLine, OF_DUMPS, readFolderLine, stepOfLine } from "./folder_line.ts";
-import { judgeInFolder, reproducedInFolder } from "./folder_report.ts";
+import { checkRecordedDump, reproducedInFolder } from "./folder_report.ts";
 
 /** `assay verify` for a lab in a folder. */
 export async function verifyInFolder(folder: string, call: Invocation): Promise<number> {
@@ -28,8 +28,8 @@ export async function verifyInFolder(folder: string, call: Invocation): Promise<
   ];
   const report =
     "sha256" in given
-      ? judgeRecordedHash({ ...lab, ignored }, one, expected, given.sha256, reproduce)
-      : await judgeInFolder(asked, program, one, expected, given.dump, line.positionals[0]);
+      ? checkRecordedHash({ ...lab, ignored }, one, expected, given.sha256, reproduce)
+      : await checkRecordedDump(asked, program, one, expected, given.dump, line.positionals[0]);
   const name = `${lab.id}/${one.name}`;
   return writeReport(line, report, { name, command: reproduce.program, files: line.positionals });
 }

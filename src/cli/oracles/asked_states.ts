@@ -10,7 +10,7 @@ import { queryOf } from "../../report/build.ts";
 import { type BisectAnswer, bisectAnswerSchema } from "../../report/runs/bisect_answer.ts";
 import { type ListingReport, listingReportSchema } from "../../report/runs/listing_report.ts";
 import { DIAGNOSIS } from "./http_oracle.ts";
-import { askOnScenario } from "./remote_judge.ts";
+import { askOnScenario } from "./remote_checker.ts";
 
 /** A server's limits don't apply: this is the user's own machine. */
 const UNLIMITED = Number.POSITIVE_INFINITY;

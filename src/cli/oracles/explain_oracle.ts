@@ -8,7 +8,7 @@ import type { Lab } from "../../labs/lab.ts";
 import { type ExplainAnswer, explainAnswerSchema } from "../../report/explain/explain_schema.ts";
 import { OracleError, RefusedError } from "../usage.ts";
 import { readEndpoint } from "./http_oracle.ts";
-import { askOnLab } from "./remote_judge.ts";
+import { askOnLab } from "./remote_checker.ts";
 
 /** Explains what was seen of a program: the engine in this process, or an oracle over HTTP. */
 export interface ExplainOracle {

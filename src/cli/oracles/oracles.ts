@@ -1,28 +1,28 @@
 import type { RunContext } from "../../base/run_context.ts";
-import { LocalJudge } from "../../front_door/local_judge.ts";
+import { LocalChecker } from "../../front_door/local_checker.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Report } from "../../report/schema.ts";
 import type { CommandLine } from "../options.ts";
 import type { StateOracle } from "./asked_states.ts";
 import { readEndpoint } from "./http_oracle.ts";
-import type { Depth } from "./remote_judge.ts";
+import type { Depth } from "./remote_checker.ts";
 
 /** Receives the report on the first mismatch, before its cause is known. */
 type OnPlace = (report: Report) => void;
 
 /** Knows the right bytes: the engine in this process, or an oracle over HTTP. */
-export interface Judge {
+export interface Checker {
   /** An oracle over HTTP answers only once, and never calls `onPlace`. */
   onHash(scenario: Scenario, sha256: string, until: Depth, onPlace?: OnPlace): Promise<Report>;
   onDump(scenario: Scenario, dump: Uint8Array, until: Depth, onPlace?: OnPlace): Promise<Report>;
 }
 
 /** The oracle of `--endpoint`, or the engine in this process. `runContext` says how far that engine searches, and when it pauses. */
-export async function judgeOf(line: CommandLine, runContext?: RunContext): Promise<Judge> {
+export async function checkerOf(line: CommandLine, runContext?: RunContext): Promise<Checker> {
   const endpoint = line.text("endpoint");
-  if (endpoint === undefined) return new LocalJudge(line.assay, runContext);
-  const { RemoteJudge } = await import("./remote_judge.ts");
-  return new RemoteJudge(endpoint);
+  if (endpoint === undefined) return new LocalChecker(line.assay, runContext);
+  const { RemoteChecker } = await import("./remote_checker.ts");
+  return new RemoteChecker(endpoint);
 }
 
 /** Loads the oracle when it is first asked: an exam that passes doesn't need it. */

@@ -52,7 +52,7 @@ export function isErrorExit({ code }: ProcessEnd): boolean {
 }
 
 /** What is wrong with a run on an input that must be rejected; null if it was. */
-export function judgeRejection(ended: Buffer | Trouble): Trouble | null {
+export function checkRejection(ended: Buffer | Trouble): Trouble | null {
   if (!Buffer.isBuffer(ended)) return ended.kind === "rejected" ? null : ended;
   const message = "the program accepted an invalid input; expected an error exit";
   return { kind: "accepted", message, stderr: "" };

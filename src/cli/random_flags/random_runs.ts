@@ -6,7 +6,7 @@ import type { Trouble } from "../../report/exam/exam.ts";
 import { inParallel } from "../exam/examine.ts";
 import type { FolderLine } from "../lab_folder/folder_line.ts";
 import { caseOfFlags } from "../lab_folder/folder_line.ts";
-import { judgeInFolder } from "../lab_folder/folder_report.ts";
+import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import { progress } from "../output.ts";
 import type { OwnProgram } from "../program/own_program.ts";
 import { lastWords } from "../program/program_failure.ts";
@@ -188,7 +188,7 @@ async function compareEndings(
   if (!Buffer.isBuffer(actual)) return { kind: "differ", way: `program ${actual.kind}` };
   if (areEqual(right, actual)) return AGREE;
   const golden = { dump: right, sha256: await sha256Hex(right), provenance: "reference" } as const;
-  const report = await judgeInFolder(asked, program, one, golden, actual);
+  const report = await checkRecordedDump(asked, program, one, golden, actual);
   if (report.verdict === "match") return AGREE;
   const field = report.first_divergence?.field ?? "";
   const [unnamed] = /^(@0x|line )/.exec(field) ?? [];

@@ -66,7 +66,7 @@ export interface ListingComparison {
   readonly divergence: ListingDivergence | null;
 }
 
-export interface JudgedLine extends Line {
+export interface CheckedLine extends Line {
   readonly agrees: boolean;
 }
 
@@ -126,7 +126,7 @@ export class ListingComparator {
   /** Whether every line so far matches the step before its own. */
   private isAllEarlier = true;
   /** All lines so far for steps of the run, and whether each is right; null beyond LIMITS.kept_lines. */
-  judged: JudgedLine[] | null = [];
+  checked: CheckedLine[] | null = [];
   /** A line that is yet to be compared with the step after it. */
   private open: Line | null = null;
 
@@ -278,8 +278,8 @@ export class ListingComparator {
     const before = await this.digests.of(line.step - 1);
     const expected = await this.digests.of(line.step);
     const agrees = line.sha256 === expected;
-    if (this.lines > LIMITS.kept_lines) this.judged = null;
-    this.judged?.push({ ...line, agrees });
+    if (this.lines > LIMITS.kept_lines) this.checked = null;
+    this.checked?.push({ ...line, agrees });
     if (agrees && this.divergence !== null) this.agreesAgain ??= line.step;
     if (!agrees) {
       this.differing++;

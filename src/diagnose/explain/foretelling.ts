@@ -1,5 +1,6 @@
 import type { Scenario } from "../../labs/lab.ts";
 import { ChangedRuns } from "../changed_runs.ts";
+import { checkProgram } from "../check/check_program.ts";
 import type { EvidenceDiagnosis } from "../diagnose_evidence.ts";
 import {
   type CaseEvidence,
@@ -10,7 +11,6 @@ import {
   isWrong,
 } from "../evidence.ts";
 import { freshScenarios } from "../fresh.ts";
-import { judgeProgram } from "../judge/judge_program.ts";
 import type { ReproductionOptions } from "../reproduction.ts";
 import { tellingAlikeApart } from "./decide.ts";
 import { type Observation, Observing, UNLIMITED } from "./observations.ts";
@@ -82,7 +82,7 @@ class Foretelling {
   }
 
   private diagnosed(): Promise<EvidenceDiagnosis | null> {
-    return judgeProgram(this.seen, this.options);
+    return checkProgram(this.seen, this.options);
   }
 
   /** Runs scenarios. Returns false if the program gave no answer in any. */

@@ -12,7 +12,7 @@ export interface KnownState {
 }
 
 /** Whether a program's state after a step is the right one. */
-export interface JudgedState extends KnownState {
+export interface CheckedState extends KnownState {
   readonly expected: string;
   readonly agrees: boolean;
 }
@@ -48,7 +48,7 @@ export type BisectionFinding =
  */
 export function nextFinding(
   steps: number,
-  known: readonly Pick<JudgedState, "step" | "agrees">[],
+  known: readonly Pick<CheckedState, "step" | "agrees">[],
 ): BisectionFinding {
   const right = known.filter(({ agrees }) => agrees).map(({ step }) => step);
   const wrong = known.filter(({ agrees }) => !agrees).map(({ step }) => step);
@@ -87,13 +87,13 @@ function halvings(distance: number): number {
  * Compares a program's states with those of a right run, which goes as far as the last of them. Throws a WorkLimitError if
  * that takes more than `byteLimit` bytes to hash.
  */
-export async function judgeStates(
+export async function checkStates(
   scenario: Scenario,
   known: readonly KnownState[],
   of: StateKind,
   byteLimit: number,
   runContext?: RunContext,
-): Promise<JudgedState[]> {
+): Promise<CheckedState[]> {
   const hashes = new StateHashes(scenario.start(), {
     runContext,
     bytesOf: (run) => (of === "digest" ? run.digestInput() : run.dump()),
@@ -102,13 +102,13 @@ export async function judgeStates(
       remedyAt: () => ({ expected: "fewer hashes: send only those that were asked for" }),
     },
   });
-  const judged: JudgedState[] = [];
+  const checked: CheckedState[] = [];
   try {
     for (const { step, sha256 } of known.toSorted((a, b) => a.step - b.step)) {
       const expected = await hashes.after(step);
-      judged.push({ step, sha256, expected, agrees: sha256 === expected });
+      checked.push({ step, sha256, expected, agrees: sha256 === expected });
     }
-    return judged;
+    return checked;
   } finally {
     hashes.end();
   }

@@ -1,4 +1,4 @@
-import type { ScenarioVerdict, SuiteScore } from "../../diagnose/judge/judge_suite.ts";
+import type { ScenarioVerdict, SuiteScore } from "../../diagnose/check/check_suite.ts";
 import type { Suite } from "../../labs/parts/suite.ts";
 import type { Case, Score } from "./exam.ts";
 

@@ -2,7 +2,7 @@ import { firstDifference } from "../../base/bytes.ts";
 import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
-import type { NotKept } from "../../diagnose/judge/judge.ts";
+import type { NotKept } from "../../diagnose/check/check_submission.ts";
 import type { Alignment, NoAlignment } from "../../diff/align/align.ts";
 import { type Edit, type EditPattern, likeness } from "../../diff/align/edits.ts";
 import type {

@@ -2,7 +2,7 @@ import * as z from "zod";
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
-import type { BisectionFindings } from "../../diagnose/judge/judge_bisection.ts";
+import type { BisectionFindings } from "../../diagnose/check/check_bisection.ts";
 import type { BisectionFinding, StateKind } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";
@@ -92,7 +92,7 @@ export type BisectAnswer = z.infer<typeof bisectAnswerSchema>;
 
 /** The answer to a question. `origin` is where the oracle answers. */
 export function bisectAnswer(
-  { scenario, of, judged, finding, divergent, diagnosis }: BisectionFindings,
+  { scenario, of, checked, finding, divergent, diagnosis }: BisectionFindings,
   versions: Versions,
   origin: string | null,
 ): BisectAnswer {
@@ -104,7 +104,7 @@ export function bisectAnswer(
     ...subjectDocument(scenario),
     steps: scenario.steps,
     of,
-    known: judged.map(({ step: at, agrees }) => ({ step: at, agrees })),
+    known: checked.map(({ step: at, agrees }) => ({ step: at, agrees })),
     next:
       finding.kind === "ask"
         ? {

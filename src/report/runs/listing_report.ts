@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { plural } from "../../base/text/plural.ts";
+import type { ListingFindings } from "../../diagnose/check/check_digests.ts";
 import type { ShiftCause } from "../../diagnose/digests/listing_comparator.ts";
-import type { ListingFindings } from "../../diagnose/judge/judge_listing.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";

@@ -1,5 +1,5 @@
+import type { Findings } from "../../diagnose/check/check_submission.ts";
 import type { Finding } from "../../diagnose/findings.ts";
-import type { Findings } from "../../diagnose/judge/judge.ts";
 import { nameOfScenario } from "../../diagnose/other_scenario.ts";
 import { recognise } from "../../diagnose/recognise.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";

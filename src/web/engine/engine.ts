@@ -1,5 +1,5 @@
 import { countDifferences } from "../../base/bytes.ts";
-import type { Findings, Stage } from "../../diagnose/judge/judge.ts";
+import type { Findings, Stage } from "../../diagnose/check/check_submission.ts";
 import { expected as expectedDump } from "../../front_door/expected.ts";
 import { type Expected, runOf } from "../../labs/expected.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { judgeProgram, withEffectsIn } from "../../diagnose/judge/judge_program.ts";
+import { checkProgram, withEffectsIn } from "../../diagnose/check/check_program.ts";
 import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
@@ -38,7 +38,7 @@ export async function examOfSet(
   const cases = [caseOf(own, sha256, false), ...others];
   const key = String(cases.map(({ scenario, final }) => scenario.command + final.sha256).sort());
   if (last?.key === key) return last.exam;
-  const found = await judgeProgram({ lab, cases }, { work: LIMITS.exam_work });
+  const found = await checkProgram({ lab, cases }, { work: LIMITS.exam_work });
   const isFound = found !== null && found.findings.length > 0 && found.left_out.length === 0;
   const diagnosis = isFound ? diagnosisDocument(lab, await withEffectsIn({ cases }, found)) : null;
   // An exam speaks of all that the program printed. Events may have come with the dumps, but weren't compared.

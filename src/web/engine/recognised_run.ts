@@ -31,7 +31,7 @@ export async function recognisedRun(given: Given): Promise<RecognisedSubject | n
 
 async function recognisedIn({ dump, sha256, listing, likely }: Given): Promise<Recognised | null> {
   if (listing !== null) {
-    const { recogniseListing } = await import("../../diagnose/judge/recognise_listing.ts");
+    const { recogniseListing } = await import("../../diagnose/check/recognise_listing.ts");
     const isListed = likely !== null && likely.scenario !== null;
     const before = isListed ? await scenarioOfSubject({ ...likely, after: null }) : null;
     return recogniseListing(listing.listing, listing.of, REGISTRY, before);
@@ -39,6 +39,6 @@ async function recognisedIn({ dump, sha256, listing, likely }: Given): Promise<R
   if (dump !== null) return recognise(dump, REGISTRY);
   const right = await recogniseHash(sha256 ?? "", REGISTRY);
   if (right !== null) return right;
-  const { recogniseWrongHash } = await import("../../diagnose/judge/recognise_wrong_hash.ts");
+  const { recogniseWrongHash } = await import("../../diagnose/check/recognise_wrong_hash.ts");
   return recogniseWrongHash(sha256 ?? "", REGISTRY);
 }

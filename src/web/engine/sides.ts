@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { finished } from "../../base/work.ts";
-import type { Findings } from "../../diagnose/judge/judge.ts";
+import type { Findings } from "../../diagnose/check/check_submission.ts";
 import type { Alignment } from "../../diff/align/align.ts";
 import { tile } from "../../diff/align/edit_script.ts";
 import { type NamedDump, pairingFields } from "../../diff/align/field_partners.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { checkDigests } from "../../../src/diagnose/check/check_digests.ts";
 import { wholeRun } from "../../../src/diagnose/digests/listing_comparator.ts";
-import { judgeListing } from "../../../src/diagnose/judge/judge_listing.ts";
 import { digestsOf } from "../../../src/labs/digests/digests.ts";
-import { judgeStates } from "../../../src/labs/digests/search.ts";
+import { checkStates } from "../../../src/labs/digests/search.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import { counted } from "../../support/counted_runs.ts";
 import { published } from "../../support/scenarios.ts";
@@ -13,11 +13,11 @@ test("checking a listing releases the run, even if the listing is invalid or too
   const { scenario, held } = counted(D);
   const lines: string[] = [];
   for await (const { step, sha256 } of digestsOf(D, wholeRun(D))) lines.push(`${step} ${sha256}\n`);
-  const judged = (text: string, limits = { lines: 1000, hashed_bytes: 1e9 }) =>
-    judgeListing(scenario, wholeRun(D), (push) => push(new TextEncoder().encode(text)), { limits });
-  expect((await judged(lines.join(""))).comparison.verdict).toBe("match");
-  await expect(judged("no listing\n")).rejects.toThrow("line 1");
-  await expect(judged(lines.join(""), { lines: 3, hashed_bytes: 1e9 })).rejects.toThrow("3 lines");
+  const checked = (text: string, limits = { lines: 1000, hashed_bytes: 1e9 }) =>
+    checkDigests(scenario, wholeRun(D), (push) => push(new TextEncoder().encode(text)), { limits });
+  expect((await checked(lines.join(""))).comparison.verdict).toBe("match");
+  await expect(checked("no listing\n")).rejects.toThrow("line 1");
+  await expect(checked(lines.join(""), { lines: 3, hashed_bytes: 1e9 })).rejects.toThrow("3 lines");
   expect(held()).toBe(0);
 });
 
@@ -25,6 +25,6 @@ test("computing digests releases the run, even if the caller stops early or asks
   const { scenario, held } = counted(D);
   for await (const { step } of digestsOf(scenario, wholeRun(D))) if (step === 3) break;
   const known = [{ step: 3, sha256: "0".repeat(64) }];
-  await expect(judgeStates(scenario, known, "digest", 1)).rejects.toThrow("bytes to hash");
+  await expect(checkStates(scenario, known, "digest", 1)).rejects.toThrow("bytes to hash");
   expect(held()).toBe(0);
 });

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { checkDigests } from "../../../src/diagnose/check/check_digests.ts";
 import { ListingComparator, wholeRun } from "../../../src/diagnose/digests/listing_comparator.ts";
-import { judgeListing } from "../../../src/diagnose/judge/judge_listing.ts";
 import { digestsOf, type StepRange } from "../../../src/labs/digests/digests.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
@@ -339,7 +339,7 @@ describe("an invalid listing is rejected with the line's number", () => {
 describe("the text report", () => {
   const rendered = async (scenario: Scenario, text: string): Promise<string> => {
     const bytes = new TextEncoder().encode(text);
-    const findings = await judgeListing(scenario, wholeRun(scenario), (push) => push(bytes));
+    const findings = await checkDigests(scenario, wholeRun(scenario), (push) => push(bytes));
     const report = listingReport(findings, await versionsOf(scenario.lab), "http://x");
     return renderListingReport(scenario, report, true);
   };

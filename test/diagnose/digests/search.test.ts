@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { judgeStates, nextFinding } from "../../../src/labs/digests/search.ts";
+import { checkStates, nextFinding } from "../../../src/labs/digests/search.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { published } from "../../support/scenarios.ts";
 
@@ -56,14 +56,14 @@ describe("a bisection", () => {
         fc.array(fc.nat(3000), { maxLength: 20 }),
         (count, any, asked) => {
           const wrong = any % count;
-          const judged = [...new Set(asked.map((step) => step % count))].map((step) => ({
+          const checked = [...new Set(asked.map((step) => step % count))].map((step) => ({
             step,
             agrees: step < wrong,
           }));
-          const finding = nextFinding(count, judged);
+          const finding = nextFinding(count, checked);
           const lowest = Math.min(
             count,
-            ...judged.filter(({ agrees }) => !agrees).map(({ step }) => step),
+            ...checked.filter(({ agrees }) => !agrees).map(({ step }) => step),
           );
           if (finding.kind === "ask") expect(finding.step).toBeLessThan(Math.max(lowest, count));
           if (finding.kind === "divergence") expect(finding.step).toBe(wrong);
@@ -110,8 +110,8 @@ describe("a bisection", () => {
       { kind: "divergence", step: 0, agrees_again: null, is_first: true },
     ],
   ] as const)("answers correctly for ten steps when it knows %s", (_, known, finding) => {
-    const judged = known.map(([step, agrees]) => ({ step, agrees }));
-    expect(nextFinding(10, judged)).toEqual(finding);
+    const checked = known.map(([step, agrees]) => ({ step, agrees }));
+    expect(nextFinding(10, checked)).toEqual(finding);
   });
 
   test("is complete when it knows that every state is right", () => {
@@ -128,11 +128,11 @@ test("states in any order are checked in a single run", async () => {
     { step: 999, sha256: published_hash },
     { step: 3, sha256: nobody },
   ];
-  const judged = await judgeStates(A, known, "dump", 1000);
-  expect(judged.map(({ step, agrees }) => [step, agrees])).toEqual([
+  const checked = await checkStates(A, known, "dump", 1000);
+  expect(checked.map(({ step, agrees }) => [step, agrees])).toEqual([
     [3, false],
     [999, true],
   ]);
-  expect(judged[1]?.expected).toBe(published_hash);
-  await expect(judgeStates(A, known, "dump", 400)).rejects.toThrow("bytes to hash");
+  expect(checked[1]?.expected).toBe(published_hash);
+  await expect(checkStates(A, known, "dump", 400)).rejects.toThrow("bytes to hash");
 });

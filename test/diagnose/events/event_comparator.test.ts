@@ -2,12 +2,12 @@ import fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { YieldCounter } from "../../../src/base/work.ts";
+import { checkEvents } from "../../../src/diagnose/check/check_events.ts";
 import {
   EventComparator,
   type EventComparison,
 } from "../../../src/diagnose/events/event_comparator.ts";
 import { listedEvents } from "../../../src/diagnose/events/events_of_run.ts";
-import { judgeEvents } from "../../../src/diagnose/judge/judge_events.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
@@ -373,16 +373,16 @@ test("a step with too many events is an error for listing and for comparing", as
 test("a comparison always releases its runs", async () => {
   const { scenario, held } = counted(A);
   const bytes = new TextEncoder().encode(text(RIGHT));
-  const judged = await judgeEvents(scenario, whole(A), (push) => push(bytes));
-  expect([judged.comparison.verdict, judged.state, held()]).toEqual(["match", null, 0]);
-  const { state } = await judgeEvents(scenario, whole(A), (push) =>
+  const checked = await checkEvents(scenario, whole(A), (push) => push(bytes));
+  expect([checked.comparison.verdict, checked.state, held()]).toEqual(["match", null, 0]);
+  const { state } = await checkEvents(scenario, whole(A), (push) =>
     push(bytes.subarray(0, bytes.lastIndexOf(10, 5000))),
   );
   expect([state === null, held()]).toEqual([false, 0]);
   const bad = new TextEncoder().encode("{}\n");
-  await expect(judgeEvents(scenario, whole(A), (push) => push(bad))).rejects.toThrow("line 1");
+  await expect(checkEvents(scenario, whole(A), (push) => push(bad))).rejects.toThrow("line 1");
   expect(held()).toBe(0);
-  const gone = judgeEvents(scenario, whole(A), async () => {
+  const gone = checkEvents(scenario, whole(A), async () => {
     throw new Error("the client has gone");
   });
   await expect(gone).rejects.toThrow("gone");
@@ -395,7 +395,7 @@ test("a comparison always releases its runs", async () => {
   };
   const large = published(zab, "B");
   const other = counted({ ...large });
-  await judgeEvents(other.scenario, whole(large), async () => {}, { runContext: busy }).catch(
+  await checkEvents(other.scenario, whole(large), async () => {}, { runContext: busy }).catch(
     () => {},
   );
   expect(other.held()).toBe(0);
@@ -409,7 +409,7 @@ test("a diagnosis never simulates the whole run in one piece", async () => {
   const wrong = new TextEncoder().encode(`${linesOf(scenario)[3]}\n`);
   const runContext = { counter: new YieldCounter(), pause: async () => {} };
   const options = { diagnoses: true, runContext };
-  const { diagnosis } = await judgeEvents(
+  const { diagnosis } = await checkEvents(
     scenario,
     whole(scenario),
     (push) => push(wrong),
@@ -423,7 +423,7 @@ test("a diagnosis never simulates the whole run in one piece", async () => {
 describe("the report", () => {
   async function reportOn(scenario: Scenario, lines: readonly string[]) {
     const bytes = new TextEncoder().encode(text(lines));
-    const findings = await judgeEvents(scenario, whole(scenario), (push) => push(bytes));
+    const findings = await checkEvents(scenario, whole(scenario), (push) => push(bytes));
     return eventsReport(findings, await versionsOf(scenario.lab), "http://x");
   }
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { checkEvents } from "../../../src/diagnose/check/check_events.ts";
 import { listedEvents } from "../../../src/diagnose/events/events_of_run.ts";
-import { judgeEvents } from "../../../src/diagnose/judge/judge_events.ts";
 import { deadlinesWith, EXPECTED_TIMING } from "../../../src/labs/cluster/timing.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import type { RunOptions, Scenario } from "../../../src/labs/lab.ts";
@@ -16,10 +16,10 @@ function logOf(scenario: Scenario, options: RunOptions, from = 0): string {
   return [...listedEvents(scenario, { from, until: scenario.steps }, { options })].join("");
 }
 
-function judge(scenario: Scenario, log: string, { from = 0, diagnoses = false } = {}) {
+function check(scenario: Scenario, log: string, { from = 0, diagnoses = false } = {}) {
   const bytes = new TextEncoder().encode(log);
   const range = { from, until: scenario.steps };
-  return judgeEvents(scenario, range, (push) => push(bytes), { diagnoses });
+  return checkEvents(scenario, range, (push) => push(bytes), { diagnoses });
 }
 
 const LABS = ["zab", "raft", "paxos"];
@@ -40,7 +40,7 @@ test.each([
   ["timers-75-310-60", [75, 310, 60]],
 ])("an event log shows the constants of %s in every lab", async (misreading, values) => {
   for (const scenario of LABS.map((lab) => scenarioOf(lab))) {
-    const { timer } = await judge(scenario, logOf(scenario, { misreading }));
+    const { timer } = await check(scenario, logOf(scenario, { misreading }));
     expect(timer).toMatchObject({ cause: null, is_certain: true, fits: [misreading] });
     expect(timer?.constants?.map(({ actual }) => actual)).toEqual(values);
   }
@@ -49,7 +49,7 @@ test.each([
 test("the constant is the cause, also of a log that begins late", async () => {
   const scenario = scenarioOf("zab", 200);
   const log = logOf(scenario, { misreading: "timers-40-150-150" }, 20);
-  const { diagnosis } = await judge(scenario, log, { from: 20, diagnoses: true });
+  const { diagnosis } = await check(scenario, log, { from: 20, diagnoses: true });
   expect(diagnosis?.findings).toMatchObject([
     {
       certainty: "reproduces",
@@ -64,8 +64,8 @@ test("no value is claimed from one timer, or if a later line is wrong", async ()
   const [short, long] = [scenarioOf("zab", 70), scenarioOf("zab")];
   const damaged = logOf(long, { misreading }).replace('"seq":200,', '"seq":9999,');
   for (const { timer } of [
-    await judge(short, logOf(short, { misreading })),
-    await judge(long, damaged),
+    await check(short, logOf(short, { misreading })),
+    await check(long, damaged),
   ]) {
     expect(timer).toMatchObject({ cause: null, fits: [misreading] });
     expect(timer?.constants).toBeUndefined();
@@ -74,7 +74,7 @@ test("no value is claimed from one timer, or if a later line is wrong", async ()
 
 test.each(LABS)("%s: a wrong formula isn't taken for a constant", async (lab) => {
   const scenario = scenarioOf(lab);
-  const { timer } = await judge(scenario, logOf(scenario, { misreading: "timer-of-upper-half" }));
+  const { timer } = await check(scenario, logOf(scenario, { misreading: "timer-of-upper-half" }));
   expect(timer).not.toBeNull();
   expect(timer?.fits).toBeUndefined();
 });

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { finished } from "../../../src/base/work.ts";
+import { checkEvents } from "../../../src/diagnose/check/check_events.ts";
 import { listedEvents } from "../../../src/diagnose/events/events_of_run.ts";
 import { stateCauses } from "../../../src/diagnose/events/state_cause.ts";
 import { timerBehind } from "../../../src/diagnose/events/state_timer.ts";
 import type { TimerCause } from "../../../src/diagnose/events/timer_cause.ts";
-import { judgeEvents } from "../../../src/diagnose/judge/judge_events.ts";
 import { listedScenarios, scenarioOfSuite } from "../../../src/labs/define.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
@@ -15,7 +15,7 @@ const whole = ({ steps }: Scenario) => ({ from: 0, until: steps });
 
 async function causeIn(scenario: Scenario, listing: string): Promise<TimerCause | null> {
   const bytes = new TextEncoder().encode(listing);
-  const { timer } = await judgeEvents(scenario, whole(scenario), async (push) => {
+  const { timer } = await checkEvents(scenario, whole(scenario), async (push) => {
     await push(bytes);
   });
   return timer;

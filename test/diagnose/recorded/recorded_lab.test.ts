@@ -5,7 +5,7 @@ import {
   openRecordedLab,
   recordedCase,
 } from "../../../src/diagnose/recorded/recorded_lab.ts";
-import { judgeRecorded, judgeRecordedHash } from "../../../src/front_door/judge_recorded.ts";
+import { checkRecorded, checkRecordedHash } from "../../../src/front_door/check_recorded.ts";
 import { reportSchema } from "../../../src/report/schema.ts";
 import { renderText } from "../../../src/report/text.ts";
 import { orchardDump, orchardFiles } from "../../support/orchard.ts";
@@ -21,22 +21,22 @@ function open(files: ReadonlyMap<string, string | Uint8Array>) {
   });
 }
 
-async function judged(dump: Uint8Array) {
+async function checked(dump: Uint8Array) {
   const lab = await open(orchardFiles());
   const one = recordedCase(lab, "orchard/spring");
   const right = await goldenOf(lab, one);
-  return judgeRecorded(lab, one, right, dump, "dump.bin", REPRODUCE);
+  return checkRecorded(lab, one, right, dump, "dump.bin", REPRODUCE);
 }
 
 test("a dump is compared with the recorded one, without the fields that may differ", async () => {
-  const wrong = await judged(orchardDump(9, 40, 11));
+  const wrong = await checked(orchardDump(9, 40, 11));
   expect(reportSchema.parse(wrong)).toEqual(wrong);
   expect(renderText(wrong).split("\n").slice(0, 3)).toEqual([
     "MISMATCH  orchard spring, byte 9: trees[1].height is 11, expected 12",
     "  hint      The tree grows before the frost.",
     "  ignored   saved_at differs (the host's clock)",
   ]);
-  const right = await judged(orchardDump(9, 40, 12));
+  const right = await checked(orchardDump(9, 40, 12));
   expect(renderText(right)).toMatch(/^MATCH {2}orchard spring: all bytes agree, except in ignored/);
 });
 
@@ -46,8 +46,8 @@ test("a wrong hash proves nothing if a field may differ", async () => {
     const lab = await open(files);
     const one = recordedCase(lab, "spring");
     const right = await goldenOf(lab, one);
-    expect(judgeRecordedHash(lab, one, right, right.sha256, REPRODUCE).verdict).toBe("match");
-    return judgeRecordedHash(lab, one, right, "0".repeat(64), REPRODUCE);
+    expect(checkRecordedHash(lab, one, right, right.sha256, REPRODUCE).verdict).toBe("match");
+    return checkRecordedHash(lab, one, right, "0".repeat(64), REPRODUCE);
   };
   await expect(hashOf()).rejects.toThrow("saved_at may differ; send the dump itself");
   files.delete("layout.ksy");

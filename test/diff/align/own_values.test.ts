@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { judgeDumps } from "../../../src/diagnose/judge/judge_dumps.ts";
+import { checkDumps } from "../../../src/diagnose/check/check_dumps.ts";
 import { withOwnValues } from "../../../src/diff/align/own_values.ts";
 import { scenarioById } from "../../../src/labs/define.ts";
 import { simulate } from "../../../src/labs/expected.ts";
@@ -30,7 +30,7 @@ test.each([
     { "history[0].payload": null, "history[4].zxid.counter": 9 },
   ],
 ])("after %s, listed fields have the dump's own values", async (_, actual, others) => {
-  const { differences } = reportOfGiven(await judgeDumps(zab, [right, actual], true), VERSIONS, "");
+  const { differences } = reportOfGiven(await checkDumps(zab, [right, actual], true), VERSIONS, "");
   const listed = differences?.groups.flatMap(({ fields }) => fields) ?? [];
   const unequal = listed
     .filter((one) => one.actual_value !== one.expected_value)
@@ -41,7 +41,7 @@ test.each([
 
 test("without an alignment, a dump that can't be read has no values", async () => {
   const actual = spliced(wrong, END, 0, 0xff);
-  const { comparison } = await judgeDumps(zab, [right, actual], true);
+  const { comparison } = await checkDumps(zab, [right, actual], true);
   const dumps = { map: zab.field_map, expected: right, actual, alignment: null };
   const listed = withOwnValues(comparison, dumps).groups.flatMap(({ fields }) => fields);
   expect(new Set(listed.map(({ actual_value }) => actual_value))).toEqual(new Set([null]));

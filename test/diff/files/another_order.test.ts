@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
+import { compareFiles } from "../../../src/diff/files/compare_files.ts";
 import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
 import { reportOfFiles } from "../../../src/report/files/files_report.ts";
 import { renderText } from "../../../src/report/text.ts";
@@ -36,7 +36,7 @@ async function told(
   actual: Uint8Array,
   by: typeof layout | null,
 ): Promise<string[]> {
-  const findings = await judgeFiles([expected, actual], by, { fields: [], spans: [] });
+  const findings = await compareFiles([expected, actual], by, { fields: [], spans: [] });
   const names = { expected: "a", actual: "b", layout: null };
   const lines = renderText(reportOfFiles(findings, names, "")).split("\n");
   return lines
@@ -157,7 +157,7 @@ describe("with keyed elements, the first difference is only in the first line", 
 async function reportBy(text: string, expected: readonly number[], actual: readonly number[]) {
   const files = [Uint8Array.from(expected), Uint8Array.from(actual)] as const;
   const read = readLayout("t.ksy", text, () => null);
-  const findings = await judgeFiles(files, read, { fields: [], spans: [] });
+  const findings = await compareFiles(files, read, { fields: [], spans: [] });
   return reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
-import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
+import { compareFiles } from "../../../src/diff/files/compare_files.ts";
 import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
 import { reportOfFiles } from "../../../src/report/files/files_report.ts";
 
@@ -19,7 +19,7 @@ test.each([
   actual[0] = 1;
   actual[count - 1] = 1;
   const served = { ...layout, max_steps: LIMITS.served_layout_steps };
-  const findings = await judgeFiles([expected, actual], served, { fields: [], spans: [] });
+  const findings = await compareFiles([expected, actual], served, { fields: [], spans: [] });
   const names = { expected: "a.bin", actual: "b.bin", layout: null };
   const said = reportOfFiles(findings, names, "").files?.notes ?? [];
   expect(said.filter((note) => note.startsWith("units is compared by index only"))).toHaveLength(
@@ -32,7 +32,7 @@ const MANY = 150_000;
 
 async function reportOn(fields: string, expected: Uint8Array, actual: Uint8Array) {
   const given = readLayout("t.ksy", `meta: {id: t}\nseq: [${fields}]`, () => null);
-  const findings = await judgeFiles([expected, actual], given, { fields: [], spans: [] });
+  const findings = await compareFiles([expected, actual], given, { fields: [], spans: [] });
   return reportOfFiles(findings, { expected: "a.bin", actual: "b.bin", layout: null }, "");
 }
 

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { utf8Bytes } from "../../../src/base/utf8_bytes.ts";
-import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
+import { compareFiles } from "../../../src/diff/files/compare_files.ts";
 import { LineMask } from "../../../src/formats/lines/line_mask.ts";
 import { diff } from "../../../src/library.ts";
 import { renderText } from "../../../src/report/text.ts";
@@ -99,7 +99,7 @@ test("with ignored timestamps, logs match exactly if all else is the same", asyn
     fc.asyncProperty(text, fc.option(text, { freq: 2 }), times, async (one, other, time) => {
       const [a, b] = [one.join(""), (other ?? one).join("")];
       const timed = (all: string) => utf8Bytes(all.replaceAll("@", () => time.next().value));
-      const { comparison } = await judgeFiles([timed(a), timed(b)], null, {
+      const { comparison } = await compareFiles([timed(a), timed(b)], null, {
         ...IGNORED,
         spans: [],
       });

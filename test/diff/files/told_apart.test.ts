@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
+import { compareFiles } from "../../../src/diff/files/compare_files.ts";
 import { reportOfFiles } from "../../../src/report/files/files_report.ts";
 import { renderText } from "../../../src/report/text.ts";
 import { told } from "../../support/told.ts";
@@ -8,7 +8,7 @@ import { told } from "../../support/told.ts";
 async function reportOn(expected: string, actual: string) {
   const bytesOf = (text: string) => Uint8Array.from(text, (one) => one.charCodeAt(0));
   const files = [bytesOf(expected), bytesOf(actual)] as const;
-  const findings = await judgeFiles([...files], null, { fields: [], spans: [] });
+  const findings = await compareFiles([...files], null, { fields: [], spans: [] });
   return reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
 }
 

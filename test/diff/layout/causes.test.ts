@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
+import { compareFiles } from "../../../src/diff/files/compare_files.ts";
 import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
 import { describeCause } from "../../../src/report/files/files_cause_words.ts";
 
@@ -103,7 +103,7 @@ const ships = fc.uniqueArray(
 
 async function causeOf(expected: Uint8Array, actual: Uint8Array): Promise<string | null> {
   const { cause } =
-    (await judgeFiles([expected, actual], layout, { fields: [], spans: [] })).layout ?? {};
+    (await compareFiles([expected, actual], layout, { fields: [], spans: [] })).layout ?? {};
   return cause && describeCause(cause);
 }
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
+import { compareFiles } from "../../../src/diff/files/compare_files.ts";
 import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
 import { fromHex } from "../../support/hex.ts";
 
-function judged(text, expected, actual, only, fields = []) {
+function checked(text, expected, actual, only, fields = []) {
   const layout = readLayout("t.ksy", text, () => null);
-  return judgeFiles([fromHex(expected), fromHex(actual)], layout, { fields, only, spans: [] });
+  return compareFiles([fromHex(expected), fromHex(actual)], layout, { fields, only, spans: [] });
 }
 
 const MAGIC = "seq: [{id: magic, contents: A}, {id: hp, type: u1}, {id: x, type: u1}]";
@@ -14,21 +14,21 @@ test.each([
   ["420102", "420103", "the layout doesn't fit the expected file: magic at byte 0"],
   ["410102", "420103", "the layout doesn't fit the actual file: magic at byte 0"],
 ])("a wrong constant gives no match: %s, %s", async (expected, actual, why) => {
-  await expect(judged(MAGIC, expected, actual, ["hp"])).rejects.toThrow(why);
-  const { comparison } = await judged(MAGIC, expected, actual, ["hp"], ["magic"]);
+  await expect(checked(MAGIC, expected, actual, ["hp"])).rejects.toThrow(why);
+  const { comparison } = await checked(MAGIC, expected, actual, ["hp"], ["magic"]);
   expect(comparison.verdict).toBe("match");
 });
 
 test("a field that neither file has gives no match", async () => {
   const text = "seq: [{id: has, type: u1}, {id: hp, type: u1, if: has == 1}, {id: x, type: u1}]";
-  await expect(judged(text, "0001", "0002", ["hp"])).rejects.toThrow("neither file has hp");
+  await expect(checked(text, "0001", "0002", ["hp"])).rejects.toThrow("neither file has hp");
 });
 
 test("elements are still paired by their keys", async () => {
   const text = `
 seq: [{id: u, type: e, repeat: eos, -assay-key: id}]
 types: {e: {seq: [{id: id, type: u1}, {id: hp, type: u1}]}}`;
-  const { keyed } = (await judged(text, "01050206", "02050106", ["u[].hp"])).layout ?? {};
+  const { keyed } = (await checked(text, "01050206", "02050106", ["u[].hp"])).layout ?? {};
   expect(keyed?.differences[0]).toMatchObject({ path: "u[id=1].hp", expected: "5", actual: "6" });
 });
 
@@ -39,7 +39,7 @@ types:
   body:
     meta: {endian: {switch-on: _root.order, cases: {0: le, 1: be}}}
     seq: [{id: hp, type: u2}]`;
-  const { comparison, layout: found } = await judged(text, "000100", "010100", ["body.hp"]);
+  const { comparison, layout: found } = await checked(text, "000100", "010100", ["body.hp"]);
   const { wrong } = found ?? {};
   expect(comparison).toMatchObject({ verdict: "mismatch", first: { path: "body.hp", offset: 1 } });
   expect(wrong).toMatchObject({ expected: "1", actual: "256" });
@@ -66,18 +66,18 @@ describe.each([", -assay-key: id", ""])("a path names an element%s", (key) => {
     ["0800" + "0908", ["u[id=8].hp"], [], "u[2].hp"],
     ["0100" + "0706" + "0800", ["u[1].hp"], [], null],
   ])("%s, only %j, ignoring %j: %s", async (actual, only, ignored, first) => {
-    const { comparison } = await judged(listOf(key), UNITS, actual, only, ignored);
+    const { comparison } = await checked(listOf(key), UNITS, actual, only, ignored);
     expect(comparison.first?.path ?? null).toBe(first);
   });
 });
 
 test("an ignored element that is missing is listed", async () => {
-  const { ignored } = await judged(listOf(""), UNITS, "010508070908", [], ["u[id=7]"]);
+  const { ignored } = await checked(listOf(""), UNITS, "010508070908", [], ["u[id=7]"]);
   expect(ignored).toEqual([{ path: "u[1]", reason: "--ignore" }]);
 });
 
 test("a key that no element has gives no match", async () => {
-  await expect(judged(listOf(""), "0105", "0106", ["u[id=2].hp"])).rejects.toThrow("neither file");
+  await expect(checked(listOf(""), "0105", "0106", ["u[id=2].hp"])).rejects.toThrow("neither file");
 });
 
 test("a key with a bracket and a quote can be given back", async () => {
@@ -85,7 +85,7 @@ test("a key with a bracket and a quote can be given back", async () => {
 seq: [{id: u, type: e, repeat: eos, -assay-key: id}]
 types: {e: {seq: [{id: id, type: strz, encoding: ASCII}, {id: hp, type: u1}]}}`;
   const files = ["5d220001" + "610001", "5d220002" + "610001"] as const;
-  const { keyed } = (await judged(text, ...files, [])).layout ?? {};
-  const { comparison } = await judged(text, ...files, [], [keyed?.differences[0]?.path]);
+  const { keyed } = (await checked(text, ...files, [])).layout ?? {};
+  const { comparison } = await checked(text, ...files, [], [keyed?.differences[0]?.path]);
   expect(comparison.verdict).toBe("match");
 });

@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { finished } from "../../../src/base/work.ts";
-import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
+import { compareFiles } from "../../../src/diff/files/compare_files.ts";
 import { comparingFields } from "../../../src/diff/layout/layout_diff.ts";
 import { haveSameValues } from "../../../src/diff/layout/read_both.ts";
 import { FieldKinds } from "../../../src/formats/kaitai/layout/field_kinds.ts";
@@ -16,15 +16,15 @@ import { fromHex } from "../../support/hex.ts";
 const NAMES = { expected: "a", actual: "b", layout: null };
 
 /** Both dumps are hex digits. `fields` is the layout without its head. */
-async function judged(fields: string, expected: string, actual: string, ignored: string[] = []) {
+async function checked(fields: string, expected: string, actual: string, ignored: string[] = []) {
   const text = `meta: {id: t, endian: le, encoding: UTF-8}\n${fields}`;
   const layout = readLayout("t.ksy", text, () => null);
   const files = [fromHex(expected), fromHex(actual)] as const;
-  return judgeFiles(files, layout, { fields: ignored, spans: [] });
+  return compareFiles(files, layout, { fields: ignored, spans: [] });
 }
 
-async function told(...given: Parameters<typeof judged>): Promise<string> {
-  const report = reportOfFiles(await judged(...given), NAMES, "");
+async function told(...given: Parameters<typeof checked>): Promise<string> {
+  const report = reportOfFiles(await checked(...given), NAMES, "");
   return report.verdict === "match" ? "match" : filesSentence(report).replace(/^b, /, "");
 }
 
@@ -168,7 +168,7 @@ types: {mark: {seq: [{id: bits, type: b3}]}}`;
   });
 
   test("a field is not wrong because fewer bits follow it", async () => {
-    const { comparison } = await judged(PACKED, "01a007", "02a407");
+    const { comparison } = await checked(PACKED, "01a007", "02a407");
     expect(comparison.groups.flatMap(({ fields }) => fields)).toMatchObject([
       { path: "marks[1].bits", expected_value: null, actual_value: "1" },
     ]);
@@ -185,8 +185,8 @@ types:
 }
 
 describe("a finding is only told if it gives the actual dump", () => {
-  const widthsOf = async (...given: Parameters<typeof judged>) =>
-    (await judged(...given)).layout?.widths?.actual ?? null;
+  const widthsOf = async (...given: Parameters<typeof checked>) =>
+    (await checked(...given)).layout?.widths?.actual ?? null;
 
   test("a width must hold for all cases of a switch that share the path and the type", async () => {
     const same = tagged("{id: value, type: u1}", "{id: value, type: u1}");
@@ -198,7 +198,7 @@ describe("a finding is only told if it gives the actual dump", () => {
   test("a float that is written in 8 bytes has all its digits", async () => {
     const fields = "seq: [{id: n, type: u1}, {id: x, type: f4be}]";
     const report = reportOfFiles(
-      await judged(fields, "0100000000", "013fb99999a0000000"),
+      await checked(fields, "0100000000", "013fb99999a0000000"),
       NAMES,
       "",
     );
@@ -209,14 +209,14 @@ describe("a finding is only told if it gives the actual dump", () => {
     const fields = `seq: [{id: n, type: u1}, {id: hp, type: u2}, {id: name, type: strz, size: 4}, {id: rest, size-eos: true, -assay-ignore: x}]`;
     // One more byte moves a zero of hp into the name as the layout reads it.
     const causeOf = async (actual: string) =>
-      (await judged(fields, "01070000000000", actual)).layout?.cause;
+      (await checked(fields, "01070000000000", actual)).layout?.cause;
     expect(await causeOf("0100070000000000")).not.toBeNull();
     expect(await causeOf("0100070061620000")).toBeNull();
   });
 
   test("an insertion is placed at a field that the expected dump has", async () => {
     const fields = tagged("{id: n, type: u2}", "{id: xs, type: u1, repeat: expr, repeat-expr: 3}");
-    const { alignment } = await judged(fields, "0201020302040506", "01090902040506");
+    const { alignment } = await checked(fields, "0201020302040506", "01090902040506");
     const inserted =
       "edits" in alignment && alignment.edits.find(({ root }) => root.kind === "inserted");
     expect(inserted).toMatchObject({
@@ -243,7 +243,7 @@ types: {unit: {seq: [{id: id, type: u1}, {id: name, type: strz}]}}`;
   await fc.assert(
     fc.asyncProperty(units, units, fc.nat(6), async (one, other, same) => {
       const [expected, actual] = [dump(one), dump([...one.slice(0, same), ...other].slice(0, 9))];
-      const { alignment } = await judged(fields, expected, actual);
+      const { alignment } = await checked(fields, expected, actual);
       if ("skipped" in alignment || alignment.reordered.length > 0) return;
       let [given, at] = ["", 0];
       for (const { root, actual: bytes } of alignment.edits) {
@@ -264,7 +264,7 @@ test.each([
   const layout = `seq: [{id: n, type: u2}, {id: items, type: item, repeat: expr, repeat-expr: n}]
 types: {item: {seq: [{id: len, type: u1}, {id: name, type: str, size: len}, {id: hp, type: u2}]}}`;
   const dumps = [expected, actual].map((one) => one.replaceAll(" ", "")) as [string, string];
-  const { comparison, layout: found } = await judged(layout, ...dumps);
+  const { comparison, layout: found } = await checked(layout, ...dumps);
   const { cause } = found ?? {};
   expect(cause).not.toBeNull();
   expect(comparison.differing_fields).toBe(wrong);
@@ -283,7 +283,7 @@ test("fields of one name are a pair, wherever the cases of a switch have them", 
   const layout = `seq: [{id: kind, type: u1}, {id: body, type: {switch-on: kind, cases: {1: long, 2: short}}}]
 types: {long: {seq: [{id: rank, type: u1}, {id: time, type: u1}]}, short: {seq: [{id: time, type: u1}]}}`;
   const ignored = async (actual: string) =>
-    (await judged(layout, "010507", actual, ["body.time"])).ignored.map(({ path }) => path);
+    (await checked(layout, "010507", actual, ["body.time"])).ignored.map(({ path }) => path);
   expect(await ignored("0207")).toEqual([]);
   expect(await ignored("0208")).toEqual(["body.time"]);
 });
@@ -294,7 +294,7 @@ describe("a field that is longer than a report lists", () => {
     Buffer.from(`${"😀".repeat(20_000)}a${middle}${"😀".repeat(20_000)}`).toString("hex");
 
   test("is cut around its first difference, and no character is cut in two", async () => {
-    const report = reportOfFiles(await judged(TEXT, textOf("right"), textOf("wrong!")), NAMES, "");
+    const report = reportOfFiles(await checked(TEXT, textOf("right"), textOf("wrong!")), NAMES, "");
     const { expected_value, actual_value, expected_bytes } = report.first_divergence ?? {};
     expect(expected_value).toMatch(/^\.{3}😀+aright😀+\.{3}$/u);
     expect(actual_value).toMatch(/^\.{3}😀+awrong!😀+\.{3}$/u);
@@ -335,7 +335,7 @@ describe("an ignored field hides nothing where the layout doesn't fit", () => {
     ["in one of its elements", "u2", "090102", "090103"],
     ["right behind it", "u1", "020102", "020103"],
   ])("%s", async (_, type, expected, actual) => {
-    const found = await judged(listOf(type), expected, actual);
+    const found = await checked(listOf(type), expected, actual);
     const { verdict, files } = reportOfFiles(found, NAMES, "");
     expect(verdict).toBe("mismatch");
     expect(files?.notes[0]).toMatch(/^ignored fields were compared too/);
@@ -353,7 +353,7 @@ test("a chosen field that isn't compared is named", async () => {
   const layout = readLayout("t.ksy", `meta: {id: t, endian: le}\n${MISSING}`, () => null);
   const files = [fromHex("0001000000"), fromHex("0201000000")] as const;
   const only = ["has", "hp", "at"];
-  const found = await judgeFiles(files, layout, { fields: [], only, spans: [] });
+  const found = await compareFiles(files, layout, { fields: [], only, spans: [] });
   expect(reportOfFiles(found, NAMES, "").files?.notes).toEqual([
     "--only has compares nothing: neither file has it, or it is ignored",
     "--only hp compares nothing: neither file has it, or it is ignored",
@@ -362,18 +362,18 @@ test("a chosen field that isn't compared is named", async () => {
 
 test("a cause doesn't claim ignored bytes", async () => {
   const fields = "seq: [{id: at, type: u1}, {id: hp, type: u2}]";
-  const found = await judged(fields, "010700", "090007", ["at"]);
+  const found = await checked(fields, "010700", "090007", ["at"]);
   expect(reportOfFiles(found, NAMES, "").files?.cause?.description).toBe(
     "the other byte order of hp gives exactly these bytes, apart from ignored ones",
   );
 });
 
 test("a report says how to allow other bytes after a terminator, and then lists them", async () => {
-  expect((await judged(FIXED, "616e000007", "616e00cc07")).layout?.wrong?.culprit).toBe(
+  expect((await checked(FIXED, "616e000007", "616e00cc07")).layout?.wrong?.culprit).toBe(
     'name is "an" in both files, but the bytes after its terminator differ. They may be uninitialised. To allow that, add -assay-ignore-after-terminator: REASON to name in the layout.',
   );
-  expect((await judged(FIXED, "616e000007", "616f00cc07")).layout?.wrong?.culprit).toBeNull();
-  expect((await judged(MARKED, "616e000007", "616e00cc07")).ignored).toEqual([
+  expect((await checked(FIXED, "616e000007", "616f00cc07")).layout?.wrong?.culprit).toBeNull();
+  expect((await checked(MARKED, "616e000007", "616e00cc07")).ignored).toEqual([
     { path: "name", reason: "only after its terminator: old" },
   ]);
 });
@@ -391,7 +391,7 @@ test.each([
     "t.ksy:3: 1 has the unknown key size",
   ],
 ])("a key without effect only gets a warning: %j", async (fields, warning) => {
-  const report = reportOfFiles(await judged(fields, "02", "03"), NAMES, "");
+  const report = reportOfFiles(await checked(fields, "02", "03"), NAMES, "");
   expect(report.first_divergence?.field).toBe("n");
   expect(report.files?.notes).toEqual([expect.stringContaining(warning)]);
 });

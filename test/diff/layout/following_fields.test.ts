@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
+import { compareFiles } from "../../../src/diff/files/compare_files.ts";
 import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
 import { renderVerdict } from "../../../src/report/exam/verdict_text.ts";
 import { reportOfFiles } from "../../../src/report/files/files_report.ts";
@@ -9,7 +9,7 @@ async function reported(fields, expected, actual) {
   const text = `seq: [${fields}]\ntypes: {unit: {seq: [{id: id, type: u1}, {id: hp, type: u1}]}}`;
   const layout = readLayout("t.ksy", text, () => null);
   const files = [fromHex(expected), fromHex(actual)] as const;
-  const findings = await judgeFiles(files, layout, { fields: [], spans: [] });
+  const findings = await compareFiles(files, layout, { fields: [], spans: [] });
   return reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
 }
 
@@ -78,7 +78,7 @@ types: {e: {seq: [{id: id, type: u2le}]}}`;
   const ids = Uint16Array.from({ length: 8400 }, (_, i) => i);
   const files = [ids, ids.filter((id) => id % 2 === 1)].map(({ buffer }) => new Uint8Array(buffer));
   const layout = readLayout("t.ksy", text, () => null);
-  const { told } = (await judgeFiles(files, layout, { fields: [], spans: [] })).layout ?? {};
+  const { told } = (await compareFiles(files, layout, { fields: [], spans: [] })).layout ?? {};
   expect(told).toMatchObject({ isReordered: true, total: 4200 });
   expect(told.differences[0]).toMatchObject({ what: "missing", offsets: [0, 0] });
 });

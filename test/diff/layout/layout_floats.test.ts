@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
+import { compareFiles } from "../../../src/diff/files/compare_files.ts";
 import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
 
 const layoutWith = (mark) =>
@@ -10,18 +10,18 @@ const FILES = [
   [1, 2 + 2 ** -51, 4 + 3 * 2 ** -50, 8],
 ].map((floats) => new Uint8Array(Float64Array.from(floats).buffer));
 
-const judged = (mark, tolerance) =>
-  judgeFiles(FILES, layoutWith(mark), { fields: [], spans: [], tolerance });
+const checked = (mark, tolerance) =>
+  compareFiles(FILES, layoutWith(mark), { fields: [], spans: [], tolerance });
 
 test("without a tolerance, the largest distance is measured", async () => {
-  const { comparison, layout: found } = await judged("");
+  const { comparison, layout: found } = await checked("");
   const { distances } = found ?? {};
   expect(comparison.first.path).toBe("y[1]");
   expect(distances.floats).toMatchObject({ count: 2, max: { ulp: 3 } });
 });
 
 test("the first wrong field is the first beyond the tolerance", async () => {
-  const { comparison, ignored } = await judged("", { ulp: 1 });
+  const { comparison, ignored } = await checked("", { ulp: 1 });
   expect(comparison).toMatchObject({ differing_fields: 1, first: { path: "y[2]" } });
   expect(ignored).toEqual([{ path: "y[1]", reason: "--tolerance" }]);
 });
@@ -31,7 +31,7 @@ test.each([
   [", -assay-tolerance: 'abs=0, ulp=3'", undefined, "match"],
   [", -assay-tolerance: ulp=1", { ulp: 3 }, "mismatch"],
 ])("a mark replaces the option: %j, %j", async (mark, tolerance, verdict) => {
-  expect((await judged(mark, tolerance)).comparison.verdict).toBe(verdict);
+  expect((await checked(mark, tolerance)).comparison.verdict).toBe(verdict);
 });
 
 test("a wrong mark is refused", () => {

@@ -1,5 +1,5 @@
+import { compareFiles } from "../../../src/diff/files/compare_files.ts";
 import type { FilesFindings } from "../../../src/diff/files/files_findings.ts";
-import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
 import type { LayoutFile } from "../../../src/formats/kaitai/layout/read_layout.ts";
 import { renderVerdict } from "../../../src/report/exam/verdict_text.ts";
 import { reportOfFiles } from "../../../src/report/files/files_report.ts";
@@ -20,7 +20,7 @@ export async function examined(
   layout: LayoutFile | null = null,
   ignored: readonly string[] = [],
 ): Promise<Examined> {
-  const findings = await judgeFiles(files, layout, { fields: ignored, spans: [] });
+  const findings = await compareFiles(files, layout, { fields: ignored, spans: [] });
   const report = reportOfFiles(findings, { expected: "a.bin", actual: "b.bin", layout: null }, "");
   return { findings, report, line: renderVerdict(report).trimEnd() };
 }

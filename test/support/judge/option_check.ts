@@ -1,5 +1,5 @@
+import { compareFiles } from "../../../src/diff/files/compare_files.ts";
 import { NothingCompared } from "../../../src/diff/files/format_diff.ts";
-import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
 import type { Choices } from "./choices.ts";
 import { Doubts, type Falsehood } from "./examined.ts";
 import type { JsonPair } from "./json_check.ts";
@@ -64,7 +64,7 @@ export function optionsOf({ areLines, ignored, only, forms, tolerance }: ChosenP
 export async function checkOptions(pair: ChosenPair): Promise<Falsehood[]> {
   const options = optionsOf(pair);
   const [one, other] = pair.files.map(({ text }) => new TextEncoder().encode(text));
-  const verdict = await judgeFiles([one, other] as never, null, { ...options, spans: [] }).then(
+  const verdict = await compareFiles([one, other] as never, null, { ...options, spans: [] }).then(
     ({ comparison }) => (comparison.verdict === "match" ? "match" : "mismatch"),
     (error) => (error instanceof NothingCompared ? "nothing" : Promise.reject(error)),
   );

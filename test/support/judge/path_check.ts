@@ -1,5 +1,5 @@
+import { compareFiles } from "../../../src/diff/files/compare_files.ts";
 import { NothingCompared } from "../../../src/diff/files/format_diff.ts";
-import { judgeFiles } from "../../../src/diff/files/judge_files.ts";
 import { unknownField } from "../../../src/formats/kaitai/naming/named_field.ts";
 import type { Report } from "../../../src/report/schema.ts";
 import type { Choices } from "./choices.ts";
@@ -64,7 +64,7 @@ export async function checkPaths(pair: KeyedPair): Promise<Falsehood[]> {
   if (`${expected}` === `${actual}` && right.first === null)
     doubts.check("no match", isMatch, path);
   else if (isMatch && !right.isSameElsewhere) doubts.check("match", agree(false), path);
-  const only = await judgeFiles(files, layout, { fields: [], only: [path], spans: [] }).catch(
+  const only = await compareFiles(files, layout, { fields: [], only: [path], spans: [] }).catch(
     (error) => (error instanceof NothingCompared ? null : Promise.reject(error)),
   );
   if (only?.comparison.verdict === "match") doubts.check("match with --only", agree(true), path);

@@ -10,7 +10,7 @@ import {
 } from "../digests/listing_comparator.ts";
 import type { SeenState } from "../evidence.ts";
 import type { Diagnosis } from "../findings.ts";
-import { diagnoseStates } from "./judge_program.ts";
+import { diagnoseStates } from "./check_program.ts";
 
 /** The findings about a submitted listing of digests. */
 export interface ListingFindings {
@@ -39,7 +39,7 @@ export interface ListingOptions {
  * Compares a listing with the right run. `feed` passes it on in pieces of any size. Throws a
  * Problem for an invalid line or an exceeded limit.
  */
-export async function judgeListing(
+export async function checkDigests(
   scenario: Scenario,
   part: StepRange,
   feed: Feed,
@@ -56,7 +56,7 @@ export async function judgeListing(
     ? await runInSlices(accounting(scenario, divergence.step, "digest"), runContext)
     : null;
   // A wrong numbering of the lines explains them, so other causes aren't tried then.
-  const lines = diagnoses && divergence?.shift === null ? comparator.judged : null;
+  const lines = diagnoses && divergence?.shift === null ? comparator.checked : null;
   const states = lines?.map((line) => ({ ...line, of: "digest" as const }));
   const diagnosis =
     states === undefined ? null : await diagnoseListing(scenario, states, runContext);

@@ -18,7 +18,7 @@ export async function diagnoseStates(
 }
 
 /** Finds bugs that explain a program's behaviour in several scenarios, including passed ones; null if nothing is wrong. */
-export async function judgeProgram(
+export async function checkProgram(
   evidence: Evidence,
   options?: ReproductionOptions,
 ): Promise<EvidenceDiagnosis | null> {

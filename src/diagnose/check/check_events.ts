@@ -53,7 +53,7 @@ export interface EventsOptions extends Omit<ComparatorOptions, "onEvent"> {
  * Compares a listing of events with the right run. `feed` passes it on in pieces of any size.
  * Throws a Problem for an invalid line or an exceeded limit.
  */
-export async function judgeEvents(
+export async function checkEvents(
   scenario: Scenario,
   range: EventRange,
   feed: Feed,
@@ -61,13 +61,13 @@ export async function judgeEvents(
 ): Promise<EventsFindings> {
   const events = new KeptEvents();
   try {
-    return await judgeKeeping(events, scenario, range, feed, options);
+    return await checkAndBuffer(events, scenario, range, feed, options);
   } finally {
     events.release();
   }
 }
 
-async function judgeKeeping(
+async function checkAndBuffer(
   events: KeptEvents,
   scenario: Scenario,
   range: EventRange,

@@ -2,9 +2,9 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { sha256Hex } from "../../../src/base/sha256.ts";
-import { judge } from "../../../src/diagnose/judge/judge.ts";
-import { submissionOf } from "../../../src/diagnose/judge/submission.ts";
-import { violationsOf } from "../../../src/diagnose/judge/violations.ts";
+import { checkSubmission } from "../../../src/diagnose/check/check_submission.ts";
+import { submissionOf } from "../../../src/diagnose/check/submission.ts";
+import { violationsOf } from "../../../src/diagnose/check/violations.ts";
 import { fieldsOf } from "../../../src/formats/dump/fields.ts";
 import { listedScenarios, scenarioById, scenarioOfSuite } from "../../../src/labs/define.ts";
 import { runOf, seal, simulate } from "../../../src/labs/expected.ts";
@@ -545,7 +545,7 @@ describe("a report", () => {
       "nodes[2].last_committed.counter": 21,
       "nodes[3].last_committed.counter": 22,
     });
-    const findings = await judge(
+    const findings = await checkSubmission(
       expected,
       await submissionOf(expected, dump),
       "place",
@@ -569,14 +569,19 @@ describe("a report", () => {
 
   test("mentions no invariants for a match or a hash", async () => {
     const expected = await seal(scenario, B);
-    const match = await judge(
+    const match = await checkSubmission(
       expected,
       await submissionOf(expected, B),
       "place",
       registryOf([zab]),
     );
     const sha256 = await sha256Hex(Uint8Array.of(1));
-    const hash = await judge(expected, { kind: "hash", sha256 }, "place", registryOf([zab]));
+    const hash = await checkSubmission(
+      expected,
+      { kind: "hash", sha256 },
+      "place",
+      registryOf([zab]),
+    );
     expect([match.violations, hash.violations]).toEqual([[], []]);
     expect(renderText(reportOf(hash, await versions, null))).not.toContain("  invariant ");
   });
@@ -585,8 +590,8 @@ describe("a report", () => {
     const expected = await seal(published(zab, "A"), simulate(published(zab, "A")));
     const given = await submissionOf(expected, simulate(published(raft, "A")));
     const registry = registryOf([zab, raft]);
-    expect((await judge(expected, given, "place", registry)).violations).toEqual([]);
-    const { violations, diagnosis } = await judge(expected, given, "diagnosis", registry);
+    expect((await checkSubmission(expected, given, "place", registry)).violations).toEqual([]);
+    const { violations, diagnosis } = await checkSubmission(expected, given, "diagnosis", registry);
     expect(violations).toEqual([]);
     expect(diagnosis?.findings[0]?.bugs[0]?.id).toBe("wrong-lab");
     expect(diagnosis?.next).toBeNull();

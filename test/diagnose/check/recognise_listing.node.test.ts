@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { utf8Bytes } from "../../../src/base/utf8_bytes.ts";
+import { recogniseListing } from "../../../src/diagnose/check/recognise_listing.ts";
 import { listedEvents } from "../../../src/diagnose/events/events_of_run.ts";
-import { recogniseListing } from "../../../src/diagnose/judge/recognise_listing.ts";
 import { digestsOf } from "../../../src/labs/digests/digests.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";

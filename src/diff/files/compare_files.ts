@@ -11,18 +11,18 @@ import type { ByteSpan, Compared, FilesFindings, Ignoring, TwoFiles } from "./fi
 import { CutShort, isUnappliedName, NothingCompared, selectionOf } from "./format_diff.ts";
 
 /** Compares two files of any program, with a layout if there is one. The time is proportional to their sizes. */
-export async function judgeFiles(
+export async function compareFiles(
   files: TwoFiles,
   layout: LayoutFile | null,
   ignoring: Ignoring,
   runContext?: RunContext,
 ): Promise<FilesFindings> {
-  const found = await judgeOnce(files, layout, ignoring, runContext);
+  const found = await compareOnce(files, layout, ignoring, runContext);
   const ignoresParts = layout?.hasIgnored || !selectionOf(ignoring).isEmpty;
   if (found.comparison.verdict === "match" || ignoring.spans.length === 0 || !ignoresParts)
     return found;
   // An ignored part of another size shifts what follows. Then the expected bytes of a range overwrite the wrong place.
-  const whole = await judgeOnce(files, layout, { ...ignoring, spans: [] }, runContext).catch(
+  const whole = await compareOnce(files, layout, { ...ignoring, spans: [] }, runContext).catch(
     (error) => {
       if (error instanceof NothingCompared || error instanceof CutShort) return found;
       throw error;
@@ -31,7 +31,7 @@ export async function judgeFiles(
   return whole.comparison.verdict === "match" ? whole : found;
 }
 
-async function judgeOnce(
+async function compareOnce(
   files: TwoFiles,
   layout: LayoutFile | null,
   ignoring: Ignoring,
@@ -50,7 +50,7 @@ async function judgeOnce(
     let found = await compareRaw(compared, ignoring, runContext);
     // The expected bytes may have broken the JSON, or moved its fault.
     if (spans.differing.length > 0 && isTakenForNoJson(found)) {
-      const whole = await judgeFiles(files, null, { ...ignoring, spans: [] }, runContext);
+      const whole = await compareFiles(files, null, { ...ignoring, spans: [] }, runContext);
       const { text } = whole;
       if (text?.format === "json") {
         return { ...whole, text: { ...text, notes: [...text.notes, { why: "spans-break-json" }] } };

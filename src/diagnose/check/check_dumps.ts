@@ -53,7 +53,7 @@ export function isDumpOf({ field_map }: Lab, bytes: Uint8Array): boolean {
  * Compares two dumps. The first is the expected side, unless only the second is a valid or a known right dump of the lab. With
  * `isOrdered`, they are swapped only if the first is invalid. Throws {@link UnreadableDumps} if neither is valid.
  */
-export async function judgeDumps(
+export async function checkDumps(
   lab: Lab,
   [a, b]: readonly [Uint8Array, Uint8Array],
   isOrdered = false,

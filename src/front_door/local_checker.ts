@@ -1,5 +1,5 @@
 import type { RunContext } from "../base/run_context.ts";
-import type { Stage } from "../diagnose/judge/judge.ts";
+import type { Stage } from "../diagnose/check/check_submission.ts";
 import { annotate } from "../formats/dump/annotate.ts";
 import type { AnyLab } from "../labs/any_lab.ts";
 import { afterStep } from "../labs/define.ts";
@@ -12,7 +12,7 @@ import { expected } from "./expected.ts";
 import { verify } from "./verify.ts";
 
 /** The oracle's engine in this process, without a server or a network. */
-export class LocalJudge {
+export class LocalChecker {
   private readonly known = new WeakMap<Scenario, Promise<Expected>>();
   private readonly assay: string | undefined;
   private readonly runContext: RunContext | undefined;

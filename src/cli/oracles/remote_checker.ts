@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type * as z from "zod";
-import type { Stage } from "../../diagnose/judge/judge.ts";
+import type { Stage } from "../../diagnose/check/check_submission.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { queryOf } from "../../report/build.ts";
 import { readAnswer } from "../../report/read_answer.ts";
@@ -15,7 +15,7 @@ export type Depth = Extract<Stage, "place" | "bugs" | "diagnosis">;
 const ASKED: Readonly<Record<Depth, string>> = { place: "0", bugs: "bugs", diagnosis: "1" };
 
 /** Asks the oracle at `endpoint`. Throws an OracleError if it gives no report. */
-export class RemoteJudge {
+export class RemoteChecker {
   private readonly endpoint: string;
 
   constructor(endpoint: string) {

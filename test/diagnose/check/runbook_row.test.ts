@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { judge } from "../../../src/diagnose/judge/judge.ts";
-import { judgeDumps } from "../../../src/diagnose/judge/judge_dumps.ts";
-import { submissionOf } from "../../../src/diagnose/judge/submission.ts";
+import { checkDumps } from "../../../src/diagnose/check/check_dumps.ts";
+import { checkSubmission } from "../../../src/diagnose/check/check_submission.ts";
+import { submissionOf } from "../../../src/diagnose/check/submission.ts";
 import { fieldsOf } from "../../../src/formats/dump/fields.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
@@ -98,7 +98,12 @@ async function scenarioOf(id) {
 }
 
 async function reportOn({ lab, expected }, dump) {
-  const findings = await judge(expected, await submissionOf(expected, dump), "place", REGISTRY);
+  const findings = await checkSubmission(
+    expected,
+    await submissionOf(expected, dump),
+    "place",
+    REGISTRY,
+  );
   return reportOf(findings, await versionsOf(lab), null);
 }
 
@@ -130,7 +135,7 @@ describe.each(LABS.map(({ id }) => id))("%s", (id) => {
     const { lab, dump } = scenario;
     const wrong = changed(scenario, kind, by);
     const verified = await reportOn(scenario, wrong);
-    const compared = reportOfGiven(await judgeDumps(lab, [dump, wrong]), verified.versions, "");
+    const compared = reportOfGiven(await checkDumps(lab, [dump, wrong]), verified.versions, "");
     for (const report of [verified, compared]) {
       expect(idsOf(report)).toEqual(ids);
       const { culprit, published_row } = report.first_divergence;

@@ -2,9 +2,9 @@ import { Problem } from "../base/errors.ts";
 import type { RunContext } from "../base/run_context.ts";
 import type { RecordedCase } from "../diagnose/recorded/read_cases.ts";
 import { goldenFile, type RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
+import { compareFiles } from "../diff/files/compare_files.ts";
 import type { FilesFindings, Ignoring, TwoFiles } from "../diff/files/files_findings.ts";
 import { NothingCompared } from "../diff/files/format_diff.ts";
-import { judgeFiles } from "../diff/files/judge_files.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import type { RightDump } from "../labs/any_lab.ts";
 import { ENGINE_VERSION, SCHEMA_VERSION, type Versions } from "../labs/version.ts";
@@ -19,7 +19,7 @@ export function recordedVersions({ sha256 }: RecordedLab): Versions {
 /**
  * Compares a program's dump with the right one. `name` is the dump's name in messages; `reproduce` has commands for the reader.
  */
-export async function judgeRecorded(
+export async function checkRecorded(
   lab: RecordedLab,
   one: RecordedCase,
   right: RightDump & { readonly name?: string },
@@ -32,7 +32,7 @@ export async function judgeRecorded(
   const { layout, layout_sha256 } = lab;
   // The extension of an expected file may tell the format.
   const named = one.expected && { fileNames: [one.expected.path, one.expected.path] as const };
-  const findings = await judgeLabDumps(
+  const findings = await compareLabDumps(
     [right.dump, dump],
     layout,
     { ...ignoring, ...named },
@@ -55,22 +55,22 @@ export async function judgeRecorded(
 }
 
 /** Compares two dumps of a case. If `only` chooses nothing in them, all is compared, so that a mistyped name makes no pass. */
-export function judgeLabDumps(
+export function compareLabDumps(
   dumps: TwoFiles,
   layout: LayoutFile | null,
   ignoring: Ignoring,
   runContext?: RunContext,
 ): Promise<FilesFindings> {
-  return judgeFiles(dumps, layout, ignoring, runContext).catch((error) => {
+  return compareFiles(dumps, layout, ignoring, runContext).catch((error) => {
     if (!(error instanceof NothingCompared)) throw error;
-    return judgeFiles(dumps, layout, { ...ignoring, only: [] }, runContext);
+    return compareFiles(dumps, layout, { ...ignoring, only: [] }, runContext);
   });
 }
 
 /**
  * Compares a hash with the right one. Throws a Problem if they differ but some fields may differ: only the dump can tell then.
  */
-export function judgeRecordedHash(
+export function checkRecordedHash(
   lab: RecordedLab,
   one: RecordedCase,
   right: RightDump,

@@ -3,7 +3,7 @@ import { seal, simulate } from "../../labs/expected.ts";
 import { loadLabs, type Registry } from "../../labs/lab_entry.ts";
 import { isReproducing } from "../findings.ts";
 import type { Recognised } from "../recognise.ts";
-import { judge } from "./judge.ts";
+import { checkSubmission } from "./check_submission.ts";
 
 /**
  * Finds the published scenario, of any lab, in which a known bug gives this hash; null if there is none. Runs all known bugs in the
@@ -18,7 +18,7 @@ export async function recogniseWrongHash(
       const scenario = scenarioOfSuite(lab, listed);
       const expected = await seal(scenario, simulate(scenario));
       const submission = { kind: "hash" as const, sha256 };
-      const { diagnosis } = await judge(expected, submission, "bugs", registry);
+      const { diagnosis } = await checkSubmission(expected, submission, "bugs", registry);
       const isFound = diagnosis?.findings.some(isReproducing);
       if (isFound !== true) continue;
       const found = { is_certain: true, is_right: false, is_guess: false };

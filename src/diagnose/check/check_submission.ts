@@ -62,7 +62,7 @@ export interface Findings extends RunbookRows {
  * Judges a submission. HTTP, exams, the command line and the page all use this function. `registry` is needed to recognise
  * a dump that was sent to the wrong lab.
  */
-export async function judge(
+export async function checkSubmission(
   expected: Expected,
   submission: Submission,
   until: Stage,
@@ -73,11 +73,11 @@ export async function judge(
   const dumps = comparedDumps(findings);
   const shift =
     dumps && (await runInSlices(findShift(dumps, runContext?.diagnosis_work), runContext));
-  return judgeFurther(withShift(findings, shift), until, registry, runContext);
+  return checkFurther(withShift(findings, shift), until, registry, runContext);
 }
 
 /** Continues with the missing stages up to `until`. */
-export async function judgeFurther(
+export async function checkFurther(
   findings: Findings,
   until: Stage,
   registry: Registry,

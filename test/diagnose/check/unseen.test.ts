@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { unseenBy } from "../../../src/diagnose/judge/unseen.ts";
+import { unseenBy } from "../../../src/diagnose/check/unseen.ts";
 import { scenarioById } from "../../../src/labs/define.ts";
 import { LABS } from "../../../src/labs/index.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { judgeDumps } from "../../../src/diagnose/judge/judge_dumps.ts";
+import { checkDumps } from "../../../src/diagnose/check/check_dumps.ts";
 import { scenarioById } from "../../../src/labs/define.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { findLab } from "../../../src/labs/index.ts";
@@ -13,7 +13,7 @@ test("the right dump of a listed scenario is the expected side", async () => {
     [right, wrong],
     [wrong, right],
   ] as const) {
-    const { expected, right_in, swapped } = await judgeDumps(raft, pair);
+    const { expected, right_in, swapped } = await checkDumps(raft, pair);
     expect(expected.bytes).toBe(right);
     expect(right_in).toBe("A");
     expect(swapped).toEqual(pair[0] === right ? null : { right_in: "A" });
@@ -21,12 +21,12 @@ test("the right dump of a listed scenario is the expected side", async () => {
 });
 
 test("the order stays if the first dump was called the expected one", async () => {
-  const { expected, right_in } = await judgeDumps(raft, [wrong, right], true);
+  const { expected, right_in } = await checkDumps(raft, [wrong, right], true);
   expect([expected.bytes, right_in]).toEqual([wrong, null]);
 });
 
 test("an unknown pair stays in its order", async () => {
   const other = wrong.with(-2, (wrong.at(-2) as number) ^ 1);
-  const { expected, right_in, swapped } = await judgeDumps(raft, [wrong, other]);
+  const { expected, right_in, swapped } = await checkDumps(raft, [wrong, other]);
   expect([expected.bytes, right_in, swapped]).toEqual([wrong, null, null]);
 });

@@ -8,8 +8,8 @@ import type { Bug, BugKind } from "../../labs/parts/bug.ts";
 import { isKnownTo, isRuledOut, type Suite, type SuiteScenario } from "../../labs/parts/suite.ts";
 import type { Evidence } from "../evidence.ts";
 import type { Diagnosis } from "../findings.ts";
-import { type Findings, judge } from "./judge.ts";
-import { judgeProgram, withEffectsIn } from "./judge_program.ts";
+import { checkProgram, withEffectsIn } from "./check_program.ts";
+import { checkSubmission, type Findings } from "./check_submission.ts";
 
 /** The verdict on a scenario of a suite. `missing` means that the program gave no answer. */
 export type ScenarioVerdict = "passed" | "failed" | "missing" | "not-asked";
@@ -42,8 +42,8 @@ export function scoreOf(
   const having = (verdict: ScenarioVerdict): string[] =>
     ids.filter((id) => (verdicts.get(id) ?? "missing") === verdict);
   const passed = new Set(having("passed"));
-  const judged = bugs.filter(({ id, is_observable }) => !is_observable || isKnownTo(suite, id));
-  const byKind = Map.groupBy(judged, ({ kind }) => kind);
+  const checked = bugs.filter(({ id, is_observable }) => !is_observable || isKnownTo(suite, id));
+  const byKind = Map.groupBy(checked, ({ kind }) => kind);
   return {
     suite,
     counts: {
@@ -80,7 +80,7 @@ export interface ScoredScenario {
   readonly findings: Findings | null;
 }
 
-export interface JudgedSuite {
+export interface CheckedSuite {
   readonly scenarios: readonly ScoredScenario[];
   readonly score: SuiteScore;
   /** The bugs that explain all hashes, including right ones; null if none is wrong. */
@@ -91,13 +91,13 @@ export interface JudgedSuite {
 export type HashesOfSuite = ReadonlyMap<string, GivenHashes | null>;
 
 /** Judges a program's hashes for a suite. */
-export async function judgeHashes(
+export async function checkHashes(
   lab: Lab,
   suite: Suite,
   hashes: HashesOfSuite,
   registry: Registry,
   runContext?: RunContext,
-): Promise<JudgedSuite> {
+): Promise<CheckedSuite> {
   const scenarios: ScoredScenario[] = [];
   let diagnosed = 0;
   // Each diagnosis may use the whole budget. If the platform sets a smaller one, it is for the whole request, so only diagnose one.
@@ -116,7 +116,7 @@ export async function judgeHashes(
   }
   const verdicts = new Map(scenarios.map(({ scenario: { id }, verdict }) => [id, verdict]));
   const evidence = scoredEvidence(lab, scenarios);
-  const found = await judgeProgram(evidence, { runContext });
+  const found = await checkProgram(evidence, { runContext });
   const diagnosis = found && (await withEffectsIn(evidence, found, runContext));
   return { scenarios, score: scoreOf(suite, lab.bugs, verdicts), diagnosis };
 }
@@ -157,5 +157,5 @@ async function findingsOfHash(
 ): Promise<Findings> {
   const scenario = scenarioOfSuite(lab, of);
   const expected = await seal(scenario, await runInSlices(simulating(scenario), runContext));
-  return judge(expected, { kind: "hash", sha256 }, "bugs", registry, runContext);
+  return checkSubmission(expected, { kind: "hash", sha256 }, "bugs", registry, runContext);
 }
