@@ -20,11 +20,11 @@ import { scenarioById } from "../src/labs/define.ts";
 import { runOf } from "../src/labs/expected.ts";
 import { LABS } from "../src/labs/index.ts";
 import type { Lab } from "../src/labs/lab.ts";
-import { type Mutants, mutantsOf } from "../src/labs/mutations/index.ts";
+import { type Mutations, mutationsOf } from "../src/labs/mutations/index.ts";
 import { MutantEnded } from "../src/labs/mutations/run.ts";
-import type { MutantTable } from "../src/labs/parts/mutant_table.ts";
+import type { MutationTable } from "../src/labs/parts/mutation_table.ts";
 import { classify, scoresOf } from "./support/classify.ts";
-import { writeTable } from "./support/mutant_file.ts";
+import { writeTable } from "./support/mutation_file.ts";
 import { suiteFileOf, writeScores } from "./support/suite_files.ts";
 import { updated } from "./support/update_table.ts";
 
@@ -60,28 +60,28 @@ if (command === "classify") await classifyAll();
 if (command === "update") await updateAll();
 if (command === "scores") await writeAllScores();
 
-async function ofLab(lab: Lab): Promise<Mutants> {
-  const mutants = await mutantsOf(lab);
-  if (mutants === null) throw new Error(`${lab.id} has no src/labs/${lab.id}/simulation.ts`);
-  return mutants;
+async function ofLab(lab: Lab): Promise<Mutations> {
+  const mutations = await mutationsOf(lab);
+  if (mutations === null) throw new Error(`${lab.id} has no src/labs/${lab.id}/simulation.ts`);
+  return mutations;
 }
 
 async function measure(lab: Lab): Promise<void> {
-  const mutants = await ofLab(lab);
-  const classes = await mutants.classes();
-  console.log(`${lab.id}: ${mutants.count} mutants, ${classes.length} to be tried`);
+  const mutations = await ofLab(lab);
+  const classes = await mutations.classes();
+  console.log(`${lab.id}: ${mutations.count} mutants, ${classes.length} to be tried`);
   for (const id of ["A", "B"]) {
     const scenario = scenarioById(lab, id);
     const right = timed(() => runOf(scenario).dump());
-    const instrumented = timed(() => mutants.reach(scenario));
-    const reach = mutants.reach(scenario);
-    const all = Array.from({ length: mutants.count }, (_, i) => i + 1);
+    const instrumented = timed(() => mutations.reach(scenario));
+    const reach = mutations.reach(scenario);
+    const all = Array.from({ length: mutations.count }, (_, i) => i + 1);
     const chosen = classes.map(({ number }) => number);
     const run = (list: readonly number[]) => () => {
       for (const number of list) {
         try {
           const options = { fuel: 10 * reach.fuel + 10_000, message_limit: 100_000 };
-          const mutant = mutants.start(scenario, number, options);
+          const mutant = mutations.start(scenario, number, options);
           while (mutant.step_index < mutant.steps) mutant.step();
           mutant.dump();
         } catch (error) {
@@ -89,7 +89,8 @@ async function measure(lab: Lab): Promise<void> {
         }
       }
     };
-    const reached = (list: readonly number[]) => list.filter((number) => reach.mutants.has(number));
+    const reached = (list: readonly number[]) =>
+      list.filter((number) => reach.mutations.has(number));
     console.log(
       [
         `  ${id}: right ${right.toFixed(1)} ms, right and instrumented ${instrumented.toFixed(1)} ms`,
@@ -136,8 +137,8 @@ function progressing(): (text: string) => void {
 
 async function updateAll(): Promise<void> {
   for (const lab of only === undefined ? LABS : [only]) {
-    const mutants = await ofLab(lab);
-    writeTable(lab, updated(lab, mutants, tableOf(lab), { progress: progressing() }));
+    const mutations = await ofLab(lab);
+    writeTable(lab, updated(lab, mutations, tableOf(lab), { progress: progressing() }));
   }
   writeScoresAnew();
 }
@@ -145,8 +146,8 @@ async function updateAll(): Promise<void> {
 async function classifyAll(): Promise<void> {
   const [random = "5000", listed = "1000"] = numbers;
   for (const lab of only === undefined ? LABS : [only]) {
-    const mutants = await ofLab(lab);
-    const table = classify(lab, mutants, {
+    const mutations = await ofLab(lab);
+    const table = classify(lab, mutations, {
       random: Number(random),
       listed: Number(listed),
       seed: SEED,
@@ -163,7 +164,7 @@ function writeScoresAnew(): void {
   execFileSync("node", [import.meta.filename, "scores"], { stdio: "inherit" });
 }
 
-function tableOf(lab: Lab): MutantTable {
+function tableOf(lab: Lab): MutationTable {
   const table = readTable(lab.id);
   if (table === null)
     throw new Error(`${lab.id} has no table yet: node scripts/mutants.ts classify`);
@@ -172,15 +173,15 @@ function tableOf(lab: Lab): MutantTable {
 
 async function writeAllScores(): Promise<void> {
   for (const lab of LABS) {
-    const mutants = await ofLab(lab);
+    const mutations = await ofLab(lab);
     const table = tableOf(lab);
-    console.log(`${lab.id}: ${describeSeen(mutants.count, table)}`);
+    console.log(`${lab.id}: ${describeSeen(mutations.count, table)}`);
     const file = suiteFileOf(join(ROOT, "src/labs", lab.id));
-    writeScores(file, scoresOf(lab, mutants.count, table));
+    writeScores(file, scoresOf(lab, mutations.count, table));
   }
 }
 
-function describeSeen(count: number, { classes, unseen, broken }: MutantTable): string {
+function describeSeen(count: number, { classes, unseen, broken }: MutationTable): string {
   const seen = classes.reduce((sum, { members }) => sum + members.length, 0);
   return `${count} mutations: ${seen} seen in ${classes.length} classes, ${unseen.length} seen nowhere, ${broken.length} never run to the end`;
 }

@@ -8,8 +8,8 @@ import { buildMutants, readTable } from "../src/build/build_mutants.ts";
 import { findLab } from "../src/labs/index.ts";
 import { Draws } from "../src/labs/kernel/draws.ts";
 import type { Scenario } from "../src/labs/lab.ts";
-import { mutantsOf } from "../src/labs/mutations/index.ts";
-import { isOtherDump, keyOf } from "../src/labs/parts/mutant_table.ts";
+import { mutationsOf } from "../src/labs/mutations/index.ts";
+import { isOtherDump, keyOf } from "../src/labs/parts/mutation_table.ts";
 import { GroupedSights } from "./support/grouped_sights.ts";
 import { Examined, protocolReadings } from "./support/mutant_runs.ts";
 import { rareScenarios } from "./support/rare_scenarios.ts";
@@ -17,20 +17,20 @@ import { rareScenarios } from "./support/rare_scenarios.ts";
 const [id = "", seconds = "200", seed = "1"] = process.argv.slice(2);
 const lab = findLab(id);
 await buildMutants();
-const mutants = await mutantsOf(lab);
+const mutations = await mutationsOf(lab);
 const table = readTable(id);
-if (!mutants || !table) throw new Error(`${id} has no table of changes`);
+if (!mutations || !table) throw new Error(`${id} has no table of changes`);
 const isInSuite = (outcomes: string): boolean =>
   [...outcomes].some((letter) => letter === "l" || isOtherDump(letter));
 const onlyRandom = table.classes.filter(({ outcomes }) => !isInSuite(outcomes));
 const keys = new Set([...table.unseen, ...onlyRandom.flatMap(({ members }) => members)]);
-const changes = (await mutants.describe()).filter((one) => keys.has(keyOf(one.id)));
+const changes = (await mutations.describe()).filter((one) => keys.has(keyOf(one.id)));
 const hidden = new Set(lab.bugs.flatMap((bug) => (bug.is_observable ? [] : [bug.id])));
 const bugs = protocolReadings(lab).filter(({ bug }) => hidden.has(bug));
 
 const groups = new GroupedSights(
   changes.map(({ number }) => number),
-  mutants,
+  mutations,
 );
 const shown = new Set<number>();
 const found: Scenario[] = [];
@@ -39,7 +39,7 @@ for (const scenario of rareScenarios(lab, new Draws({ hi: 0, lo: Number(seed) })
   const { user, system } = process.cpuUsage();
   if (user + system > 1e6 * Number(seconds)) break;
   tried++;
-  const examined = new Examined(scenario, mutants);
+  const examined = new Examined(scenario, mutations);
   const numbers = groups.shownBy(examined);
   const ids = bugsShownBy(examined).filter((bug) => hidden.delete(bug));
   for (const number of numbers) shown.add(number);
@@ -66,7 +66,7 @@ function bugsShownBy(examined: Examined): string[] {
 
 /** Changes that only crash or never end are left out: nobody needs a suite to notice them. */
 function namesShownBy(scenario: Scenario): string[] {
-  const examined = new Examined(scenario, mutants as NonNullable<typeof mutants>);
+  const examined = new Examined(scenario, mutations as NonNullable<typeof mutations>);
   const seen = changes.filter(
     ({ number }) => shown.has(number) && ["dump", "listing"].includes(examined.sight(number)),
   );

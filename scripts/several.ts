@@ -9,7 +9,7 @@ import { buildMutants } from "../src/build/build_mutants.ts";
 import { ChangedRuns } from "../src/diagnose/changed_runs.ts";
 import type { Evidence } from "../src/diagnose/evidence.ts";
 import type { Hypothesis } from "../src/diagnose/hypotheses.ts";
-import { singleChangesOf } from "../src/diagnose/hypotheses.ts";
+import { layoutMutationsOf } from "../src/diagnose/hypotheses.ts";
 import { type Several, severalGiving } from "../src/diagnose/several.ts";
 import { listedScenarios, scenarioOfSuite } from "../src/labs/define.ts";
 import { stateSha256 } from "../src/labs/digests/state_hashes.ts";
@@ -58,7 +58,7 @@ process.exitCode = wronglyProven > 0 ? 1 : 0;
 
 async function measured(lab: Lab, kind: Kind): Promise<string> {
   const runs = await ChangedRuns.of(lab);
-  const pool = (await singleChangesOf(lab)).filter(kind.isOf);
+  const pool = (await layoutMutationsOf(lab)).filter(kind.isOf);
   const right = new Map<string, Seen>();
   for (const one of listedScenarios(lab)) {
     right.set(one.id, await seenOf(scenarioOfSuite(lab, one).start()));

@@ -19,7 +19,7 @@ import { buildMutants } from "../src/build/build_mutants.ts";
 import { ROOT } from "../src/cli/oracles/local_oracle.ts";
 import { scenarioOfFlags, scenarioOfSuite } from "../src/labs/define.ts";
 import type { Lab, Scenario } from "../src/labs/lab.ts";
-import { mutantsOf } from "../src/labs/mutations/index.ts";
+import { mutationsOf } from "../src/labs/mutations/index.ts";
 import type { SuiteScenario } from "../src/labs/parts/suite.ts";
 import { REGISTRY } from "../src/labs/registry.ts";
 import { ambiguousScenarios, readingsOf } from "./support/mutation.ts";
@@ -104,10 +104,10 @@ function search(lab: Lab): readonly Scenario[] {
 
 /** Returns no scenarios if the lab's simulation has no mutants. */
 async function thorough(lab: Lab, base: readonly Scenario[]): Promise<readonly Scenario[]> {
-  const mutants = await mutantsOf(lab);
-  if (mutants === null) return [];
+  const mutations = await mutationsOf(lab);
+  if (mutations === null) return [];
   const start = performance.now();
-  const found = searchThorough(lab, mutants, {
+  const found = searchThorough(lab, mutations, {
     base,
     candidates: Number(options.candidates),
     seconds: Number(options.seconds),

@@ -1,13 +1,13 @@
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
-import type { Mutants } from "../../src/labs/mutations/index.ts";
+import type { Mutations } from "../../src/labs/mutations/index.ts";
 import {
   isOtherDump,
   keyOf,
-  type MutantClassRow,
-  type MutantTable,
-} from "../../src/labs/parts/mutant_table.ts";
+  type MutationClassRow,
+  type MutationTable,
+} from "../../src/labs/parts/mutation_table.ts";
 import type { MutationScore } from "../../src/labs/parts/suite.ts";
 import { GroupedSights } from "./grouped_sights.ts";
 import { Examined, type Made, type Outcome, protocolReadings } from "./mutant_runs.ts";
@@ -28,10 +28,10 @@ export interface ClassifyOptions {
 export function scoresOf(
   { suites }: Pick<Lab, "suites">,
   tried: number,
-  { classes, scenarios, random }: Pick<MutantTable, "classes" | "scenarios" | "random">,
+  { classes, scenarios, random }: Pick<MutationTable, "classes" | "scenarios" | "random">,
 ): Record<string, MutationScore> {
   const isOtherListing = (letter: string): boolean => letter === "l" || isOtherDump(letter);
-  const count = (isCounted: (row: MutantClassRow) => boolean): number =>
+  const count = (isCounted: (row: MutationClassRow) => boolean): number =>
     classes.filter(isCounted).reduce((sum, { members }) => sum + members.length, 0);
   const scores: Record<string, MutationScore> = {};
   for (const suite of suites) {
@@ -82,12 +82,12 @@ export const ONE_BY_ONE = 200;
  * Runs every mutant of a lab in its listed scenarios and in random ones. The random ones only run mutants that haven't changed a final
  * dump yet, so this gets faster. The same sources and options always give the same table.
  */
-export function classify(lab: Lab, mutants: Mutants, options: ClassifyOptions): MutantTable {
+export function classify(lab: Lab, mutations: Mutations, options: ClassifyOptions): MutationTable {
   const { random, seed, progress } = options;
-  checkKeys(mutants);
+  checkKeys(mutations);
   const end = performance.now() + options.seconds * 1000;
   const records = Array.from(
-    { length: mutants.count + 1 },
+    { length: mutations.count + 1 },
     (): Known => ({
       outcomes: new Set(),
       letters: [],
@@ -107,8 +107,8 @@ export function classify(lab: Lab, mutants: Mutants, options: ClassifyOptions): 
   scenarios.forEach((scenario, i) => {
     progress(`${lab.id}: listed scenario ${i + 1} of ${scenarios.length}`);
     const made = kept.of(scenario.flags, () => {
-      const examined = new Examined(scenario, mutants);
-      const numbers = Array.from({ length: mutants.count }, (_, index) => index + 1);
+      const examined = new Examined(scenario, mutations);
+      const numbers = Array.from({ length: mutations.count }, (_, index) => index + 1);
       return {
         mutants: numbers.map((number) => examined.mutant(number)),
         bugs: bugs.map(({ bug }) => examined.bug(bug).signature),
@@ -139,7 +139,7 @@ export function classify(lab: Lab, mutants: Mutants, options: ClassifyOptions): 
     if (i % 20 === 0)
       progress(`${lab.id}: random scenario ${i} of ${random}, ${open.length} mutants open`);
     const { outcomes } = sights.of(scenario.flags, () => {
-      const examined = new Examined(scenario, mutants);
+      const examined = new Examined(scenario, mutations);
       return { outcomes: open.map((number) => examined.sight(number)) };
     });
     for (const [index, number] of open.entries()) {
@@ -150,11 +150,11 @@ export function classify(lab: Lab, mutants: Mutants, options: ClassifyOptions): 
   const unseen = records.flatMap(({ outcomes }, number) =>
     number > 0 && isUnseen(outcomes) ? [number] : [],
   );
-  const groups = new GroupedSights(unseen, mutants);
+  const groups = new GroupedSights(unseen, mutations);
   for (; looked < random && performance.now() < end; looked++) {
     if (looked % 200 === 0)
       progress(`${lab.id}: random scenario ${looked} of ${random}, ${groups.size} mutants unseen`);
-    const examined = new Examined(randoms.next().value, mutants);
+    const examined = new Examined(randoms.next().value, mutations);
     for (const number of groups.shownBy(examined)) {
       records[number]?.outcomes.add(examined.sight(number));
     }
@@ -173,24 +173,28 @@ export function classify(lab: Lab, mutants: Mutants, options: ClassifyOptions): 
     seed,
     unseen: keysOf(
       numbersBy(({ outcomes }) => isUnseen(outcomes)),
-      mutants,
+      mutations,
     ),
-    broken: keysOf(numbersBy(isBroken), mutants),
-    classes: withDumps(classesOf(numbersBy(isSeen), records, bugs, mutants), scenarios, mutants),
+    broken: keysOf(numbersBy(isBroken), mutations),
+    classes: withDumps(
+      classesOf(numbersBy(isSeen), records, bugs, mutations),
+      scenarios,
+      mutations,
+    ),
   };
 }
 
 /** Adds the letters of the final dumps to the classes. */
 function withDumps(
-  classes: readonly MutantClassRow[],
+  classes: readonly MutationClassRow[],
   scenarios: readonly Scenario[],
-  mutants: Mutants,
-): MutantClassRow[] {
-  const ids = Array.from({ length: mutants.count }, (_, index) => mutants.idOf(index + 1));
+  mutations: Mutations,
+): MutationClassRow[] {
+  const ids = Array.from({ length: mutations.count }, (_, index) => mutations.idOf(index + 1));
   const numbers = new Map(ids.map((id, index) => [keyOf(id), index + 1]));
   const rows = classes.map(({ outcomes }) => [...outcomes]);
   for (const [column, scenario] of scenarios.entries()) {
-    const examined = new Examined(scenario, mutants);
+    const examined = new Examined(scenario, mutations);
     for (const [i, { members }] of classes.entries()) {
       const row = rows[i] as string[];
       if (row[column] !== LETTERS.dump) continue;
@@ -201,16 +205,16 @@ function withDumps(
 }
 
 /** The keys in the order of the mutants' ids. */
-function keysOf(numbers: readonly number[], mutants: Mutants): string[] {
+function keysOf(numbers: readonly number[], mutations: Mutations): string[] {
   return numbers
-    .map((number) => mutants.idOf(number))
+    .map((number) => mutations.idOf(number))
     .sort()
     .map(keyOf);
 }
 
 /** Throws an Error if two changes have the same key. Then keys must become longer. */
-function checkKeys(mutants: Mutants): void {
-  const ids = Array.from({ length: mutants.count }, (_, index) => mutants.idOf(index + 1));
+function checkKeys(mutations: Mutations): void {
+  const ids = Array.from({ length: mutations.count }, (_, index) => mutations.idOf(index + 1));
   const byKey = new Map(ids.map((id) => [keyOf(id), id]));
   const other = ids.find((id) => byKey.get(keyOf(id)) !== id);
   if (other !== undefined) {
@@ -238,24 +242,27 @@ export function* randomScenarios(lab: Lab, seed: number): Generator<Scenario, ne
 function classesOf(
   numbers: readonly number[],
   records: readonly Known[],
-  bugs: readonly { readonly bug: MutantClassRow["bugs"][number]; readonly signatures: string[] }[],
-  mutants: Mutants,
-): MutantClassRow[] {
+  bugs: readonly {
+    readonly bug: MutationClassRow["bugs"][number];
+    readonly signatures: string[];
+  }[],
+  mutations: Mutations,
+): MutationClassRow[] {
   const groups = new Map<string, number[]>();
   for (const number of numbers) {
     const { signatures } = records[number] as Known;
     // Outcomes in random scenarios alone don't show which mutants are alike.
     const isTold = signatures.some((signature) => signature !== "");
-    const key = isTold ? signatures.join(" ") : mutants.idOf(number);
+    const key = isTold ? signatures.join(" ") : mutations.idOf(number);
     groups.set(key, [...(groups.get(key) ?? []), number]);
   }
   const idOfFirst = (members: readonly number[]): string =>
-    members.map((number) => mutants.idOf(number)).sort()[0] as string;
+    members.map((number) => mutations.idOf(number)).sort()[0] as string;
   return [...groups]
     .map(([key, members]) => ({ key, members, first: idOfFirst(members) }))
     .sort((a, b) => (a.first < b.first ? -1 : 1))
     .map(({ key, members }) => ({
-      members: keysOf(members, mutants),
+      members: keysOf(members, mutations),
       outcomes: records[members[0] as number]?.letters.join("") ?? "",
       bugs: bugs.filter(({ signatures }) => signatures.join(" ") === key).map(({ bug }) => bug),
     }));

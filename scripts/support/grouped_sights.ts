@@ -1,4 +1,4 @@
-import type { Mutants } from "../../src/labs/mutations/index.ts";
+import type { Mutations } from "../../src/labs/mutations/index.ts";
 import type { Examined } from "./mutant_runs.ts";
 
 type Group = readonly number[];
@@ -11,12 +11,12 @@ type Scene = Pick<Examined, "isSeen">;
  */
 export class GroupedSights {
   private groups: readonly Group[];
-  private readonly mutants: Pick<Mutants, "areApart">;
+  private readonly mutations: Pick<Mutations, "areApart">;
   /** How many groups there were after they were last merged. */
   private min = 1;
 
-  constructor(numbers: Group, mutants: Pick<Mutants, "areApart">) {
-    this.mutants = mutants;
+  constructor(numbers: Group, mutations: Pick<Mutations, "areApart">) {
+    this.mutations = mutations;
     this.groups = this.together(
       numbers.map((number) => [number]),
       () => false,
@@ -45,7 +45,7 @@ export class GroupedSights {
     for (const group of groups.toSorted((a, b) => b.length - a.length)) {
       const at = made.findIndex((other) => {
         const both = [...other, ...group];
-        return this.mutants.areApart(both) && !isSeen(both);
+        return this.mutations.areApart(both) && !isSeen(both);
       });
       if (at < 0) made.push(group);
       else made[at] = [...(made[at] ?? []), ...group];

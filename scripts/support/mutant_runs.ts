@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import { WorkLimitError } from "../../src/base/errors.ts";
 import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
-import type { Mutants, Reach } from "../../src/labs/mutations/index.ts";
+import type { Mutations, Reach } from "../../src/labs/mutations/index.ts";
 import { type Ending, MutantEnded } from "../../src/labs/mutations/run.ts";
 import { type BugVariant, bugsOf, variantsOf } from "../../src/labs/parts/bug.ts";
-import { letterOf } from "../../src/labs/parts/mutant_table.ts";
+import { letterOf } from "../../src/labs/parts/mutation_table.ts";
 
 /** The effect of a change on a scenario: none, other bytes, or no end. */
 export type Outcome = "same" | "dump" | "listing" | Ending;
@@ -25,14 +25,14 @@ const SAME: Made = { outcome: "same", signature: "" };
 export class Examined {
   readonly reach: Reach;
   private readonly scenario: Scenario;
-  private readonly mutants: Mutants;
+  private readonly mutations: Mutations;
   private readonly states: Uint8Array[] = [];
   private readonly dump: Uint8Array;
 
-  constructor(scenario: Scenario, mutants: Mutants) {
+  constructor(scenario: Scenario, mutations: Mutations) {
     this.scenario = scenario;
-    this.mutants = mutants;
-    this.reach = mutants.reach(scenario);
+    this.mutations = mutations;
+    this.reach = mutations.reach(scenario);
     const run = scenario.start();
     while (run.step_index < run.steps) {
       run.step();
@@ -42,14 +42,14 @@ export class Examined {
   }
 
   mutant(number: number): Made {
-    if (!this.reach.mutants.has(number)) return SAME;
+    if (!this.reach.mutations.has(number)) return SAME;
     return this.made(() => this.start(number));
   }
 
   private start(...numbers: readonly number[]): Run {
     const { fuel, messages } = this.reach;
     const options = { fuel: TIMES * fuel + BESIDES, message_limit: TIMES * messages + BESIDES };
-    return this.mutants.startAll(this.scenario, numbers, options);
+    return this.mutations.startAll(this.scenario, numbers, options);
   }
 
   /** Whether anything changes if all these mutants run together. */
@@ -69,7 +69,7 @@ export class Examined {
 
   /** The outcome for a mutant. Faster than {@link mutant}, because it has no signature. */
   sight(number: number): Outcome {
-    if (!this.reach.mutants.has(number)) return "same";
+    if (!this.reach.mutations.has(number)) return "same";
     let isListed = true;
     try {
       const run = this.start(number);

@@ -1,7 +1,7 @@
 import { listedScenarios, scenarioById } from "../../src/labs/define.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import type { Mutants } from "../../src/labs/mutations/index.ts";
-import type { MutantClassRow, MutantTable } from "../../src/labs/parts/mutant_table.ts";
+import type { Mutations } from "../../src/labs/mutations/index.ts";
+import type { MutationClassRow, MutationTable } from "../../src/labs/parts/mutation_table.ts";
 import { LETTERS } from "./classify.ts";
 import { Examined, type Made, protocolReadings } from "./mutant_runs.ts";
 
@@ -11,14 +11,14 @@ import { Examined, type Made, protocolReadings } from "./mutant_runs.ts";
  */
 export function withNewScenarios(
   lab: Lab,
-  mutants: Mutants,
-  table: MutantTable,
+  mutations: Mutations,
+  table: MutationTable,
   numberOf: (key: string) => number,
-): MutantTable {
+): MutationTable {
   const scenarios = listedScenarios(lab).map(({ id }) => id);
   const added = scenarios.filter((id) => !table.scenarios.includes(id));
   if (added.length === 0) return table;
-  const examined = added.map((id) => new Examined(scenarioById(lab, id), mutants));
+  const examined = added.map((id) => new Examined(scenarioById(lab, id), mutations));
   const signatureOf = (made: readonly Made[]): string =>
     made.map(({ signature }) => signature).join(" ");
   const madeOf = (key: string): Made[] => examined.map((one) => one.mutant(numberOf(key)));
@@ -33,7 +33,7 @@ export function withNewScenarios(
   }));
 
   /** Splits a class if the new scenarios tell its members apart. */
-  const split = ({ members, outcomes, bugs }: MutantClassRow): MutantClassRow[] => {
+  const split = ({ members, outcomes, bugs }: MutationClassRow): MutationClassRow[] => {
     const groups = new Map<string, { made: readonly Made[]; members: string[] }>();
     for (const key of members) {
       const made = madeOf(key);
@@ -59,7 +59,7 @@ export function withNewScenarios(
     });
   };
   // Changes that were only seen in random scenarios haven't been compared with others.
-  const isTold = ({ outcomes }: MutantClassRow): boolean => /[^.]/.test(outcomes);
+  const isTold = ({ outcomes }: MutationClassRow): boolean => /[^.]/.test(outcomes);
   return {
     ...table,
     scenarios,

@@ -1,6 +1,6 @@
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
-import type { Mutants } from "../../src/labs/mutations/index.ts";
+import type { Mutations } from "../../src/labs/mutations/index.ts";
 import { Examined } from "./mutant_runs.ts";
 import { Records } from "./records.ts";
 
@@ -55,13 +55,13 @@ interface Candidate {
 
 export function searchThorough(
   lab: Lab,
-  mutants: Mutants,
+  mutations: Mutations,
   options: ThoroughOptions,
 ): FoundThorough {
   const flagsOfBase = options.base.map(({ flags }) => flags);
   const records = new Records<Shown>(lab, "thorough", { seed: options.seed, flagsOfBase });
   const end = performance.now() + options.seconds * 1000;
-  const all = Array.from({ length: mutants.count }, (_, i) => i + 1);
+  const all = Array.from({ length: mutations.count }, (_, i) => i + 1);
 
   const byDump = new Set<number>();
   const byListing = new Set<number>();
@@ -70,7 +70,7 @@ export function searchThorough(
     const shown = records.of(scenario.flags, () =>
       shownIn(
         scenario,
-        mutants,
+        mutations,
         all.filter((number) => !byDump.has(number)),
       ),
     );
@@ -89,7 +89,7 @@ export function searchThorough(
     const shown = records.of(scenario.flags, () =>
       shownIn(
         scenario,
-        mutants,
+        mutations,
         open.filter((number) => (times.get(number) ?? 0) < SHOWN_ENOUGH),
       ),
     );
@@ -184,8 +184,8 @@ function withoutSuperfluous(chosen: readonly Candidate[]): Candidate[] {
   return kept.toSorted((a, b) => costOf(a.scenario) - costOf(b.scenario));
 }
 
-function shownIn(scenario: Scenario, mutants: Mutants, numbers: readonly number[]): Shown {
-  const examined = new Examined(scenario, mutants);
+function shownIn(scenario: Scenario, mutations: Mutations, numbers: readonly number[]): Shown {
+  const examined = new Examined(scenario, mutations);
   const sights = numbers.map((number) => [number, examined.sight(number)] as const);
   const having = (what: string): number[] =>
     sights.flatMap(([number, sight]) => (sight === what ? [number] : []));

@@ -1,13 +1,13 @@
 import { scenarioById } from "../../src/labs/define.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import type { Mutants } from "../../src/labs/mutations/index.ts";
+import type { Mutations } from "../../src/labs/mutations/index.ts";
 import type { BugVariant } from "../../src/labs/parts/bug.ts";
 import {
   isOtherDump,
   keyOf,
-  type MutantClassRow,
-  type MutantTable,
-} from "../../src/labs/parts/mutant_table.ts";
+  type MutationClassRow,
+  type MutationTable,
+} from "../../src/labs/parts/mutation_table.ts";
 import { type ClassifyOptions, LETTERS, ONE_BY_ONE, randomScenarios } from "./classify.ts";
 import { Examined, type Made, type Outcome, protocolReadings } from "./mutant_runs.ts";
 import { withNewScenarios } from "./new_scenarios.ts";
@@ -28,14 +28,14 @@ interface New {
  */
 export function updated(
   lab: Lab,
-  mutants: Mutants,
-  before: MutantTable,
+  mutations: Mutations,
+  before: MutationTable,
   { progress }: Pick<ClassifyOptions, "progress">,
-): MutantTable {
+): MutationTable {
   const ids = new Map<string, string>();
   const numbers = new Map<string, number>();
-  for (let number = 1; number <= mutants.count; number++) {
-    const id = mutants.idOf(number);
+  for (let number = 1; number <= mutations.count; number++) {
+    const id = mutations.idOf(number);
     ids.set(keyOf(id), id);
     numbers.set(keyOf(id), number);
   }
@@ -49,7 +49,7 @@ export function updated(
       .filter(({ members }) => members.length > 0),
   };
   const numberOfKey = (key: string): number => numbers.get(key) as number;
-  const table = withNewScenarios(lab, mutants, remaining, numberOfKey);
+  const table = withNewScenarios(lab, mutations, remaining, numberOfKey);
   const classes = table.classes.map((row) => ({ ...row }));
   const known = [table.unseen, table.broken, ...classes.map(({ members }) => members)].flat();
   for (const key of known) numbers.delete(key);
@@ -59,7 +59,7 @@ export function updated(
   );
   progress(`${lab.id}: ${fresh.length} changes are new`);
   for (const id of table.scenarios) {
-    const examined = new Examined(scenarioById(lab, id), mutants);
+    const examined = new Examined(scenarioById(lab, id), mutations);
     for (const one of fresh) {
       const made = examined.mutant(one.number);
       one.made.push(made);
@@ -74,28 +74,28 @@ export function updated(
     const open = fresh.filter(i < ONE_BY_ONE ? (one) => !isSeen(one) : isUnseen);
     if (open.length === 0) break;
     if (i % 200 === 0) progress(`${lab.id}: random scenario ${i}, ${open.length} changes unseen`);
-    const examined = new Examined(scenario, mutants);
+    const examined = new Examined(scenario, mutations);
     for (const { number, sights } of open) sights.add(examined.sight(number));
   }
 
   const keysOf = (list: readonly New[]): string[] =>
-    list.map(({ number }) => keyOf(mutants.idOf(number)));
+    list.map(({ number }) => keyOf(mutations.idOf(number)));
   const byId = (a: string, b: string): number =>
     (ids.get(a) as string) < (ids.get(b) as string) ? -1 : 1;
   const unseen = fresh.filter(isUnseen);
   const broken = fresh.filter((one) => !isSeen(one) && !unseen.includes(one));
-  const numberOf = ({ members }: Pick<MutantClassRow, "members">): number =>
-    mutants.numberOf(ids.get(members[0] as string) as string) as number;
+  const numberOf = ({ members }: Pick<MutationClassRow, "members">): number =>
+    mutations.numberOf(ids.get(members[0] as string) as string) as number;
   const seen = fresh.filter(isSeen);
-  const bugs = bugsIn(lab, mutants, table);
+  const bugs = bugsIn(lab, mutations, table);
   // Only classes with the same outcomes as a new change or a known bug can equal it, so only they run.
   const sought = new Set([...seen, ...bugs].map(({ outcomes }) => shapeOf(outcomes)));
   const alike = classes.filter(({ outcomes }) => sought.has(shapeOf(outcomes)));
-  const byNumber = signaturesIn(lab, mutants, table, alike.map(numberOf));
+  const byNumber = signaturesIn(lab, mutations, table, alike.map(numberOf));
   // Keyed by the class itself: its first member changes when a new one sorts before it.
   const signatures = new Map(alike.map((row) => [row, byNumber.get(numberOf(row))]));
   for (const { number, made, outcomes } of seen) {
-    const key = keyOf(mutants.idOf(number));
+    const key = keyOf(mutations.idOf(number));
     const signature = signatureOf(made);
     // Outcomes in random scenarios alone don't show which changes are alike.
     const isTold = made.some(({ outcome }) => outcome !== "same");
@@ -145,12 +145,12 @@ function shapeOf(outcomes: string): string {
 /** The results of the known bugs that a listed scenario shows. */
 function bugsIn(
   lab: Lab,
-  mutants: Mutants,
-  { scenarios }: MutantTable,
+  mutations: Mutations,
+  { scenarios }: MutationTable,
 ): { bug: BugVariant; outcomes: string; signature: string }[] {
   const bugs = protocolReadings(lab).map((bug) => ({ bug, made: [] as Made[] }));
   for (const id of scenarios) {
-    const examined = new Examined(scenarioById(lab, id), mutants);
+    const examined = new Examined(scenarioById(lab, id), mutations);
     for (const { bug, made } of bugs) made.push(examined.bug(bug));
   }
   return bugs
@@ -165,13 +165,13 @@ function bugsIn(
 /** The signatures of these changes in all listed scenarios, by their numbers. */
 function signaturesIn(
   lab: Lab,
-  mutants: Mutants,
-  { scenarios }: MutantTable,
+  mutations: Mutations,
+  { scenarios }: MutationTable,
   numbers: readonly number[],
 ): Map<number, string> {
   const found = new Map(numbers.map((number) => [number, [] as Made[]]));
   for (const id of scenarios) {
-    const examined = new Examined(scenarioById(lab, id), mutants);
+    const examined = new Examined(scenarioById(lab, id), mutations);
     for (const [number, made] of found) made.push(examined.mutant(number));
   }
   return new Map([...found].map(([number, made]) => [number, signatureOf(made)]));

@@ -1,13 +1,19 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { transformSync } from "rolldown/utils";
-import { differencesOf } from "../labs/mutations/mutant_columns.ts";
-import { type MutantTable, tableOf } from "../labs/parts/mutant_table.ts";
+import { differencesOf } from "../labs/mutations/mutation_columns.ts";
+import { type MutationTable, tableOf } from "../labs/parts/mutation_table.ts";
 import type { Places } from "../labs/parts/places.ts";
 import type { SimulationSources } from "../labs/parts/simulation_sources.ts";
 import { importsOf, parse, type Source } from "./ast.ts";
 import { BuildStamp, filesIn } from "./build_stamp.ts";
-import { type Found, Instrumenter, type MutantSite, rulesOf, signaturesOf } from "./instrument.ts";
+import {
+  type Found,
+  type InstrumentedMutation,
+  Instrumenter,
+  rulesOf,
+  signaturesOf,
+} from "./instrument.ts";
 import { KERNEL_MODULES } from "./kernel_modules.ts";
 import {
   asCurrent,
@@ -33,7 +39,7 @@ export const GENERATED = join(SRC, "labs/mutations/generated");
 const ENTRIES = ["parameters.ts", "run.ts"];
 
 export interface InstrumentedSources {
-  readonly mutants: readonly MutantSite[];
+  readonly mutations: readonly InstrumentedMutation[];
   readonly regions: number;
   /** The modules' texts, by their paths in the lab's generated folder. */
   readonly modules: ReadonlyMap<string, string>;
@@ -49,12 +55,12 @@ export async function buildMutants(): Promise<void> {
   if (stamp.isCurrent) return;
   const labs = simulatedLabs();
   const modules = new Map<string, string>();
-  const sites = new Map<string, readonly MutantSite[]>();
+  const sites = new Map<string, readonly InstrumentedMutation[]>();
   for (const lab of labs) {
-    const { mutants, modules: own } = await instrumentLab(lab);
-    sites.set(lab, mutants);
+    const { mutations, modules: own } = await instrumentLab(lab);
+    sites.set(lab, mutations);
     for (const [path, text] of own) modules.set(`${lab}/${path}`, text);
-    modules.set(`${lab}/classes.js`, classesModule(mutants, readTable(lab)));
+    modules.set(`${lab}/classes.js`, classesModule(mutations, readTable(lab)));
   }
   const columns = [
     ...columnModules("ids", sites, idRow),
@@ -79,7 +85,7 @@ classes: () => import("./${lab}/classes.js"),
 }
 
 /** What `node scripts/mutants.ts classify` found of a lab's mutants; null before it has been run. */
-export function readTable(lab: string): MutantTable | null {
+export function readTable(lab: string): MutationTable | null {
   const file = join(ROOT, "data", lab, "changes.json");
   return existsSync(file) ? tableOf(JSON.parse(readFileSync(file, "utf8"))) : null;
 }
@@ -115,7 +121,7 @@ export async function instrumentLab(lab: string, read = readSource): Promise<Ins
     rulesIn: simulation.rules,
     rules: new Set([...sources.values()].flatMap((source) => rulesOf(source, simulation.rules))),
     signatures: grouped([...sources.values()].flatMap(signaturesOf)),
-    mutants: [],
+    mutations: [],
     regions: 0,
     bodies: 0,
     ids: new Set(),
@@ -134,8 +140,8 @@ export async function instrumentLab(lab: string, read = readSource): Promise<Ins
     modules.set(outputOf(path), code);
   }
   modules.set("switch.js", switchModule(found));
-  modules.set("index.js", indexModule(lab, found.mutants));
-  return { mutants: found.mutants, regions: found.regions + 1, modules };
+  modules.set("index.js", indexModule(lab, found.mutations));
+  return { mutations: found.mutations, regions: found.regions + 1, modules };
 }
 
 function readSource(path: string): string {
@@ -256,30 +262,33 @@ function growing(numbers: readonly number[]): string {
   return `sumsOf(${JSON.stringify(differencesOf([0, ...numbers]))})`;
 }
 
-function numbersOf(mutants: readonly MutantSite[], flag: keyof MutantSite): string {
-  const numbers = mutants.filter((one) => one[flag]).map(({ number }) => number);
+function numbersOf(
+  mutations: readonly InstrumentedMutation[],
+  flag: keyof InstrumentedMutation,
+): string {
+  const numbers = mutations.filter((one) => one[flag]).map(({ number }) => number);
   return `sumsOf(${JSON.stringify(differencesOf(numbers))})`;
 }
 
-function switchModule({ mutants, regions, bodies }: Found): string {
-  return `import { sumsOf } from "../../mutant_columns.ts";
+function switchModule({ mutations, regions, bodies }: Found): string {
+  return `import { sumsOf } from "../../mutation_columns.ts";
 import { Switch } from "../../switch.ts";
 export const $ = new Switch({
-slots: ${growing(mutants.map(({ slot }) => slot))},
-bodies: ${growing(mutants.map(({ body }) => body))},
-in_constants: ${numbersOf(mutants, "inConstant")},
+slots: ${growing(mutations.map(({ slot }) => slot))},
+bodies: ${growing(mutations.map(({ body }) => body))},
+in_constants: ${numbersOf(mutations, "inConstant")},
 region_count: ${regions + 1},
 body_count: ${bodies + 1},
 });\n`;
 }
 
-function indexModule(lab: string, mutants: readonly MutantSite[]): string {
-  return `import { sumsOf } from "../../mutant_columns.ts";
+function indexModule(lab: string, mutations: readonly InstrumentedMutation[]): string {
+  return `import { sumsOf } from "../../mutation_columns.ts";
 export { $ } from "./switch.js";
 export { ids } from "./ids.js";
 export { resolve } from "./labs/${lab}/parameters.js";
 export { start } from "./labs/${lab}/run.js";
-export const regions = ${growing(mutants.map(({ region }) => region))};
-export const ranks = ${JSON.stringify([0, ...mutants.map(({ rank }) => rank)])};
-export const own = { halves: ${numbersOf(mutants, "ofHalves")}, memory: ${numbersOf(mutants, "ofMemory")} };\n`;
+export const regions = ${growing(mutations.map(({ region }) => region))};
+export const ranks = ${JSON.stringify([0, ...mutations.map(({ rank }) => rank)])};
+export const own = { halves: ${numbersOf(mutations, "ofHalves")}, memory: ${numbersOf(mutations, "ofMemory")} };\n`;
 }

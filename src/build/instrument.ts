@@ -1,4 +1,4 @@
-import type { Mutant } from "../labs/mutations/index.ts";
+import type { Mutation } from "../labs/mutations/index.ts";
 import type { BrokenRule, Places } from "../labs/parts/places.ts";
 import type { SimulationSources } from "../labs/parts/simulation_sources.ts";
 import {
@@ -24,7 +24,7 @@ import { commentsBefore, type Specification } from "./specification.ts";
 import { clean, isShort, isSpoken, type Phrase, phrase, shortHash } from "./wording.ts";
 
 /** A mutation of a lab's simulation, and its place in the sources. */
-export interface MutantSite extends Mutant {
+export interface InstrumentedMutation extends Mutation {
   /** The region that a run must execute for the change to matter. Every run executes region 0. */
   readonly region: number;
   /** How likely the mistake is, from 0. */
@@ -59,7 +59,7 @@ export interface Found {
   readonly rulesIn: string;
   readonly rules: ReadonlySet<string>;
   readonly signatures: MutationSite["signatures"];
-  readonly mutants: MutantSite[];
+  readonly mutations: InstrumentedMutation[];
   regions: number;
   /** How many functions have been written in two versions. */
   bodies: number;
@@ -195,7 +195,7 @@ export class Instrumenter {
 
   /** Wraps constants that have mutants in a function, which sets them again when a mutant is switched. */
   private constants(declaration: Node): string {
-    const before = this.found.mutants.length;
+    const before = this.found.mutations.length;
     this.inConstant = true;
     const made = (declaration["declarations"] as Node[]).map((declarator) =>
       this.named(declarator["id"].name, declaration, () => ({
@@ -204,7 +204,7 @@ export class Instrumenter {
       })),
     );
     this.inConstant = false;
-    if (this.found.mutants.length === before) return this.slice(declaration);
+    if (this.found.mutations.length === before) return this.slice(declaration);
     const names = made.map(({ name }) => name).join(", ");
     const values = made.map(({ name, value }) => `${name} = (${value});`).join(" ");
     return `let ${names};\n$.constant(() => { ${values} });`;
@@ -434,10 +434,10 @@ export class Instrumenter {
    * the second version becomes a function of its own, because engines only inline short functions.
    */
   private twice(statements: readonly Node[], write: () => string, apart: Changed | null): string {
-    const { mutants } = this.found;
-    const first = mutants.length;
+    const { mutations } = this.found;
+    const first = mutations.length;
     const changed = write();
-    const own = mutants.slice(first);
+    const own = mutations.slice(first);
     // An inner function that was written twice checks for its own mutants.
     if (own.length === 0 || own.some(({ body }) => body !== 0)) return changed;
     const body = ++this.found.bodies;
@@ -688,7 +688,8 @@ export class Instrumenter {
     }
     if (chosen.length === 0) return text;
     const first = chosen[0]?.[0] as number;
-    for (const [number] of chosen) (this.found.mutants[number - 1] as MutantSite).slot = first;
+    for (const [number] of chosen)
+      (this.found.mutations[number - 1] as InstrumentedMutation).slot = first;
     const others = chosen
       .slice(0, -1)
       .map(([number, other]) => `$.s[${first}] === ${number} ? (${other}) : `)
@@ -704,14 +705,14 @@ export class Instrumenter {
     if (!this.isWanted()) return null;
     const { found, scope } = this;
     if (this.region.id === null) this.region.id = ++found.regions;
-    const number = found.mutants.length + 1;
+    const number = found.mutations.length + 1;
     const file = this.file.path;
     const before = this.source.text.slice(0, node.start);
     const where = found.specification.nameOf(scope.name);
     const words = { ...what, code: what.code.map((one) => found.specification.withNames(one)) };
     const { halves, memory, messages } = found.own;
     const isOurs = [file, this.names.join(".")].some((one) => messages.includes(one));
-    found.mutants.push({
+    found.mutations.push({
       number,
       id: this.idOf(node, mutator, text),
       file,

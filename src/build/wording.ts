@@ -1,4 +1,4 @@
-import { textHash } from "../labs/parts/mutant_table.ts";
+import { textHash } from "../labs/parts/mutation_table.ts";
 import { asPublished } from "./published_names.ts";
 
 /** Prepares code for a sentence: on one line, without types and `this`. */

@@ -1,19 +1,19 @@
 import type { ClassColumns, IdColumn, TextColumn } from "../labs/mutations/generated/index.js";
-import { differencesOf, joinSentence, splitSentence } from "../labs/mutations/mutant_columns.ts";
-import { keyOf, type MutantTable } from "../labs/parts/mutant_table.ts";
-import type { MutantSite } from "./instrument.ts";
+import { differencesOf, joinSentence, splitSentence } from "../labs/mutations/mutation_columns.ts";
+import { keyOf, type MutationTable } from "../labs/parts/mutation_table.ts";
+import type { InstrumentedMutation } from "./instrument.ts";
 
-/** Writes the modules with what is known of each mutant, as src/labs/mutations/mutant_columns.ts describes it. */
+/** Writes the modules with what is known of each mutant, as src/labs/mutations/mutation_columns.ts describes it. */
 
 /** Shorter texts aren't worth an import. */
 const MIN_SHARED = 100;
 
-export function idRow({ id }: MutantSite): Record<IdColumn, string> {
+export function idRow({ id }: InstrumentedMutation): Record<IdColumn, string> {
   const [name = "", mutator = "", hash = ""] = id.split(":");
   return { name, mutator, hash };
 }
 
-export function textRow(mutant: MutantSite): Record<TextColumn, string | number> {
+export function textRow(mutant: InstrumentedMutation): Record<TextColumn, string | number> {
   const { file, line, where, section, sentence, rule } = mutant;
   const { words, code } = splitSentence(sentence, where);
   if (joinSentence(words, code, where) !== sentence) throw new Error(`can't store: ${sentence}`);
@@ -32,11 +32,11 @@ export function textRow(mutant: MutantSite): Record<TextColumn, string | number>
  */
 export function columnModules(
   name: string,
-  labs: ReadonlyMap<string, readonly MutantSite[]>,
-  rowOf: (mutant: MutantSite) => Readonly<Record<string, string | number>>,
+  labs: ReadonlyMap<string, readonly InstrumentedMutation[]>,
+  rowOf: (mutant: InstrumentedMutation) => Readonly<Record<string, string | number>>,
 ): [path: string, text: string][] {
-  const tables = [...labs].map(([lab, mutants]) => {
-    const files = [...Map.groupBy(mutants, ({ file }) => file).values()];
+  const tables = [...labs].map(([lab, mutations]) => {
+    const files = [...Map.groupBy(mutations, ({ file }) => file).values()];
     const rows = files.map((some) => some.map(rowOf));
     const columns = Object.keys(rows[0]?.[0] ?? {}).map((column) => ({
       column,
@@ -68,8 +68,11 @@ export function columnModules(
  * The module with the classes worth trying. Mutants that are known to change no dump, or to crash or never end, are left out. A
  * mutant that the table doesn't have gets a class of its own.
  */
-export function classesModule(mutants: readonly MutantSite[], table: MutantTable | null): string {
-  const numbers = new Map(mutants.map(({ id, number }) => [keyOf(id), number]));
+export function classesModule(
+  mutations: readonly InstrumentedMutation[],
+  table: MutationTable | null,
+): string {
+  const numbers = new Map(mutations.map(({ id, number }) => [keyOf(id), number]));
   const { scenarios = [], classes = [], unseen = [], broken = [] } = table ?? {};
   const known = classes
     .map((one) => ({ ...one, members: one.members.flatMap((key) => numbers.get(key) ?? []) }))

@@ -5,7 +5,7 @@ import { listedScenarios, scenarioOfSuite } from "../labs/define.ts";
 import { simulate } from "../labs/expected.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
 import { isEnded } from "../labs/mutations/run.ts";
-import { letterOf } from "../labs/parts/mutant_table.ts";
+import { letterOf } from "../labs/parts/mutation_table.ts";
 import { isKnownToPass, SURVIVES, type SuiteScenario } from "../labs/parts/suite.ts";
 import type { Hypothesis } from "./hypotheses.ts";
 
@@ -84,7 +84,7 @@ function pairsApart(letters: readonly (readonly string[])[], known: number): num
   return pairs > 0 && !letters[0]?.includes(SURVIVES) ? 2 * pairs + 1 : 2 * pairs;
 }
 
-/** The letter of its dump in the tables (mutant_table.ts); null if they lack it. */
+/** The letter of its dump in the tables (mutation_table.ts); null if they lack it. */
 function recorded({ suites }: Lab, one: Hypothesis, { id }: SuiteScenario): string | null {
   if ("reading" in one.part && isKnownToPass(suites, id, one.part.reading)) return SURVIVES;
   return one.dumpIn?.(id) ?? null;

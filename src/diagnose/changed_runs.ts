@@ -12,7 +12,7 @@ import type {
   Scenario,
   ScopeValue,
 } from "../labs/lab.ts";
-import { type Mutants, mutantsOf, type Reach } from "../labs/mutations/index.ts";
+import { type Mutations, mutationsOf, type Reach } from "../labs/mutations/index.ts";
 import type { Bug, BugVariant, Encoding } from "../labs/parts/bug.ts";
 import type { Observer, SendObserver } from "../labs/parts/events.ts";
 import type { ParameterChange } from "../labs/parts/parameter_changes.ts";
@@ -59,7 +59,7 @@ const known = new WeakMap<Lab, ChangedRuns>();
 /** Runs programs of a lab that have some changes. */
 export class ChangedRuns {
   readonly lab: Lab;
-  readonly mutants: Mutants | null;
+  readonly mutations: Mutations | null;
   private readonly names: NamedChanges;
   /** Changes of the layout that amount to known encoding bugs, by the bug's id. Looked for when two of them are combined. */
   private named: ReadonlyMap<string, ByteChange> | null = null;
@@ -67,15 +67,15 @@ export class ChangedRuns {
   /** What the right run of each scenario reaches; null if it is too large. */
   private readonly reaches = new WeakMap<Scenario, Reach | null>();
 
-  private constructor(lab: Lab, mutants: Mutants | null) {
+  private constructor(lab: Lab, mutations: Mutations | null) {
     this.lab = lab;
-    this.mutants = mutants;
+    this.mutations = mutations;
     this.names = new NamedChanges(lab);
   }
 
   static async of(lab: Lab): Promise<ChangedRuns> {
-    const mutants = await mutantsOf(lab);
-    const runs = known.get(lab) ?? new ChangedRuns(lab, mutants);
+    const mutations = await mutationsOf(lab);
+    const runs = known.get(lab) ?? new ChangedRuns(lab, mutations);
     known.set(lab, runs);
     return runs;
   }
@@ -83,7 +83,7 @@ export class ChangedRuns {
   /** Whether these can be combined: no two change the same place, and their layouts fit together. */
   isPossible(parts: readonly ChangedPart[]): boolean {
     const numbers = numbersOf(parts);
-    if (numbers.length > 1 && this.mutants?.areApart(numbers) === false) return false;
+    if (numbers.length > 1 && this.mutations?.areApart(numbers) === false) return false;
     const names = parts.flatMap(placeOf);
     if (new Set(names).size < names.length) return false;
     return !parts.some(isWriting) || this.encodingOf(parts) !== null;
@@ -97,8 +97,8 @@ export class ChangedRuns {
     const changed = { ...others, ...changedRules(parts) };
     const isLimited = fuel === undefined && Number.isFinite(patience);
     const run =
-      numbers.length > 0 && this.mutants !== null
-        ? this.mutants.startAll(asked, numbers, {
+      numbers.length > 0 && this.mutations !== null
+        ? this.mutations.startAll(asked, numbers, {
             ...changed,
             ...(isLimited && { fuel: this.fuelOf(scenario, patience) }),
             ...(fuel !== undefined && { fuel }),
@@ -113,13 +113,13 @@ export class ChangedRuns {
   /** Whether a change can have an effect in a scenario. */
   isReached(part: ChangedPart, scenario: Scenario): boolean {
     if (part.of === "parameters") return part.change.of(scenario) !== null;
-    return part.of !== "simulation" || this.reachOf(scenario)?.mutants.has(part.number) !== false;
+    return part.of !== "simulation" || this.reachOf(scenario)?.mutations.has(part.number) !== false;
   }
 
   /** Does in pieces what a scenario's first run with a change of the simulation needs. */
   async prepare(scenario: Scenario, runContext: RunContext | undefined): Promise<void> {
-    if (this.mutants === null || this.reaches.has(scenario)) return;
-    this.reaches.set(scenario, await runInSlices(this.mutants.reaching(scenario), runContext));
+    if (this.mutations === null || this.reaches.has(scenario)) return;
+    this.reaches.set(scenario, await runInSlices(this.mutations.reaching(scenario), runContext));
   }
 
   /**
@@ -132,12 +132,12 @@ export class ChangedRuns {
     until: number,
     options: RunOptions = {},
   ): ReadonlySet<number> | null {
-    if (this.mutants === null) return null;
+    if (this.mutations === null) return null;
     const asked = this.scenarioOf(parts, scenario);
     const range = { from: 0, until: Math.min(until, asked.steps), isBegun: true };
     const fuel = this.fuelOf(scenario, PATIENT);
     const changed = { ...options, ...changedRules(parts), fuel };
-    return this.mutants.passed(asked, numbersOf(parts), range, changed);
+    return this.mutations.passed(asked, numbersOf(parts), range, changed);
   }
 
   private scenarioOf(parts: readonly ChangedPart[], scenario: Scenario): Scenario {
@@ -162,7 +162,7 @@ export class ChangedRuns {
 
   private reachNow(scenario: Scenario): Reach | null {
     try {
-      return this.mutants?.reach(scenario) ?? null;
+      return this.mutations?.reach(scenario) ?? null;
     } catch (error) {
       if (!(error instanceof WorkLimitError)) throw error;
       return null;

@@ -124,7 +124,7 @@ function withReadings(readings: readonly Reading[]): NamedChange[] {
 
 /** A mutation of the layout, of the parameters or of the simulation, or a misreading. */
 async function withChange(
-  { lab, mutants }: ChangedRuns,
+  { lab, mutations }: ChangedRuns,
   name: string,
 ): Promise<NamedChange | null> {
   const layout = layoutChangesOf(lab).find(({ id }) => name === `layout:${id}`);
@@ -145,9 +145,9 @@ async function withChange(
     const title = `A misreading of ${where}`;
     return { name, title, explanation: sentence, parts: [{ of: "misreading", id }] };
   }
-  const number = mutants?.numberOf(name) ?? null;
-  if (mutants === null || number === null) return null;
-  const text = (await mutants.describe())[number - 1];
+  const number = mutations?.numberOf(name) ?? null;
+  if (mutations === null || number === null) return null;
+  const text = (await mutations.describe())[number - 1];
   const title = `A mutation of ${text?.where}`;
   return { name, title, explanation: text?.sentence ?? "", parts: [{ of: "simulation", number }] };
 }

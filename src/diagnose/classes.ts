@@ -3,7 +3,7 @@ import type { Lab } from "../labs/lab.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { bySmallSuites, failingOf } from "../labs/parts/suite.ts";
 import type { Certainty, Finding, Shared, Support } from "./findings.ts";
-import type { Hypothesis, SingleChange } from "./hypotheses.ts";
+import type { Hypothesis, MutationDescription } from "./hypotheses.ts";
 
 /** Hypotheses that are equivalent in all scenarios of the suites: a known bug with its changes, or unnamed changes. */
 export interface ChangeClass {
@@ -83,7 +83,7 @@ export async function findingsOfClasses(
 export async function describeClass({
   hypotheses,
 }: ChangeClass): Promise<Pick<Finding, "changes" | "changes_total">> {
-  const changes: SingleChange[] = [];
+  const changes: MutationDescription[] = [];
   for (const hypothesis of hypotheses) {
     if (changes.length < LIMITS.listed_members) changes.push(...(await hypothesis.describe()));
   }

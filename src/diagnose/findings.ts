@@ -6,7 +6,7 @@ import type { DifferenceShape } from "./difference_shape.ts";
 import type { Departure } from "./events/departure.ts";
 import type { EvidenceExtent } from "./evidence.ts";
 import type { Harm } from "./harm.ts";
-import type { SingleChange } from "./hypotheses.ts";
+import type { MutationDescription } from "./hypotheses.ts";
 import type { Mistaken } from "./suspects.ts";
 import type { Explanation } from "./weigh.ts";
 
@@ -67,7 +67,7 @@ export interface Finding {
    * Mutations that are equivalent to the finding in all suites, the likeliest first. Lists up to LIMITS.listed_members of
    * `changes_total`.
    */
-  readonly changes: readonly SingleChange[];
+  readonly changes: readonly MutationDescription[];
   readonly changes_total: number;
   readonly support: Support;
   /** The ids of other scenarios that detect the bug. */

@@ -1,10 +1,10 @@
 import type { RunContext } from "../base/run_context.ts";
 import type { ByteChange } from "../formats/dump/layout.ts";
 import type { Lab, Run, Scenario } from "../labs/lab.ts";
-import type { MutantClass, Mutants } from "../labs/mutations/index.ts";
+import type { MutationClass, Mutations } from "../labs/mutations/index.ts";
 import type { Misreading } from "../labs/parts/bug.ts";
 import { type Bug, variantsOf } from "../labs/parts/bug.ts";
-import { isOtherDump, letterOf } from "../labs/parts/mutant_table.ts";
+import { isOtherDump, letterOf } from "../labs/parts/mutation_table.ts";
 import { type ParameterChange, parameterChangesOf } from "../labs/parts/parameter_changes.ts";
 import type { BrokenRule } from "../labs/parts/places.ts";
 import {
@@ -16,7 +16,7 @@ import {
 import { CARRIERS } from "./transports.ts";
 
 /** Describes a mutation of a right program. */
-export interface SingleChange {
+export interface MutationDescription {
   /** Stable: the place, then the kind of change. */
   readonly id: string;
   /** What is changed: the simulation, the dump's layout, the parameters, or a rule that the lab declares easy to misread. */
@@ -59,7 +59,7 @@ export interface Hypothesis {
   /** Whether it only changes where our simulation keeps something in memory. Other programs have no such rule to get wrong. */
   readonly isOfMemory?: boolean;
   /** Describes the changes that it stands for. */
-  describe(): Promise<readonly SingleChange[]>;
+  describe(): Promise<readonly MutationDescription[]>;
   /** The changes that it stands for, if there are several. Scenarios of no suite may tell them apart. */
   readonly members?: Members;
 }
@@ -81,7 +81,7 @@ const known = new WeakMap<Lab, Hypotheses>();
 
 export async function hypothesesOf(lab: Lab): Promise<Hypotheses> {
   const runs = await ChangedRuns.of(lab);
-  const classes = (await runs.mutants?.classes()) ?? [];
+  const classes = (await runs.mutations?.classes()) ?? [];
   const hypotheses = known.get(lab) ?? make(runs, classes);
   known.set(lab, hypotheses);
   return hypotheses;
@@ -91,7 +91,7 @@ export async function hypothesesOf(lab: Lab): Promise<Hypotheses> {
  * The hypotheses that are combined when one alone doesn't explain a program. They include transport bugs that a program may
  * have itself, before it hashes. Changes that amount to a known bug are left out, because the bug is there.
  */
-export async function singleChangesOf(
+export async function layoutMutationsOf(
   lab: Lab,
   timer_fits: readonly string[] = [],
 ): Promise<readonly Hypothesis[]> {
@@ -112,12 +112,12 @@ export async function timerHypotheses(lab: Lab, ids: readonly string[]): Promise
     .map((one) => misread(runs, one));
 }
 
-function make(runs: ChangedRuns, classes: readonly MutantClass[]): Hypotheses {
-  const { lab, mutants } = runs;
+function make(runs: ChangedRuns, classes: readonly MutationClass[]): Hypotheses {
+  const { lab, mutations } = runs;
   const simulation = classes
     // Other programs don't calculate with halves of 64-bit numbers. Their mistakes are among the misreadings.
-    .filter(({ number }) => !mutants?.isOfOurs(number, "halves"))
-    .map((one) => new SimulationChange(runs, mutants as Mutants, one))
+    .filter(({ number }) => !mutations?.isOfOurs(number, "halves"))
+    .map((one) => new SimulationChange(runs, mutations as Mutations, one))
     .toSorted((a, b) => a.rank - b.rank);
   return {
     bugs: lab.bugs.filter((bug) => bug.is_observable).flatMap((bug) => readingsOf(runs, bug)),
@@ -135,7 +135,7 @@ function hypothesis(
   runs: ChangedRuns,
   id: string,
   part: ChangedPart,
-  { bugs = [], change }: { readonly bugs?: readonly Bug[]; readonly change?: SingleChange },
+  { bugs = [], change }: { readonly bugs?: readonly Bug[]; readonly change?: MutationDescription },
 ): Hypothesis {
   return {
     id,
@@ -198,7 +198,7 @@ function layoutChange(runs: ChangedRuns, change: ByteChange): Hypothesis {
 function parameterChange(runs: ChangedRuns, change: ParameterChange): Hypothesis {
   const { id, parameter, sentence } = change;
   const { lab } = runs;
-  const told: SingleChange = {
+  const told: MutationDescription = {
     id,
     of: "parameters",
     sentence,
@@ -225,30 +225,30 @@ class SimulationChange implements Hypothesis {
   readonly part: ChangedPart;
   readonly rank: number;
   private readonly runs: ChangedRuns;
-  private readonly mutants: Mutants;
-  private readonly of: MutantClass;
+  private readonly mutations: Mutations;
+  private readonly of: MutationClass;
 
-  constructor(runs: ChangedRuns, mutants: Mutants, of: MutantClass) {
+  constructor(runs: ChangedRuns, mutations: Mutations, of: MutationClass) {
     this.runs = runs;
-    this.mutants = mutants;
+    this.mutations = mutations;
     this.of = of;
-    this.id = mutants.idOf(of.number);
+    this.id = mutations.idOf(of.number);
     const bugs = new Set(of.bugs.map(({ bug }) => bug));
     this.bugs = bugs.size === 0 ? [] : runs.lab.bugs.filter(({ id }) => bugs.has(id));
     this.changes = of.members.length;
     this.part = { of: "simulation", number: of.number };
-    this.rank = Math.min(...of.members.map((number) => mutants.rankOf(number)));
+    this.rank = Math.min(...of.members.map((number) => mutations.rankOf(number)));
   }
 
   get isOfMemory(): boolean {
-    return this.of.members.every((number) => this.mutants.isOfOurs(number, "memory"));
+    return this.of.members.every((number) => this.mutations.isOfOurs(number, "memory"));
   }
 
   get members(): Members {
     const of = (numbers: readonly number[]): SimulationChange => {
       const [number = this.of.number] = numbers;
       const own = { ...this.of, number, members: numbers };
-      return new SimulationChange(this.runs, this.mutants, own);
+      return new SimulationChange(this.runs, this.mutations, own);
     };
     const each = this.of.members.map((number) => of([number]));
     return {
@@ -289,12 +289,12 @@ class SimulationChange implements Hypothesis {
     });
   }
 
-  async describe(): Promise<readonly SingleChange[]> {
-    const texts = await this.mutants.describe();
+  async describe(): Promise<readonly MutationDescription[]> {
+    const texts = await this.mutations.describe();
     return this.of.members
       .map((number) => texts[number - 1])
       .filter((text) => text !== undefined)
-      .toSorted((a, b) => this.mutants.rankOf(a.number) - this.mutants.rankOf(b.number))
+      .toSorted((a, b) => this.mutations.rankOf(a.number) - this.mutations.rankOf(b.number))
       .map(({ id, file, line, where, section, sentence, rule }) => {
         const place = this.runs.lab.places?.[rule.place ?? ""];
         return {

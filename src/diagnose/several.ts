@@ -7,7 +7,7 @@ import type { CaseEvidence, Evidence } from "./evidence.ts";
 import type { Certainty, Foretold } from "./findings.ts";
 import { foretoldBy } from "./fresh.ts";
 import { type Agreement, Guide, type Profile, WorkLeft } from "./guide.ts";
-import { type Hypothesis, singleChangesOf } from "./hypotheses.ts";
+import { type Hypothesis, layoutMutationsOf } from "./hypotheses.ts";
 import { type Candidate, keyOf } from "./outcome.ts";
 import { workOfRight } from "./reproduction.ts";
 import { givesEvents, type Messages, suretyOf } from "./surety.ts";
@@ -84,7 +84,7 @@ export async function severalGiving(
   evidence: Evidence,
   options: SeveralOptions = {},
 ): Promise<Several> {
-  const singles = await singleChangesOf(evidence.lab, evidence.timer_fits);
+  const singles = await layoutMutationsOf(evidence.lab, evidence.timer_fits);
   const runs = await ChangedRuns.of(evidence.lab);
   return new SetSearch(evidence, singles, runs, options).run();
 }

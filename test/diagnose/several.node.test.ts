@@ -2,17 +2,17 @@ import { describe, expect, test } from "vitest";
 import { areEqual } from "../../src/base/bytes.ts";
 import { ChangedRuns } from "../../src/diagnose/changed_runs.ts";
 import type { Evidence } from "../../src/diagnose/evidence.ts";
-import { singleChangesOf } from "../../src/diagnose/hypotheses.ts";
+import { layoutMutationsOf } from "../../src/diagnose/hypotheses.ts";
 import { type Several, severalGiving } from "../../src/diagnose/several.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
-import { mutantsOf } from "../../src/labs/mutations/index.ts";
+import { mutationsOf } from "../../src/labs/mutations/index.ts";
 import { seenOf } from "../support/evidence.ts";
 
 /** A program with several known bugs or mutations, given by their ids. */
 async function programOf(lab: Lab, ids: readonly string[]) {
-  const singles = await singleChangesOf(lab);
+  const singles = await layoutMutationsOf(lab);
   const members = ids.map((id) => {
     const found = singles.findLast((one) => one.id === id || one.id.startsWith(`bug:${id}/0`));
     if (found === undefined) throw new Error(`${lab.id} has no ${id}`);
@@ -151,7 +151,7 @@ describe("several changes in one run", () => {
 
   test("have the same effect as alone if there is only one", async () => {
     const runs = await ChangedRuns.of(lab);
-    for (const one of (await singleChangesOf(lab)).filter((_, i) => i % 40 === 0)) {
+    for (const one of (await layoutMutationsOf(lab)).filter((_, i) => i % 40 === 0)) {
       const alone = one.start(scenario) ?? scenario.start();
       const set = runs.start([one.part], scenario);
       for (let step = 0; step < 20; step++) for (const run of [alone, set]) run.step();
@@ -160,18 +160,18 @@ describe("several changes in one run", () => {
   });
 
   test("can't overlap in the source code", async () => {
-    const mutants = await mutantsOf(lab);
-    const texts = (await mutants?.describe()) ?? [];
+    const mutations = await mutationsOf(lab);
+    const texts = (await mutations?.describe()) ?? [];
     const pairs = texts.slice(1).map(({ number }) => [number - 1, number]);
-    const isApart = pairs.map((pair) => mutants?.areApart(pair));
+    const isApart = pairs.map((pair) => mutations?.areApart(pair));
     expect(new Set(isApart)).toEqual(new Set([true, false]));
   });
 
   test("don't affect later right runs", async () => {
-    const mutants = await mutantsOf(lab);
-    if (mutants === null) throw new Error("the lab has no sources");
-    const before = mutants.startAll(scenario, []).digestInput();
-    mutants.startAll(scenario, [1, 40]).step();
-    expect(areEqual(mutants.startAll(scenario, []).digestInput(), before)).toBe(true);
+    const mutations = await mutationsOf(lab);
+    if (mutations === null) throw new Error("the lab has no sources");
+    const before = mutations.startAll(scenario, []).digestInput();
+    mutations.startAll(scenario, [1, 40]).step();
+    expect(areEqual(mutations.startAll(scenario, []).digestInput(), before)).toBe(true);
   });
 });

@@ -4,7 +4,7 @@ import { sha256Hex } from "../../src/base/sha256.ts";
 import { listedScenarios, scenarioOfFlags } from "../../src/labs/define.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Run, RunOptions, Scenario } from "../../src/labs/lab.ts";
-import { type Mutants, mutantsOf } from "../../src/labs/mutations/index.ts";
+import { type Mutations, mutationsOf } from "../../src/labs/mutations/index.ts";
 import { kindOf, type LocalEvent } from "../../src/labs/parts/events.ts";
 import { parameterChangesOf } from "../../src/labs/parts/parameter_changes.ts";
 import { recipientsIn } from "../../src/labs/parts/recipients.ts";
@@ -68,13 +68,13 @@ describe.each([zab, raft, paxos])("a request in $id", (lab) => {
     const bugs = [{ bug: "drop-when-leaderless", variant: 0 }];
     expect(ticksIn(`${BASE} --request 5,450`)).toHaveLength(4);
     expect(ticksIn(`${BASE} --request 5,450`, { bugs })).toEqual([300, 450, 600]);
-    const mutants = (await mutantsOf(lab)) as Mutants;
-    expect(dumpAfter(mutants.start(of(flags), 0))).toEqual(dumpAfter(of(flags).start()));
+    const mutations = (await mutationsOf(lab)) as Mutations;
+    expect(dumpAfter(mutations.start(of(flags), 0))).toEqual(dumpAfter(of(flags).start()));
     // With this change the lab's own commands never fall due.
-    const numbers = Array.from({ length: mutants.count }, (_, i) => i + 1);
-    const idle = numbers.find((number) => /ProposalSchedule\.advance/.test(mutants.idOf(number)));
+    const numbers = Array.from({ length: mutations.count }, (_, i) => i + 1);
+    const idle = numbers.find((number) => /ProposalSchedule\.advance/.test(mutations.idOf(number)));
     const alone = of(flags.replace("--proposals 2", "--proposals 0"));
-    expect(dumpAfter(mutants.start(of(flags), idle as number))).toEqual(dumpAfter(alone.start()));
+    expect(dumpAfter(mutations.start(of(flags), idle as number))).toEqual(dumpAfter(alone.start()));
   });
 
   test("goes to the node that the run has named, or waits if it has named none", () => {

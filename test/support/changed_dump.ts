@@ -1,12 +1,12 @@
 import { areEqual } from "../../src/base/bytes.ts";
-import { hypothesesOf, type SingleChange } from "../../src/diagnose/hypotheses.ts";
+import { hypothesesOf, type MutationDescription } from "../../src/diagnose/hypotheses.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { dumpWith } from "./bugs.ts";
 
 /** The wrong dump of the first mutation of a kind whose sentence matches. The change is no known bug. */
 export async function changedDump(
   scenario: Scenario,
-  of: SingleChange["of"],
+  of: MutationDescription["of"],
   sentence: RegExp,
 ): Promise<Uint8Array> {
   const right = dumpWith(scenario);

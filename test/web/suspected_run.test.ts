@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { findLab, LABS } from "../../src/labs/index.ts";
-import { mutantsOf } from "../../src/labs/mutations/index.ts";
+import { mutationsOf } from "../../src/labs/mutations/index.ts";
 import { bugsOf } from "../../src/labs/parts/bug.ts";
 import { failingOf, isKnownTo } from "../../src/labs/parts/suite.ts";
 import { comparedStep, departureOfBug } from "../../src/web/engine/suspected_run.ts";
@@ -94,7 +94,7 @@ describe("where two runs part", () => {
   );
 
   test("a mutation is drawn with its logs and its own timers", async () => {
-    const changes = (await (await mutantsOf(findLab("raft")))?.describe()) ?? [];
+    const changes = (await (await mutationsOf(findLab("raft")))?.describe()) ?? [];
     const { id } = changes.find(({ sentence }) => sentence.includes("`id` is left out of `seed"));
     const { sides } = await parting("raft", "A", id);
     const deadlines = sides.map(

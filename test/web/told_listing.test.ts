@@ -5,7 +5,7 @@ import { wholeRun } from "../../src/diagnose/digests/listing_comparator.ts";
 import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { mutantsOf } from "../../src/labs/mutations/index.ts";
+import { mutationsOf } from "../../src/labs/mutations/index.ts";
 import { runnableIn } from "../../src/report/diagnosis/findings.ts";
 import { scenarioOfSubject } from "../../src/web/engine/subject.ts";
 import { toldDigests, toldEventListing } from "../../src/web/engine/told_listing.ts";
@@ -68,7 +68,7 @@ describe("a listing of events", () => {
   });
 
   test("names a mutation, and each cause really gives the listing", async () => {
-    const changes = (await (await mutantsOf(findLab("raft")))?.describe()) ?? [];
+    const changes = (await (await mutationsOf(findLab("raft")))?.describe()) ?? [];
     const { id } = changes.find(({ sentence }) => sentence.includes("`id` is left out of `seed"));
     const text = linesOf(await withBug(id));
     const { causes } = (await told(text)).answer;

@@ -1,6 +1,6 @@
 import { textSha256 } from "../../base/sha256.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { mutantsOf } from "../../labs/mutations/index.ts";
+import { mutationsOf } from "../../labs/mutations/index.ts";
 import { type Hypothesis, hypothesesOf } from "../hypotheses.ts";
 
 /** What the numbers in a lab's index mean. */
@@ -23,8 +23,10 @@ export async function numberingOf(lab: Lab): Promise<Numbering> {
   const hypotheses = searched.toSorted((a, b) => (a.id < b.id ? -1 : 1));
   // A mutation's id has a hash of its code, without comments and with published names. So an edit of the simulation changes these ids, and
   // a rename doesn't.
-  const mutants = await mutantsOf(lab);
-  const code = Array.from({ length: mutants?.count ?? 0 }, (_, i) => mutants?.idOf(i + 1)).sort();
+  const mutations = await mutationsOf(lab);
+  const code = Array.from({ length: mutations?.count ?? 0 }, (_, i) =>
+    mutations?.idOf(i + 1),
+  ).sort();
   const classes = hypotheses.map(({ id, changes }) => `${id} ${changes}`);
   const numbering = { hypotheses, searched, sha256: await textSha256(`${classes} ${code}`) };
   numberings.set(lab, numbering);

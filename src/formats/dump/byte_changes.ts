@@ -19,12 +19,12 @@ import {
   constantText,
   countOf,
   indexesOf,
+  LayoutMutations,
   numberOf,
   remapped,
   reordered,
   retyped,
   type SiblingFields,
-  SingleChanges,
   siblingsOf,
   sortedIndexes,
   swapped,
@@ -60,7 +60,7 @@ function withBits(type: IntegerType, bits: number): IntegerType {
 /** Enumerations with up to this many names get every permutation; longer ones only swap two neighbours. */
 const MAX_PERMUTED = 4;
 
-class ByteChanges extends SingleChanges {
+class ByteChanges extends LayoutMutations {
   addAll(): void {
     for (const siblings of siblingsOf(this.layout)) {
       siblings.fields.forEach((field, i) => {

@@ -121,7 +121,7 @@ export function numberOf({ value }: IntegerField<unknown>, from: unknown): numbe
 }
 
 /** Collects the mutations of a layout. */
-export class SingleChanges {
+export class LayoutMutations {
   readonly found: ByteChange[] = [];
   readonly layout: readonly AnyField[];
 

@@ -8,10 +8,10 @@ import {
 } from "./layout.ts";
 import {
   countOf,
+  type LayoutMutations,
   numberOf,
   reordered,
   type SiblingFields,
-  type SingleChanges,
   siblingsOf,
   sortedIndexes,
 } from "./layout_bugs.ts";
@@ -21,7 +21,7 @@ import { sizeOfNumber } from "./numbers.ts";
  * Mistakes in the values that a program writes: a neighbour's value, a number as a digit or a fraction, a wrong count, a
  * text composed differently. byte_changes.ts has the mistakes in how right values are written.
  */
-export function addValueChanges(changes: SingleChanges): void {
+export function addValueChanges(changes: LayoutMutations): void {
   for (const siblings of siblingsOf(changes.layout)) {
     for (const field of siblings.fields) {
       ofNeighbours(field, siblings, changes);
@@ -35,7 +35,7 @@ export function addValueChanges(changes: SingleChanges): void {
 function ofNeighbours(
   field: AnyField,
   { prefix, fields }: SiblingFields,
-  changes: SingleChanges,
+  changes: LayoutMutations,
 ): void {
   const kind = prefix + field.name;
   const shape = shapeOf(field);
@@ -60,7 +60,7 @@ const ASCII_ZERO = 0x30;
 function ofInteger(
   field: IntegerField<unknown>,
   { prefix, fields }: SiblingFields,
-  changes: SingleChanges,
+  changes: LayoutMutations,
 ): void {
   const kind = prefix + field.name;
   const { name, note, type } = field;
@@ -143,7 +143,7 @@ const REWRITES: readonly (readonly [what: string, how: string, rewrite: Rewrite]
 function ofText(
   field: TextField<unknown>,
   { prefix, fields }: SiblingFields,
-  changes: SingleChanges,
+  changes: LayoutMutations,
 ): void {
   const kind = prefix + field.name;
   const { length } = field;

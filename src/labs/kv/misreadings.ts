@@ -149,7 +149,7 @@ const of =
     reading,
   });
 
-/** Misreadings of docs/specification/kv.md that no single change of our sources can simulate. */
+/** Misreadings of docs/specification/kv.md that no mutation of our sources can simulate. */
 export const misreadings: readonly WorkloadMisreading[] = [
   ...[...OF_KINDS, ...OF_KEYS, ...OF_VALUES, ...OF_DRAWS, ...OF_ITERATIONS].map(of("Workload")),
   ...OF_FAILURES.map(of("Operations")),

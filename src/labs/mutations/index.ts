@@ -3,11 +3,11 @@ import type { Lab, RunOptions, Scenario } from "../lab.ts";
 import type { BugVariant } from "../parts/bug.ts";
 import type { BrokenRule } from "../parts/places.ts";
 import type { ClassColumns, GeneratedLab, InstrumentedLab, TextColumn } from "./generated/index.js";
-import { joinSentence, readColumns, sumsOf } from "./mutant_columns.ts";
+import { joinSentence, readColumns, sumsOf } from "./mutation_columns.ts";
 import { DEARER, MAX_FUEL, MutantEnded, MutantRun } from "./run.ts";
 
 /** One small change to a lab's simulation, described in words. */
-export interface Mutant {
+export interface Mutation {
   /** From 1. Only valid in this build. */
   readonly number: number;
   /** Stays the same when other code changes: `node.Node.resetTimer:constant-plus-one:1x2y3z4`. */
@@ -29,7 +29,7 @@ export interface Mutant {
 /** Which mutants a right run can be affected by, and its cost. */
 export interface Reach {
   /** The mutants whose code the run executes. All others run exactly like the right simulation. */
-  readonly mutants: ReadonlySet<number>;
+  readonly mutations: ReadonlySet<number>;
   /** The run's work in units of {@link MutantOptions.fuel}. */
   readonly fuel: number;
   readonly messages: number;
@@ -41,48 +41,48 @@ export interface MutantOptions extends RunOptions {
 }
 
 /** Mutants that give the same dumps in all listed scenarios. Only one of them needs to run. */
-export interface MutantClass {
+export interface MutationClass {
   /** The mutant to run. */
   readonly number: number;
   /** All mutants of the class, beginning with the one to run. */
   readonly members: readonly number[];
-  /** The mutant's outcome in a listed scenario, a letter as in MutantData.outcomes; null if it isn't known. */
+  /** The mutant's outcome in a listed scenario, a letter as in MutationData.outcomes; null if it isn't known. */
   readonly outcomeIn: (scenario: string) => string | null;
   /** Known bugs with the same outcomes. They give the class its name. */
   readonly bugs: readonly BugVariant[];
 }
 
 /** Keeps values, not promises: the promise of a request that the runtime has killed never settles. */
-const loaded = new Map<string, Mutants | null>();
+const loaded = new Map<string, Mutations | null>();
 
 /**
  * The mutants of a lab's simulation; null if the lab hasn't declared its sources. They are loaded on first use and kept, so
  * programs that don't need them pay nothing.
  */
-export async function mutantsOf(lab: Lab): Promise<Mutants | null> {
+export async function mutationsOf(lab: Lab): Promise<Mutations | null> {
   if (!loaded.has(lab.id)) {
-    const mutants = await load(lab);
+    const mutations = await load(lab);
     // If several callers have loaded them at once, all use the first.
-    if (!loaded.has(lab.id)) loaded.set(lab.id, mutants);
+    if (!loaded.has(lab.id)) loaded.set(lab.id, mutations);
   }
   return loaded.get(lab.id) ?? null;
 }
 
-async function load(lab: Lab): Promise<Mutants | null> {
+async function load(lab: Lab): Promise<Mutations | null> {
   const { GENERATED } = await import("./generated/index.js");
   const generated = GENERATED[lab.id];
-  return generated === undefined ? null : new Mutants(generated, await generated.simulation());
+  return generated === undefined ? null : new Mutations(generated, await generated.simulation());
 }
 
 /** The mutants of one lab, and runs with some of them switched on. */
-export class Mutants {
+export class Mutations {
   /** How many there are; they are numbered 1 .. count. */
   readonly count: number;
   private readonly generated: GeneratedLab;
   private readonly made: InstrumentedLab;
   private readonly ids: readonly string[];
-  private texts: readonly Mutant[] | null = null;
-  private classified: readonly MutantClass[] | null = null;
+  private texts: readonly Mutation[] | null = null;
+  private classified: readonly MutationClass[] | null = null;
 
   constructor(generated: GeneratedLab, made: InstrumentedLab) {
     this.generated = generated;
@@ -113,7 +113,7 @@ export class Mutants {
   }
 
   /** The descriptions of all mutants; mutant n is at index n - 1. Loaded on first use. */
-  async describe(): Promise<readonly Mutant[]> {
+  async describe(): Promise<readonly Mutation[]> {
     if (this.texts !== null) return this.texts;
     const columns = readColumns((await this.generated.texts()).texts);
     this.texts ??= this.ids
@@ -123,7 +123,7 @@ export class Mutants {
   }
 
   /** The classes worth trying: without mutants that are known to change no dump, or to crash or never end. */
-  async classes(): Promise<readonly MutantClass[]> {
+  async classes(): Promise<readonly MutationClass[]> {
     if (this.classified !== null) return this.classified;
     const { classes } = await this.generated.classes();
     this.classified ??= classesOf(classes);
@@ -159,7 +159,7 @@ export class Mutants {
       const { fuel } = run;
       run.digestInput();
       run.dump();
-      return { mutants: this.cameBy(), fuel: MAX_FUEL - fuel, messages: run.messages };
+      return { mutations: this.cameBy(), fuel: MAX_FUEL - fuel, messages: run.messages };
     } finally {
       $.watch(false);
     }
@@ -199,12 +199,12 @@ export class Mutants {
 
   private cameBy(isBegun = true): Set<number> {
     const { $, regions } = this.made;
-    const mutants = new Set<number>();
+    const mutations = new Set<number>();
     for (let number = 1; number <= this.count; number++) {
       const region = regions[number] as number;
-      if (region === 0 ? isBegun : $.c[region] === 1) mutants.add(number);
+      if (region === 0 ? isBegun : $.c[region] === 1) mutations.add(number);
     }
-    return mutants;
+    return mutations;
   }
 
   /**
@@ -226,7 +226,7 @@ export class Mutants {
   }
 }
 
-function mutantOf(number: number, id: string, text: (column: TextColumn) => string): Mutant {
+function mutantOf(number: number, id: string, text: (column: TextColumn) => string): Mutation {
   const [own, right] = text("values").split(" ");
   return {
     number,
@@ -246,7 +246,7 @@ function mutantOf(number: number, id: string, text: (column: TextColumn) => stri
   };
 }
 
-function classesOf({ scenarios, sizes, members, outcomes, bugs }: ClassColumns): MutantClass[] {
+function classesOf({ scenarios, sizes, members, outcomes, bugs }: ClassColumns): MutationClass[] {
   const columns = new Map(scenarios.map((id, column) => [id, column]));
   const numbers = sumsOf(members);
   return sumsOf(sizes).map((end, i, ends) => {

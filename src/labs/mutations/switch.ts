@@ -7,7 +7,7 @@ export class OutOfFuel extends Error {
 }
 
 /** Where a lab's mutants are, by mutant number. Index 0 is unused. */
-export interface MutantPlaces {
+export interface MutationPlaces {
   /** The first mutant at the same place. Only one mutant per place can be on. */
   readonly slots: readonly number[];
   /** The function that the mutant changes; 0 if it is outside of functions. */
@@ -40,7 +40,7 @@ export class Switch {
   /** Stays true if the runtime kills a request in the middle of {@link select}. The next call then starts afresh. */
   private isSelecting = false;
 
-  constructor({ slots, bodies, in_constants, region_count, body_count }: MutantPlaces) {
+  constructor({ slots, bodies, in_constants, region_count, body_count }: MutationPlaces) {
     this.s = new Uint16Array(slots.length);
     this.slots = Uint16Array.from(slots);
     this.b = new Uint8Array(body_count);
@@ -57,17 +57,17 @@ export class Switch {
   }
 
   /** Switches these mutants on, at most one per slot, and all others off. */
-  select(mutants: readonly number[]): void {
+  select(mutations: readonly number[]): void {
     const before = this.on;
     const wasCutShort = this.isSelecting;
-    if (before === mutants && !wasCutShort) return;
+    if (before === mutations && !wasCutShort) return;
     this.isSelecting = true;
     if (wasCutShort) this.s.fill(0);
-    this.on = mutants;
+    this.on = mutations;
     for (const mutant of before) this.s[this.slotOf(mutant)] = 0;
-    for (const mutant of mutants) this.s[this.slotOf(mutant)] = mutant;
+    for (const mutant of mutations) this.s[this.slotOf(mutant)] = mutant;
     this.chooseBodies();
-    if (wasCutShort || this.changeConstants(before) || this.changeConstants(mutants)) {
+    if (wasCutShort || this.changeConstants(before) || this.changeConstants(mutations)) {
       for (const make of this.constants) make();
     }
     this.isSelecting = false;
@@ -88,8 +88,8 @@ export class Switch {
     return this.slots[mutant] as number;
   }
 
-  private changeConstants(mutants: readonly number[]): boolean {
-    return mutants.some((mutant) => this.changesConstant[mutant] === 1);
+  private changeConstants(mutations: readonly number[]): boolean {
+    return mutations.some((mutant) => this.changesConstant[mutant] === 1);
   }
 
   forget(): void {

@@ -14,7 +14,7 @@ import { NONE, valueText } from "./pvalues.ts";
 import { RIGHT, type Rules } from "./rules.ts";
 import { hiddenRowOf, rowOf } from "./scope.ts";
 
-/** Misreadings of docs/specification/paxos.md that no single change of our sources can simulate. */
+/** Misreadings of docs/specification/paxos.md that no mutation of our sources can simulate. */
 export const misreadings = clusterMisreadings("paxos.md", MESSAGE_FORMS, [
   "decided-resets-timer",
   "heartbeat-resets-timer",
@@ -48,7 +48,7 @@ function* entriesOf(
   const { accepts, learned } = nodes[node] as Node;
   const from = last === null ? Math.max(accepts.end, learned.end) - 1 : Number(last);
   for (let slot = from; slot >= 0; slot--) {
-    // With a single change, `at` may read beyond the end of its table.
+    // With a mutation, `at` may read beyond the end of its table.
     const [choice = NONE, pvalue = NONE] = [learned.at(slot), accepts.at(slot)];
     const isCommitted = choice !== NONE;
     if (!isCommitted && pvalue === NONE) {

@@ -15,7 +15,7 @@ import { RIGHT, type Rules } from "./rules.ts";
 import { hiddenRowOf, rowOf } from "./scope.ts";
 
 /**
- * Misreadings of docs/specification/raft.md that no single change of our sources can simulate. Some of those that other labs have make no
+ * Misreadings of docs/specification/raft.md that no mutation of our sources can simulate. Some of those that other labs have make no
  * difference here: delays depend on the tick and not on seq, and a node doesn't notice the order in which others act.
  */
 export const misreadings = clusterMisreadings("raft.md", MESSAGE_FORMS, [

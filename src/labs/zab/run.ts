@@ -14,7 +14,7 @@ import { protocolBugs } from "./protocol_bugs.ts";
 import { RIGHT, type Rules } from "./rules.ts";
 import { hiddenRowOf, rowOf } from "./scope.ts";
 
-/** Misreadings of docs/specification/zab.md that no single change of our sources can simulate. */
+/** Misreadings of docs/specification/zab.md that no mutation of our sources can simulate. */
 export const misreadings = clusterMisreadings("zab.md", MESSAGE_FORMS, [
   "newepoch-resets-timer",
   "rejectepoch-resets-timer",

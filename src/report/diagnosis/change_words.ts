@@ -1,4 +1,4 @@
-import type { SingleChange } from "../../diagnose/hypotheses.ts";
+import type { MutationDescription } from "../../diagnose/hypotheses.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { withoutStop } from "../../labs/parts/narration.ts";
 import type { BrokenRule } from "../../labs/parts/places.ts";
@@ -15,7 +15,7 @@ export interface ChangeDescription {
   readonly fix: string;
 }
 
-export function describeChange(lab: Lab, change: SingleChange): ChangeDescription {
+export function describeChange(lab: Lab, change: MutationDescription): ChangeDescription {
   const { rule, sentence, where } = change;
   if (rule === null) {
     const title = withoutStop(sentence);
@@ -41,7 +41,11 @@ export function describeChange(lab: Lab, change: SingleChange): ChangeDescriptio
 const OTHER_PLACES = 2;
 
 /** Changes that no scenario of the suites tells apart: the first one, and the other sections that may be wrong instead. */
-export function describeAlike(lab: Lab, own: SingleChange, all: readonly SingleChange[]) {
+export function describeAlike(
+  lab: Lab,
+  own: MutationDescription,
+  all: readonly MutationDescription[],
+) {
   const words = describeChange(lab, own);
   const elsewhere = all.filter(({ section }) => section !== null && section !== own.section);
   const others = [...new Set(elsewhere.map((one) => aboutOf(lab, one)))].filter(
@@ -55,7 +59,7 @@ export function describeAlike(lab: Lab, own: SingleChange, all: readonly SingleC
 }
 
 /** The part of a program that a change is in. */
-function aboutOf({ places, scope }: Lab, { rule, where }: SingleChange): string {
+function aboutOf({ places, scope }: Lab, { rule, where }: MutationDescription): string {
   const isMessage = scope.message_types.includes(where);
   return places?.[rule?.place ?? ""]?.about ?? (isMessage ? `the handling of ${where}` : where);
 }
@@ -66,13 +70,13 @@ function wrongIn({ places, broken_rules }: Lab, { breaks }: BrokenRule): string 
 }
 
 /** Names what these changes break: a rule in words, a field or a parameter. Null if that is unknown. */
-export function brokenBy(lab: Lab, changes: readonly SingleChange[]): string | null {
+export function brokenBy(lab: Lab, changes: readonly MutationDescription[]): string | null {
   const broken = changes.map(({ rule, where }) => (rule === null ? where : wrongIn(lab, rule)));
   return broken.find((one) => one !== null) ?? null;
 }
 
 /** The id of what {@link brokenBy} names. */
-export function brokenId(lab: Lab, changes: readonly SingleChange[]): string | null {
+export function brokenId(lab: Lab, changes: readonly MutationDescription[]): string | null {
   const named = changes.find(({ rule }) => rule === null || wrongIn(lab, rule) !== null);
   if (named === undefined) return null;
   // Other values of a constant are rivals: merging them would present one value as the only one.
@@ -86,7 +90,7 @@ export function ruleBrokenAt({ same_rules = [] }: Lab, key: string): string {
 }
 
 /** Names the changed thing if its name can't be taken for a plain word. */
-function fixOf({ of, section }: SingleChange, name: string): string {
+function fixOf({ of, section }: MutationDescription, name: string): string {
   const isNamed = of !== "simulation" || /^\w+_\w+$/.test(name);
   const what = isNamed ? `your ${name}` : "your program";
   return `Check ${what} against ${section ?? "the specification"}.`;

@@ -4,7 +4,7 @@ import type { LeftOut, Part, Reason } from "../../diagnose/budget.ts";
 import type { DifferenceShape } from "../../diagnose/difference_shape.ts";
 import type { Diagnosis, Finding, NextObservation, Support } from "../../diagnose/findings.ts";
 import { TO_FORETELL } from "../../diagnose/findings.ts";
-import type { SingleChange } from "../../diagnose/hypotheses.ts";
+import type { MutationDescription } from "../../diagnose/hypotheses.ts";
 import type { Explanation } from "../../diagnose/weigh.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
@@ -94,7 +94,7 @@ export function effectsDocument(
 }
 
 /** A mutation, without the member that only its wording needs. */
-export function changeDocument({ rule: _, ...change }: SingleChange): ChangeDocument {
+export function changeDocument({ rule: _, ...change }: MutationDescription): ChangeDocument {
   return change;
 }
 

@@ -56,9 +56,9 @@ function shownHarm(lab: Lab, own: Subject, harm: Harm): Departure["harm"] {
 
 /** A mutation of the simulation is explained in plain words. Its title has our own code. */
 async function wordsOf({ name, title, explanation, scenario: { lab } }: ChangedScenario) {
-  const { mutants } = await ChangedRuns.of(lab);
-  const number = mutants?.numberOf(name);
-  const change = number && (await mutants?.describe())?.[number - 1];
+  const { mutations } = await ChangedRuns.of(lab);
+  const number = mutations?.numberOf(name);
+  const change = number && (await mutations?.describe())?.[number - 1];
   if (!change) return { title, explanation };
   const words = describeChange(lab, {
     ...change,

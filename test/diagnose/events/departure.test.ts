@@ -8,7 +8,7 @@ import { scenarioById, scenarioOfSuite } from "../../../src/labs/define.ts";
 import { runOf } from "../../../src/labs/expected.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
-import { mutantsOf } from "../../../src/labs/mutations/index.ts";
+import { mutationsOf } from "../../../src/labs/mutations/index.ts";
 import { testRows } from "../../support/deep.ts";
 
 /** A lab's two shortest published scenarios. */
@@ -56,11 +56,11 @@ testRows(1, LABS)(
 test("a mutation can be run by its id, and an unknown bug is rejected", async () => {
   const lab = findLab("zab");
   const scenario = scenarioById(lab, "A");
-  const mutants = await mutantsOf(lab);
-  if (mutants === null) throw new Error("the lab has no mutations");
-  const number = [...mutants.reach(scenario).mutants][0] as number;
-  const [changed] = await changedScenarios(scenario, mutants.idOf(number));
-  expect(changed.explanation).toBe((await mutants.describe())[number - 1]?.sentence);
+  const mutations = await mutationsOf(lab);
+  if (mutations === null) throw new Error("the lab has no mutations");
+  const number = [...mutations.reach(scenario).mutations][0] as number;
+  const [changed] = await changedScenarios(scenario, mutations.idOf(number));
+  expect(changed.explanation).toBe((await mutations.describe())[number - 1]?.sentence);
   expect(changed.scenario.start().steps).toBe(scenario.steps);
   for (const name of ["no-such-bug", "commit-quorum-excludes-self:9", ""]) {
     await expect(changedScenarios(scenario, name)).rejects.toThrow(

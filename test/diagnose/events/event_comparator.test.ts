@@ -11,7 +11,7 @@ import { listedEvents } from "../../../src/diagnose/events/events_of_run.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
-import { Mutants } from "../../../src/labs/mutations/index.ts";
+import { Mutations } from "../../../src/labs/mutations/index.ts";
 import { versionsOf } from "../../../src/labs/version.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import {
@@ -402,7 +402,7 @@ test("a comparison always releases its runs", async () => {
 });
 
 test("a diagnosis never simulates the whole run in one piece", async () => {
-  const inOneChunk = vi.spyOn(Mutants.prototype, "reach");
+  const inOneChunk = vi.spyOn(Mutations.prototype, "reach");
   const scenario = zab.scenario(
     new Map(new URLSearchParams("seed=5&nodes=3&rounds=300&proposals=2")),
   );

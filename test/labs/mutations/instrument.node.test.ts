@@ -3,20 +3,20 @@ import { parse } from "../../../src/build/ast.ts";
 import { instrumentLab, publishedSources } from "../../../src/build/build_mutants.ts";
 import {
   type Found,
+  type InstrumentedMutation,
   Instrumenter,
-  type MutantSite,
   rulesOf,
   signaturesOf,
 } from "../../../src/build/instrument.ts";
 import { Specification } from "../../../src/build/specification.ts";
 import { clean } from "../../../src/build/wording.ts";
 import { LABS } from "../../../src/labs/index.ts";
-import { type Mutants, mutantsOf } from "../../../src/labs/mutations/index.ts";
+import { type Mutations, mutationsOf } from "../../../src/labs/mutations/index.ts";
 
 const PAGE = `# A lab\n\n## Timers\n\n**\`reset_timer(t)\`**: …\n\n### Commit{e}\n`;
 
 /** The mutants of a source, and the rewritten source. */
-function instrumented(text: string): { mutants: readonly MutantSite[]; code: string } {
+function instrumented(text: string): { mutations: readonly InstrumentedMutation[]; code: string } {
   const source = parse("labs/some/node.ts", text);
   const signatures = new Map<string, (string | null)[][]>();
   for (const [name, types] of signaturesOf(source)) signatures.set(name, [types]);
@@ -29,18 +29,18 @@ function instrumented(text: string): { mutants: readonly MutantSite[]; code: str
     rulesIn: "RIGHT",
     rules: new Set(rulesOf(source, "RIGHT")),
     signatures,
-    mutants: [],
+    mutations: [],
     regions: 0,
     bodies: 0,
     ids: new Set(),
     publishedIds: {},
   };
   const code = new Instrumenter({ path: "labs/some/node.ts" }, source, found).run();
-  return { mutants: found.mutants, code };
+  return { mutations: found.mutations, code };
 }
 
 function sentences(text: string): string[] {
-  return instrumented(text).mutants.map(({ sentence }) => sentence);
+  return instrumented(text).mutations.map(({ sentence }) => sentence);
 }
 
 test.each([
@@ -103,17 +103,17 @@ test.each([
 });
 
 test("a rule has the specification's name and section", () => {
-  const [mutant] = instrumented("class A { resetTimer(t) { g(t); } }").mutants;
+  const [mutant] = instrumented("class A { resetTimer(t) { g(t); } }").mutations;
   expect(mutant).toMatchObject({ where: "reset_timer", section: 'some.md, "Timers"' });
-  const [handler] = instrumented("class A { onCommit(t) { g(t); } }").mutants;
+  const [handler] = instrumented("class A { onCommit(t) { g(t); } }").mutations;
   expect(handler?.section).toBe('some.md, "Commit{e}"');
 });
 
 test("an id stays the same when other functions change", () => {
   const text = "export function f(a) { if (a < 2) g(a + 1); }";
-  const ids = instrumented(text).mutants.map(({ id }) => id);
+  const ids = instrumented(text).mutations.map(({ id }) => id);
   const later = instrumented(`const X = 3;\nfunction other(b) { return b * 2; }\n\n${text}`);
-  expect(later.mutants.map(({ id }) => id)).toEqual(expect.arrayContaining(ids));
+  expect(later.mutations.map(({ id }) => id)).toEqual(expect.arrayContaining(ids));
   expect(new Set(ids).size).toBe(ids.length);
 });
 
@@ -129,11 +129,11 @@ test("sentences show code without types and extra parentheses", () => {
 });
 
 test.each(LABS)("the mutants of $id have unique ids", async (lab) => {
-  const mutants = (await mutantsOf(lab)) as Mutants;
-  const ids = Array.from({ length: mutants.count }, (_, i) => mutants.idOf(i + 1));
+  const mutations = (await mutationsOf(lab)) as Mutations;
+  const ids = Array.from({ length: mutations.count }, (_, i) => mutations.idOf(i + 1));
   expect(ids.length).toBeGreaterThan(300);
   expect(new Set(ids).size).toBe(ids.length);
-  for (const { sentence } of await mutants.describe()) expect(sentence).toMatch(/^.{5,300}\.$/);
+  for (const { sentence } of await mutations.describe()) expect(sentence).toMatch(/^.{5,300}\.$/);
 });
 
 test.each(LABS)("all names that $id excludes exist", async ({ id }) => {

@@ -1,16 +1,16 @@
 import { expect, test, vi } from "vitest";
 import { GENERATED } from "../../../src/labs/mutations/generated/index.js";
-import { Mutants } from "../../../src/labs/mutations/index.ts";
+import { Mutations } from "../../../src/labs/mutations/index.ts";
 
 const { zab } = GENERATED;
 
 test("a load that never ends doesn't hold up the next caller", async () => {
   const stuckOnce = (load) => vi.fn(load).mockReturnValueOnce(new Promise(() => {}));
   const generated = { ...zab, texts: stuckOnce(zab.texts), classes: stuckOnce(zab.classes) };
-  const mutants = new Mutants(generated, await zab.simulation());
-  void [mutants.describe(), mutants.classes()];
-  expect(await mutants.describe()).toHaveLength(mutants.count);
-  expect(await mutants.classes()).toBe(await mutants.classes());
+  const mutations = new Mutations(generated, await zab.simulation());
+  void [mutations.describe(), mutations.classes()];
+  expect(await mutations.describe()).toHaveLength(mutations.count);
+  expect(await mutations.classes()).toBe(await mutations.classes());
 });
 
 test("a switch that was cut short leaves no mutation on", async () => {

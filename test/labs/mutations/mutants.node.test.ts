@@ -13,12 +13,12 @@ import {
 import { runOf } from "../../../src/labs/expected.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import type { Lab, Run, Scenario } from "../../../src/labs/lab.ts";
-import { type Mutants, mutantsOf } from "../../../src/labs/mutations/index.ts";
+import { type Mutations, mutationsOf } from "../../../src/labs/mutations/index.ts";
 import { MutantEnded } from "../../../src/labs/mutations/run.ts";
-import { keyOf, type MutantTable } from "../../../src/labs/parts/mutant_table.ts";
+import { keyOf, type MutationTable } from "../../../src/labs/parts/mutation_table.ts";
 
-async function ofLab(lab: Lab): Promise<Mutants> {
-  return (await mutantsOf(lab)) as Mutants;
+async function ofLab(lab: Lab): Promise<Mutations> {
+  return (await mutationsOf(lab)) as Mutations;
 }
 
 function ended(start: () => Run): string {
@@ -32,8 +32,8 @@ function ended(start: () => Run): string {
   }
 }
 
-async function numberBy(mutants: Mutants, sentence: string): Promise<number> {
-  const found = (await mutants.describe()).find((mutant) => mutant.sentence === sentence);
+async function numberBy(mutations: Mutations, sentence: string): Promise<number> {
+  const found = (await mutations.describe()).find((mutant) => mutant.sentence === sentence);
   if (found === undefined) throw new Error(`no mutant says ${sentence}`);
   return found.number;
 }
@@ -61,65 +61,65 @@ function small(lab: Lab): Scenario {
 
 describe.each(LABS)("the mutants of $id", (lab) => {
   test("change nothing when all are off", async () => {
-    const mutants = await ofLab(lab);
+    const mutations = await ofLab(lab);
     for (const listed of lab.scenarios) {
       const scenario = scenarioOfSuite(lab, listed);
-      expect(ended(() => mutants.start(scenario, 0))).toBe(hex(runOf(scenario).dump()));
+      expect(ended(() => mutations.start(scenario, 0))).toBe(hex(runOf(scenario).dump()));
     }
   });
 
   test("always end: with a dump, without fuel, or with a crash (a sample)", async () => {
-    const mutants = await ofLab(lab);
+    const mutations = await ofLab(lab);
     const scenario = small(lab);
-    const { fuel } = mutants.reach(scenario);
+    const { fuel } = mutations.reach(scenario);
     const right = hex(runOf(scenario).dump());
     let different = 0;
-    for (let number = 1; number <= mutants.count; number += 20) {
+    for (let number = 1; number <= mutations.count; number += 20) {
       const options = { fuel: 20 * fuel, message_limit: 20_000 };
-      if (ended(() => mutants.start(scenario, number, options)) !== right) different++;
+      if (ended(() => mutations.start(scenario, number, options)) !== right) different++;
     }
     expect(different).toBeGreaterThan(5);
     // None of them may affect a later run.
-    expect(ended(() => mutants.start(scenario, 0))).toBe(right);
+    expect(ended(() => mutations.start(scenario, 0))).toBe(right);
   });
 
   test("give the right dump if the run never executes their code", async () => {
-    const mutants = await ofLab(lab);
+    const mutations = await ofLab(lab);
     const scenario = scenarioById(lab, lab.scenarios[0]?.id as string);
-    const reach = mutants.reach(scenario);
+    const reach = mutations.reach(scenario);
     const right = hex(runOf(scenario).dump());
-    expect(reach.mutants.size).toBeLessThan(mutants.count);
-    for (let number = 1; number <= mutants.count; number++) {
-      if (reach.mutants.has(number)) continue;
+    expect(reach.mutations.size).toBeLessThan(mutations.count);
+    for (let number = 1; number <= mutations.count; number++) {
+      if (reach.mutations.has(number)) continue;
       expect(
-        ended(() => mutants.start(scenario, number)),
-        mutants.idOf(number),
+        ended(() => mutations.start(scenario, number)),
+        mutations.idOf(number),
       ).toBe(right);
     }
   });
 
   test("are reached by the same run even if others run during its pauses", async () => {
-    const mutants = await ofLab(lab);
+    const mutations = await ofLab(lab);
     const long = scenarioOfFlags(lab, LONG[lab.id] as string);
-    const reach = mutants.reach(long);
-    const work = mutants.reaching(long);
+    const reach = mutations.reach(long);
+    const work = mutations.reaching(long);
     let slices = 1;
     let made = work.next();
     for (; made.done !== true; made = work.next()) {
       slices++;
       // The code that this run executes must not count for the other one.
-      mutants.reach(small(lab));
+      mutations.reach(small(lab));
     }
     expect(slices).toBeGreaterThan(1);
     expect(made.value).toEqual(reach);
   });
 
   test("can run in turns", async () => {
-    const mutants = await ofLab(lab);
+    const mutations = await ofLab(lab);
     const scenario = small(lab);
     const options = { fuel: 1_000_000, message_limit: 20_000 };
-    const start = (number: number): Run => mutants.start(scenario, number, options);
-    const chosen = (await mutants.classes())
+    const start = (number: number): Run => mutations.start(scenario, number, options);
+    const chosen = (await mutations.classes())
       .filter((_, i) => i % 10 === 0)
       .map(({ number }) => ({ number, alone: ended(() => start(number)) }))
       .filter(({ alone }) => alone !== "crash" && alone !== "endless");
@@ -139,56 +139,56 @@ describe.each(LABS)("the mutants of $id", (lab) => {
   });
 
   test("give the same dump if they are in the same class (a sample)", async () => {
-    const mutants = await ofLab(lab);
+    const mutations = await ofLab(lab);
     const scenario = scenarioById(lab, lab.scenarios[0]?.id as string);
-    const { fuel } = mutants.reach(scenario);
+    const { fuel } = mutations.reach(scenario);
     const options = { fuel: 50 * fuel + 200_000 };
-    const several = (await mutants.classes()).filter(({ members }) => members.length > 1);
+    const several = (await mutations.classes()).filter(({ members }) => members.length > 1);
     for (const { members } of several.filter((_, i) => i % 10 === 0)) {
       const [first, last] = [members[0] as number, members.at(-1) as number];
       const dumps = [first, last].map((number) =>
-        ended(() => mutants.start(scenario, number, options)),
+        ended(() => mutations.start(scenario, number, options)),
       );
-      expect(dumps[1], mutants.idOf(last)).toBe(dumps[0]);
+      expect(dumps[1], mutations.idOf(last)).toBe(dumps[0]);
     }
   });
 
   test("give the suites the scores in the table", async ({ skip }) => {
-    const mutants = await ofLab(lab);
-    const table = readTable(lab.id) as MutantTable;
+    const mutations = await ofLab(lab);
+    const table = readTable(lab.id) as MutationTable;
     // A suite that is newer than the last `node scripts/mutants.ts classify` isn't in the table yet.
     const listed = listedScenarios(lab).map(({ id }) => id);
     skip(table.scenarios.length < listed.length, "the table is older than the suites");
     expect(table.scenarios).toEqual(listed);
-    const scores = scoresOf(lab, mutants.count, table);
+    const scores = scoresOf(lab, mutations.count, table);
     for (const { id, mutation } of lab.suites)
       expect([id, mutation]).toEqual([id, scores[id as keyof typeof scores]]);
   });
 
   test("have the outcomes that the table says (a sample)", async () => {
-    const mutants = await ofLab(lab);
+    const mutations = await ofLab(lab);
     const id = listedScenarios(lab).at(-1)?.id as string;
     const scenario = scenarioById(lab, id);
-    const examined = new Examined(scenario, mutants);
-    const classes = (await mutants.classes()).filter(({ outcomeIn }) => outcomeIn(id));
+    const examined = new Examined(scenario, mutations);
+    const classes = (await mutations.classes()).filter(({ outcomeIn }) => outcomeIn(id));
     const letters = { same: ".", dump: "d", listing: "l", endless: "e", crash: "c" };
     for (const { number, outcomeIn } of classes.filter((_, i) => i % 100 === 0)) {
       const sight = letters[examined.sight(number)];
       const letter = sight === "d" ? examined.letterOfDump(number) : sight;
-      expect([mutants.idOf(number), letter]).toEqual([mutants.idOf(number), outcomeIn(id)]);
+      expect([mutations.idOf(number), letter]).toEqual([mutations.idOf(number), outcomeIn(id)]);
     }
   });
 
   test("give the right dump if the table says so (a sample)", async () => {
-    const mutants = await ofLab(lab);
+    const mutations = await ofLab(lab);
     const table = readTable(lab.id);
     const scenario = scenarioById(lab, lab.scenarios[0]?.id as string);
     const right = runOf(scenario).dump();
     const unseen = new Set((table?.unseen ?? []).filter((_, i) => i % 20 === 0));
-    for (let number = 1; number <= mutants.count; number++) {
-      const id = mutants.idOf(number);
+    for (let number = 1; number <= mutations.count; number++) {
+      const id = mutations.idOf(number);
       if (!unseen.has(keyOf(id))) continue;
-      const run = mutants.start(scenario, number);
+      const run = mutations.start(scenario, number);
       while (run.step_index < run.steps) run.step();
       expect(areEqual(run.dump(), right), id).toBe(true);
     }
@@ -201,11 +201,11 @@ test.each([
   ["kv", "The rule `firstDeletingKind` is `2` in place of `3`.", "kind-two-deletes"],
 ])("%s: %s This is the known bug %s.", async (id, sentence, bug) => {
   const lab = findLab(id);
-  const mutants = await ofLab(lab);
-  const number = await numberBy(mutants, sentence);
+  const mutations = await ofLab(lab);
+  const number = await numberBy(mutations, sentence);
   const scenario = small(lab);
   const known = scenario.start({ bugs: [{ bug, variant: 0 }] });
-  const mutant = mutants.start(scenario, number);
+  const mutant = mutations.start(scenario, number);
   while (known.step_index < known.steps) {
     known.step();
     mutant.step();
@@ -215,12 +215,12 @@ test.each([
 
 test("a modulus that is one too high is a mutant, and listings reveal it", async () => {
   const lab = findLab("zab");
-  const mutants = await ofLab(lab);
-  const number = await numberBy(mutants, "`ELECTION_SPREAD` is `151` in place of `150`.");
+  const mutations = await ofLab(lab);
+  const number = await numberBy(mutations, "`ELECTION_SPREAD` is `151` in place of `150`.");
   const flags =
     "--seed 42 --nodes 3 --rounds 900 --proposals 3 --outage 60,700,0,1,60,700,0,2,60,700,2,0,60,700,2,1";
   const scenario = scenarioOfFlags(lab, flags);
-  const [right, mutant] = [scenario.start(), mutants.start(scenario, number)];
+  const [right, mutant] = [scenario.start(), mutations.start(scenario, number)];
   let differing = 0;
   for (let step = 0; step < scenario.steps; step++) {
     right.step();

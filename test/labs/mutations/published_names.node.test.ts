@@ -50,8 +50,8 @@ const EDITS: Record<string, (path: string, shared: ReadonlySet<string>) => strin
     sourceOf(path).replace(/^ *[^\s*/].*$/gm, "/** Above. */\n  // Above.\n$& // Beside_Renamed."),
 };
 
-const withoutLines = ({ mutants }: InstrumentedSources) =>
-  mutants.map(({ line: _, ...rest }) => rest);
+const withoutLines = ({ mutations }: InstrumentedSources) =>
+  mutations.map(({ line: _, ...rest }) => rest);
 
 async function expectSameChanges(lab: string, read: (path: string) => string): Promise<void> {
   const [before, after] = [await instrumentLab(lab), await instrumentLab(lab, read)];

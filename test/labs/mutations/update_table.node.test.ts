@@ -3,21 +3,21 @@ import { updated } from "../../../scripts/support/update_table.ts";
 import { readTable } from "../../../src/build/build_mutants.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import type { Lab } from "../../../src/labs/lab.ts";
-import { type Mutants, mutantsOf } from "../../../src/labs/mutations/index.ts";
-import type { MutantTable } from "../../../src/labs/parts/mutant_table.ts";
+import { type Mutations, mutationsOf } from "../../../src/labs/mutations/index.ts";
+import type { MutationTable } from "../../../src/labs/parts/mutation_table.ts";
 
 const BUG = "votes-kept-on-election";
 
 const raft = LABS.find(({ id }) => id === "raft") as Lab;
-const table = readTable(raft.id) as MutantTable;
+const table = readTable(raft.id) as MutationTable;
 
 /** Updates a table of raft. With a single known bug, only a few classes must run. */
-async function update(before: MutantTable, bug: string): Promise<MutantTable> {
+async function update(before: MutationTable, bug: string): Promise<MutationTable> {
   const lab = { ...raft, bugs: raft.bugs.filter(({ id }) => id === bug) };
-  return updated(lab, (await mutantsOf(raft)) as Mutants, before, { progress: () => {} });
+  return updated(lab, (await mutationsOf(raft)) as Mutations, before, { progress: () => {} });
 }
 
-const linked = ({ classes }: MutantTable, id: string) =>
+const linked = ({ classes }: MutationTable, id: string) =>
   classes.filter(({ bugs }) => bugs.some(({ bug }) => bug === id));
 
 test("an update links an existing class to a new known bug that equals it", async () => {

@@ -1,6 +1,6 @@
 import type { Run, RunOptions } from "../../lab.ts";
 import type { BugVariant } from "../../parts/bug.ts";
-import type { MutantColumns } from "../mutant_columns.ts";
+import type { MutationColumns } from "../mutation_columns.ts";
 import type { Switch } from "../switch.ts";
 
 /** What `node scripts/mutants.ts` generates from a lab's sources; the modules beside this file are not committed. */
@@ -11,7 +11,7 @@ export interface InstrumentedLab {
   start(parameters: object, options: RunOptions): Run;
   /** By number of a mutant, from 1 (0 is none): the region of the sources that it is in. */
   readonly regions: readonly number[];
-  readonly ids: MutantColumns<IdColumn>;
+  readonly ids: MutationColumns<IdColumn>;
   /** By number: how likely the mistake is, from 0. */
   readonly ranks: readonly number[];
   /** The numbers of the mutants that only change code of our own. */
@@ -40,7 +40,7 @@ export interface ClassColumns {
 
 export interface GeneratedLab {
   readonly simulation: () => Promise<InstrumentedLab>;
-  readonly texts: () => Promise<{ readonly texts: MutantColumns<TextColumn> }>;
+  readonly texts: () => Promise<{ readonly texts: MutationColumns<TextColumn> }>;
   readonly classes: () => Promise<{ readonly classes: ClassColumns }>;
 }
 

@@ -2,11 +2,11 @@
  * What is known of each mutant is generated as columns: texts with a line for each mutant, from number 1 on. Similar values stand
  * together there, so they compress to half the size of rows. src/build/write_columns.ts writes them.
  */
-export type MutantColumns<Name extends string> = Readonly<Record<Name, string>>;
+export type MutationColumns<Name extends string> = Readonly<Record<Name, string>>;
 
 /** The values of all mutants, each column as a list. */
 export function readColumns<Name extends string>(
-  columns: MutantColumns<Name>,
+  columns: MutationColumns<Name>,
 ): Record<Name, string[]> {
   const lists = Object.entries<string>(columns).map(([name, text]) => [name, text.split("\n")]);
   return Object.fromEntries(lists);

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { dataOf } from "../../../scripts/support/mutant_file.ts";
-import { keyOf, type MutantTable, tableOf } from "../../../src/labs/parts/mutant_table.ts";
+import { dataOf } from "../../../scripts/support/mutation_file.ts";
+import { keyOf, type MutationTable, tableOf } from "../../../src/labs/parts/mutation_table.ts";
 
 const of = (...ids: string[]): string[] => ids.map(keyOf);
 
 test("a table is read back as it was written", () => {
-  const table: MutantTable = {
+  const table: MutationTable = {
     scenarios: ["A", "B", "K01"],
     random: 7,
     seed: 1,

@@ -5,7 +5,7 @@ import {
   joinSentence,
   splitSentence,
   sumsOf,
-} from "../../../src/labs/mutations/mutant_columns.ts";
+} from "../../../src/labs/mutations/mutation_columns.ts";
 
 test("numbers come back from their differences", () => {
   fc.assert(

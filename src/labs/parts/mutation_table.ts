@@ -5,7 +5,7 @@ import type { BugVariant } from "./bug.ts";
  * simulation (src/labs/mutations). Each change has a short key, see {@link keyOf}; keys are joined without a separator. A missing change is
  * newer than the file. Changes with the same dumps and listings in all listed scenarios form a class.
  */
-export interface MutantData {
+export interface MutationData {
   /** The ids of the suites' scenarios that were run. `random` more were drawn with `seed`. */
   readonly scenarios: string;
   readonly random: number;
@@ -26,17 +26,17 @@ export interface MutantData {
   readonly bugs: Readonly<Record<string, string>>;
 }
 
-/** The parsed {@link MutantData}. */
-export interface MutantTable {
+/** The parsed {@link MutationData}. */
+export interface MutationTable {
   readonly scenarios: readonly string[];
   readonly random: number;
   readonly seed: number;
   readonly unseen: readonly string[];
   readonly broken: readonly string[];
-  readonly classes: readonly MutantClassRow[];
+  readonly classes: readonly MutationClassRow[];
 }
 
-export interface MutantClassRow {
+export interface MutationClassRow {
   /** The keys of its changes, at least one. Only the first is run. */
   readonly members: readonly string[];
   /** A letter for each of the listed scenarios. */
@@ -44,7 +44,7 @@ export interface MutantClassRow {
   readonly bugs: readonly BugVariant[];
 }
 
-export function tableOf({ scenarios, unseen, broken, ...data }: MutantData): MutantTable {
+export function tableOf({ scenarios, unseen, broken, ...data }: MutationData): MutationTable {
   const ids = scenarios.split(" ");
   const { random, seed, outcomes, bugs } = data;
   return {
@@ -82,7 +82,7 @@ export function letterOf(sha256: string): string {
   return DUMPS[Number.parseInt(sha256.slice(0, 2), 16) & 63] as string;
 }
 
-/** Whether a letter of {@link MutantData.outcomes} means a wrong final dump. */
+/** Whether a letter of {@link MutationData.outcomes} means a wrong final dump. */
 export function isOtherDump(letter: string): boolean {
   return DUMPS.includes(letter);
 }

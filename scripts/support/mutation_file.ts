@@ -2,17 +2,17 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import type { MutantData, MutantTable } from "../../src/labs/parts/mutant_table.ts";
+import type { MutationData, MutationTable } from "../../src/labs/parts/mutation_table.ts";
 
 /** Writes data/<lab>/changes.json. */
-export function writeTable({ id }: Lab, table: MutantTable): void {
+export function writeTable({ id }: Lab, table: MutationTable): void {
   const file = join(ROOT, "data", id, "changes.json");
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, `${JSON.stringify(dataOf(table), null, 2)}\n`);
 }
 
 /** Converts a table to the form that `tableOf` reads. */
-export function dataOf(table: MutantTable): MutantData {
+export function dataOf(table: MutationTable): MutationData {
   const { scenarios, random, seed, unseen, broken, classes } = table;
   const bugs = classes.flatMap((one, i) => {
     const readings = one.bugs.map(({ bug, variant }) => `${bug}:${variant}`);
