@@ -3,7 +3,7 @@ import { checkDigests } from "../../src/diagnose/check/check_digests.ts";
 import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
 import { submissionOf } from "../../src/diagnose/check/submission.ts";
 import { wholeRun } from "../../src/diagnose/digests/listing_comparator.ts";
-import { foretelling } from "../../src/diagnose/explain/foretelling.ts";
+import { diagnoseAndConfirm } from "../../src/diagnose/explain/diagnose_and_confirm.ts";
 import type { Observation } from "../../src/diagnose/explain/observations.ts";
 import type { Diagnosis } from "../../src/diagnose/findings.ts";
 import { type Expected, seal, simulate } from "../../src/labs/expected.ts";
@@ -112,7 +112,7 @@ async function claimsOfProgram(
   let rounds = 0;
   const answered = cases.filter(({ printed }) => printed.hash !== TROUBLE);
   return claimsOf(
-    await foretelling(
+    await diagnoseAndConfirm(
       {
         lab,
         cases: answered.map(({ scenario, printed, expected }) => ({

@@ -3,8 +3,8 @@ import { tellingApart } from "../labs/parts/suite.ts";
 import { bestScenario } from "./causes_apart.ts";
 import { type ChangeClass, classesAmong, findingsOfClasses, sharedOf } from "./classes.ts";
 import { type Evidence, extentOf, isDecisive, isSuiteSeen, isWhole, isWrong } from "./evidence.ts";
-import type { Certainty, Diagnosis, Finding, Foretold, NextObservation } from "./findings.ts";
-import { foretoldBy } from "./fresh.ts";
+import type { Certainty, Diagnosis, Finding, NextObservation, Predictions } from "./findings.ts";
+import { predictionsOf } from "./fresh.ts";
 import type { Hypothesis } from "./hypotheses.ts";
 import type { Candidate } from "./outcome.ts";
 import { type Reproduction, type ReproductionOptions, reproducing } from "./reproduction.ts";
@@ -36,7 +36,7 @@ export async function diagnoseEvidence(
   });
   const [candidate] = candidates;
   const foretold =
-    candidate === undefined ? null : await foretoldBy(evidence, candidate, options?.runContext);
+    candidate === undefined ? null : await predictionsOf(evidence, candidate, options?.runContext);
   const is_alone = classes.length === 1;
   const certainty = suretyOf({ evidence, messages, is_alone, left_out, foretold });
   const best = await bestScenario(
@@ -108,14 +108,14 @@ function nextOf(
   evidence: Evidence,
   classes: readonly ChangeClass[],
   best: string | null,
-  foretold: Foretold | null,
+  predicted: Predictions | null,
 ): NextObservation | null {
   if (classes.length === 0) return null;
   if (!evidence.cases.some((one) => isWrong(one) && isWhole(one))) return { kind: "listing" };
   if (best !== null) return { kind: "scenario", id: best };
   const all = evidence.lab.suites.at(-1);
   if (all === undefined) return null;
-  if (isDecisive(evidence)) return { kind: "fresh", runs: 0, wrong: 0, ...foretold };
+  if (isDecisive(evidence)) return { kind: "fresh", runs: 0, wrong: 0, ...predicted };
   const isWithoutEvents = evidence.cases.every(({ events = null }) => events === null);
   const areStatesSeen = isSuiteSeen(evidence) && evidence.cases.every(isWhole);
   return isWithoutEvents && areStatesSeen ? { kind: "events" } : { kind: "suite", id: all.id };

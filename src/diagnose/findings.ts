@@ -100,7 +100,7 @@ export type NextObservation =
   /** The events of all scenarios: the program prints none, and other bugs may give the same states with other messages. */
   | { readonly kind: "events" }
   /** Counts the new random scenarios that tested predictions, and those of them in which the program is wrong. */
-  | ({ readonly kind: "fresh" } & Foretold);
+  | ({ readonly kind: "fresh" } & Predictions);
 
 export interface Diagnosis {
   /** The most certain findings first. Contains all single bugs that give the same bytes. */
@@ -111,7 +111,7 @@ export interface Diagnosis {
   /** The scenario that tells most causes apart; absent if none does. */
   readonly decided_by?: string | undefined;
   /** The tested predictions of the first finding; null if there are none. */
-  readonly foretold: Foretold | null;
+  readonly foretold: Predictions | null;
   /** Null if nothing explains the evidence, or if the finding is proven. */
   readonly next: NextObservation | null;
   /** The number of tested hypotheses of each kind. */
@@ -129,10 +129,10 @@ export interface Diagnosis {
 }
 
 /** The correct predictions that a proof needs: in this many fresh scenarios, and of these in this many where the program is wrong. */
-export const TO_FORETELL = { runs: 200, wrong: 100 } as const;
+export const TO_PREDICT = { runs: 200, wrong: 100 } as const;
 
 /** The correct predictions of a candidate so far. A wrong prediction would have ruled it out. */
-export interface Foretold {
+export interface Predictions {
   readonly runs: number;
   /** Predicted runs in which the program is wrong. */
   readonly wrong: number;

@@ -6,7 +6,7 @@ import type { Lab, Scenario } from "../labs/lab.ts";
 import type { Parameter } from "../labs/parts/parameter_types.ts";
 import type { ChangedRuns } from "./changed_runs.ts";
 import { type CaseEvidence, type Evidence, isWrong } from "./evidence.ts";
-import { type Foretold, TO_FORETELL } from "./findings.ts";
+import { type Predictions, TO_PREDICT } from "./findings.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { type Candidate, keyOf, outcomeOf } from "./outcome.ts";
 
@@ -90,11 +90,11 @@ function hashOf(text: string): number {
 }
 
 /** Counts the observations that a candidate has predicted. */
-export async function foretoldBy(
+export async function predictionsOf(
   evidence: Evidence,
   candidate: Candidate,
   runContext?: RunContext,
-): Promise<Foretold> {
+): Promise<Predictions> {
   const fresh = new Map<string, CaseEvidence>(
     evidence.cases.flatMap((one) =>
       one.scenario.listed === null && one.final !== null
@@ -138,8 +138,9 @@ export async function freshScenarios(
   // If the bug only shows in long runs, these short scenarios wouldn't show it.
   const failing = evidence.cases.filter(isWrong);
   if (failing.every(({ scenario }) => scenario.steps > STEPS)) return [];
-  const foretold = await foretoldBy(evidence, first, runContext);
-  const missing = (what: keyof Foretold): number => Math.max(0, TO_FORETELL[what] - foretold[what]);
+  const predicted = await predictionsOf(evidence, first, runContext);
+  const missing = (what: keyof Predictions): number =>
+    Math.max(0, TO_PREDICT[what] - predicted[what]);
   if (missing("runs") + missing("wrong") === 0) return [];
   const rivals = [...others, ...(await rivalsOf(evidence.lab, first))].slice(0, RIVALS);
   const seen = new Set(evidence.cases.map(({ scenario }) => scenario.flags));

@@ -4,8 +4,8 @@ import type { Scenario } from "../labs/lab.ts";
 import type { LeftOut } from "./budget.ts";
 import { type ChangedPart, ChangedRuns, isWriting } from "./changed_runs.ts";
 import type { CaseEvidence, Evidence } from "./evidence.ts";
-import type { Certainty, Foretold } from "./findings.ts";
-import { foretoldBy } from "./fresh.ts";
+import type { Certainty, Predictions } from "./findings.ts";
+import { predictionsOf } from "./fresh.ts";
 import { type Agreement, Guide, type Profile, WorkLeft } from "./guide.ts";
 import { type Hypothesis, layoutMutationsOf } from "./hypotheses.ts";
 import { type Candidate, keyOf } from "./outcome.ts";
@@ -16,7 +16,7 @@ import { givesEvents, type Messages, suretyOf } from "./surety.ts";
 export interface FoundSet {
   /** `consistent` if they give other events than the program. */
   readonly certainty: Certainty;
-  readonly foretold: Foretold;
+  readonly foretold: Predictions;
   /** One hypothesis for each change. It may stand for several changes that no suite tells apart. */
   readonly members: Candidate;
 }
@@ -178,7 +178,7 @@ class SetSearch {
 
   private async foundSet(members: Candidate, is_alone: boolean): Promise<FoundSet> {
     const { evidence } = this;
-    const foretold = await foretoldBy(evidence, members, this.runContext);
+    const foretold = await predictionsOf(evidence, members, this.runContext);
     const messages = await this.messagesOf(members);
     const left_out = [...this.untried, ...this.leftOut];
     const certainty = suretyOf({ evidence, messages, is_alone, left_out, foretold });

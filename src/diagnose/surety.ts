@@ -6,7 +6,7 @@ import { eventsSha256 } from "./events/events_of_run.ts";
 import type { CaseEvidence } from "./evidence.ts";
 import { type Evidence, isDecisive } from "./evidence.ts";
 import type { Certainty } from "./findings.ts";
-import { type Foretold, TO_FORETELL } from "./findings.ts";
+import { type Predictions, TO_PREDICT } from "./findings.ts";
 
 /**
  * How a cause that gives every state compares with the messages and other events that a program printed: the same, others, or unknown
@@ -44,7 +44,7 @@ export interface CertaintyInput {
   /** Whether nothing else that was tried gives the same. */
   readonly is_alone: boolean;
   readonly left_out: readonly LeftOut[];
-  readonly foretold: Foretold | null;
+  readonly foretold: Predictions | null;
 }
 
 /** Decides how sure a cause is. Exams and explanations both ask it, so they agree. */
@@ -56,8 +56,8 @@ export function suretyOf({
   foretold,
 }: CertaintyInput): Certainty {
   if (messages === "other") return "consistent";
-  const isForetold =
-    foretold !== null && foretold.runs >= TO_FORETELL.runs && foretold.wrong >= TO_FORETELL.wrong;
-  const isProven = is_alone && left_out.length === 0 && isForetold && isDecisive(evidence);
+  const isPredicted =
+    foretold !== null && foretold.runs >= TO_PREDICT.runs && foretold.wrong >= TO_PREDICT.wrong;
+  const isProven = is_alone && left_out.length === 0 && isPredicted && isDecisive(evidence);
   return isProven ? "proven" : "reproduces";
 }

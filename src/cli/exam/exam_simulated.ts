@@ -3,7 +3,10 @@ import { plural } from "../../base/text/plural.ts";
 import { withEffectsIn } from "../../diagnose/check/check_program.ts";
 import { scoreOf } from "../../diagnose/check/check_suite.ts";
 import { type CaseEvidence, type Evidence, isSuiteSeen } from "../../diagnose/evidence.ts";
-import { type AskedProgram, foretelling } from "../../diagnose/explain/foretelling.ts";
+import {
+  type AskedProgram,
+  diagnoseAndConfirm,
+} from "../../diagnose/explain/diagnose_and_confirm.ts";
 import { type Diagnosis, isReproducing } from "../../diagnose/findings.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { suiteSha256 } from "../../labs/version.ts";
@@ -139,7 +142,7 @@ async function causeOfFailures(
   const seen = evidenceOfExam(lab, results);
   const diagnose = (evidence: Evidence) =>
     interruption.unlessOver(async () => {
-      const found = await foretelling(evidence, asked, options);
+      const found = await diagnoseAndConfirm(evidence, asked, options);
       return found && withEffectsIn(evidence, found, interruption.runContext);
     });
   let diagnosis = await diagnose(seen);

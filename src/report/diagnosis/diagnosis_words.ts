@@ -3,7 +3,7 @@ import { fixOf } from "../../diagnose/arrival_bugs.ts";
 import type { LeftOut, Part, Reason } from "../../diagnose/budget.ts";
 import type { DifferenceShape } from "../../diagnose/difference_shape.ts";
 import type { Diagnosis, Finding, NextObservation, Support } from "../../diagnose/findings.ts";
-import { TO_FORETELL } from "../../diagnose/findings.ts";
+import { TO_PREDICT } from "../../diagnose/findings.ts";
 import type { MutationDescription } from "../../diagnose/hypotheses.ts";
 import type { Explanation } from "../../diagnose/weigh.ts";
 import type { Lab } from "../../labs/lab.ts";
@@ -242,9 +242,9 @@ function describeNext({ step_name }: Lab, next: NextObservation): string {
     case "events":
       return "Give your program --events: another bug may give the same states, but other messages.";
     case "fresh":
-      return next.runs < TO_FORETELL.runs
-        ? `Run assay explain: ${TO_FORETELL.runs} right predictions in new scenarios prove the cause; so far there are ${next.runs}.`
-        : `All ${next.runs} predictions in new scenarios were right, but your program fails only ${next.wrong} of them; a proof needs ${TO_FORETELL.wrong}.`;
+      return next.runs < TO_PREDICT.runs
+        ? `Run assay explain: ${TO_PREDICT.runs} right predictions in new scenarios prove the cause; so far there are ${next.runs}.`
+        : `All ${next.runs} predictions in new scenarios were right, but your program fails only ${next.wrong} of them; a proof needs ${TO_PREDICT.wrong}.`;
   }
 }
 

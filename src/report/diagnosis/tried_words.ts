@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
 import { listed } from "../../labs/parts/narration.ts";
-import type { DiagnosisDocument, ForetoldDocument } from "../schema.ts";
+import type { DiagnosisDocument, PredictionsDocument } from "../schema.ts";
 import { isReproduced } from "./findings.ts";
 
 /** `58 known bugs: 2 fit; 1755 mutations: 0 fit`. `isCounted` is whether to say how many fit. */
@@ -30,7 +30,7 @@ export function describeTried(diagnosis: DiagnosisDocument, isCounted = true): s
 }
 
 /** `it predicted your program's output in 200 new scenarios, 141 of them failing`. A wrong prediction would exclude the cause. */
-export function describePredictions({ runs, wrong }: ForetoldDocument): string {
+export function describePredictions({ runs, wrong }: PredictionsDocument): string {
   return `it predicted your program's output in ${plural(runs, "new scenario")}, ${wrong} of them failing`;
 }
 

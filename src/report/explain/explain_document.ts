@@ -118,13 +118,13 @@ function firstWrongDocument({
 
 /** Known bugs and changes that alone give everything, or else the sets. */
 function explanationsOf(found: ProgramExplanation): Answered[] {
-  const foretold = found.diagnosis?.foretold ?? null;
+  const predicted = found.diagnosis?.foretold ?? null;
   const singles = (found.diagnosis?.findings ?? []).flatMap((finding, index) =>
     isReproducing(finding)
       ? [
           {
             certainty: finding.certainty as Answered["certainty"],
-            foretold: index === 0 && foretold !== null ? { ...foretold } : { runs: 0, wrong: 0 },
+            foretold: index === 0 && predicted !== null ? { ...predicted } : { runs: 0, wrong: 0 },
             changes: [explainedChange(found, finding)],
             ...(finding.effects && effectsDocument(found.lab, finding.effects)),
           },

@@ -46,7 +46,7 @@ async function observe(
 const PATIENT = { single: { work: 60_000_000, bytes: 1 << 29 }, several_work: 60_000_000 };
 
 /**
- * Runs all scenarios that the explanations ask for, as the command line does, except fresh ones (foretelling.node.test.ts tests those).
+ * Runs all scenarios that the explanations ask for, as the command line does, except fresh ones (diagnose_and_confirm.node.test.ts tests those).
  * Returns all explanations in order.
  */
 function conversation(

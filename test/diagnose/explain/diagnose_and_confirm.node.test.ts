@@ -5,8 +5,8 @@ import {
 } from "../../../src/diagnose/diagnose_evidence.ts";
 import { eventsSha256 } from "../../../src/diagnose/events/events_of_run.ts";
 import type { CaseEvidence, Evidence } from "../../../src/diagnose/evidence.ts";
-import { foretelling } from "../../../src/diagnose/explain/foretelling.ts";
-import { TO_FORETELL } from "../../../src/diagnose/findings.ts";
+import { diagnoseAndConfirm } from "../../../src/diagnose/explain/diagnose_and_confirm.ts";
+import { TO_PREDICT } from "../../../src/diagnose/findings.ts";
 import { listedScenarios } from "../../../src/labs/define.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
@@ -22,7 +22,7 @@ async function said(
 ): Promise<{ readonly diagnosis: EvidenceDiagnosis; readonly asked: readonly Scenario[] }> {
   const evidence = await examEvidence(kv, program, "thorough", { listings });
   const asked: Scenario[] = [];
-  const diagnosis = await foretelling(
+  const diagnosis = await diagnoseAndConfirm(
     evidence,
     {
       isOver,
@@ -55,8 +55,8 @@ describe("a bug that explains all suites", LONG, () => {
     const { diagnosis, asked } = await said(having(await hypothesis(kv, "bug:commit-late/0")));
     expect(sayings(diagnosis)).toEqual(["proven: commit-late"]);
     const { runs = 0, wrong = 0 } = diagnosis.foretold ?? {};
-    expect(runs).toBeGreaterThanOrEqual(TO_FORETELL.runs);
-    expect(wrong).toBeGreaterThanOrEqual(TO_FORETELL.wrong);
+    expect(runs).toBeGreaterThanOrEqual(TO_PREDICT.runs);
+    expect(wrong).toBeGreaterThanOrEqual(TO_PREDICT.wrong);
     expect(asked.filter(({ listed }) => listed !== null)).toEqual([]);
     expect(diagnosis.next).toBeNull();
   });
@@ -74,7 +74,7 @@ describe("a bug that explains all suites", LONG, () => {
   }, async () => {
     const program = having(await hypothesis(kv, "bug:commit-late/0"));
     const { diagnosis, asked } = await said(program, { listings: false });
-    expect(asked.length).toBeGreaterThanOrEqual(TO_FORETELL.runs);
+    expect(asked.length).toBeGreaterThanOrEqual(TO_PREDICT.runs);
     expect(sayings(diagnosis)).toEqual(["reproduces: commit-late"]);
   });
 
@@ -85,10 +85,10 @@ describe("a bug that explains all suites", LONG, () => {
     const program = having(await hypothesis(kv, "`firstDeletingKind` is `4`"));
     const budget = { ...PATIENT, bytes: 2 ** 26 };
     const { diagnosis, asked } = await said(program, { budget });
-    expect(asked.length).toBe(TO_FORETELL.runs);
+    expect(asked.length).toBe(TO_PREDICT.runs);
     expect(sayings(diagnosis)).toEqual(["reproduces: a change"]);
     expect(diagnosis.left_out).toContainEqual({ what: "more-observations", why: "work-spent" });
-    expect(diagnosis.foretold?.runs).toBeLessThan(TO_FORETELL.runs);
+    expect(diagnosis.foretold?.runs).toBeLessThan(TO_PREDICT.runs);
     const [finding] = diagnosisDocument(kv, diagnosis).findings;
     expect(finding?.evidence).toMatch(
       /^gives everything your program printed in the \d+ of \d+ scenarios it was tried in, /,
@@ -131,7 +131,7 @@ test("a program isn't run in fresh scenarios unless it was run in all suites", {
   expect(cases.length).toBeLessThan(listedScenarios(kv).length);
   const evidence: Evidence = { lab: kv, cases };
   const asked: Scenario[] = [];
-  const diagnosis = await foretelling(evidence, {
+  const diagnosis = await diagnoseAndConfirm(evidence, {
     isOver: () => false,
     observe: async (scenarios) => {
       asked.push(...scenarios);

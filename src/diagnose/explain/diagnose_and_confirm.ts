@@ -31,15 +31,15 @@ const LISTED = 40;
  * prediction is new evidence for the next diagnosis. Ends when something is proven, nothing is left, or the time is over. If the
  * program wasn't run in all scenarios of the suites, no new ones are run. Returns null if nothing is wrong.
  */
-export async function foretelling(
+export async function diagnoseAndConfirm(
   evidence: Evidence,
   program: AskedProgram,
   options?: ReproductionOptions,
 ): Promise<EvidenceDiagnosis | null> {
-  return new Foretelling(evidence, program, options).run();
+  return new Confirmation(evidence, program, options).run();
 }
 
-class Foretelling {
+class Confirmation {
   private readonly evidence: Evidence;
   private readonly program: AskedProgram;
   private readonly options: ReproductionOptions;
